@@ -20,7 +20,7 @@ namespace {
 
 using Intents = std::vector<Intent>;
 
-// What a person would see of it: the intents, and the looks that actions can change.
+// The visible effect of an action: its intents, and the UI state that it can change.
 struct Effect {
     Intents intents{};
     std::vector<double> looks{};
@@ -28,7 +28,7 @@ struct Effect {
     bool operator==(const Effect&) const = default;
 };
 
-// S1 leads, S3 or a message is selected, and there is something to heal, to undo and to forget.
+// S1 leads, S3 or a message is selected, and heal, undo and reset are all enabled.
 struct ActionFixture : HeadlessScreen {
     explicit ActionFixture(const ActionSpec* action = nullptr, Vec2 size = {1280, 720})
         : HeadlessScreen(size) {
@@ -95,21 +95,22 @@ Intents Command(const char* line) {
     return {std::get<raft::sim::Command>(*raft::sim::ParseLine(line))};
 }
 
-// The action is one of the first rows that its title finds.
+// Returns true if the action is among the first four palette results for its title.
 bool IsFoundByPalette(const ActionSpec& row, const Effect& effect) {
     for (int position = 0; position < 4; ++position) {
-        ActionFixture desk(&row);
-        desk.Press(ImGuiKey_K, false, true);
-        desk.Type(row.title.english());
-        for (int i = 0; i < position; ++i) desk.Press(ImGuiKey_DownArrow);
-        if (desk.After(desk.Press(ImGuiKey_Enter)) == effect) return true;
+        ActionFixture fixture(&row);
+        fixture.Press(ImGuiKey_K, false, true);
+        fixture.Type(row.title.english());
+        for (int i = 0; i < position; ++i) fixture.Press(ImGuiKey_DownArrow);
+        if (fixture.After(fixture.Press(ImGuiKey_Enter)) == effect) return true;
     }
     return false;
 }
 
 Effect ByKey(const ActionSpec& row, const KeyChord& chord) {
-    ActionFixture desk(&row);
-    return desk.After(chord.keys == 0 && chord.sign == 0 ? Intents{} : desk.PressChord(chord));
+    ActionFixture fixture(&row);
+    return fixture.After(chord.keys == 0 && chord.sign == 0 ? Intents{}
+                                                            : fixture.PressChord(chord));
 }
 
 bool IsOnAtFirst(const ActionSpec& row) {
@@ -117,15 +118,15 @@ bool IsOnAtFirst(const ActionSpec& row) {
 }
 
 Effect ByMenu(const ActionSpec& row) {
-    ActionFixture desk(&row);
-    desk.Press(ImGuiKey_F10);
-    for (int i = 0; i < static_cast<int>(row.chapter); ++i) desk.Press(ImGuiKey_RightArrow);
+    ActionFixture fixture(&row);
+    fixture.Press(ImGuiKey_F10);
+    for (int i = 0; i < static_cast<int>(row.chapter); ++i) fixture.Press(ImGuiKey_RightArrow);
     for (const ActionSpec* one = &row - 1; one >= Actions().data() && one->chapter == row.chapter;
          --one) {
-        desk.Press(ImGuiKey_DownArrow);
+        fixture.Press(ImGuiKey_DownArrow);
     }
-    Effect effect = desk.After(desk.Press(ImGuiKey_Enter));
-    CHECK_FALSE(desk.ui.actions_open);
+    Effect effect = fixture.After(fixture.Press(ImGuiKey_Enter));
+    CHECK_FALSE(fixture.ui.actions_open);
     return effect;
 }
 
@@ -149,11 +150,11 @@ TEST_CASE("actions: no two share a key or a title") {
 
 TEST_CASE("actions: key, palette and menu do the same") {
     for (const ActionSpec& row : Actions()) {
-        // They are the palette and the menu.
+        // These two open the palette and the menu.
         if (row.name == Action::kPalette || row.name == Action::kMenu) continue;
         CAPTURE(std::string(row.title.english()));
         const Effect effect = ByKey(row, row.chords.front());
-        // None of them is without effect, unless what it wants is the case already.
+        // Every action has an effect, unless its setting is already active.
         CHECK((IsOnAtFirst(row) || effect != ByKey(row, ImGuiKey_None)));
         CHECK(IsFoundByPalette(row, effect));
         CHECK(ByMenu(row) == effect);
@@ -161,152 +162,154 @@ TEST_CASE("actions: key, palette and menu do the same") {
     }
 }
 
-TEST_CASE("actions: a click in the menu does a row, and the menu fits every screen") {
+TEST_CASE("actions: a click in the menu runs an action, and the menu fits every screen") {
     for (const Vec2 size : {Vec2{1024, 768}, Vec2{1280, 720}}) {
-        ActionFixture desk(nullptr, size);
-        desk.Press(ImGuiKey_F10);
+        ActionFixture fixture(nullptr, size);
+        fixture.Press(ImGuiKey_F10);
         const Rect dialog = WindowRect("###actions");
         CHECK(dialog.min.x >= 0);
         CHECK(dialog.max.x <= size.x);
         CHECK(dialog.max.y <= size.y);
-        desk.Press(ImGuiKey_RightArrow);
-        CHECK(ClickItem(desk, dialog, {"Isolate the server", "###action"}) ==
+        fixture.Press(ImGuiKey_RightArrow);
+        CHECK(ClickItem(fixture, dialog, {"Isolate the server", "###action"}) ==
               Command("isolate S3"));
-        CHECK_FALSE(desk.ui.actions_open);
+        CHECK_FALSE(fixture.ui.actions_open);
     }
 }
 
-TEST_CASE("actions: what cannot be done says why, until something else is done") {
-    ActionFixture desk;
-    desk.ui.selected = {};
-    CHECK(desk.Press(ImGuiKey_C).empty());
-    CHECK(desk.ShowsText("Select a server first"));
-    CHECK(desk.Press(ImGuiKey_1) == Intents{Select{{TargetKind::kServer, 0, 0}}});
-    CHECK_FALSE(desk.ShowsText("Select a server first"));
-    CHECK(desk.Press(ImGuiKey_T).empty());
-    CHECK(desk.ShowsText("It leads already."));
-    desk.ui.language = kChinese;
-    desk.app_state.undo.clear();
-    CHECK(desk.Press(ImGuiKey_Z, false, true).empty());
-    CHECK(desk.ui.told == "没有可撤销的操作");
-    CHECK(desk.Press(ImGuiKey_Escape).empty());
-    CHECK(desk.ui.told.empty());
+TEST_CASE("actions: a disabled action shows its reason until the next action") {
+    ActionFixture fixture;
+    fixture.ui.selected = {};
+    CHECK(fixture.Press(ImGuiKey_C).empty());
+    CHECK(fixture.ShowsText("Select a server first"));
+    CHECK(fixture.Press(ImGuiKey_1) == Intents{Select{{TargetKind::kServer, 0, 0}}});
+    CHECK_FALSE(fixture.ShowsText("Select a server first"));
+    CHECK(fixture.Press(ImGuiKey_T).empty());
+    CHECK(fixture.ShowsText("It leads already."));
+    fixture.ui.language = kChinese;
+    fixture.app_state.undo.clear();
+    CHECK(fixture.Press(ImGuiKey_Z, false, true).empty());
+    CHECK(fixture.ui.told == "没有可撤销的操作");
+    CHECK(fixture.Press(ImGuiKey_Escape).empty());
+    CHECK(fixture.ui.told.empty());
 }
 
 TEST_CASE("actions: the selected server is crashed or restarted, paused or resumed") {
-    ActionFixture desk;
-    CHECK(desk.Press(ImGuiKey_C) == Command("crash S3"));
-    CHECK(desk.Press(ImGuiKey_W) == Command("pause S3"));
-    desk.Play("crash S3\npause S4\n");
-    CHECK(desk.Press(ImGuiKey_C) == Command("restart S3"));
-    CHECK(desk.Press(ImGuiKey_W).empty());
-    desk.ui.selected.first = 3;
-    CHECK(desk.Press(ImGuiKey_W) == Command("resume S4"));
+    ActionFixture fixture;
+    CHECK(fixture.Press(ImGuiKey_C) == Command("crash S3"));
+    CHECK(fixture.Press(ImGuiKey_W) == Command("pause S3"));
+    fixture.Play("crash S3\npause S4\n");
+    CHECK(fixture.Press(ImGuiKey_C) == Command("restart S3"));
+    CHECK(fixture.Press(ImGuiKey_W).empty());
+    fixture.ui.selected.first = 3;
+    CHECK(fixture.Press(ImGuiKey_W) == Command("resume S4"));
 }
 
 TEST_CASE("actions: a proposal goes to the selected server if it leads, else to whoever leads") {
-    ActionFixture desk;
-    CHECK(desk.Press(ImGuiKey_P) == Command("put x 2"));
-    desk.ui.selected.first = 0;
-    CHECK(desk.Press(ImGuiKey_P) == Command("put x 2 to S1"));
+    ActionFixture fixture;
+    CHECK(fixture.Press(ImGuiKey_P) == Command("put x 2"));
+    fixture.ui.selected.first = 0;
+    CHECK(fixture.Press(ImGuiKey_P) == Command("put x 2 to S1"));
 }
 
-TEST_CASE("actions: nothing acts through a sheet but what is for everywhere") {
+TEST_CASE("actions: only global shortcuts work while a dialog is open") {
     bool UiState::*const sheets[] = {&UiState::help_open,    &UiState::settings_open,
                                      &UiState::start_open,   &UiState::scenarios_open,
                                      &UiState::actions_open, &UiState::branches_open};
     for (bool UiState::*dialog : sheets) {
-        ActionFixture desk;
-        desk.ui.*dialog = true;
-        desk.Frame();
-        desk.Frame();
-        CHECK(desk.Press(ImGuiKey_C).empty());
-        CHECK(desk.Press(ImGuiKey_4).empty());
-        CHECK(desk.Press(ImGuiKey_R, false, true).empty());
-        CHECK(desk.Press(ImGuiKey_Q, false, true) == Intents{Quit{}});
-        desk.Press(ImGuiKey_Equal, false, true);
-        CHECK(desk.ui.size_factor > 1.3F);
-        CHECK(desk.ui.*dialog);
-        CHECK(desk.Press(ImGuiKey_Escape).empty());
-        CHECK_FALSE(desk.ui.*dialog);
+        ActionFixture fixture;
+        fixture.ui.*dialog = true;
+        fixture.Frame();
+        fixture.Frame();
+        CHECK(fixture.Press(ImGuiKey_C).empty());
+        CHECK(fixture.Press(ImGuiKey_4).empty());
+        CHECK(fixture.Press(ImGuiKey_R, false, true).empty());
+        CHECK(fixture.Press(ImGuiKey_Q, false, true) == Intents{Quit{}});
+        fixture.Press(ImGuiKey_Equal, false, true);
+        CHECK(fixture.ui.size_factor > 1.3F);
+        CHECK(fixture.ui.*dialog);
+        CHECK(fixture.Press(ImGuiKey_Escape).empty());
+        CHECK_FALSE(fixture.ui.*dialog);
     }
 }
 
 TEST_CASE("keys: none of them acts while a name is being typed") {
-    ActionFixture desk;
-    // A keyboard sends the letter with the key; it does not end up in the name.
+    ActionFixture fixture;
+    // A keyboard sends the character with the key. It must not end up in the name.
     ImGui::GetIO().AddKeyEvent(ImGuiKey_B, true);
     ImGui::GetIO().AddInputCharacter('b');
     ImGui::GetIO().AddKeyEvent(ImGuiKey_B, false);
-    for (int i = 0; i < 5; ++i) desk.Frame();
-    REQUIRE(desk.ui.bookmark_open);
+    for (int i = 0; i < 5; ++i) fixture.Frame();
+    REQUIRE(fixture.ui.bookmark_open);
     for (const ImGuiKey key : {ImGuiKey_Space, ImGuiKey_LeftArrow, ImGuiKey_Home, ImGuiKey_C}) {
-        CHECK(desk.Press(key).empty());
+        CHECK(fixture.Press(key).empty());
     }
-    for (const ImGuiKey key : {ImGuiKey_Z, ImGuiKey_R}) CHECK(desk.Press(key, false, true).empty());
-    CHECK(desk.Type("[").empty());
-    const std::string name = "[" + TimeText(desk.history.cluster().now());
-    CHECK(desk.Press(ImGuiKey_Enter) == Intents{raft::sim::Command{raft::sim::SetBookmark{name}}});
+    for (const ImGuiKey key : {ImGuiKey_Z, ImGuiKey_R})
+        CHECK(fixture.Press(key, false, true).empty());
+    CHECK(fixture.Type("[").empty());
+    const std::string name = "[" + TimeText(fixture.history.cluster().now());
+    CHECK(fixture.Press(ImGuiKey_Enter) ==
+          Intents{raft::sim::Command{raft::sim::SetBookmark{name}}});
 }
 
-TEST_CASE("keys: a sign is typed with whatever the keyboard needs for it") {
-    ActionFixture desk;
+TEST_CASE("keys: a symbol shortcut works with any modifier that the layout needs") {
+    ActionFixture fixture;
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, true);
-    CHECK(desk.Type("[") == Command("back role"));
+    CHECK(fixture.Type("[") == Command("back role"));
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, false);
-    CHECK(desk.Type("+") == Intents{SetSpeed{0.1}});
-    CHECK(desk.Type("-") == Intents{SetSpeed{0.02}});
+    CHECK(fixture.Type("+") == Intents{SetSpeed{0.1}});
+    CHECK(fixture.Type("-") == Intents{SetSpeed{0.02}});
 }
 
 TEST_CASE("keys: escape closes one thing at a time, from the top, but never the full screen") {
-    ActionFixture desk;
-    desk.ui.zoom = 2;
-    desk.ui.caption_open = true;
-    desk.ui.fullscreen = true;
-    desk.Press(ImGuiKey_M);
-    CHECK(desk.ui.branches_open);
-    CHECK(desk.Press(ImGuiKey_Escape).empty());
-    CHECK_FALSE(desk.ui.branches_open);
-    desk.Press(ImGuiKey_Escape);
-    CHECK(desk.ui.zoom == 1);
-    CHECK(desk.ui.caption_open);
-    desk.Press(ImGuiKey_Escape);
-    CHECK_FALSE(desk.ui.caption_open);
-    CHECK(desk.Press(ImGuiKey_Escape) == Intents{Select{}});
-    CHECK(desk.ui.fullscreen);
-    desk.Press(ImGuiKey_Escape);
-    CHECK(desk.ui.fullscreen);
+    ActionFixture fixture;
+    fixture.ui.zoom = 2;
+    fixture.ui.caption_open = true;
+    fixture.ui.fullscreen = true;
+    fixture.Press(ImGuiKey_M);
+    CHECK(fixture.ui.branches_open);
+    CHECK(fixture.Press(ImGuiKey_Escape).empty());
+    CHECK_FALSE(fixture.ui.branches_open);
+    fixture.Press(ImGuiKey_Escape);
+    CHECK(fixture.ui.zoom == 1);
+    CHECK(fixture.ui.caption_open);
+    fixture.Press(ImGuiKey_Escape);
+    CHECK_FALSE(fixture.ui.caption_open);
+    CHECK(fixture.Press(ImGuiKey_Escape) == Intents{Select{}});
+    CHECK(fixture.ui.fullscreen);
+    fixture.Press(ImGuiKey_Escape);
+    CHECK(fixture.ui.fullscreen);
 }
 
-TEST_CASE("keys: the sheet of keys fits into the smallest window, and its cross closes it") {
-    ActionFixture desk(nullptr, kMinWindowSize);
-    desk.Press(ImGuiKey_F1);
+TEST_CASE("keys: the shortcut help fits the smallest window, and its close button works") {
+    ActionFixture fixture(nullptr, kMinWindowSize);
+    fixture.Press(ImGuiKey_F1);
     const Rect dialog = WindowRect("###help-sheet");
     CHECK(dialog.width() > 400);
     CHECK(dialog.min.x >= 0);
     CHECK(dialog.min.y >= 0);
     CHECK(dialog.max.x <= kMinWindowSize.x);
     CHECK(dialog.max.y <= kMinWindowSize.y);
-    ClickItem(desk, dialog, {"###sheet-cross"});
-    CHECK_FALSE(desk.ui.help_open);
+    ClickItem(fixture, dialog, {"###sheet-cross"});
+    CHECK_FALSE(fixture.ui.help_open);
 }
 
 TEST_CASE("settings: they are chosen by arrows and Enter, and by the pointer") {
-    ActionFixture desk;
-    desk.Press(ImGuiKey_Comma, false, true);
-    REQUIRE(desk.ui.settings_open);
-    desk.Press(ImGuiKey_RightArrow);
-    desk.Press(ImGuiKey_Enter);
-    CHECK(desk.ui.language == kChinese);
-    desk.Press(ImGuiKey_DownArrow);
-    desk.Press(ImGuiKey_DownArrow);
-    desk.Press(ImGuiKey_Enter);
-    CHECK(desk.ui.theme == ThemeKind::kDark);
+    ActionFixture fixture;
+    fixture.Press(ImGuiKey_Comma, false, true);
+    REQUIRE(fixture.ui.settings_open);
+    fixture.Press(ImGuiKey_RightArrow);
+    fixture.Press(ImGuiKey_Enter);
+    CHECK(fixture.ui.language == kChinese);
+    fixture.Press(ImGuiKey_DownArrow);
+    fixture.Press(ImGuiKey_DownArrow);
+    fixture.Press(ImGuiKey_Enter);
+    CHECK(fixture.ui.theme == ThemeKind::kDark);
     // The third row's last choice.
     const Rect dialog = WindowRect("###settings");
     CHECK(dialog.max.y <= 720);
-    ClickItem(desk, dialog, {"setting 34", "###choice"});
-    CHECK(desk.ui.theme == ThemeKind::kProjector);
+    ClickItem(fixture, dialog, {"setting 34", "###choice"});
+    CHECK(fixture.ui.theme == ThemeKind::kProjector);
 }
 
 }  // namespace render::actions_test

@@ -28,7 +28,7 @@ Intents ClickBelow(HeadlessScreen& screen, std::initializer_list<const char*> id
     return ClickItem(screen, screen.Layout().transport, id);
 }
 
-// They are there, one right of the other.
+// Checks that the items exist, in this order from left to right.
 void CheckOrder(HeadlessScreen& screen, const Rect& bar,
                 const std::vector<std::initializer_list<const char*>>& ids) {
     float last = bar.min.x;
@@ -43,9 +43,9 @@ void CheckOrder(HeadlessScreen& screen, const Rect& bar,
 
 }  // namespace
 
-// ---- The top row ----
+// ---- The top bar ----
 
-TEST_CASE("bars: the top row shows every property in a wide window, one sign in a narrow one") {
+TEST_CASE("bars: the top bar lists every property if it is wide, and one badge if narrow") {
     for (const float width : {1920.0F, 1024.0F}) {
         HeadlessScreen screen({width, 768});
         screen.Frame();
@@ -53,7 +53,7 @@ TEST_CASE("bars: the top row shows every property in a wide window, one sign in 
     }
 }
 
-TEST_CASE("bars: what is broken or not saved is never left out, whatever the width") {
+TEST_CASE("bars: the bug and unsaved indicators are shown at any width") {
     for (const float width : {853.0F, 1024.0F, 1920.0F}) {
         for (const Language language : {Language::kEnglish, kChinese}) {
             HeadlessScreen screen({width, 768});
@@ -96,9 +96,9 @@ TEST_CASE("bars: language, theme, menu, help and evidence are a click away") {
     CHECK(screen.ui.scenarios_open);
 }
 
-// ---- The clock's row ----
+// ---- The transport bar ----
 
-TEST_CASE("bars: to the beginning, back, on, to the end, and restart the scenario") {
+TEST_CASE("bars: the start, back, play, step, end and restart buttons") {
     HeadlessScreen screen;
     screen.Frame();
     CHECK(ClickBelow(screen, {"###start"}) == Does(GoTo{.kind = GoTo::Kind::kStart}));
@@ -114,7 +114,7 @@ TEST_CASE("bars: to the beginning, back, on, to the end, and restart the scenari
     CHECK(ClickBelow(screen, {"###play"}) == Intents{Pause{}});
 }
 
-TEST_CASE("bars: every kind of event has its way on and its way back") {
+TEST_CASE("bars: every kind of event has a next and a previous button") {
     HeadlessScreen screen({1920, 1080});
     screen.Frame();
     for (const auto& [name, unit] :
@@ -127,7 +127,7 @@ TEST_CASE("bars: every kind of event has its way on and its way back") {
     }
 }
 
-TEST_CASE("bars: in a narrow window steps give way, the command line keeps its width") {
+TEST_CASE("bars: a narrow window hides step buttons to keep the command line's width") {
     for (const float width : {1024.0F, 1280.0F, 1920.0F}) {
         HeadlessScreen screen({width, 768});
         screen.Play("run 12s\n");

@@ -42,7 +42,7 @@ Rect Bar(const HeadlessScreen& screen) {
     return {panel.min, {panel.max.x, panel.min.y + 26}};
 }
 
-// In milliseconds, at this share of the timeline's range: where a click on its axis leads.
+// Returns the time in milliseconds that a click at this fraction of the timeline's axis seeks to.
 double MomentAt(HeadlessScreen& screen, float share) {
     const Rect bar = Bar(screen);
     for (const Intent& intent : screen.Click({60.5F + share * 1206, bar.max.y + 8})) {
@@ -78,7 +78,7 @@ TEST_CASE("branches: the bar fits into any window, with any name, in either lang
     }
 }
 
-TEST_CASE("branches: the bar warns in the past alone") {
+TEST_CASE("branches: the bar shows a warning only in the past") {
     HeadlessScreen screen;
     screen.Play("run 300ms\n");
     screen.Frame();
@@ -88,7 +88,7 @@ TEST_CASE("branches: the bar warns in the past alone") {
     CHECK(screen.ShowsText("in the past"));
 }
 
-TEST_CASE("branches: what was done is taken back and done again, where there is something") {
+TEST_CASE("branches: undo and redo are enabled only when they are possible") {
     HeadlessScreen screen;
     screen.app_state.undo = "crash S3";
     screen.Frame();
@@ -105,7 +105,7 @@ TEST_CASE("branches: what was done is taken back and done again, where there is 
     CHECK(screen.ui.save_open);
 }
 
-TEST_CASE("branches: the whole run, closer, further away, follow, close") {
+TEST_CASE("branches: the fit, zoom, follow and close buttons") {
     HeadlessScreen screen;
     screen.Play("run 1s\n");
     screen.Frame();
@@ -128,7 +128,7 @@ TEST_CASE("branches: the whole run, closer, further away, follow, close") {
 
 // ---- A bookmark's name ----
 
-TEST_CASE("branches: the star asks for a name, and suggests the moment") {
+TEST_CASE("branches: the bookmark button asks for a name, and suggests the current time") {
     HeadlessScreen screen;
     screen.Play("run 300ms\n");
     screen.Frame();
@@ -141,7 +141,7 @@ TEST_CASE("branches: the star asks for a name, and suggests the moment") {
           Does(raft::sim::SetBookmark{"the \"split\" vote"}));
 }
 
-TEST_CASE("branches: no bookmark without a name; escape and a click elsewhere leave it") {
+TEST_CASE("branches: a bookmark needs a name; Escape or a click outside cancels") {
     HeadlessScreen screen;
     screen.Frame();
     screen.Press(ImGuiKey_B);
@@ -159,7 +159,7 @@ TEST_CASE("branches: no bookmark without a name; escape and a click elsewhere le
 
 // ---- The menu ----
 
-TEST_CASE("branches: the menu hangs above its button, which closes it again") {
+TEST_CASE("branches: the menu opens above its button, which also closes it") {
     HeadlessScreen screen;
     screen.Frame();
     ClickItem(screen, Bar(screen), {"###branch"});
@@ -173,7 +173,7 @@ TEST_CASE("branches: the menu hangs above its button, which closes it again") {
     CHECK_FALSE(screen.ui.branches_open);
 }
 
-TEST_CASE("branches: the menu says where each leaves, and a click leads there") {
+TEST_CASE("branches: the menu shows each fork, and a click switches to the branch") {
     HeadlessScreen screen;
     screen.Play(kBranched);
     OpenMenu(screen);
@@ -187,7 +187,7 @@ TEST_CASE("branches: the menu says where each leaves, and a click leads there") 
     CHECK_FALSE(screen.ui.branches_open);
 }
 
-TEST_CASE("branches: only one that nothing hangs on is deleted") {
+TEST_CASE("branches: only a leaf branch other than the current one can be pruned") {
     HeadlessScreen screen;
     screen.Play(kBranched);
     CHECK(ClickInMenu(screen, {"branches", "a \"second\" try", "###prune"}) ==
@@ -199,13 +199,13 @@ TEST_CASE("branches: only one that nothing hangs on is deleted") {
     CHECK(ClickInMenu(screen, {"branches", "main", "###prune"}).empty());
 }
 
-TEST_CASE("branches: the present one is renamed where its name stands") {
+TEST_CASE("branches: the current branch is renamed in place") {
     HeadlessScreen screen;
     screen.Play(kBranched);
     CHECK(ClickInMenu(screen, {"branches", "what-if", "###rename"}).empty());
     screen.Frame();
     screen.Type("x");
-    // Escape leaves the new name first, then the menu.
+    // Escape first cancels the rename, then closes the menu.
     CHECK(screen.Press(ImGuiKey_Escape).empty());
     CHECK(screen.ui.branches_open);
     CHECK(ClickInMenu(screen, {"branches", "what-if", "###rename"}).empty());
@@ -225,7 +225,7 @@ TEST_CASE("branches: a name longer than the field is cut between two characters"
     CHECK(screen.Press(ImGuiKey_Enter) == Does(raft::sim::RenameBranch{std::string(59, 'a')}));
 }
 
-TEST_CASE("branches: a bookmark is a way there, those on the way to here first") {
+TEST_CASE("branches: a click goes to a bookmark; those of the current path are listed first") {
     HeadlessScreen screen;
     screen.Play(kBranched);
     OpenMenu(screen);
@@ -264,9 +264,9 @@ TEST_CASE("branches: the menu stays inside the window, with a hundred of them an
     }
 }
 
-// ---- The offer for a damaged file ----
+// ---- The dialog for a damaged file ----
 
-TEST_CASE("branches: a damaged file waits for its answer, and nothing else is reached meanwhile") {
+TEST_CASE("branches: the dialog for a damaged file is modal") {
     HeadlessScreen screen;
     const raft::LocalizedText damage("demo.raft, line 38: no server S9");
     raft::LocalizedText good("The 37 lines before it are good.");

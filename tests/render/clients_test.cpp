@@ -29,7 +29,7 @@ TEST_CASE("clients: a command and a read, and the client's session") {
     CHECK(screen.ShowsText("get x"));
 }
 
-TEST_CASE("clients: beside the ring stands what they asked last, and what they were told") {
+TEST_CASE("clients: each client's last request and its status appear beside the ring") {
     HeadlessScreen screen;
     screen.Play(std::string(kLed) + "put x 1\nrun 300ms\n");
     screen.ui.dock_open = screen.ui.story_open = false;
@@ -43,20 +43,19 @@ TEST_CASE("clients: beside the ring stands what they asked last, and what they w
     CHECK(screen.ShowsTextOnStage("waits 40 ms"));
 }
 
-TEST_CASE("clients: as long as nobody has asked, one reads how to begin") {
+TEST_CASE("clients: without requests, the view explains how to start") {
     HeadlessScreen screen;
     Show(screen, kLed);
     CHECK(screen.ShowsText("No client has asked anything yet"));
 }
 
-TEST_CASE(
-    "clients: pointed at, an operation says when it was asked; a click asks why, or why not") {
+TEST_CASE("clients: hovering over an operation shows its time; a click asks why or why not") {
     for (const bool waits : {true, false}) {
         HeadlessScreen screen;
         Show(screen,
              std::string(kLed) + (waits ? "isolate S1\n" : "") + "put x 1 no-session\nrun 300ms\n");
         const Rect stage = screen.Layout().stage;
-        // Along the line of the first client, until it is met.
+        // Sweep the first client's row until the pointer is over the operation.
         bool met = false;
         for (float y = stage.min.y + 60; y < stage.min.y + 120 && !met; y += 6) {
             for (float x = stage.min.x + 130; x < stage.max.x && !met; x += 20) {
@@ -72,7 +71,7 @@ TEST_CASE(
     }
 }
 
-TEST_CASE("clients: the newest value is not called old, whatever its read promised") {
+TEST_CASE("clients: a local read of the newest value is not marked as stale") {
     HeadlessScreen screen;
     Show(screen,
          std::string(kLed) + "put x 1\nrun 300ms\nget x from S3 as C2 mode local\nrun 250ms\n");
@@ -80,7 +79,7 @@ TEST_CASE("clients: the newest value is not called old, whatever its read promis
     CHECK_FALSE(screen.ShowsText("(old)"));
 }
 
-TEST_CASE("clients: but an old one is") {
+TEST_CASE("clients: a stale read is marked") {
     HeadlessScreen screen;
     Show(screen, std::string(kLed) +
                      "put x 1\nrun 300ms\nisolate S3\nput x 2 to S1\nrun 100ms\n"
@@ -88,7 +87,7 @@ TEST_CASE("clients: but an old one is") {
     CHECK(screen.ShowsText("(old)"));
 }
 
-TEST_CASE("clients: a drag looks back, as far as the beginning") {
+TEST_CASE("clients: dragging scrolls back to the start") {
     HeadlessScreen screen;
     Show(screen, std::string(kLed) + "put x 1\nrun 2s\n");
     CHECK_FALSE(screen.ShowsTextOnStage("put x 1"));

@@ -13,7 +13,7 @@ namespace render::compare_test {
 
 namespace {
 
-// Compared with main, on which S1 crashes at 300 ms and 900 ms are lived; here S2 is paused.
+// Compares the branch what-if, on which S2 is paused, with main, on which S1 crashes.
 void Compare(HeadlessScreen& screen, const std::string& more = "run 200ms\n",
              const std::string& cluster = "cluster 5\n") {
     screen.Play(cluster +
@@ -57,7 +57,7 @@ TEST_CASE("compare: the other side's logs are drawn as they are there") {
     CHECK_FALSE(paper.HasText("term 1"));
 }
 
-TEST_CASE("compare: what only the other side did later is said, and can be done here") {
+TEST_CASE("compare: later commands of the other branch are listed, and can be repeated here") {
     HeadlessScreen screen;
     screen.Play(
         "cluster 3\ntimeout S1\nrun until leader S1\nrun 100ms\nbookmark \"before\"\ncrash S2\n"
@@ -79,7 +79,7 @@ TEST_CASE("compare: a branch that does not reach the moment is shown at its end"
     CHECK(screen.ShowsText(", its end"));
 }
 
-TEST_CASE("compare: a branch is like itself, and one that is not there is nothing") {
+TEST_CASE("compare: a branch equals itself, and an unknown branch opens nothing") {
     HeadlessScreen screen;
     Compare(screen);
     screen.ui.compare_with = "what-if";
@@ -92,7 +92,7 @@ TEST_CASE("compare: a branch is like itself, and one that is not there is nothin
     CHECK(WindowRect("###compare-sheet").width() <= 0);
 }
 
-TEST_CASE("compare: two branches of which one is on neither") {
+TEST_CASE("compare: two branches other than the current one") {
     HeadlessScreen screen;
     Compare(screen, "run 100ms\ngoto \"before\"\nbranch third\nrun 400ms\n");
     screen.ui.compare_left = "what-if";
@@ -104,7 +104,7 @@ TEST_CASE("compare: two branches of which one is on neither") {
     CHECK(screen.ShowsText(", its end"));
 }
 
-TEST_CASE("compare: its cross, escape, and a click outside close it; one inside does not") {
+TEST_CASE("compare: the close button, Escape and a click outside close it") {
     HeadlessScreen screen;
     Compare(screen);
     const auto open_again = [&] {

@@ -26,7 +26,7 @@ void Begin(HeadlessScreen& screen) {
     Open(screen);
 }
 
-// In the place of what a field holds.
+// Replaces the contents of a text field.
 void Retype(HeadlessScreen& screen, const char* field, const char* text) {
     ClickItem(screen, kScreen, {field});
     screen.Press(ImGuiKey_A, false, true);
@@ -34,7 +34,7 @@ void Retype(HeadlessScreen& screen, const char* field, const char* text) {
     screen.Frame();
 }
 
-// The command that the intents are, in words; empty: there is none.
+// Returns the text of the single command in `intents`, or "".
 std::string CommandIn(const std::vector<Intent>& intents) {
     if (intents.size() != 1) return "";
     const auto* command = std::get_if<raft::sim::Command>(&intents[0]);
@@ -43,7 +43,7 @@ std::string CommandIn(const std::vector<Intent>& intents) {
 
 }  // namespace
 
-TEST_CASE("edit: it begins with what is on the disk, and nothing to do") {
+TEST_CASE("edit: opens with the disk's contents and no changes") {
     HeadlessScreen screen;
     Begin(screen);
     for (const char* said :
@@ -69,7 +69,7 @@ TEST_CASE("edit: the command names what was changed, and the cluster does it") {
     CHECK(screen.history.cluster().server(NodeAt(2)).node().current_term() == 7);
 }
 
-TEST_CASE("edit: what cannot be is told in place") {
+TEST_CASE("edit: an invalid state shows an error in the dialog") {
     HeadlessScreen screen;
     Begin(screen);
     Retype(screen, "###edit-term", "2");
@@ -79,7 +79,7 @@ TEST_CASE("edit: what cannot be is told in place") {
     CHECK_FALSE(screen.ShowsText("Nothing is changed yet."));
 }
 
-TEST_CASE("edit: a server that runs is paused first, and one that is not there has no sheet") {
+TEST_CASE("edit: a running server is paused first, and an unknown one opens no dialog") {
     HeadlessScreen screen;
     screen.Play("cluster 3\n");
     Open(screen, 0);

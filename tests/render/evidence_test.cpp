@@ -20,7 +20,7 @@ void Open(HeadlessScreen& screen, const char* script, const char* property) {
     screen.Frame();
 }
 
-// Figure 8, with G1 broken: an entry that was thought to be committed is replaced.
+// Without the election restriction, S3 is elected although it lacks a committed entry.
 constexpr const char* kClash =
     "cluster 3\nbreak G2\nset election-timeout 20s..30s\n"
     "given S1 term 1 vote S1 log [1:x=1] commit 1\n"
@@ -29,7 +29,7 @@ constexpr const char* kClash =
 
 }  // namespace
 
-TEST_CASE("evidence: a property that holds says what it promises, and how often it was judged") {
+TEST_CASE("evidence: a property that holds shows its statement and how often it was checked") {
     HeadlessScreen screen;
     Open(screen, "run until leader\n", "Election Safety");
     CHECK(screen.ShowsText("At most one leader can be elected in a term."));
@@ -39,7 +39,7 @@ TEST_CASE("evidence: a property that holds says what it promises, and how often 
     CHECK(screen.ui.evidence_of.empty());
 }
 
-TEST_CASE("evidence: a violation shows its events, the logs that clash and the broken rule") {
+TEST_CASE("evidence: a violation shows its events, the conflicting logs and the bug") {
     HeadlessScreen screen;
     Open(screen, kClash, "Leader Completeness");
     REQUIRE_FALSE(screen.history.cluster().violations().empty());

@@ -25,7 +25,7 @@ Intents Save(const FigureRequest& figure, std::vector<std::string> endings) {
 
 }  // namespace
 
-TEST_CASE("figures: what is chosen is shown first, then saved") {
+TEST_CASE("figures: the selection is previewed, then saved") {
     HeadlessScreen screen;
     std::vector<FigureRequest> shown;
     screen.app_state.save_as = [](const std::string& ending) { return "/tmp/a" + ending; };
@@ -56,14 +56,14 @@ TEST_CASE("figures: what is chosen is shown first, then saved") {
     CHECK_FALSE(screen.ui.figure_open);
 }
 
-TEST_CASE("figures: time stands while one is made") {
+TEST_CASE("figures: opening the dialog pauses playback") {
     HeadlessScreen screen;
     screen.app_state.playing = true;
     screen.Frame();
     CHECK(screen.Press(ImGuiKey_F9) == Intents{Pause{}});
 }
 
-TEST_CASE("figures: a drawing that was kept is the same again, and twice as large") {
+TEST_CASE("figures: a display list replays identically, also at twice the size") {
     const auto draw = [](Canvas& canvas, float by) {
         const Stroke line{{1, 2, 3}, 2 * by, 3 * by, 4 * by};
         const std::array<Vec2, 3> points{Vec2{0, 0} * by, Vec2{5, 0} * by, Vec2{5, 5} * by};

@@ -27,7 +27,7 @@ struct GameScreen : HeadlessScreen {
 
 }  // namespace
 
-TEST_CASE("dare: the strip counts what stopped the player, and the sheet leads to each scene") {
+TEST_CASE("challenge: the strip counts blocking rules, and the dialog replays each") {
     GameScreen screen(Game::Kind::kChallenge);
     CHECK(screen.ShowsText("a lie."));  // ImGui's own font has no such quotes.
     CHECK(screen.ShowsText("What stopped you: 0 of 12"));
@@ -41,7 +41,7 @@ TEST_CASE("dare: the strip counts what stopped the player, and the sheet leads t
     CHECK_FALSE(screen.ui.game_open);
 }
 
-TEST_CASE("missing rule: a click names one, and those that are kept cannot be named again") {
+TEST_CASE("missing rule: a click guesses a rule, and a wrong guess cannot be repeated") {
     GameScreen screen(Game::Kind::kMissing);
     CHECK(screen.ShowsText("One rule is missing. Which one?"));
     screen.Click({"###open-game"});

@@ -14,7 +14,7 @@
 namespace render {
 
 HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), backend_(size.x, size.y) {
-    // Their own tests turn them on.
+    // The tests of hints enable them.
     ui.hints_off = true;
 }
 
@@ -52,7 +52,7 @@ void HeadlessScreen::Draw(const std::function<void(const View&)>& draw) {
 }
 
 void HeadlessScreen::DrawOn(Canvas& paper, const std::function<void(const View&)>& draw) {
-    // In its first one a window does not know yet how large it is.
+    // A window needs one frame to learn its size.
     for (Canvas* const there : {static_cast<Canvas*>(nullptr), &paper}) {
         ImGui::GetIO().DeltaTime = 1.0F / 28;
         ImGui::NewFrame();

@@ -27,7 +27,7 @@ struct HintFixture : HeadlessScreen {
 
 }  // namespace
 
-TEST_CASE("hints: the first is about the clock that stands, and goes for good when time runs") {
+TEST_CASE("hints: the first explains the paused clock, and never returns after playback") {
     HintFixture screen;
     CHECK(screen.ShowsText(kClock));
     const Rect bubble = WindowRect("###hint-once");
@@ -42,7 +42,7 @@ TEST_CASE("hints: the first is about the clock that stands, and goes for good wh
     CHECK_FALSE(screen.ShowsText(kClock));
 }
 
-TEST_CASE("hints: one is got, and the next comes only when it is needed") {
+TEST_CASE("hints: after one is dismissed, the next appears only when it is relevant") {
     HintFixture screen;
     screen.Click("###hint-got");
     CHECK(WindowRect("###hint-once").width() <= 0);
@@ -50,7 +50,7 @@ TEST_CASE("hints: one is got, and the next comes only when it is needed") {
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsText("A right click shows all"));
-    // Never two.
+    // Only one hint is shown at a time.
     screen.Play("crash S4\n");
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("It is down"));
@@ -73,7 +73,7 @@ TEST_CASE("hints: one is got, and the next comes only when it is needed") {
     CHECK(WindowRect("###hint-once").width() <= 0);
 }
 
-TEST_CASE("hints: none covers a server, an entry, a field or what it speaks of") {
+TEST_CASE("hints: none covers a server, an entry, a field or its own subject") {
     for (const Vec2 size : {Vec2{1024, 768}, {1280, 720}, {1920, 1080}}) {
         for (const char* script :
              {"run 300ms\n", "run 300ms\ncrash S4\n", "run 300ms\nput x 1\nrun 100ms\nback 3\n"}) {
@@ -98,7 +98,7 @@ TEST_CASE("hints: none covers a server, an entry, a field or what it speaks of")
     }
 }
 
-TEST_CASE("glossary: a word of the legend says what it means, in either language") {
+TEST_CASE("glossary: a term in the legend has a tooltip, in both languages") {
     for (const auto& [language, meaning] :
          {std::pair{Language::kEnglish, "AppendEntries without entries"}, {kChinese, "§3.4"}}) {
         HintFixture screen;

@@ -13,7 +13,7 @@ namespace {
 
 const Color kInk{10, 20, 30, 255};
 
-// A list that is empty but for what the test draws.
+// A draw list that contains only what the test draws.
 class TestDrawList {
   public:
     TestDrawList() : list_(ImGui::GetDrawListSharedData()) {
@@ -76,22 +76,22 @@ TEST_CASE("canvas: a dashed path stays on its path and has gaps") {
 
 TEST_CASE("canvas: turns go clockwise from twelve o'clock") {
     InFrame frame;
-    TestDrawList dialog;
-    ImguiCanvas(dialog.list(), frame.fonts).Arc({100, 100}, 50, {0, 0.25F}, {kInk, 1});
+    TestDrawList drawn;
+    ImguiCanvas(drawn.list(), frame.fonts).Arc({100, 100}, 50, {0, 0.25F}, {kInk, 1});
 
-    CHECK(dialog.Bounds().min.x > 97);
-    CHECK(dialog.Bounds().max.x > 148);
-    CHECK(dialog.Bounds().min.y < 52);
-    CHECK(dialog.Bounds().max.y < 103);
+    CHECK(drawn.Bounds().min.x > 97);
+    CHECK(drawn.Bounds().max.x > 148);
+    CHECK(drawn.Bounds().min.y < 52);
+    CHECK(drawn.Bounds().max.y < 103);
 }
 
-TEST_CASE("canvas: text stands left, centred or right of its point, its middle on the line") {
+TEST_CASE("canvas: text is aligned horizontally and centered vertically on its anchor") {
     InFrame frame;
     const auto bounds = [&](Align align) {
-        TestDrawList dialog;
-        ImguiCanvas(dialog.list(), frame.fonts)
+        TestDrawList drawn;
+        ImguiCanvas(drawn.list(), frame.fonts)
             .Text({200, 100}, "Raft", {kInk, 20, FontKind::kRegular, align});
-        return dialog.Bounds();
+        return drawn.Bounds();
     };
     CHECK(bounds(Align::kLeft).min.x >= 199);
     CHECK(bounds(Align::kRight).max.x <= 201);
@@ -101,27 +101,27 @@ TEST_CASE("canvas: text stands left, centred or right of its point, its middle o
 
 TEST_CASE("canvas: the measured width is the drawn one") {
     InFrame frame;
-    TestDrawList dialog;
-    ImguiCanvas canvas(dialog.list(), frame.fonts);
+    TestDrawList drawn;
+    ImguiCanvas canvas(drawn.list(), frame.fonts);
     const TextStyle style{kInk, 20};
     canvas.Text({0, 50}, "MMMM", style);
     CHECK(canvas.MeasureText("MMMM", style).x ==
-          doctest::Approx(dialog.Bounds().max.x).epsilon(0.1));
+          doctest::Approx(drawn.Bounds().max.x).epsilon(0.1));
     CHECK(canvas.MeasureText("MMMM", {kInk, 40}).x ==
           doctest::Approx(2 * canvas.MeasureText("MMMM", style).x).epsilon(0.05));
 }
 
-TEST_CASE("canvas: dashes follow each other through the corners of a polyline") {
+TEST_CASE("canvas: a dash pattern continues across the corners of a polyline") {
     InFrame frame;
-    TestDrawList dialog;
-    ImguiCanvas canvas(dialog.list(), frame.fonts);
+    TestDrawList drawn;
+    ImguiCanvas canvas(drawn.list(), frame.fonts);
     // Pieces of 5 in a pattern of 20 on, 20 off: the first four are all dash, the next four all
     // gap.
     std::vector<Vec2> points;
     for (int i = 0; i <= 8; ++i) points.push_back({static_cast<float>(5 * i), 10});
     canvas.Polyline(points, {kInk, 1, 20, 20});
-    CHECK(dialog.Bounds().max.x < 23);
-    CHECK(dialog.Bounds().max.x > 17);
+    CHECK(drawn.Bounds().max.x < 23);
+    CHECK(drawn.Bounds().max.x > 17);
 }
 
 }  // namespace render::imgui_canvas_test

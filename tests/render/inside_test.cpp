@@ -45,7 +45,7 @@ struct Screen : HeadlessScreen {
 
 }  // namespace
 
-TEST_CASE("inside: step by step, each stage shows what is under work") {
+TEST_CASE("inside: each stage shows what is being processed") {
     Screen screen(kAsked);
     const auto check = [&](std::initializer_list<const char*> texts) {
         screen.Show("step stage\n");
@@ -77,7 +77,7 @@ TEST_CASE("inside: what is committed is applied at its stage, and the client is 
               .ShowsTextOnStage("2: x=1"));
 }
 
-TEST_CASE("inside: a promise is held until the write is done") {
+TEST_CASE("inside: a reply is held until its write is durable") {
     Screen screen(std::string(kCustom) + "timeout S2\npersist S2\ndeliver RequestVote S2 -> S1\n",
                   0);
     for (const char* text : {"held until the disk is done", "RequestVoteReply",
@@ -111,7 +111,7 @@ TEST_CASE("inside: crashed, paused, idle, and a learner") {
     CHECK(Screen("cluster 2 learners 1\n", 2).ShowsTextOnStage("Learner, knows no leader"));
 }
 
-TEST_CASE("inside: every button's command is done by the cluster") {
+TEST_CASE("inside: every button's command succeeds") {
     Screen screen(kAsked);
     for (int stage = 0; stage < 7; ++stage) {
         screen.Show("step stage\n");
@@ -125,13 +125,13 @@ TEST_CASE("inside: every button's command is done by the cluster") {
     }
 }
 
-TEST_CASE("inside: nothing is due where all is by hand") {
+TEST_CASE("inside: nothing is due in manual mode") {
     Screen screen(kCustom);
     CHECK(screen.ClickButton("###inside-action-0").empty());
     CHECK(screen.ShowsTextOnStage("Nothing is due"));
 }
 
-TEST_CASE("inside: no words lie on others, and the buttons are there, whatever its size") {
+TEST_CASE("inside: no text overlaps and the buttons are visible, at any size") {
     for (const Vec2 size : {Vec2{800, 600}, Vec2{1280, 720}, Vec2{1600, 900}, Vec2{1920, 1080}}) {
         for (const ViewKind on_stage : {ViewById("inside"), ViewById("ring")}) {
             HeadlessScreen screen(size);

@@ -78,14 +78,14 @@ TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     CHECK_FALSE(screen.ShowsText("was 0"));
 }
 
-TEST_CASE("inspector: the disk of a server that stands still can be edited from here") {
+TEST_CASE("inspector: the disk of a paused server can be edited from here") {
     HeadlessScreen screen;
     Look(screen, "cluster 3\npause S3\n", {TargetKind::kServer, 2, 0});
     ClickItem(screen, screen.Layout().inspector, {"###edit-disk"});
     CHECK(screen.ui.editing == std::optional<Slot>(2));
 }
 
-TEST_CASE("hint: what is under the pointer is told beside it, once the pointer stays") {
+TEST_CASE("tooltip: appears when the pointer rests on an object") {
     HeadlessScreen screen;
     screen.Play("crash S4\n");
     screen.Frame();
@@ -97,7 +97,7 @@ TEST_CASE("hint: what is under the pointer is told beside it, once the pointer s
     CHECK(screen.ShowsText("only its disk is left"));
 }
 
-TEST_CASE("hint: it goes when it has been read, at a click, and when a sheet opens") {
+TEST_CASE("tooltip: closes after a timeout, on a click, and when a dialog opens") {
     HeadlessScreen screen;
     screen.Play("crash S4\n");
     screen.Frame();

@@ -13,13 +13,13 @@ namespace {
 
 using Intents = std::vector<Intent>;
 
-Intents ClickInSheet(HeadlessScreen& screen, const char* id) {
+Intents ClickInDialog(HeadlessScreen& screen, const char* id) {
     return ClickItem(screen, WindowRect("###work-sheet"), {id});
 }
 
 }  // namespace
 
-TEST_CASE("work: random runs say how many were done, and what they found") {
+TEST_CASE("job dialog: the fuzzer shows its progress and its result") {
     HeadlessScreen screen;
     FuzzProgress runs{.all = 2000, .done = 812, .events = 1'100'000};
     screen.app_state.fuzz_progress = &runs;
@@ -27,12 +27,12 @@ TEST_CASE("work: random runs say how many were done, and what they found") {
     screen.Frame();
     CHECK(screen.ShowsText("Checking random runs"));
     CHECK(screen.ShowsText("812 of 2,000 runs, 1,100,000 events"));
-    CHECK(ClickInSheet(screen, "###end-work") == Intents{CancelJob{}});
+    CHECK(ClickInDialog(screen, "###end-work") == Intents{CancelJob{}});
 
     runs.failure = "Log Matching";
     screen.Frame();
     CHECK(screen.ShowsText("Run 812 found: Log Matching."));
-    CHECK(ClickInSheet(screen, "###open-found") == Intents{OpenFailingRun{}});
+    CHECK(ClickInDialog(screen, "###open-found") == Intents{OpenFailingRun{}});
     runs = {.all = 2000, .done = 2000, .events = 7};
     screen.Frame();
     CHECK(screen.ShowsText("2,000 runs, 7 events: nothing that Raft rules out."));
@@ -41,7 +41,7 @@ TEST_CASE("work: random runs say how many were done, and what they found") {
     CHECK(screen.ShowsText("Stopped after 9 runs: nothing found so far."));
 }
 
-TEST_CASE("work: Escape ends it, and no key acts through its sheet") {
+TEST_CASE("job dialog: Escape cancels the job, and other shortcuts are blocked") {
     HeadlessScreen screen;
     screen.app_state.at_work = &screen.history.cluster();
     screen.Frame();

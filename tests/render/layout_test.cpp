@@ -33,12 +33,12 @@ TEST_CASE("layout: panels tile the window without overlap") {
         for (const std::size_t servers : {1U, 1U, 5U, 5U, 9U, 9U, 51U, 51U}) {
             CAPTURE(window.x);
             CAPTURE(servers);
-            LayoutOptions wishes;
-            wishes.servers = servers;
-            wishes.timeline = std::exchange(with_timeline, !with_timeline);
-            const ScreenLayout layout = LayOutScreen(window, wishes);
+            LayoutOptions options;
+            options.servers = servers;
+            options.timeline = std::exchange(with_timeline, !with_timeline);
+            const ScreenLayout layout = LayOutScreen(window, options);
             const std::vector<Rect> panels = PanelsOf(layout);
-            CHECK(panels.size() == (wishes.timeline ? 7 : 6));
+            CHECK(panels.size() == (options.timeline ? 7 : 6));
             float area = 0;
             for (std::size_t i = 0; i < panels.size(); ++i) {
                 CHECK(panels[i].width() > 0);
@@ -55,7 +55,7 @@ TEST_CASE("layout: panels tile the window without overlap") {
     }
 }
 
-TEST_CASE("layout: the ring keeps a third of the height, and its letters their size") {
+TEST_CASE("layout: the ring keeps a third of the height, and a readable font size") {
     constexpr std::array<Vec2, 9> kAll{Vec2{1024, 768},  Vec2{1280, 720},  Vec2{1280, 800},
                                        Vec2{1366, 768},  Vec2{1600, 900},  Vec2{1920, 1080},
                                        Vec2{1920, 1200}, Vec2{2560, 1440}, Vec2{3840, 2160}};
@@ -64,16 +64,16 @@ TEST_CASE("layout: the ring keeps a third of the height, and its letters their s
             for (const ThemeKind kind : {ThemeKind::kLight, ThemeKind::kProjector}) {
                 for (unsigned panels = 0; panels < 64; ++panels) {
                     const Theme theme = ThemeWithin(window, kind, SuggestedScale(window) * factor);
-                    LayoutOptions wishes{.scale = theme.scale};
+                    LayoutOptions options{.scale = theme.scale};
                     const auto on = [&](unsigned bit) { return (panels >> bit & 1U) != 0; };
-                    wishes.far = kind == ThemeKind::kProjector;
-                    wishes.legend = on(0);
-                    wishes.timeline = on(1);
-                    wishes.story = on(2);
-                    wishes.dock = wishes.inspector = on(3);
-                    wishes.caption = on(4);
-                    wishes.alone = on(5);
-                    const ScreenLayout layout = LayOutScreen(window, wishes);
+                    options.far = kind == ThemeKind::kProjector;
+                    options.legend = on(0);
+                    options.timeline = on(1);
+                    options.story = on(2);
+                    options.dock = options.inspector = on(3);
+                    options.caption = on(4);
+                    options.alone = on(5);
+                    const ScreenLayout layout = LayOutScreen(window, options);
                     INFO(window.x, " ", factor, " ", static_cast<int>(kind), " ", panels);
                     CHECK(layout.ring.height() >= window.y / 3);
                     if (kind != ThemeKind::kProjector || factor != 1) continue;
@@ -86,7 +86,7 @@ TEST_CASE("layout: the ring keeps a third of the height, and its letters their s
     }
 }
 
-TEST_CASE("layout: everything grows with the scale, and widths dragged too far are held back") {
+TEST_CASE("layout: everything grows with the scale, and panel widths are clamped") {
     LayoutOptions twice;
     twice.scale = 2;
     const ScreenLayout large = LayOutScreen({2560, 1440}, twice);
@@ -104,12 +104,12 @@ TEST_CASE("layout: everything grows with the scale, and widths dragged too far a
     CHECK(LayOutScreen({1280, 720}, bare).ring.height() > usual.ring.height());
 }
 
-TEST_CASE("layout: the timeline grows with the window, and its edge is held back") {
+TEST_CASE("layout: the timeline grows with the window, and its height is clamped") {
     const auto height = [](Vec2 window, float wish) {
-        LayoutOptions wishes;
-        wishes.scale = SuggestedScale(window);
-        wishes.timeline_height = wish;
-        return LayOutScreen(window, wishes).timeline.height();
+        LayoutOptions options;
+        options.scale = SuggestedScale(window);
+        options.timeline_height = wish;
+        return LayOutScreen(window, options).timeline.height();
     };
     CHECK(height({1280, 720}, 0) == doctest::Approx(150).epsilon(0.05));
     CHECK(height({1600, 900}, 0) == doctest::Approx(235).epsilon(0.06));

@@ -49,7 +49,7 @@ const Intents kBack{NarratorRequest{Wish::kBack}};
 
 }  // namespace
 
-TEST_CASE("lesson: every key of a reader or a remote goes on, or back") {
+TEST_CASE("lesson: keyboard and presenter keys go forward and back") {
     Lesson lesson(State::kWaits);
     for (const ImGuiKey key :
          {ImGuiKey_Space, ImGuiKey_RightArrow, ImGuiKey_PageDown, ImGuiKey_Enter}) {
@@ -59,7 +59,7 @@ TEST_CASE("lesson: every key of a reader or a remote goes on, or back") {
         CHECK(lesson.Press(key) == kBack);
     }
     CHECK(ClickItem(lesson, kScreen, {"###tell-on"}) == kOn);
-    // Where nothing is told, they are the clock's again.
+    // Without a narration, these keys control playback again.
     lesson.app_state.narration = {};
     CHECK(lesson.Press(ImGuiKey_Space) == Intents{Play{}});
 }
@@ -82,7 +82,7 @@ TEST_CASE("lesson: an answer is a digit, a click on it, or a click on a server")
     CHECK(clicked == Intents{Select{{TargetKind::kServer, 0, 0}}});
 }
 
-TEST_CASE("lesson: a digit chooses the answer that says it") {
+TEST_CASE("lesson: a digit selects the answer that contains it") {
     Lesson lesson(State::kAsks);
     const auto answers = [&](const std::vector<const char*>& texts) {
         lesson.app_state.narration.choices.clear();
@@ -117,7 +117,7 @@ TEST_CASE("lesson: on a phone the answers leave the button below them free") {
     CHECK(FindItem(phone, upper_edge, {"###tell-on"}));
 }
 
-TEST_CASE("lesson: a setting that a task offers is tried alone") {
+TEST_CASE("lesson: choosing a task's option restarts the task with that option") {
     Lesson lesson(State::kTask);
     const raft::sim::SetOption noop{.name = raft::sim::OptionName::kNoop, .on = true};
     lesson.app_state.narration.choices = {
@@ -136,7 +136,7 @@ TEST_CASE("lesson: a closed vote can still be answered") {
     CHECK(ClickItem(lesson, kScreen, {"###choice-2"}) == Intents{GiveAnswer{1}});
 }
 
-TEST_CASE("lesson: in a task one sees whether time stands, and lets it run") {
+TEST_CASE("lesson: a task has a button that shows and toggles playback") {
     Lesson lesson(State::kTask);
     CHECK(ClickItem(lesson, kScreen, {"###tell-clock"}) == Intents{Play{}});
     lesson.app_state.playing = true;
@@ -144,7 +144,7 @@ TEST_CASE("lesson: in a task one sees whether time stands, and lets it run") {
     CHECK(lesson.ShowsText("Hold the clock"));
 }
 
-TEST_CASE("lesson: only what has been spoken of is there") {
+TEST_CASE("lesson: only the parts that have been introduced are shown") {
     Lesson lesson(State::kWaits);
     CHECK(lesson.ShowsText("S1 is the leader."));
     CHECK_FALSE(lesson.ShowsText("term 1"));
@@ -154,7 +154,7 @@ TEST_CASE("lesson: only what has been spoken of is there") {
     CHECK(lesson.ShowsText("term 1"));
 }
 
-TEST_CASE("lesson: a client that read what nobody wrote was told: none") {
+TEST_CASE("lesson: a read of an absent key shows \"none\"") {
     Lesson lesson(State::kWaits);
     lesson.app_state.narration.parts->push_back(Part::kClients);
     lesson.Play("get x from S1 as C1\nrun 100ms\n");
@@ -162,7 +162,7 @@ TEST_CASE("lesson: a client that read what nobody wrote was told: none") {
     CHECK(lesson.ShowsText("none"));
 }
 
-TEST_CASE("lesson: in a task a click on a server offers the few things that a lesson needs") {
+TEST_CASE("lesson: in a task, a server's context menu is reduced") {
     Lesson lesson(State::kTask);
     lesson.ui.menu_target = {TargetKind::kServer, 0, 0};
     lesson.ui.menu_at = {300, 60};
@@ -171,7 +171,7 @@ TEST_CASE("lesson: in a task a click on a server offers the few things that a le
     CHECK_FALSE(lesson.ShowsText("snapshot"));
     CHECK_FALSE(lesson.ShowsText("learner"));
     CHECK_FALSE(lesson.ShowsText("Slow disk"));
-    // But what the author's way does is there.
+    // It does include the commands of the author's solution.
     lesson.app_state.narration.way = {raft::sim::SetServerFsync{}};
     lesson.Show();
     CHECK(lesson.ShowsText("Slow disk"));
@@ -191,11 +191,11 @@ TEST_CASE("lesson: however many texts there are, they end above the button") {
         return at->box;
     };
     constexpr float kHalfButton = 23;
-    // The one of "Continue".
+    // The first letter of "Continue".
     CHECK(find('Z').max.y < find('C').center().y - kHalfButton);
 }
 
-TEST_CASE("lesson: words of Raft are found in its sentences, in either language") {
+TEST_CASE("lesson: glossary terms are found in its texts, in both languages") {
     const auto words = [](std::string_view text) {
         std::vector<std::string> found;
         for (const WordSpan& position : GlossaryWordsIn(text)) {

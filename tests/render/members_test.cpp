@@ -35,7 +35,7 @@ TEST_CASE("members: one quorum counts who stores the newest entry") {
     CHECK(screen.ShowsText("2 of 3 · majority"));
 }
 
-TEST_CASE("members: while it stands, the votes for a candidate are counted") {
+TEST_CASE("members: during an election, the candidate's votes are counted") {
     HeadlessScreen screen;
     Show(screen,
          "cluster 5\nset election-timeout 20s..30s\nrun 10ms\nisolate S1\ntimeout S1\nrun 50ms\n");
@@ -43,7 +43,7 @@ TEST_CASE("members: while it stands, the votes for a candidate are counted") {
     CHECK(screen.ShowsText("1 of 5 · 2 more"));
 }
 
-TEST_CASE("members: while joint two majorities are counted, each on its own") {
+TEST_CASE("members: a joint configuration shows two separate majorities") {
     HeadlessScreen screen;
     Show(screen, kJoint);
     CHECK(screen.ShowsText("not committed"));
@@ -72,7 +72,7 @@ TEST_CASE("members: a transfer is under way") {
     CHECK(goes.ShowsText("Leadership goes to S3"));
 }
 
-TEST_CASE("members: a removed server that does not know it, and what keeps it quiet") {
+TEST_CASE("members: a server that does not know of its removal is pointed out") {
     const std::string start =
         "set election-timeout 20s..30s\nset membership single\ntimeout S1\n"
         "run until leader S1\nrun 200ms\nisolate S4\nremove S4\nrun 500ms\n";
@@ -83,7 +83,7 @@ TEST_CASE("members: a removed server that does not know it, and what keeps it qu
     }
 }
 
-TEST_CASE("members: a click on a server selects it and says what can be done with it") {
+TEST_CASE("members: a click on a server selects it and opens its context menu") {
     HeadlessScreen screen;
     Show(screen, kLed);
     ClickItem(screen, screen.Layout().stage, {"###token-S2"});

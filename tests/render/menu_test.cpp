@@ -23,7 +23,7 @@ void Open(HeadlessScreen& screen, const Target& target) {
     screen.Frame();
 }
 
-// What the row does that so many presses of the arrow key lead to.
+// Returns the intents of the item that `row` presses of the down arrow select.
 std::vector<Intent> Choose(HeadlessScreen& screen, const Target& target, std::size_t row) {
     Open(screen, target);
     REQUIRE(screen.ui.menu_shown);
@@ -33,13 +33,13 @@ std::vector<Intent> Choose(HeadlessScreen& screen, const Target& target, std::si
     return intents;
 }
 
-// What each row does that can be chosen.
+// Returns the intent of every enabled item.
 std::vector<Intent> AllOf(HeadlessScreen& screen, const Target& target) {
     std::vector<Intent> all;
     for (std::size_t row = 1;; ++row) {
         const auto intents = Choose(screen, target, row);
         REQUIRE(intents.size() == 1);
-        // Behind the last row comes the first one.
+        // The selection wraps around.
         if (!all.empty() && intents[0] == all[0]) return all;
         all.push_back(intents[0]);
     }
@@ -55,7 +55,7 @@ constexpr Target Server(std::uint64_t slot) {
 
 }  // namespace
 
-TEST_CASE("menu: every row does what the cluster accepts") {
+TEST_CASE("menu: every item's command succeeds") {
     HeadlessScreen screen;
     screen.Play("set latency 10ms\nrun until leader\ncrash S4\nrun 3ms\n");
     const raft::sim::Cluster& cluster = screen.history.cluster();
@@ -66,7 +66,7 @@ TEST_CASE("menu: every row does what the cluster accepts") {
          {Server(0), Server(3), Server(4), Target{TargetKind::kLink, 0, 1},
           Target{TargetKind::kMessage, message, 0}, Target{TargetKind::kRing, 0, 0}}) {
         for (const Intent& intent : AllOf(screen, target)) {
-            // Some open a sheet instead.
+            // Some items open a dialog instead.
             const auto* command = std::get_if<raft::sim::Command>(&intent);
             if (command == nullptr) continue;
             commands += 1;
@@ -102,7 +102,7 @@ TEST_CASE("menu: in every state it offers only what can be done") {
     }
 }
 
-TEST_CASE("menu: who does not run is not asked to do anything") {
+TEST_CASE("menu: a crashed or paused server has its other actions disabled") {
     HeadlessScreen screen;
     screen.Play(
         "cluster 3 learners 1\ntimeout S1\nrun until leader S1\nrun 100ms\ncrash S2\n"
@@ -138,7 +138,7 @@ TEST_CASE("menu: it offers to change the members and to hand over, if a leader c
     CHECK_FALSE(Offers(outside, raft::sim::TransferLeadershipCommand{NodeAt(3)}));
 }
 
-TEST_CASE("menu: a row says why it cannot be chosen now, and a click on it does nothing") {
+TEST_CASE("menu: a disabled item shows its reason and ignores clicks") {
     HeadlessScreen screen;
     screen.Play("cluster 3\nset clock manual\n");
     Open(screen, Server(1));
@@ -152,7 +152,7 @@ TEST_CASE("menu: a row says why it cannot be chosen now, and a click on it does 
           std::vector<Intent>{raft::sim::Command(raft::sim::Crash{NodeAt(1)})});
 }
 
-TEST_CASE("menu: the cluster's takes in a new server, and sets the whole network by sliders") {
+TEST_CASE("menu: the cluster menu adds a server and has sliders for the network") {
     HeadlessScreen screen;
     screen.Play("cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\n");
     const Target ring{TargetKind::kRing, 0, 0};

@@ -37,7 +37,7 @@ Intents Command(const char* line) {
 
 }  // namespace
 
-TEST_CASE("palette: a whole command comes first, runs as it was typed, and is remembered") {
+TEST_CASE("palette: a complete command is listed first, runs as typed, and is remembered") {
     OpenPalette palette("crash s3");
     CHECK(palette.ShowsText("crash S3"));
     CHECK(palette.Enter() == Intents{RunCommandText{"crash s3"}});
@@ -47,7 +47,7 @@ TEST_CASE("palette: a whole command comes first, runs as it was typed, and is re
     CHECK(palette.Enter() == Intents{RunCommandText{"crash s3"}});
 }
 
-TEST_CASE("palette: a word of Raft is found, and explained") {
+TEST_CASE("palette: a glossary term is found and explained") {
     OpenPalette palette("quorum");
     CHECK(palette.ShowsText("Any two quorums have a server in common"));
     CHECK(palette.Enter().empty());
@@ -59,18 +59,18 @@ TEST_CASE("palette: a word of Raft is found, and explained") {
     CHECK(palette.ShowsText("votedFor"));
 }
 
-TEST_CASE("palette: Tab, or Enter on what is not whole yet, completes it and leaves it open") {
+TEST_CASE("palette: Tab, or Enter on an incomplete command, completes it") {
     for (const ImGuiKey key : {ImGuiKey_Tab, ImGuiKey_Enter}) {
         OpenPalette palette("parti");
         CHECK(palette.Press(key).empty());
         CHECK(palette.ui.palette_open);
-        // One types on behind it.
+        // Typing continues after the completion.
         palette.Type("{S1 S2} {S3 S4 S5}");
         CHECK(palette.Enter() == Intents{RunCommandText{"partition {S1 S2} {S3 S4 S5}"}});
     }
 }
 
-TEST_CASE("palette: arrows choose, round and round") {
+TEST_CASE("palette: the arrow keys move the selection and wrap around") {
     OpenPalette palette("figure");
     palette.Press(ImGuiKey_DownArrow);
     palette.Press(ImGuiKey_UpArrow);
@@ -83,7 +83,7 @@ TEST_CASE("palette: servers, bookmarks, branches and scenarios are places to go 
     CHECK(OpenPalette("main").Enter() == Command("switch main"));
 }
 
-TEST_CASE("palette: what is no command stays there and says why, in the language") {
+TEST_CASE("palette: invalid input stays, with a translated error") {
     OpenPalette palette("crash S9");
     CHECK(palette.ShowsText("no server S9"));
     CHECK(palette.Enter().empty());
@@ -93,7 +93,7 @@ TEST_CASE("palette: what is no command stays there and says why, in the language
     CHECK_FALSE(palette.ShowsText("no server S9"));
 }
 
-TEST_CASE("palette: a question opens what answers it") {
+TEST_CASE("palette: a query opens the view that answers it") {
     {
         OpenPalette palette("compare main");
         CHECK(palette.ShowsText("how they differ now"));
@@ -117,7 +117,7 @@ TEST_CASE("palette: a question opens what answers it") {
     CHECK(OpenPalette("compare nobody").ShowsText("no branch nobody"));
 }
 
-TEST_CASE("palette: help explains a command, which is written next") {
+TEST_CASE("palette: help explains a command, and Enter inserts it") {
     OpenPalette palette("help part");
     CHECK(palette.ShowsText("Lets the servers of each side reach one another, and nobody else."));
     palette.Press(ImGuiKey_Enter);
@@ -126,7 +126,7 @@ TEST_CASE("palette: help explains a command, which is written next") {
     CHECK(palette.Enter() == Intents{RunCommandText{"partition {S1 S2} {S3 S4 S5}"}});
 }
 
-TEST_CASE("palette: what would do nothing is not offered, and says so") {
+TEST_CASE("palette: commands that would do nothing here are not offered") {
     CHECK(OpenPalette("choice \"Yes\" right").ShowsText("\"choice\" is for scripts"));
     CHECK(OpenPalette("state S1").ShowsText("for raftarium drive alone"));
     OpenPalette palette("choi");
@@ -146,7 +146,8 @@ TEST_CASE("command line: questions are answered there, too") {
         return screen.Press(ImGuiKey_Enter);
     };
     CHECK(type("compare main") == Intents{CompareBranches{"", "main"}});
-    CHECK(type("crash S9") == Intents{RunCommandText{"crash S9"}});  // The program says why not.
+    // The session reports the error.
+    CHECK(type("crash S9") == Intents{RunCommandText{"crash S9"}});
     CHECK(type("compare nobody").empty());
     CHECK(screen.ui.told == "column 9: no branch nobody; branches lists them");
     CHECK(type("help crash") == Intents{Explain{"help crash"}});
@@ -165,7 +166,7 @@ TEST_CASE("palette: Escape closes it and does nothing else; no key acts through 
     CHECK(palette.ui.selected.kind == TargetKind::kServer);
 }
 
-TEST_CASE("palette: a click does a row, and the sheet fits the smallest window") {
+TEST_CASE("palette: a click runs an item, and the dialog fits the smallest window") {
     OpenPalette palette("crash S1", kMinWindowSize);
     const Rect dialog = WindowRect("###palette");
     CHECK(dialog.min.x >= 0);
@@ -177,7 +178,7 @@ TEST_CASE("palette: a click does a row, and the sheet fits the smallest window")
     CHECK_FALSE(palette.ui.palette_open);
 }
 
-TEST_CASE("match: beginnings of words fit best, scattered letters least, all words must fit") {
+TEST_CASE("match: word prefixes score highest and subsequences lowest; all words must match") {
     CHECK(MatchScore("crash", "Crash the server", "") >
           MatchScore("server", "Crash the server", ""));
     CHECK(MatchScore("server", "Crash the server", "") >

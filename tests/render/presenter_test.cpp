@@ -16,7 +16,7 @@ void Frames(HeadlessScreen& screen, int count) {
 
 }  // namespace
 
-TEST_CASE("caption: the last turning point in large letters, which cost no more pictures") {
+TEST_CASE("caption: shows the last major event, without requesting more frames") {
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");
     screen.ui.story_open = false;
@@ -29,7 +29,7 @@ TEST_CASE("caption: the last turning point in large letters, which cost no more 
     CHECK_FALSE(screen.ui.wants_frame);
 }
 
-TEST_CASE("trail: it follows the pointer, fades, and then the screen may sleep") {
+TEST_CASE("trail: follows the pointer, fades, and then stops requesting frames") {
     HeadlessScreen screen;
     screen.ui.trail_open = true;
     Frames(screen, 2);
@@ -52,7 +52,7 @@ TEST_CASE("trail: it follows the pointer, fades, and then the screen may sleep")
     CHECK_FALSE(screen.ui.wants_frame);
 }
 
-TEST_CASE("alone: the hint how to get back stays for some seconds") {
+TEST_CASE("stage only: the hint about leaving the mode stays for a few seconds") {
     HeadlessScreen screen;
     screen.ui.alone = true;
     Frames(screen, 3);

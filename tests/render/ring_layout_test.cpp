@@ -19,17 +19,17 @@ namespace {
 constexpr Rect kStage{{240, 92}, {820, 440}};
 
 RingLayout Arranged(Arrangement arrangement, std::size_t servers, const Rect& area = kStage) {
-    RingOptions wishes;
-    wishes.arrangement = arrangement;
-    return LayOutRing(area, servers, 1, wishes);
+    RingOptions options;
+    options.arrangement = arrangement;
+    return LayOutRing(area, servers, 1, options);
 }
 
-// Not by hand: there anybody may put anything anywhere.
+// Excludes the custom arrangement, in which the user may place servers anywhere.
 constexpr Arrangement kFixed[]{Arrangement::kRing, Arrangement::kLine, Arrangement::kSites};
 
 }  // namespace
 
-TEST_CASE("arrangement: servers stand on the stage and apart, however many there are") {
+TEST_CASE("arrangement: any number of servers fit the stage without overlap") {
     const Rect dock{{800, 100}, {1250, 330}};
     const Rect compact{{20, 90}, {320, 340}};
     for (const Rect& area : {kStage, dock, compact}) {
@@ -61,7 +61,7 @@ TEST_CASE("arrangement: 51 servers fill a wide stage, so that discs can be told 
     CHECK(Arranged(Arrangement::kRing, 15).node_radius > 20);
 }
 
-TEST_CASE("line: links go round the servers between, and messages go with them") {
+TEST_CASE("line: links and messages curve around the servers in between") {
     const RingLayout line = Arranged(Arrangement::kLine, 5);
     for (Slot i = 1; i < 5; ++i) CHECK(line.nodes[i].y == doctest::Approx(line.nodes[0].y));
     CHECK(LinkOf(line, 0, 1).bend == 0);
@@ -81,7 +81,7 @@ TEST_CASE("line: links go round the servers between, and messages go with them")
             }
         }
     }
-    // Of different heights, so that none lies on another.
+    // The arcs have different heights, so that they do not overlap.
     CHECK(LinkOf(line, 0, 2).bend != doctest::Approx(LinkOf(line, 0, 4).bend));
 }
 
@@ -96,7 +96,7 @@ TEST_CASE("line: a cut across arcs cuts them") {
     CHECK_FALSE(cuts(1, 2));
 }
 
-TEST_CASE("sites: two halves, and when the network is in two parts these are the sites") {
+TEST_CASE("sites: servers form two halves, which follow a two-way partition") {
     const RingLayout halves = Arranged(Arrangement::kSites, 5);
     const float middle = kStage.center().x;
     for (Slot i = 0; i < 5; ++i) CHECK((halves.nodes[i].x < middle) == (i < 3));
@@ -104,46 +104,46 @@ TEST_CASE("sites: two halves, and when the network is in two parts these are the
     CHECK_FALSE(halves.sites[0].Overlaps(halves.sites[1]));
 
     const std::vector<std::size_t> parts{0, 1, 0, 1, 0};
-    RingOptions wishes;
-    wishes.arrangement = Arrangement::kSites;
-    wishes.parts = parts;
-    const RingLayout parted = LayOutRing(kStage, 5, 1, wishes);
+    RingOptions options;
+    options.arrangement = Arrangement::kSites;
+    options.parts = parts;
+    const RingLayout parted = LayOutRing(kStage, 5, 1, options);
     for (Slot i = 0; i < 5; ++i) CHECK((parted.nodes[i].x < middle) == (parts[i] == 0));
 }
 
-TEST_CASE("by hand: servers stand where they were put, in any size of stage, never beyond it") {
+TEST_CASE("custom arrangement: servers stay where they were put, within the stage") {
     const RingLayout ring = Arranged(Arrangement::kRing, 3);
     const Vec2 to{400, 250};
     const std::vector<Vec2> places = ManualPositions(ring, 1, to);
     REQUIRE(places.size() == 3);
-    RingOptions wishes;
-    wishes.arrangement = Arrangement::kCustom;
-    wishes.places = places;
-    const RingLayout moved = LayOutRing(kStage, 3, 1, wishes);
+    RingOptions options;
+    options.arrangement = Arrangement::kCustom;
+    options.places = places;
+    const RingLayout moved = LayOutRing(kStage, 3, 1, options);
     CHECK(Distance(moved.nodes[1], to) < 1);
     CHECK(Distance(moved.nodes[0], ring.nodes[0]) < 1);
 
     const std::vector<Vec2> wild{{-3, 0.5F}, {9, 9}, {0.5F, -1}};
-    wishes.places = wild;
-    for (const Vec2 node : LayOutRing(kStage, 3, 1, wishes).nodes) CHECK(kStage.Contains(node));
-    // Places of fewer servers than there are leave the others where they were.
-    wishes.places = std::span(places).first(1);
-    CHECK(LayOutRing(kStage, 3, 1, wishes).nodes.size() == 3);
+    options.places = wild;
+    for (const Vec2 node : LayOutRing(kStage, 3, 1, options).nodes) CHECK(kStage.Contains(node));
+    // A list with fewer positions than servers is accepted.
+    options.places = std::span(places).first(1);
+    CHECK(LayOutRing(kStage, 3, 1, options).nodes.size() == 3);
 }
 
-TEST_CASE("by hand: a server on a link makes the link go round it") {
+TEST_CASE("custom arrangement: a link curves around a server that lies on it") {
     const RingLayout ring = Arranged(Arrangement::kRing, 3);
     const std::vector<Vec2> places =
         ManualPositions(ring, 2, Lerp(ring.nodes[0], ring.nodes[1], 0.5F));
-    RingOptions wishes;
-    wishes.arrangement = Arrangement::kCustom;
-    wishes.places = places;
-    const RingLayout moved = LayOutRing(kStage, 3, 1, wishes);
+    RingOptions options;
+    options.arrangement = Arrangement::kCustom;
+    options.places = places;
+    const RingLayout moved = LayOutRing(kStage, 3, 1, options);
     CHECK(LinkOf(moved, 0, 1).bend != 0);
     CHECK(LinkOf(moved, 0, 2).bend == 0);
 }
 
-TEST_CASE("lane: a bent way begins and ends at the discs, and both directions pass each other") {
+TEST_CASE("lane: a curved lane joins the two discs, apart from the opposite lane") {
     const RingLayout line = Arranged(Arrangement::kLine, 3);
     const Lane there = LaneOf(line, 0, 2);
     const Lane back = LaneOf(line, 2, 0);
@@ -154,14 +154,14 @@ TEST_CASE("lane: a bent way begins and ends at the discs, and both directions pa
     CHECK(DirectionOn(there, 0.9F).y > 0);
 }
 
-TEST_CASE("ring: S1 stands at the top, the others clockwise, none touches another or the edge") {
+TEST_CASE("ring: S1 is at the top, the others follow clockwise, and none overlap") {
     for (const Vec2 window : std::array{kMinWindowSize, Vec2{1280, 720}, Vec2{2560, 1440}}) {
         for (std::size_t servers = 1; servers <= 51; ++servers) {
             CAPTURE(window.x);
             CAPTURE(servers);
-            LayoutOptions wishes;
-            wishes.servers = servers;
-            const Rect area = LayOutScreen(window, wishes).ring;
+            LayoutOptions options;
+            options.servers = servers;
+            const Rect area = LayOutScreen(window, options).ring;
             const RingLayout ring = LayOutRing(area, servers, 1);
             REQUIRE(ring.nodes.size() == servers);
             CHECK(ring.node_radius > 5);
@@ -224,7 +224,7 @@ TEST_CASE("lane: progress moves a message steadily forwards") {
     CHECK(before == doctest::Approx(Distance(lane.from, lane.to)));
 }
 
-TEST_CASE("lane: who is outside sends from beyond the ring, for every server") {
+TEST_CASE("lane: an external sender is drawn outside the ring") {
     const Rect area = LayOutScreen({1280, 720}, {}).ring;
     const RingLayout ring = LayOutRing(area, 5, 1);
     for (Slot to = 0; to < 5; ++to) {
@@ -240,8 +240,7 @@ TEST_CASE("lane: a lone server's clients are outside it, too") {
     CHECK(Distance(LaneOf(ring, kOutside, 0).from, ring.nodes[0]) > ring.node_radius);
 }
 
-TEST_CASE(
-    "partition: one line less than there are parts, and one for each run of a scattered one") {
+TEST_CASE("partition: the number of dividing lines depends on the groups around the ring") {
     const RingLayout ring = LayOutRing({{0, 0}, {600, 600}}, 5, 1);
     using Parts = std::vector<std::size_t>;
     CHECK(PartitionLines(ring, Parts{}).empty());
@@ -251,17 +250,17 @@ TEST_CASE(
     CHECK(PartitionLines(ring, Parts{1, 0, 1, 0, 0}).size() == 2);
 }
 
-TEST_CASE("caption: the stage leaves it room, and has less itself") {
-    LayoutOptions wishes;
-    const ScreenLayout before = LayOutScreen({1280, 720}, wishes);
-    wishes.caption = true;
-    const ScreenLayout with = LayOutScreen({1280, 720}, wishes);
+TEST_CASE("caption: the stage shrinks to make room for it") {
+    LayoutOptions options;
+    const ScreenLayout before = LayOutScreen({1280, 720}, options);
+    options.caption = true;
+    const ScreenLayout with = LayOutScreen({1280, 720}, options);
     CHECK(before.caption.height() == 0);
     CHECK(with.caption.height() > 50);
     CHECK_FALSE(with.caption.Overlaps(with.stage));
     CHECK(with.ring.max.y <= with.caption.min.y);
-    wishes.alone = true;
-    CHECK(LayOutScreen({1280, 720}, wishes).caption.max.y == doctest::Approx(720));
+    options.alone = true;
+    CHECK(LayOutScreen({1280, 720}, options).caption.max.y == doctest::Approx(720));
 }
 
 }  // namespace render::ring_layout_test

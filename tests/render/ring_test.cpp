@@ -13,7 +13,7 @@ namespace render::ring_test {
 
 namespace {
 
-// S1 asks the others for their votes: the questions have 0.4 of their way behind them.
+// S1's vote requests have traveled 40% of the way.
 constexpr const char* kVoting = "set latency 10ms\ntimeout S1\nrun 5ms\n";
 constexpr const char* kSplit = "partition {S1 S2} {S3 S4 S5}\n";
 const Theme kTheme = MakeTheme(ThemeKind::kLight);
@@ -38,7 +38,7 @@ Vec2 QuestionTo(const HeadlessScreen& screen, Slot other) {
     return PositionOn(LaneOf(screen.Ring(), 0, other), 0.4F);
 }
 
-// Presses there, drags and keeps the button down.
+// Drags from `from` to `to` without releasing the button.
 void Hold(HeadlessScreen& screen, Vec2 from, Vec2 to) {
     screen.MoveTo(from);
     screen.Frame();
@@ -86,7 +86,7 @@ TEST_CASE("ring: a line dragged across links cuts them, but not those already cu
     CHECK_FALSE(screen.ui.cut.has_value());
 }
 
-TEST_CASE("ring: dragging a server moves it by hand, without a command, and there is a way back") {
+TEST_CASE("ring: dragging a server changes the layout, not the cluster, and can be reset") {
     HeadlessScreen screen;
     Show(screen, "");
     const RingLayout ring = screen.Ring();
@@ -132,7 +132,7 @@ TEST_CASE("ring: the last server to leave a part ends the partition") {
     CHECK(commands[3] == "heal S1 S5");
 }
 
-TEST_CASE("ring: a message pulled off its way is dropped, one pulled along it is not") {
+TEST_CASE("ring: dragging a message off its lane drops it; dragging along it does not") {
     HeadlessScreen screen;
     Show(screen, kVoting);
     const Vec2 at = QuestionTo(screen, 2);
@@ -148,7 +148,7 @@ TEST_CASE("ring: a message pulled off its way is dropped, one pulled along it is
     CHECK(screen.ui.arrangement == Arrangement::kRing);
 }
 
-TEST_CASE("ring: a message that arrives in the hand is let go of") {
+TEST_CASE("ring: a drag ends when the dragged message arrives") {
     HeadlessScreen screen;
     Show(screen, kVoting);
     const Vec2 at = QuestionTo(screen, 2);
@@ -159,7 +159,7 @@ TEST_CASE("ring: a message that arrives in the hand is let go of") {
     CHECK(ToScriptCommands(screen.Frame()).empty());
 }
 
-TEST_CASE("ring: links say what is the matter with them") {
+TEST_CASE("ring: links are labeled with their faults") {
     HeadlessScreen screen;
     Show(screen, "loss S3 S4 10%\nlatency S3 S4 20ms..40ms\n");
     CHECK(screen.ShowsText("loss 10%, 20ms..40ms"));
@@ -168,7 +168,7 @@ TEST_CASE("ring: links say what is the matter with them") {
     CHECK(screen.ShowsText("partition"));
 }
 
-TEST_CASE("ring: the words round it: what flies, what was done, what the user should hear") {
+TEST_CASE("ring: shows the messages in flight, the last command and notices") {
     HeadlessScreen screen;
     screen.app_state.last_command = "crash S3";
     Show(screen, kVoting);
@@ -180,7 +180,7 @@ TEST_CASE("ring: the words round it: what flies, what was done, what the user sh
     CHECK(screen.ShowsText("no such server"));
 }
 
-TEST_CASE("ring: in a crowd names stand where there is room, and whoever is looked at has one") {
+TEST_CASE("ring: in a large cluster, the hovered server shows its name and links") {
     HeadlessScreen screen;
     Show(screen, "cluster 51\n");
     const int before = screen.Vertices();
@@ -206,7 +206,7 @@ TEST_CASE("ring: every arrangement of any number of servers is drawn, with a par
     }
 }
 
-TEST_CASE("stamp: every view on the stage bears it while a rule is broken") {
+TEST_CASE("bug banner: every main view shows it while a bug is injected") {
     HeadlessScreen screen;
     const ImU32 ink = ToImgui(MakeTheme(ThemeKind::kLight).stamp);
     const auto stamped = [&] {
@@ -228,7 +228,7 @@ TEST_CASE("stamp: every view on the stage bears it while a rule is broken") {
     }
 }
 
-TEST_CASE("stamp: up to three rules are named, on one line that keeps to its room") {
+TEST_CASE("bug banner: names up to three bugs on one line that fits") {
     HeadlessScreen screen;
     const auto drawn = [&](RecordingCanvas& canvas, float width) {
         screen.Draw([&](const View& view) {
@@ -251,7 +251,7 @@ TEST_CASE("stamp: up to three rules are named, on one line that keeps to its roo
     for (const Shape& shape : narrow.shapes()) CHECK(shape.bounds.width() <= 91);
 }
 
-TEST_CASE("ring: no link goes through what another one says of its delay") {
+TEST_CASE("ring: no link is drawn over a latency label") {
     HeadlessScreen screen;
     screen.Play(
         "cluster 5\nlatency S1 S3 40ms..80ms\nlatency S2 S4 40ms..80ms\n"

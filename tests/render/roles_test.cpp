@@ -33,7 +33,7 @@ void Show(HeadlessScreen& screen, const char* script) {
     screen.Frame();
 }
 
-// As it says while the pointer is on the way.
+// Checks the count in the tooltip of a transition.
 void CheckTimes(HeadlessScreen& screen, const char* way, std::size_t times) {
     CAPTURE(std::string(way));
     REQUIRE(FindItem(screen, screen.Layout().stage, {way}));
@@ -63,7 +63,7 @@ std::vector<raft::sim::Event> AskedAt(HeadlessScreen& screen, const char* way) {
 
 }  // namespace
 
-TEST_CASE("roles: ways are counted as the events tell, and lead to theirs") {
+TEST_CASE("roles: transitions are counted from the events, and link to them") {
     HeadlessScreen screen;
     Show(screen,
          "seed 3\ncluster 5\nrun until leader\nrun 100ms\nload 50/s\nrun 300ms\ncrash S1\n"
@@ -93,7 +93,7 @@ TEST_CASE("roles: ways are counted as the events tell, and lead to theirs") {
     CHECK(std::holds_alternative<raft::sim::LifecycleEvent>(crashed[0].body));
 }
 
-TEST_CASE("roles: the past knows nothing of the future, and a branch counts its own") {
+TEST_CASE("roles: counts cover only the past of the current branch") {
     HeadlessScreen screen;
     Show(screen,
          "cluster 3\ntimeout S1\nrun until leader S1\nrun 50ms\nbookmark \"here\"\ncrash S1\n"
@@ -111,7 +111,7 @@ TEST_CASE("roles: the past knows nothing of the future, and a branch counts its 
     CheckTimes(screen, kWin, 1);
 }
 
-TEST_CASE("roles: what was put there was not lived through") {
+TEST_CASE("roles: a given state is not counted as a transition") {
     HeadlessScreen screen;
     Show(screen,
          "cluster 3\nset clock manual\ngiven S1 term 4 vote S1 log [4:x=1] commit 0 role leader\n"
@@ -120,7 +120,7 @@ TEST_CASE("roles: what was put there was not lived through") {
     CheckTimes(screen, kTimeout, 1);
 }
 
-TEST_CASE("roles: who asks first has a state of its own, learners too") {
+TEST_CASE("roles: pre-candidates and learners have their own states") {
     {
         HeadlessScreen plain;
         Show(plain, "cluster 3\nrun 10ms\n");
@@ -142,7 +142,7 @@ TEST_CASE("roles: who asks first has a state of its own, learners too") {
     CheckTimes(learns, kDemote, 1);
 }
 
-TEST_CASE("roles: no words lie on others, however small it gets") {
+TEST_CASE("roles: no text overlaps, at any size") {
     for (const Vec2 size : {Vec2{800, 600}, Vec2{1280, 720}, Vec2{1920, 1080}}) {
         for (const ViewKind on_stage : {ViewById("roles"), ViewById("ring")}) {
             for (const char* options : {"", "set prevote on\n"}) {
@@ -182,7 +182,7 @@ TEST_CASE("roles: a click on a token selects its server, a right click opens its
     CHECK(screen.ui.menu_target == Target{TargetKind::kServer, 4, 0});
 }
 
-TEST_CASE("roles: a token glides to its new state, and stands there at once without motion") {
+TEST_CASE("roles: a token moves to its new state, instantly with reduced motion") {
     for (const bool still : {false, true}) {
         HeadlessScreen screen;
         screen.ui.reduced_motion = still;

@@ -26,7 +26,7 @@ struct Busy : HeadlessScreen {
     explicit Busy(ThemeKind theme = ThemeKind::kLight) {
         ui.theme = theme;
         Play(kBusy);
-        // Longer than anything moves that has just been seen.
+        // Let all animations finish.
         for (int i = 0; i < 40; ++i) Frame();
     }
 };
@@ -43,7 +43,7 @@ std::size_t CountOf(const Intents& intents) {
                       [](const Intent& intent) { return std::holds_alternative<T>(intent); }));
 }
 
-// A click every few pixels along the middle of a bar: whatever is on it gets pressed.
+// Clicks every few pixels along a bar, which presses all of its controls.
 Intents ClicksAlong(HeadlessScreen& screen, const Rect& bar) {
     Intents all;
     for (float x = bar.min.x + 4; x < bar.max.x; x += 12) {
@@ -94,7 +94,7 @@ TEST_CASE("screen: the transport row has restart, play, step, speed and goals") 
     CHECK(Has(ClicksAlong(screen, screen.Layout().transport), Pause{}));
 }
 
-TEST_CASE("screen: what is under the pointer is told: at rest as a hover, clicked as an intent") {
+TEST_CASE("screen: the object under the pointer is hovered, and a click selects it") {
     Busy screen;
     const Target server{TargetKind::kServer, 3, 0};
     const Vec2 at = screen.Ring().nodes[3];
@@ -110,7 +110,7 @@ TEST_CASE("screen: what is under the pointer is told: at rest as a hover, clicke
     CHECK(screen.ui.hovered == Target{});
 }
 
-TEST_CASE("screen: the story has its lines on the stage and in its own panel at once") {
+TEST_CASE("screen: the event list works on the stage and in its own panel at once") {
     Busy screen;
     screen.ui.stage_view = ViewById("story");
     screen.Frame();
@@ -124,7 +124,7 @@ TEST_CASE("screen: the story has its lines on the stage and in its own panel at 
     }
 }
 
-TEST_CASE("screen: two frames of one moment are the same picture") {
+TEST_CASE("screen: two frames of the same state are identical") {
     for (const ThemeKind kind : {ThemeKind::kLight, ThemeKind::kDark}) {
         Busy screen(kind);
         const std::uint64_t first = screen.FrameHash();

@@ -28,7 +28,7 @@ const std::string kLed =
     "given S3 term 4 log [1:x=1 3:z=3] commit 1\n";
 constexpr const char* kVoting = "seed 1\nset latency 10ms\ntimeout S1\nrun 5ms\n";
 
-// One server after a script, without motion.
+// Draws one server after a script, with reduced motion.
 struct DrawnServer {
     RecordingCanvas canvas{};
 
@@ -46,7 +46,7 @@ struct DrawnServer {
         });
     }
 
-    // Rings that lie on the disc itself.
+    // Counts the rings on the disc itself.
     [[nodiscard]] std::size_t RoleRings(bool dashed) const {
         const auto& shapes = canvas.shapes();
         return static_cast<std::size_t>(
@@ -96,7 +96,7 @@ struct DrawnLog {
 
 }  // namespace
 
-TEST_CASE("server: a disc in its term's hue, with name, term and what its machine holds") {
+TEST_CASE("server: a disc in its term's hue, with its name, term and state machine") {
     const DrawnServer server(kLed, 1);
     CHECK(server.canvas.Count(ShapeKind::kDisc, kHue.fill) == 1);
     for (const char* text : {"S2", "term 4", "Follower · x=1"}) CHECK(server.canvas.HasText(text));
@@ -104,7 +104,7 @@ TEST_CASE("server: a disc in its term's hue, with name, term and what its machin
 
     const DrawnServer narrow(kLed, 1, DetailLevel::kFull, 60);
     CHECK_FALSE(narrow.canvas.HasText("Follower · x=1"));
-    // What there is no room for is left out whole.
+    // A value that does not fit is omitted entirely.
     const std::string two = "cluster 3\ngiven S2 term 4 log [4:x=1 4:zeta=2] commit 2\n";
     CHECK(DrawnServer(two, 1, DetailLevel::kFull, 150).canvas.HasText("Follower · x=1 …"));
     const DrawnServer compact(kLed, 1, DetailLevel::kCompact);
@@ -115,7 +115,7 @@ TEST_CASE("server: a disc in its term's hue, with name, term and what its machin
     CHECK_FALSE(small.canvas.HasText("term 4"));
 }
 
-TEST_CASE("server: a leader wears a closed ring and a crown, and counts who has its newest entry") {
+TEST_CASE("server: a leader has a solid ring, a crown and the replica count of its last entry") {
     const DrawnServer leader(kLed);
     CHECK(leader.RoleRings(false) == 1);
     CHECK(leader.canvas.Count(ShapeKind::kPolygon, kHue.rim) == 4);
@@ -155,7 +155,7 @@ TEST_CASE("server: one that is down is grey under a red cross, without a timer")
     CHECK(down.canvas.HasText("Crashed"));
 }
 
-TEST_CASE("server: the countdown is an arc of what is left of it") {
+TEST_CASE("server: the election timer is an arc of the remaining time") {
     const DrawnServer server("cluster 3\nset clock manual\ntimer S1 20ms\ntick S1 5\n");
     CHECK(server.canvas.First(ShapeKind::kArc, kTheme.no_term.rim).share == doctest::Approx(0.75F));
     CHECK(server.canvas.First(ShapeKind::kArc, kTheme.track).share == doctest::Approx(1));
@@ -204,7 +204,7 @@ TEST_CASE("message: a lost one fades away under a red cross, a held one wears pa
     CHECK(held.canvas.Count(ShapeKind::kFill, kTheme.ink_soft) == 2);
 }
 
-TEST_CASE("log: an entry stands in its index's column, dashed until it is committed") {
+TEST_CASE("log: an entry is drawn in its index's column, dashed until it is committed") {
     const DrawnLog log(kLed);
     const Rect second = log.canvas.First(ShapeKind::kFill, kHue.fill).bounds;
     CHECK(second.min.x > 150);
@@ -222,7 +222,7 @@ TEST_CASE("log: an entry stands in its index's column, dashed until it is commit
     CHECK(scrolled.canvas.First(ShapeKind::kFill, kHue.fill).bounds.min.x < 150);
 }
 
-TEST_CASE("log: what is committed is solid on every server; the line is what this one knows") {
+TEST_CASE("log: a committed entry is solid everywhere; the line is this server's commitIndex") {
     const std::string script =
         "cluster 3\nset clock manual\nset delivery manual\n"
         "given S1 term 1 vote S1 role leader log [1:x=1 1:y=2 1:z=3] commit 2\n"
@@ -239,10 +239,10 @@ TEST_CASE("log: what is committed is solid on every server; the line is what thi
     const DrawnLog down(script, {}, 2);
     CHECK(dashed(down) == 0);
     CHECK(down.canvas.Count(ShapeKind::kFill, kTheme.good) == 0);
-    // Nobody remembers it, and it is committed all the same.
+    // The entry stays committed even if no server's commitIndex covers it any more.
     const std::string blackout = script + "crash S1\ncrash S2\nrestart S1\nrestart S2\n";
     CHECK(dashed(DrawnLog(blackout, {}, 1)) == 0);
-    // Whoever plays a server is not told by the others' logs what it may commit.
+    // When the user plays a server, the drawing must not reveal what is committed.
     CHECK(dashed(DrawnLog(script, {}, 0, {.you = NodeAt(0)})) == 0);
 }
 
@@ -271,7 +271,7 @@ TEST_CASE("log: a commit sweeps over the entries from left to right") {
     CHECK(line(0.95F) == doctest::Approx(300));
 }
 
-TEST_CASE("motion: a new leader is felt for 0.8 s of the user's time, at any speed") {
+TEST_CASE("motion: an election animates for 0.8 s of real time, at any speed") {
     for (const Speed speed : {10, 50, 1000}) {
         CAPTURE(speed);
         HeadlessScreen screen;
@@ -305,7 +305,7 @@ TEST_CASE("motion: a new leader is felt for 0.8 s of the user's time, at any spe
     }
 }
 
-TEST_CASE("motion: a crash drains the colour, at once where motion is unwelcome") {
+TEST_CASE("motion: a crash fades to gray, instantly with reduced motion") {
     HeadlessScreen screen;
     screen.Play(kLed + "crash S2\n");
     const auto drained = [&] {
@@ -320,7 +320,7 @@ TEST_CASE("motion: a crash drains the colour, at once where motion is unwelcome"
     CHECK(drained());
 }
 
-TEST_CASE("motion: whoever led from the start was not elected now") {
+TEST_CASE("motion: a given leader has no election animation") {
     HeadlessScreen screen;
     screen.Play("cluster 3\ngiven S1 term 1 vote S1 role leader\n");
     RecordingCanvas canvas;
@@ -330,7 +330,7 @@ TEST_CASE("motion: whoever led from the start was not elected now") {
     for (const Shape& shape : canvas.shapes()) CHECK(shape.radius < 60);
 }
 
-TEST_CASE("server: in a lesson what a crashed one has kept is no alarm") {
+TEST_CASE("server: in a lesson, a crashed server's state is not drawn in the alarm color") {
     HeadlessScreen screen;
     screen.Play(
         "cluster 3\ngiven S1 term 1 vote S1 role leader log [1:x=1] commit 1 snapshot 1\n"

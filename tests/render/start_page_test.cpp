@@ -80,14 +80,14 @@ TEST_CASE("start page: a lesson opens by a click, and the one that the arrow key
     }
 }
 
-TEST_CASE("start page: the first lesson that was not opened yet is the next one") {
+TEST_CASE("start page: the first unopened lesson is marked as next") {
     StartScreen start;
     start.ui.opened = {"first-election"};
     start.Frame();
     CHECK(start.ShowsText("next A split vote"));
 }
 
-TEST_CASE("start page: a search finds by words and by rows, and all of them count") {
+TEST_CASE("start page: the search matches words and topic codes, and all terms must match") {
     for (const auto& [search, found] :
          {std::pair{"SPLIT vote", true}, {"b2", true}, {"b2 x", false}}) {
         StartScreen start;
@@ -101,8 +101,7 @@ TEST_CASE("start page: a search finds by words and by rows, and all of them coun
     }
 }
 
-TEST_CASE(
-    "start page: folders come first and are entered, scripts are opened, none is a sentence") {
+TEST_CASE("start page: the file browser lists folders first, opens scripts and reports errors") {
     const auto folder = std::filesystem::temp_directory_path() / "raftarium-start-page-test";
     std::filesystem::remove_all(folder);
     std::filesystem::create_directories(folder / "b-folder");
@@ -122,13 +121,13 @@ TEST_CASE(
           Intents{OpenScenario{(folder / "c.raft").string()}});
     std::filesystem::current_path(before);
     std::filesystem::remove_all(folder);
-    // It is read again now and then.
+    // The folder is reread periodically.
     start.ui.start_open = true;
     for (int i = 0; i < 61; ++i) start.Frame();
     CHECK(start.ShowsText("cannot look into"));
 }
 
-TEST_CASE("start page: the language changes at once, the page can be sent away for good") {
+TEST_CASE("start page: the language changes immediately, and the page can be disabled") {
     StartScreen start;
     start.Click({"###start-language"});
     CHECK(start.ui.language == kChinese);

@@ -15,7 +15,7 @@ constexpr const char* kTwoLeaders =
 
 void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
-    // The widest place that there is: no sentence is cut short.
+    // Use the widest panel, so that no text is truncated.
     screen.ui.stage_view = ViewById("inspector");
     screen.ui.timeline_open = false;
     screen.Frame();
@@ -52,7 +52,7 @@ std::vector<T> ClicksDown(HeadlessScreen& screen, float from_left) {
 
 }  // namespace
 
-TEST_CASE("story: one send to all others is one line, which opens") {
+TEST_CASE("event list: a broadcast is one line, which expands") {
     HeadlessScreen screen;
     Show(screen, "seed 1\ncluster 3\ntimeout S1\nrun 3ms\n");
     const auto& lines = screen.story.Lines(false);
@@ -70,7 +70,7 @@ TEST_CASE("story: one send to all others is one line, which opens") {
     CHECK(screen.ShowsText("to S3"));
 }
 
-TEST_CASE("story: a line asks why, and stands in its own panel and on the stage at once") {
+TEST_CASE("event list: a click on a line asks why, on the stage and in the panel") {
     HeadlessScreen screen;
     Show(screen, kTwoLeaders);
     screen.ui.stage_view = ViewById("story");
@@ -85,13 +85,13 @@ TEST_CASE("story: a line asks why, and stands in its own panel and on the stage 
     }
 }
 
-TEST_CASE("story: before anything has happened it says how to begin") {
+TEST_CASE("event list: without events, it explains how to start") {
     HeadlessScreen screen;
     screen.Frame();
     CHECK(screen.ShowsText("Nothing has happened yet."));
 }
 
-TEST_CASE("why: back over vote, request and timer to what was done, with rule and source") {
+TEST_CASE("why: the chain leads through vote, request and timer to the command, with citations") {
     HeadlessScreen screen;
     Show(screen, kTwoLeaders);
     screen.ui.asked_event = LastElection(screen);
@@ -105,7 +105,7 @@ TEST_CASE("why: back over vote, request and timer to what was done, with rule an
     CHECK_FALSE(screen.ShowsText("Command: crash S1"));
 }
 
-TEST_CASE("why: every link asks on, and leads to its moment") {
+TEST_CASE("why: every step can be asked about, and links to its time") {
     HeadlessScreen screen;
     Show(screen, kTwoLeaders);
     const auto event = LastElection(screen);
@@ -125,9 +125,9 @@ TEST_CASE("why: every link asks on, and leads to its moment") {
     CHECK_FALSE(screen.ui.asked_event.has_value());
 }
 
-TEST_CASE("why: the middle of a long chain is counted, not told") {
+TEST_CASE("why: the middle of a long chain is collapsed into a count") {
     HeadlessScreen screen;
-    // Answers take so long that nobody is ever elected, and each try follows from the last one.
+    // Replies take so long that no election succeeds, and each is caused by the previous one.
     Show(screen, "seed 3\nset election-timeout 20ms..25ms\nset latency 15ms\nrun 5s\n");
     screen.ui.asked_event = screen.story.last_major_event()->id;
     screen.Frame();

@@ -21,7 +21,7 @@ constexpr const char* kSplit =
     "run 10ms\ntimeout S1\ntimeout S3\nrun 100ms\nheal\ntimeout S2\nrun until leader S2\n"
     "run 100ms\n";
 
-// How many terms without a leader.
+// Returns a script with `count` terms that have no leader.
 std::string Terms(int count) {
     std::string script =
         "cluster 3\nset election-timeout 20s..30s\ncut S1 S2\ncut S1 S3\ncut S2 S3\n";
@@ -53,7 +53,7 @@ std::optional<std::int64_t> WentTo(const std::vector<Intent>& intents) {
     return std::nullopt;
 }
 
-// What is written in the row of this name on the stage, from left to right.
+// Returns the words in the row labeled `name`, from left to right.
 std::vector<std::string> RowOf(HeadlessScreen& screen, const std::string& name) {
     const Rect stage = screen.Layout().stage;
     const auto words = app::ReadFrameText().words;
@@ -96,7 +96,7 @@ TEST_CASE("terms: a split vote is a term without a leader") {
     CHECK_FALSE(screen.ShowsTextOnStage("no leader"));
 }
 
-TEST_CASE("terms: who is cut off lives on in its term, and the rows say so") {
+TEST_CASE("terms: an isolated server stays in its old term") {
     HeadlessScreen screen;
     Show(screen, "cluster 3\ntimeout S1\nrun until leader S1\nrun 100ms\nisolate S1\nrun 2s\n");
     CHECK(RowOf(screen, "S1") == std::vector<std::string>{"1"});
@@ -105,7 +105,7 @@ TEST_CASE("terms: who is cut off lives on in its term, and the rows say so") {
     CHECK(other.back() != "1");
 }
 
-TEST_CASE("terms: in the past the future is not there, and on a branch its own terms") {
+TEST_CASE("terms: only the past of the current branch is shown") {
     HeadlessScreen screen;
     Show(screen,
          "cluster 3\ntimeout S1\nrun until leader S1\nrun 100ms\ntimeout S2\n"
@@ -125,7 +125,7 @@ TEST_CASE("terms: a click goes to a term's beginning") {
     CHECK(WentTo(screen.Click({screen.Layout().stage.max.x - 40, strip.y})) == 20'000);
 }
 
-TEST_CASE("terms: the wheel, the signs and a drag look back, and forth again") {
+TEST_CASE("terms: the wheel, the buttons and dragging scroll the strip") {
     HeadlessScreen screen;
     const Vec2 strip = Show(screen, Terms(140));
     const Rect stage = screen.Layout().stage;
@@ -148,7 +148,7 @@ TEST_CASE("terms: the wheel, the signs and a drag look back, and forth again") {
     CHECK(screen.ShowsText("137"));
 }
 
-TEST_CASE("terms: thousands of them are as few shapes as there are pixels for") {
+TEST_CASE("terms: thousands of terms are merged to the available pixels") {
     HeadlessScreen screen;
     const Vec2 strip = Show(screen, Terms(1500));
     const int near = screen.Vertices();

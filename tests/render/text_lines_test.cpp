@@ -14,8 +14,8 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-// In a font of ImGui's own, where every character is as wide as any other.
-Lines Broken(std::string_view text, float characters) {
+// Wraps `text` in ImGui's default font, which is monospaced.
+Lines Wrapped(std::string_view text, float characters) {
     ImFont* font = ImGui::GetFont();
     constexpr float kSize = 13;
     const float one = font->CalcTextSizeA(kSize, 1e6F, 0, "x").x;
@@ -33,33 +33,33 @@ struct Screen {
 
 }  // namespace
 
-TEST_CASE("lines: English breaks at blanks, and a word that is too long where it must") {
+TEST_CASE("lines: English breaks at spaces, and inside a word that is too long") {
     const Screen screen;
-    CHECK(Broken("a leader in term 4", 9) == Lines{"a leader", "in term 4"});
-    CHECK(Broken("abcdefghij", 4) == Lines{"abcd", "efgh", "ij"});
-    CHECK(Broken("it has x = 2", 10) == Lines{"it has", "x = 2"});
-    CHECK(Broken("", 4).empty());
-    CHECK(Broken("one\ntwo", 20) == Lines{"one", "two"});
+    CHECK(Wrapped("a leader in term 4", 9) == Lines{"a leader", "in term 4"});
+    CHECK(Wrapped("abcdefghij", 4) == Lines{"abcd", "efgh", "ij"});
+    CHECK(Wrapped("it has x = 2", 10) == Lines{"it has", "x = 2"});
+    CHECK(Wrapped("", 4).empty());
+    CHECK(Wrapped("one\ntwo", 20) == Lines{"one", "two"});
 }
 
 TEST_CASE("lines: Chinese breaks between characters, never before a closing mark") {
     const Screen screen;
-    CHECK(Broken("领导者提交条目", 4) == Lines{"领导者提", "交条目"});
-    CHECK(Broken("领导者提，交", 4) == Lines{"领导者", "提，交"});
-    CHECK(Broken("领导者（甲）", 4) == Lines{"领导者", "（甲）"});
+    CHECK(Wrapped("领导者提交条目", 4) == Lines{"领导者提", "交条目"});
+    CHECK(Wrapped("领导者提，交", 4) == Lines{"领导者", "提，交"});
+    CHECK(Wrapped("领导者（甲）", 4) == Lines{"领导者", "（甲）"});
 }
 
-TEST_CASE("lines: whatever is broken is all there, and no line is wider than it may be") {
+TEST_CASE("lines: wrapping loses no text and exceeds no width") {
     const Screen screen;
-    std::mt19937 random(7);  // Of the test alone.
+    std::mt19937 random(7);  // A fixed seed.
     const Lines pieces{"a", "bc", " ", "任期", "，", "（", "）", "3", "AppendEntries", "…"};
     for (int i = 0; i < 300; ++i) {
         std::string text;
         for (int j = 0; j < 30; ++j) text += pieces[random() % pieces.size()];
         std::string all;
-        for (const std::string& line : Broken(text, 8)) {
+        for (const std::string& line : Wrapped(text, 8)) {
             all += line;
-            CHECK(Broken(line, 8).size() <= 1);
+            CHECK(Wrapped(line, 8).size() <= 1);
         }
         const auto bare = [](std::string from) {
             std::erase(from, ' ');

@@ -22,11 +22,11 @@ constexpr std::array kThemes{ThemeKind::kLight, ThemeKind::kDark, ThemeKind::kPr
 constexpr double kReadable = 4.5;
 constexpr double kReadableFromAfar = 7;
 constexpr double kVisible = 3;
-// Of CIEDE2000: told apart at a glance, and told apart side by side.
+// CIEDE2000 distances: distinguishable at a glance, and side by side.
 constexpr double kApart = 10;
 constexpr double kDifferent = 6;
 constexpr double kFarApart = 15;
-// Of L*: told apart side by side where there is no colour.
+// The difference in L* that is distinguishable in grayscale.
 constexpr double kGreyApart = 5;
 
 // Runs `body(theme)` for each theme, with its number in what a failing check prints.
@@ -48,7 +48,7 @@ std::vector<TermHue> AllTerms(const Theme& theme) {
     return terms;
 }
 
-// An ink, and what it is drawn on.
+// Returns each text color with a background on which it is drawn.
 using Pair = std::pair<Color, Color>;
 
 std::vector<Pair> TextPairs(const Theme& t) {
@@ -90,7 +90,7 @@ std::vector<Pair> TextPairs(const Theme& t) {
     return pairs;
 }
 
-// The colours that mean neither a term nor a fault, each of which has a hue or a grey of its own.
+// Returns the colors that denote neither a term nor a fault.
 std::vector<Color> NonAlarmColors(const Theme& t) {
     return {t.ink,
             t.ink_soft,
@@ -141,7 +141,7 @@ double TermDistance(const TermHue& a, const TermHue& b, const VisionModel& visio
 
 }  // namespace
 
-TEST_CASE("theme: the measures of colours are the published ones") {
+TEST_CASE("theme: the color metrics match published values") {
     const Color black{0, 0, 0};
     const Color white{255, 255, 255};
     CHECK(Contrast(black, white) == doctest::Approx(21));
@@ -150,7 +150,7 @@ TEST_CASE("theme: the measures of colours are the published ones") {
     CHECK(Distance(white, white) == doctest::Approx(0));
     CHECK(Distance({255, 0, 0}, {0, 255, 0}) == doctest::Approx(86.61).epsilon(0.001));
     CHECK(Distance({255, 0, 0}, {0, 0, 255}) == doctest::Approx(52.88).epsilon(0.001));
-    // Red and green: far apart, but not to an eye without the middle cone.
+    // Red and green are far apart, but not with deuteranopia.
     const Color red{190, 60, 0};
     const Color green{110, 110, 0};
     CHECK(Distance(red, green) > 3 * Distance(red, green, VisionModels()[2]));
@@ -185,7 +185,7 @@ TEST_CASE("theme: the projector's ink is readable from afar") {
     CHECK(Contrast(theme.accent, theme.panel) >= kReadableFromAfar);
     CHECK(Contrast(theme.alarm, theme.panel) >= kReadableFromAfar);
     CHECK(Contrast(theme.good, theme.good_soft) >= kReadableFromAfar);
-    // Where light and dark whisper, it speaks: frames and links can be seen as well.
+    // Unlike in the light and dark themes, borders and links have high contrast too.
     CHECK(Contrast(theme.border, theme.panel) >= kVisible);
     CHECK(Contrast(theme.link, theme.stage) >= kVisible);
     CHECK(Contrast(theme.down_rim, theme.down_fill) >= kVisible);
@@ -207,7 +207,7 @@ TEST_CASE("theme: rims and marks stand out from what is behind them") {
     });
 }
 
-TEST_CASE("theme: terms that meet on the screen are told apart by every eye") {
+TEST_CASE("theme: neighboring terms are distinguishable with every kind of color vision") {
     ForEachTheme([](const Theme& theme) {
         const auto& terms = theme.terms;
         CHECK(terms.size() >= 18);
@@ -230,7 +230,7 @@ TEST_CASE("theme: terms that meet on the screen are told apart by every eye") {
     });
 }
 
-TEST_CASE("theme: printed in grey, a term is another grey than the three before it") {
+TEST_CASE("theme: in grayscale, a term differs from the three before it") {
     ForEachTheme([](const Theme& theme) {
         const auto& terms = theme.terms;
         const auto lightness = [&](std::size_t term) {

@@ -31,7 +31,7 @@ constexpr double kMillisecond = 1'000;
 constexpr double kSecond = 1'000'000;
 constexpr double kMinute = 60 * kSecond;
 
-// A history, and somebody who looks at it.
+// A history with a `TimelineBuilder`.
 struct TimelineDataFixture {
     History history{};
     TimelineBuilder maker{};
@@ -49,7 +49,7 @@ struct TimelineDataFixture {
         }
     }
     std::vector<Event> Events() { return history.Events(history.branch(), 1, 1'000'000'000); }
-    // All until the present, or the range.
+    // Returns the data for the given range, by default up to the current time.
     const TimelineData& Look(double from = 0, double to = 0) {
         if (to <= 0) to = static_cast<double>(history.now());
         return maker.Look(history, {from, to}, pixels, pointed, false);
@@ -61,31 +61,31 @@ const MessageEvent* MessageOf(const Event& event, MessageFate fate) {
     return message != nullptr && message->fate == fate ? message : nullptr;
 }
 
-const TimelineLine* LineOf(const TimelineData& picture, EventId event) {
-    for (const TimelineLine& line : picture.lines) {
+const TimelineLine* LineOf(const TimelineData& data, EventId event) {
+    for (const TimelineLine& line : data.lines) {
         if (line.event == event) return &line;
     }
     return nullptr;
 }
 
-std::vector<TimelineMark> MarksOf(const TimelineData& picture, SummaryKind kind) {
+std::vector<TimelineMark> MarksOf(const TimelineData& data, SummaryKind kind) {
     std::vector<TimelineMark> marks;
-    for (const TimelineMark& mark : picture.marks) {
+    for (const TimelineMark& mark : data.marks) {
         if (mark.of == TimelineMark::Of::kEvent && mark.kind == kind) marks.push_back(mark);
     }
     return marks;
 }
 
-std::vector<TimelineMark> PlacesOf(const TimelineData& picture, TimelineMark::Of of) {
+std::vector<TimelineMark> PlacesOf(const TimelineData& data, TimelineMark::Of of) {
     std::vector<TimelineMark> marks;
-    for (const TimelineMark& mark : picture.marks) {
+    for (const TimelineMark& mark : data.marks) {
         if (mark.of == of) marks.push_back(mark);
     }
     return marks;
 }
 
-std::size_t Messages(const TimelineData& picture) {
-    return std::accumulate(picture.lines.begin(), picture.lines.end(), std::size_t{0},
+std::size_t Messages(const TimelineData& data) {
+    return std::accumulate(data.lines.begin(), data.lines.end(), std::size_t{0},
                            [](std::size_t sum, const auto& line) { return sum + line.count; });
 }
 
@@ -97,28 +97,28 @@ TEST_CASE("timeline data: bands are the roles and terms that the servers went th
     const auto leader = one.history.cluster().leader();
     REQUIRE(leader);
     REQUIRE(*leader != raft::NodeId{5});
-    const TimelineData& picture = one.Look();
-    REQUIRE(picture.lanes.size() == 5);
-    for (const auto& lane : picture.lanes) {
+    const TimelineData& data = one.Look();
+    REQUIRE(data.lanes.size() == 5);
+    for (const auto& lane : data.lanes) {
         REQUIRE(!lane.empty());
         CHECK(lane.front().from == 0);
         CHECK(lane.back().to == doctest::Approx(static_cast<double>(one.history.now())));
         for (std::size_t i = 1; i < lane.size(); ++i) CHECK(lane[i - 1].to <= lane[i].from);
     }
-    const auto& own = picture.lanes[raft::Number(*leader) - 1];
+    const auto& own = data.lanes[raft::Number(*leader) - 1];
     CHECK(own.back().role == DisplayRole::kLeader);
     CHECK(own.back().term == one.history.cluster().server(*leader).node().current_term());
     const auto down =
-        std::find_if(picture.lanes[4].begin(), picture.lanes[4].end(),
+        std::find_if(data.lanes[4].begin(), data.lanes[4].end(),
                      [](const TimelineBand& band) { return band.role == DisplayRole::kDown; });
-    REQUIRE(down != picture.lanes[4].end());
+    REQUIRE(down != data.lanes[4].end());
     CHECK(down->to - down->from == doctest::Approx(50'000));
 }
 
 TEST_CASE("timeline data: every message is a line from its sending to its end") {
     TimelineDataFixture one("run until leader\nput x 1\nrun 60ms\ncrash S2\nrun 100ms\n");
     one.pixels = 5000;
-    const TimelineData& picture = one.Look();
+    const TimelineData& data = one.Look();
     std::size_t ended = 0;
     std::size_t lost = 0;
     for (const Event& event : one.Events()) {
@@ -127,7 +127,7 @@ TEST_CASE("timeline data: every message is a line from its sending to its end") 
         const MessageEvent* message = arrived != nullptr ? arrived : missed;
         if (message == nullptr) continue;
         ended += 1;
-        const TimelineLine* line = LineOf(picture, event.id);
+        const TimelineLine* line = LineOf(data, event.id);
         if (line == nullptr) continue;  // Merged into another one.
         CHECK(line->sent_at == message->sent_at);
         CHECK(line->ends_at == event.at);
@@ -143,11 +143,11 @@ TEST_CASE("timeline data: every message is a line from its sending to its end") 
         CHECK(!line->under_way);
     }
     CHECK(lost > 0);
-    CHECK(picture.messages == ended + one.history.cluster().network().size());
-    CHECK(Messages(picture) == picture.messages);
+    CHECK(data.messages == ended + one.history.cluster().network().size());
+    CHECK(Messages(data) == data.messages);
 }
 
-TEST_CASE("timeline data: what is still under way ends at the present, and is known in the past") {
+TEST_CASE("timeline data: a message in flight ends at the current time, also after seeking back") {
     TimelineDataFixture one("run until leader\nput x 1\nrun 5ms\n");
     const Micros end = one.history.now();
     const auto way = [&] {
@@ -185,8 +185,8 @@ TEST_CASE("timeline data: marks stand where elections, faults and commands were"
     TimelineDataFixture one(
         "run until leader\nrun 50ms\npause S2\nrun 20ms\nresume S2\nrun 20ms\nisolate S3\n"
         "run 30ms\nheal\nrun 20ms\ncrash S4\nrun 20ms\nrestart S4\nput x 1\nrun 60ms\n");
-    const TimelineData& picture = one.Look();
-    const auto elected = MarksOf(picture, SummaryKind::kRole);
+    const TimelineData& data = one.Look();
+    const auto elected = MarksOf(data, SummaryKind::kRole);
     REQUIRE(elected.size() == 1);
     CHECK(elected[0].server == raft::Number(*one.history.cluster().leader()));
     CHECK(elected[0].term == 1);
@@ -194,21 +194,21 @@ TEST_CASE("timeline data: marks stand where elections, faults and commands were"
                                        {SummaryKind::kResume, 2},
                                        {SummaryKind::kCrash, 4},
                                        {SummaryKind::kRestart, 4}}) {
-        REQUIRE(MarksOf(picture, kind).size() == 1);
-        CHECK(MarksOf(picture, kind)[0].server == server);
+        REQUIRE(MarksOf(data, kind).size() == 1);
+        CHECK(MarksOf(data, kind)[0].server == server);
     }
-    CHECK(!MarksOf(picture, SummaryKind::kCut).empty());
-    CHECK(!MarksOf(picture, SummaryKind::kHeal).empty());
-    CHECK(MarksOf(picture, SummaryKind::kCommit).size() >= 5);
+    CHECK(!MarksOf(data, SummaryKind::kCut).empty());
+    CHECK(!MarksOf(data, SummaryKind::kHeal).empty());
+    CHECK(MarksOf(data, SummaryKind::kCommit).size() >= 5);
     std::vector<std::string> actions;
-    for (const TimelineMark& mark : MarksOf(picture, SummaryKind::kCommand))
+    for (const TimelineMark& mark : MarksOf(data, SummaryKind::kCommand))
         actions.push_back(mark.name);
     // `restart` and `put` were given at one moment and share a mark.
     CHECK(actions == std::vector<std::string>{"pause S2", "resume S2", "isolate S3", "heal",
                                               "crash S4", "restart S4"});
 }
 
-TEST_CASE("timeline data: the mark of an act is the event of its command") {
+TEST_CASE("timeline data: an action's mark refers to its command event") {
     TimelineDataFixture one(
         "at 30ms crash S5\nrun 30ms\ncrash S4\nrun 40ms\nsay \"look\"\ncrash S3\nrun 10ms\n");
     const auto actions = MarksOf(one.Look(), SummaryKind::kCommand);
@@ -222,7 +222,7 @@ TEST_CASE("timeline data: the mark of an act is the event of its command") {
     CHECK(actions.back().name == "crash S3");
 }
 
-TEST_CASE("timeline data: bookmarks and branches, and the future that was left") {
+TEST_CASE("timeline data: bookmarks and forks have marks on the branches that contain them") {
     TimelineDataFixture one(
         "run 100ms\nbookmark \"the split\"\nrun 100ms\ngoto 50ms\nbranch what-if\nrun 100ms\n");
     using Of = TimelineMark::Of;
@@ -248,27 +248,27 @@ TEST_CASE("timeline data: a branch shows its own future behind the fork, not the
     CHECK(one.Look().lanes[0].back().role == DisplayRole::kDown);
     one.history.Go({0, before});
     one.Do("pause S1\nrun 500ms\n");
-    const TimelineData& picture = one.Look();
-    CHECK(picture.lanes[0].back().role == DisplayRole::kPaused);
-    CHECK(picture.lanes[0].front().from == 0);
-    CHECK(MarksOf(picture, SummaryKind::kCrash).empty());
+    const TimelineData& data = one.Look();
+    CHECK(data.lanes[0].back().role == DisplayRole::kPaused);
+    CHECK(data.lanes[0].front().from == 0);
+    CHECK(MarksOf(data, SummaryKind::kCrash).empty());
     for (const Event& event : one.Events()) {
         if (MessageOf(event, MessageFate::kDelivered) == nullptr) continue;
-        const TimelineLine* line = LineOf(picture, event.id);
+        const TimelineLine* line = LineOf(data, event.id);
         if (line != nullptr) CHECK(line->ends_at == event.at);
     }
 }
 
-TEST_CASE("timeline data: what falls on the same pixels is one line, counted") {
+TEST_CASE("timeline data: messages on the same pixels are merged into one line with a count") {
     TimelineDataFixture one("cluster 3\nrun until leader\nload 100/s\nrun 3s\n");
     one.pixels = 100;
-    const TimelineData& picture = one.Look();
-    CHECK(picture.lines.size() < picture.messages);
-    CHECK(Messages(picture) == picture.messages);
-    CHECK(picture.density.empty());
+    const TimelineData& data = one.Look();
+    CHECK(data.lines.size() < data.messages);
+    CHECK(Messages(data) == data.messages);
+    CHECK(data.density.empty());
 }
 
-TEST_CASE("timeline data: a cloud of messages is density, but what is lit stays a line") {
+TEST_CASE("timeline data: dense traffic becomes a density plot, except for highlighted lines") {
     TimelineDataFixture one("cluster 7\nrun until leader\nload 400/s\nrun 6s\n");
     one.pixels = 4000;
     CHECK(one.Look().lines.empty());
@@ -289,7 +289,7 @@ TEST_CASE("timeline data: a cloud of messages is density, but what is lit stays 
     CHECK(!one.Look().density.empty());
 }
 
-TEST_CASE("timeline data: the cone of an event is its causes and what follows, nothing else") {
+TEST_CASE("timeline data: an event's cone is exactly its causes and its effects") {
     TimelineDataFixture one("run until leader\nrun 50ms\nput x 1\nrun 100ms\nput y 2\nrun 100ms\n");
     const auto events = one.Events();
     const auto found = std::find_if(events.begin(), events.end(), [](const Event& event) {
@@ -336,7 +336,7 @@ TEST_CASE("timeline data: cached data equals freshly computed data") {
     }
 }
 
-TEST_CASE("timeline axis: steps are 1, 2 or 5 of something, and far enough apart") {
+TEST_CASE("timeline axis: tick steps are 1, 2 or 5 times a unit, and far enough apart") {
     for (const double range : {10.0, 47.0, 1'300.0, 52e3, 400e3, 1e6, 7.7e6, 33e6, 600e6, 1e11}) {
         for (const float pixels : {300.0F, 1000.0F, 3000.0F}) {
             CAPTURE(range);
@@ -344,7 +344,7 @@ TEST_CASE("timeline axis: steps are 1, 2 or 5 of something, and far enough apart
             const double apart = step / range * static_cast<double>(pixels);
             CHECK(step >= 1);
             CHECK(apart >= 67.9);
-            // Not emptier than it has to be: the next smaller step would be too small.
+            // The step is not larger than necessary.
             if (step > 1 && range < 1e10) CHECK(apart <= 68 * 3);
         }
     }

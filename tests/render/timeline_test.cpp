@@ -40,7 +40,7 @@ struct TimelineFixture {
         screen.Frame();
     }
 
-    // Where the strips of the panel are, and a moment while the first 400 ms are in view.
+    // Screen positions of the panel's parts. `X` assumes that the first 400 ms are in view.
     [[nodiscard]] Rect Panel() const { return screen.Layout().timeline; }
     [[nodiscard]] float Axis() const { return Panel().min.y + 34; }
     [[nodiscard]] float Above() const { return Panel().min.y + 48; }
@@ -67,7 +67,7 @@ struct TimelineFixture {
         ImGui::GetIO().AddMouseWheelEvent(aside, turn);
         screen.Frame();
     }
-    // Where the pointer has to be on this height for its hint to say so.
+    // Returns a point at height `y` whose tooltip contains `text`.
     std::optional<Vec2> FindHint(float y, const char* text) {
         for (float x = X(0); x < X(320); x += 4) {
             screen.MoveTo({x, y});
@@ -76,7 +76,7 @@ struct TimelineFixture {
         }
         return std::nullopt;
     }
-    // Words of the panel.
+    // Returns whether the panel shows `text`, ignoring spaces.
     [[nodiscard]] bool Reads(const std::string& text) const {
         std::string all;
         for (const app::DrawnWord& word : app::ReadFrameText().words) {
@@ -99,26 +99,26 @@ struct TimelineFixture {
 }  // namespace
 
 TEST_CASE("timeline: a click on a message's line goes to its event") {
-    TimelineFixture bench;
-    const auto line = bench.FindHint(bench.Nothing().y, "received AppendEntries");
+    TimelineFixture fixture;
+    const auto line = fixture.FindHint(fixture.Nothing().y, "received AppendEntries");
     REQUIRE(line);
-    const auto events = AllOf<GoToEvent>(bench.screen.Click(*line));
+    const auto events = AllOf<GoToEvent>(fixture.screen.Click(*line));
     REQUIRE(events.size() == 1);
-    const raft::sim::Event* event = bench.screen.story.Find(events[0].event_id);
+    const raft::sim::Event* event = fixture.screen.story.Find(events[0].event_id);
     REQUIRE(event != nullptr);
     CHECK(std::holds_alternative<raft::sim::MessageEvent>(event->body));
-    CHECK(AllOf<GoToTime>(bench.Wait(kPastDoubleClick)).empty());
-    bench.screen.MoveTo({640, 300});
-    bench.Wait(2);
-    CHECK_FALSE(bench.screen.ShowsText("click: go there"));
+    CHECK(AllOf<GoToTime>(fixture.Wait(kPastDoubleClick)).empty());
+    fixture.screen.MoveTo({640, 300});
+    fixture.Wait(2);
+    CHECK_FALSE(fixture.screen.ShowsText("click: go there"));
 }
 
 TEST_CASE("timeline: a click on a mark goes to its event, its bookmark or its branch") {
-    TimelineFixture bench(
+    TimelineFixture fixture(
         "cluster 3\nset election-timeout 20s..30s\nrun 100ms\nbookmark \"here\"\nrun 60ms\n"
         "branch what-if\nrun 40ms\ncrash S3\nrun 120ms\n");
     const auto click = [&](double ms) {
-        return bench.screen.Click({TimelineFixture::X(ms), bench.Above()});
+        return fixture.screen.Click({TimelineFixture::X(ms), fixture.Above()});
     };
     CHECK(AllOf<GoToEvent>(click(200)).size() == 1);
     const auto bookmark = AllOf<raft::sim::Command>(click(100));
@@ -130,96 +130,97 @@ TEST_CASE("timeline: a click on a mark goes to its event, its bookmark or its br
 }
 
 TEST_CASE("timeline: dragging the playhead's handle goes to each moment on the way") {
-    TimelineFixture bench;
-    const Vec2 handle{TimelineFixture::X(320), bench.Axis() + 4};
+    TimelineFixture fixture;
+    const Vec2 handle{TimelineFixture::X(320), fixture.Axis() + 4};
     const auto moments =
-        AllOf<GoToTime>(bench.screen.Drag(handle, {TimelineFixture::X(220), handle.y}));
+        AllOf<GoToTime>(fixture.screen.Drag(handle, {TimelineFixture::X(220), handle.y}));
     REQUIRE(moments.size() == 3);
     CHECK(moments[0].at_us > moments[1].at_us);
     CHECK(static_cast<double>(moments[2].at_us) == doctest::Approx(220'000).epsilon(0.002));
 }
 
-TEST_CASE("timeline: the axis scrubs from where it is pressed, never beyond what was lived") {
-    TimelineFixture bench;
-    const float y = bench.Axis();
+TEST_CASE("timeline: scrubbing on the axis is clamped to the recorded run") {
+    TimelineFixture fixture;
+    const float y = fixture.Axis();
     const auto moments =
-        AllOf<GoToTime>(bench.screen.Drag({TimelineFixture::X(100), y}, {1260, y}));
+        AllOf<GoToTime>(fixture.screen.Drag({TimelineFixture::X(100), y}, {1260, y}));
     REQUIRE(moments.size() >= 3);
     CHECK(static_cast<double>(moments.front().at_us) == doctest::Approx(100'000).epsilon(0.01));
     CHECK(moments.back().at_us == 320'000);
-    CHECK(AllOf<GoToTime>(bench.screen.Drag({TimelineFixture::X(50), y}, {30, y})).back().at_us ==
+    CHECK(AllOf<GoToTime>(fixture.screen.Drag({TimelineFixture::X(50), y}, {30, y})).back().at_us ==
           0);
 }
 
-TEST_CASE("timeline: a range that follows rests while one looks around, until time runs again") {
-    TimelineFixture bench;
-    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(100).epsilon(0.01));
-    bench.screen.Play("run 200ms\n");
-    bench.Wait(2);
-    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(100).epsilon(0.01));
-    bench.screen.app_state.playing = true;
-    bench.Wait(kPastDoubleClick);
-    bench.screen.app_state.playing = false;
-    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(300).epsilon(0.01));
-    // One that was chosen by hand does not follow again by itself.
-    bench.Wheel(bench.Nothing(), 0, -1);
-    bench.screen.app_state.playing = true;
-    bench.Wait(kPastDoubleClick);
-    bench.screen.Play("run 200ms\n");
-    bench.Wait(2);
-    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(340).epsilon(0.01));
+TEST_CASE("timeline: the range stops following after a seek, until playback resumes") {
+    TimelineFixture fixture;
+    CHECK(fixture.MomentAt(TimelineFixture::X(100)) == doctest::Approx(100).epsilon(0.01));
+    fixture.screen.Play("run 200ms\n");
+    fixture.Wait(2);
+    CHECK(fixture.MomentAt(TimelineFixture::X(100)) == doctest::Approx(100).epsilon(0.01));
+    fixture.screen.app_state.playing = true;
+    fixture.Wait(kPastDoubleClick);
+    fixture.screen.app_state.playing = false;
+    CHECK(fixture.MomentAt(TimelineFixture::X(100)) == doctest::Approx(300).epsilon(0.01));
+    // A range that the user has panned does not resume following.
+    fixture.Wheel(fixture.Nothing(), 0, -1);
+    fixture.screen.app_state.playing = true;
+    fixture.Wait(kPastDoubleClick);
+    fixture.screen.Play("run 200ms\n");
+    fixture.Wait(2);
+    CHECK(fixture.MomentAt(TimelineFixture::X(100)) == doctest::Approx(340).epsilon(0.01));
 }
 
 TEST_CASE("timeline: a click on the background goes there, but a drag moves the range") {
-    TimelineFixture bench;
-    const Vec2 nothing = bench.Nothing();
-    auto all = bench.screen.Click(nothing);
-    for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
+    TimelineFixture fixture;
+    const Vec2 nothing = fixture.Nothing();
+    auto all = fixture.screen.Click(nothing);
+    for (const Intent& intent : fixture.Wait(kPastDoubleClick)) all.push_back(intent);
     REQUIRE(AllOf<GoToTime>(all).size() == 1);
     CHECK(static_cast<double>(AllOf<GoToTime>(all)[0].at_us) ==
           doctest::Approx(50'000).epsilon(0.03));
 
-    all = bench.screen.Drag({TimelineFixture::X(90), nothing.y}, nothing);
-    for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
+    all = fixture.screen.Drag({TimelineFixture::X(90), nothing.y}, nothing);
+    for (const Intent& intent : fixture.Wait(kPastDoubleClick)) all.push_back(intent);
     CHECK(AllOf<GoToTime>(all).empty());
     CHECK(AllOf<GoToEvent>(all).empty());
-    CHECK(bench.MomentAt(TimelineFixture::X(100)) == doctest::Approx(140).epsilon(0.01));
+    CHECK(fixture.MomentAt(TimelineFixture::X(100)) == doctest::Approx(140).epsilon(0.01));
 }
 
 TEST_CASE("timeline: the wheel zooms around the pointer, with shift or sideways it pans") {
-    TimelineFixture bench;
-    bench.Wheel({TimelineFixture::X(250), bench.Nothing().y}, 1);
-    CHECK(bench.MomentAt(TimelineFixture::X(250)) == doctest::Approx(250).epsilon(0.01));
-    CHECK(bench.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(50).epsilon(0.02));
-    bench.Wheel(bench.Nothing(), 0, -1);
-    CHECK(bench.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(82).epsilon(0.02));
+    TimelineFixture fixture;
+    fixture.Wheel({TimelineFixture::X(250), fixture.Nothing().y}, 1);
+    CHECK(fixture.MomentAt(TimelineFixture::X(250)) == doctest::Approx(250).epsilon(0.01));
+    CHECK(fixture.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(50).epsilon(0.02));
+    fixture.Wheel(fixture.Nothing(), 0, -1);
+    CHECK(fixture.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(82).epsilon(0.02));
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Shift, true);
-    bench.Wheel(bench.Nothing(), 1);
-    CHECK(bench.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(50).epsilon(0.02));
+    fixture.Wheel(fixture.Nothing(), 1);
+    CHECK(fixture.MomentAt(TimelineFixture::X(0) + 1) == doctest::Approx(50).epsilon(0.02));
 }
 
 TEST_CASE("timeline: a double click shows the whole run and goes nowhere") {
-    TimelineFixture bench;
-    bench.Wheel(bench.Nothing(), 1);
+    TimelineFixture fixture;
+    fixture.Wheel(fixture.Nothing(), 1);
     std::vector<Intent> all;
     for (const bool down : {true, false, true, false}) {
         ImGui::GetIO().AddMouseButtonEvent(0, down);
-        for (const Intent& intent : bench.screen.Frame()) all.push_back(intent);
+        for (const Intent& intent : fixture.screen.Frame()) all.push_back(intent);
     }
-    for (const Intent& intent : bench.Wait(kPastDoubleClick)) all.push_back(intent);
+    for (const Intent& intent : fixture.Wait(kPastDoubleClick)) all.push_back(intent);
     CHECK(AllOf<GoToTime>(all).empty());
-    CHECK(bench.MomentAt(TimelineFixture::X(200)) == doctest::Approx(320 * 1.05 / 2).epsilon(0.01));
+    CHECK(fixture.MomentAt(TimelineFixture::X(200)) ==
+          doctest::Approx(320 * 1.05 / 2).epsilon(0.01));
 }
 
 TEST_CASE("timeline: closed it takes no room; its edge can be dragged") {
-    TimelineFixture bench;
-    const Rect before = bench.Panel();
-    bench.screen.Drag({640, before.min.y}, {640, before.min.y - 60});
-    CHECK(bench.Panel().height() == doctest::Approx(before.height() + 60));
-    bench.screen.ui.timeline_open = false;
-    bench.screen.Frame();
-    CHECK(bench.Panel().height() <= 0);
-    CHECK(bench.screen.Layout().transport.max.y == doctest::Approx(720));
+    TimelineFixture fixture;
+    const Rect before = fixture.Panel();
+    fixture.screen.Drag({640, before.min.y}, {640, before.min.y - 60});
+    CHECK(fixture.Panel().height() == doctest::Approx(before.height() + 60));
+    fixture.screen.ui.timeline_open = false;
+    fixture.screen.Frame();
+    CHECK(fixture.Panel().height() <= 0);
+    CHECK(fixture.screen.Layout().transport.max.y == doctest::Approx(720));
 }
 
 TEST_CASE("timeline: red is for faults alone, and a term has its colour") {
@@ -231,36 +232,37 @@ TEST_CASE("timeline: red is for faults alone, and a term has its colour") {
     CHECK(TimelineFixture().Draws(theme.alarm));
 }
 
-TEST_CASE("timeline: labels are written as far as the next sign, terms where they fit") {
-    const TimelineFixture bench;
-    CHECK(bench.Reads("crashS3"));
-    CHECK(bench.Reads("S1,term1"));
-    CHECK(bench.Reads("term1"));
+TEST_CASE("timeline: labels are drawn where they fit before the next mark") {
+    const TimelineFixture fixture;
+    CHECK(fixture.Reads("crashS3"));
+    CHECK(fixture.Reads("S1,term1"));
+    CHECK(fixture.Reads("term1"));
 }
 
-TEST_CASE("timeline: a label that would reach the next sign is left out") {
+TEST_CASE("timeline: a label that would reach the next mark is omitted") {
     CHECK_FALSE(
         TimelineFixture("run 100ms\ncrash S3\nrun 10ms\nrestart S3\nrun 90ms\n").Reads("crashS3"));
 }
 
-TEST_CASE("timeline: what was merged is said") {
+TEST_CASE("timeline: a note explains merged messages") {
     for (const auto& [script, note] :
          {std::pair{"cluster 3\nrun until leader\nload 100/s\nrun 3s\n", "messages in"},
           {"cluster 7\nrun until leader\nload 400/s\nrun 8s\n",
            "zoom in to see them one by one"}}) {
-        TimelineFixture bench(script);
-        ClickItem(bench.screen, bench.Panel(), {"###fit"});
-        CHECK(bench.screen.ShowsText(note));
+        TimelineFixture fixture(script);
+        ClickItem(fixture.screen, fixture.Panel(), {"###fit"});
+        CHECK(fixture.screen.ShowsText(note));
     }
 }
 
 TEST_CASE("timeline: the names of 51 lanes stand apart") {
-    TimelineFixture bench("cluster 51\nrun 100ms\n");
-    float before = bench.Above();
+    TimelineFixture fixture("cluster 51\nrun 100ms\n");
+    float before = fixture.Above();
     std::size_t names = 0;
     for (const app::DrawnWord& word : app::ReadFrameText().words) {
         if (word.text[0] != 'S' || word.box.max.x > 60) continue;
-        if (!bench.Panel().Contains(word.box.center()) || word.box.min.y < bench.Above()) continue;
+        if (!fixture.Panel().Contains(word.box.center()) || word.box.min.y < fixture.Above())
+            continue;
         CHECK(word.box.min.y >= before);
         before = word.box.max.y;
         names += 1;

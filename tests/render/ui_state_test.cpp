@@ -5,7 +5,7 @@
 
 namespace render::ui_state_test {
 
-TEST_CASE("looks: select, ask and toggle are carried out, everything else is left to the caller") {
+TEST_CASE("UI state: handles select, ask and toggle, and leaves other intents alone") {
     UiState ui;
     CHECK(ApplyToUiState(ui, Select{{TargetKind::kServer, 2, 0}}));
     CHECK(ui.selected == Target{TargetKind::kServer, 2, 0});
@@ -28,7 +28,7 @@ TEST_CASE("looks: select, ask and toggle are carried out, everything else is lef
     }
 }
 
-TEST_CASE("looks: an event that is selected is asked about at once") {
+TEST_CASE("UI state: selecting an event asks why") {
     UiState ui;
     CHECK(ApplyToUiState(ui, Select{{TargetKind::kEvent, 7, 0}}));
     CHECK(ui.asked_event == 7);

@@ -12,11 +12,11 @@ constexpr const char* kStuck =
     "cluster 3\ntimeout S1\nrun 100ms\ncrash S2\ncut S1 S3\npause S3\nput x 1 to S1 "
     "no-session\nrun 3s\n";
 
-// Returns how many pictures that took.
+// Draws frames until none is requested, and returns their number.
 int Settle(HeadlessScreen& screen) {
-    int pictures = 0;
-    for (; pictures < 3 || (screen.ui.wants_frame && pictures < 5000); ++pictures) screen.Frame();
-    return pictures;
+    int frames = 0;
+    for (; frames < 3 || (screen.ui.wants_frame && frames < 5000); ++frames) screen.Frame();
+    return frames;
 }
 
 }  // namespace
@@ -40,7 +40,7 @@ TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a
     CHECK_FALSE(screen.ui.why_not);
 }
 
-TEST_CASE("why not: a crown, a client, an entry, an empty place and a typed line ask") {
+TEST_CASE("why not: opens from the crown, a client, an entry, an empty slot or a typed line") {
     using enum raft::sim::Goal::Kind;
     using raft::sim::Goal;
     HeadlessScreen screen;
@@ -65,7 +65,7 @@ TEST_CASE("why not: a crown, a client, an entry, an empty place and a typed line
     CHECK(screen.ui.why_not == Goal{kStable});
 }
 
-TEST_CASE("when was it lost: it streams in, rests when closed, and a jump names its event") {
+TEST_CASE("risk strip: fills incrementally, stops when closed, and explains a jump") {
     constexpr Rect kStrip{{0, 624}, {1280, 720}};
     HeadlessScreen screen;
     screen.Play(
