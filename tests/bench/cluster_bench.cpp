@@ -42,7 +42,7 @@ BENCHMARK(IdleCluster)->ArgName("servers")->Arg(3)->Arg(5)->Arg(7)->Arg(9);
 // One virtual second under a steady stream of commands.
 void LoadedCluster(benchmark::State& state) {
     constexpr std::uint32_t kPerSecond = 1000;
-    constexpr int kSecondsMax = 5;  // A fresh cluster now and then keeps the log's length real.
+    constexpr int kSecondsMax = 5;  // Restart regularly, so that the log keeps a realistic length.
     const auto servers = static_cast<std::uint32_t>(state.range(0));
     std::uint64_t messages = 0;
     std::uint64_t commits = 0;

@@ -17,7 +17,7 @@
 
 namespace {
 
-// What a cluster does, and how it is looked at.
+// The scripts of the measured clusters.
 const char* const kFive = "run until leader\nload 50/s\nrun 1s\n";
 const char* const kCrowd =
     "cluster 51\nset latency 50ms..70ms\nset election-timeout 2s..3s\n"
@@ -60,7 +60,7 @@ void WithAllPanels(benchmark::State& state, const char* script) {
     const auto view = static_cast<render::ViewKind>(state.range(0) % kinds);
     if (state.range(0) < kinds) {
         ui.dock_view = view;
-        // The ring cannot stand in both.
+        // The ring cannot be in both panels.
         if (view == render::ViewById("ring")) ui.stage_view = render::ViewById("logs");
     } else {
         ui.stage_view = view;

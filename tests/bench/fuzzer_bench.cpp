@@ -24,7 +24,7 @@ void Runs(benchmark::State& state, const raft::sim::FuzzOptions& options) {
     state.counters["events"] = Counter(static_cast<double>(events), Counter::kIsRate);
 }
 
-// Clusters of every size, as `check` draws them.
+// Random cluster sizes, as in `raftarium fuzz`.
 void CheckMixedRuns(benchmark::State& state) {
     Runs(state, {.record_script = false});
 }

@@ -16,7 +16,7 @@ using raft::sim::LinearizabilityMonitor;
 using raft::sim::OperationId;
 using raft::sim::Value;
 
-// Clients of one key, whose operations take effect when they are asked for.
+// Clients of one key, whose operations take effect when they are invoked.
 class Clients {
   public:
     explicit Clients(bool increments) : increments_(increments) {}
@@ -38,7 +38,7 @@ class Clients {
         waiting_.push_back({last_, value_});
     }
 
-    // Any of those that wait. Whether it was let pass.
+    // Completes a random pending operation. Returns whether the monitor accepted it.
     bool Answer() {
         const auto last = static_cast<std::int64_t>(waiting_.size()) - 1;
         const auto which = static_cast<std::size_t>(raft::RandomIn(random_, 0, last));

@@ -36,7 +36,7 @@ class BareCluster {
     std::vector<Node>& nodes() { return nodes_; }
     [[nodiscard]] std::uint64_t messages() const { return messages_; }
 
-    // Takes what every node asks for, and delivers until nothing is left.
+    // Processes every node's `Ready` and delivers messages until none is left.
     void Settle() {
         for (Node& node : nodes_) Take(node);
         while (!queue_.empty()) {
@@ -86,7 +86,7 @@ void CountMessages(benchmark::State& state, std::uint64_t messages) {
 void Commits(benchmark::State& state) {
     const auto servers = static_cast<std::uint32_t>(state.range(0));
     const auto in_flight = state.range(1);
-    constexpr int kLogMax = 4096;  // A fresh cluster now and then keeps the log's length real.
+    constexpr int kLogMax = 4096;  // Restart regularly, so that the log keeps a realistic length.
     BareCluster cluster(servers);
     std::uint64_t messages = 0;
     std::uint64_t before = cluster.messages();

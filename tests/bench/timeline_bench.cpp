@@ -26,7 +26,7 @@ void Do(History& history, const std::string& line) {
     history.ClearEvents();
 }
 
-// Lived once, for all that look at it.
+// Simulated once and shared by the benchmarks.
 History& TenMinutes() {
     static History history = [] {
         History made;
@@ -44,7 +44,7 @@ History& TenMinutes() {
     return history;
 }
 
-// ---- What there is to see ----
+// ---- Building the timeline data ----
 
 void Look(benchmark::State& state, double length, bool with_cone) {
     History& history = TenMinutes();
@@ -63,7 +63,7 @@ void Look(benchmark::State& state, double length, bool with_cone) {
         const auto& picture = maker.Look(history, {begin, begin + length}, 1'800, pointed, true);
         shapes = picture.lines.size() + picture.density.size() + picture.marks.size();
     };
-    // Pages are sketched in the first pictures.
+    // Warm up: page summaries are built during the first frames.
     for (int i = 0; i < 200; ++i) look(0);
     int moved = 0;
     for (auto _ : state) {
@@ -93,7 +93,7 @@ void TimelineConeInWholeRun(benchmark::State& state) {
     Look(state, 0, true);
 }
 
-// The end of a run while it grows, by a picture's time at a tenth of the speed.
+// Follows the end of a run that grows by one frame at a tenth of real time.
 void TimelineWhileTimePasses(benchmark::State& state) {
     History history;
     for (const char* line : {"cluster 7", "run until leader", "load 200/s", "run 5s"}) {

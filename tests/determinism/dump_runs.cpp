@@ -25,7 +25,7 @@ constexpr std::uint64_t kSeeds[] = {1, 42, 4711};
 constexpr std::uint64_t kRandomRuns = 20;
 constexpr std::uint64_t kSummarizedRuns = 1000;
 
-// Everything that has happened since the last call; then it is forgotten.
+// Prints and clears the recorded events.
 void PrintEvents(Cluster& cluster) {
     for (const raft::sim::Event& event : cluster.events()) {
         const raft::sim::EventDescription sentence = Describe(event);
@@ -39,11 +39,11 @@ void PrintEvents(Cluster& cluster) {
 void RunAndPrint(Cluster& cluster, const Command& command) {
     const raft::sim::Status status = cluster.Do(command);
     PrintEvents(cluster);
-    // Under a strange seed a script may expect in vain; it has to do so everywhere.
+    // With another seed an `expect` may fail, but it must do so in every build.
     if (!status.ok()) std::printf("refused: %s\n", status.error().english().c_str());
 }
 
-// False if it cannot be read.
+// Returns false if the script cannot be read.
 bool PrintScriptRuns(const char* path) {
     std::ifstream file(path);
     const std::string text{std::istreambuf_iterator<char>(file), {}};

@@ -19,16 +19,16 @@
 namespace {
 
 struct Ban {
-    std::string_view folder;  // Applies to every file whose path starts so.
+    std::string_view folder;  // Applies to every file whose path has this prefix.
     std::string_view text;
     std::string_view because;
 };
 
 // clang-format off
 constexpr Ban kBans[] = {
-    {"raft/",   "\"render/",   "the model does not know the picture"},
-    {"raft/",   "\"app/",      "the model does not know the program"},
-    {"raft/",   "imgui",       "the model does not know the picture"},
+    {"raft/",   "\"render/",   "the model must not depend on the views"},
+    {"raft/",   "\"app/",      "the model must not depend on the application"},
+    {"raft/",   "imgui",       "the model must not depend on the views"},
     {"raft/",   "<chrono>",    "time is Micros on the cluster's clock"},
     {"raft/",   "<random>",    "randomness comes from raft/sim/cluster/rng.h"},
     {"raft/",   "<thread>",    "the cluster is single-threaded"},
@@ -66,7 +66,7 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
 }
 
 // The modules of raft/ from the bottom up: each includes only itself and those below it.
-constexpr std::string_view kLadder[] = {"raft/base/",
+constexpr std::string_view kLayers[] = {"raft/base/",
                                         "raft/protocol/",
                                         "raft/sim/cluster/",
                                         "raft/sim/script/",
@@ -78,21 +78,20 @@ constexpr std::string_view kLadder[] = {"raft/base/",
                                         "raft/course/",
                                         "raft/logs/"};
 
-std::size_t RungOf(std::string_view path) {
-    std::size_t rung = std::size(kLadder) - 1;
-    while (rung > 0 && !path.starts_with(kLadder[rung])) --rung;
-    return rung;
+std::size_t LayerOf(std::string_view path) {
+    std::size_t layer = std::size(kLayers) - 1;
+    while (layer > 0 && !path.starts_with(kLayers[layer])) --layer;
+    return layer;
 }
 
 bool ReachesUp(const std::string& path, std::string_view line) {
     constexpr std::string_view kInclude = "#include \"";
     if (!path.starts_with("raft/") || !line.starts_with(kInclude)) return false;
     line.remove_prefix(kInclude.size());
-    return RungOf(line) > RungOf(path);
+    return LayerOf(line) > LayerOf(path);
 }
 
-// Whether a line ends the head of a function, free or in a class. Test cases are let off, since a
-// story is best told in one go.
+// Returns whether a line opens a function body. Test cases are exempt from the length limit.
 bool OpensFunction(const std::string& line) {
     return line.ends_with('{') && line.find(')') != std::string::npos &&
            line.find("TEST_CASE") == std::string::npos && line.find("\") {") == std::string::npos;
@@ -131,7 +130,7 @@ int Complaints(const std::string& path) {
             }
             opened.pop_back();
         }
-        if (line == "}") opened.clear();  // Braces in texts need not come in pairs.
+        if (line == "}") opened.clear();  // Braces in strings may be unbalanced.
         if (raft::Utf8Chars(line).size() > kColumnsMax) complain(number, "over 100 columns");
         if (line.ends_with(' ')) complain(number, "trailing space");
         if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
@@ -169,7 +168,7 @@ int MissingFiles(const std::string& path) {
 
 }  // namespace
 
-TEST_CASE("lint: every source file keeps to its folder's bans and to a readable layout") {
+TEST_CASE("lint: every source file obeys its folder's bans and the layout limits") {
     int complaints = 0;
     for (const char* folder : {"raft", "render", "app", "tests"}) {
         if (!std::filesystem::exists(folder)) continue;
@@ -182,7 +181,7 @@ TEST_CASE("lint: every source file keeps to its folder's bans and to a readable 
     CHECK(complaints == 0);
 }
 
-TEST_CASE("lint: every file that documents and comments name is there") {
+TEST_CASE("lint: every file that documents and comments mention exists") {
     int missing = 0;
     for (const char* page :
          {"README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "third_party/README.md"}) {
@@ -197,7 +196,7 @@ TEST_CASE("lint: every file that documents and comments name is there") {
     CHECK(missing == 0);
 }
 
-TEST_CASE("lint: the name of a file is enough to find it") {
+TEST_CASE("lint: file names are unique") {
     std::map<std::string, std::string> known;
     for (const char* folder : {"raft", "render", "app"}) {
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
@@ -209,7 +208,7 @@ TEST_CASE("lint: the name of a file is enough to find it") {
     }
 }
 
-TEST_CASE("lint: a search tells states apart by all that a server remembers, or says why not") {
+TEST_CASE("lint: the model checker's fingerprint covers every field of a node, or says why not") {
     const auto text_of = [](const char* path) {
         std::string text;
         std::getline(std::ifstream(path), text, '\0');

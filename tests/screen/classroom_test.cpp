@@ -20,7 +20,7 @@ struct Classroom {
     render::UiState ui{.theme = render::ThemeKind::kProjector};
     InputDriver driver{session, ui};
 
-    // Page 0: nothing is told.
+    // With `page` 0, the narration is not started.
     Classroom(const char* scenario, std::size_t page) : session(LoadScript(scenario).value()) {
         if (page > 0) session.GoToPage(page);
         Wait(3);
@@ -44,7 +44,7 @@ bool Reads(std::string words) {
 
 }  // namespace
 
-TEST_CASE("classroom: Escape stays in the full screen, and says what leaves it") {
+TEST_CASE("classroom: Escape does not leave full screen, and names the key that does") {
     Classroom room("leader-crash", 1);
     room.Press(ImGuiKey_F11);
     room.Press(ImGuiKey_Escape);
@@ -52,7 +52,7 @@ TEST_CASE("classroom: Escape stays in the full screen, and says what leaves it")
     CHECK(Reads("F11 leaves"));
 }
 
-TEST_CASE("classroom: hints for beginners wait until the projector is off") {
+TEST_CASE("classroom: hints for beginners are hidden in the projector theme") {
     Classroom room("leader-crash", 0);
     room.Press(ImGuiKey_2);
     CHECK_FALSE(Reads("No more hints"));
@@ -60,7 +60,7 @@ TEST_CASE("classroom: hints for beginners wait until the projector is off") {
     CHECK(Reads("No more hints"));
 }
 
-TEST_CASE("classroom: Page Down on the first page begins the course, at its first text") {
+TEST_CASE("classroom: Page Down on the start page starts the course") {
     Classroom room("leader-crash", 1);
     room.ui.start_open = true;
     room.Press(ImGuiKey_PageDown);
@@ -69,7 +69,7 @@ TEST_CASE("classroom: Page Down on the first page begins the course, at its firs
     CHECK(room.session.narration().page == 1);
 }
 
-TEST_CASE("classroom: a large text leaves the last of five logs its room, and its terms") {
+TEST_CASE("classroom: a large text leaves room for all five logs and their terms") {
     const Classroom room("g01-count-old-terms", 4);
     CHECK(Reads("x=3 t3"));
 }
@@ -107,7 +107,7 @@ TEST_CASE("classroom: four keys show what if S2 had crashed there") {
     CHECK_FALSE(Reads("crash S2"));
 }
 
-TEST_CASE("classroom: what if can be asked on every page, and leaves the session as it was") {
+TEST_CASE("classroom: what-if works at every step, and does not change the session") {
     for (const char* id : {"lesson-04-when-is-it-done", "first-election"}) {
         for (std::size_t page = 0; page < 12; ++page) {
             Classroom room(id, page);
@@ -124,7 +124,7 @@ TEST_CASE("classroom: what if can be asked on every page, and leaves the session
     }
 }
 
-TEST_CASE("classroom: after an act without effect, both futures of every scenario are the same") {
+TEST_CASE("classroom: after an action without effect, both what-if runs are the same") {
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
         Session session{LoadScript(scenario.id).value()};

@@ -38,7 +38,7 @@ struct ExperimentFixture {
             session.Apply(render::NarratorRequest{});
         Settle();
     }
-    // Of its beginning, where it is drawn last. Written without spaces.
+    // Returns the start of the last occurrence of `text`, which must be given without spaces.
     static render::Vec2 PlaceOf(const std::string& text) {
         const auto position = FindFrameText(text);
         REQUIRE_MESSAGE(position.has_value(), text);
@@ -52,21 +52,21 @@ struct ExperimentFixture {
 
 }  // namespace
 
-TEST_CASE("experiment page: a text links to it, and waits behind it") {
-    ExperimentFixture visitor;
-    visitor.ReadUpToLink();
-    const std::size_t page = visitor.session.narration().page;
-    visitor.Click(ExperimentFixture::PlaceOf("Howoftenisthere"));
-    CHECK(visitor.ui.experiment_open);
-    CHECK(visitor.ui.experiment.starts_with("split-votes"));
-    visitor.driver.Press(ImGuiKey_Space);
-    visitor.driver.Press(ImGuiKey_Escape);
-    visitor.Settle();
-    CHECK_FALSE(visitor.ui.experiment_open);
-    CHECK(visitor.session.narration().page == page);
+TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhile") {
+    ExperimentFixture fixture;
+    fixture.ReadUpToLink();
+    const std::size_t page = fixture.session.narration().page;
+    fixture.Click(ExperimentFixture::PlaceOf("Howoftenisthere"));
+    CHECK(fixture.ui.experiment_open);
+    CHECK(fixture.ui.experiment.starts_with("split-votes"));
+    fixture.driver.Press(ImGuiKey_Space);
+    fixture.driver.Press(ImGuiKey_Escape);
+    fixture.Settle();
+    CHECK_FALSE(fixture.ui.experiment_open);
+    CHECK(fixture.session.narration().page == page);
 }
 
-TEST_CASE("experiment page: every experiment that a scenario links to can be read") {
+TEST_CASE("experiment page: every experiment link in a scenario parses") {
     int links = 0;
     for (const auto& scenario : Scenarios()) {
         const LoadedScript loaded = LoadScript(scenario.id).value();
@@ -83,43 +83,43 @@ TEST_CASE("experiment page: every experiment that a scenario links to can be rea
     CHECK(links >= 8);
 }
 
-TEST_CASE("experiment page: a slider leaves what is pinned, and a link carries both") {
-    ExperimentFixture visitor;
-    visitor.Open("failover runs 20");
-    visitor.Click(ExperimentFixture::PlaceOf("Pinthis"));
-    visitor.Click({1107, ExperimentFixture::PlaceOf("messageslost").y + 18});
-    CHECK(visitor.ui.experiment == "failover loss 5% vs loss default runs 20");
-    visitor.Click({1230, ExperimentFixture::PlaceOf("followersthat").y + 18});
-    CHECK(visitor.ui.experiment.starts_with("failover down 0,1,2,3,4 loss 5% vs"));
-    visitor.Click({1010, ExperimentFixture::PlaceOf("servers").y + 18});
-    CHECK(visitor.ui.told.starts_with("fewer servers must be down"));
+TEST_CASE("experiment page: a slider does not change a pinned series, and a link contains both") {
+    ExperimentFixture fixture;
+    fixture.Open("failover runs 20");
+    fixture.Click(ExperimentFixture::PlaceOf("Pinthis"));
+    fixture.Click({1107, ExperimentFixture::PlaceOf("messageslost").y + 18});
+    CHECK(fixture.ui.experiment == "failover loss 5% vs loss default runs 20");
+    fixture.Click({1230, ExperimentFixture::PlaceOf("followersthat").y + 18});
+    CHECK(fixture.ui.experiment.starts_with("failover down 0,1,2,3,4 loss 5% vs"));
+    fixture.Click({1010, ExperimentFixture::PlaceOf("servers").y + 18});
+    CHECK(fixture.ui.told.starts_with("fewer servers must be down"));
     render::UiState other;
-    ApplyLinkAppearance(ParseLink(FormatLink({.experiment = visitor.ui.experiment})).value(),
+    ApplyLinkAppearance(ParseLink(FormatLink({.experiment = fixture.ui.experiment})).value(),
                         other);
     CHECK(other.experiment_open);
-    CHECK(other.experiment == visitor.ui.experiment);
+    CHECK(other.experiment == fixture.ui.experiment);
 }
 
 TEST_CASE("experiment page: a click on a point opens that run, whose end leads back") {
-    ExperimentFixture visitor;
-    visitor.Open("commit-latency fsync 10ms latency 10ms runs 50");
-    visitor.Click({85, 350});
-    REQUIRE_FALSE(visitor.ui.experiment_open);
-    visitor.ReadUpToLink();
-    CHECK(visitor.session.narration().text.english().ends_with("50 ms."));
-    CHECK(visitor.session.cluster().now() - visitor.session.cluster().requests().back().asked_at ==
+    ExperimentFixture fixture;
+    fixture.Open("commit-latency fsync 10ms latency 10ms runs 50");
+    fixture.Click({85, 350});
+    REQUIRE_FALSE(fixture.ui.experiment_open);
+    fixture.ReadUpToLink();
+    CHECK(fixture.session.narration().text.english().ends_with("50 ms."));
+    CHECK(fixture.session.cluster().now() - fixture.session.cluster().requests().back().asked_at ==
           50'000);
-    visitor.Click(ExperimentFixture::PlaceOf("Backtotheexperiment"));
-    CHECK(visitor.ui.experiment_open);
+    fixture.Click(ExperimentFixture::PlaceOf("Backtotheexperiment"));
+    CHECK(fixture.ui.experiment_open);
 }
 
-TEST_CASE("experiment page: no word lies on another, on a phone either") {
+TEST_CASE("experiment page: no text overlaps, even on a phone") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, render::Vec2{390, 800}}) {
-        ExperimentFixture visitor(size);
+        ExperimentFixture fixture(size);
         for (const char* const line :
              {"figure-16 runs 5", "advice servers 3 runs 1", "failover servers 2 runs 1",
               "messages servers 1,3 down 0 vs load 0/s runs 2 medians"}) {
-            visitor.Open(line);
+            fixture.Open(line);
             CHECK_MESSAGE(OverlappingWords(ReadFrameText()).empty(), line);
         }
     }

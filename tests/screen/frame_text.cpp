@@ -55,9 +55,9 @@ bool IsChinese(unsigned code) {
 }
 
 // Reads one draw list, command by command.
-class TokenReader {
+class DrawListReader {
   public:
-    TokenReader(const ImDrawList& list, const Glyphs& glyphs, std::size_t window, FrameText& out)
+    DrawListReader(const ImDrawList& list, const Glyphs& glyphs, std::size_t window, FrameText& out)
         : list_(list), glyphs_(glyphs), window_(window), out_(out) {}
 
     void Read() {
@@ -139,7 +139,7 @@ class TokenReader {
     DrawnWord word_{};
 };
 
-// What of it can be seen through its clip.
+// Returns the part of the word that its clip rectangle leaves visible.
 Rect Seen(const DrawnWord& word) {
     return {{std::max(word.box.min.x, word.clip.min.x), std::max(word.box.min.y, word.clip.min.y)},
             {std::min(word.box.max.x, word.clip.max.x), std::min(word.box.max.y, word.clip.max.y)}};
@@ -266,7 +266,7 @@ FrameText ReadFrameText() {
     const Glyphs glyphs = GlyphsOfAtlas();
     const ImDrawData* data = ImGui::GetDrawData();
     for (int i = 0; i < data->CmdListsCount; ++i) {
-        TokenReader(*data->CmdLists[i], glyphs, static_cast<std::size_t>(i), picture).Read();
+        DrawListReader(*data->CmdLists[i], glyphs, static_cast<std::size_t>(i), picture).Read();
     }
     return picture;
 }

@@ -17,8 +17,8 @@ struct DrawnWord {
     std::string text{};
     render::Rect box{};
     render::Rect clip{};
-    std::size_t window = 0;  // The draw list that it stands in; later ones lie over earlier ones.
-    std::size_t order = 0;   // Within all of the picture.
+    std::size_t window = 0;  // The index of its draw list. Later lists are drawn on top.
+    std::size_t order = 0;   // The drawing order within the frame.
 };
 
 // A filled quad that hides what was drawn before it.
@@ -31,7 +31,7 @@ struct Occluder {
 struct FrameText {
     std::vector<DrawnWord> words{};
     std::vector<Occluder> occluders{};
-    std::size_t quads = 0;  // How many have been read.
+    std::size_t quads = 0;  // The number of quads read.
 };
 
 // Reads the frame that `ImGui::Render` has just finished.

@@ -13,9 +13,9 @@
 namespace app {
 
 struct GalleryPage {
-    std::string name{};        // "dock-terms"; the name of its picture.
+    std::string name{};        // "dock-terms"; also names its screenshot.
     std::string scenario{};    // Played to its end,
-    raft::sim::Micros at = 0;  // or to this moment.
+    raft::sim::Micros at = 0;  // or to this time if it is not 0.
     std::function<void(Session& session, render::UiState& ui)> open{};
 };
 

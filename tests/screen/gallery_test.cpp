@@ -35,7 +35,7 @@ std::string NameOf(const Look& look) {
            themes[static_cast<int>(look.theme)] + (look.language == kChinese ? "-zh" : "-en");
 }
 
-// The page as a person sees it once it has settled.
+// Draws the page after its layout has settled.
 void Draw(OffscreenRenderer& screen, const GalleryPage& page, const Look& look) {
     auto script = LoadScript(page.scenario);
     REQUIRE(script.ok());
@@ -72,7 +72,7 @@ void DrawAll(OffscreenRenderer& screen, const Look& look) {
 
 }  // namespace
 
-TEST_CASE("gallery: no words are cut off or lie on each other, on any page, in any look") {
+TEST_CASE("gallery: no text is clipped or overlaps, in any page, theme, language or size") {
     for (const PixelSize size : {PixelSize{1280, 720}, PixelSize{1920, 1080}}) {
         auto screen = OffscreenRenderer::Make(size);
         if (!screen.ok()) return Skip(screen.error().english());
@@ -106,7 +106,7 @@ TEST_CASE("golden: the display lists of the main screens") {
     }
 }
 
-TEST_CASE("gallery: every text of every lesson can be read, from the back row, too") {
+TEST_CASE("gallery: no text of any lesson is clipped, even in the projector theme") {
     const Look looks[] = {{{1280, 720}, render::ThemeKind::kLight, render::Language::kEnglish},
                           {{1024, 768}, render::ThemeKind::kProjector, kChinese},
                           {{1920, 1080}, render::ThemeKind::kDark, render::Language::kEnglish}};

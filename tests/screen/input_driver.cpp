@@ -89,7 +89,7 @@ void InputDriver::PressWith(ImGuiKey modifier, ImGuiKey key) {
     Key(modifier, true);
     ImGui::GetIO().AddKeyEvent(ModOf(modifier), true);
     Key(key, true);
-    // The modifier leaves first: the worse case.
+    // Release the modifier first, which is the harder case.
     Key(modifier, false);
     ImGui::GetIO().AddKeyEvent(ModOf(modifier), false);
     Key(key, false);

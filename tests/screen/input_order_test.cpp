@@ -35,7 +35,7 @@ struct InputFixture {
         constexpr int kFramesToSettle = 6;
         for (int i = 0; i < kFramesToSettle; ++i) driver.DrawFrame();
     }
-    // The commands in the session's script, each with the end of its line.
+    // Returns the commands in the session's script, one per line.
     std::string Kept() const {
         std::string lines;
         std::istringstream text(SessionText(session));
@@ -44,7 +44,7 @@ struct InputFixture {
         }
         return lines;
     }
-    // Those that came since.
+    // Returns the commands that were added since the fixture was set up.
     std::string Done() {
         Settle();
         return Kept().substr(before);
@@ -53,76 +53,76 @@ struct InputFixture {
 
 }  // namespace
 
-TEST_CASE("input order: a command that is typed at once is a command, letter by letter") {
-    InputFixture desk;
-    desk.driver.Type("/crash S2\nput x 1\n");
-    CHECK(desk.Done() == "crash S2\nput x 1\n");
+TEST_CASE("input order: a command typed within one frame is not taken as shortcuts") {
+    InputFixture fixture;
+    fixture.driver.Type("/crash S2\nput x 1\n");
+    CHECK(fixture.Done() == "crash S2\nput x 1\n");
 }
 
-TEST_CASE("input order: so is one that is typed into the palette") {
-    InputFixture desk;
-    desk.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
-    desk.driver.Type("crash S2\n");
-    CHECK(desk.Done() == "crash S2\n");
+TEST_CASE("input order: the same holds in the palette") {
+    InputFixture fixture;
+    fixture.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
+    fixture.driver.Type("crash S2\n");
+    CHECK(fixture.Done() == "crash S2\n");
 }
 
-TEST_CASE("input order: a bookmark bears the name that was typed behind its key") {
-    InputFixture desk;
-    desk.driver.Type("bcup of tea\n");
-    CHECK(desk.Done() == "bookmark \"cup of tea\"\n");
+TEST_CASE("input order: text typed after the bookmark shortcut becomes its name") {
+    InputFixture fixture;
+    fixture.driver.Type("bcup of tea\n");
+    CHECK(fixture.Done() == "bookmark \"cup of tea\"\n");
 }
 
-TEST_CASE("input order: the fields of the edit sheet take what was typed behind its key") {
-    InputFixture desk;
-    desk.driver.Type("ce");
-    desk.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
-    desk.driver.Type("7\n");
-    CHECK(desk.Done() == "crash S1\nedit S1 term 7\n");
+TEST_CASE("input order: text typed after the edit shortcut goes to the dialog") {
+    InputFixture fixture;
+    fixture.driver.Type("ce");
+    fixture.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    fixture.driver.Type("7\n");
+    CHECK(fixture.Done() == "crash S1\nedit S1 term 7\n");
 }
 
 TEST_CASE("input order: a key acts on the server that the key before it has selected") {
-    InputFixture desk;
-    desk.driver.Type("2c4c2c");
-    CHECK(desk.Done() == "crash S2\ncrash S4\nrestart S2\n");
+    InputFixture fixture;
+    fixture.driver.Type("2c4c2c");
+    CHECK(fixture.Done() == "crash S2\ncrash S4\nrestart S2\n");
 }
 
-TEST_CASE("input order: letters behind Escape are keys again") {
-    InputFixture desk;
-    desk.driver.Type("/crash S2");
-    desk.driver.Press(ImGuiKey_Escape);
-    desk.driver.Type("4c");
-    CHECK(desk.Done() == "crash S4\n");
+TEST_CASE("input order: keys after Escape are shortcuts again") {
+    InputFixture fixture;
+    fixture.driver.Type("/crash S2");
+    fixture.driver.Press(ImGuiKey_Escape);
+    fixture.driver.Type("4c");
+    CHECK(fixture.Done() == "crash S4\n");
 }
 
-TEST_CASE("input order: letters behind a click go to what was clicked") {
-    InputFixture desk;
-    desk.ui.start_open = true;
-    desk.Settle();
+TEST_CASE("input order: text typed after a click goes to the clicked field") {
+    InputFixture fixture;
+    fixture.ui.start_open = true;
+    fixture.Settle();
     // The tab of all scenarios, and the field of the search below it.
-    desk.driver.Click({600, 48});
-    desk.Settle();
-    desk.driver.Click({900, 100});
-    desk.driver.Type("split-vote\n");
-    desk.Settle();
-    CHECK(desk.session.script().source == "split-vote");
+    fixture.driver.Click({600, 48});
+    fixture.Settle();
+    fixture.driver.Click({900, 100});
+    fixture.driver.Type("split-vote\n");
+    fixture.Settle();
+    CHECK(fixture.session.script().source == "split-vote");
 }
 
-TEST_CASE("input order: a held key goes on while pictures are slow, and ends with the hand") {
-    InputFixture desk;
+TEST_CASE("input order: a held key repeats at a low frame rate, and stops on release") {
+    InputFixture fixture;
     constexpr raft::sim::Micros kSlow = 200 * raft::sim::kMillisecond;
-    const auto steps = [&] { return desk.session.history().position().steps; };
+    const auto steps = [&] { return fixture.session.history().position().steps; };
     const auto first = steps();
-    desk.driver.Key(ImGuiKey_RightArrow, true);
-    for (int i = 0; i < 3; ++i) desk.driver.DrawFrame(kSlow);
+    fixture.driver.Key(ImGuiKey_RightArrow, true);
+    for (int i = 0; i < 3; ++i) fixture.driver.DrawFrame(kSlow);
     const auto before = steps();
     CHECK(before > first);
     constexpr int kRepeats = 4;
-    for (int i = 0; i < kRepeats; ++i) desk.driver.Repeat();
-    desk.driver.DrawFrame(kSlow);
+    for (int i = 0; i < kRepeats; ++i) fixture.driver.Repeat();
+    fixture.driver.DrawFrame(kSlow);
     CHECK(steps() == before + kRepeats);
-    desk.driver.Key(ImGuiKey_RightArrow, false);
-    desk.driver.DrawFrame(kSlow);
-    desk.driver.DrawFrame(kSlow);
+    fixture.driver.Key(ImGuiKey_RightArrow, false);
+    fixture.driver.DrawFrame(kSlow);
+    fixture.driver.DrawFrame(kSlow);
     CHECK(steps() == before + kRepeats);
 }
 

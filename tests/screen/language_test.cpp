@@ -43,7 +43,7 @@ std::vector<std::string> LatinWords(const std::string& text) {
     return words;
 }
 
-// What is the same in each language: Raft's own names, units, and the words of commands.
+// Returns true for words that are not translated: Raft identifiers, units and command words.
 bool IsName(const std::string& word) {
     static const std::set<std::string> kNames = [] {
         const std::vector<std::string> all = LatinWords(
@@ -59,7 +59,7 @@ bool IsName(const std::string& word) {
             "put get cas del delete register keepalive incr add to main what-if "
             // Shortened where an answer waits for a slow disk.
             "RequestVoteR "
-            // As commands name requests in logs and stories, read without their blanks.
+            // Commands in log and event labels, which are read without their spaces.
             "deletey dropAppendEntries keptto leftfrom newto putd putf putg putj puty rightfrom "
             "xfrom getb getbfrom "
             "crash restart pause resume cut heal run timeout no-session retry old new lost kept "
@@ -76,7 +76,7 @@ bool IsName(const std::string& word) {
             add(profile.name);
             add(profile.title);
         }
-        add("cluster_size leadership");  // As real systems say them.
+        add("cluster_size leadership");  // Terms of real systems.
         for (const auto& row : raft::sim::kOptions) {
             add(row.name);
             add(row.form);
@@ -100,7 +100,7 @@ Session AtEnd(const std::string& scenario) {
     return session;
 }
 
-// All that is written below the top bar, with each view on the stage and S1 selected.
+// Returns all text below the top bar, with each view on the stage in turn and S1 selected.
 std::string VisibleText(OffscreenRenderer& screen, Session& session, UiState ui) {
     constexpr float kTopBar = 48;
     std::string all;
@@ -136,7 +136,7 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
     for (const std::string& word : left) FAIL_CHECK("English in Chinese: " << word);
 }
 
-TEST_CASE("language: in a class nobody is called S3, and nobody leads") {
+TEST_CASE("language: class names replace all server names and role terms") {
     auto screen = OffscreenRenderer::Make({1440, 900});
     if (!screen.ok()) return Skip(screen.error().english());
     const std::set<std::string> gone = {"S1",       "S3",       "leader",   "Leader",
@@ -145,7 +145,8 @@ TEST_CASE("language: in a class nobody is called S3, and nobody leads") {
         Session session = AtEnd(scenario);
         UiState ui;
         ui.class_names = true;
-        ui.alone = true;  // Timeline and inspector repeat commands, which name servers their way.
+        // The timeline and the inspector show commands, with their usual server names.
+        ui.alone = true;
         for (const std::string& word : LatinWords(VisibleText(*screen.value(), session, ui))) {
             if (gone.contains(word)) FAIL_CHECK(std::string(scenario) << ": " << word);
         }

@@ -52,7 +52,8 @@ struct Student {
         std::erase(words, ' ');
         return all.find(words) != std::string::npos;
     }
-    // Of its beginning, where it is drawn last; of a digit, first. Written without spaces.
+    // Returns the start of the last occurrence of `text` (given without spaces); for a digit, the
+    // first.
     static render::Vec2 PlaceOf(const std::string& text) {
         for (const DrawnWord& word : ReadFrameText().words) {
             if (text.size() == 1 && word.text == text) return word.box.center();
@@ -69,7 +70,7 @@ struct Student {
 
 }  // namespace
 
-TEST_CASE("learning: a wrong answer is called so, beside its choices, and is remembered") {
+TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembered") {
     Student student("lesson-01-who-is-in-charge");
     student.ReadUpTo("How many of the five");
     CHECK(student.ui.knowledge.rules.empty());
@@ -95,7 +96,7 @@ TEST_CASE("learning: a wrong answer is called so, beside its choices, and is rem
     CHECK(student.now().text.english().starts_with("Three: S3 leads"));
 }
 
-TEST_CASE("learning: every rule is met in its lesson, and printed with its picture") {
+TEST_CASE("learning: every rule card is reached in its lesson, and can be exported") {
     Student student("lesson-01-who-is-in-charge");
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
         const Session there = SessionAt(card);
@@ -115,7 +116,7 @@ TEST_CASE("learning: every rule is met in its lesson, and printed with its pictu
     }
 }
 
-TEST_CASE("learning: on the first page Enter opens the next lesson, not the first row") {
+TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     Student student("lesson-01-who-is-in-charge");
     while (student.now().state != State::kEnds) {
         student.session.Apply(render::NarratorRequest{});
@@ -128,7 +129,7 @@ TEST_CASE("learning: on the first page Enter opens the next lesson, not the firs
     CHECK(student.now().lesson == "2");
 }
 
-TEST_CASE("learning: a commit line is dragged, and the first try says when the rule comes back") {
+TEST_CASE("learning: the commit line can be dragged, and the first try schedules a review") {
     Student student("practice:rule-majority:3");
     const raft::sim::Cluster& cluster = student.session.cluster();
     const raft::Index right = cluster.server(*cluster.leader()).node().commit_index();
@@ -163,7 +164,7 @@ TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and s
     }
 }
 
-TEST_CASE("learning: on a phone, what a text speaks of is on the screen") {
+TEST_CASE("learning: on a phone, the things that a text mentions are visible") {
     {
         Student student("lesson-17-an-honest-old-answer", {390, 844});
         student.ReadUpTo("S1 was honest");
@@ -184,7 +185,7 @@ TEST_CASE("learning: a task says what is missing, after a while") {
     CHECK(Student::Sees("The leader does not have x=2."));
 }
 
-TEST_CASE("learning: show me finds each act of each task in a menu, and gives the task back") {
+TEST_CASE("learning: \"show me\" finds every action in a menu, and then restores the task") {
     for (const Scenario& lesson : Scenarios()) {
         if (!lesson.InCourse()) continue;
         CAPTURE(lesson.id);

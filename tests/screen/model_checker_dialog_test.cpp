@@ -27,7 +27,7 @@ struct ModelCheckerFixture {
         for (int i = 0; i < 4 || (ui.search_open && ui.wants_frame && i < 500); ++i)
             driver.DrawFrame(0);
     }
-    // Where it is drawn last. Written without spaces.
+    // Clicks the last occurrence of `text`, which must be given without spaces.
     void Click(const std::string& text) {
         Settle();
         const auto position = FindFrameText(text);
@@ -39,15 +39,15 @@ struct ModelCheckerFixture {
 
 }  // namespace
 
-TEST_CASE("search sheet: a link leads to the shortest run, and its last page leads back") {
-    ModelCheckerFixture asker("g21-vote-for-all");
-    Session& session = asker.session;
+TEST_CASE("model checker: a link leads to the shortest run, and its last page leads back") {
+    ModelCheckerFixture fixture("g21-vote-for-all");
+    Session& session = fixture.session;
     for (int i = 0; i < 30 && !session.narration().link; ++i)
         session.Apply(render::NarratorRequest{});
     const std::size_t page = session.narration().page;
-    asker.Click("shortest");
-    asker.Click("Yes,in6steps");
-    asker.Click("Watch");
+    fixture.Click("shortest");
+    fixture.Click("Yes,in6steps");
+    fixture.Click("Watch");
     std::string told;
     for (int i = 0; i < 40 && session.front().narration().scene; ++i) {
         told += session.front().narration().text.english();
@@ -58,24 +58,24 @@ TEST_CASE("search sheet: a link leads to the shortest run, and its last page lea
     CHECK(session.front().narration().page == page);
 }
 
-TEST_CASE("search sheet: what is clicked is searched from here, and done in a branch") {
-    ModelCheckerFixture asker("first-election");
-    asker.ui.search_open = true;
-    asker.Click("S5iselected");
-    asker.Click("Doitina");
-    CHECK(asker.session.cluster().leader() == raft::NodeId{5});
-    CHECK(asker.session.history().Find("found") == asker.session.history().branch());
+TEST_CASE("model checker: a clicked goal is searched from here, and replayed in a branch") {
+    ModelCheckerFixture fixture("first-election");
+    fixture.ui.search_open = true;
+    fixture.Click("S5iselected");
+    fixture.Click("Doitina");
+    CHECK(fixture.session.cluster().leader() == raft::NodeId{5});
+    CHECK(fixture.session.history().Find("found") == fixture.session.history().branch());
 }
 
-TEST_CASE("search sheet: an answer names what the search leaves out") {
-    ModelCheckerFixture asker("first-election");
-    asker.session.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
-    asker.ui.search_open = true;
-    asker.Click("S5iselected");
-    asker.Click("leavesoutthecommandsscheduledwithat");
+TEST_CASE("model checker: an answer names what the search leaves out") {
+    ModelCheckerFixture fixture("first-election");
+    fixture.session.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
+    fixture.ui.search_open = true;
+    fixture.Click("S5iselected");
+    fixture.Click("leavesoutthecommandsscheduledwithat");
 }
 
-TEST_CASE("search sheet: every link of a scenario asks what can be searched where it stands") {
+TEST_CASE("model checker: every explore link in a scenario is a valid query at its position") {
     int links = 0;
     for (const Scenario& scenario : Scenarios()) {
         if (scenario.text.find("types \"explore ") == std::string_view::npos) continue;

@@ -43,10 +43,10 @@ namespace {
 
 using raft::sim::Micros;
 
-constexpr int kRounds = 4;           // Of a run.
-constexpr int kInputsOfRound = 60;   // Then Escape, Restart and a command.
-constexpr rlim_t kSecondsMost = 60;  // Of the processor, for a run: beyond that it is frozen.
-constexpr long kMegabytesMost = 1000;
+constexpr int kRounds = 4;          // Per run.
+constexpr int kInputsOfRound = 60;  // Then Escape, Restart and a command.
+constexpr rlim_t kSecondsMax = 60;  // CPU seconds per run, after which it counts as frozen.
+constexpr long kMegabytesMax = 1000;
 constexpr int kInputsOfReader = 120;
 
 enum class Kind {
@@ -58,24 +58,24 @@ enum class Kind {
     kPress,
     kType,
     kRest,
-    kTell,  // What a reader wants of the text, by the number of the wish.
+    kTell,  // A narrator request, identified by `number`.
     kDo,    // A command, as from the palette.
-    kGoOn,  // The program is closed, and goes on where it was left.
+    kGoOn,  // Closes the program and resumes the saved session.
     kToTheEnd
 };
 
 struct Input {
     Kind kind{};
-    std::array<float, 4> position{};  // Where, and for a drag, whereto.
+    std::array<float, 4> position{};  // The position and, for a drag, the destination.
     int number = 0;                   // A button, a key.
     ImGuiKey modifier = ImGuiKey_None;
     std::string text{};
-    int pictures = 0;  // How many follow it,
-    Micros each = 0;   // each so long.
+    int frames = 0;   // The number of frames that follow.
+    Micros each = 0;  // The duration of each frame.
 };
 using Inputs = std::vector<Input>;
 
-// ---- What it does ----
+// ---- Generating inputs ----
 
 class Draw {
   public:
@@ -91,7 +91,7 @@ class Draw {
     std::uint64_t state_;
 };
 
-// A command, mostly a whole one; or what is none.
+// Returns text to type: usually a command, sometimes an incomplete or invalid one.
 std::string Words(Draw& draw) {
     const char* const odd[] = {"中文 ", "\"", "#", "put \"a b\" ''", "x", "S9", "1e99", "-1", "{"};
     if (draw.In(0, 9) == 0) return draw.OneOf(odd);
@@ -106,7 +106,7 @@ std::string Words(Draw& draw) {
     return line;
 }
 
-// A letter, a digit or a function key that does something; none for the others.
+// Returns the chord's key if it is a letter, a digit or a function key, otherwise ImGuiKey_None.
 ImGuiKey KeyOf(const render::KeyChord& chord) {
     const int key = chord.keys & ~ImGuiMod_Mask_;
     const bool any =
@@ -156,7 +156,7 @@ Input Any(Draw& draw) {
         if (draw.In(0, 1) > 0) input.text = "/" + input.text;
         if (draw.In(0, 4) > 0) input.text += "\n";
     }
-    input.pictures = draw.In(0, 3);
+    input.frames = draw.In(0, 3);
     input.each = draw.In(1, 100) * raft::sim::kMillisecond;
     return input;
 }
@@ -172,7 +172,7 @@ Inputs AnyRun(std::uint64_t seed) {
     return inputs;
 }
 
-// What is read: each lesson and game, and some exercises.
+// Returns a random scenario, game or exercise to open.
 std::string AnyReading(Draw& draw) {
     std::vector<std::string> all{std::string(render::kChallengeId)};
     for (const render::Scenario& one : Scenarios()) all.push_back(one.id);
@@ -215,7 +215,7 @@ Input AnyOfReader(Draw& draw) {
     } else if (what < 98) {
         input.kind = Kind::kSize;
     }
-    input.pictures = draw.In(0, 3);
+    input.frames = draw.In(0, 3);
     input.each = draw.In(1, 300) * raft::sim::kMillisecond;
     return input;
 }
@@ -242,24 +242,24 @@ void Tell(const Input& input) {
     } else if (input.kind != Kind::kRest) {
         std::printf(" %d at %.3f %.3f to %.3f %.3f", input.number, at[0], at[1], at[2], at[3]);
     }
-    std::printf("; %d pictures of %d ms\n", input.pictures, static_cast<int>(input.each / 1000));
+    std::printf("; %d pictures of %d ms\n", input.frames, static_cast<int>(input.each / 1000));
 }
 
-// ---- What comes of it ----
+// ---- Running inputs ----
 
-// Shared with the process that tries it.
+// Lives in memory that is shared with the child process.
 struct Report {
     std::size_t input = 0;  // The one that is being tried.
-    Digest seen{};          // A picture after each.
+    Digest seen{};          // A digest of the frame after each input.
     std::array<char, 400> problem{};
 };
 
 class Trial {
   public:
-    // `reads`: texts wait for the reader, as in the window.
+    // If `reads` is set, the narration pauses at each text, as in the window.
     Trial(Report& report, bool reads) : report_(report), reads_(reads) {
         if (reads) session_.Narrate();
-        // What ImGui would show to the user, in a window of its own.
+        // Treat ImGui's recoverable errors as failures.
         ImGui::GetIO().ConfigErrorRecoveryEnableAssert = false;
         ImGui::GetCurrentContext()->ErrorCallbackUserData = this;
         ImGui::GetCurrentContext()->ErrorCallback = [](ImGuiContext*, void* trial,
@@ -283,7 +283,7 @@ class Trial {
     void GoOnAfterClosing();
     void ReadToEnd();
     void Rest();
-    // What still stands between a person and the cluster; empty: nothing.
+    // Describes what still blocks the user from the cluster, or returns "".
     [[nodiscard]] std::string InTheWay() const;
 
     Report& report_;
@@ -314,7 +314,7 @@ void Trial::Do(const Input& input) {
             driver_.MoveTo(from);
             driver_.Button(0, true);
             driver_.MoveTo(render::Lerp(from, to, 0.5F));
-            DrawFrames(input.pictures, input.each);
+            DrawFrames(input.frames, input.each);
             driver_.MoveTo(to);
             driver_.Button(0, false);
             break;
@@ -349,7 +349,7 @@ void Trial::Do(const Input& input) {
             ReadToEnd();
             break;
     }
-    DrawFrames(input.pictures, input.each);
+    DrawFrames(input.frames, input.each);
 }
 
 // As at the next start of the program.
@@ -384,12 +384,12 @@ std::string AnswersOf(const Session& session) {
 
 void Trial::GoOnAfterClosing() {
     using State = render::Narration::State;
-    DrawFrames(6);  // What the hand has just done has its effect before.
+    DrawFrames(6);  // Let pending input take effect first.
     if (!session_.worth_saving() || session_.at_work() != nullptr) return;
     const render::Narration told = session_.narration();
     const std::string answers = AnswersOf(session_);
-    // Where a scene, a motion or an answer's verdict stood, the text before it stands again. Who
-    // has done something in a demonstration goes on in the laboratory.
+    // A scene, an animation or a verdict resumes at the preceding text. A demonstration in which
+    // the user has acted resumes in the sandbox.
     const bool reads = !told.lesson.empty() || session_.homework().page > 0;
     const bool same = reads && &session_.front() == &session_ && told.state != State::kMoves &&
                       told.state != State::kNothing && told.reply.empty() && !told.in_sandbox;
@@ -478,18 +478,18 @@ void Trial::Rest() {
     if (each > 0.1) Fail("a picture takes " + std::to_string(each) + " s");
     rusage used{};
     getrusage(RUSAGE_SELF, &used);
-    if (used.ru_maxrss > kMegabytesMost * 1024) {
+    if (used.ru_maxrss > kMegabytesMax * 1024) {
         Fail("it takes " + std::to_string(used.ru_maxrss / 1024) + " MB");
     }
 }
 
-// Tries them in a process of their own. What went wrong; empty: nothing.
+// Runs the inputs in a child process. Returns the failure, or "".
 std::string Try(bool reads, const Inputs& inputs, Report& report) {
     report = {};
     std::fflush(stdout);
     const pid_t child = fork();
     if (child == 0) {
-        const rlimit limit{kSecondsMost, kSecondsMost};
+        const rlimit limit{kSecondsMax, kSecondsMax};
         setrlimit(RLIMIT_CPU, &limit);
         Trial trial(report, reads);
         for (const Input& input : inputs) {
@@ -511,17 +511,17 @@ std::string Try(bool reads, const Inputs& inputs, Report& report) {
     return problem.empty() ? "ended with code " + std::to_string(WEXITSTATUS(status)) : problem;
 }
 
-// Leaves out what is not needed for the same problem, as long as there is patience.
+// Removes inputs that are not needed for the same failure, within a budget of attempts.
 Inputs Shrink(bool reads, Inputs inputs, const std::string& problem, Report& report) {
     inputs.resize(std::min(inputs.size(), report.input + 1));
-    int patience = 150;
+    int attempts = 150;
     for (std::size_t piece = inputs.size() / 2; piece > 0; piece /= 2) {
-        for (std::size_t at = 0; at < inputs.size() && patience > 0;) {
+        for (std::size_t at = 0; at < inputs.size() && attempts > 0;) {
             Inputs fewer = inputs;
             const auto first = fewer.begin() + static_cast<std::ptrdiff_t>(at);
             fewer.erase(first,
                         first + static_cast<std::ptrdiff_t>(std::min(piece, fewer.size() - at)));
-            patience -= 1;
+            attempts -= 1;
             if (Try(reads, fewer, report) == problem) {
                 inputs = std::move(fewer);
             } else {

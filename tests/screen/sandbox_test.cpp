@@ -7,7 +7,7 @@
 
 namespace app::sandbox_test {
 
-TEST_CASE("laboratory: behind a lesson stand the ring and the logs, whatever was open before") {
+TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
     Session session{LoadScript("first-election").value()};
     render::UiState ui;
     InputDriver driver{session, ui};
@@ -17,7 +17,7 @@ TEST_CASE("laboratory: behind a lesson stand the ring and the logs, whatever was
     session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
     driver.DrawFrame();
     CHECK(ui.dock_view == render::ViewById("logs"));
-    // Another choice stays.
+    // A later choice by the user is kept.
     ui.dock_view = render::ViewById("terms");
     driver.DrawFrame();
     CHECK(ui.dock_view == render::ViewById("terms"));

@@ -37,9 +37,9 @@ std::string TextOf(const std::vector<DrawnWord>& words) {
     return text;
 }
 
-// The first one; empty: none.
+// Returns the first interactive-only word in `text`, or "".
 std::string WordOfWindowIn(std::string text) {
-    std::erase(text, ' ');  // A picture does not say where they are.
+    std::erase(text, ' ');  // Spaces are not drawn.
     for (std::string word :
          {"Esc", "Click", "click", "Press", "Ctrl", "The key", "wheel", "you did", "Scenarios",
           "Continue", "Back", "whole run", "Next stage", "show everything", "change the cluster",
@@ -52,7 +52,7 @@ std::string WordOfWindowIn(std::string text) {
 
 }  // namespace
 
-TEST_CASE("render: no view has words of the window, neither empty nor in the middle of a run") {
+TEST_CASE("render: no view contains interactive-only text, at the start or in mid-run") {
     for (const raft::sim::Micros at : {0, 600'000}) {
         Session session{LoadScript("leader-crash").value()};
         session.SkipTo(at);
