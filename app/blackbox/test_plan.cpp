@@ -1,5 +1,5 @@
-// The text format of a test plan: "# storm: LEVEL SEED SERVERS", then one line per step, such as "#
-// step: 4 deliver 2 1 RequestVote 3 0".
+// The text format of a test plan: "# test-plan: LEVEL SEED SERVERS", then one line per step, such
+// as "# step: 4 deliver 2 1 RequestVote 3 0".
 #include "app/blackbox/test_plan.h"
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace app::blackbox {
 namespace {
 
 constexpr std::array<std::string_view, 6> kTestStepWords = {"wait",  "deliver",  "command",
-                                                            "crash", "snapshot", "calm"};
+                                                            "crash", "snapshot", "recover"};
 
 bool ReadPlanHead(std::istream& words, TestPlan& plan) {
     std::string name;
@@ -27,13 +27,14 @@ bool ReadPlanStep(std::istream& words, TestPlan& plan) {
     std::uint32_t server = 0;
     std::uint32_t from = 0;
     words >> step.number >> word >> server;
+    if (word == "calm") word = "recover";  // Older files.
     if (word == "deliver") words >> from >> step.type >> step.sent_in >> step.nth;
     const auto known = std::ranges::find(kTestStepWords, word);
     step.kind = static_cast<TestStep::Kind>(known - kTestStepWords.begin());
     step.server = NodeId{server};
     step.from = NodeId{from};
     return words && known != kTestStepWords.end() && server <= plan.servers &&
-           (server > 0 || word == "calm");
+           (server > 0 || word == "recover");
 }
 
 }  // namespace
@@ -46,7 +47,8 @@ std::optional<TestLevel> ParseTestLevel(std::string_view name) {
 
 std::string PlanText(const TestPlan& plan) {
     std::ostringstream text;
-    text << "# storm: " << NameOf(plan.stage) << ' ' << plan.seed << ' ' << plan.servers << '\n';
+    text << "# test-plan: " << NameOf(plan.stage) << ' ' << plan.seed << ' ' << plan.servers
+         << '\n';
     for (const TestStep& step : plan.steps) {
         text << "# step: " << step.number << ' '
              << kTestStepWords[static_cast<std::size_t>(step.kind)] << ' ' << Number(step.server);
@@ -64,7 +66,8 @@ Result<TestPlan> ReadPlan(const std::string& script) {
     std::istringstream lines(script);
     std::string line;
     for (int number = 1; std::getline(lines, line); ++number) {
-        const bool head = line.starts_with("# storm:");
+        // Older files have the second header.
+        const bool head = line.starts_with("# test-plan:") || line.starts_with("# storm:");
         if (!head && !line.starts_with("# step:")) continue;
         std::istringstream words(line.substr(line.find(':') + 1));
         if (head ? ReadPlanHead(words, plan.emplace()) : plan && ReadPlanStep(words, *plan))

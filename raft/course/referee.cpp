@@ -249,7 +249,7 @@ Script SceneOf(const WhatIf::Found& found) {
         scene.Say(DescribeInAllLanguages(promised.front()));
     }
     scene.GoTo(run.position());
-    scene.Say(FormatText(_("{harm}."), {{"harm", found.violation.detail}}));
+    scene.Say(FormatText(_("{what}."), {{"what", found.violation.detail}}));
     return scene.Take();
 }
 

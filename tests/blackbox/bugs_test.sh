@@ -9,7 +9,7 @@ cd "$folder" || exit 1
 run_test() { "$program" test --jobs 1 "$@" >said 2>&1; }
 says() { grep -q -- "$1" said || fail "it does not say '$1': $(cat said)"; }
 
-run_test --seeds 1..6 -- "${raft[@]}" && [ "$(grep -c passed said) $(wc -l <said)" = "4 4" ] || fail "a right one: $(cat said)"
+run_test --seeds 1..6 -- "${raft[@]}" && [ "$(grep -c passed said) $(wc -l <said)" = "4 4" ] || fail "a correct server: $(cat said)"
 
 # finds BUG STAGE MOST_STEPS TEXT
 finds() {
@@ -22,8 +22,12 @@ finds() {
     verdict=$(grep ^FAILED said)
     run_test --replay "$1"/*.raft -- "${raft[@]}" "$1"
     says "$verdict"
+    # Older versions wrote another header and another name for the recovery step.
+    sed 's/^# test-plan:/# storm:/; /^# step:/s/ recover / calm /' "$1"/*.raft >older.raft
+    run_test --replay older.raft -- "${raft[@]}" "$1"
+    says "$verdict"
     run_test --replay "$1"/*.raft -- "${raft[@]}" || fail "$1, fixed: $(cat said)"
-    # The monitor of the window finds the same in the recording.
+    # The simulator's monitor finds the same violation in the replay file.
     "$program" run "$1"/*.raft 2>&1 | grep -v FAILED >said
     detail=${verdict#*: }
     [[ ! $verdict =~ Safety|Completeness|Matching ]] || says "${detail%.}"

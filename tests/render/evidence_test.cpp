@@ -45,7 +45,7 @@ TEST_CASE("evidence: a violation shows its events, the conflicting logs and the 
     REQUIRE_FALSE(screen.history.cluster().violations().empty());
     CHECK(screen.ShowsText("Violated"));
     CHECK(screen.ShowsText("G2 is broken on purpose"));
-    CHECK(ClickItem(screen, kScreen, {"###mend"}) ==
+    CHECK(ClickItem(screen, kScreen, {"###fix"}) ==
           std::vector<Intent>{
               raft::sim::Command(raft::sim::SetBug{raft::Bug::kVoteWithoutLogCheck, false})});
     const auto intents = ClickItem(screen, kScreen, {"case0", "###why"});

@@ -26,7 +26,7 @@ TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a
     screen.Play(kStuck);
     Settle(screen);
     CHECK(screen.ShowsText("Why is C1 not answered? S2 is down (since 100ms)."));
-    ClickItem(screen, screen.Layout().top, {"standstill", "###badge"});
+    ClickItem(screen, screen.Layout().top, {"stall", "###badge"});
     Settle(screen);
     CHECK(screen.ShowsText("The link S1"));
     for (const Intent& intent : ClickItem(screen, screen.Layout().story, {"###restart S2"})) {

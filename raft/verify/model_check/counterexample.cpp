@@ -124,7 +124,7 @@ class SideBySide {
             example_.outcome.push_back(
                 violation.detail.english().ends_with('.')
                     ? DescribeInAllLanguages(event)
-                    : FormatText(_("{harm}."), {{"harm", DescribeInAllLanguages(event)}}));
+                    : FormatText(_("{what}."), {{"what", DescribeInAllLanguages(event)}}));
             example_.expected.push_back("expect violation " +
                                         PrintText(raft::NameOf(violation.property)));
         }
@@ -161,7 +161,7 @@ class SideBySide {
             step.wrong = DescribeInAllLanguages(*wrong);
         if (right != nullptr && (wrong == nullptr || right->at <= wrong->at))
             step.right = DescribeInAllLanguages(*right);
-        if (!status.ok()) step.right = FormatText(_("{harm}."), {{"harm", status.error()}});
+        if (!status.ok()) step.right = FormatText(_("{what}."), {{"what", status.error()}});
         // No event speaks of serial numbers.
         if (!std::ranges::equal(buggy_.clients(), bug_free_.clients(), {}, &Client::serial,
                                 &Client::serial)) {

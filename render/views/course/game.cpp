@@ -87,8 +87,8 @@ void DrawStopped(TextColumn& column, std::size_t number) {
     const Game::Stopped& stopped = view.app_state.game.stopped[number];
     column.Say(view.Say(raft::sim::SpecOf(stopped.bug).rule), FontKind::kSemiBold, theme.type.body,
                theme.ink);
-    column.Say(view.translator.Say(_("Without it: {harm}."),
-                                   {{"harm", view.translator.Say(stopped.violation_detail)}}),
+    column.Say(view.translator.Say(_("Without it: {violation}."),
+                                   {{"violation", view.translator.Say(stopped.violation_detail)}}),
                FontKind::kRegular, theme.type.small, theme.ink_soft);
     const Vec2 middle = column.at + Vec2{0, theme.type.small * 0.8F};
     if (TextLink(view, ("###see-" + std::to_string(number)).c_str(), view.Say(_("see it")), middle,

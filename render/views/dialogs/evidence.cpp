@@ -218,7 +218,7 @@ void DrawBugs(TextColumn& column, bool violated) {
                FontKind::kSemiBold, theme.type.small, theme.ink);
     if (!one) return;
     const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
-    if (TextButton(view, "###mend", view.Say(_("Mend the rule")), button)) {
+    if (TextButton(view, "###fix", view.Say(_("Mend the rule")), button)) {
         view.Do(raft::sim::SetBug{bugs[0], false});
     }
     column.at.y += button.height() + theme.space.small;

@@ -94,8 +94,7 @@ std::vector<TopBadges> WaysToShow(const View& view) {
         if (judged == 1) return {std::move(all), {{id, "", names}}};
         if (const auto still = StallSummaryOf(view)) {
             const auto with = [&](const std::string& name) {
-                return TopBadges{{"standstill", name, still->text, false, still->goal},
-                                 {id, "", names}};
+                return TopBadges{{"stall", name, still->text, false, still->goal}, {id, "", names}};
             };
             return {with(still->text), with(view.Say(_("standstill: why?"))), with("")};
         }
@@ -420,7 +419,7 @@ class ClockBar {
             const bool clicked = IconButton(view_, id, icon, rect, look);
             if (ImGui::IsItemHovered()) {
                 const std::string key = ShortcutLabel(Action::kRestart, view_.ui.language);
-                TooltipForLastItem(view_, view_.translator.Say(tip, {{"anew", key}}).c_str());
+                TooltipForLastItem(view_, view_.translator.Say(tip, {{"key", key}}).c_str());
             }
             return clicked;
         };
@@ -444,7 +443,7 @@ class ClockBar {
         }
         x_ += theme_.space.tight;
         if (button("###restart", Icon::kRestart,
-                   _("The scenario anew, without what was done ({anew})"), {.bare = true})) {
+                   _("The scenario anew, without what was done ({key})"), {.bare = true})) {
             view_.PostIntent(Restart{});
         }
         gap = theme_.space.medium;
