@@ -15,7 +15,7 @@ if(RAFTARIUM_FONTS MATCHES "Inter-Regular")
     target_compile_definitions(imgui PRIVATE IMGUI_DISABLE_DEFAULT_FONT)
 endif()
 
-add_executable(program app/web/main.cpp)
+add_executable(program main.cpp)
 target_link_libraries(program PRIVATE app_web)
 set_target_properties(program PROPERTIES OUTPUT_NAME raftarium)
 target_link_options(program PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
