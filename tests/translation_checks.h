@@ -21,7 +21,7 @@ inline raft::LocalizedText Bilingual(std::string english, std::string chinese) {
     return phrase;
 }
 
-// Returns the names and numbers in `text`, sorted: "S9", "#17", "1.5", "G16", "12.5ms".
+// Returns the names and numbers in `text`, sorted: "S9", "#17", "1.5", "12.5ms".
 inline std::vector<std::string> NamesAndNumbersIn(std::string_view text) {
     const auto part = [](char c) {
         const auto byte = static_cast<unsigned char>(c);

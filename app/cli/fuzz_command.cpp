@@ -43,17 +43,17 @@ double SecondsSince(WallClock::time_point begin) {
 
 // ---- Failures ----
 
-std::vector<std::string> InjectedBugIds(const FuzzCommandOptions& options) {
-    std::vector<std::string> rows;
-    for (const raft::Bug bug : options.bugs.List()) rows.emplace_back(raft::sim::LegacyBugId(bug));
-    return rows;
+std::vector<std::string> InjectedBugNames(const FuzzCommandOptions& options) {
+    std::vector<std::string> names;
+    for (const raft::Bug bug : options.bugs.List()) names.emplace_back(raft::sim::BugName(bug));
+    return names;
 }
 
 // Returns the command line that reproduces this seed.
 std::string ReproCommand(const FuzzCommandOptions& options, std::uint64_t seed) {
     std::string call = "raftarium fuzz --seeds " + std::to_string(seed);
     if (options.servers.has_value()) call += " --servers " + std::to_string(*options.servers);
-    for (const std::string& row : InjectedBugIds(options)) call += " --break " + row;
+    for (const std::string& bug : InjectedBugNames(options)) call += " --break " + bug;
     if (options.like != 0) call.append(" --like ").append(raft::sim::Profiles()[options.like].name);
     return call;
 }
@@ -77,16 +77,16 @@ Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
             {"promise", safety ? "safety" : "liveness"},
             {"name", shrunk.failure.name},
             {"detail", detail},
-            {"broken", InjectedBugIds(options)},
+            {"broken", InjectedBugNames(options)},
             {"call", ReproCommand(options, seed)},
             {"lines", shrunk.commands.size()},
             {"script", script}};
 }
 
-// "seed-42.raft", "G1-seed-42.raft".
+// "seed-42.raft", "count-old-terms-seed-42.raft".
 std::string FileNameOf(const FuzzCommandOptions& options, std::uint64_t seed) {
     std::string name;
-    for (const std::string& row : InjectedBugIds(options)) name += row + "-";
+    for (const std::string& bug : InjectedBugNames(options)) name += bug + "-";
     return name + "seed-" + std::to_string(seed) + ".raft";
 }
 

@@ -78,7 +78,8 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     Json helps = Json::array();
     for (const raft::sim::SuggestedFix& fix : search.found()) {
         Json actions = Json::array();
-        for (const Command& act : fix.actions) actions.push_back(raft::sim::Print(act));
+        for (const Command& act : fix.actions)
+            actions.push_back(WithLegacyBugId(raft::sim::Print(act)));
         helps.push_back({{"acts", actions}, {"after_us", fix.after}});
     }
     return {{"ok", true},

@@ -37,8 +37,8 @@ void FuzzJob::Keep(std::uint64_t seed, const raft::sim::FuzzResult& result) {
     script_ = "# title: " + runs_.failure + ", found by random run " + std::to_string(seed) + "\n";
     for (const raft::sim::Command& command : shrunk.commands) {
         script_ += raft::sim::Print(command) + "\n";
-        const auto* const bug = command.As<raft::sim::SetBug>();
-        if (bug != nullptr) runs_.blamed.push_back(bug->bug);
+        const auto* const injected = command.As<raft::sim::SetBug>();
+        if (injected != nullptr) runs_.blamed.push_back(injected->bug);
     }
 }
 

@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/script.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/model_check/model_check_job.h"
 
@@ -362,7 +362,9 @@ struct AddBody {
         json["from"] = NameJson(event.from);
         json["to"] = NameJson(event.to);
     }
-    void operator()(const raft::sim::CommandEvent& event) const { json["text"] = event.text; }
+    void operator()(const raft::sim::CommandEvent& event) const {
+        json["text"] = WithLegacyBugId(event.text);
+    }
     void operator()(const raft::sim::TimerFired& event) const {
         json["timer"] = NameOf(event.timer);
     }
@@ -477,7 +479,8 @@ Json SideJson(const Server* server) {
 
 // The first of `actions` as a command, or null if there is none.
 Json ActJson(const std::vector<raft::sim::HistoryAction>& actions) {
-    return actions.empty() ? Json(nullptr) : Json(raft::sim::Print(actions[0].command));
+    return actions.empty() ? Json(nullptr)
+                           : Json(WithLegacyBugId(raft::sim::Print(actions[0].command)));
 }
 
 struct Side {
@@ -500,6 +503,14 @@ Json BranchJson(const History& history, BranchId branch, Micros at) {
 
 std::string Line(const Json& json) {
     return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+std::string WithLegacyBugId(const std::string& line) {
+    const auto words = raft::SplitWords(line);
+    const std::size_t verb = line.starts_with("at ") ? 2 : 0;
+    if (words.size() != verb + 2 || (words[verb] != "break" && words[verb] != "mend")) return line;
+    const auto bug = raft::sim::BugNamed(words.back());
+    return bug ? line.substr(0, line.rfind(' ') + 1) + raft::sim::LegacyBugId(*bug) : line;
 }
 
 Json EntryJson(raft::Index index, const raft::Entry& entry) {
@@ -723,7 +734,7 @@ Json ModelCheckJson(const raft::sim::ModelCheckJob& check_job) {
     if (!check_job.found()) return json;
     json["commands"] = Json::array();
     for (const std::string& line : check_job.found()->Lines(false))
-        json["commands"].push_back(line);
+        json["commands"].push_back(WithLegacyBugId(line));
     return json;
 }
 

@@ -22,6 +22,9 @@ using Json = nlohmann::ordered_json;
 // Serializes `json` as one line without a newline. Invalid UTF-8 is replaced, so this never fails.
 [[nodiscard]] std::string Line(const Json& json);
 
+// Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name.
+[[nodiscard]] std::string WithLegacyBugId(const std::string& line);
+
 // Encodes the log entry at `index`.
 [[nodiscard]] Json EntryJson(raft::Index index, const raft::Entry& entry);
 // Encodes a message in flight.

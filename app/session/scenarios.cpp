@@ -19,6 +19,7 @@
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
 #include "raft/course/review_state.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -202,7 +203,10 @@ std::vector<Scenario> ReadScenarios() {
 }  // namespace
 
 std::optional<std::string_view> FindScenario(std::string_view id) {
-    return FindAsset("scenarios/" + std::string(id) + ".raft");
+    // Old sessions and links say "bug-forget-vote" for "bug-forget-vote".
+    const bool legacy = id.size() > 4 && id[0] == 'g' && raft::sim::BugNamed(id.substr(4));
+    const std::string name = legacy ? "bug-" + std::string(id.substr(4)) : std::string(id);
+    return FindAsset("scenarios/" + name + ".raft");
 }
 
 const std::vector<Scenario>& Scenarios() {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::sim {
@@ -25,11 +26,12 @@ void Continue(std::string& summary, std::string_view line) {
     summary.append(blank ? " " : "").append(line);
 }
 
-// Returns the first topic code: {'B', 11} for "B11", {'T', 0} with a source, {' ', 0} with none.
+// Returns a scenario's `Topic::letter` and its rank in that topic; {' ', 0} if it has no topic.
 std::pair<char, int> FirstRow(const Scenario& scenario) {
     if (!scenario.source.empty()) return {'T', 0};
     if (scenario.covers.empty()) return {' ', 0};
     const std::string& row = scenario.covers.front();
+    if (const auto bug = BugNamed(row)) return {'G', static_cast<int>(*bug)};
     int number = 0;
     std::from_chars(row.data() + 1, row.data() + row.size(), number);
     return {row.front(), number};

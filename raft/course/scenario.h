@@ -4,7 +4,7 @@
 //
 //     # title: A leader crashes
 //     # title-zh: 领导者崩溃
-//     # covers: A1 A3            (topic codes; a lesson also lists misconceptions, such as M10)
+//     # covers: A1 forget-vote   (topic keys and bugs; see docs/writing-lessons.md)
 //     # names: class             (only if the servers are named after pupils of a class)
 //     # view: members            (the view that the dock shows)
 //     # source: https://...      (the public report that it reproduces; listed by symptom)
@@ -29,7 +29,7 @@ struct Scenario {
     std::string id{};  // The name by which it is opened: "first-election".
     LocalizedText title{};
     LocalizedText summary{};
-    // Topic codes such as "A1", the main one first.
+    // Topic keys, bug names and, for a lesson, misconception keys; the main one first.
     std::vector<std::string> covers{};
     bool class_names = false;  // "names: class": the servers are named after pupils.
     std::string view{};        // The view to open in the dock; empty for no change.
@@ -64,11 +64,11 @@ constexpr std::string_view kFoundId = "found";
 
 // A group of related scenarios, such as all about elections.
 struct Topic {
-    char letter = 'A';  // The first character of its topic codes.
+    char letter = 'A';  // The first character of its topic keys; 'G' for bugs.
     MsgId title{};
     std::vector<std::size_t> scenarios{};  // Indexes into the list passed to `TopicsOf`.
 };
-// Groups the scenarios that are not lessons by their first topic code, in teaching order. Those
+// Groups the scenarios that are not lessons by their first topic key, in teaching order. Those
 // with a source are grouped under 'T'.
 [[nodiscard]] std::vector<Topic> TopicsOf(const std::vector<Scenario>& all);
 // Returns the id of the lesson after the one with this number, `kChallengeId` after the last, or ""

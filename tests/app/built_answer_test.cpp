@@ -79,7 +79,8 @@ struct Model {
         for (std::size_t n = leader.log.size(); n > 0; --n) {
             std::size_t copies = 1;
             for (const auto& known : leader.match) copies += known.second >= n ? 1 : 0;
-            if (2 * copies > all.size() && (leader.log[n - 1] == leader.term || broken == "G1"))
+            if (2 * copies > all.size() &&
+                (leader.log[n - 1] == leader.term || broken == "count-old-terms"))
                 return n;
         }
         return 0;
@@ -109,21 +110,21 @@ struct Model {
         Hear(one, one.term + 1);
         one.vote = name;
         const auto rank = [&](const Terms& log) {
-            return std::pair(broken == "G22" ? 0 : log.back(), log.size());
+            return std::pair(broken == "longer-log-wins" ? 0 : log.back(), log.size());
         };
         std::size_t votes = 1;
         for (auto& [other, voter] : all) {
             if (other == name || !Near(other)) continue;
             if (voter.term > one.term) return Hear(one, voter.term);
             Hear(voter, one.term);
-            if (!voter.vote.empty() && broken != "G21") continue;
-            if (rank(one.log) < rank(voter.log) && broken != "G2") continue;
+            if (!voter.vote.empty() && broken != "vote-for-all") continue;
+            if (rank(one.log) < rank(voter.log) && broken != "vote-without-log-check") continue;
             voter.vote = name;
             votes += 1;
         }
         one.leads = 2 * votes > all.size();
         if (!one.leads) return;
-        const bool of_votes = broken == "G3" || broken == "G21";
+        const bool of_votes = broken == "forget-vote" || broken == "vote-for-all";
         violated = violated || (of_votes && !led.emplace(one.term, name).second);
         for (const auto& [term, log] : committed)
             violated =
@@ -153,7 +154,7 @@ struct Model {
         if (w[0] == "put") all[w[4]].log.push_back(all[w[4]].term);
         if (w[0] == "expect") return all[w[1]].leads;
         if (w[0] == "crash") all[w[1]].up = all[w[1]].leads = false;
-        if (w[0] == "crash" && broken == "G3") all[w[1]].vote.clear();
+        if (w[0] == "crash" && broken == "forget-vote") all[w[1]].vote.clear();
         if (w[0] == "restart") all[w[1]].up = true;
         if (w[0] == "timeout" && all[w[1]].leads) return false;
         if (w[0] == "timeout") Stand(w[1]);

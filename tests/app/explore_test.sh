@@ -17,14 +17,14 @@ expect() {
 }
 
 expect 0 'Not within these bounds' --terms 1
-expect 0 'steps of a run ≤ 7' --break G2 --steps 7
-expect 1 'in 8 steps' --break G2 --steps 8 -o found.raft
+expect 0 'steps of a run ≤ 7' --break vote-without-log-check --steps 7
+expect 1 'in 8 steps' --break vote-without-log-check --steps 8 -o found.raft
 "$program" run found.raft >out && grep -q 'With the right rule' out || fail "the script: $(cat out)"
-expect 1 '^expect violation' --break G17 --jobs 1
+expect 1 '^expect violation' --break heartbeat-without-check --jobs 1
 mv out alone
-expect 1 '^expect violation' --break G17 --jobs 5
+expect 1 '^expect violation' --break heartbeat-without-check --jobs 5
 cmp -s out alone || fail "threads change what is found"
-expect 1 'cycle' --break G7
+expect 1 'cycle' --break equal-timeouts
 expect 1 'Yes' --set restart-fresh=on
 expect 1 '"answer":"yes"' --for 'two leaders' --json
 printf 'cluster 3\ntimeout S1\nrun 100ms\n' >here.raft
@@ -47,7 +47,7 @@ expect 3 'stopped' --terms 7 --time 50ms
 expect 2 'from 0 to 7' --terms any
 expect 2 'no condition' --for pigs
 expect 2 'set pigs' --set pigs=on
-expect 2 'write them there' here.raft --break G1
+expect 2 'write them there' here.raft --break count-old-terms
 expect 2 'stays as it is' here.raft -o here.raft
 echo 'explore S2 leads' | "$program" drive | grep -q '"timeout S2"' || fail "drive does not answer"
 [ "$failures" = 0 ]

@@ -104,9 +104,9 @@ TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that
         while (what_if.GoOn(here, TimeSlice(kLong))) continue;
         std::string found;
         for (const raft::sim::WhatIf::Found& one : what_if.found()) {
-            found += std::string(" ") + raft::sim::LegacyBugId(one.bug);
+            found += std::string(" ") + raft::sim::BugName(one.bug);
         }
-        CHECK_MESSAGE((found + " ").find(" " + std::string(raft::sim::LegacyBugId(bug)) + " ") !=
+        CHECK_MESSAGE((found + " ").find(" " + std::string(raft::sim::BugName(bug)) + " ") !=
                           std::string::npos,
                       "found:" << found);
     }
@@ -119,14 +119,15 @@ TEST_CASE("dare: an attack as anybody would try it shows which rule stopped it, 
     };
     const std::vector<Attack> attacks = {
         // One that missed everything wants to lead.
-        {"G2", "run until leader\nisolate S5\nrun 500ms\nheal\ntimeout S5\nrun 300ms\n"},
+        {"vote-without-log-check",
+         "run until leader\nisolate S5\nrun 500ms\nheal\ntimeout S5\nrun 300ms\n"},
         // A voter restarts, and is asked once more in the same term.
-        {"G3",
+        {"forget-vote",
          "run until leader\nrun 100ms\npartition {S1 S3 S4} {S2 S5}\ntimeout S1\n"
          "run until leader S1\ncrash S3\nheal\npartition {S2 S3 S5} {S1 S4}\nrestart S3\n"
          "timeout S2\nrun 100ms\n"},
         // A leader goes on alone, and comes back.
-        {"G15",
+        {"commit-own-log",
          "run until leader S4\nrun 50ms\nisolate S4\nput x 1 to S4\nrun 600ms\nheal\n"
          "run 500ms\n"},
     };
@@ -138,10 +139,9 @@ TEST_CASE("dare: an attack as anybody would try it shows which rule stopped it, 
         const render::Game& game = session.game();
         const auto stopped = std::find_if(
             game.stopped.begin(), game.stopped.end(),
-            [&](const auto& one) { return raft::sim::LegacyBugId(one.bug) == attack.row; });
+            [&](const auto& one) { return raft::sim::BugName(one.bug) == attack.row; });
         std::string all;
-        for (const auto& one : game.stopped)
-            all += std::string(" ") + raft::sim::LegacyBugId(one.bug);
+        for (const auto& one : game.stopped) all += std::string(" ") + raft::sim::BugName(one.bug);
         CHECK_MESSAGE(stopped != game.stopped.end(), "stopped by" << all);
         CHECK(session.cluster().violations().empty());
         if (stopped == game.stopped.end()) continue;
@@ -185,8 +185,8 @@ TEST_CASE("dare: whatever is allowed, nothing is violated") {
 }
 
 TEST_CASE("dare: what Raft promises nothing about is refused, at once and for later") {
-    for (const char* const line : {"wipe S1", "edit S1 term 9", "break G1", "set hidden-rule 7",
-                                   "get x mode lease", "at 3s wipe S2"}) {
+    for (const char* const line : {"wipe S1", "edit S1 term 9", "break count-old-terms",
+                                   "set hidden-rule 7", "get x mode lease", "at 3s wipe S2"}) {
         CAPTURE(std::string(line));
         Session session = Opened("dare");
         session.Apply(render::RunCommandText{line});
@@ -305,7 +305,7 @@ TEST_CASE("missing rule: faults and wrong names are counted, and the result lead
     Think(there.value());
     CHECK(there.value().game().faults == 2);
 
-    session.Apply(render::RunCommandText{"mend G1"});
+    session.Apply(render::RunCommandText{"mend count-old-terms"});
     CHECK(session.notice().text.english().starts_with("not in this game: "));
 }
 

@@ -186,6 +186,9 @@ TEST_CASE("json: broken rules are listed until they are restored") {
     CHECK(Line(After({"break G16", "break count-old-terms", "state"}).at("broken")) ==
           R"(["G1","G16"])");
     CHECK(Line(After({"break G16", "break G1", "mend G1", "state"}).at("broken")) == R"(["G16"])");
+    CHECK(WithLegacyBugId("break forget-vote") == "break G3");
+    CHECK(WithLegacyBugId("at 1s mend forget-vote") == "at 1s mend G3");
+    CHECK(WithLegacyBugId("put break forget-vote") == "put break forget-vote");
 }
 
 TEST_CASE("json: a log whose beginning is a snapshot begins behind it") {

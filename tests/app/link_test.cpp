@@ -199,7 +199,7 @@ TEST_CASE("links: wherever a random session has come to, its link leads to the s
 TEST_CASE("links: a violation is found again, whatever another cluster went through before") {
     Session session = PlayedToEnd("run 1s\n");
     for (const char* act :
-         {"cluster 3", "break G10", "timeout S1", "run 50ms", "isolate S1", "timeout S2",
+         {"cluster 3", "break read-own-state", "timeout S1", "run 50ms", "isolate S1", "timeout S2",
           "run 50ms", "put x 1 to S2", "run 100ms", "get x from S1 as C2", "run 100ms"}) {
         Type(session, act);
     }

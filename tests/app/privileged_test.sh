@@ -34,7 +34,7 @@ for name in a.raft a.png b.gif a.svg; do echo old >disk/$name; done
 echo spare >disk/spare
 cat /dev/zero >disk/filler 2>/dev/null
 expect_all_unchanged "No space"
-"$program" fuzz --seeds 1..500 --break G13 --out disk >out 2>err
+"$program" fuzz --seeds 1..500 --break apply-when-appended --out disk >out 2>err
 [ $? = 2 ] && grep -q '^expect violation' out ||
     fail "a failure that cannot be written is not printed either: $(cat out err)"
 rm disk/spare  # With one free block, large files fail in the middle of the write.

@@ -51,8 +51,8 @@ bool BreaksRule(const Script::Line& line) {
 }  // namespace
 
 TEST_CASE("scenarios: each has a title, a summary and rows of the coverage table") {
-    const std::regex row("[A-H][0-9]+");
-    const std::regex row_or_belief("[A-HM][0-9]+");
+    const std::regex row("[A-F][0-9]+|[a-z-]+");
+    const std::regex row_or_belief("[A-FM][0-9]+|[a-z-]+");
     REQUIRE_FALSE(Scenarios().empty());
     CHECK(Scenarios().front().id == kDefaultScenario);
     for (const Scenario& scenario : Scenarios()) {
@@ -67,9 +67,8 @@ TEST_CASE("scenarios: each has a title, a summary and rows of the coverage table
 }
 
 TEST_CASE("scenarios: together they cover the table, and each broken rule has one of its own") {
-    // Not A11, which is about names on the screen.
-    const std::map<char, int> rows = {{'A', 10}, {'B', 11}, {'C', 3}, {'D', 3},
-                                      {'E', 7},  {'F', 7},  {'G', 24}};
+    // The last key of the first topic is left out: it is about names on the screen.
+    const std::map<char, int> rows = {{'A', 10}, {'B', 11}, {'C', 3}, {'D', 3}, {'E', 7}, {'F', 7}};
     std::map<std::string, int> scenarios_of;
     for (const Scenario& scenario : Scenarios()) {
         if (!scenario.lesson.empty()) continue;
@@ -79,9 +78,18 @@ TEST_CASE("scenarios: together they cover the table, and each broken rule has on
         for (int number = 1; number <= last; ++number) {
             const std::string row = chapter + std::to_string(number);
             CHECK_MESSAGE(scenarios_of[row] > 0, row << " is shown by no scenario");
-            if (chapter == 'G') CHECK_MESSAGE(scenarios_of[row] == 1, row);
         }
     }
+    for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+        const std::string name = raft::sim::BugName(static_cast<raft::Bug>(i));
+        CHECK_MESSAGE(scenarios_of[name] == 1, name);
+    }
+}
+
+TEST_CASE("scenarios: a bug's scenario is also found by its former id") {
+    REQUIRE(FindScenario("bug-forget-vote").has_value());
+    CHECK(FindScenario("g03-forget-vote") == FindScenario("bug-forget-vote"));
+    CHECK_FALSE(FindScenario("g03-figure-8").has_value());
 }
 
 TEST_CASE("scenarios: whatever is demonstrated is taught, and every wrong belief refuted") {
@@ -117,7 +125,7 @@ TEST_CASE(
     "scenarios: one about a broken rule breaks that rule, and the monitor sees the violation") {
     for (const Scenario& scenario : Scenarios()) {
         for (const std::string& row : scenario.covers) {
-            if (row.front() != 'G' || !scenario.lesson.empty()) continue;
+            if (std::isupper(row.front()) != 0 || !scenario.lesson.empty()) continue;
             INFO(scenario.id);
             const auto bug = raft::sim::BugNamed(row);
             REQUIRE(bug.has_value());
@@ -199,8 +207,10 @@ TEST_CASE(
             ids.push_back(scenario.id);
             CHECK(scenario.source.starts_with("https://") == (chapter.letter == 'T'));
             if (chapter.letter == 'T') continue;
-            CHECK(scenario.covers.front().front() == chapter.letter);
-            const int row = std::stoi(scenario.covers.front().substr(1));
+            const std::string& key = scenario.covers.front();
+            const auto bug = raft::sim::BugNamed(key);
+            CHECK((bug ? 'G' : key.front()) == chapter.letter);
+            const int row = bug ? static_cast<int>(*bug) : std::stoi(key.substr(1));
             CHECK(row >= last);
             last = row;
         }

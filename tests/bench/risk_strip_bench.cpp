@@ -42,7 +42,7 @@ void LostStrip(benchmark::State& state, const char* source) {
     state.counters["worst_ms"] = costs.back();
 }
 
-BENCHMARK_CAPTURE(LostStrip, G1, "g01-count-old-terms")->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(LostStrip, count_old_terms, "bug-count-old-terms")->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(LostStrip, TenSeconds, "#do=5s;crash+S1;put+x+1;5s")
     ->Unit(benchmark::kMillisecond);
 

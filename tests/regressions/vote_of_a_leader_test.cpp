@@ -3,7 +3,7 @@
 //
 // Reported for Hazelcast (hazelcast/hazelcast#16643), which cleared the vote when a leader lost its
 // majority. Here S3 campaigns in the term that S1 wins, and its requests arrive after S1 has
-// stepped down. With bug G21 they are granted, and the term has two leaders.
+// stepped down. With bug vote-for-all they are granted, and the term has two leaders.
 #include <doctest/doctest.h>
 
 #include "tests/sim/helpers.h"
@@ -32,8 +32,8 @@ TEST_CASE("vote: a leader that steps down keeps its vote for itself") {
 
 TEST_CASE("vote: two votes in one term elect two leaders") {
     Cluster cluster = LateRequest();
-    Do(cluster, {"break G21", "release", "run 100ms", "expect S3 leader", "expect S3 term 1",
-                 "expect violation \"Election Safety\""});
+    Do(cluster, {"break vote-for-all", "release", "run 100ms", "expect S3 leader",
+                 "expect S3 term 1", "expect violation \"Election Safety\""});
 }
 
 }  // namespace raft::sim::vote_of_a_leader_test

@@ -58,7 +58,7 @@ TEST_CASE("bars: the bug and unsaved indicators are shown at any width") {
         for (const Language language : {Language::kEnglish, kChinese}) {
             HeadlessScreen screen({width, 768});
             screen.ui.language = language;
-            screen.Play("break G1\nbreak G2\n");
+            screen.Play("break count-old-terms\nbreak vote-without-log-check\n");
             screen.app_state.title =
                 raft::LocalizedText("Why a leader never counts replicas of old terms");
             screen.app_state.unsaved = raft::LocalizedText("cannot write last.raft: No space left");

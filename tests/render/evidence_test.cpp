@@ -22,7 +22,7 @@ void Open(HeadlessScreen& screen, const char* script, const char* property) {
 
 // Without the election restriction, S3 is elected although it lacks a committed entry.
 constexpr const char* kClash =
-    "cluster 3\nbreak G2\nset election-timeout 20s..30s\n"
+    "cluster 3\nbreak vote-without-log-check\nset election-timeout 20s..30s\n"
     "given S1 term 1 vote S1 log [1:x=1] commit 1\n"
     "given S2 term 1 vote S1 log [1:x=1] commit 1\ngiven S3 term 1 log []\n"
     "timeout S3\nrun 300ms\n";
@@ -44,7 +44,7 @@ TEST_CASE("evidence: a violation shows its events, the conflicting logs and the 
     Open(screen, kClash, "Leader Completeness");
     REQUIRE_FALSE(screen.history.cluster().violations().empty());
     CHECK(screen.ShowsText("Violated"));
-    CHECK(screen.ShowsText("G2 is broken on purpose"));
+    CHECK(screen.ShowsText("Bug vote-without-log-check is injected"));
     CHECK(ClickItem(screen, kScreen, {"###fix"}) ==
           std::vector<Intent>{
               raft::sim::Command(raft::sim::SetBug{raft::Bug::kVoteWithoutLogCheck, false})});

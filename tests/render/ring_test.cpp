@@ -220,7 +220,7 @@ TEST_CASE("bug banner: every main view shows it while a bug is injected") {
         });
     };
     CHECK_FALSE(stamped());
-    screen.Play("break G1\n");
+    screen.Play("break count-old-terms\n");
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         CAPTURE(i);
         screen.ui.stage_view = static_cast<ViewKind>(i);
@@ -235,16 +235,18 @@ TEST_CASE("bug banner: names up to three bugs on one line that fits") {
             DrawBugBanner(view, canvas, {{100, 10}, {100 + width, 50}});
         });
     };
-    screen.Play("break G1\n");
+    screen.Play("break count-old-terms\n");
     RecordingCanvas one;
     drawn(one, 900);
-    CHECK(one.HasText("RULE BROKEN: G1 count-old-terms"));
-    screen.Play("break G2\nbreak G3\nbreak G4\nbreak G5\n");
+    CHECK(one.HasText("RULE BROKEN: count-old-terms"));
+    screen.Play(
+        "break vote-without-log-check\nbreak forget-vote\nbreak answer-before-disk\nbreak "
+        "always-truncate\n");
     RecordingCanvas many;
     drawn(many, 900);
     const std::string text = many.First(ShapeKind::kText, MakeTheme(ThemeKind::kLight).stamp).text;
-    CHECK(text.find("G3") != std::string::npos);
-    CHECK(text.find("G4") == std::string::npos);
+    CHECK(text.find("forget-vote") != std::string::npos);
+    CHECK(text.find("answer-before-disk") == std::string::npos);
     CHECK(text.ends_with("and 2 more"));
     RecordingCanvas narrow;
     drawn(narrow, 90);

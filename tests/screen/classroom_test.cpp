@@ -70,7 +70,7 @@ TEST_CASE("classroom: Page Down on the start page starts the course") {
 }
 
 TEST_CASE("classroom: a large text leaves room for all five logs and their terms") {
-    const Classroom room("g01-count-old-terms", 4);
+    const Classroom room("bug-count-old-terms", 4);
     CHECK(Reads("x=3 t3"));
 }
 

@@ -82,9 +82,9 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     });
     add("evidence", "first-election",
         [](Session&, UiState& ui) { ui.evidence_of = "Election Safety"; });
-    add("evidence-violated", "g01-count-old-terms",
+    add("evidence-violated", "bug-count-old-terms",
         [](Session&, UiState& ui) { ui.evidence_of = "State Machine Safety"; });
-    add("evidence-clash", "g10-read-own-state",
+    add("evidence-clash", "bug-read-own-state",
         [](Session&, UiState& ui) { ui.evidence_of = "Linearizability"; });
     add("edit", "leader-crash", [](Session& session, UiState& ui) {
         Do(session, "pause S2");
@@ -116,8 +116,8 @@ void AddStage(std::vector<GalleryPage>& pages) {
     });
     add("lesson", "lesson-13-the-old-leaders-last-commit", 1,
         [](Session& session, UiState&) { session.GoToPage(3); });
-    add("broken-rule", "g01-count-old-terms", 0, nothing);
-    add("unsaved", "g01-count-old-terms", 0, [](Session& session, UiState&) {
+    add("broken-rule", "bug-count-old-terms", 0, nothing);
+    add("unsaved", "bug-count-old-terms", 0, [](Session& session, UiState&) {
         session.SetSaveError(Bilingual("cannot write /home/me/last.raft: No space left on device",
                                        "无法写入 /home/me/last.raft：No space left on device"));
     });

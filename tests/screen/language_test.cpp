@@ -87,7 +87,7 @@ bool IsName(const std::string& word) {
     for (std::size_t i = 0; i < raft::kBugCount; ++i) {
         if (word == raft::sim::BugName(static_cast<raft::Bug>(i))) return true;
     }
-    // S3, x, 40ms, G8, -y, and long values of one letter.
+    // S3, x, 40ms, -y, and long values of one letter.
     const bool digit = word.find_first_of("0123456789") != std::string::npos;
     return digit || word.size() < 3 || word.find_first_not_of(word.front()) == std::string::npos;
 }

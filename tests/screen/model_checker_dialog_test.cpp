@@ -40,7 +40,7 @@ struct ModelCheckerFixture {
 }  // namespace
 
 TEST_CASE("model checker: a link leads to the shortest run, and its last page leads back") {
-    ModelCheckerFixture fixture("g21-vote-for-all");
+    ModelCheckerFixture fixture("bug-vote-for-all");
     Session& session = fixture.session;
     for (int i = 0; i < 30 && !session.narration().link; ++i)
         session.Apply(render::NarratorRequest{});

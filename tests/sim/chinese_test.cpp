@@ -51,8 +51,8 @@ constexpr Row kByHand[] = {
     {"", "add S2 via S1", "S1 不是领导者，只有领导者才能变更成员"},
     {"", "snapshot S1", "S1 还没有应用任何条目"},
     {"", "snapshot S1 4", "S1 只应用到索引 0"},
-    {"", "mend G3", "G3（forget-vote）没有被打破"},
-    {"break G3", "break G3", "G3（forget-vote）已经被打破"},
+    {"", "mend forget-vote", "缺陷 forget-vote 没有注入"},
+    {"break forget-vote", "break forget-vote", "缺陷 forget-vote 已经注入"},
     {"", "retry C2", "C2 还没有发过命令，没有可以重发的"},
     {"", "step", "没有待发生的事件"},
     {"", "step bookmark", "这个集群不保存带书签的历史"},
@@ -144,7 +144,7 @@ constexpr const char* kEveryCommand =
     "inject AppendEntries S3 -> S1 term=2 entries=[2:x=1]\ndeliver #17\n"
     "drop AppendEntries S1 -> S3 all\ndelay S1 -> S3 50ms\nput x 1 to S2 as C1\nincrement n 5\n"
     "get x from S2 mode lease\nregister C1 to S2\nload 200/s for 2s\ntransfer S3 via S1\n"
-    "snapshot S2 5\nadd S6 learner via S1\nchange {S1 S4} via S1\nbreak G1\n"
+    "snapshot S2 5\nadd S6 learner via S1\nchange {S1 S4} via S1\nbreak count-old-terms\n"
     "expect log S1 [1:x=1 2]\nexpect state S1 x=1\nexpect members S1 {S1}+{S2}\n"
     "expect refused S1 S2 because log\nexpect read C1 x=1\nsay \"S1\"\n";
 

@@ -51,9 +51,9 @@ const ScriptLines kSettings{"set prevote log-only",
                             "set membership single",
                             "set default-read leader",
                             "set latency 5ms..60ms",
-                            "break G10",
-                            "break G13",
-                            "break G14"};
+                            "break read-own-state",
+                            "break apply-when-appended",
+                            "break retry-without-session"};
 const ScriptLines kActions{"put x 1",
                            "put x 2 no-session",
                            "put y 1 as C2",

@@ -188,12 +188,27 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
 }
 
 TEST_CASE("explore: each safety bug has a shortest counterexample, with no redundant step") {
-    const std::map<std::string, std::size_t> shortest{
-        {"G1", 18},  {"G2", 8},   {"G3", 6},  {"G4", 8},   {"G5", 10},  {"G9", 9},   {"G10", 12},
-        {"G11", 15}, {"G12", 22}, {"G13", 6}, {"G14", 15}, {"G15", 10}, {"G16", 14}, {"G17", 12},
-        {"G18", 15}, {"G19", 7},  {"G21", 6}, {"G22", 12}, {"G24", 12}};
+    const std::map<std::string, std::size_t> shortest{{"count-old-terms", 18},
+                                                      {"vote-without-log-check", 8},
+                                                      {"forget-vote", 6},
+                                                      {"answer-before-disk", 8},
+                                                      {"always-truncate", 10},
+                                                      {"switch-at-once", 9},
+                                                      {"read-own-state", 12},
+                                                      {"lease-without-drift-bound", 15},
+                                                      {"change-before-commit", 22},
+                                                      {"apply-when-appended", 6},
+                                                      {"retry-without-session", 15},
+                                                      {"commit-own-log", 10},
+                                                      {"read-before-commit", 14},
+                                                      {"heartbeat-without-check", 12},
+                                                      {"keep-after-conflict", 15},
+                                                      {"count-old-answers", 7},
+                                                      {"vote-for-all", 6},
+                                                      {"longer-log-wins", 12},
+                                                      {"obey-old-leader", 12}};
     for (const auto& row : shortest) {
-        // G12 alone takes as long as all others: RAFTARIUM_SEEDS=2000 has it, too.
+        // change-before-commit alone takes as long as all others: RAFTARIUM_SEEDS=2000 has it, too.
         if (row.second > std::max<std::uint64_t>(9, Scaled(20))) continue;
         CAPTURE(row.first);
         const ModelCheckQuery query = QueryOfText("break " + row.first, Cluster());
@@ -217,7 +232,7 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
         }
         const Counterexample told = CounterexampleOf(hand, run);
         CHECK(std::ranges::count_if(told.steps, &Counterexample::Step::diverges) ==
-              (row.first == "G3" ? 2 : 1));
+              (row.first == "forget-vote" ? 2 : 1));
         const auto marked = std::ranges::find_if(told.steps, &Counterexample::Step::diverges);
         CHECK(marked->wrong.english().find("timer") == std::string::npos);
         Cluster again = After(query.set_up);
@@ -227,7 +242,7 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
 }
 
 TEST_CASE("explore: the result does not depend on the slice size or the task order") {
-    const ModelCheckQuery query = QueryOfText("break G5", Cluster());
+    const ModelCheckQuery query = QueryOfText("break always-truncate", Cluster());
     const Cluster start = Held(query.set_up, query.bounds);
     const auto found = [&](std::size_t blocks, const ForEachTask& for_each) {
         Explorer explorer(start, query.bounds, {}, 1U << 30U);
@@ -243,7 +258,7 @@ TEST_CASE("explore: the result does not depend on the slice size or the task ord
 }
 
 TEST_CASE("explore: the step where the bug matters is described with and without it") {
-    const Counterexample told = Asked(QueryOfText("break G21", Cluster())).found().value();
+    const Counterexample told = Asked(QueryOfText("break vote-for-all", Cluster())).found().value();
     const auto step = std::ranges::find_if(told.steps, &Counterexample::Step::diverges);
     REQUIRE(step != told.steps.end());
     CHECK(step->wrong.english().find("refused") == std::string::npos);
@@ -251,8 +266,9 @@ TEST_CASE("explore: the step where the bug matters is described with and without
 }
 
 TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has none") {
-    for (const std::string rule : {"G6", "G7", "G8", "G20", "G23"}) {
-        if (IsQuickRun() && rule != "G7") continue;
+    for (const std::string rule : {"ignore-heartbeats", "equal-timeouts", "noop-as-heartbeat",
+                                   "leave-at-once", "refusal-restarts-timer"}) {
+        if (IsQuickRun() && rule != "equal-timeouts") continue;
         CAPTURE(rule);
         const Counterexample told = Asked(QueryOfText("break " + rule, Cluster())).found().value();
         CHECK_FALSE(After(told.Lines(false)).stalls().empty());
@@ -264,7 +280,8 @@ TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has 
 
 TEST_CASE("explore: a correct lease survives the clock drift that breaks an overlong one") {
     for (const bool broken : {false, true}) {
-        const Cluster led = After({"cluster 3", "set checkquorum on", broken ? "break G11" : "",
+        const Cluster led = After({"cluster 3", "set checkquorum on",
+                                   broken ? "break lease-without-drift-bound" : "",
                                    "set clock manual", "timeout S1", "deliver all"});
         const ModelCheckJob check_job =
             Asked({.cluster = led,
@@ -320,8 +337,8 @@ TEST_CASE(
         {{"put x 1 no-session"}, twice, Answer::kNo, {.terms = 0}},
         {{"put x 1 no-session"}, twice, Answer::kYes, {.terms = 0, .retries = 1}},
         {{"put x 1", "run 100ms", "get x"}, "violation", Answer::kNo},
-        {{"break G10", "isolate S1", "timeout S2", "run 60ms", "put x 1 to S2", "run 60ms",
-          "get x from S1 as C2"},
+        {{"break read-own-state", "isolate S1", "timeout S2", "run 60ms", "put x 1 to S2",
+          "run 60ms", "get x from S1 as C2"},
          "violation \"Linearizability\"",
          Answer::kYes,
          {.terms = 0}}};
@@ -384,8 +401,10 @@ TEST_CASE("explore: a pre-candidate can be found in the last term that the bound
           Answer::kYes);
 }
 
-TEST_CASE("explore: as in the simulator, a restart applies nothing even with G13 broken") {
-    const Cluster here = After({"cluster 3", "break G13", "timeout S1", "run 100ms", "drop all"});
+TEST_CASE(
+    "explore: as in the simulator, a restart applies nothing even with bug apply-when-appended") {
+    const Cluster here =
+        After({"cluster 3", "break apply-when-appended", "timeout S1", "run 100ms", "drop all"});
     const Bounds bounds{.terms = 0, .crashes = 1};
     CHECK(Asked({.cluster = here, .sought = "not S1 applied 1", .bounds = bounds}).answer() ==
           Answer::kYes);

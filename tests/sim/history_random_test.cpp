@@ -142,7 +142,9 @@ std::string CommandGenerator::Act(const History& history) {
             return "at " + PrintDuration(history.now() + (draw_.Maybe() ? 0 : Longer())) + " " +
                    OneOf({"crash ", "restart ", "timeout "}) + Server();
         default:
-            return draw_.Maybe() ? Option() : OneOf({"break G1", "mend G1", "say \"a\\nb\""});
+            return draw_.Maybe()
+                       ? Option()
+                       : OneOf({"break count-old-terms", "mend count-old-terms", "say \"a\\nb\""});
     }
 }
 

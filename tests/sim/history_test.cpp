@@ -28,7 +28,7 @@ Cluster Deposed() {
 
 TEST_CASE("client history: a stale read is a violation that refers to the missed write") {
     Cluster cluster = Deposed();
-    Do(cluster, {"break G10", "get x from S1 as C3", "expect read C3 x=1"});
+    Do(cluster, {"break read-own-state", "get x from S1 as C3", "expect read C3 x=1"});
 
     REQUIRE(cluster.violations().size() == 1);
     CHECK(cluster.violations()[0].property == Property::kLinearizability);
@@ -54,9 +54,9 @@ TEST_CASE("client history: reads in non-linearizable modes are not checked") {
 
 TEST_CASE("client history: a command that is executed twice is a violation") {
     Cluster cluster = WithLeader();
-    Do(cluster,
-       {"break G14", "increment n 5 to S1", "deliver AppendEntries S1 -> S2 all", "crash S1",
-        "timeout S2", "deliver all", "retry C1 to S2", "deliver all", "expect state S2 n=10"});
+    Do(cluster, {"break retry-without-session", "increment n 5 to S1",
+                 "deliver AppendEntries S1 -> S2 all", "crash S1", "timeout S2", "deliver all",
+                 "retry C1 to S2", "deliver all", "expect state S2 n=10"});
     REQUIRE(cluster.violations().size() == 1);
     CHECK(cluster.violations()[0].property == Property::kLinearizability);
 }
@@ -115,8 +115,8 @@ TEST_CASE("client history: only the keys that a load writes are excluded") {
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms", "put a 1 as C2", "put x 1 as C2",
                  "run 300ms", "load 50/s", "run 1s", "get a as C2", "run 300ms"});
     CHECK(cluster.violations().empty());
-    Do(cluster, {"load 0/s", "run 300ms", "break G10", "isolate S1", "timeout S2", "run 300ms",
-                 "put x 2 to S2 as C3", "run 200ms", "get a from S1", "run 100ms"});
+    Do(cluster, {"load 0/s", "run 300ms", "break read-own-state", "isolate S1", "timeout S2",
+                 "run 300ms", "put x 2 to S2 as C3", "run 200ms", "get a from S1", "run 100ms"});
     CHECK(cluster.violations().empty());
     Do(cluster, {"get x from S1", "run 100ms"});
     CHECK(cluster.violations().size() == 1);

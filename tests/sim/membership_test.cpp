@@ -124,21 +124,22 @@ TEST_CASE("transfer: an impossible transfer is rejected with a reason") {
 TEST_CASE("break: holds for every server, until the rule is restored") {
     Cluster cluster(ClusterShape{.voters = 3, .learners = 0, .spare = 0});
 
-    Do(cluster, {"break G1", "break vote-without-log-check"});
+    Do(cluster, {"break count-old-terms", "break vote-without-log-check"});
     for (const Server& server : cluster.servers()) {
         CHECK(server.node().options().bugs.Has(Bug::kCountOldTerms));
     }
-    CHECK(ErrorFrom(cluster, "break G1").find("broken already") != std::string::npos);
-    Do(cluster, {"mend G1"});
+    CHECK(ErrorFrom(cluster, "break count-old-terms").find("already injected") !=
+          std::string::npos);
+    Do(cluster, {"mend count-old-terms"});
     CHECK_FALSE(cluster.options().node.bugs.Has(Bug::kCountOldTerms));
-    CHECK(ErrorFrom(cluster, "mend G1").find("not broken") != std::string::npos);
+    CHECK(ErrorFrom(cluster, "mend count-old-terms").find("not injected") != std::string::npos);
 }
 
-TEST_CASE("rule G14 broken: a client's commands carry no number") {
+TEST_CASE("bug retry-without-session: a client's commands carry no number") {
     Cluster cluster = Running(3, 0);
 
-    Do(cluster, {"break G14", "increment n 5", "run 200ms", "retry C1", "run 200ms",
-                 "expect state S1 n=10"});
+    Do(cluster, {"break retry-without-session", "increment n 5", "run 200ms", "retry C1",
+                 "run 200ms", "expect state S1 n=10"});
     for (const Request& request : cluster.requests()) CHECK(request.serial == 0);
 }
 

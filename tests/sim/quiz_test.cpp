@@ -523,7 +523,7 @@ TEST_CASE("quiz: there is none if the message does not arrive or a bug is inject
         CHECK(Try(stopped, line + PrintServer(to)).ok());
         CHECK(QuizAbout(stopped, id).empty());
     }
-    Do(cluster, {"break G2"});
+    Do(cluster, {"break vote-without-log-check"});
     CHECK(QuizAbout(cluster, id).empty());
 
     // The message is in flight, but will be lost.

@@ -173,11 +173,11 @@ TEST_CASE("validated: after a stale reply, the client tries the next server") {
     CHECK(Last(cluster).attempt < 60);
 }
 
-TEST_CASE("rule G10 broken: a deposed leader answers from its own state") {
+TEST_CASE("bug read-own-state: a deposed leader answers from its own state") {
     Cluster cluster = WithLeader();
 
-    Do(cluster, {"break G10", "isolate S1", "timeout S2", "deliver all", "put x 2 to S2 no-session",
-                 "deliver all", "get x from S1", "expect read C1 x=1"});
+    Do(cluster, {"break read-own-state", "isolate S1", "timeout S2", "deliver all",
+                 "put x 2 to S2 no-session", "deliver all", "get x from S1", "expect read C1 x=1"});
 }
 
 }  // namespace raft::sim::reads_test

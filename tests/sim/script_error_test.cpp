@@ -53,22 +53,23 @@ constexpr Row kWords[] = {
     {"at 5ms cluster 3", 8,
      "\"cluster\" cannot wait for a moment; after at stands a command that moves no time"},
     {"break G25", 7,
-     "no rule G25; G1 to G24, or by name: count-old-terms, vote-without-log-check, forget-vote, "
+     "no bug G25; the bugs are count-old-terms, vote-without-log-check, forget-vote, "
      "answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, noop-as-heartbeat, "
      "switch-at-once, read-own-state, lease-without-drift-bound, change-before-commit, "
      "apply-when-appended, retry-without-session, commit-own-log, read-before-commit, "
      "heartbeat-without-check, keep-after-conflict, count-old-answers, leave-at-once, "
      "vote-for-all, longer-log-wins, refusal-restarts-timer or obey-old-leader"},
-    {"mend forget-votes", 6, "no rule forget-votes; did you mean \"forget-vote\"?"},
+    {"mend forget-votes", 6, "no bug forget-votes; did you mean \"forget-vote\"?"},
     {"break", 6,
-     "expected a rule, G1 to G24, or by name: count-old-terms, vote-without-log-check, "
+     "expected a bug: count-old-terms, vote-without-log-check, "
      "forget-vote, answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, "
      "noop-as-heartbeat, switch-at-once, read-own-state, lease-without-drift-bound, "
      "change-before-commit, apply-when-appended, retry-without-session, commit-own-log, "
      "read-before-commit, heartbeat-without-check, keep-after-conflict, count-old-answers, "
      "leave-at-once, vote-for-all, longer-log-wins, refusal-restarts-timer or obey-old-leader, "
      "found the end of the line"},
-    {"break G1 G2", 10, "expected the end of the line, found \"G2\""},
+    {"break count-old-terms vote-without-log-check", 23,
+     "expected the end of the line, found \"vote-without-log-check\""},
     {"at 5ms cras S1", 8, "\"cras\" is no command; did you mean \"crash\"?"},
     {"say \"\xFF\"", 6, "this is no UTF-8 text"},
 };
@@ -344,7 +345,7 @@ TEST_CASE("script errors: random input gives a valid error and never crashes") {
                                        "change",
                                        "via",
                                        "break",
-                                       "G1",
+                                       "count-old-terms",
                                        "mode",
                                        "snapshot"};
     std::uint64_t random = 2026;

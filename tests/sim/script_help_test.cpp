@@ -138,9 +138,9 @@ TEST_CASE("completion: members, transfers and rules are offered with what can fo
     CHECK(Complete("change ") == std::vector<std::string>{"change {"});
     CHECK(Offers("snapshot ", "snapshot S2"));
     CHECK(Complete("snapshot S2 ").empty());
-    CHECK(Offers("break ", "break G16"));
+    CHECK(Offers("break ", "break read-before-commit"));
     CHECK(Complete("mend forg") == std::vector<std::string>{"mend forget-vote"});
-    CHECK(Complete("break G1 ").empty());
+    CHECK(Complete("break count-old-terms ").empty());
 }
 
 TEST_CASE("suggestions: each completion comes with its usage and a description") {
@@ -165,7 +165,7 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     CHECK(option[0].about == FindOption("heartbeat")->sentence);
     CHECK(Suggest("set backoff ")[1].line == "set backoff fast");
 
-    CHECK(Suggest("break G1")[0].line == "break G10");
+    CHECK(Suggest("break read-o")[0].line == "break read-own-state");
     CHECK(Suggest("break ")[0].about == SpecOf(Bug::kCountOldTerms).description);
     CHECK(Suggest("mend forg")[0].about == SpecOf(Bug::kForgetVote).description);
 
@@ -185,8 +185,8 @@ TEST_CASE("suggestions: descriptions are searched too, and rank after command na
     CHECK(offers("快照", "snapshot "));
     CHECK(offers("disk", "wipe "));
     CHECK(offers("set 心跳", "set heartbeat "));
-    CHECK(offers("break clock drift", "break G11") == false);
-    CHECK(offers("break drift", "break G11"));
+    CHECK(offers("break clock drift", "break lease-without-drift-bound") == false);
+    CHECK(offers("break drift", "break lease-without-drift-bound"));
     CHECK(Suggest("snap")[0].line == "snapshot ");
     CHECK_FALSE(offers("crash disk", "wipe "));
     CHECK(Suggest("\"disk").empty());
@@ -230,7 +230,7 @@ TEST_CASE("help: every rule that can be broken is named") {
         const auto bug = static_cast<Bug>(i);
         for (const char* word : {"break", "mend"}) {
             CAPTURE(word);
-            CHECK(Contains(*Help(word), std::string(LegacyBugId(bug)) + " " + BugName(bug)));
+            CHECK(Contains(*Help(word), BugName(bug)));
         }
     }
 }

@@ -131,7 +131,7 @@ constexpr Row kRows[] = {
     {"at 0 set loss 5%", "at 0ms set loss 5%"},
     {"at 1s partition {S1 S2} {S3}", nullptr},
     {"at 5ms transfer S3", nullptr},
-    {"at 5ms break G7", nullptr},
+    {"at 5ms break equal-timeouts", nullptr},
 
     // Faults.
     {"crash S3", nullptr},
@@ -272,12 +272,11 @@ constexpr Row kRows[] = {
     {"change {S5,S1} via S2", "change {S1 S5} via S2"},
 
     // Rules.
-    {"break G1", nullptr},
-    {"break g16", "break G16"},
-    {"break count-old-terms", "break G1"},
-    {"Break Read-Before-Commit", "break G16"},
-    {"mend G4", nullptr},
-    {"mend answer-before-disk", "mend G4"},
+    {"break count-old-terms", nullptr},
+    {"break g16", "break read-before-commit"},
+    {"Break Read-Before-Commit", "break read-before-commit"},
+    {"mend answer-before-disk", nullptr},
+    {"mend G4", "mend answer-before-disk"},
 
     // Checks.
     {"expect leader S1", nullptr},

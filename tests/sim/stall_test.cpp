@@ -80,9 +80,10 @@ TEST_CASE("stall: nobody reaches a majority") {
     CHECK(cluster.stalls()[0].needed == 3);
 }
 
-TEST_CASE("stall: with equal timeouts votes split without end (rule G7 broken)") {
+TEST_CASE("stall: with equal timeouts votes split without end (bug equal-timeouts)") {
     Cluster cluster = Three();
-    Do(cluster, {"break G7", "set latency 10ms", "timeout S1", "run 500ms", "crash S1", "run 3s"});
+    Do(cluster, {"break equal-timeouts", "set latency 10ms", "timeout S1", "run 500ms", "crash S1",
+                 "run 3s"});
 
     REQUIRE(cluster.stalls().size() == 1);
     CHECK(cluster.stalls()[0].cause == StallCause::kSplitVotes);
@@ -90,9 +91,9 @@ TEST_CASE("stall: with equal timeouts votes split without end (rule G7 broken)")
     CHECK(cluster.violations().empty());
 }
 
-TEST_CASE("stall: one leader after the other is deposed (rule G6 broken)") {
+TEST_CASE("stall: one leader after the other is deposed (bug ignore-heartbeats)") {
     Cluster cluster = Three();
-    Do(cluster, {"break G6", "run until violation \"Liveness\" within 20s"});
+    Do(cluster, {"break ignore-heartbeats", "run until violation \"Liveness\" within 20s"});
 
     REQUIRE(cluster.stalls().size() == 1);
     CHECK(cluster.stalls()[0].stall == Stall::kLeaderChurn);
@@ -102,11 +103,11 @@ TEST_CASE("stall: one leader after the other is deposed (rule G6 broken)") {
     CHECK(cluster.stalls().size() == 1);
 }
 
-TEST_CASE("stall: a leader that is removed is elected, and goes at once (rule G20 broken)") {
+TEST_CASE("stall: a leader that is removed is elected, and goes at once (bug leave-at-once)") {
     Cluster cluster;
-    Do(cluster,
-       {"cluster 2", "break G20", "set membership single", "timeout S1", "run until commit 1",
-        "remove S1", "drop AppendEntries S1 -> S2", "run until violation \"Liveness\" within 10s"});
+    Do(cluster, {"cluster 2", "break leave-at-once", "set membership single", "timeout S1",
+                 "run until commit 1", "remove S1", "drop AppendEntries S1 -> S2",
+                 "run until violation \"Liveness\" within 10s"});
 
     REQUIRE(cluster.stalls().size() == 1);
     CHECK(cluster.stalls()[0].cause == StallCause::kLeftEarly);
@@ -122,7 +123,9 @@ TEST_CASE("stall: leader changes that the user causes are not a stall") {
     CHECK(cluster.stalls().empty());
 }
 
-TEST_CASE("stall: entries of an earlier term are not committed without one of the own (rule G8)") {
+TEST_CASE(
+    "stall: entries of an earlier term are not committed without one of the own (bug "
+    "noop-as-heartbeat)") {
     Cluster cluster = Three();
     Do(cluster, {"set noop off", "given S1 term 1 log [1:x=1]", "given S2 term 1 log [1:x=1]",
                  "timeout S1", "run 1900ms"});
@@ -169,7 +172,7 @@ TEST_CASE("stall: a new stall is reported after the leader has regained a majori
     CHECK(cluster.stalls().size() == 2);
 }
 
-TEST_CASE("stall: reads wait for an entry of the leader's own term (rule G8)") {
+TEST_CASE("stall: reads wait for an entry of the leader's own term (bug noop-as-heartbeat)") {
     Cluster cluster = Three();
     Do(cluster, {"set noop off", "timeout S1", "run until leader S1", "get x", "run 1900ms"});
     CHECK(cluster.stalls().empty());

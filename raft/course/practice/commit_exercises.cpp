@@ -84,7 +84,7 @@ struct Counting {
         copies = CopiesOf(rule, right);
         copies_of_next = CopiesOf(rule, right + 1);
         ScriptDraft belief = asked.Fork();
-        belief.Do("break G1").Run(kArrival);
+        belief.Do("break count-old-terms").Run(kArrival);
         copied = belief.Of(leader).commit_index();
     }
 
@@ -136,7 +136,7 @@ std::optional<ScriptDraft> PlayTooMuch(const ScriptDraft& asked, const Counting&
     const DraftArgs args = {
         {"L", counting.leader}, {"i", shown}, {"e", EntryAsProse(log.At(shown))}};
     ScriptDraft scene = asked.Fork();
-    if (copies) scene.Do("break G1");
+    if (copies) scene.Do("break count-old-terms");
     scene.Run(kArrival).Do("focus log {L} {i}", args);
     if (copies) {
         scene.Do("expect {L} commit {i}", args)

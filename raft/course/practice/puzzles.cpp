@@ -53,7 +53,7 @@ class Puzzle {
         text_ += Cast(FormatLine(line, args)) + "\n";
     }
     void Break(Bug bug, const MsgId& suppose) {
-        Do("break {G}", {{"G", LegacyBugId(bug)}});
+        Do("break {bug}", {{"bug", BugName(bug)}});
         Do(SayScriptLine(suppose));
     }
 

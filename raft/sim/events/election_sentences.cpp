@@ -108,7 +108,7 @@ DescriptionTemplate TemplateFor(RoleReason reason) {
             return {_("{server} did not vote in the latest configuration of its log, so it gave up "
                       "leading term "
                       "{term} at once and became a {to}."),
-                    {_("Rule G20 is broken on purpose: until that configuration is committed, the "
+                    {_("Bug leave-at-once is injected: until that configuration is committed, the "
                        "others may not "
                        "be able to elect one of their own."),
                      "§6", "§4.2.2"},
@@ -190,7 +190,8 @@ DescriptionTemplate TemplateFor(TimerReason reason) {
         case TimerReason::kVoteRejected:
             return {
                 _("{server} set its election timer to {length}, though it had refused its vote."),
-                {_("Rule G23 is broken on purpose: who refuses goes on waiting, or one that cannot "
+                {_("Bug refusal-restarts-timer is injected: who refuses goes on waiting, or one "
+                   "that cannot "
                    "win keeps "
                    "all others from standing."),
                  "§5.2", "§3.4"},
@@ -288,10 +289,10 @@ constexpr RuleCitation kPreVoteAsks = {
       "it is judged by term and log like a vote, and refused while a leader is heard."),
     "", "§9.6"};
 
-constexpr RuleCitation kRuleBroken = {
-    _("Rule G2 is broken on purpose: without the look at the candidate's log, a server that lacks "
-      "committed entries can win, and they are lost."),
-    "§5.4.1", "§3.6.1"};
+constexpr RuleCitation kRuleBroken = {_("Bug vote-without-log-check is injected: without the look "
+                                        "at the candidate's log, a server that lacks "
+                                        "committed entries can win, and they are lost."),
+                                      "§5.4.1", "§3.6.1"};
 
 constexpr RuleCitation kTrustsToTheEnd = {
     _("With trust own-timer a server believes in its leader until its own timer has run out; in "
@@ -413,7 +414,8 @@ constexpr MsgId kVoteUncheckedPre =
 constexpr DescriptionTemplate kVoteByLength = {
     _("{server} granted its vote of term {term} to {candidate}, whose log was no shorter: {logs}, "
       "which was {why}."),
-    {_("Rule G22 or G2 is broken on purpose: the later last term wins, and length decides only "
+    {_("Bug longer-log-wins or vote-without-log-check is injected: the later last term wins, and "
+       "length decides only "
        "between equals. Else a server that lacks committed entries can win, and they are lost."),
      "§5.4.1", "§3.6.1"},
     Tone::kBad};
@@ -422,7 +424,7 @@ constexpr MsgId kVoteByLengthPre =
       "which was {why}.");
 constexpr DescriptionTemplate kRefusedByLength = {
     _("{server} refused its vote to {candidate}, whose log was shorter: {logs}."),
-    {_("Rule G22 is broken on purpose: the later last term wins, however short the log is."),
+    {_("Bug longer-log-wins is injected: the later last term wins, however short the log is."),
      "§5.4.1", "§3.6.1"},
     Tone::kBad};
 constexpr MsgId kRefusedByLengthPre =
@@ -431,7 +433,7 @@ constexpr MsgId kRefusedByLengthPre =
 constexpr DescriptionTemplate kSecondVote = {
     _("{server} granted its vote of term {term} to {candidate}, though it had voted for {voted} in "
       "that term."),
-    {_("Rule G21 is broken on purpose: a server that votes twice in a term can make two leaders of "
+    {_("Bug vote-for-all is injected: a server that votes twice in a term can make two leaders of "
        "it."),
      "§5.2", "§3.4"},
     Tone::kBad};

@@ -48,7 +48,8 @@ constexpr RuleCitation kTransferStops = {
 
 constexpr DescriptionTemplate kTooEarly = {
     _("{server} began {change}{first}, though no entry of its own term was committed."),
-    {_("Rule G12 is broken on purpose: a change of an earlier leader that is not committed can "
+    {_("Bug change-before-commit is injected: a change of an earlier leader that is not committed "
+       "can "
        "come back, and the two can have disjoint majorities."),
      "", "§4.1"},
     Tone::kBad};
@@ -318,13 +319,13 @@ constexpr RuleCitation kFollowerLease = {
 constexpr RuleCitation kAskLeader = {
     _("A follower can serve a read, too: it asks its leader for the index to wait for."), "",
     "§6.4"};
-constexpr RuleCitation kReadBroken = {_("Rule G10 is broken on purpose: a leader that was deposed "
+constexpr RuleCitation kReadBroken = {_("Bug read-own-state is injected: a leader that was deposed "
                                         "without knowing it answers from an old state."),
                                       "§8", "§6.4"};
-constexpr RuleCitation kReadTooEarly = {
-    _("Rule G16 is broken on purpose: a new leader does not know yet how far its predecessor had "
-      "committed, so its answer can be old."),
-    "§8", "§6.4"};
+constexpr RuleCitation kReadTooEarly = {_("Bug read-before-commit is injected: a new leader does "
+                                          "not know yet how far its predecessor had "
+                                          "committed, so its answer can be old."),
+                                        "§8", "§6.4"};
 
 // NOLINTNEXTLINE(readability-function-size): a table.
 DescriptionTemplate TemplateFor(ReadReason reason) {

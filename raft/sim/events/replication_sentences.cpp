@@ -53,16 +53,17 @@ DescriptionTemplate TemplateFor(AppendVerdict verdict) {
                      "§5.4", "§3.6"},
                     Tone::kPlain};
         case AppendVerdict::kUnchecked:
-            return {_("{server} said yes to the heartbeat of {leader} without a look at its log: "
-                      "the logs did not "
-                      "agree at {prev}."),
-                    {_("Rule G17 is broken on purpose: a heartbeat passes the same check as "
-                       "entries do. By a yes "
-                       "the leader takes the follower's log for a copy of its own, and commits "
-                       "what is not "
-                       "there."),
-                     "§5.3", "§3.5"},
-                    Tone::kBad};
+            return {
+                _("{server} said yes to the heartbeat of {leader} without a look at its log: "
+                  "the logs did not "
+                  "agree at {prev}."),
+                {_("Bug heartbeat-without-check is injected: a heartbeat passes the same check as "
+                   "entries do. By a yes "
+                   "the leader takes the follower's log for a copy of its own, and commits "
+                   "what is not "
+                   "there."),
+                 "§5.3", "§3.5"},
+                Tone::kBad};
         case AppendVerdict::kCommitted:
             return {_("{server} refused the AppendEntries of {leader} as a whole: at index {index} "
                       "the leader had "
@@ -108,7 +109,7 @@ constexpr DescriptionTemplate kAllTaken = {_("{server} took {entries} of {leader
 constexpr DescriptionTemplate kOldLeaderObeyed = {
     _("{server} took {entries} of {leader} {after}, though {leader} led term {term}, which was "
       "over."),
-    {_("Rule G24 is broken on purpose: a message of an earlier term is refused, or an old leader "
+    {_("Bug obey-old-leader is injected: a message of an earlier term is refused, or an old leader "
        "can replace what a newer one has committed."),
      "§5.1", "§3.3"},
     Tone::kBad};
@@ -142,19 +143,21 @@ DescriptionTemplate TemplateFor(LogReason reason) {
                  "§5.3", "§3.5"},
                 Tone::kNotable};
         case LogReason::kDropped:
-            return {_("{server} removed {indices} from its log without a look whether the leader "
-                      "had other "
-                      "entries there."),
-                    {_("Rule G5 is broken on purpose: only an entry that differs from the leader's "
-                       "may give way. "
-                       "A shorter message that arrives late takes entries away that were "
-                       "acknowledged already."),
-                     "§5.3", "§3.5"},
-                    Tone::kBad};
+            return {
+                _("{server} removed {indices} from its log without a look whether the leader "
+                  "had other "
+                  "entries there."),
+                {_("Bug always-truncate is injected: only an entry that differs from the leader's "
+                   "may give way. "
+                   "A shorter message that arrives late takes entries away that were "
+                   "acknowledged already."),
+                 "§5.3", "§3.5"},
+                Tone::kBad};
         case LogReason::kKept:
             return {_("{server} kept {indices} in its log, behind the entry that gave way to the "
                       "leader's."),
-                    {_("Rule G18 is broken on purpose: all that follows a conflicting entry gives "
+                    {_("Bug keep-after-conflict is injected: all that follows a conflicting entry "
+                       "gives "
                        "way, too. What "
                        "is kept makes two logs differ before an entry that both hold."),
                      "§5.3", "§3.5"},
@@ -214,7 +217,7 @@ DescriptionTemplate TemplateFor(IgnoreReason reason) {
             return {_("{server} took the {type} of {from} for an answer of its own term, though it "
                       "was of term "
                       "{term}, which was over."),
-                    {_("Rule G19 is broken on purpose: an answer belongs to its question. What "
+                    {_("Bug count-old-answers is injected: an answer belongs to its question. What "
                        "held in an earlier "
                        "term need not hold any more."),
                      "§5.1", "§3.3"},
@@ -505,7 +508,7 @@ DescriptionTemplate TemplateFor(CommitReason reason) {
             return {_("{server} committed {indices}: a majority held the entry there on disk, but "
                       "that entry was "
                       "of term {term}, an earlier one."),
-                    {_("Rule G1 is broken on purpose: an entry of an earlier term can be on a "
+                    {_("Bug count-old-terms is injected: an entry of an earlier term can be on a "
                        "majority and still "
                        "be replaced (Figure 8)."),
                      "§5.4.2", "§3.6.2"},
@@ -514,7 +517,7 @@ DescriptionTemplate TemplateFor(CommitReason reason) {
             return {_("{server} committed {indices}: its own log reached so far, though the "
                       "leader's message had "
                       "not shown that the logs agree there."),
-                    {_("Rule G15 is broken on purpose: what lies beyond the matched entries can "
+                    {_("Bug commit-own-log is injected: what lies beyond the matched entries can "
                        "differ from the "
                        "leader's."),
                      "§5.3", "§3.5"},

@@ -440,8 +440,8 @@ class WhyNotAnalyzer {
         }
         for (const Bug bug : options_.node.bugs.List()) {
             if (!SpecOf(bug).liveness) continue;
-            AddObstacle({kSetting}, _("{row} is broken on purpose: {name}."),
-                        {{"row", LegacyBugId(bug)}, {"name", BugName(bug)}}, {SetBug{bug, false}});
+            AddObstacle({kSetting}, _("Bug {name} is injected."), {{"name", BugName(bug)}},
+                        {SetBug{bug, false}});
         }
         DropIfMet();
     }

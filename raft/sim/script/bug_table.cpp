@@ -5,7 +5,6 @@
 #include <array>
 
 #include "raft/base/text.h"
-#include "raft/sim/script/token_reader.h"
 
 namespace raft::sim {
 
@@ -93,6 +92,12 @@ static_assert(std::ranges::adjacent_find(kBugSpecs, std::ranges::greater_equal{}
 
 const BugSpec& SpecOf(Bug bug) {
     return kBugSpecs.at(static_cast<std::size_t>(bug));
+}
+
+std::string BugNames(std::span<const Bug> bugs, std::string_view separator) {
+    std::string names;
+    for (const Bug bug : bugs) names.append(names.empty() ? "" : separator).append(BugName(bug));
+    return names;
 }
 
 std::string LegacyBugId(Bug bug) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -26,6 +27,8 @@ struct BugSpec {
 [[nodiscard]] inline const char* BugName(Bug bug) {
     return SpecOf(bug).name;
 }
+// Returns the names of `bugs`, with `separator` between them.
+[[nodiscard]] std::string BugNames(std::span<const Bug> bugs, std::string_view separator);
 
 // Returns "G1" to "G24", in the order of the enumerators. Old scripts and the JSON of `drive`
 // identify bugs this way; the UI never does.

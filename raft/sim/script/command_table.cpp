@@ -20,11 +20,11 @@ std::vector<CommandSpec> QuerySpecs() {
         {"compare", CommandCategory::kQuery, "compare NAME [NAME]",
          _("Answers with where two branches part, and how they differ now."),
          "compare main what-if", _("With one name that branch is compared with this one.")},
-        {"explore", CommandCategory::kQuery, "explore [CONDITION] | explore break|mend RULE",
+        {"explore", CommandCategory::kQuery, "explore [CONDITION] | explore break|mend BUG",
          _("Tries every run from here, within bounds, to see whether this can happen."),
          "explore two leaders",
          _("CONDITION: two leaders, two leaders in one term, entry 2 lost, S5 leads, violation, or "
-           "what\nexpect says of a server. With a RULE: can a new, small cluster come to harm "
+           "what\nexpect says of a server. With a BUG: can a new, small cluster come to harm "
            "without it, or with it?")},
         {"why", CommandCategory::kQuery, "why EVENT | why not GOAL",
          _("Answers with the causes of an event, or with what keeps one from happening."),
@@ -40,7 +40,8 @@ std::vector<CommandSpec> QuerySpecs() {
          _("MEASURE: failover, split-votes, commit-latency, read-latency, throughput, messages (a "
            "commit),\ntraffic (messages a second), advice (which timeout to set), figure-16 (of "
            "the paper).\nNAME: an option of set, or one of these. Several values of one NAME give "
-           "a curve each.\n  like etcd, break G7, load 100/s: as those commands\n  servers 5; down "
+           "a curve each.\n  like etcd, break equal-timeouts, load 100/s: as those commands\n  "
+           "servers 5; down "
            "1 (followers); logs equal|unequal; read lease; leader-latency 4ms\n  heartbeat 1/2 (of "
            "the shortest election timeout); crashes 2 (a month, for advice)\n  stall 200ms (each "
            "disk), pause 200ms (each process): once in every 10s\n  clock-drift 0.01% (by how much "
@@ -143,24 +144,22 @@ Command ParseCommand(TokenReader& reader, bool later) {
 // ---- Shared helpers ----
 
 Bug ReadBug(TokenReader& reader) {
-    std::array<const char*, kBugCount> beliefs{};
-    for (std::size_t i = 0; i < kBugCount; ++i) beliefs.at(i) = BugName(static_cast<Bug>(i));
-    for (std::size_t i = 0; i < kBugCount; ++i)
-        reader.AddCompletion(LegacyBugId(static_cast<Bug>(i)));
-    for (const char* const belief : beliefs) reader.AddCompletion(belief);
+    std::array<const char*, kBugCount> all_names{};
+    for (std::size_t i = 0; i < kBugCount; ++i) all_names.at(i) = BugName(static_cast<Bug>(i));
+    for (const char* const name : all_names) reader.AddCompletion(name);
 
     const std::size_t at = reader.Offset();
     const std::string word(reader.PeekWord());
-    const FormatArg names = {"names", JoinWithOr(beliefs)};
+    const FormatArg names = {"names", JoinWithOr(all_names)};
     if (word.empty()) {
-        reader.FailExpected(FormatText(_("a rule, G1 to G24, or by name: {names}"), {names}));
+        reader.FailExpected(FormatText(_("a bug: {names}"), {names}));
     }
     const std::optional<Bug> bug = BugNamed(word);
     if (!bug) {
-        const std::optional<std::string> nearest = ClosestMatch(beliefs, word);
-        const LocalizedText all = FormatText(_("; G1 to G24, or by name: {names}"), {names});
+        const std::optional<std::string> nearest = ClosestMatch(all_names, word);
+        const LocalizedText all = FormatText(_("; the bugs are {names}"), {names});
         reader.Fail(at,
-                    FormatText(_("no rule {word}{hint}"),
+                    FormatText(_("no bug {word}{hint}"),
                                {{"word", word}, {"hint", nearest ? DidYouMean(nearest) : all}}));
         return {};
     }

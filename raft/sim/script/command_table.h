@@ -22,7 +22,7 @@ enum class CommandCategory : std::uint8_t {
     kMessages,
     kClients,
     kProtocol,
-    kBugCount,
+    kBugs,
     kChecks,
     kTeaching,
     // Queries, which cannot appear in a script (except `why not`).

@@ -35,7 +35,7 @@ MsgId TitleOf(CommandCategory category) {
             return _("Clients");
         case CommandCategory::kProtocol:
             return _("Protocol");
-        case CommandCategory::kBugCount:
+        case CommandCategory::kBugs:
             return _("Rules");
         case CommandCategory::kChecks:
             return _("Checks");
@@ -304,9 +304,9 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
         const CommandSpec* const explained = FindCommand(word);
         one.about = explained != nullptr ? explained->sentence : FindOption(word)->sentence;
     }
-    const bool bug =
+    const bool takes_bug =
         second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "mend"));
-    if (const auto named = bug ? BugNamed(word) : std::nullopt)
+    if (const auto named = takes_bug ? BugNamed(word) : std::nullopt)
         one.about = SpecOf(*named).description;
 
     const auto parsed = ParseLine(one.line, names);

@@ -221,7 +221,7 @@ constexpr CommandSpec kChoiceCommand{
     .usage =
         "choice TEXT [zh TEXT]|THING ...|other right|half|wrong [shows SCENE] [says TEXT [zh "
         "TEXT]] | "
-        "choice TEXT [zh TEXT] breaks G1",
+        "choice TEXT [zh TEXT] breaks count-old-terms",
     .sentence = _("One answer to the question above: a text, or something to click."),
     .example = "choice \"Yes\" wrong shows \"say yes\"",
     .parts = _("A right answer goes on, also one that is wrong without a scene; else the question "
@@ -239,7 +239,7 @@ std::string Choice::Text() const {
     line += !text.empty()    ? PrintPhrase(text)
             : things.empty() ? "other"
                              : PrintScreenTargets(things);
-    if (breaks) return line + " breaks " + LegacyBugId(*breaks);
+    if (breaks) return line + " breaks " + BugName(*breaks);
     line += std::string(" ") + NameOf(verdict);
     if (!scene.empty()) line += " shows " + PrintText(scene);
     return says.empty() ? line : line + " says " + PrintPhrase(says);

@@ -124,9 +124,9 @@ constexpr Profile kProfiles[] = {
                    "quorum-check periodic, vote both",
      .measured = "prevote off, checkquorum on, membership single, auto-join on, catch-up off, "
                  "forward on, default-read leader, hand-over on",
-     .left_out =
-         _("It hardly ever flushes its disk. A refused vote restarts the timer, too (break G23). "
-           "After a healing it took 40 s to settle. A removed server turns JetStream off."),
+     .left_out = _("It hardly ever flushes its disk. A refused vote restarts the timer, too (break "
+                   "refusal-restarts-timer). "
+                   "After a healing it took 40 s to settle. A removed server turns JetStream off."),
      .failover = {3190, 4965, 8580, 30, "2026-12-25"},
      .speed = 1000},
 };

@@ -371,14 +371,13 @@ Status ChangeMembers::Do(Simulation& sim) const {
 
 // ---- `break`, `mend` ----
 
-constexpr MsgId kBugParts = _(
-    "RULE: G1 count-old-terms, G2 vote-without-log-check, G3 forget-vote, G4 answer-before-disk,\n"
-    "G5 always-truncate, G6 ignore-heartbeats, G7 equal-timeouts, G8 noop-as-heartbeat,\n"
-    "G9 switch-at-once, G10 read-own-state, G11 lease-without-drift-bound,\n"
-    "G12 change-before-commit, G13 apply-when-appended, G14 retry-without-session,\n"
-    "G15 commit-own-log, G16 read-before-commit, G17 heartbeat-without-check,\n"
-    "G18 keep-after-conflict, G19 count-old-answers, G20 leave-at-once, G21 vote-for-all,\n"
-    "G22 longer-log-wins, G23 refusal-restarts-timer, G24 obey-old-leader.");
+constexpr MsgId kBugParts =
+    _("BUG: count-old-terms, vote-without-log-check, forget-vote, answer-before-disk,\n"
+      "always-truncate, ignore-heartbeats, equal-timeouts, noop-as-heartbeat, switch-at-once,\n"
+      "read-own-state, lease-without-drift-bound, change-before-commit, apply-when-appended,\n"
+      "retry-without-session, commit-own-log, read-before-commit, heartbeat-without-check,\n"
+      "keep-after-conflict, count-old-answers, leave-at-once, vote-for-all, longer-log-wins,\n"
+      "refusal-restarts-timer, obey-old-leader.");
 
 template <bool kEnabled>
 static Command ParseBug(TokenReader& reader) {
@@ -387,35 +386,34 @@ static Command ParseBug(TokenReader& reader) {
 
 constexpr CommandSpec kBreakCommand{
     .word = "break",
-    .category = CommandCategory::kBugCount,
-    .usage = "break RULE",
+    .category = CommandCategory::kBugs,
+    .usage = "break BUG",
     .sentence = _("Breaks a rule of Raft on every server, to see what it is there for."),
-    .example = "break G1",
+    .example = "break count-old-terms",
     .parts = kBugParts,
     .parse = &ParseBug<true>,
 };
 
 constexpr CommandSpec kMendCommand{
     .word = "mend",
-    .category = CommandCategory::kBugCount,
-    .usage = "mend RULE",
+    .category = CommandCategory::kBugs,
+    .usage = "mend BUG",
     .sentence = _("Mends a broken rule."),
-    .example = "mend G1",
+    .example = "mend count-old-terms",
     .parts = kBugParts,
     .parse = &ParseBug<false>,
 };
 
 std::string SetBug::Text() const {
-    return std::string(enabled ? "break " : "mend ") + LegacyBugId(bug);
+    return std::string(enabled ? "break " : "mend ") + BugName(bug);
 }
 
 Status SetBug::Do(Simulation& sim) const {
     BugSet& bugs = sim.options.node.bugs;
     if (bugs.Has(bug) == enabled) {
-        const MsgId already = _("{row} ({name}) is broken already");
-        const MsgId whole = _("{row} ({name}) is not broken");
-        return Refused(FormatText(enabled ? already : whole,
-                                  {{"row", LegacyBugId(bug)}, {"name", BugName(bug)}}));
+        const MsgId words =
+            enabled ? _("bug {name} is already injected") : _("bug {name} is not injected");
+        return Refused(FormatText(words, {{"name", BugName(bug)}}));
     }
     bugs.Set(bug, enabled);
     sim.servers.SetNodeOptions(sim);

@@ -114,7 +114,7 @@ Bounds DefaultBoundsFor(const NodeOptions& options) {
 
 std::vector<std::string> SetUpLines(const SearchCase& one, const BugSet& bugs) {
     std::vector<std::string> lines{"cluster " + std::to_string(one.servers)};
-    for (const Bug bug : bugs.List()) lines.push_back(std::string("break ") + LegacyBugId(bug));
+    for (const Bug bug : bugs.List()) lines.push_back(std::string("break ") + BugName(bug));
     for (const std::string& setting : one.settings) lines.push_back("set " + setting);
     return lines;
 }

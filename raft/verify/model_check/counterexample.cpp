@@ -191,8 +191,8 @@ std::vector<LocalizedText> MoralOf(const Counterexample& example) {
     if (moral.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::diverges))
         return moral;
     for (const Bug bug : example.bugs.List()) {
-        moral.push_back(FormatText(_("The rule that was broken, {row}: {rule}"),
-                                   {{"row", LegacyBugId(bug)}, {"rule", SpecOf(bug).rule}}));
+        moral.push_back(FormatText(_("The rule that bug {name} breaks: {rule}"),
+                                   {{"name", BugName(bug)}, {"rule", SpecOf(bug).rule}}));
     }
     return moral;
 }

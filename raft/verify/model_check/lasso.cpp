@@ -87,7 +87,7 @@ bool FindPeriod(Cluster cluster, Lasso& lasso) {
 
 Cluster WithoutBugs(Cluster cluster) {
     for (const Bug bug : cluster.options().node.bugs.List()) {
-        (void)ExecuteLines(cluster, {std::string("mend ") + LegacyBugId(bug)});
+        (void)ExecuteLines(cluster, {std::string("mend ") + BugName(bug)});
     }
     cluster.ClearEvents();
     return cluster;

@@ -180,7 +180,8 @@ void Replica::ForgetPending() {
 void Replica::Restart() {
     if (restarts_fresh_) disk_.Wipe();
     node_.Restart(disk_.durable());
-    node_.DiscardReady();  // As in Servers::RestartNow: a restart applies nothing, even with G13.
+    node_.DiscardReady();  // As in Servers::RestartNow: a restart applies nothing, even with
+                           // apply-when-appended.
     machine_ = MachineFromSnapshot(disk_.durable().snapshot.get());
     up_ = true;
     apply_until_ = machine_.last_applied();

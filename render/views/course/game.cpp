@@ -177,7 +177,7 @@ void DrawFoundRule(TextColumn& column) {
     const auto& all = view.app_state.scenarios;
     const auto shown = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
         return one.lesson.empty() && !one.covers.empty() &&
-               one.covers.front() == raft::sim::LegacyBugId(*game.found);
+               one.covers.front() == raft::sim::BugName(*game.found);
     });
     if (shown != all.end()) {
         column.Say(shown->summary.In(view.ui.language), FontKind::kRegular, theme.type.body,

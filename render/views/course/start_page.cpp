@@ -312,7 +312,7 @@ void DrawCourse(const View& view, OpenList& list) {
 
 void DrawDemonstrations(const View& view, OpenList& list) {
     for (const Topic& chapter : view.app_state.course) {
-        DrawStartHead(view, std::string(1, chapter.letter) + " · " + view.Say(chapter.title));
+        DrawStartHead(view, view.Say(chapter.title));
         for (const std::size_t position : chapter.scenarios) {
             const Scenario& scenario = view.app_state.scenarios[position];
             DrawStartScenario(view, list, scenario, WasOpened(view, scenario), false);
@@ -435,7 +435,7 @@ bool DrawStartField(const View& view, StartPage& page, const Rect& rect) {
             "###start-field",
             view.Say(page.tab == StartTab::kFiles
                          ? _("a path to a .raft file; or drop the logs of a real cluster here")
-                         : _("search: leader, snapshot, G4 …")),
+                         : _("search: leader, snapshot, vote …")),
             page.text.data(), page.text.size(), ImGuiInputTextFlags_EnterReturnsTrue) ||
         FieldMissedEnter();
     if (ImGui::IsItemEdited()) page.list.row = 0;

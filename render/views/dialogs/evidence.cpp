@@ -207,15 +207,11 @@ void DrawBugs(TextColumn& column, bool violated) {
         }
         return;
     }
-    std::string rows;
-    for (const raft::Bug bug : bugs) {
-        rows += (rows.empty() ? "" : " ") + std::string(raft::sim::LegacyBugId(bug));
-    }
     const bool one = bugs.size() == 1;
-    column.Say(view.translator.Say(
-                   one ? _("{row} is broken on purpose: {name}.") : _("Broken on purpose: {rows}."),
-                   {{"row", rows}, {"rows", rows}, {"name", raft::sim::BugName(bugs[0])}}),
-               FontKind::kSemiBold, theme.type.small, theme.ink);
+    column.Say(
+        view.translator.Say(one ? _("Bug {name} is injected.") : _("Injected bugs: {names}."),
+                            {{one ? "name" : "names", raft::sim::BugNames(bugs, ", ")}}),
+        FontKind::kSemiBold, theme.type.small, theme.ink);
     if (!one) return;
     const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
     if (TextButton(view, "###fix", view.Say(_("Mend the rule")), button)) {

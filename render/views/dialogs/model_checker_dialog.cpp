@@ -113,10 +113,10 @@ class ModelCheckerDialog {
 
     void DrawRule(raft::Bug bug) {
         Paragraph(view_.translator.Say(raft::sim::SpecOf(bug).rule), theme_.type.body, theme_.ink);
-        const std::string row = raft::sim::LegacyBugId(bug);
-        Offer("break " + row, _("Harm without this rule?"));
+        const std::string name = raft::sim::BugName(bug);
+        Offer("break " + name, _("Harm without this rule?"));
         // Not offered for liveness rules, where finding no cycle would prove little.
-        if (!raft::sim::SpecOf(bug).liveness) Offer("mend " + row, _("Harm with it?"));
+        if (!raft::sim::SpecOf(bug).liveness) Offer("mend " + name, _("Harm with it?"));
     }
 
     void DrawQuestion() {

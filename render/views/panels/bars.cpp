@@ -28,20 +28,12 @@ std::string TitleWithSystem(const View& view) {
 
 // ---- The top bar ----
 
-// Returns a label such as "G1 broken: count-old-terms"; empty if no bug is injected.
+// Returns a label such as "bug: count-old-terms"; empty if no bug is injected.
 std::string BugsText(const View& view) {
     const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
     if (bugs.empty()) return {};
-    if (bugs.size() == 1) {
-        return view.translator.Say(
-            _("{row} broken: {name}"),
-            {{"row", raft::sim::LegacyBugId(bugs[0])}, {"name", raft::sim::BugName(bugs[0])}});
-    }
-    std::string rows;
-    for (const raft::Bug bug : bugs) {
-        rows += (rows.empty() ? "" : " ") + std::string(raft::sim::LegacyBugId(bug));
-    }
-    return view.translator.Say(_("{rows} broken"), {{"rows", rows}});
+    return view.translator.Say(bugs.size() == 1 ? _("bug: {names}") : _("bugs: {names}"),
+                               {{"names", raft::sim::BugNames(bugs, ", ")}});
 }
 
 // Keeps only the last part of an error such as "cannot write last.raft: No space left on device".

@@ -1022,10 +1022,10 @@ class InsideServer {
             label = _("Break it: apply when appended");
         }
         const bool broken = view_.cluster.options().node.bugs.Has(bug);
-        const std::string row = raft::sim::LegacyBugId(bug);
-        return {.label = broken ? Say(_("Mend the rule: {rule}"), {{"rule", row}}) : Say(label),
+        const std::string name = raft::sim::BugName(bug);
+        return {.label = broken ? Say(_("Mend the rule: {rule}"), {{"rule", name}}) : Say(label),
                 .command = raft::sim::SetBug{bug, !broken},
-                .tip = row + " " + raft::sim::BugName(bug) + "\n" +
+                .tip = name + "\n" +
                        Say(_("On every server, until it is mended. The monitors say what comes of "
                              "it.")),
                 .destructive = !broken};

@@ -172,10 +172,7 @@ class Stamp {
         const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
         if (bugs.empty()) return;
         title_ = view.translator.Say(_("RULE BROKEN"));
-        for (std::size_t i = 0; i < std::min(bugs.size(), kNamed); ++i) {
-            rules_ += (i == 0 ? "" : " · ") + std::string(raft::sim::LegacyBugId(bugs[i])) + " " +
-                      raft::sim::BugName(bugs[i]);
-        }
+        rules_ = raft::sim::BugNames(std::span(bugs).first(std::min(bugs.size(), kNamed)), " · ");
         if (bugs.size() <= kNamed) return;
         rules_ += " " + view.translator.Say(_("and {n} more", "rules"),
                                             {{"n", std::to_string(bugs.size() - kNamed)}});
@@ -265,7 +262,7 @@ class Stamp {
     const Theme& theme_;
     Canvas& canvas_;
     std::string title_{};  // Empty if no bug is injected.
-    std::string rules_{};  // "G1 count-old-terms"
+    std::string rules_{};  // "count-old-terms"
 };
 
 // ---- The legend, drawn with the same functions as the ring ----

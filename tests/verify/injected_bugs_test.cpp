@@ -1,4 +1,4 @@
-// Tests that the fuzzer detects each injectable bug (G1 to G24, safety and liveness) and shrinks
+// Tests that the fuzzer detects each injectable bug (safety and liveness) and shrinks
 // the failure to a short script.
 #include <doctest/doctest.h>
 
@@ -16,7 +16,7 @@
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::broken_rules_test {
+namespace raft::sim::injected_bugs_test {
 
 namespace {
 
@@ -83,4 +83,4 @@ TEST_CASE("broken rules: the fuzzer finds each and shrinks it to a script that n
     }
 }
 
-}  // namespace raft::sim::broken_rules_test
+}  // namespace raft::sim::injected_bugs_test
