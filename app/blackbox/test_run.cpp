@@ -46,8 +46,9 @@ TestRun::TestRun(const ServerPool& pool, const TestPlan& plan, CrashMode crashes
     : pool_(&pool), crashes_(crashes), plan_{plan.stage, plan.seed, plan.servers} {
     for (std::uint32_t number = 1; number <= plan.servers; ++number) {
         ids_.push_back(NodeId{number});
-        servers_.push_back({.node = MakeReferenceNode(ids_.back(), plan.servers, {}, 0),
-                            .random = SeedOf(plan.seed, raft::sim::RngStream::kServers, number)});
+        servers_.push_back(
+            {.node = MakeReferenceNode(ids_.back(), plan.servers, {}, 0),
+             .random = raft::Rng(SeedOf(plan.seed, raft::sim::RngStream::kServers, number))});
     }
     for (const NodeId id : ids_) Start(id);
     for (const TestStep& step : plan.steps) Do(step);
@@ -124,7 +125,7 @@ std::size_t TestRun::MessageFor(const TestStep& step) const {
 void TestRun::Start(NodeId id) {
     ServerUnderTest& server = servers_[Number(id) - 1];
     // The seed fits a signed 32-bit integer, which every language can parse.
-    const auto seed = static_cast<std::uint32_t>(raft::RandomIn(server.random, 1, 2'000'000'000));
+    const auto seed = static_cast<std::uint32_t>(server.random.In(1, 2'000'000'000));
     Ask({.server = id, .input = StartInput(id, plan_.servers, seed, server.disk)});
 }
 

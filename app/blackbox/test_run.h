@@ -116,7 +116,7 @@ class TestRun {
         raft::Node node;  // Mirrors `state`, for the safety monitor.
         InferredState state{};
         PersistedValues disk{};
-        std::uint64_t random = 0;
+        raft::Rng random{};
         std::string last_line{};  // Avoids parsing again; most ticks get the same response.
         std::shared_ptr<const ServerOutput> last_output{};
     };

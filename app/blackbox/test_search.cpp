@@ -3,11 +3,13 @@
 #include "app/blackbox/test_search.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "raft/base/minimize.h"
 #include "raft/base/random.h"
 #include "raft/sim/cluster/print.h"
 
@@ -19,12 +21,12 @@ namespace {
 // between runs (swarm testing): some bugs need a fault to be frequent, others need it absent.
 class TestFaultGenerator {
   public:
-    TestFaultGenerator(TestRun& test_run, std::uint64_t seed) : test_run_(test_run), random_(seed) {
+    TestFaultGenerator(TestRun& test_run, std::uint64_t seed) : test_run_(test_run), rng_(seed) {
         const auto last = static_cast<std::uint32_t>(test_run.plan().steps.size());
         for (const PostedMessage& posted : test_run.posted())
             seen_ += posted.step + 3 < last ? 1 : 0;
         Partition(std::nullopt);
-        if (Chance(50)) apart_.clear();
+        if (rng_.Percent(50)) apart_.clear();
     }
 
     void GenerateSteps(int steps) {
@@ -35,19 +37,14 @@ class TestFaultGenerator {
     }
 
     void RunRecovery() {
-        const bool one_absent = test_run_.ids().size() >= 3 && Chance(40);
+        const bool one_absent = test_run_.ids().size() >= 3 && rng_.Percent(40);
         test_run_.Do({kRecovery, one_absent ? Leader().value_or(Anybody()) : NodeId{}});
     }
 
   private:
     using enum TestStep::Kind;
 
-    std::size_t Below(std::size_t count) { return raft::NextRandom(random_) % count; }
-    bool Chance(std::size_t percent) { return Below(100) < percent; }
-    std::size_t OneOf(std::initializer_list<std::size_t> all) {
-        return all.begin()[Below(all.size())];
-    }
-    NodeId Anybody() { return test_run_.ids()[Below(test_run_.ids().size())]; }
+    NodeId Anybody() { return rng_.Pick(test_run_.ids()); }
     [[nodiscard]] bool Apart(NodeId id) const { return std::ranges::count(apart_, id) > 0; }
     [[nodiscard]] bool Has(TestLevel stage) const { return test_run_.plan().stage >= stage; }
 
@@ -79,8 +76,9 @@ class TestFaultGenerator {
         }
         if (by_type.empty()) return;
         const auto& some =
-            std::next(by_type.begin(), static_cast<std::ptrdiff_t>(Below(by_type.size())))->second;
-        test_run_.Do(test_run_.DeliveryOf(some[Below(some.size())]));
+            std::next(by_type.begin(), static_cast<std::ptrdiff_t>(rng_.Below(by_type.size())))
+                ->second;
+        test_run_.Do(test_run_.DeliveryOf(rng_.Pick(some)));
     }
 
     // Targets the server of the last turn, before the others learn what it has done.
@@ -92,53 +90,54 @@ class TestFaultGenerator {
         const bool applied = turn.after.applied > turn.before.applied;
         const bool wrote = turn.after.log.last() != turn.before.log.last();
         const bool voted = turn.after.vote != turn.before.vote;
-        if (won && Chance(50)) Command(id);
-        if (leads && (won || applied || wrote) && Chance(cuts_)) Partition(id);
-        if (Has(TestLevel::kSnapshots) && applied && Chance(snapshots_))
+        if (won && rng_.Percent(50)) Command(id);
+        if (leads && (won || applied || wrote) && rng_.Percent(cuts_)) Partition(id);
+        if (Has(TestLevel::kSnapshots) && applied && rng_.Percent(snapshots_))
             test_run_.Do({kSnapshot, id});
-        if (Has(TestLevel::kDisk) && Chance(voted || wrote || applied ? crashes_ : 1) &&
+        if (Has(TestLevel::kDisk) && rng_.Percent(voted || wrote || applied ? crashes_ : 1) &&
             crashes_left_-- > 0)
             test_run_.Do({kCrash, id});
-        if ((won || applied || wrote || voted) && Chance(3 * late_)) RedeliverOld(id);
-        if (Chance(3)) Partition(std::nullopt);
-        if (Chance(2)) apart_.clear();
+        if ((won || applied || wrote || voted) && rng_.Percent(3 * late_)) RedeliverOld(id);
+        if (rng_.Percent(3)) Partition(std::nullopt);
+        if (rng_.Percent(2)) apart_.clear();
     }
 
     void Advance() {
         const auto& posted = test_run_.posted();
         for (; seen_ < posted.size(); ++seen_) flying_.push_back(seen_);
-        if (!posted.empty() && Chance(late_)) {  // A late or duplicated message.
-            const std::size_t ago = Below(std::min(posted.size(), OneOf({6, 15, 60})));
+        if (!posted.empty() && rng_.Percent(late_)) {  // A late or duplicated message.
+            const std::size_t ago = rng_.Below(
+                std::min(posted.size(), rng_.Pick(std::array<std::size_t, 3>{6, 15, 60})));
             return test_run_.Do(test_run_.DeliveryOf(posted.size() - 1 - ago));
         }
-        if (Chance(hasty_)) return test_run_.Do({kWait, Anybody()});
-        if (Chance(5)) Command(Anybody());
+        if (rng_.Percent(hasty_)) return test_run_.Do({kWait, Anybody()});
+        if (rng_.Percent(5)) Command(Anybody());
         while (!flying_.empty()) {
             const auto next =
-                flying_.begin() +
-                static_cast<std::ptrdiff_t>(Chance(overtaking_) ? Below(flying_.size()) : 0);
+                flying_.begin() + static_cast<std::ptrdiff_t>(
+                                      rng_.Percent(overtaking_) ? rng_.Below(flying_.size()) : 0);
             const std::size_t message = *next;
             flying_.erase(next);
             const SentMessage& sent = posted[message].message;
-            if (Apart(sent.from) == Apart(sent.to) && !Chance(loss_))
+            if (Apart(sent.from) == Apart(sent.to) && !rng_.Percent(loss_))
                 return test_run_.Do(test_run_.DeliveryOf(message));
         }
         const auto leader = Leader();
-        if (leader && Has(TestLevel::kLog) && Chance(40)) return Command(*leader);
-        NodeId id = leader && Chance(85) ? *leader : Anybody();
+        if (leader && Has(TestLevel::kLog) && rng_.Percent(40)) return Command(*leader);
+        NodeId id = leader && rng_.Percent(85) ? *leader : Anybody();
         while (Apart(id)) id = Anybody();
         test_run_.Do({kWait, id});
     }
 
     TestRun& test_run_;
-    std::uint64_t random_;
-    std::size_t loss_ = OneOf({0, 0, 5, 20});
-    std::size_t late_ = OneOf({0, 3, 10, 25});
-    std::size_t overtaking_ = OneOf({0, 20, 100});
-    std::size_t hasty_ = OneOf({0, 2, 5, 15});  // A timer fires ahead of pending messages.
-    std::size_t cuts_ = OneOf({0, 15, 35, 60});
-    std::size_t crashes_ = OneOf({2, 6, 20});
-    std::size_t snapshots_ = OneOf({25, 60, 100});
+    raft::Rng rng_;
+    int loss_ = rng_.Pick(std::array{0, 0, 5, 20});
+    int late_ = rng_.Pick(std::array{0, 3, 10, 25});
+    int overtaking_ = rng_.Pick(std::array{0, 20, 100});
+    int hasty_ = rng_.Pick(std::array{0, 2, 5, 15});  // A timer fires ahead of pending messages.
+    int cuts_ = rng_.Pick(std::array{0, 15, 35, 60});
+    int crashes_ = rng_.Pick(std::array{2, 6, 20});
+    int snapshots_ = rng_.Pick(std::array{25, 60, 100});
     int crashes_left_ = 3;
     int commands_left_ = 20;
     std::vector<NodeId> apart_{};        // The minority of a partition.
@@ -170,9 +169,14 @@ class TestShrinker {
     TestPlan Shrink() {
         if (!Try(best_)) return best_;
         Try({best_.stage, best_.seed, std::min(best_.servers, 3U), {{TestStep::Kind::kRecovery}}});
-        for (std::size_t length = best_.steps.size() / 2; length > 4; length /= 2)
-            DropRuns(length, length);
-        while (DropRuns(3, 1) || DropRuns(1, 1) || DropTwoServers() || DropPairs()) {
+        raft::Minimizer<TestStep> steps(best_.steps, [this](std::vector<TestStep> fewer) {
+            return Try({best_.stage, best_.seed, best_.servers, std::move(fewer)});
+        });
+        steps.RemoveChunks(best_.steps.size() / 2);
+        // Three steps are a timeout, a request and its reply. A pair can be two timeouts that only
+        // keep two terms equal.
+        while (steps.RemoveWindows(3, 1) || steps.RemoveWindows(1, 1) || DropTwoServers() ||
+               steps.RemovePairs()) {
         }
         return best_;
     }
@@ -196,34 +200,6 @@ class TestShrinker {
         if (test_run.turns().back().recovery_ms && !had_recovery) return false;
         best_ = test_run.plan();
         return true;
-    }
-
-    static void Erase(TestPlan& plan, std::size_t first, std::size_t count) {
-        const auto from = plan.steps.begin() + static_cast<std::ptrdiff_t>(first);
-        plan.steps.erase(from, from + static_cast<std::ptrdiff_t>(count));
-    }
-
-    bool DropRuns(std::size_t length, std::size_t stride) {
-        const std::size_t before = best_.steps.size();
-        for (std::size_t first = 0; first + length <= best_.steps.size();) {
-            TestPlan plan = best_;
-            Erase(plan, first, length);
-            if (!Try(plan)) first += stride;
-        }
-        return best_.steps.size() < before;
-    }
-
-    // Removes two steps at once, such as two timeouts that only keep two terms equal.
-    bool DropPairs() {
-        for (std::size_t second = 1; second < best_.steps.size(); ++second) {
-            for (std::size_t first = 0; first < second; ++first) {
-                TestPlan plan = best_;
-                Erase(plan, second, 1);
-                Erase(plan, first, 1);
-                if (Try(plan)) return true;
-            }
-        }
-        return false;
     }
 
     bool DropTwoServers() {
@@ -266,13 +242,13 @@ TestPlan WithRecoveryAsSteps(const ServerPool& pool, const TestRun& failed) {
 
 TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t seed,
                       std::optional<std::uint32_t> servers) {
-    std::uint64_t random = seed * kTestLevelNames.size() + static_cast<std::uint64_t>(stage);
-    const std::uint32_t drawn = raft::RandomIn(random, 0, 3) == 0 ? 5 : 3;
+    raft::Rng random(seed * kTestLevelNames.size() + static_cast<std::uint64_t>(stage));
+    const std::uint32_t drawn = random.In(0, 3) == 0 ? 5 : 3;
     TestRun test_run(pool, {stage, seed, servers.value_or(drawn)}, CrashMode::kKill);
-    TestFaultGenerator generator(test_run, raft::NextRandom(random));
+    TestFaultGenerator generator(test_run, random.Next());
     // Some runs have no steps: only servers that start together expose non-random timeouts.
     generator.GenerateSteps(
-        static_cast<int>(raft::RandomIn(random, -10, stage == TestLevel::kElections ? 80 : 200)));
+        static_cast<int>(random.In(-10, stage == TestLevel::kElections ? 80 : 200)));
     generator.RunRecovery();
     if (test_run.failure() || test_run.FirstDeviation() == nullptr) return test_run;
 
@@ -283,7 +259,7 @@ TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t see
     for (int future = 0; future < kOtherFutures && !test_run.FirstDeviation()->recovery_ms;
          ++future) {
         TestRun other(pool, so_far, CrashMode::kOnlyStartLine);
-        TestFaultGenerator(other, raft::NextRandom(random)).GenerateSteps(40);
+        TestFaultGenerator(other, random.Next()).GenerateSteps(40);
         if (other.failure()) return other;
     }
     return test_run;

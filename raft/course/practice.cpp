@@ -16,8 +16,7 @@ namespace raft::sim {
 
 namespace {
 
-using Maker = std::optional<practice::ScriptDraft> (*)(practice::ExerciseRng&,
-                                                       practice::ExerciseParams);
+using Maker = std::optional<practice::ScriptDraft> (*)(Rng&, practice::ExerciseParams);
 Maker MakerOf(Exercise exercise) {
     switch (exercise) {
         case Exercise::kWhoCanWin:
@@ -108,7 +107,7 @@ std::string MakeExercise(Exercise exercise, std::uint64_t seed, std::size_t leve
                                HeaderComments("about", row.about) +
                                HeaderComments("learned", row.learned);
     // Rejection sampling: not every random history makes a good question.
-    practice::ExerciseRng rng(seed * kExercises + static_cast<std::uint64_t>(exercise));
+    Rng rng(seed * kExercises + static_cast<std::uint64_t>(exercise));
     const practice::ExerciseParams params{.outcome = rng.Below(60), .level = level};
     while (true) {
         const auto draft = MakerOf(exercise)(rng, params);

@@ -78,7 +78,7 @@ Quiz MakeQuiz(const MsgId& question, QuizChoice right, const std::vector<QuizCho
 
 void MixChoices(Quiz& quiz, std::uint64_t seed) {
     const QuizChoice right = quiz.choices[quiz.right];
-    Shuffle(seed, quiz.choices);
+    Rng(seed).Shuffle(quiz.choices);
     const auto now = std::find(quiz.choices.begin(), quiz.choices.end(), right);
     quiz.right = static_cast<std::size_t>(now - quiz.choices.begin());
 }

@@ -16,6 +16,7 @@
 #include <variant>
 #include <vector>
 
+#include "raft/base/random.h"
 #include "raft/protocol/configuration.h"
 #include "raft/protocol/event.h"
 #include "raft/protocol/log.h"
@@ -456,7 +457,7 @@ class Node {
     std::optional<NodeId> leader_{};
 
     // The election timer.
-    std::uint64_t random_;  // State of the generator of election timeouts.
+    Rng random_;  // Draws the election timeouts.
     std::optional<Micros> fixed_timeout_{};
     Micros election_timeout_ = 0;
     Micros election_elapsed_ = 0;

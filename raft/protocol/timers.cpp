@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "raft/base/check.h"
-#include "raft/base/random.h"
 #include "raft/protocol/node.h"
 
 namespace raft {
@@ -32,7 +31,7 @@ void Node::TickLeader(Micros elapsed) {
 void Node::ResetElectionTimer(TimerReason reason) {
     const Micros low = options_.election_timeout_min;
     const Micros high = HasBug(Bug::kEqualTimeouts) ? low : options_.election_timeout_max;
-    const Micros random = RandomIn(random_, low, high);
+    const Micros random = random_.In(low, high);
     election_timeout_ = fixed_timeout_.value_or(AdjustElectionTimeout(random, reason));
     election_elapsed_ = 0;
     Emit(TimerRestarted{election_timeout_, ContinuesTimer(reason) ? TimerReason::kRunsOn : reason});
@@ -40,8 +39,8 @@ void Node::ResetElectionTimer(TimerReason reason) {
 
 void Node::FixElectionTimeout(std::optional<Micros> length) {
     fixed_timeout_ = length;
-    election_timeout_ = length.value_or(
-        RandomIn(random_, options_.election_timeout_min, options_.election_timeout_max));
+    election_timeout_ =
+        length.value_or(random_.In(options_.election_timeout_min, options_.election_timeout_max));
     Emit(TimerRestarted{election_timeout_, TimerReason::kFixed});
 }
 

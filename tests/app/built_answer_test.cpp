@@ -175,7 +175,7 @@ struct Model {
 // answer of the solution, and says whether that is right.
 template <class Judge>
 void CheckAgainst(const std::vector<std::string>& rules, Judge judge) {
-    practice::ExerciseRng rng(7);
+    raft::Rng rng(7);
     int right = 0;
     for (std::uint64_t seed = 0; seed < 1000; ++seed) {
         const std::string& rule = rules[seed % rules.size()];
@@ -230,7 +230,7 @@ TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, 
 
 TEST_CASE("built answers: a commit line is right where counting says so") {
     CheckAgainst({"majority", "progress", "no-op", "follow"},
-                 [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
+                 [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
                      Model model(asked);
                      const Model::One& one = model.all[PrintServer(asked.question.build.server)];
                      if (rng.Below(2) == 0) answer = {rng.Below(one.log.size() + 1)};
@@ -242,39 +242,36 @@ TEST_CASE("built answers: a commit line is right where counting says so") {
 
 TEST_CASE(
     "built answers: a log is right where it shares an entry with another, but not all before") {
-    CheckAgainst({"matching"},
-                 [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
-                     answer.resize(1 + rng.Below(6));
-                     for (std::size_t& part : answer) part = rng.Below(4);
-                     if (rng.Below(8) > 0) std::ranges::sort(answer);
-                     Terms log;
-                     for (const std::size_t part : answer)
-                         log.push_back(static_cast<int>(part) + 1);
-                     const Model model(asked);
-                     for (const auto& other : model.all) {
-                         const Terms& theirs = other.second.log;
-                         for (std::size_t i = Model::Shared(log, theirs);
-                              i < std::min(log.size(), theirs.size()); ++i) {
-                             if (log[i] == theirs[i]) return std::ranges::is_sorted(log);
-                         }
-                     }
-                     return false;
-                 });
+    CheckAgainst({"matching"}, [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
+        answer.resize(1 + rng.Below(6));
+        for (std::size_t& part : answer) part = rng.Below(4);
+        if (rng.Below(8) > 0) std::ranges::sort(answer);
+        Terms log;
+        for (const std::size_t part : answer) log.push_back(static_cast<int>(part) + 1);
+        const Model model(asked);
+        for (const auto& other : model.all) {
+            const Terms& theirs = other.second.log;
+            for (std::size_t i = Model::Shared(log, theirs);
+                 i < std::min(log.size(), theirs.size()); ++i) {
+                if (log[i] == theirs[i]) return std::ranges::is_sorted(log);
+            }
+        }
+        return false;
+    });
 }
 
 TEST_CASE("built answers: an order is right where the model reaches a violation") {
-    CheckAgainst({"own-term"},
-                 [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
-                     std::swap(answer[rng.Below(answer.size())], answer[rng.Below(answer.size())]);
-                     if (rng.Below(2) == 0) rng.Shuffle(answer);
-                     return Model(asked).CausesViolation(asked, answer);
-                 });
+    CheckAgainst({"own-term"}, [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
+        std::swap(answer[rng.Below(answer.size())], answer[rng.Below(answer.size())]);
+        if (rng.Below(2) == 0) rng.Shuffle(answer);
+        return Model(asked).CausesViolation(asked, answer);
+    });
 }
 
 TEST_CASE(
     "built answers: a few steps are right where the model reaches a violation, and none is spare") {
     CheckAgainst({"one-vote", "up-to-date", "completeness", "vote-on-disk"},
-                 [](const Asked& asked, BuiltAnswer& answer, practice::ExerciseRng& rng) {
+                 [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
                      const bool spare = rng.Below(8) == 0;
                      if (spare) answer.push_back(0);
                      for (std::size_t& piece : answer) {

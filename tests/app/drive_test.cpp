@@ -9,24 +9,12 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/random.h"
 #include "tests/app/helpers.h"
 
 namespace app::drive_test {
 
 namespace {
-
-// A row of pseudo-random numbers that is the same everywhere.
-class TestRng {
-  public:
-    explicit TestRng(std::uint64_t seed) : state_(seed) {}
-    std::uint64_t Roll(std::uint64_t sides) {
-        state_ = state_ * 6364136223846793005U + 1442695040888963407U;
-        return (state_ >> 33U) % sides;
-    }
-
-  private:
-    std::uint64_t state_;
-};
 
 // Lines that are mostly right: S, N, D, M and T stand for a server, a number, a length of time, a
 // message and a type of message.
@@ -190,23 +178,23 @@ const std::vector<std::string> kShapes = {
     "state",
     "help T"};
 
-std::string RandomCommand(TestRng& rng) {
+std::string RandomCommand(raft::Rng& rng) {
     static const std::vector<std::string> types = {
         "RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply",
         "TimeoutNow",  "InstallSnapshot",  "ReadIndex",     "PreVote"};
     std::string line;
-    for (const char c : kShapes[rng.Roll(kShapes.size())]) {
-        const std::string number = std::to_string(1 + rng.Roll(6));
+    for (const char c : kShapes[rng.Below(kShapes.size())]) {
+        const std::string number = std::to_string(1 + rng.Below(6));
         if (c == 'S') {
             line += "S" + number;
         } else if (c == 'N') {
             line += number;
         } else if (c == 'D') {
-            line += number + (rng.Roll(2) == 0 ? "ms" : "0ms");
+            line += number + (rng.Below(2) == 0 ? "ms" : "0ms");
         } else if (c == 'M') {
-            line += "#" + std::to_string(1 + rng.Roll(60));
+            line += "#" + std::to_string(1 + rng.Below(60));
         } else if (c == 'T') {
-            line += types[rng.Roll(types.size())];
+            line += types[rng.Below(types.size())];
         } else {
             line += c;
         }
@@ -215,20 +203,20 @@ std::string RandomCommand(TestRng& rng) {
 }
 
 // A good line with a word taken out, put in, or cut short.
-std::string Spoiled(TestRng& rng, std::string line) {
+std::string Spoiled(raft::Rng& rng, std::string line) {
     if (line.empty()) return line;
-    const auto at = static_cast<std::size_t>(rng.Roll(line.size()));
-    const std::uint64_t how = rng.Roll(3);
-    if (how == 0) line.erase(at, 1 + rng.Roll(4));
+    const auto at = static_cast<std::size_t>(rng.Below(line.size()));
+    const std::uint64_t how = rng.Below(3);
+    if (how == 0) line.erase(at, 1 + rng.Below(4));
     if (how == 1) line.insert(at, " " + RandomCommand(rng) + " ");
     if (how == 2) line.resize(at);
     return line;
 }
 
-std::string RandomBytes(TestRng& rng) {
+std::string RandomBytes(raft::Rng& rng) {
     std::string line;
-    const std::uint64_t count = rng.Roll(40);
-    for (std::uint64_t i = 0; i < count; ++i) line += static_cast<char>(rng.Roll(256));
+    const std::uint64_t count = rng.Below(40);
+    for (std::uint64_t i = 0; i < count; ++i) line += static_cast<char>(rng.Below(256));
     return line;
 }
 
@@ -363,7 +351,7 @@ TEST_CASE("drive: members, leaders and snapshots change when told") {
 }
 
 TEST_CASE("drive: ten thousand random lines are all answered, and in form") {
-    TestRng rng(42);
+    raft::Rng rng(42);
     JsonDriver drive;
     int done = 0;
     for (int i = 0; i < 10'000; ++i) {

@@ -298,10 +298,8 @@ TEST_CASE(
 }
 
 TEST_CASE("figure: whatever a run contains, each number is one and each sign is written out") {
-    std::uint64_t state = 7;
-    const auto below = [&](std::uint64_t end) {
-        return std::to_string(raft::NextRandom(state) % end);
-    };
+    raft::Rng rng(7);
+    const auto below = [&](std::uint64_t end) { return std::to_string(rng.Next() % end); };
     for (int run = 0; run < 12; ++run) {
         std::string script =
             "seed " + below(1000) + "\ncluster " + std::to_string(1 + run % 9) + "\nset loss 20%\n";

@@ -221,8 +221,8 @@ TEST_CASE("lessons: a task ends in another way, too, and not before") {
 namespace {
 
 // Something that a reader could do during this task.
-std::string AnyAct(const Session& session, std::uint64_t& random) {
-    const auto any = [&](std::int64_t last) { return raft::RandomIn(random, 0, last); };
+std::string AnyAct(const Session& session, raft::Rng& random) {
+    const auto any = [&](std::int64_t last) { return random.In(0, last); };
     const auto servers = static_cast<std::int64_t>(session.cluster().servers().size());
     const std::string server = "S" + std::to_string(1 + any(servers - 1));
     const std::string actions[] = {"crash " + server,
@@ -237,15 +237,15 @@ std::string AnyAct(const Session& session, std::uint64_t& random) {
 }
 
 // The author's way through a task, with other acts in between and some of its own left out.
-std::vector<std::string> AnyWay(const Session& session, std::uint64_t& random) {
+std::vector<std::string> AnyWay(const Session& session, raft::Rng& random) {
     std::vector<std::string> way;
     const auto& lines = session.script().script.lines;
     for (std::size_t i = session.line(); i < lines.size(); ++i) {
         const raft::sim::Command& command = lines[i].command;
         const bool lesson = KindOf(command) == raft::sim::CommandKind::kLesson;
         if (command.Is<raft::sim::EndOfTask>()) break;
-        if (raft::RandomIn(random, 0, 2) == 0) way.push_back(AnyAct(session, random));
-        if (lesson || raft::RandomIn(random, 0, 5) == 0) continue;
+        if (random.In(0, 2) == 0) way.push_back(AnyAct(session, random));
+        if (lesson || random.In(0, 5) == 0) continue;
         if (KindOf(command) != raft::sim::CommandKind::kQuestion) {
             way.push_back(raft::sim::Print(command));
         }
@@ -278,7 +278,7 @@ TEST_CASE("lessons: what is said after a task holds, whatever way the reader too
     for (const Scenario& lesson : Lessons()) {
         if (lesson.text.find("\ntask ") == std::string_view::npos) continue;
         CAPTURE(lesson.id);
-        std::uint64_t random = 7;
+        raft::Rng random(7);
         for (std::uint64_t time = 0; time < Scaled(3); ++time) {
             Session session = Told(lesson.id);
             bool own = false;  // The way to here was the reader's.

@@ -25,11 +25,11 @@ using State = render::Narration::State;
 class TestRng {
   public:
     explicit TestRng(std::uint64_t seed) : random_(seed) {}
-    int In(int low, int high) { return static_cast<int>(raft::RandomIn(random_, low, high)); }
+    int In(int low, int high) { return static_cast<int>(random_.In(low, high)); }
     std::string Server() { return "S" + std::to_string(In(1, 5)); }
 
   private:
-    std::uint64_t random_;
+    raft::Rng random_;
 };
 
 // What a person clicks.

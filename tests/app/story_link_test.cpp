@@ -58,11 +58,11 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
 }
 
 TEST_CASE("story link: any bytes come back, and a link that was cut or changed is refused") {
-    std::uint64_t random = 1;
+    raft::Rng random(1);
     for (int length = 0; length < 100; ++length) {
         std::string text;
         for (int i = 0; i < 3 * length; ++i)
-            text += static_cast<char>(raft::RandomIn(random, 0, length % 2 == 0 ? 255 : 2));
+            text += static_cast<char>(random.In(0, length % 2 == 0 ? 255 : 2));
         CHECK(UnpackText(PackText(text)) == text);
     }
     // Encoded independently, with Python's zlib and base64 modules.

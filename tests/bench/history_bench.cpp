@@ -87,12 +87,11 @@ void JumpAnywhere(benchmark::State& state) {
     LongRun& run = RunOf(static_cast<EventId>(state.range(0)));
     History& history = run.history;
     const Micros end = history.branches()[0].end.at;
-    std::uint64_t random = 1;
+    raft::Rng random(1);
     std::vector<double> milliseconds;
     for (auto _ : state) {
         for (int i = 0; i < 1000; ++i) {
-            const Micros at =
-                static_cast<Micros>(raft::NextRandom(random) % static_cast<std::uint64_t>(end));
+            const Micros at = static_cast<Micros>(random.Next() % static_cast<std::uint64_t>(end));
             milliseconds.push_back(MillisecondsOf([&] { history.GoUntil(at); }));
         }
     }

@@ -24,7 +24,7 @@ class Clients {
     void Ask() {
         last_ += 1;
         std::optional<Operation> operation;
-        const std::int64_t kind = raft::RandomIn(random_, 0, 2);
+        const std::int64_t kind = random_.In(0, 2);
         if (kind == 0) operation = {Operation::Kind::kPut, "x", std::to_string(last_ % 1000), 0};
         if (kind == 1 && increments_) operation = {Operation::Kind::kIncrement, "x", {}, 1};
         if (operation.has_value()) value_ = raft::sim::ValueAfter(value_, *operation);
@@ -41,7 +41,7 @@ class Clients {
     // Completes a random pending operation. Returns whether the monitor accepted it.
     bool Answer() {
         const auto last = static_cast<std::int64_t>(waiting_.size()) - 1;
-        const auto which = static_cast<std::size_t>(raft::RandomIn(random_, 0, last));
+        const auto which = static_cast<std::size_t>(random_.In(0, last));
         const Waiting answered = waiting_[which];
         waiting_[which] = waiting_.back();
         waiting_.pop_back();
@@ -58,7 +58,7 @@ class Clients {
     bool increments_;
     LinearizabilityMonitor monitor_{};
     std::vector<Waiting> waiting_{};
-    std::uint64_t random_ = 1;
+    raft::Rng random_{1};
     OperationId last_ = 0;
     Value value_{};
 };

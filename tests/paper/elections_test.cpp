@@ -88,16 +88,16 @@ TEST_CASE("paper 5.1, §3.3: a term can end without a leader, and the next one b
 }
 
 TEST_CASE("paper 5.1, §3.3: a term has at most one leader, in any message order") {
-    std::uint64_t random = 9;
+    Rng random(9);
     for (int round = 0; round < 300; ++round) {
         Network network(5);
         for (const NodeId id : {S1, S2, S3}) network[id].Campaign();
         network.Collect();
         while (!network.in_flight.empty()) {
-            const std::size_t which = NextRandom(random) % network.in_flight.size();
+            const std::size_t which = random.Next() % network.in_flight.size();
             const Message message = network.in_flight[which];
             // One in four is duplicated.
-            if (NextRandom(random) % 4 != 0) {
+            if (random.Next() % 4 != 0) {
                 network.in_flight.erase(network.in_flight.begin() +
                                         static_cast<std::ptrdiff_t>(which));
             }

@@ -160,19 +160,19 @@ TEST_CASE("paper 5.3, §3.5: a leader overwrites conflicting follower entries, n
 }
 
 TEST_CASE("paper 5.3, §3.5: logs converge despite lost, reordered and duplicated messages") {
-    std::uint64_t random = 17;
+    Rng random(17);
     for (int run = 0; run < 60; ++run) {
         Network network(3, {.backoff = run % 2 == 0 ? Backoff::kFast : Backoff::kNaive});
         for (int step = 0; step < 250; ++step) {
-            const NodeId id{static_cast<std::uint32_t>(1 + NextRandom(random) % 3)};
-            const std::uint64_t what = NextRandom(random) % 20;
+            const NodeId id{static_cast<std::uint32_t>(1 + random.Next() % 3)};
+            const std::uint64_t what = random.Next() % 20;
             if (what == 0) network[id].Campaign();
             if (what == 1) network[id].Restart();
             if (what == 2) network[id].Heartbeat();
             if (what < 6) network[id].Propose(Put("x", std::to_string(step)));
             network.Collect();
             if (what < 6 || network.in_flight.empty()) continue;
-            const std::size_t which = NextRandom(random) % network.in_flight.size();
+            const std::size_t which = random.Next() % network.in_flight.size();
             const Message message = network.in_flight[which];
             // Some messages are duplicated, and some are lost.
             if (what < 18) {

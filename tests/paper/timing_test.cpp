@@ -37,8 +37,8 @@ Micros TimeWithoutLeader(const ClusterOptions& options, std::uint64_t seed) {
     cluster.SetRecording(false);
     REQUIRE(
         cluster.Do(SetInitialState{{.server = NodeId{1}, .term = 1, .role = Role::kLeader}}).ok());
-    std::uint64_t random = seed;
-    cluster.RunUntil(RandomIn(random, 10 * options.node.heartbeat, 11 * options.node.heartbeat));
+    Rng random(seed);
+    cluster.RunUntil(random.In(10 * options.node.heartbeat, 11 * options.node.heartbeat));
     REQUIRE(cluster.leader() == NodeId{1});
     REQUIRE(cluster.Do(Crash{.server = NodeId{1}}).ok());
     const Micros crashed_at = cluster.now();

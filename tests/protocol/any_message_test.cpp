@@ -30,7 +30,7 @@ class MessageFuzzer {
         return message;
     }
 
-    std::uint64_t Below(std::uint64_t limit) { return NextRandom(random_) % limit; }
+    std::uint64_t Below(std::uint64_t limit) { return random_.Next() % limit; }
 
   private:
     std::uint64_t AnyNumber() {
@@ -137,7 +137,7 @@ class MessageFuzzer {
         }
     }
 
-    std::uint64_t random_;
+    Rng random_;
 };
 
 // Checks the invariants of one server, and those of the transition from `before` to `after`.

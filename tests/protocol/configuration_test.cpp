@@ -103,12 +103,12 @@ TEST_CASE("quorum index: is the highest index on a majority of voters, ignoring 
 }
 
 TEST_CASE("quorum index: agrees with sorting, for any number of voters") {
-    std::uint64_t random = 7;
+    Rng random(7);
     for (std::uint32_t voters = 1; voters <= 130; ++voters) {
         Indices indices;
         std::vector<Index> sorted;
         for (std::uint32_t n = 1; n <= voters; ++n) {
-            const Index index = NextRandom(random) % 40;
+            const Index index = random.Next() % 40;
             indices[NodeId{n}] = index;
             sorted.push_back(index);
         }

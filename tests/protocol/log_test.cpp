@@ -193,29 +193,29 @@ TEST_CASE("log: logs that share memory can still be modified independently") {
 }
 
 TEST_CASE("log: copies changed at random match a model of plain vectors") {
-    std::uint64_t random = 3;
+    Rng random(3);
     struct Pair {
         Log log{};
         Terms plain{};
     };
     std::vector<Pair> pairs(4);
     for (int step = 0; step < 20'000; ++step) {
-        Pair& pair = pairs[NextRandom(random) % pairs.size()];
-        switch (NextRandom(random) % 8) {
+        Pair& pair = pairs[random.Next() % pairs.size()];
+        switch (random.Next() % 8) {
             case 0:
-                pair = pairs[NextRandom(random) % pairs.size()];
+                pair = pairs[random.Next() % pairs.size()];
                 break;
             case 1: {
-                const Index last = NextRandom(random) % (pair.plain.size() + 1);
+                const Index last = random.Next() % (pair.plain.size() + 1);
                 pair.log.TruncateAfter(last);
                 pair.plain.resize(last);
                 break;
             }
             case 2:
-                pair.log.ShareWith(pairs[NextRandom(random) % pairs.size()].log);
+                pair.log.ShareWith(pairs[random.Next() % pairs.size()].log);
                 break;
             default:
-                for (std::uint64_t n = NextRandom(random) % 12; n > 0; --n) {
+                for (std::uint64_t n = random.Next() % 12; n > 0; --n) {
                     // Each step uses a new term, so that any mix-up is detected.
                     const auto term = static_cast<Term>(step) + 1;
                     pair.plain.push_back(term);

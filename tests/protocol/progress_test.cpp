@@ -137,12 +137,12 @@ TEST_CASE("progress: nothing is sent while a snapshot is needed") {
 }
 
 TEST_CASE("progress: matchIndex stays below nextIndex and never decreases, under random input") {
-    std::uint64_t random = 11;
+    Rng random(11);
     Progress progress = At(ProgressState::kProbe, 0, 20);
     for (int step = 0; step < 20'000; ++step) {
         const Index before = progress.match_index;
-        const auto index = static_cast<Index>(RandomIn(random, 0, 60));
-        switch (NextRandom(random) % 3) {
+        const auto index = static_cast<Index>(random.In(0, 60));
+        switch (random.Next() % 3) {
             case 0:
                 if (progress.MaySend(4)) progress.OnSent(progress.next_index + index % 3);
                 break;

@@ -193,14 +193,13 @@ TEST_CASE("session: without a limit all stay open") {
 }
 
 TEST_CASE("machine: the same log produces the same state") {
-    std::uint64_t random = 21;
+    Rng random(21);
     MachineFixture one;
     MachineFixture two;
     for (int step = 0; step < 2'000; ++step) {
-        const ClientId client{static_cast<std::uint32_t>(NextRandom(random) % 6)};
-        const Entry entry = NextRandom(random) % 5 == 0
-                                ? Open(client)
-                                : Increment(1, client, NextRandom(random) % 9);
+        const ClientId client{static_cast<std::uint32_t>(random.Next() % 6)};
+        const Entry entry =
+            random.Next() % 5 == 0 ? Open(client) : Increment(1, client, random.Next() % 9);
         const ApplyResult first = one.Apply(entry, 3);
         REQUIRE(first.value == two.Apply(entry, 3).value);
         REQUIRE(one.machine == two.machine);
@@ -227,21 +226,21 @@ TEST_CASE("machine: Save writes a line for every value and every session") {
 }
 
 TEST_CASE("machine: Save and Restored round-trip for arbitrary keys and values") {
-    std::uint64_t random = 8;
+    Rng random(8);
     const std::string letters{"a=\\ \n\0sC1\x80", 10};
     for (int run = 0; run < 300; ++run) {
         MachineFixture fixture;
         const auto word = [&] {
             std::string text;
-            for (auto left = NextRandom(random) % 6; left > 0; --left) {
-                text += letters[NextRandom(random) % letters.size()];
+            for (auto left = random.Next() % 6; left > 0; --left) {
+                text += letters[random.Next() % letters.size()];
             }
             return text;
         };
         for (int step = 0; step < 12; ++step) {
-            const ClientId client{static_cast<std::uint32_t>(NextRandom(random) % 4)};
-            const auto kind = static_cast<Operation::Kind>(NextRandom(random) % 3);
-            const LogCommand command{{kind, word(), word(), 7}, client, NextRandom(random) % 5};
+            const ClientId client{static_cast<std::uint32_t>(random.Next() % 4)};
+            const auto kind = static_cast<Operation::Kind>(random.Next() % 3);
+            const LogCommand command{{kind, word(), word(), 7}, client, random.Next() % 5};
             fixture.Apply(step % 4 == 0 ? Open(client) : Holding(command));
         }
         const auto restored =
@@ -291,15 +290,15 @@ TEST_CASE("machine: malformed data is rejected") {
 }
 
 TEST_CASE("machine: randomly corrupted data is rejected or round-trips") {
-    std::uint64_t random = 3;
+    Rng random(3);
     const std::string good = "a=1\nb\\s=2\nC1 serial=3 used=2 value=5\nC2 serial=0 used=3\n";
     int refused = 0;
     for (int run = 0; run < 20'000; ++run) {
         std::string text = good;
-        for (auto left = NextRandom(random) % 3 + 1; left > 0; --left) {
-            const auto position = NextRandom(random) % text.size();
-            const auto letter = static_cast<char>(NextRandom(random) % 128);
-            if (NextRandom(random) % 2 == 0) {
+        for (auto left = random.Next() % 3 + 1; left > 0; --left) {
+            const auto position = random.Next() % text.size();
+            const auto letter = static_cast<char>(random.Next() % 128);
+            if (random.Next() % 2 == 0) {
                 text[position] = letter;
             } else {
                 text.erase(position, 1);

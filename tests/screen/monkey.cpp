@@ -79,16 +79,16 @@ using Inputs = std::vector<Input>;
 
 class Draw {
   public:
-    explicit Draw(std::uint64_t seed) : state_(seed) {}
+    explicit Draw(std::uint64_t seed) : rng_(seed) {}
 
-    int In(int low, int high) { return static_cast<int>(raft::RandomIn(state_, low, high)); }
+    int In(int low, int high) { return static_cast<int>(rng_.In(low, high)); }
     template <class List>
     const auto& OneOf(const List& list) {
         return list[static_cast<std::size_t>(In(0, static_cast<int>(std::size(list)) - 1))];
     }
 
   private:
-    std::uint64_t state_;
+    raft::Rng rng_;
 };
 
 // Returns text to type: usually a command, sometimes an incomplete or invalid one.

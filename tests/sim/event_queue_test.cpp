@@ -14,11 +14,11 @@ namespace raft::sim::event_queue_test {
 TEST_CASE("event queue: orders by time, then by insertion, while it grows and shrinks") {
     EventQueue event_queue;
     std::set<std::pair<Micros, std::uint64_t>> expected;
-    std::uint64_t random = 1;
+    Rng random(1);
     for (std::uint64_t n = 0; n < 10'000; ++n) {
         const bool swells = n / 500 % 2 == 0;
-        if (expected.empty() || RandomIn(random, 0, 9) < (swells ? 7 : 2)) {
-            const Micros at = RandomIn(random, 0, 20);
+        if (expected.empty() || random.In(0, 9) < (swells ? 7 : 2)) {
+            const Micros at = random.In(0, 20);
             event_queue.Add(at, QueueItem::Kind::kMessage, 0, n);
             expected.emplace(at, n);
         } else {

@@ -107,10 +107,10 @@ const ScriptLines kInterventions{
 // A cluster, and the script that rebuilds it.
 struct Run {
     Cluster cluster{};
-    std::uint64_t random = 0;
+    Rng random{0};
     std::string script{};
 
-    Micros Below(Micros end) { return RandomIn(random, 0, end - 1); }
+    Micros Below(Micros end) { return random.In(0, end - 1); }
 
     // Lines that the cluster rejects are skipped.
     void Do(std::string lines) {
@@ -127,7 +127,7 @@ struct Run {
 };
 
 Run RandomStart(std::uint64_t seed) {
-    Run run{.random = seed};
+    Run run{.random = Rng(seed)};
     run.DoOneOf(kShapes);
     run.Do("seed " + std::to_string(seed));
     for (Micros left = run.Below(3); left > 0; --left) run.DoOneOf(kSettings);

@@ -94,7 +94,7 @@ class HistoryGenerator {
     }
 
   private:
-    std::int64_t Draw(std::int64_t low, std::int64_t high) { return RandomIn(random_, low, high); }
+    std::int64_t Draw(std::int64_t low, std::int64_t high) { return random_.In(low, high); }
 
     void Ask() {
         ClientCall next{.operation = Drawn(), .from = now_, .until = {}, .answer = {}};
@@ -186,7 +186,7 @@ class HistoryGenerator {
         done_[which] = machine_;
     }
 
-    std::uint64_t random_;
+    Rng random_;
     Mix mix_;
     Micros now_ = 0;
     std::size_t asked_ = 0;

@@ -301,16 +301,16 @@ TEST_CASE("linearizability: too many pending operations suspend the check, witho
 
 TEST_CASE("linearizability: memory stays bounded over a million operations") {
     History history;
-    std::uint64_t random = 1;
+    Rng random(1);
     std::map<OperationId, Value> open;
     Value value;
     Micros now = 0;
     std::size_t most = 0;
     for (std::uint64_t i = 0; i < Scaled(1'000'000); ++i) {
         now += 1;
-        const auto client = static_cast<std::uint32_t>(RandomIn(random, 1, 5));
+        const auto client = static_cast<std::uint32_t>(random.In(1, 5));
         const std::string text = std::to_string(i);
-        switch (RandomIn(random, 0, 2)) {
+        switch (random.In(0, 2)) {
             case 0:
                 value = text;
                 open[history.Put(client, text, now)] = value;
@@ -323,7 +323,7 @@ TEST_CASE("linearizability: memory stays bounded over a million operations") {
                 open[history.Read(client, now)] = value;
         }
         if (open.size() < 3) continue;
-        const auto done = std::next(open.begin(), RandomIn(random, 0, 2));
+        const auto done = std::next(open.begin(), random.In(0, 2));
         REQUIRE_FALSE(history.Return(done->first, done->second, now).has_value());
         open.erase(done);
         most = std::max(most, history.monitor.possibilities("x"));

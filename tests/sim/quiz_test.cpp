@@ -276,7 +276,7 @@ class Run {
         for (const std::string& line : lines) CHECK(Try(cluster, line).ok());
     }
     std::uint64_t In(std::int64_t low, std::int64_t high) {
-        return static_cast<std::uint64_t>(RandomIn(random_, low, high));
+        return static_cast<std::uint64_t>(random_.In(low, high));
     }
     std::string Fault() {
         const std::string server = "S" + Text(In(1, 3));
@@ -317,7 +317,7 @@ class Run {
         refused ? JudgeRefused(node, message, asked) : JudgeAccepted(node, message, asked);
     }
 
-    std::uint64_t random_;
+    Rng random_;
     Cluster cluster_{};
 };
 

@@ -22,7 +22,7 @@ class ValueGenerator {
     static constexpr std::uint32_t kServers = 9;
 
     // Returns a uniformly distributed integer in [low, high].
-    std::int64_t In(std::int64_t low, std::int64_t high) { return RandomIn(random_, low, high); }
+    std::int64_t In(std::int64_t low, std::int64_t high) { return random_.In(low, high); }
     bool Maybe() { return In(0, 1) == 1; }
     // Returns a random enumerator up to and including `last`.
     template <typename Enum>
@@ -78,7 +78,7 @@ class ValueGenerator {
     SetOption Option();
 
   private:
-    std::uint64_t random_;
+    Rng random_;
 };
 
 }  // namespace raft::sim

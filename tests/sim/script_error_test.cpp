@@ -348,15 +348,15 @@ TEST_CASE("script errors: random input gives a valid error and never crashes") {
                                        "count-old-terms",
                                        "mode",
                                        "snapshot"};
-    std::uint64_t random = 2026;
+    Rng random(2026);
     int errors = 0;
     for (int i = 0; i < 10'000; ++i) {
         std::string line;
-        for (std::int64_t pieces = RandomIn(random, 1, 12); pieces > 0; --pieces) {
-            const auto which = RandomIn(random, 0, std::ssize(kPieces) - 1);
+        for (std::int64_t pieces = random.In(1, 12); pieces > 0; --pieces) {
+            const auto which = random.In(0, std::ssize(kPieces) - 1);
             line += kPieces[which];
-            if (RandomIn(random, 0, 2) > 0) line += ' ';
-            if (RandomIn(random, 0, 20) == 0) line += static_cast<char>(RandomIn(random, 0, 255));
+            if (random.In(0, 2) > 0) line += ' ';
+            if (random.In(0, 20) == 0) line += static_cast<char>(random.In(0, 255));
         }
         CAPTURE(line);
         const auto parsed = ParseLine(line, {.servers = 5});

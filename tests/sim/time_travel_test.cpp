@@ -100,9 +100,9 @@ TEST_CASE("time travel: every visited position is restored exactly, in any order
     }
     CHECK(history.cluster().last_event() > 5'000);
     const Position end = history.position();
-    std::uint64_t random = 5;
+    Rng random(5);
     for (int i = 0; i < 200; ++i) {
-        const Seen& one = seen[NextRandom(random) % seen.size()];
+        const Seen& one = seen[random.Next() % seen.size()];
         history.Go(one.cursor);
         CHECK(history.position() == one.cursor.position);
         CHECK(StateAndFutureOf(history.cluster()) == one.state);

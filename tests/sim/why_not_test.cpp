@@ -101,15 +101,14 @@ bool IsRealObstacle(const Cluster& cluster, const Goal& goal, const Obstacle& sa
     }
 }
 
-Goal DrawGoal(const Cluster& cluster, std::uint64_t& random) {
+Goal DrawGoal(const Cluster& cluster, Rng& random) {
     const auto any = [&] {
-        return NodeId{
-            static_cast<std::uint32_t>(RandomIn(random, 1, std::ssize(cluster.servers())))};
+        return NodeId{static_cast<std::uint32_t>(random.In(1, std::ssize(cluster.servers())))};
     };
-    Goal goal{static_cast<Goal::Kind>(RandomIn(random, 0, 6)), any(), 0, any()};
-    goal.index = cluster.server(goal.server).node().commit_index() +
-                 static_cast<Index>(RandomIn(random, 1, 2));
-    goal.client = ClientId{static_cast<std::uint32_t>(RandomIn(random, 1, 3))};
+    Goal goal{static_cast<Goal::Kind>(random.In(0, 6)), any(), 0, any()};
+    goal.index =
+        cluster.server(goal.server).node().commit_index() + static_cast<Index>(random.In(1, 2));
+    goal.client = ClientId{static_cast<std::uint32_t>(random.In(1, 3))};
     if (goal.kind == Goal::Kind::kLeader) goal.server = {};
     return goal;
 }
@@ -263,12 +262,12 @@ TEST_CASE("why not: in random states, the obstacles are real and repairing them 
          ++seed) {
         INFO("seed " << seed);
         const FuzzScript script = RunFuzzer(seed).script;
-        std::uint64_t random = seed;
+        Rng random(seed);
         Cluster cluster;
-        Micros next = RandomIn(random, 1, 300 * kMillisecond);
+        Micros next = random.In(1, 300 * kMillisecond);
         for (const TimedCommand& one : script.commands) {
             for (; next < one.at && next < script.recovery_start;
-                 next += RandomIn(random, 1, 300 * kMillisecond)) {
+                 next += random.In(1, 300 * kMillisecond)) {
                 cluster.SetRecording(false);
                 cluster.ClearEvents();
                 cluster.RunUntil(next);
@@ -295,17 +294,17 @@ TEST_CASE("why not: with random faults, nothing is missing iff the goal holds, a
     std::map<Goal::Kind, int> held;
     for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(100), 20); ++seed) {
         INFO("seed " << seed);
-        std::uint64_t random = seed;
+        Rng random(seed);
         Cluster cluster({.voters = 3}, seed);
         DoAll(cluster, std::string("like ") + Profiles()[seed % Profiles().size()].name);
         EventOracle oracle;
         for (int step = 0; step < 12; ++step) {
-            std::string fault = kFaults[RandomIn(random, 0, std::ssize(kFaults) - 1)];
-            for (char& c : fault) c = c == '#' ? static_cast<char>(RandomIn(random, '1', '3')) : c;
+            std::string fault = kFaults[random.In(0, std::ssize(kFaults) - 1)];
+            for (char& c : fault) c = c == '#' ? static_cast<char>(random.In('1', '3')) : c;
             const auto parsed = ParseLine(fault);
             if (const auto* const command = std::get_if<Command>(&*parsed)) cluster.Do(*command);
             const Micros most = cluster.options().node.election_timeout_max * (step % 2 ? 12 : 1);
-            cluster.RunUntil(cluster.now() + RandomIn(random, 0, most));
+            cluster.RunUntil(cluster.now() + random.In(0, most));
             oracle.Read(cluster);
             cluster.ClearEvents();
             Goal goal = DrawGoal(cluster, random);

@@ -229,7 +229,7 @@ struct Returned {
 
 // Two successive leaders append entries that nobody else gets. The first is then re-elected and
 // replicates its old entries one at a time, as in Figure 8. Returns nullopt if it cannot win.
-std::optional<Returned> BringBack(ExerciseRng& rng, ExerciseParams params, bool without_other) {
+std::optional<Returned> BringBack(Rng& rng, ExerciseParams params, bool without_other) {
     ScriptDraft past = SimulatePast(rng, params.servers(), params.level);
     std::vector<NodeId> ids = past.Ids();
     rng.Shuffle(ids);
@@ -253,7 +253,7 @@ std::optional<Returned> BringBack(ExerciseRng& rng, ExerciseParams params, bool 
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhatMayBeApplied(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhatMayBeApplied(Rng& rng, ExerciseParams params) {
     using enum Counting::Outcome;
     constexpr std::array kWanted = {kMisleads, kGoesOn, kMisleads, kGoesOn, kStays};
     const Counting::Outcome wanted = kWanted.at(params.outcome % kWanted.size());
@@ -342,7 +342,7 @@ void SayWhyLost(ScriptDraft& scene, const Survival& survival) {
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhatSurvives(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhatSurvives(Rng& rng, ExerciseParams params) {
     const bool misleads = params.outcome % 2 == 0;
     auto returned = BringBack(rng, params, misleads);
     if (!returned) return std::nullopt;
@@ -390,7 +390,7 @@ std::optional<ScriptDraft> AskWhatSurvives(ExerciseRng& rng, ExerciseParams para
 
 // ---- The old leader's commit ----
 
-std::optional<ScriptDraft> AskForOldLeadersCommit(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskForOldLeadersCommit(Rng& rng, ExerciseParams params) {
     const std::size_t servers = params.servers();
     ScriptDraft draft = BeginAfter(SimulatePast(rng, servers, params.level));
     std::vector<NodeId> others = draft.Ids();
@@ -458,7 +458,7 @@ constexpr Index kAwaited = 4;  // The index of that entry.
 
 // Each of the five servers is in at least one configuration. Level 2 adds configurations of
 // different sizes, and level 3 a leader that is removed.
-Change DrawChange(ExerciseRng& rng, std::vector<NodeId> ids, std::size_t level) {
+Change DrawChange(Rng& rng, std::vector<NodeId> ids, std::size_t level) {
     rng.Shuffle(ids);
     Change change{.leader = ids.front()};
     const auto old = static_cast<std::ptrdiff_t>(level == 1 ? 3 : 3 + rng.Below(2));
@@ -541,7 +541,7 @@ bool Reach(ScriptDraft& scene, const Change& change, NodeId server) {
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhoMustAgree(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhoMustAgree(Rng& rng, ExerciseParams params) {
     const Change change = DrawChange(rng, ScriptDraft().Ids(), params.level);
     if (change.holders.size() < 2) return std::nullopt;
     ScriptDraft draft = BeginChange(change);

@@ -95,7 +95,7 @@ ScriptDraft PlayLogKept(const ScriptDraft& asked, NodeId server) {
 }
 
 // Each of the three fields is right in two choices, so the answer cannot be guessed by counting.
-void WriteMemories(ScriptDraft& draft, ExerciseRng& rng, const Remembered& back,
+void WriteMemories(ScriptDraft& draft, Rng& rng, const Remembered& back,
                    const Remembered& believed) {
     const auto choice = [](const Remembered& each, std::string_view verdict) {
         const DraftArgs args = {{"V", each.vote ? PrintServer(*each.vote) : ""},
@@ -119,7 +119,7 @@ void WriteMemories(ScriptDraft& draft, ExerciseRng& rng, const Remembered& back,
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhatACrashLoses(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), 1 + params.level));
     std::vector<NodeId> near = draft.Ids();
     rng.Shuffle(near);
@@ -238,7 +238,7 @@ ScriptDraft PlayVainAttempt(const ScriptDraft& asked, NodeId server, const Order
 }
 
 // The leader replicates a command to some followers and crashes before their replies arrive.
-Order LoseTheAnswer(ScriptDraft& draft, ExerciseRng& rng, NodeId leader) {
+Order LoseTheAnswer(ScriptDraft& draft, Rng& rng, NodeId leader) {
     std::vector<NodeId> others = draft.Ids();
     std::erase(others, leader);
     rng.Shuffle(others);
@@ -286,7 +286,7 @@ void WriteFates(ScriptDraft& draft, const Order& order, const Heirs& heirs) {
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhetherItIsDone(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhetherItIsDone(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, 5, params.level));
     const NodeId leader = rng.Pick(draft.Ids());
     if (!CampaignAndWin(draft, leader)) return std::nullopt;
@@ -331,7 +331,7 @@ std::string ValueIn(const ScriptDraft& draft, NodeId id) {
 }
 
 // Sends the leader's commitIndex to a random subset of the followers.
-void TellSome(ScriptDraft& draft, ExerciseRng& rng, NodeId leader) {
+void TellSome(ScriptDraft& draft, Rng& rng, NodeId leader) {
     draft.Do(SendHeartbeats{leader});
     for (const NodeId id : draft.Ids()) {
         const bool heard = id == leader || draft.cluster().network().IsCut(leader, id);
@@ -367,7 +367,7 @@ NodeId MostTempting(const ScriptDraft& draft, const std::vector<NodeId>& old) {
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhoAnswersOld(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), params.level));
     std::vector<NodeId> order = draft.Ids();
     rng.Shuffle(order);

@@ -121,7 +121,7 @@ void SayWhoWins(ScriptDraft& draft, const std::vector<ServerChoice>& attempts, N
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhoCanWin(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhoCanWin(Rng& rng, ExerciseParams params) {
     const std::size_t servers = params.servers();
     ScriptDraft draft = BeginAfter(SimulatePast(rng, servers, 1 + params.level + rng.Below(2)));
     if (AnyLogEmpty(draft)) return std::nullopt;
@@ -228,7 +228,7 @@ void AskWhoElseWaits(ScriptDraft& draft, const VoteCampaign& appeal) {
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhoseTimer(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), 1 + params.level));
     if (AnyLogEmpty(draft)) return std::nullopt;
     std::vector<NodeId> order = draft.Ids();

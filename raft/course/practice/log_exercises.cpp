@@ -30,7 +30,7 @@ Entry EntryThere(const ScriptDraft& past, Index index, Term term, std::uint64_t 
 }
 
 // Returns a prefix of a real log in which one entry may have a different term.
-std::vector<Entry> Forged(ScriptDraft& past, ExerciseRng& rng) {
+std::vector<Entry> Forged(ScriptDraft& past, Rng& rng) {
     std::vector<Entry> log = EntriesOf(past.LogOf(rng.Pick(past.Ids())));
     if (log.size() < 2) return log;
     log.resize(2 + rng.Below(log.size() - 1));
@@ -142,7 +142,7 @@ void SayWhyItExists(ScriptDraft& draft, const ScriptDraft& past, NodeId lost,
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhichLogCanExist(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhichLogCanExist(Rng& rng, ExerciseParams params) {
     ScriptDraft past = SimulatePast(rng, 3, 2 + params.level);
     const NodeId lost = rng.Pick(past.Ids());
     const std::vector<Entry> real = EntriesOf(past.LogOf(lost));
@@ -369,8 +369,7 @@ void SayResponse(ScriptDraft& draft, const InFlightAppend& post, const Response&
     }
 }
 
-std::optional<ScriptDraft> WriteResponses(ScriptDraft draft, ExerciseRng& rng,
-                                          const InFlightAppend& post) {
+std::optional<ScriptDraft> WriteResponses(ScriptDraft draft, Rng& rng, const InFlightAppend& post) {
     const auto right = ResponseTo(draft, post);
     if (!right || right->log.empty() || post.append.entries.size() > 2) return std::nullopt;
     AskForResponse(draft, post);
@@ -404,7 +403,7 @@ std::optional<ScriptDraft> WriteResponses(ScriptDraft draft, ExerciseRng& rng,
 }
 
 // Delays a duplicate AppendEntries until the follower has later entries.
-void LetOneComeLate(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, NodeId follower) {
+void LetOneComeLate(ScriptDraft& draft, Rng& rng, NodeId leader, NodeId follower) {
     const DraftArgs args = {{"L", leader}, {"F", follower}};
     draft.Run(150);
     ProposeWrites(draft, leader, 1);
@@ -417,7 +416,7 @@ void LetOneComeLate(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, NodeId 
 
 }  // namespace
 
-std::optional<ScriptDraft> AskWhatItAnswers(ExerciseRng& rng, ExerciseParams params) {
+std::optional<ScriptDraft> AskWhatItAnswers(Rng& rng, ExerciseParams params) {
     enum class Wanted : std::uint8_t { kTooShort, kConflict, kAdded, kReplaced, kLate };
     const auto wanted = static_cast<Wanted>(params.outcome % 5);
     ScriptDraft draft = BeginAfter(SimulatePast(rng, 3, 1 + params.level));

@@ -100,7 +100,7 @@ class Puzzle {
 
     [[nodiscard]] const std::string& text() const { return text_; }
 
-    ExerciseRng rng;
+    Rng rng;
     std::vector<NodeId> cast{};  // {A} first.
     Term term = 0;
 

@@ -168,7 +168,7 @@ void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entries) {
     }
 }
 
-void SimulateTerm(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, bool alone) {
+void SimulateTerm(ScriptDraft& draft, Rng& rng, NodeId leader, bool alone) {
     constexpr Index kLongest = 4;
     std::vector<NodeId> near = draft.Ids();
     rng.Shuffle(near);
@@ -189,7 +189,7 @@ void SimulateTerm(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, bool alon
     }
 }
 
-ScriptDraft SimulatePast(ExerciseRng& rng, std::size_t servers, std::size_t terms) {
+ScriptDraft SimulatePast(Rng& rng, std::size_t servers, std::size_t terms) {
     ScriptDraft past;
     BeginWith(past, servers);
     for (std::size_t i = 0; i < terms; ++i) {
@@ -252,8 +252,7 @@ std::string SceneAbout(const ServerChoice& part) {
 
 }  // namespace
 
-void WriteChoicesOfSets(ScriptDraft& draft, ExerciseRng& rng,
-                        const std::vector<ServerChoice>& parts) {
+void WriteChoicesOfSets(ScriptDraft& draft, Rng& rng, const std::vector<ServerChoice>& parts) {
     const std::size_t count = parts.size();
     std::vector<std::vector<std::string>> sets(count);  // Indexed by the scene that they show.
     std::string right;

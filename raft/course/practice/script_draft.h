@@ -18,30 +18,6 @@
 
 namespace raft::sim::practice {
 
-// ---- Randomness ----
-
-// A deterministic random number generator.
-class ExerciseRng {
-  public:
-    explicit ExerciseRng(std::uint64_t seed) : state_(seed) {}
-
-    // Returns a number in [0, count). REQUIRES: count > 0.
-    std::size_t Below(std::size_t count) {
-        return static_cast<std::size_t>(RandomIn(state_, 0, static_cast<std::int64_t>(count) - 1));
-    }
-    template <class Thing>
-    const Thing& Pick(const std::vector<Thing>& things) {
-        return things[Below(things.size())];
-    }
-    template <class Thing>
-    void Shuffle(std::vector<Thing>& things) {
-        raft::Shuffle(state_, things);
-    }
-
-  private:
-    std::uint64_t state_;
-};
-
 // The requirements for an exercise. They stay fixed while the generator is retried.
 struct ExerciseParams {
     // Selects the kind of correct answer, so that rare ones are not starved.
@@ -164,9 +140,9 @@ void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& near);
 void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entries);
 // Simulates one term: `leader` is elected if possible, appends entries, and may be partitioned. If
 // `alone`, no other server receives its entries.
-void SimulateTerm(ScriptDraft& draft, ExerciseRng& rng, NodeId leader, bool alone);
+void SimulateTerm(ScriptDraft& draft, Rng& rng, NodeId leader, bool alone);
 // Simulates `terms` such terms with random candidates on a new cluster.
-[[nodiscard]] ScriptDraft SimulatePast(ExerciseRng& rng, std::size_t servers, std::size_t terms);
+[[nodiscard]] ScriptDraft SimulatePast(Rng& rng, std::size_t servers, std::size_t terms);
 // Crashes and restarts leaders and candidates, whose volatile state `given` cannot express.
 void RestartNonFollowers(ScriptDraft& past);
 // Appends a `given` line with the state of server `id` in `past`, but with this log. If `leads`,
@@ -189,7 +165,6 @@ struct ServerChoice {
 // Appends choices covering every non-empty set of servers. A wrong set shows the scene of an extra
 // or a missing server.
 // REQUIRES: `parts` has one element per server, and at least one belongs.
-void WriteChoicesOfSets(ScriptDraft& draft, ExerciseRng& rng,
-                        const std::vector<ServerChoice>& parts);
+void WriteChoicesOfSets(ScriptDraft& draft, Rng& rng, const std::vector<ServerChoice>& parts);
 
 }  // namespace raft::sim::practice

@@ -161,8 +161,8 @@ void Clients::TransmitRequest(Simulation& sim, NodeId server, RequestId id) {
 
 void Clients::ScheduleArrival(Simulation& sim, NodeId server, RequestId id) {
     in_transit_ += 1;
-    sim.event_queue.Add(sim.now + client_rng_.In(sim.options.latency), QueueItem::Kind::kAsk,
-                        Number(server), id);
+    sim.event_queue.Add(sim.now + DrawDuration(client_rng_, sim.options.latency),
+                        QueueItem::Kind::kAsk, Number(server), id);
 }
 
 void Clients::OnRetry(Simulation& sim, RequestId id) {
@@ -479,8 +479,8 @@ void Clients::SendReply(Simulation& sim, const Reply& reply) {
     in_transit_ += 1;
     const auto slot = replies_.Claim();
     replies_[slot] = reply;
-    sim.event_queue.Add(sim.now + client_rng_.In(sim.options.latency), QueueItem::Kind::kReply,
-                        slot, 0);
+    sim.event_queue.Add(sim.now + DrawDuration(client_rng_, sim.options.latency),
+                        QueueItem::Kind::kReply, slot, 0);
 }
 
 ProposeResult Clients::Propose(Server& server, RequestId id) {

@@ -135,7 +135,7 @@ class Clients {
     [[nodiscard]] std::size_t in_transit() const { return in_transit_ + held_.size(); }
     // Oldest first. A request appears once for each time it was sent, even if it has ended since.
     [[nodiscard]] const std::vector<HeldRequest>& held() const { return held_; }
-    void Reseed(std::uint64_t seed) { client_rng_ = Rng(seed, RngStream::kClients); }
+    void Reseed(std::uint64_t seed) { client_rng_ = Rng(SeedOf(seed, RngStream::kClients)); }
 
     // ---- User commands ----
     // Submits `operation` as client `as`, in its session unless `no_session`. Here and below,

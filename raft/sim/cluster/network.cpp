@@ -30,10 +30,10 @@ std::optional<Micros> InFlightMessage::next() const {
 }
 
 Network::Network(std::uint32_t servers, std::uint64_t seed)
-    : servers_(servers), rng_(seed, RngStream::kNetwork) {}
+    : servers_(servers), rng_(SeedOf(seed, RngStream::kNetwork)) {}
 
 void Network::Reseed(std::uint64_t seed) {
-    rng_ = Rng(seed, RngStream::kNetwork);
+    rng_ = Rng(SeedOf(seed, RngStream::kNetwork));
 }
 
 void Network::Grow() {
@@ -75,7 +75,7 @@ Network::Slot Network::Send(Message&& message, Micros now, const ClusterOptions&
     if (by_hand) return slot;
     const LinkSettings* const own = SettingsOf(link);
     const PartsPerMillion loss = own == nullptr ? options.loss : own->loss.value_or(options.loss);
-    flight.will_be_lost = rng_.Chance(loss) && !flight.held;
+    flight.will_be_lost = DrawChance(rng_, loss) && !flight.held;
     flight.lost_at = now + (due_at - now) / 2;
     return slot;
 }
@@ -100,7 +100,7 @@ Network::Slot Network::Duplicate(Slot original, Micros now, const ClusterOptions
 }
 
 bool Network::ShouldDuplicate(const ClusterOptions& options) {
-    return options.delivery == DriveMode::kAuto && rng_.Chance(options.duplicate);
+    return options.delivery == DriveMode::kAuto && DrawChance(rng_, options.duplicate);
 }
 
 void Network::Remove(Slot slot) {
@@ -114,7 +114,7 @@ void Network::Remove(Slot slot) {
 Micros Network::DrawDue(std::size_t link, Micros now, const ClusterOptions& options) {
     const LinkSettings* const own = SettingsOf(link);
     const Range latency = own == nullptr ? options.latency : own->latency.value_or(options.latency);
-    Micros due = now + rng_.In(latency);
+    Micros due = now + DrawDuration(rng_, latency);
     if (options.reorder) {
         latest_due_.clear();
         return due;

@@ -25,9 +25,9 @@ bool CanBeHidden(Bug bug) {
 }
 
 Bug HiddenBug(std::uint32_t number) {
-    std::uint64_t state = number;
+    Rng rng(number);
     while (true) {
-        const auto bug = static_cast<Bug>(RandomIn(state, 0, kBugCount - 1));
+        const auto bug = static_cast<Bug>(rng.In(0, kBugCount - 1));
         if (CanBeHidden(bug)) return bug;
     }
 }

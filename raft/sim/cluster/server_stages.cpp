@@ -287,7 +287,7 @@ void Servers::PersistStage(Simulation& sim, Server& server, const Ready& ready, 
 }
 
 void Servers::StartWriting(Simulation& sim, Server& server) {
-    server.disk_.Begin(sim.now, disk_rng_.In(FsyncOf(sim, server)));
+    server.disk_.Begin(sim.now, DrawDuration(disk_rng_, FsyncOf(sim, server)));
     sim.event_queue.Add(server.disk_.done_at(), QueueItem::Kind::kWritten, Number(server.id()),
                         server.disk_.generation());
 }

@@ -53,7 +53,7 @@ Status Servers::CheckRunning(NodeId id) const {
 // ---- Setup ----
 
 void Servers::Make(Simulation& sim) {
-    disk_rng_ = Rng(sim.seed, RngStream::kDisks);
+    disk_rng_ = Rng(SeedOf(sim.seed, RngStream::kDisks));
     const auto members = InitialConfiguration(sim.shape, NodeId{1});
     const auto nothing = sim.shape.spare > 0
                              ? InitialConfiguration(sim.shape, NodeId{sim.shape.servers()})
@@ -88,7 +88,7 @@ void Servers::MakeServersUpTo(Simulation& sim, NodeId last) {
 }
 
 void Servers::ReseedNodes(Simulation& sim) {
-    disk_rng_ = Rng(sim.seed, RngStream::kDisks);
+    disk_rng_ = Rng(SeedOf(sim.seed, RngStream::kDisks));
     const auto members = InitialConfiguration(sim.shape, NodeId{1});
     const NodeOptions options = EffectiveNodeOptions(sim.options);
     for (Server& server : servers_) {

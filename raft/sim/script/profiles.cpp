@@ -206,7 +206,7 @@ Micros SimulatedFailover(std::uint8_t profile, std::uint64_t seed) {
     until_led();
     // Crash at a random point between two heartbeats, after the timers have drifted apart.
     const Micros timeout = sim.options.node.election_timeout_max;
-    sim.RunUntil(sim.now + RandomIn(seed, 2 * timeout, 4 * timeout));
+    sim.RunUntil(sim.now + Rng(seed).In(2 * timeout, 4 * timeout));
     if (const auto leader = sim.servers.leader()) (void)sim.Do(Crash{*leader});
     return until_led();
 }

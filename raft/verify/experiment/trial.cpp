@@ -107,11 +107,11 @@ class MeasuredRun {
             if (n > 1 && setup_.leader_latency)
                 Do(SetLinkLatency{kFirst, id, *setup_.leader_latency});
             if (const PartsPerMillion most = setup_.clock_drift; most > 0)
-                Do(SetClockRate{id, kRatioOne + RandomIn(random_, -most, most)});
+                Do(SetClockRate{id, kRatioOne + random_.In(-most, most)});
             if (setup_.stall > 0)
-                recurring_stalls_.push_back({id, true, RandomIn(random_, 0, setup_.every)});
+                recurring_stalls_.push_back({id, true, random_.In(0, setup_.every)});
             if (setup_.pause > 0)
-                recurring_stalls_.push_back({id, false, RandomIn(random_, 0, setup_.every)});
+                recurring_stalls_.push_back({id, false, random_.In(0, setup_.every)});
         }
         Do(SendHeartbeats{kFirst});
         if (setup_.load > 0) Do(Load{setup_.load});
@@ -168,7 +168,7 @@ class MeasuredRun {
         } else {
             stall_state.period += setup_.every;
             stall_state.at =
-                std::max(stall_state.at, stall_state.period + RandomIn(random_, 0, setup_.every));
+                std::max(stall_state.at, stall_state.period + random_.In(0, setup_.every));
         }
     }
 
@@ -200,8 +200,7 @@ class MeasuredRun {
             // Block the followers' replies, or the leader would repair their logs.
             for (std::uint32_t n = 2; n <= setup_.servers; ++n) Do(Cut{NodeId{n}, kFirst, true});
         } else if (past_matters) {
-            Pass(WarmUp() +
-                 RandomIn(random_, node_.election_timeout_max, 3 * node_.election_timeout_max));
+            Pass(WarmUp() + random_.In(node_.election_timeout_max, 3 * node_.election_timeout_max));
         }
     }
 
@@ -299,7 +298,7 @@ class MeasuredRun {
     const NodeOptions& node_;
     std::vector<Command>* script_;
     Cluster cluster_;
-    std::uint64_t random_;
+    Rng random_;
     std::vector<RecurringStall> recurring_stalls_{};
     TrialResult result_;
 };

@@ -208,23 +208,6 @@ std::optional<FuzzFailure> RunRecoveryUntil(Cluster& cluster, LivenessChecker& j
 
 // ---- Generating a run ----
 
-// The fuzzer's random number generator, independent of the cluster's.
-class FuzzRng {
-  public:
-    explicit FuzzRng(std::uint64_t seed) : state_(seed * 2 + 1) {}
-
-    std::int64_t In(std::int64_t low, std::int64_t high) { return RandomIn(state_, low, high); }
-    bool OneIn(std::int64_t n) { return In(1, n) == 1; }
-    bool Percent(std::int64_t share) { return In(1, 100) <= share; }
-    template <typename T, std::size_t N>
-    T Of(const std::array<T, N>& choices) {
-        return choices.at(static_cast<std::size_t>(In(0, static_cast<std::int64_t>(N) - 1)));
-    }
-
-  private:
-    std::uint64_t state_;
-};
-
 // Relative frequencies of the kinds of action.
 struct Weights {
     int fault = 25;
@@ -266,7 +249,7 @@ constexpr ClientId kProbeClient{9};
 class FuzzRun {
   public:
     FuzzRun(std::uint64_t seed, const FuzzOptions& options)
-        : rng_(seed), options_(options), cluster_(ChooseCluster(seed)) {
+        : rng_(seed * 2 + 1), options_(options), cluster_(ChooseCluster(seed)) {
         RecordCommand(MakeCluster{cluster_.shape()});
         RecordCommand(SetSeed{seed});
         for (const Bug bug : options_.bugs.List()) Do(SetBug{bug, true});
@@ -467,7 +450,7 @@ class FuzzRun {
         ChooseTraits();
         ClusterShape shape;
         shape.voters = static_cast<std::uint32_t>(
-            rng_.Of(std::array<std::int64_t, 10>{1, 2, 3, 3, 3, 4, 5, 5, 5, 7}));
+            rng_.Pick(std::array<std::int64_t, 10>{1, 2, 3, 3, 3, 4, 5, 5, 5, 7}));
         if (rng_.OneIn(4)) shape.learners = 1;
         if (traits_.weights.members > 0) shape.spare = static_cast<std::uint32_t>(rng_.In(0, 2));
         if (traits_.voters != 0) shape.voters = traits_.voters;
@@ -492,15 +475,15 @@ class FuzzRun {
         if (rng_.OneIn(2)) SetSwitch(OptionName::kBackoff, false);
         if (rng_.Percent(traits_.noop_off)) SetSwitch(OptionName::kNoop, false);
         const std::array<std::int64_t, 4> counts{0, 0, 1, 4};
-        if (const auto n = rng_.Of(counts); n != 0) SetCount(OptionName::kMaxEntries, n);
-        if (const auto n = rng_.Of(counts); n != 0) SetCount(OptionName::kInflight, n);
+        if (const auto n = rng_.Pick(counts); n != 0) SetCount(OptionName::kMaxEntries, n);
+        if (const auto n = rng_.Pick(counts); n != 0) SetCount(OptionName::kInflight, n);
         if (rng_.OneIn(8)) SetCount(OptionName::kSessions, rng_.In(1, 3));
         if (rng_.OneIn(3)) SetCount(OptionName::kSnapshotEvery, rng_.In(2, 12));
         if (rng_.OneIn(3)) SetCount(OptionName::kChunk, rng_.In(8, 64));
     }
 
     void ChooseProtocolOptions() {
-        Micros timeout = rng_.Of(std::array<Micros, 3>{150, 150, 250}) * kMillisecond;
+        Micros timeout = rng_.Pick(std::array<Micros, 3>{150, 150, 250}) * kMillisecond;
         if (traits_.timeout != 0) timeout = traits_.timeout;
         Range range{timeout, 2 * timeout};
         if (traits_.even_timeouts) range.high = timeout + 10 * kMillisecond;
@@ -530,7 +513,7 @@ class FuzzRun {
             SetLengths(OptionName::kLease, {lease, lease});
         }
         const PartsPerMillion bound =
-            rng_.Of(std::array<PartsPerMillion, 4>{1'100'000, 1'250'000, 1'500'000, 2'000'000});
+            rng_.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'250'000, 1'500'000, 2'000'000});
         SetShare(OptionName::kClockDriftBound, traits_.drift ? 2 * kRatioOne : bound);
     }
 
@@ -695,7 +678,7 @@ class FuzzRun {
     void ChangeTheMembers() {
         ChangeMembers command;
         MembershipChange& change = command.change;
-        change.kind = rng_.Of(std::array<ChangeKind, 8>{
+        change.kind = rng_.Pick(std::array<ChangeKind, 8>{
             ChangeKind::kAdd, ChangeKind::kAddNow, ChangeKind::kAddLearner, ChangeKind::kPromote,
             ChangeKind::kDemote, ChangeKind::kRemove, ChangeKind::kReplace, ChangeKind::kReplace});
         if (traits_.single_server_changes) {
@@ -800,15 +783,15 @@ class FuzzRun {
 
     void SubmitRead() {
         GetValue get;
-        get.key = rng_.Of(std::array<const char*, 3>{"x", "y", "n"});
+        get.key = rng_.Pick(std::array<const char*, 3>{"x", "y", "n"});
         get.as = ClientId{static_cast<std::uint32_t>(rng_.In(1, kClients))};
         if (!rng_.OneIn(3)) get.from = rng_.OneIn(2) ? OldLeader().value_or(Victim()) : Victim();
         get.mode = ReadMode::kReadIndex;
         if (traits_.leases && !rng_.OneIn(4)) {
             get.mode = rng_.OneIn(2) ? ReadMode::kLease : ReadMode::kFollowerLease;
         } else if (rng_.OneIn(8)) {
-            get.mode = rng_.Of(std::array<ReadMode, 3>{ReadMode::kValidated, ReadMode::kSnapshot,
-                                                       ReadMode::kLocal});
+            get.mode = rng_.Pick(std::array<ReadMode, 3>{ReadMode::kValidated, ReadMode::kSnapshot,
+                                                         ReadMode::kLocal});
         }
         Do(get);
     }
@@ -878,7 +861,7 @@ class FuzzRun {
         if (!Failed()) result_.failure = judge.FinalCheck(cluster_);
     }
 
-    FuzzRng rng_;
+    Rng rng_;  // Independent of the cluster's generators.
     FuzzOptions options_;
     FuzzTraits traits_{};
     Micros time_scale_ = 1;

@@ -43,7 +43,7 @@ Rollout::Rollout(const Cluster& start, FailureKind failure_kind, std::uint32_t n
       failure_kind_(failure_kind),
       random_(SeedOf(number, RngStream::kNetwork)),
       acted_at_(start.now()),
-      next_fault_at_(start.now() + RandomIn(random_, 0, DurationFor(start) / 20)),
+      next_fault_at_(start.now() + random_.In(0, DurationFor(start) / 20)),
       ends_at_(start.now() + DurationFor(start)) {
     const Request* const request =
         failure_kind == FailureKind::kWaiting ? LongestWaiting(start) : nullptr;
@@ -66,10 +66,9 @@ void Rollout::Do(const Command& act) {
 
 void Rollout::InjectRandomFault() {
     // Always draw three numbers, so that rollouts from different points stay synchronized.
-    const NodeId id{
-        static_cast<std::uint32_t>(RandomIn(random_, 1, std::ssize(cluster_.servers())))};
-    const auto what = RandomIn(random_, 0, 7);
-    next_fault_at_ += RandomIn(random_, 1, DurationFor(cluster_) / 4);
+    const NodeId id{static_cast<std::uint32_t>(random_.In(1, std::ssize(cluster_.servers())))};
+    const auto what = random_.In(0, 7);
+    next_fault_at_ += random_.In(1, DurationFor(cluster_) / 4);
     if (!cluster_.server(id).up()) return Do(Restart{id});
     if (cluster_.server(id).paused()) return Do(Resume{id});
     switch (what) {

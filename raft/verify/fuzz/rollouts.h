@@ -46,7 +46,7 @@ class Rollout {
     Cluster cluster_;
     FailureKind failure_kind_;
     std::optional<GoalWatch> watch_{};
-    std::uint64_t random_;
+    Rng random_;
     Micros acted_at_;
     Micros next_fault_at_;
     Micros ends_at_;

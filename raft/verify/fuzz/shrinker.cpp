@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/minimize.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -43,11 +44,11 @@ class Shrinker {
         do {
             before = best_.replays;
             changed_ = false;
-            RemoveChunks();
+            Removals().RemoveChunks(commands().size() / 2);
             FewerServers();
             LessTime();
             SimplerCommands();
-            if (!changed_ && Lines() > options_.lines_wanted) RemovePairs();
+            if (!changed_ && Lines() > options_.lines_wanted) Removals().RemovePairs();
             while (!changed_ && !OutOfBudget() && Lines() > Wanted()) OtherSeeds();
         } while (changed_ && !OutOfBudget() && best_.replays > before);
         Write();
@@ -78,36 +79,12 @@ class Shrinker {
         return true;
     }
 
-    [[nodiscard]] FuzzScript Without(std::size_t from, std::size_t count) const {
-        FuzzScript script = best_.script;
-        const auto first = script.commands.begin() + static_cast<std::ptrdiff_t>(from);
-        script.commands.erase(first, first + static_cast<std::ptrdiff_t>(count));
-        return script;
+    [[nodiscard]] FuzzScript With(std::vector<TimedCommand> fewer) const {
+        return {std::move(fewer), best_.script.recovery_start, best_.script.ends_at};
     }
 
-    // Removes halves first and single commands last. Works backward, because late commands matter
-    // least.
-    void RemoveChunks() {
-        for (std::size_t size = std::max<std::size_t>(commands().size() / 2, 1);; size /= 2) {
-            std::size_t end = commands().size();
-            while (end > 0 && !OutOfBudget()) {
-                const std::size_t from = end > size ? end - size : 0;
-                (void)Try(Without(from, end - from));
-                end = std::min(from, commands().size());
-            }
-            if (size <= 1) return;
-        }
-    }
-
-    // Removes pairs that cannot be removed separately, such as a crash and its restart.
-    void RemovePairs() {
-        for (std::size_t j = commands().size(); j-- > 1;) {
-            for (std::size_t i = 0; i < j && j < commands().size() && !OutOfBudget(); ++i) {
-                FuzzScript script = Without(j, 1);
-                script.commands.erase(script.commands.begin() + static_cast<std::ptrdiff_t>(i));
-                if (Try(std::move(script))) break;
-            }
-        }
+    Minimizer<TimedCommand> Removals() {
+        return {commands(), [this](auto fewer) { return Try(With(std::move(fewer))); }};
     }
 
     void FewerServers() {
@@ -227,17 +204,12 @@ class Shrinker {
     // another.
     void OtherSeeds() {
         constexpr std::uint64_t kSeeds = 6;
-        for (std::size_t size = std::max<std::size_t>(commands().size() / 4, 1);; size /= 2) {
-            for (std::size_t end = commands().size(); end > 0;) {
-                const std::size_t from = end > size ? end - size : 0;
-                for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
-                    if (OutOfBudget()) return;
-                    if (TryWithSeed(Without(from, end - from), seeds_tried_ + seed)) break;
-                }
-                end = std::min(from, commands().size());
+        Minimizer<TimedCommand>(commands(), [&](const auto& fewer) {
+            for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+                if (TryWithSeed(With(fewer), seeds_tried_ + seed)) return true;
             }
-            if (size <= 1) break;
-        }
+            return false;
+        }).RemoveChunks(commands().size() / 4);
         seeds_tried_ += kSeeds;
     }
 
