@@ -7,4 +7,4 @@ raftarium_library(app_blackbox
     test_report.cpp
     test_run.cpp
     test_search.cpp)
-target_link_libraries(app_blackbox PUBLIC app_session)
+target_link_libraries(app_blackbox PUBLIC app_os)

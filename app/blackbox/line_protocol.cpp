@@ -6,9 +6,9 @@
 #include <memory>
 #include <utility>
 
-#include "app/session/json.h"
-#include "app/session/parse_values.h"
+#include "app/os/json_line.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/script.h"
 
 namespace app::blackbox {
 
@@ -111,7 +111,7 @@ class OutputReader {
     std::string Command(const Json& object) {
         std::string text = Under(object, "command").is_null() ? "" : Text(object, "command");
         if (text.empty() ||
-            (text.starts_with("x=") && ParseExactNumber<std::uint32_t>(text.substr(2))))
+            (text.starts_with("x=") && raft::sim::ParseExactNumber<std::uint32_t>(text.substr(2))))
             return text;
         Want(object, "command", _("as a client gave it, or null for a no-op"));
         return {};

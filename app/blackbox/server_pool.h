@@ -28,8 +28,10 @@ struct ServerPool {
 };
 
 // Returns a pool that runs each server as `program` (executable and arguments), or an error if that
-// cannot be started. The processes are killed when the last copy of the pool is destroyed, or on
-// SIGTERM or SIGHUP. REQUIRES: no other process pool exists.
-[[nodiscard]] Result<ServerPool> ProcessPool(const std::vector<std::string>& program);
+// cannot be started. The processes are killed when the last copy of the pool is destroyed. Once
+// `canceled` returns true, every request fails within 50 ms as if it had timed out. A pool must be
+// used by one thread at a time.
+[[nodiscard]] Result<ServerPool> ProcessPool(
+    const std::vector<std::string>& program, std::function<bool()> canceled = [] { return false; });
 
 }  // namespace app::blackbox

@@ -7,7 +7,7 @@
 #include <sstream>
 #include <vector>
 
-#include "app/session/json.h"
+#include "app/os/json_line.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/trace_commands.h"

@@ -6,6 +6,7 @@ raftarium_library(app_cli
     explore.cpp
     fuzz_command.cpp
     grade.cpp
+    seed_runner.cpp
     subcommands.cpp
     test_command.cpp)
 target_link_libraries(app_cli PUBLIC app_blackbox app_export PRIVATE app_desktop)

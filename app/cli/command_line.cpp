@@ -16,7 +16,6 @@
 
 #include "app/cli/command_line.h"
 #include "app/cli/usage.h"
-#include "app/os/worker_pool.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
@@ -1156,19 +1155,6 @@ raft::LocalizedText FlagLines(unsigned use, Language language) {
 }
 
 }  // namespace
-
-bool NthSeed(const FuzzCommandOptions& options, std::uint64_t n, std::uint64_t& seed) {
-    const std::uint64_t rest = options.first_seed % options.shards;
-    const std::uint64_t ahead = (options.shard + options.shards - rest) % options.shards;
-    const std::uint64_t room = options.last_seed - options.first_seed;
-    if (ahead > room || n > (room - ahead) / options.shards) return false;
-    seed = options.first_seed + ahead + n * options.shards;
-    return true;
-}
-
-bool IsOutOfTime(const FuzzCommandOptions& options, std::uint64_t n, double seconds) {
-    return n > 0 && options.time && seconds * raft::kSecond >= static_cast<double>(*options.time);
-}
 
 raft::Language LanguageFromArgs(int argc, const char* const* argv) {
     return ParseLanguage(TokenizeArgs(argc, argv).ValueOf("--lang"))

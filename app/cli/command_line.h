@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/blackbox/test_plan.h"
+#include "app/cli/seed_runner.h"
 #include "app/export/figure.h"
 #include "app/export/video.h"
 #include "app/os/result.h"
@@ -115,29 +116,15 @@ struct ExploreOptions {
 };
 
 // Options of `raftarium fuzz`. `raftarium test` uses them too, to choose its seeds.
-struct FuzzCommandOptions {
-    std::uint64_t first_seed = 1;
-    std::uint64_t last_seed = 10'000;
-    std::uint32_t jobs = 0;   // Number of worker processes; 0: one per core.
-    std::uint64_t shard = 0;  // Run only the seeds with seed % `shards` == `shard`.
-    std::uint64_t shards = 1;
-    std::optional<raft::sim::Micros> time{};  // Wall-clock limit. Default: run all seeds.
-    std::optional<std::uint32_t> servers{};   // Default: chosen at random for each seed.
-    std::uint32_t failures_max = 1;           // Stop after this many failures; 0: no limit.
+struct FuzzCommandOptions : SeedOptions {
+    std::optional<std::uint32_t> servers{};  // Default: chosen at random for each seed.
+    std::uint32_t failures_max = 1;          // Stop after this many failures; 0: no limit.
     raft::BugSet bugs{};
     std::uint8_t like = 0;  // Index into `Profiles()`.
     bool json = false;
     raft::Language language = raft::Language::kEnglish;
     std::string out{};  // Directory for the scripts of failures. Empty: print them.
 };
-
-// Sets `seed` to the `n`-th seed (from 0) of this shard's share of the seed range. Returns false if
-// the shard has no more than `n` seeds.
-[[nodiscard]] bool NthSeed(const FuzzCommandOptions& options, std::uint64_t n, std::uint64_t& seed);
-
-// Whether --time forbids starting the n-th run, `seconds` after the start. The first run (n = 0) is
-// always made, so that a verdict never rests on zero runs.
-[[nodiscard]] bool IsOutOfTime(const FuzzCommandOptions& options, std::uint64_t n, double seconds);
 
 // Options of `raftarium experiment WORD...`.
 struct ExperimentOptions {
@@ -149,6 +136,7 @@ struct ExperimentOptions {
     raft::Language language = raft::Language::kEnglish;
     std::uint32_t shard = 1;  // From 1 to `shards`.
     std::uint32_t shards = 1;
+    std::uint32_t jobs = 0;  // Number of threads; 0: one per core.
 };
 
 // Options of `raftarium test PROGRAM...`, the black-box tester.

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
 #include "app/export/figure_files.h"
 #include "app/os/files.h"
@@ -66,7 +67,7 @@ int RunExperiment(const ExperimentOptions& options) {
     }
     raft::sim::ExperimentRunner study(raft::sim::ParseValidPlan(options.line), nullptr,
                                       {options.shard, options.shards});
-    study.Finish();
+    study.Finish([&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); });
     const std::string text = options.csv ? CsvOf(study) : StudyTable(study, options.language);
     // Only the first shard prints the header, so that the outputs can be concatenated.
     Print(options.shard == 1 ? text : text.substr(text.find('\n') + 1));

@@ -36,32 +36,23 @@ namespace {
 namespace logs = raft::logs;
 using logs::kNobody;
 
-volatile std::sig_atomic_t has_read_enough = 0;
-
 // Ctrl+C stops reading an endless pipe such as `journalctl -f`; the input so far is analyzed.
 Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
     using std::chrono::steady_clock;
     LogFiles files(options.files);
-    const auto before = std::signal(SIGINT, [](int) {
-        has_read_enough = 1;
-        std::signal(SIGINT, SIG_DFL);
-    });
-    const bool watched = isatty(STDERR_FILENO) != 0;
-    auto patience = steady_clock::now() + std::chrono::seconds(10);
-    auto shown = steady_clock::now();
-    while (files.ReadOn() && has_read_enough == 0) {
-        if (steady_clock::now() > patience) {
-            patience = steady_clock::time_point::max();
-            if (watched) PrintError("\n");
+    const TerminationSignals ctrl_c(nullptr, {SIGINT});
+    ProgressLine progress;
+    auto hint_at = steady_clock::now() + std::chrono::seconds(10);
+    while (files.ReadOn() && !ctrl_c.received()) {
+        if (steady_clock::now() > hint_at) {
+            hint_at = steady_clock::time_point::max();
+            progress.Clear();
             ReportError(_("still reading; Ctrl+C explains what has come so far"), options.language);
         }
-        if (!watched || steady_clock::now() - shown < std::chrono::milliseconds(300)) continue;
-        shown = steady_clock::now();
-        PrintError("\r\x1b[K" + files.Progress().In(options.language));
+        progress.Update([&] { return files.Progress().In(options.language); });
     }
-    if (watched) PrintError("\r\x1b[K");
-    std::signal(SIGINT, before);
-    if (has_read_enough != 0)
+    progress.Clear();
+    if (ctrl_c.received())
         ReportError(_("interrupted: this is about what was read so far"), options.language);
     return files.Finish();
 }

@@ -1,14 +1,12 @@
 // `raftarium explore`: runs the model checker on all cores and reports the result.
-#include <unistd.h>
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <ctime>
 #include <string>
-#include <thread>
 #include <utility>
 #include <vector>
 
+#include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
@@ -65,39 +63,22 @@ Result<ExploreStart> StartFromNewCluster(const ExploreOptions& options) {
                         raft::sim::HeaderComments("title", _("What the search found"))};
 }
 
-void ParallelFor(std::size_t jobs, std::size_t count,
-                 const std::function<void(std::size_t)>& task) {
-    std::atomic<std::size_t> next = 0;
-    const auto work = [&] {
-        for (std::size_t i = next++; i < count; i = next++) task(i);
-    };
-    std::vector<std::thread> helpers;
-    while (helpers.size() + 1 < std::min(jobs, count)) helpers.emplace_back(work);
-    work();
-    for (std::thread& helper : helpers) helper.join();
-}
-
 // Returns false if a signal interrupted the search.
 bool SearchToEnd(ModelCheckJob& check_job, const ExploreOptions& options) {
     using std::chrono::steady_clock;
-    const TerminationSignals signals([] {});
-    const std::size_t jobs = options.jobs != 0 ? options.jobs : std::thread::hardware_concurrency();
-    const bool shows_progress = isatty(STDERR_FILENO) == 1 && !options.json;
+    const TerminationSignals signals;
+    ProgressLine progress(!options.json);
     const auto began = steady_clock::now();
-    auto shown = began;
-    raft::sim::ForEachTask for_each;
-    if (jobs > 1)
-        for_each = [&](std::size_t count, const auto& task) { ParallelFor(jobs, count, task); };
+    raft::ForEachTask for_each;
+    if (options.jobs != 1)
+        for_each = [&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); };
     while (check_job.Work(kBlocksAtOnce, for_each) == ModelCheckJob::Answer::kSearching) {
         const auto now = steady_clock::now();
         if (signals.received() ||
             (options.time && now - began >= std::chrono::microseconds(*options.time)))
             check_job.Cancel();
-        if (!shows_progress || now - shown < std::chrono::milliseconds(200)) continue;
-        shown = now;
-        PrintError("\r\033[K" + check_job.Headline().In(options.language));
+        progress.Update([&] { return check_job.Headline().In(options.language); });
     }
-    if (shown != began) PrintError("\r\033[K");
     return !signals.received();
 }
 

@@ -1,24 +1,21 @@
 // `raftarium fuzz`: runs the simulation fuzzer on all cores and reports its failures.
 
-#include <unistd.h>
 #include <algorithm>
 #include <array>
-#include <chrono>
-#include <csignal>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
 #include <filesystem>
+#include <mutex>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "app/cli/command_line.h"
+#include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
+#include "app/os/json_line.h"
 #include "app/os/terminal.h"
-#include "app/os/worker_pool.h"
-#include "app/session/json.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
@@ -28,20 +25,6 @@
 namespace app {
 
 namespace {
-
-using WallClock = std::chrono::steady_clock;
-
-volatile std::sig_atomic_t interrupted = 0;
-
-void OnInterrupt(int /*signal*/) {
-    interrupted = 1;
-}
-
-double SecondsSince(WallClock::time_point begin) {
-    return std::chrono::duration<double>(WallClock::now() - begin).count();
-}
-
-// ---- Failures ----
 
 std::vector<std::string> InjectedBugNames(const FuzzCommandOptions& options) {
     std::vector<std::string> names;
@@ -90,94 +73,60 @@ std::string FileNameOf(const FuzzCommandOptions& options, std::uint64_t seed) {
     return name + "seed-" + std::to_string(seed) + ".raft";
 }
 
-// ---- Worker process ----
-
-// Runs this worker's seeds. Sends each failure as JSON, and about every 0.1 s a line "P RUNS
-// EVENTS" with the counts since the last one.
-void RunSeeds(const FuzzCommandOptions& options, std::uint32_t jobs, WallClock::time_point begin,
-              std::uint32_t number, const WorkerChannel& reporter) {
-    raft::sim::FuzzOptions fuzz_options;
-    fuzz_options.servers = options.servers;
-    fuzz_options.bugs = options.bugs;
-    fuzz_options.like = options.like;
-    fuzz_options.record_script = false;
-    std::uint64_t runs = 0;
-    std::uint64_t events = 0;
-    WallClock::time_point told = WallClock::now();
-    const auto tell = [&] {
-        reporter.Say("P " + std::to_string(runs) + " " + std::to_string(events));
-        runs = events = 0;
-        told = WallClock::now();
-    };
-    std::uint64_t seed = 0;
-    for (std::uint64_t n = number; NthSeed(options, n, seed); n += jobs) {
-        if (IsOutOfTime(options, n, SecondsSince(begin))) break;
-        reporter.Begin(seed);
-        const auto result = raft::sim::RunFuzzer(seed, fuzz_options);
-        runs += 1;
-        events += result.events;
-        if (result.failure.has_value()) {
-            tell();
-            reporter.Say(Line(FailureJson(options, seed, result)));
-        }
-        if (SecondsSince(told) > 0.1) tell();
-    }
-    tell();
-}
-
-// ---- Parent process ----
-
-class FuzzReport {
+// Runs the seeds and prints the failures and a summary.
+class FuzzCampaign {
   public:
-    FuzzReport(const FuzzCommandOptions& options, WallClock::time_point begin)
-        : options_(options),
-          begin_(begin),
-          shows_progress_(isatty(STDERR_FILENO) == 1 && !options.json) {}
+    explicit FuzzCampaign(const FuzzCommandOptions& options) : options_(options) {}
 
-    void Take(const std::string& line) {
-        if (Enough()) return;
-        unsigned long long runs = 0;
-        unsigned long long events = 0;
-        if (std::sscanf(line.c_str(), "P %llu %llu", &runs, &events) == 2) {
-            runs_ += runs;
-            events_ += events;
-            return;
-        }
-        Found(Json::parse(line));
+    // Returns the exit status.
+    int Run() {
+        runner_.Run([this] { Work(); });
+        progress_.Clear();
+        Summary();
+        if (!problem_.empty()) return ReportError(problem_, options_.language);
+        if (failures_ > 0) return 1;
+        // An interrupt is the usual end of a long run, but zero runs have shown nothing.
+        return runs_ == 0 ? kExitInterrupted : 0;
     }
 
-    // Records that a worker crashed at `seed`, such as by a failed assertion in the simulator.
-    void RecordWorkerCrash(std::uint64_t seed) {
-        Found({{"kind", "failure"},
-               {"seed", seed},
-               {"promise", "safety"},
-               {"name", "Crash"},
-               {"detail", "the program itself stopped in this run"}});
+  private:
+    // Runs on each worker thread.
+    void Work() {
+        const raft::sim::FuzzOptions fuzz_options{.servers = options_.servers,
+                                                  .bugs = options_.bugs,
+                                                  .like = options_.like,
+                                                  .record_script = false};
+        while (const auto seed = runner_.Next()) {
+            const auto result = raft::sim::RunFuzzer(*seed, fuzz_options);
+            // Count first: shrinking is slow, and only the failures that are reported need it.
+            if (Count(result) && result.failure) Found(FailureJson(options_, *seed, result));
+        }
+    }
+
+    // Adds a run to the totals. Returns false instead if enough failures have been found.
+    bool Count(const raft::sim::FuzzResult& result) {
+        const std::scoped_lock lock(mutex_);
+        if (Enough()) return false;
+        runs_ += 1;
+        events_ += result.events;
+        failures_ += result.failure ? 1 : 0;
+        if (Enough()) runner_.Stop();
+        progress_.Update([&] {
+            const double rate = static_cast<double>(runs_) / runner_.seconds();
+            return translator_.Say(_("{runs} runs, {rate} a second, {found} found"),
+                                   {{"runs", render::GroupDigits(runs_)},
+                                    {"rate", render::GroupDigits(static_cast<std::uint64_t>(rate))},
+                                    {"found", render::GroupDigits(failures_)}});
+        });
+        return true;
     }
 
     [[nodiscard]] bool Enough() const {
         return options_.failures_max != 0 && failures_ >= options_.failures_max;
     }
-    [[nodiscard]] std::uint64_t runs() const { return runs_; }
-    [[nodiscard]] std::uint64_t failures() const { return failures_; }
-    [[nodiscard]] const raft::LocalizedText& problem() const { return problem_; }
-
-    void ShowProgress() const {
-        if (!shows_progress_) return;
-        const auto rate =
-            static_cast<std::uint64_t>(static_cast<double>(runs_) / (SecondsSince(begin_) + 1e-9));
-        const std::string text = translator_.Say(_("{runs} runs, {rate} a second, {found} found"),
-                                                 {{"runs", render::GroupDigits(runs_)},
-                                                  {"rate", render::GroupDigits(rate)},
-                                                  {"found", render::GroupDigits(failures_)}});
-        std::fprintf(stderr, "\r\x1b[K%s", text.c_str());
-    }
-    void HideProgress() const {
-        if (shows_progress_) std::fputs("\r\x1b[K", stderr);
-    }
 
     void Summary() const {
-        const double seconds = SecondsSince(begin_);
+        const double seconds = runner_.seconds();
         if (options_.json) {
             const std::string shard =
                 std::to_string(options_.shard) + "/" + std::to_string(options_.shards);
@@ -187,7 +136,7 @@ class FuzzReport {
                                {"events", events_},
                                {"failures", failures_},
                                {"seconds", seconds},
-                               {"interrupted", interrupted != 0}}) +
+                               {"interrupted", runner_.interrupted()}}) +
                          "\n");
         }
         const std::string found =
@@ -203,14 +152,13 @@ class FuzzReport {
                              {"length", length.data()},
                              {"found", found}});
         const std::string before =
-            interrupted != 0 ? translator_.Say(_("Interrupted: ")) : std::string();
+            runner_.interrupted() ? translator_.Say(_("Interrupted: ")) : std::string();
         Print(before + text + "\n");
     }
 
-  private:
     void Found(const Json& failure) {
-        failures_ += 1;
-        HideProgress();
+        const std::scoped_lock lock(mutex_);
+        progress_.Clear();
         const std::uint64_t seed = failure.at("seed");
         const std::string script = failure.value("script", "");
         if (options_.json) Print(Line(failure) + "\n");
@@ -223,18 +171,17 @@ class FuzzReport {
             if (!written.ok()) problem_ = written.error();
         }
         if (!options_.json) Print(shown + "\n");
-        if (!options_.json && script.empty()) {
-            Print("seed " + std::to_string(seed) + ": " + failure.at("detail").get<std::string>() +
-                  "\n");
-        }
         // Show the failure now. A write error is reported at exit.
         (void)FlushStdout();
     }
 
     const FuzzCommandOptions& options_;
     render::Translator translator_{options_.language};
-    WallClock::time_point begin_;
-    bool shows_progress_;
+    TerminationSignals signals_{};
+    SeedRunner runner_{options_, signals_};
+
+    std::mutex mutex_{};  // Guards the members below, and the terminal.
+    ProgressLine progress_{!options_.json};
     std::uint64_t runs_ = 0;
     std::uint64_t events_ = 0;
     std::uint64_t failures_ = 0;
@@ -244,7 +191,6 @@ class FuzzReport {
 }  // namespace
 
 int RunFuzzCommand(const FuzzCommandOptions& options) {
-    const WallClock::time_point begin = WallClock::now();
     if (!options.out.empty()) {
         std::error_code problem;
         std::filesystem::create_directories(options.out, problem);
@@ -253,32 +199,7 @@ int RunFuzzCommand(const FuzzCommandOptions& options) {
                 raft::FormatText(_("cannot make the folder {out}"), {{"out", options.out}}),
                 options.language);
     }
-    std::signal(SIGINT, OnInterrupt);
-    std::signal(SIGTERM, OnInterrupt);
-
-    const std::uint32_t cores = std::max(1U, std::thread::hardware_concurrency());
-    const std::uint32_t jobs = options.jobs == 0 ? cores : options.jobs;
-    FuzzReport report(options, begin);
-    WorkerPool workers;
-    const auto work = [&](std::uint32_t number, const WorkerChannel& reporter) {
-        RunSeeds(options, jobs, begin, number, reporter);
-    };
-    if (!workers.Start(jobs, work)) {
-        return ReportError(raft::FormatText(_("cannot start {jobs} processes; try fewer --jobs"),
-                                            {{"jobs", jobs}}),
-                           options.language);
-    }
-    while (workers.Listen([&](const std::string& line) { report.Take(line); })) {
-        report.ShowProgress();
-        if (interrupted != 0 || report.Enough()) workers.Stop();
-    }
-    for (const std::uint64_t seed : workers.CrashedSeeds()) report.RecordWorkerCrash(seed);
-    report.HideProgress();
-    report.Summary();
-    if (!report.problem().empty()) return ReportError(report.problem(), options.language);
-    if (report.failures() > 0) return 1;
-    // An interrupt is the usual end of a long run, but zero runs have shown nothing.
-    return report.runs() == 0 ? kExitInterrupted : 0;
+    return FuzzCampaign(options).Run();
 }
 
 }  // namespace app

@@ -1,21 +1,16 @@
 // An MP4 and WebM encoder that pipes raw frames to an ffmpeg subprocess.
 
-#include <fcntl.h>
-#include <spawn.h>
-#include <sys/wait.h>
-#include <unistd.h>
 #include <array>
 #include <cerrno>
-#include <csignal>
 #include <cstdio>
-#include <cstring>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "app/export/video_encoder.h"
-#include "app/os/files.h"
+#include "app/os/subprocess.h"
 
 namespace app {
 
@@ -74,108 +69,55 @@ std::vector<std::string> ArgumentsFor(PixelSize size, std::uint32_t fps, VideoFo
 
 class FfmpegProcess {
   public:
-    FfmpegProcess() = default;
-    ~FfmpegProcess() {
-        if (program_ > 0) kill(program_, SIGKILL);
-        (void)Wait();
-        std::signal(SIGPIPE, before_);
+    [[nodiscard]] Result<Done> Begin(const std::vector<std::string>& words) {
+        std::error_code error(errno, std::generic_category());
+        if (output_.ok()) {
+            // Ctrl+C must reach only this process, which then kills ffmpeg.
+            error = ffmpeg_
+                        .emplace(Subprocess::Options{.arguments = words,
+                                                     .input = Subprocess::kPipe,
+                                                     .output = output_.number(),
+                                                     .errors = Subprocess::kPipe,
+                                                     .own_group = true})
+                        .start_error();
+            if (!error) return Done{};
+            if (error == std::errc::no_such_file_or_directory) {
+                return Error{
+                    _("MP4 and WebM need the program ffmpeg, which is not installed here; .gif and "
+                      ".webp work without it")};
+            }
+        }
+        return Error{raft::FormatText(_("cannot start the program ffmpeg: {why}"),
+                                      {{"why", error.message()}})};
     }
-    FfmpegProcess(const FfmpegProcess&) = delete;
-    FfmpegProcess& operator=(const FfmpegProcess&) = delete;
 
-    [[nodiscard]] Result<Done> Begin(const std::vector<std::string>& words);
-    [[nodiscard]] Result<Done> Add(const Image& image, std::size_t frames);
-    [[nodiscard]] Result<std::string> Finish();
+    [[nodiscard]] Result<Done> Add(const Image& image, std::size_t frames) {
+        for (std::size_t i = 0; i < frames; ++i) {
+            ffmpeg_->Send(
+                {reinterpret_cast<const char*>(image.pixels.data()), image.pixels.size()});
+            while (ffmpeg_->sending() && !ffmpeg_->exit()) ffmpeg_->Poll();
+            if (ffmpeg_->exit()) return Failed();
+        }
+        return Done{};
+    }
+
+    [[nodiscard]] Result<std::string> Finish() {
+        ffmpeg_->CloseInput();
+        if (!ffmpeg_->Wait().ok()) return Failed();
+        return output_.Read();
+    }
 
   private:
-    // Waits for ffmpeg and returns whether it succeeded.
-    bool Wait() {
-        int status = 0;
-        if (program_ <= 0) return false;
-        while (waitpid(program_, &status, 0) < 0 && errno == EINTR) continue;
-        program_ = 0;
-        return WIFEXITED(status) && WEXITSTATUS(status) == 0;
+    [[nodiscard]] Error Failed() {
+        const std::string why = LastLine(ffmpeg_->errors());
+        if (why.empty()) return Error{_("the program ffmpeg ended before the film did")};
+        return Error{raft::FormatText(_("the program ffmpeg could not make the film: {why}"),
+                                      {{"why", why}})};
     }
-    [[nodiscard]] Error Failed();
 
-    void (*before_)(int) = std::signal(SIGPIPE, SIG_IGN);  // ffmpeg may exit early.
-    pid_t program_ = 0;
-    UniqueFd pictures_{-1};
     AnonymousFile output_{};
-    AnonymousFile stderr_file_{};
+    std::optional<Subprocess> ffmpeg_{};
 };
-
-Result<Done> FfmpegProcess::Begin(const std::vector<std::string>& words) {
-    std::array<int, 2> pipe_ends{-1, -1};
-    if (!output_.ok() || !stderr_file_.ok() || pipe(pipe_ends.data()) != 0) {
-        return Error{raft::FormatText(_("cannot start the program ffmpeg: {why}"),
-                                      {{"why", std::strerror(errno)}})};
-    }
-    for (const int end : pipe_ends) fcntl(end, F_SETFD, FD_CLOEXEC);
-    const UniqueFd its_end(pipe_ends[0]);
-    pictures_ = UniqueFd(pipe_ends[1]);
-
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_adddup2(&files, its_end.number(), STDIN_FILENO);
-    posix_spawn_file_actions_adddup2(&files, output_.number(), STDOUT_FILENO);
-    posix_spawn_file_actions_adddup2(&files, stderr_file_.number(), STDERR_FILENO);
-    // Give ffmpeg default signal handling and its own process group, so that Ctrl+C reaches only
-    // this process, which then kills it.
-    posix_spawnattr_t rules;
-    posix_spawnattr_init(&rules);
-    sigset_t none;
-    sigset_t pipe_signal;
-    sigemptyset(&none);
-    sigemptyset(&pipe_signal);
-    sigaddset(&pipe_signal, SIGPIPE);
-    posix_spawnattr_setsigmask(&rules, &none);
-    posix_spawnattr_setsigdefault(&rules, &pipe_signal);
-    posix_spawnattr_setpgroup(&rules, 0);
-    posix_spawnattr_setflags(
-        &rules,
-        static_cast<short>(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP));
-    std::vector<char*> arguments;
-    for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
-    arguments.push_back(nullptr);
-    const int problem =
-        posix_spawnp(&program_, arguments[0], &files, &rules, arguments.data(), environ);
-    posix_spawnattr_destroy(&rules);
-    posix_spawn_file_actions_destroy(&files);
-    if (problem == 0) return Done{};
-    program_ = 0;
-    if (problem == ENOENT) {
-        return Error{
-            _("MP4 and WebM need the program ffmpeg, which is not installed here; .gif and "
-              ".webp work without it")};
-    }
-    return Error{raft::FormatText(_("cannot start the program ffmpeg: {why}"),
-                                  {{"why", std::strerror(problem)}})};
-}
-
-Error FfmpegProcess::Failed() {
-    (void)pictures_.Close();
-    (void)Wait();
-    const std::string why = LastLine(stderr_file_.Read());
-    if (why.empty()) return Error{_("the program ffmpeg ended before the film did")};
-    return Error{
-        raft::FormatText(_("the program ffmpeg could not make the film: {why}"), {{"why", why}})};
-}
-
-Result<Done> FfmpegProcess::Add(const Image& image, std::size_t frames) {
-    const std::string_view bytes(reinterpret_cast<const char*>(image.pixels.data()),
-                                 image.pixels.size());
-    for (std::size_t i = 0; i < frames; ++i) {
-        if (!WriteAll(pictures_.number(), bytes)) return Failed();
-    }
-    return Done{};
-}
-
-Result<std::string> FfmpegProcess::Finish() {
-    (void)pictures_.Close();
-    if (!Wait()) return Failed();
-    return output_.Read();
-}
 
 }  // namespace
 

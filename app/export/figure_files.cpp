@@ -2,8 +2,6 @@
 
 #include "app/export/figure_files.h"
 
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 #include <algorithm>
 #include <array>
@@ -15,6 +13,7 @@
 
 #include "app/export/cairo_canvas.h"
 #include "app/os/files.h"
+#include "app/os/subprocess.h"
 #include "app/session/session_file.h"
 
 namespace app {
@@ -86,15 +85,9 @@ bool CanShowFolders() {
 
 void ShowFolderOf(const std::string& file) {
     // The shell starts xdg-open in the background and exits at once, so waiting is brief.
-    std::vector<std::string> words{"sh", "-c", "xdg-open \"$1\" >/dev/null 2>&1 &", "sh",
-                                   std::filesystem::path(file).parent_path().string()};
-    std::vector<char*> arguments;
-    for (std::string& word : words) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
-    pid_t shell = 0;
-    if (posix_spawnp(&shell, "sh", nullptr, nullptr, arguments.data(), environ) == 0) {
-        waitpid(shell, nullptr, 0);
-    }
+    Subprocess shell({.arguments = {"sh", "-c", "xdg-open \"$1\" &", "sh",
+                                    std::filesystem::path(file).parent_path().string()}});
+    if (!shell.start_error()) shell.Wait();
 }
 
 }  // namespace app

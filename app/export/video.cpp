@@ -2,11 +2,9 @@
 
 #include "app/export/video.h"
 
-#include <unistd.h>
 #include <algorithm>
 #include <atomic>
 #include <chrono>
-#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <future>
@@ -279,41 +277,6 @@ double FrameSequence::share() const {
     return static_cast<double>(done) / static_cast<double>(all);
 }
 
-// ---- Progress on the terminal ----
-
-// A progress line on standard error that is erased at the end.
-class ProgressLine {
-  public:
-    explicit ProgressLine(raft::Language language) : translator_(language) {}
-    ~ProgressLine() {
-        if (shown_) std::fputs(kClear, stderr);
-    }
-    ProgressLine(const ProgressLine&) = delete;
-    ProgressLine& operator=(const ProgressLine&) = delete;
-
-    void Show(double share) {
-        const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - begun_;
-        if (!terminal_ || passed.count() < next_ || share <= 0) return;
-        next_ = passed.count() + 0.2;
-        shown_ = true;
-        const double left = passed.count() * (1 - share) / share;
-        const std::string line =
-            translator_.Say(raft::FormatText(_("recording: {percent} %, {seconds} s left"),
-                                             {{"percent", static_cast<std::size_t>(share * 100)},
-                                              {"seconds", static_cast<std::size_t>(left) + 1}}));
-        std::fputs((kClear + line).c_str(), stderr);
-    }
-
-  private:
-    static constexpr const char* kClear = "\r\033[K";
-
-    render::Translator translator_;
-    bool terminal_ = isatty(STDERR_FILENO) == 1;
-    std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
-    double next_ = 0.5;  // Seconds until the next update; short jobs show nothing.
-    bool shown_ = false;
-};
-
 // ---- Recording ----
 
 // Builds the colour histogram in a first pass at two frames per second.
@@ -342,7 +305,8 @@ Result<VideoEncoder> MakeEncoder(const VideoOptions& video, PixelSize size,
 Result<Image> Encode(FrameSequence& roll, const OffscreenRenderer& screen,
                      const VideoEncoder& encoder, const TerminationSignals& signals,
                      raft::Language language) {
-    ProgressLine progress(language);
+    ProgressLine progress;
+    const auto begin = std::chrono::steady_clock::now();
     Image image;
     std::future<Result<Done>> added;
     while (!signals.received() && roll.Next()) {
@@ -355,7 +319,16 @@ Result<Image> Encode(FrameSequence& roll, const OffscreenRenderer& screen,
         added = std::async(std::launch::async, [&encoder, &image, frames = roll.frames()] {
             return encoder.add(image, frames);
         });
-        progress.Show(roll.share());
+        const double done = roll.share();
+        if (done <= 0) continue;
+        progress.Update([&] {
+            const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - begin;
+            const double left = passed.count() * (1 - done) / done;
+            return raft::FormatText(_("recording: {percent} %, {seconds} s left"),
+                                    {{"percent", static_cast<std::size_t>(done * 100)},
+                                     {"seconds", static_cast<std::size_t>(left) + 1}})
+                .In(language);
+        });
     }
     if (added.valid()) {
         const auto result = added.get();

@@ -2,14 +2,12 @@
 
 #include "app/export/window_recorder.h"
 
-#include <fcntl.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 #include <algorithm>
 #include <vector>
 
 #include "app/os/files.h"
+#include "app/os/subprocess.h"
 #include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "render/views/views.h"
@@ -47,7 +45,7 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
                      : ReplayScriptText(session.history(), session.history().cursor(), title,
                                         session.runner()));
     if (!written.ok()) return session.Notify({written.error(), Tone::kBad});
-    std::vector<std::string> words{"raftarium",
+    std::vector<std::string> words{"/proc/self/exe",
                                    "render",
                                    script,
                                    "--out=" + path_,
@@ -64,18 +62,11 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
              "--stage=" + std::string(render::RowOf(looks.stage).id)});
     }
     from_.reset();
-    std::vector<char*> arguments;
-    for (std::string& word : words) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
     // Its standard output is meant for command-line users.
-    posix_spawn_file_actions_t quiet;
-    posix_spawn_file_actions_init(&quiet);
-    posix_spawn_file_actions_addopen(&quiet, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-    const int problem =
-        posix_spawn(&program_, "/proc/self/exe", &quiet, nullptr, arguments.data(), environ);
-    posix_spawn_file_actions_destroy(&quiet);
-    if (problem != 0) {
-        program_ = 0;
+    renderer_ = std::make_shared<Subprocess>(
+        Subprocess::Options{.arguments = words, .errors = STDERR_FILENO});
+    if (renderer_->start_error()) {
+        renderer_.reset();
         return session.Notify({_("the film could not be made"), Tone::kBad});
     }
     session.Notify({raft::FormatText(_("writing {path} …"), {{"path", raft::LocalizedText(path_)}}),
@@ -83,10 +74,12 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
 }
 
 void WindowRecorder::Follow(Session& session) {
-    int status = 0;
-    if (!writes() || waitpid(program_, &status, WNOHANG) != program_) return;
-    program_ = 0;
-    if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
+    if (!writes()) return;
+    renderer_->Poll(/*wait=*/false);
+    const auto exit = renderer_->exit();
+    if (!exit) return;
+    renderer_.reset();
+    if (!exit->ok()) {
         return session.Notify({_("the film could not be made"), render::Tone::kBad});
     }
     session.Notify({raft::FormatText(_("saved as {path}; the script beside it makes it again"),

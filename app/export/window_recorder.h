@@ -2,7 +2,7 @@
 // renders it in simulated time. In the web build, the browser records the canvas.
 #pragma once
 
-#include <sys/types.h>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -12,6 +12,7 @@
 namespace app {
 
 class Session;
+class Subprocess;
 
 class WindowRecorder {
   public:
@@ -20,7 +21,7 @@ class WindowRecorder {
     // Call once per frame. When the child process exits, reports its result as the notice.
     void Follow(Session& session);
     // Whether a child process is writing a video.
-    [[nodiscard]] bool writes() const { return program_ > 0; }
+    [[nodiscard]] bool writes() const { return renderer_ != nullptr; }
 
   private:
     // The start time; nullopt: not recording.
@@ -28,7 +29,9 @@ class WindowRecorder {
     [[maybe_unused]] std::size_t page_ = 0;        // The first lesson page; 0: not a lesson.
     [[maybe_unused]] std::size_t session_id_ = 0;  // Like `page_`, unused in the web build.
     std::string path_{};
-    pid_t program_ = 0;  // The child process, which may outlive the window; 0: none.
+    // The child process, which may outlive the window. Shared, so that the type can stay incomplete
+    // in the web build.
+    std::shared_ptr<Subprocess> renderer_{};
 };
 
 }  // namespace app

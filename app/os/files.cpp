@@ -11,7 +11,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <chrono>
 #include <csignal>
 #include <cstdio>
 #include <cstring>
@@ -19,18 +18,7 @@
 #include <system_error>
 #include <utility>
 
-#include "app/os/terminal.h"
-
 namespace app {
-
-bool WriteAll(int file, std::string_view bytes) {
-    while (!bytes.empty()) {
-        const ssize_t count = write(file, bytes.data(), bytes.size());
-        if (count < 0 && errno != EINTR) return false;
-        if (count > 0) bytes.remove_prefix(static_cast<std::size_t>(count));
-    }
-    return true;
-}
 
 // ---- Whole files ----
 
@@ -57,6 +45,16 @@ bool ReadToEnd(int file, std::string& text) {
         waited = count == 0;
         pollfd more{file, POLLIN, 0};
         (void)poll(&more, 1, waited ? kMomentMs : -1);
+    }
+    return true;
+}
+
+// Retries after partial writes and EINTR. On failure returns false with errno set.
+bool WriteAll(int file, std::string_view bytes) {
+    while (!bytes.empty()) {
+        const ssize_t count = write(file, bytes.data(), bytes.size());
+        if (count < 0 && errno != EINTR) return false;
+        if (count > 0) bytes.remove_prefix(static_cast<std::size_t>(count));
     }
     return true;
 }
@@ -245,7 +243,7 @@ FileWatcher::FileVersion FileWatcher::FileVersionOf(const std::string& path) {
             .nanoseconds = changed.tv_nsec};
 }
 
-bool FileWatcher::Changed(const std::string& path, raft::sim::Micros real) {
+bool FileWatcher::Changed(const std::string& path, raft::Micros real) {
     if (path != path_) {
         path_ = path;
         known_ = last_ = FileVersionOf(path);
@@ -275,44 +273,6 @@ LockedFile::LockedFile(const std::string& path) : path_(path) {
         first_ = number == 1;
         return;
     }
-}
-
-// ---- Saving in the background ----
-
-bool BackgroundSave::Due(raft::sim::Micros real) {
-    since_ = std::min(since_ + real, kEvery);
-    if (since_ < kEvery) return false;
-    if (pending_.valid() &&
-        pending_.wait_for(std::chrono::seconds(0)) == std::future_status::timeout) {
-        return false;
-    }
-    Finish();
-    since_ = 0;
-    return true;
-}
-
-void BackgroundSave::Begin(Save save) {
-    save_ = std::move(save);
-    Repeat();
-}
-
-void BackgroundSave::Repeat() {
-    // Without a thread, the save runs inside `Finish`.
-#ifdef __EMSCRIPTEN__
-    constexpr auto kHow = std::launch::deferred;
-#else
-    constexpr auto kHow = std::launch::async | std::launch::deferred;
-#endif
-    pending_ = std::async(kHow, [this] { return save_(); });
-}
-
-void BackgroundSave::Finish() {
-    if (!pending_.valid()) return;
-    const Result<Done> result = pending_.get();
-    const raft::LocalizedText why_not = result.ok() ? raft::LocalizedText() : result.error();
-    if (why_not != last_error_ && !result.ok()) LogWarning(why_not.english());
-    last_error_ = why_not;
-    if (result.ok()) save_ = nullptr;
 }
 
 }  // namespace app

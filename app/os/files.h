@@ -1,22 +1,16 @@
-// File utilities: atomic writes, size-limited reads, change detection, locks and background saving.
+// File utilities: atomic writes, size-limited reads, change detection and locks.
 #pragma once
 
 #include <unistd.h>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
-#include <future>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "app/os/result.h"
-#include "raft/sim/cluster/time.h"
-
-#ifdef __APPLE__
-extern "C" char** environ;  // No macOS header declares it.
-#endif
+#include "raft/protocol/types.h"
 
 namespace app {
 
@@ -39,10 +33,6 @@ class UniqueFd {
   private:
     int fd_;
 };
-
-// Writes all of `bytes`, retrying after partial writes and EINTR. On failure returns false with
-// errno set.
-[[nodiscard]] bool WriteAll(int file, std::string_view bytes);
 
 // ---- Whole files ----
 
@@ -78,9 +68,9 @@ class FileWatcher {
     // Returns true once per change, after the file has been stable for `kEvery`. `real` is the
     // wall-clock time since the last call. A different `path` restarts the watch; "" watches
     // nothing.
-    bool Changed(const std::string& path, raft::sim::Micros real);
+    bool Changed(const std::string& path, raft::Micros real);
     // The polling interval.
-    static constexpr raft::sim::Micros kEvery = 120 * raft::sim::kMillisecond;
+    static constexpr raft::Micros kEvery = 120 * raft::kMillisecond;
 
   private:
     // Identifies one version of a file. Includes the inode, because editors often replace files.
@@ -95,7 +85,7 @@ class FileWatcher {
     [[nodiscard]] static FileVersion FileVersionOf(const std::string& path);
 
     std::string path_{};
-    raft::sim::Micros since_ = 0;
+    raft::Micros since_ = 0;
     FileVersion known_{};
     FileVersion last_{};
 };
@@ -118,38 +108,6 @@ class LockedFile {
     std::string path_{};
     bool first_ = true;
     UniqueFd lock_{-1};
-};
-
-// ---- Saving in the background ----
-
-// Runs one save at a time on another thread (in the web build, inside `Finish`). A failed save is
-// retained, so that the owner can retry it until it succeeds.
-class BackgroundSave {
-  public:
-    using Save = std::function<Result<Done>()>;
-    // The interval between the starts of two saves. It leaves the disk the rest of a second.
-    static constexpr raft::sim::Micros kEvery = 500 * raft::sim::kMillisecond;
-
-    // Returns true when the next save may start: `kEvery` has passed and none is in progress.
-    // `real` is the wall-clock time since the last call.
-    [[nodiscard]] bool Due(raft::sim::Micros real);
-    // Starts `save`. REQUIRES: `Due` returned true, or `Finish` was called.
-    void Begin(Save save);
-    // Retries the last save. REQUIRES: as for `Begin`, and that save failed.
-    void Repeat();
-    // Waits for the save in progress, if any.
-    void Finish();
-
-    // Whether the most recently started save is known to have succeeded.
-    [[nodiscard]] bool done() const { return !pending_.valid() && last_error_.empty(); }
-    // The error of the last finished save; empty if it succeeded.
-    [[nodiscard]] const raft::LocalizedText& why_not() const { return last_error_; }
-
-  private:
-    Save save_{};
-    raft::LocalizedText last_error_{};
-    raft::sim::Micros since_ = kEvery;
-    std::future<Result<Done>> pending_{};  // Declared last, so that it is joined first.
 };
 
 }  // namespace app

@@ -2,11 +2,12 @@
 
 #include "app/os/terminal.h"
 
-#include <pthread.h>
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
+#include <unistd.h>
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cstdio>
 #include <cstdlib>
 #include <memory>
@@ -18,6 +19,8 @@
 namespace app {
 
 namespace {
+
+constexpr const char* kEraseLine = "\r\x1b[K";
 
 // Escapes control characters as \uXXXX, so that untrusted text cannot drive the terminal.
 std::string WithoutControls(std::string_view text) {
@@ -103,6 +106,21 @@ void PrintError(std::string_view text) {
     Write(text, stderr);
 }
 
+ProgressLine::ProgressLine(bool enabled)
+    : enabled_(enabled && isatty(STDERR_FILENO) == 1),
+      next_update_(std::chrono::steady_clock::now() + std::chrono::milliseconds(500)) {}
+
+void ProgressLine::Update(const std::function<std::string()>& text) {
+    if (!enabled_ || std::chrono::steady_clock::now() < next_update_) return;
+    next_update_ = std::chrono::steady_clock::now() + std::chrono::milliseconds(200);
+    shown_ = true;
+    std::fputs((kEraseLine + WithoutControls(text())).c_str(), stderr);
+}
+
+void ProgressLine::Clear() {
+    if (std::exchange(shown_, false)) std::fputs(kEraseLine, stderr);
+}
+
 void InitLogging() {
     // NOLINTNEXTLINE(concurrency-mt-unsafe): read once, before anything else runs.
     const char* level = std::getenv("RAFTARIUM_LOG");
@@ -118,33 +136,56 @@ void LogWarning(std::string_view text) {
 
 // ---- Signals ----
 
-TerminationSignals::TerminationSignals(std::function<void()> wake) {
-    sigemptyset(&signals_);
-    for (const int number : {SIGTERM, SIGHUP, SIGINT}) sigaddset(&signals_, number);
-    pthread_sigmask(SIG_BLOCK, &signals_, &before_);
-    thread_ = std::thread([this, call = std::move(wake)] { Listen(call); });
+namespace {
+
+enum SignalState : int { kSignalAwaited, kSignalReceived, kSignalsClosed };
+
+// Lock-free, so that the signal handler may use them.
+std::atomic<int> signal_state = kSignalsClosed;
+std::atomic<std::int64_t> first_signal_ms = 0;
+
+// Leaves `kSignalAwaited`, and wakes the thread that waits for that.
+void SettleSignalState(SignalState state) {
+    int expected = kSignalAwaited;
+    signal_state.compare_exchange_strong(expected, state);
+    signal_state.notify_all();
+}
+
+void OnTerminationSignal(int signal) {
+    const std::int64_t now_ms =
+        std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
+    // timeout(1) signals a process and then its group. That counts as one signal.
+    std::int64_t first_ms = 0;
+    if (!first_signal_ms.compare_exchange_strong(first_ms, now_ms) && now_ms - first_ms > 100)
+        std::_Exit(128 + signal);
+    SettleSignalState(kSignalReceived);
+}
+
+}  // namespace
+
+TerminationSignals::TerminationSignals(std::function<void()> wake,
+                                       std::initializer_list<int> signals) {
+    signal_state = kSignalAwaited;
+    first_signal_ms = 0;
+    for (const int signal : signals) {
+        previous_handlers_[signal] = std::signal(signal, OnTerminationSignal);
+        if (previous_handlers_[signal] == SIG_IGN) std::signal(signal, SIG_IGN);
+    }
+    if (!wake) return;
+    waker_ = std::thread([this, call = std::move(wake)] {
+        signal_state.wait(kSignalAwaited);
+        if (received()) call();
+    });
 }
 
 TerminationSignals::~TerminationSignals() {
-    over_ = true;
-    // NOLINTNEXTLINE(bugprone-bad-signal-to-kill-thread): the thread takes it in sigwait.
-    pthread_kill(thread_.native_handle(), SIGTERM);
-    thread_.join();
-    pthread_sigmask(SIG_SETMASK, &before_, nullptr);
+    for (const auto& [signal, handler] : previous_handlers_) std::signal(signal, handler);
+    SettleSignalState(kSignalsClosed);
+    if (waker_.joinable()) waker_.join();
 }
 
-void TerminationSignals::Listen(const std::function<void()>& wake) {
-    for (;;) {
-        int number = 0;
-        sigwait(&signals_, &number);
-        if (over_) return;
-        // Respect signals that the parent set to be ignored, as nohup does.
-        struct sigaction action {};
-        sigaction(number, nullptr, &action);
-        if (action.sa_handler == SIG_IGN) continue;
-        if (received_.exchange(true)) std::_Exit(128 + number);
-        wake();
-    }
+bool TerminationSignals::received() const {
+    return signal_state == kSignalReceived;
 }
 
 }  // namespace app

@@ -1,9 +1,11 @@
-// Terminal I/O: standard output and error, diagnostic logging, and termination signals.
+// Terminal I/O: standard output and error, progress, diagnostic logging and termination signals.
 #pragma once
 
-#include <atomic>
+#include <chrono>
 #include <csignal>
 #include <functional>
+#include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -28,6 +30,26 @@ int ReportError(const raft::LocalizedText& message, raft::Language language);
 // The exit status after an interrupt, by shell convention (128 + SIGINT).
 constexpr int kExitInterrupted = 130;
 
+// A status line on standard error that is rewritten in place, and erased at the end. It appears
+// only on a terminal, and only for work that takes more than half a second. Not thread-safe.
+class ProgressLine {
+  public:
+    explicit ProgressLine(bool enabled = true);
+    ~ProgressLine() { Clear(); }
+    ProgressLine(const ProgressLine&) = delete;
+    ProgressLine& operator=(const ProgressLine&) = delete;
+
+    // Shows the result of `text`, which is called at most five times per second.
+    void Update(const std::function<std::string()>& text);
+    // Erases the line until the next update. Call it before printing anything else.
+    void Clear();
+
+  private:
+    bool enabled_;
+    bool shown_ = false;
+    std::chrono::steady_clock::time_point next_update_;
+};
+
 // ---- Diagnostic logging to standard error ----
 //
 // RAFTARIUM_LOG sets the level: debug, info, warn (the default), error or off.
@@ -40,27 +62,24 @@ void LogWarning(std::string_view text);
 
 // ---- Termination signals ----
 
-// Catches SIGINT, SIGTERM and SIGHUP while it exists. The first signal only sets a flag, so that
-// the program can save and exit. A second one exits immediately.
+// The interrupt flag. While this object exists, the first termination signal only sets the flag, so
+// that the program can finish in an orderly way. A later signal exits immediately. Signals that the
+// parent process set to be ignored, as nohup does, stay ignored. At most one object may exist.
 class TerminationSignals {
   public:
-    // `wake` is called on another thread when the first signal arrives. REQUIRES: no other thread
-    // is running yet. Threads started later inherit the blocked signal mask.
-    explicit TerminationSignals(std::function<void()> wake);
+    // If `wake` is not null, it is called on another thread when the first signal arrives.
+    explicit TerminationSignals(std::function<void()> wake = nullptr,
+                                std::initializer_list<int> signals = {SIGINT, SIGTERM, SIGHUP});
     ~TerminationSignals();
     TerminationSignals(const TerminationSignals&) = delete;
     TerminationSignals& operator=(const TerminationSignals&) = delete;
 
-    [[nodiscard]] bool received() const { return received_; }
+    // Thread-safe.
+    [[nodiscard]] bool received() const;
 
   private:
-    void Listen(const std::function<void()>& wake);
-
-    sigset_t signals_{};
-    sigset_t before_{};  // The previous signal mask.
-    std::atomic<bool> received_ = false;
-    std::atomic<bool> over_ = false;
-    std::thread thread_{};
+    std::map<int, void (*)(int)> previous_handlers_{};
+    std::thread waker_{};
 };
 
 }  // namespace app

@@ -1,6 +1,7 @@
 # The open document and the main loop, shared by the desktop and the web app.
 raftarium_library(app_session
     assets.cpp
+    background_save.cpp
     drive.cpp
     event_feed.cpp
     frame.cpp

@@ -501,10 +501,6 @@ Json BranchJson(const History& history, BranchId branch, Micros at) {
 
 }  // namespace
 
-std::string Line(const Json& json) {
-    return json.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
-
 std::string WithLegacyBugId(const std::string& line) {
     const auto words = raft::SplitWords(line);
     const std::size_t verb = line.starts_with("at ") ? 2 : 0;

@@ -4,9 +4,9 @@
 #pragma once
 
 #include <limits>
-#include <nlohmann/json.hpp>
 #include <string>
 
+#include "app/os/json_line.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/history/history.h"
@@ -16,11 +16,6 @@ class ModelCheckJob;
 }
 
 namespace app {
-
-using Json = nlohmann::ordered_json;
-
-// Serializes `json` as one line without a newline. Invalid UTF-8 is replaced, so this never fails.
-[[nodiscard]] std::string Line(const Json& json);
 
 // Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name.
 [[nodiscard]] std::string WithLegacyBugId(const std::string& line);

@@ -17,6 +17,7 @@
 
 #include "app/os/files.h"
 #include "app/os/result.h"
+#include "app/session/background_save.h"
 #include "app/session/link.h"
 #include "app/session/session.h"
 #include "raft/sim/history/history.h"

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/os/files.h"
+#include "app/session/background_save.h"
 #include "raft/sim/cluster/time.h"
 #include "render/views/ui_state.h"
 

@@ -50,4 +50,9 @@ expect 2 'set pigs' --set pigs=on
 expect 2 'write them there' here.raft --break count-old-terms
 expect 2 'stays as it is' here.raft -o here.raft
 echo 'explore S2 leads' | "$program" drive | grep -q '"timeout S2"' || fail "drive does not answer"
+
+# On a terminal, the progress line is rewritten in place: its control codes are not escaped.
+python3 -c 'import pty, sys; pty.spawn(sys.argv[1:])' \
+    "$program" explore --terms 7 --time 1s --jobs 1 </dev/null >terminal
+grep -qF $'\r\e[K' terminal || fail "no progress line: $(cat terminal)"
 [ "$failures" = 0 ]

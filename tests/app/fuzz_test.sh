@@ -52,6 +52,10 @@ expect 2 --shard 20000/30000
 expect 0 --time 1us --jobs 2
 grep -q '^[1-9]' "$folder/out" || fail "no run was made: $(cat "$folder/out")"
 
+# A crash of the program names its seed.
+(ulimit -c 0 && timeout --foreground -s ABRT 1 "$program" fuzz --time 20s --jobs 1) 2>"$folder/err"
+grep -q 'crashed while running seed [1-9]' "$folder/err" || fail "a crash: $(cat "$folder/err")"
+
 # The former names of two subcommands remain as aliases.
 "$program" check --seeds 1 | grep -q '^1 run' || fail "check is not an alias of fuzz"
 [ "$("$program" storm --help)" = "$("$program" test --help)" ] || fail "storm is not an alias of test"

@@ -42,6 +42,17 @@ answering 'no state machine held' \
     "{$follower,\"keep\":{\"log\":[],\"snapshot\":{\"lastIncludedIndex\":999999999,\"lastIncludedTerm\":1,\"data\":\"\"}}}"
 answering 'both elected in term 1' '{"role":"leader","term":1}'
 answering 'No winner' '{"role":"candidate","term":1}'
+ends 1 "| by name" -- sh -c 'echo by name >/dev/stderr'
+ends 1 "by signal 11" -- sh -c 'kill -SEGV $$'
 [ -z "${RAFTARIUM_FULL:-}" ] || ends 1 "and flush it" sleep 100
+
+# Ctrl+C does not wait for a server that hangs, and kills the server's children too.
+timeout --preserve-status -k 5 -s INT 1 \
+    "$program" test --jobs 2 -- sh -c 'sleep 100 & echo $! >>pids; wait' >said 2>&1
+[ $? = 130 ] && grep -q interrupted said || fail "Ctrl+C: $(cat said)"
+sleep 0.2
+while read -r pid; do
+    ! grep -qs '^State:.S' "/proc/$pid/status" || fail "process $pid is left"
+done <pids
 
 exit $((failures > 0))

@@ -48,6 +48,7 @@ constexpr Ban kBans[] = {
     {"app/session/",  "\"app/cli/", "only the desktop program has a command line"},
     {"app/export/",   "\"app/cli/", "only the desktop program has a command line"},
     {"app/blackbox/", "\"app/cli/", "only the desktop program has a command line"},
+    {"app/blackbox/", "\"app/session/", "the tester does not depend on the window's document"},
     {"app/web/",      "\"app/cli/", "only the desktop program has a command line"},
     {"render/widgets/", "\"raft/protocol/", "widgets use only raft/base"},
     {"render/widgets/", "\"raft/sim/",      "widgets use only raft/base"},

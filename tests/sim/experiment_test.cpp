@@ -23,6 +23,18 @@ double Median(const std::string& line) {
 
 }  // namespace
 
+TEST_CASE("experiment: the results do not depend on the order in which trials run") {
+    const ExperimentPlan plan = ParseValidPlan("failover runs 130");
+    ExperimentRunner forward(plan);
+    forward.Finish();
+    ExperimentRunner backward(plan);
+    backward.Finish([](std::size_t count, const auto& task) {
+        while (count > 0) task(--count);
+    });
+
+    CHECK(CsvOf(backward) == CsvOf(forward));
+}
+
 TEST_CASE("experiment: with a fixed latency, results match values computed by hand") {
     const std::string fixed = " latency 10ms fsync 3ms runs 3";
     CHECK(Median("commit-latency" + fixed) == 43'000);

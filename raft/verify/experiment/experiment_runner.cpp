@@ -13,6 +13,10 @@ namespace raft::sim {
 
 namespace {
 
+// A series stops if this many first trials all timed out: such trials cost the most, and more would
+// add nothing.
+constexpr std::size_t kHopelessTrials = 100;
+
 // Returns election timeouts from 1/4 to 16 times the configured range, skipping unusable ones.
 ExperimentParam TimeoutsToTry(const ExperimentConfig& setting) {
     const NodeOptions node = TrialSetupOf(setting).options.node;
@@ -98,8 +102,13 @@ ExperimentRunner::ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* 
             const auto same = std::ranges::find(before->series_, one.setting, &Series::setting);
             if (same != before->series_.end()) one.runs = same->runs;
         }
-        if (one.runs.empty()) one.runs.push_back(RunTrial(plan_.measure, one.setup, seeds_.first));
+        if (one.runs.empty()) one.runs.push_back(NthTrial(one, 0));
     }
+}
+
+TrialResult ExperimentRunner::NthTrial(const Series& series, std::size_t n) const {
+    return RunTrial(plan_.measure, series.setup,
+                    seeds_.first + seeds_.step * static_cast<std::uint32_t>(n));
 }
 
 std::uint32_t ExperimentRunner::RunsOf(const Series& series) const {
@@ -107,10 +116,9 @@ std::uint32_t ExperimentRunner::RunsOf(const Series& series) const {
 }
 
 std::size_t ExperimentRunner::MissingOf(const Series& series) const {
-    // Stop if the first 100 trials all timed out: these cost the most, and more would add nothing.
-    constexpr std::size_t kHopeless = 100;
     const auto given_up = [](const TrialResult& run) { return run.value == kTimedOutValue; };
-    if (series.runs.size() == kHopeless && std::ranges::all_of(series.runs, given_up)) return 0;
+    if (series.runs.size() == kHopelessTrials && std::ranges::all_of(series.runs, given_up))
+        return 0;
     return (RunsOf(series) - seeds_.first) / seeds_.step + 1 - series.runs.size();
 }
 
@@ -129,9 +137,7 @@ void ExperimentRunner::Work(std::uint64_t events) {
             return MissingOf(one) * std::uint64_t{plan_.runs} / RunsOf(one);
         });
         if (MissingOf(next) == 0) break;
-        next.runs.push_back(
-            RunTrial(plan_.measure, next.setup,
-                     seeds_.first + seeds_.step * static_cast<std::uint32_t>(next.runs.size())));
+        next.runs.push_back(NthTrial(next, next.runs.size()));
         spent += kSetUp + next.runs.back().events;
     }
     const auto less = [](const TrialResult& a, const TrialResult& b) { return a.value < b.value; };
@@ -142,8 +148,17 @@ void ExperimentRunner::Work(std::uint64_t events) {
     }
 }
 
-void ExperimentRunner::Finish() {
-    Work(std::numeric_limits<std::uint64_t>::max());
+void ExperimentRunner::Finish(const ForEachTask& for_each) {
+    if (!for_each) return Work(std::numeric_limits<std::uint64_t>::max());
+    for (Series& one : series_) {
+        while (std::size_t count = MissingOf(one)) {
+            const std::size_t done = one.runs.size();
+            if (done < kHopelessTrials) count = std::min(count, kHopelessTrials - done);
+            one.runs.resize(done + count);
+            for_each(count, [&](std::size_t i) { one.runs[done + i] = NthTrial(one, done + i); });
+        }
+        std::ranges::stable_sort(one.runs, {}, &TrialResult::value);
+    }
 }
 
 const Series* ExperimentRunner::Recommended(std::size_t group) const {

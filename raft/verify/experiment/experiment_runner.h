@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/for_each_task.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "raft/verify/experiment/figure_16.h"
 
@@ -61,7 +62,9 @@ class ExperimentRunner {
 
     // Runs trials, spread evenly over all series, for about `events` simulation events.
     void Work(std::uint64_t events);
-    void Finish();
+    // Runs all remaining trials, through `for_each` if it is not null. The results do not depend on
+    // the order in which it runs them.
+    void Finish(const ForEachTask& for_each = nullptr);
     // Returns the number of trials still to run.
     [[nodiscard]] std::size_t missing() const;
 
@@ -75,6 +78,7 @@ class ExperimentRunner {
     [[nodiscard]] const Series* Recommended(std::size_t group) const;
 
   private:
+    [[nodiscard]] TrialResult NthTrial(const Series& series, std::size_t n) const;
     [[nodiscard]] std::uint32_t RunsOf(const Series& series) const;
     [[nodiscard]] std::size_t MissingOf(const Series& series) const;
 

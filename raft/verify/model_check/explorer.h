@@ -12,14 +12,10 @@
 #include <variant>
 #include <vector>
 
+#include "raft/base/for_each_task.h"
 #include "raft/verify/model_check/state_space.h"
 
 namespace raft::sim {
-
-// A parallel for loop: calls `task(i)` for every i < `count`, in any order, and waits for all
-// calls.
-using ForEachTask =
-    std::function<void(std::size_t count, const std::function<void(std::size_t)>& task)>;
 
 // One of several independent searches. All explore the same states up to the first depth with a
 // large enough frontier, and then each continues with its part of it. Traces converge, so many

@@ -1,0 +1,76 @@
+// Worker threads. The simulator has no mutable global state, so a seed gives the same result on any
+// thread.
+
+#include "app/cli/seed_runner.h"
+
+#include <algorithm>
+#include <csignal>
+#include <cstdio>
+#include <map>
+#include <thread>
+#include <vector>
+
+namespace app {
+
+namespace {
+
+thread_local std::optional<std::uint64_t> current_seed;
+std::map<int, void (*)(int)> previous_crash_handlers;
+
+// Runs on the crashing thread, and then passes the signal to the previous handler.
+void PrintSeedOfCrash(int signal) {
+    // Not async-signal-safe, but the process is ending anyway.
+    if (current_seed) {
+        std::fprintf(stderr, "raftarium: crashed while running seed %llu\n",
+                     static_cast<unsigned long long>(*current_seed));
+    }
+    std::signal(signal, previous_crash_handlers.at(signal));
+    std::raise(signal);
+}
+
+std::size_t ThreadCount(std::size_t jobs) {
+    return jobs != 0 ? jobs : std::max(1U, std::thread::hardware_concurrency());
+}
+
+}  // namespace
+
+void ParallelFor(std::size_t jobs, std::size_t count,
+                 const std::function<void(std::size_t)>& task) {
+    std::atomic<std::size_t> next = 0;
+    const auto work = [&] {
+        for (std::size_t i = next++; i < count; i = next++) task(i);
+    };
+    std::vector<std::thread> helpers;
+    const std::size_t threads = std::min(ThreadCount(jobs), count);
+    while (helpers.size() + 1 < threads) helpers.emplace_back(work);
+    work();
+    for (std::thread& helper : helpers) helper.join();
+}
+
+bool NthSeed(const SeedOptions& options, std::uint64_t n, std::uint64_t& seed) {
+    const std::uint64_t rest = options.first_seed % options.shards;
+    const std::uint64_t ahead = (options.shard + options.shards - rest) % options.shards;
+    const std::uint64_t span = options.last_seed - options.first_seed;
+    if (ahead > span || n > (span - ahead) / options.shards) return false;
+    seed = options.first_seed + ahead + n * options.shards;
+    return true;
+}
+
+void SeedRunner::Run(const std::function<void()>& worker) {
+    for (const int signal : {SIGABRT, SIGSEGV, SIGFPE})
+        previous_crash_handlers[signal] = std::signal(signal, PrintSeedOfCrash);
+    const std::size_t jobs = ThreadCount(options_.jobs);
+    ParallelFor(jobs, jobs, [&](std::size_t) { worker(); });
+    for (const auto& [signal, handler] : previous_crash_handlers) std::signal(signal, handler);
+}
+
+std::optional<std::uint64_t> SeedRunner::Next() {
+    const std::uint64_t n = taken_++;
+    const bool late =
+        n > 0 && options_.time && seconds() * raft::kSecond >= static_cast<double>(*options_.time);
+    std::uint64_t seed = 0;
+    if (late || stopped() || !NthSeed(options_, n, seed)) return std::nullopt;
+    return current_seed = seed;
+}
+
+}  // namespace app

@@ -1,0 +1,69 @@
+// Runs work on all cores: a range of seeds for `fuzz` and `test`, or a parallel loop.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+
+#include "app/os/terminal.h"
+#include "raft/protocol/types.h"
+
+namespace app {
+
+// The largest value of --jobs.
+inline constexpr std::uint32_t kJobsMax = 1024;
+
+// Calls `task(i)` for every i < `count` on at most `jobs` threads (0: one per core), including the
+// calling thread. Returns when all calls have returned.
+void ParallelFor(std::size_t jobs, std::size_t count, const std::function<void(std::size_t)>& task);
+
+// Which seeds to run, and on how many threads.
+struct SeedOptions {
+    std::uint64_t first_seed = 1;
+    std::uint64_t last_seed = 10'000;
+    std::uint32_t jobs = 0;   // Number of threads; 0: one per core.
+    std::uint64_t shard = 0;  // Run only the seeds with seed % `shards` == `shard`.
+    std::uint64_t shards = 1;
+    std::optional<raft::Micros> time{};  // Wall-clock limit. Default: run all seeds.
+};
+
+// Sets `seed` to the `n`-th seed (from 0) of this shard's share of the seed range. Returns false if
+// the shard has no more than `n` seeds.
+[[nodiscard]] bool NthSeed(const SeedOptions& options, std::uint64_t n, std::uint64_t& seed);
+
+// Hands out seeds to worker threads in increasing order, until the seeds or the time run out, a
+// termination signal arrives or `Stop` is called. Workers may call any method except `Run`.
+class SeedRunner {
+  public:
+    // Starts the clock. `signals` must outlive the runner.
+    SeedRunner(const SeedOptions& options, const TerminationSignals& signals)
+        : options_(options), signals_(signals) {}
+
+    // Calls `worker` once per job, in parallel, and waits for all calls. A worker takes its seeds
+    // from `Next`. If a worker crashes, its seed is printed and the whole program ends.
+    void Run(const std::function<void()>& worker);
+    // Returns the next seed, or nullopt at the end. The time limit does not apply to the first
+    // seed, so that a verdict never rests on zero runs.
+    [[nodiscard]] std::optional<std::uint64_t> Next();
+    void Stop() { stopped_ = true; }
+
+    // Whether `Stop` was called or a signal arrived. Runs in progress should then end early.
+    [[nodiscard]] bool stopped() const { return stopped_ || interrupted(); }
+    [[nodiscard]] bool interrupted() const { return signals_.received(); }
+    // The wall-clock time since construction.
+    [[nodiscard]] double seconds() const {
+        return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin_).count();
+    }
+
+  private:
+    SeedOptions options_;
+    const TerminationSignals& signals_;
+    std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
+    std::atomic<std::uint64_t> taken_ = 0;
+    std::atomic<bool> stopped_ = false;
+};
+
+}  // namespace app

@@ -1,0 +1,219 @@
+// Each subprocess has its own libuv event loop, so that no state is shared between threads.
+
+#include "app/os/subprocess.h"
+
+#include <uv.h>
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <mutex>
+
+#ifndef _WIN32
+#include <fcntl.h>
+#include <sys/resource.h>
+#endif
+
+namespace app {
+
+namespace {
+
+void PrepareFileDescriptors() {
+#ifndef _WIN32
+    // libuv asserts that its own descriptors are above 2, so fill any closed standard stream.
+    for (int stream = 0; stream <= 2; ++stream) {
+        if (fcntl(stream, F_GETFD) < 0) open("/dev/null", O_RDONLY);
+    }
+    // A subprocess needs eight descriptors, and the tester runs up to nine subprocesses per core.
+    // On a large machine, that exceeds the usual soft limit of 1,024.
+    rlimit limit{};
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
+    limit.rlim_cur = std::max(limit.rlim_cur, std::min<rlim_t>(limit.rlim_max, 10'240));
+    setrlimit(RLIMIT_NOFILE, &limit);
+#endif
+}
+
+void CloseUvHandle(uv_handle_t* handle, void* /*unused*/ = nullptr) {
+    if (uv_is_closing(handle) == 0) uv_close(handle, nullptr);
+}
+
+}  // namespace
+
+// This process's end of a pipe to the child.
+struct ChildPipe {
+    uv_pipe_t handle{};
+    uv_file child_end = -1;
+    bool reading = false;
+    std::string received{};
+
+    uv_stream_t* stream() { return reinterpret_cast<uv_stream_t*>(&handle); }
+
+    // Returns a libuv error code. UV_CREATE_PIPE would make a socket, which the child could not
+    // open as /dev/stdout or /dev/stderr.
+    int Open(uv_loop_t* loop, bool to_child) {
+        std::array<uv_file, 2> ends{};
+        if (const int error = uv_pipe(ends.data(), 0, 0)) return error;
+        child_end = ends[to_child ? 0 : 1];
+        uv_pipe_init(loop, &handle, 0);
+        handle.data = this;
+        const int error = uv_pipe_open(&handle, ends[to_child ? 1 : 0]);
+        if (error != 0 || to_child) return error;
+        reading = true;
+        return uv_read_start(stream(), Allocate, OnRead);
+    }
+
+    void CloseChildEnd() {
+        if (child_end < 0) return;
+        uv_fs_t request;
+        uv_fs_close(nullptr, &request, child_end, nullptr);
+        child_end = -1;
+    }
+
+    static void Allocate(uv_handle_t* /*handle*/, std::size_t /*suggested*/, uv_buf_t* buffer) {
+        thread_local std::array<char, 65536> bytes;
+        *buffer = uv_buf_init(bytes.data(), bytes.size());
+    }
+
+    static void OnRead(uv_stream_t* stream, ssize_t count, const uv_buf_t* buffer) {
+        ChildPipe& pipe = *static_cast<ChildPipe*>(stream->data);
+        if (count > 0) pipe.received.append(buffer->base, static_cast<std::size_t>(count));
+        if (count < 0) pipe.reading = false;
+    }
+};
+
+struct Subprocess::Handles {
+    uv_loop_t loop{};
+    uv_timer_t timer{};  // Limits how long `Poll` blocks.
+    uv_process_t process{};
+    std::array<ChildPipe, 3> pipes{};  // Standard input, output and error.
+    bool has_loop = false;
+    bool must_kill = false;
+    int start_error = 0;  // A libuv error code.
+    std::optional<Exit> exit{};
+
+    int Start(const Options& options);
+};
+
+int Subprocess::Handles::Start(const Options& options) {
+    if (const int error = uv_loop_init(&loop)) return error;
+    has_loop = true;
+    uv_timer_init(&loop, &timer);
+    const uv_timer_cb wake_up = [](uv_timer_t*) {};
+    uv_timer_start(&timer, wake_up, 50, 50);
+
+    const std::array streams{options.input, options.output, options.errors};
+    std::array<uv_stdio_container_t, 3> stdio{};
+    for (std::size_t i = 0; i < streams.size(); ++i) {
+        if (const int error = streams[i] == kPipe ? pipes[i].Open(&loop, i == 0) : 0) return error;
+        stdio[i].flags = streams[i] == kNullDevice ? UV_IGNORE : UV_INHERIT_FD;
+        stdio[i].data.fd = streams[i] == kPipe ? pipes[i].child_end : streams[i];
+    }
+    std::vector<char*> arguments;
+    for (const std::string& word : options.arguments)
+        arguments.push_back(const_cast<char*>(word.c_str()));
+    arguments.push_back(nullptr);
+
+    uv_process_options_t spawn{};
+    spawn.file = arguments[0];
+    spawn.args = arguments.data();
+    spawn.flags = options.own_group ? UV_PROCESS_DETACHED : 0;
+    spawn.stdio_count = stdio.size();
+    spawn.stdio = stdio.data();
+    spawn.exit_cb = [](uv_process_t* child, std::int64_t code, int signal) {
+        static_cast<Handles*>(child->data)->exit = Exit{code, signal};
+    };
+    process.data = this;
+    const int error = uv_spawn(&loop, &process, &spawn);
+    must_kill = error == 0 && options.own_group;
+    // The child's end of its input stays open here too, so that writing never raises SIGPIPE.
+    pipes[1].CloseChildEnd();
+    pipes[2].CloseChildEnd();
+    return error;
+}
+
+Subprocess::Subprocess(const Options& options) : handles_(std::make_unique<Handles>()) {
+    static std::once_flag once;
+    std::call_once(once, PrepareFileDescriptors);
+    handles_->start_error = handles_->Start(options);
+}
+
+Subprocess::~Subprocess() {
+    if (!handles_->has_loop) return;
+    if (handles_->must_kill) Kill();
+    uv_walk(&handles_->loop, CloseUvHandle, nullptr);
+    uv_run(&handles_->loop, UV_RUN_DEFAULT);
+    uv_loop_close(&handles_->loop);
+    for (ChildPipe& pipe : handles_->pipes) pipe.CloseChildEnd();
+}
+
+std::error_code Subprocess::start_error() const {
+    // On Unix, libuv's error codes are negated errno values. On Windows they are its own.
+    const int error = handles_->start_error;
+    return {error == UV_ENOENT ? ENOENT : -error, std::generic_category()};
+}
+
+void Subprocess::Send(std::string_view bytes) {
+    uv_stream_t* const input = handles_->pipes[0].stream();
+    const auto buffer_of = [](std::string_view text) {
+        return uv_buf_init(const_cast<char*>(text.data()), static_cast<unsigned>(text.size()));
+    };
+    uv_buf_t buffer = buffer_of(bytes);
+    bytes.remove_prefix(static_cast<std::size_t>(std::max(uv_try_write(input, &buffer, 1), 0)));
+    if (bytes.empty()) return;
+
+    struct Write {
+        uv_write_t request{};
+        std::string bytes{};
+    };
+    auto* const rest = new Write{.bytes = std::string(bytes)};
+    rest->request.data = rest;
+    buffer = buffer_of(rest->bytes);
+    const uv_write_cb done = [](uv_write_t* request, int) {
+        delete static_cast<Write*>(request->data);
+    };
+    if (uv_write(&rest->request, input, &buffer, 1, done) != 0) delete rest;
+}
+
+bool Subprocess::sending() const {
+    return uv_stream_get_write_queue_size(handles_->pipes[0].stream()) > 0;
+}
+
+void Subprocess::CloseInput() {
+    CloseUvHandle(reinterpret_cast<uv_handle_t*>(&handles_->pipes[0].handle));
+}
+
+void Subprocess::Poll(bool wait) {
+    uv_run(&handles_->loop, wait ? UV_RUN_ONCE : UV_RUN_NOWAIT);
+}
+
+std::string& Subprocess::output() {
+    return handles_->pipes[1].received;
+}
+
+std::string& Subprocess::errors() {
+    return handles_->pipes[2].received;
+}
+
+bool Subprocess::receiving() const {
+    return handles_->pipes[1].reading || handles_->pipes[2].reading;
+}
+
+std::optional<Subprocess::Exit> Subprocess::exit() const {
+    return handles_->exit;
+}
+
+Subprocess::Exit Subprocess::Wait() {
+    while (!handles_->exit) Poll();
+    return *handles_->exit;
+}
+
+Subprocess::Exit Subprocess::Kill() {
+    handles_->must_kill = false;
+#ifdef _WIN32
+    uv_process_kill(&handles_->process, SIGKILL);  // Descendants are not killed.
+#else
+    uv_kill(-handles_->process.pid, SIGKILL);
+#endif
+    return Wait();
+}
+
+}  // namespace app

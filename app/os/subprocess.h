@@ -1,0 +1,78 @@
+// Child processes, on top of libuv. Not available in the web app.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <vector>
+
+namespace app {
+
+// A child process and the pipes to it. All I/O happens inside the methods, on the calling thread.
+// Different threads may use different subprocesses at the same time.
+class Subprocess {
+  public:
+    // Values for a standard stream, besides a file descriptor of this process.
+    static constexpr int kPipe = -1;
+    static constexpr int kNullDevice = -2;
+
+    struct Options {
+        // The program, which is looked up in PATH, and its arguments. Must not be empty.
+        std::vector<std::string> arguments{};
+        int input = kNullDevice;
+        int output = kNullDevice;
+        int errors = kNullDevice;
+        // If true, the child leads a new process group: Ctrl+C does not reach it, and the
+        // destructor kills it with its descendants. If false, the child may outlive this object.
+        bool own_group = false;
+    };
+
+    struct Exit {
+        std::int64_t code = 0;
+        int signal = 0;  // The signal that killed the child; 0 if it exited.
+
+        [[nodiscard]] bool ok() const { return code == 0 && signal == 0; }
+    };
+
+    // Starts the child. Check `start_error` before calling any other method.
+    explicit Subprocess(const Options& options);
+    ~Subprocess();
+    Subprocess(const Subprocess&) = delete;
+    Subprocess& operator=(const Subprocess&) = delete;
+
+    // Why the child could not be started; false on success.
+    [[nodiscard]] std::error_code start_error() const;
+
+    // Queues `bytes` for the child's standard input, without blocking. A child that has exited is
+    // not an error: the bytes are never read. REQUIRES: the input is an open `kPipe`.
+    void Send(std::string_view bytes);
+    // Whether some queued bytes have not yet fit into the pipe.
+    [[nodiscard]] bool sending() const;
+    // Closes the child's standard input and discards what is still queued.
+    void CloseInput();
+
+    // Transfers pending input and output, and notices the child's exit. If `wait` is true and there
+    // is nothing to do, blocks for at most 50 ms.
+    void Poll(bool wait = true);
+    // The bytes received so far from the streams that are `kPipe`. The caller may consume them.
+    [[nodiscard]] std::string& output();
+    [[nodiscard]] std::string& errors();
+    // Whether either of these streams has not yet reached end of file.
+    [[nodiscard]] bool receiving() const;
+
+    // How the child ended; nullopt until `Poll` has noticed it.
+    [[nodiscard]] std::optional<Exit> exit() const;
+    // Polls until the child has ended.
+    Exit Wait();
+    // Kills the child's process group and waits for the child. REQUIRES: `own_group`.
+    Exit Kill();
+
+  private:
+    struct Handles;
+    std::unique_ptr<Handles> handles_;
+};
+
+}  // namespace app

@@ -1,0 +1,42 @@
+// Saves the session and the settings without blocking the window.
+#pragma once
+
+#include <functional>
+#include <future>
+
+#include "app/os/result.h"
+#include "raft/protocol/types.h"
+
+namespace app {
+
+// Runs one save at a time on another thread (in the web build, inside `Finish`). A failed save is
+// retained, so that the owner can retry it until it succeeds.
+class BackgroundSave {
+  public:
+    using Save = std::function<Result<Done>()>;
+    // The interval between the starts of two saves. It leaves the disk the rest of a second.
+    static constexpr raft::Micros kEvery = 500 * raft::kMillisecond;
+
+    // Returns true when the next save may start: `kEvery` has passed and none is in progress.
+    // `real` is the wall-clock time since the last call.
+    [[nodiscard]] bool Due(raft::Micros real);
+    // Starts `save`. REQUIRES: `Due` returned true, or `Finish` was called.
+    void Begin(Save save);
+    // Retries the last save. REQUIRES: as for `Begin`, and that save failed.
+    void Repeat();
+    // Waits for the save in progress, if any.
+    void Finish();
+
+    // Whether the most recently started save is known to have succeeded.
+    [[nodiscard]] bool done() const { return !pending_.valid() && last_error_.empty(); }
+    // The error of the last finished save; empty if it succeeded.
+    [[nodiscard]] const raft::LocalizedText& why_not() const { return last_error_; }
+
+  private:
+    Save save_{};
+    raft::LocalizedText last_error_{};
+    raft::Micros since_ = kEvery;
+    std::future<Result<Done>> pending_{};  // Declared last, so that it is joined first.
+};
+
+}  // namespace app
