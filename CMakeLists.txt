@@ -37,7 +37,7 @@ if(EMSCRIPTEN)
     set(dependencies fetch assets web imgui utfcpp zlib fonts)
 else()
     set(dependencies fetch assets glfw glad imgui spdlog nlohmann_json utfcpp zlib libpng libgif
-        libuv libwebp cairo fonts)
+        libuv libwebp cli11 cairo fonts)
 endif()
 # Third-party sources are not written for unity builds.
 block(PROPAGATE RAFTARIUM_FONTS)

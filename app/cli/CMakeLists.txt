@@ -1,12 +1,23 @@
 # Argument parsing and the subcommands.
 raftarium_library(app_cli
     command_line.cpp
+    common_flags.cpp
+    drive_command.cpp
     experiment.cpp
     explain.cpp
     explore.cpp
+    export_command.cpp
     fuzz_command.cpp
     grade.cpp
+    link_command.cpp
+    list_command.cpp
+    render_command.cpp
+    run_command.cpp
     seed_runner.cpp
     subcommands.cpp
-    test_command.cpp)
-target_link_libraries(app_cli PUBLIC app_blackbox app_export PRIVATE app_desktop)
+    test_command.cpp
+    window_command.cpp)
+target_link_libraries(app_cli PUBLIC app_blackbox app_export PRIVATE CLI11::CLI11)
+# CLI11 reports errors with exceptions.
+set_source_files_properties(command_line.cpp PROPERTIES
+    COMPILE_OPTIONS -fexceptions SKIP_UNITY_BUILD_INCLUSION ON)

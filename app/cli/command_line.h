@@ -1,198 +1,148 @@
-// The parsed command line: one options struct per subcommand, and the parser that produces them.
+// Defines and parses the flags of one subcommand, and formats its --help text.
+//
+// This is a thin layer over CLI11. It adds translated messages, and it keeps CLI11's exceptions and
+// compile time within command_line.cpp.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <variant>
+#include <utility>
 #include <vector>
 
-#include "app/blackbox/test_plan.h"
-#include "app/cli/seed_runner.h"
-#include "app/export/figure.h"
-#include "app/export/video.h"
 #include "app/os/result.h"
-#include "app/session/parse_values.h"
-#include "app/session/session_file.h"
-#include "app/session/time_spec.h"
-#include "raft/protocol/bugs.h"
-#include "raft/sim/cluster/time.h"
-#include "raft/verify/model_check/bounds.h"
-#include "render/views/intent.h"
-#include "render/views/speed.h"
-#include "render/views/translator.h"
-#include "render/views/views.h"
 
 namespace app {
 
-// Options of `raftarium [FILE]`, which opens the window.
-struct WindowOptions {
-    StartOptions start{};
-    std::optional<render::ThemeKind> theme{};
-    std::optional<raft::Language> language{};
-    std::optional<PixelSize> size{};
+// The syntax of a flag's value.
+template <class T>
+struct ValueSyntax {
+    std::string placeholder;  // Stands for the value in --help: "TIME", "serif|sans".
+    std::function<std::optional<T>(const std::string&)> parse;  // Returns nullopt if invalid.
+    raft::LocalizedText expected;  // Describes the valid values in error messages.
+    std::string example;
 };
 
-// Options of `raftarium run FILE`.
-struct RunOptions {
-    std::string file{};
-    bool json = false;
-    bool all = false;        // Print every event, not only the notable ones.
-    bool good_part = false;  // If the file is damaged, run the part before the damage.
-    raft::Language language = raft::Language::kEnglish;
-    std::optional<std::uint64_t> seed{};
+// The definition of a flag and, after parsing, its values.
+struct Flag {
+    std::string name{};          // "--seed".
+    std::string short_name{};    // "-o", or empty.
+    std::string old_name{};      // A former name, which is accepted but not shown.
+    std::string placeholder{};   // Empty: the flag takes no value.
+    raft::LocalizedText help{};  // Empty: the flag is hidden.
+    MsgId group{};               // Its heading in --help.
+    bool repeatable = false;
+    // Converts and stores one value. Returns why it is invalid, or an empty text.
+    std::function<raft::LocalizedText(const std::string&)> store{};
+    std::vector<std::string> values{};  // One element for each time that the flag was given.
 };
 
-// Options of `raftarium drive`.
-struct DriveOptions {};
+// The help text of a subcommand and its operands, the arguments that are not flags.
+struct Usage {
+    static constexpr std::size_t kUnlimited = SIZE_MAX;
 
-// Options of `raftarium list`.
-struct ListOptions {
-    bool json = false;
-    raft::Language language = raft::Language::kEnglish;
+    MsgId help;  // {options} stands for the list of flags.
+    std::size_t operands_max = 0;
+    MsgId missing{};  // The error if there is no operand. Empty: none is required.
+    std::string (*appendix)(Language) = nullptr;  // Returns text to append to the help.
 };
 
-// One --panel flag: opens or closes the panel whose visibility is stored in `panel`.
-struct PanelSwitch {
-    bool render::UiState::*panel = nullptr;
-    bool open = false;
+// What a subcommand returns instead of running: an error, or exit status 0 after --help.
+using EarlyExit = std::optional<Result<int>>;
+
+// The arguments of one invocation. A subcommand adds its flags, calls `Parse`, and then runs.
+// --lang and --help are predefined.
+class CommandLine {
+  public:
+    // `words` are the arguments without the program's name and without `subcommand`, which is empty
+    // for the window.
+    CommandLine(std::string subcommand, std::vector<std::string> words)
+        : subcommand_(std::move(subcommand)), words_(std::move(words)) {}
+
+    // ---- Defining flags ----
+    //
+    // `to` must stay valid until `Parse` returns. The result is valid until the next flag is added.
+
+    Flag& Add(Flag flag);
+    // Adds a flag without a value.
+    Flag& Add(const char* name, bool& to, const MsgId& help);
+    // Adds a flag whose value is any text.
+    Flag& Add(const char* name, const char* placeholder, std::string& to, const MsgId& help);
+
+    // Adds a flag whose parsed value is passed to `store`.
+    template <class T, class Store>
+    Flag& AddCallback(const std::string& name, const ValueSyntax<T>& syntax,
+                      const raft::LocalizedText& help, Store store) {
+        const auto parse = [name, syntax, store](const std::string& text) {
+            std::optional<T> value = syntax.parse(text);
+            if (!value) return InvalidValue(name, text, syntax.expected, syntax.example);
+            store(std::move(*value));
+            return raft::LocalizedText();
+        };
+        return Add({.name = name, .placeholder = syntax.placeholder, .help = help, .store = parse});
+    }
+
+    // Adds a flag whose parsed value is assigned to `to`.
+    template <class T, class To>
+    Flag& Add(const std::string& name, const ValueSyntax<T>& syntax, To& to,
+              const raft::LocalizedText& help) {
+        return AddCallback(name, syntax, help, [&to](T value) { to = std::move(value); });
+    }
+
+    // Adds a flag that may be given several times. Each value is appended to `to`.
+    template <class T>
+    void AddRepeatable(const char* name, const ValueSyntax<T>& syntax, std::vector<T>& to,
+                       const MsgId& help) {
+        const auto append = [&to](T value) { to.push_back(std::move(value)); };
+        AddCallback(name, syntax, help, append).repeatable = true;
+    }
+
+    // Lists the flags that are added from now on under this heading.
+    void BeginGroup(const MsgId& heading) { group_ = heading; }
+
+    // ---- Parsing ----
+
+    // Stores the values of the flags, in the order in which the flags were added. Returns nullopt
+    // if the subcommand should run. --help takes precedence over errors.
+    [[nodiscard]] EarlyExit Parse(const Usage& usage);
+
+    [[nodiscard]] const std::string& subcommand() const { return subcommand_; }
+    [[nodiscard]] const std::vector<Flag>& flags() const { return flags_; }
+    [[nodiscard]] const std::vector<std::string>& operands() const { return operands_; }
+    [[nodiscard]] bool Given(std::string_view name) const;
+    // Returns an error if both flags were given.
+    [[nodiscard]] std::optional<Error> Conflict(const char* one, const char* other) const;
+
+    // The value of --lang. It is available even if `Parse` returned an error.
+    [[nodiscard]] std::optional<Language> given_language() const { return language_; }
+    // The language of the output: that of --lang, else English with --json, else the locale's.
+    [[nodiscard]] Language language() const;
+
+    // Returns the --help text. REQUIRES: `Parse` was called.
+    [[nodiscard]] std::string Help() const;
+
+  private:
+    [[nodiscard]] static raft::LocalizedText InvalidValue(const std::string& name,
+                                                          const std::string& text,
+                                                          const raft::LocalizedText& expected,
+                                                          const std::string& example);
+    // Sorts the words into `Flag::values` and `operands_`. Returns the first error, or an empty
+    // text.
+    [[nodiscard]] raft::LocalizedText Tokenize();
+    [[nodiscard]] raft::LocalizedText UnknownFlag(const std::string& word) const;
+    // Adds a pointer to --help to `message`.
+    [[nodiscard]] Error UsageError(const raft::LocalizedText& message) const;
+
+    std::string subcommand_;
+    std::vector<std::string> words_;
+    Usage usage_{};
+    MsgId group_{};
+    std::vector<Flag> flags_{};
+    std::vector<std::string> operands_{};
+    std::optional<Language> language_{};
 };
-
-// Options of `raftarium render FILE -o OUT`. At most one of `figure` and `video` is set; with
-// neither, the output is a screenshot.
-struct RenderOptions {
-    std::string file{};
-    std::string out{};             // Empty: produce what the script's `render` lines ask for.
-    std::string into{};            // Output directory for those lines.
-    std::optional<TimeSpec> at{};  // Time of a screenshot. Default: the end of the script.
-    std::optional<std::uint32_t> page{};  // Show this page of the script (from 1).
-    PixelSize size{1600, 900};
-    render::ThemeKind theme = render::ThemeKind::kLight;
-    raft::Language language = raft::Language::kEnglish;
-    std::optional<std::uint64_t> seed{};
-    render::Target select{};
-    std::optional<render::ViewKind> view{};   // The view in the dock.
-    std::optional<render::ViewKind> stage{};  // The main view.
-    // Name the servers like pupils of a class.
-    bool class_names = false;
-    // Draw only the main view.
-    bool alone = false;
-    std::vector<PanelSwitch> panels{};
-    // If the file is damaged, use the part before the damage.
-    bool good_part = false;
-    std::optional<FigureOptions> figure{};
-    bool text_as_paths = false;
-    std::optional<VideoOptions> video{};
-};
-
-// Options of `raftarium export SESSION -o FILE`.
-struct ExportOptions {
-    std::string file{};
-    std::string out{};
-    std::string branch{};  // Empty: export up to the session's current position.
-    bool whole = false;    // Export all branches, in the saved-session format.
-    raft::Language language = raft::Language::kEnglish;
-};
-
-// Options of `raftarium explore [FILE]`, the model checker.
-struct ExploreOptions {
-    using Bound = std::pair<std::uint32_t raft::sim::Bounds::*, std::uint32_t>;
-
-    std::string file{};    // Search from the end of this script. Empty: from a new cluster.
-    std::string sought{};  // The target predicate. Empty: any violation.
-    raft::BugSet bugs{};
-    std::optional<std::uint32_t> servers{};
-    std::vector<std::string> settings{};  // "prevote=on"
-    std::vector<Bound> bounds{};          // Bounds given on the command line.
-    std::uint32_t megabytes = 2000;
-    std::uint32_t jobs = 0;                   // Number of threads; 0: one per core.
-    std::optional<raft::sim::Micros> time{};  // Wall-clock time limit.
-    bool json = false;
-    raft::Language language = raft::Language::kEnglish;
-    std::string out{};
-    std::uint64_t shard = 0;  // In [0, `shards`).
-    std::uint64_t shards = 1;
-};
-
-// Options of `raftarium fuzz`. `raftarium test` uses them too, to choose its seeds.
-struct FuzzCommandOptions : SeedOptions {
-    std::optional<std::uint32_t> servers{};  // Default: chosen at random for each seed.
-    std::uint32_t failures_max = 1;          // Stop after this many failures; 0: no limit.
-    raft::BugSet bugs{};
-    std::uint8_t like = 0;  // Index into `Profiles()`.
-    bool json = false;
-    raft::Language language = raft::Language::kEnglish;
-    std::string out{};  // Directory for the scripts of failures. Empty: print them.
-};
-
-// Options of `raftarium experiment WORD...`.
-struct ExperimentOptions {
-    std::string line{};  // A valid plan, as text (raft/verify/experiment/experiment_plan.h).
-    std::string out{};   // Empty: no file is written.
-    bool csv = false;    // Print CSV instead of the table.
-    double width = 0;    // Figure width in millimetres.
-    bool serif = false;
-    raft::Language language = raft::Language::kEnglish;
-    std::uint32_t shard = 1;  // From 1 to `shards`.
-    std::uint32_t shards = 1;
-    std::uint32_t jobs = 0;  // Number of threads; 0: one per core.
-};
-
-// Options of `raftarium test PROGRAM...`, the black-box tester.
-struct TestCommandOptions {
-    std::vector<std::string> program{};          // The server's executable and its arguments.
-    std::optional<blackbox::TestLevel> stage{};  // Default: all levels, in order.
-    std::string replay{};       // A file whose steps are run instead of random seeds.
-    FuzzCommandOptions runs{};  // The seeds to run at each level.
-};
-
-// Options of `raftarium grade FILE...`.
-struct GradeOptions {
-    std::vector<std::string> files{};  // Files or directories.
-    std::string out{};                 // A CSV or JSON file to write. Empty: print the grades.
-    bool csv = false;
-    bool json = false;
-    raft::Language language = raft::Language::kEnglish;
-};
-
-// Options of `raftarium explain FILE...`, the log analyzer.
-struct ExplainOptions {
-    std::vector<std::string> files{};  // Files or directories; "-" is standard input.
-    std::string out{};                 // Where to write the script. Empty: no file is written.
-    // Write a script that simulates the same faults, instead of the imported trace. It is printed
-    // if `out` is empty.
-    bool as_script = false;
-    bool json = false;
-    std::optional<NumberRange> terms{};
-    raft::Language language = raft::Language::kEnglish;
-};
-
-// Options of `raftarium link FILE`.
-struct LinkOptions {
-    std::string file{};
-    std::string base{};
-    raft::Language language = raft::Language::kEnglish;
-};
-
-// The result of --help or --version: the text to print.
-struct PrintOptions {
-    std::string text{};
-};
-
-using Options =
-    std::variant<WindowOptions, RunOptions, DriveOptions, ListOptions, RenderOptions,
-                 FuzzCommandOptions, TestCommandOptions, ExploreOptions, ExportOptions,
-                 GradeOptions, ExplainOptions, LinkOptions, ExperimentOptions, PrintOptions>;
-
-// Returns the language given by --lang, even if the rest of the command line is invalid; otherwise
-// that of the system locale.
-[[nodiscard]] raft::Language LanguageFromArgs(int argc, const char* const* argv);
-
-// Parses the arguments of `main`. Returns an error for invalid usage. REQUIRES: argc >= 1.
-[[nodiscard]] Result<Options> ParseOptions(int argc, const char* const* argv);
-
-// Returns the --help text of `subcommand`, or of the whole program if it is empty or unknown.
-[[nodiscard]] std::string SubcommandHelp(std::string_view subcommand, raft::Language language);
 
 }  // namespace app

@@ -1,20 +1,63 @@
 // `raftarium experiment`: prints a table, and optionally writes a figure, CSV or the worst run.
 
+#include <algorithm>
 #include <filesystem>
 #include <string>
 #include <vector>
 
+#include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
 #include "app/export/figure_files.h"
 #include "app/os/files.h"
+#include "app/os/json_line.h"
 #include "app/os/terminal.h"
-#include "app/session/session_file.h"
+#include "app/session/link.h"
 #include "raft/verify/experiment/experiment_report.h"
 
 namespace app {
 
 namespace {
+
+constexpr Usage kExperimentUsage{
+    .help = _(R"(Measures failover time, latency or throughput over many simulated runs.
+
+Usage:
+  raftarium experiment MEASURE [NAME VALUE]... [vs NAME VALUE...] [OPTIONS]
+
+It prints a table of statistics; the same arguments always give the same numbers. The extension of
+the output file selects its contents:
+  .svg .pdf .png          a chart
+  .csv, or -o -           one row per run
+  .json                   the same as --json
+  .raft                   a script that replays the worst run of the first curve
+
+{options}
+
+With --shard it prints CSV, and only shard 1 prints the header, so the outputs can be concatenated.
+
+Exit status: 0 success, 2 usage or I/O error.
+
+Examples:
+  $ raftarium experiment figure-16 -o figure-16.pdf
+  $ raftarium experiment failover loss 0%,10%,30% vs prevote on
+
+The arguments are those of the script command:
+
+)"),
+    .operands_max = Usage::kUnlimited,
+    .appendix = [](Language language) { return raft::sim::Help("experiment", language).value(); }};
+
+struct ExperimentOptions : SeedOptions {
+    ClusterFlags cluster{};
+    std::string out{};  // Empty: no file is written.
+    bool csv = false;
+    bool json = false;
+    bool in_window = false;
+    double width = FigureOptions().width;
+    bool serif = false;
+    raft::Language language = raft::Language::kEnglish;
+};
 
 std::string StudyTable(const raft::sim::ExperimentRunner& study, raft::Language language) {
     std::vector<std::vector<std::string>> rows;
@@ -44,8 +87,29 @@ std::string StudyTable(const raft::sim::ExperimentRunner& study, raft::Language 
     return text;
 }
 
+// The result of every run, by series. Times are in microseconds; null marks a run that timed out.
+std::string StudyJson(const raft::sim::ExperimentRunner& study) {
+    const raft::sim::MetricSpec& measure = RowOf(study.plan().measure);
+    const bool is_time = measure.is_time || study.plan().measure == raft::sim::Metric::kAdvice;
+    const char* const unit = is_time ? "_us" : "";
+    const auto number = [](double value) {
+        return value == raft::sim::kTimedOutValue ? Json() : Json(value);
+    };
+    Json all = Json::array();
+    for (const raft::sim::Series& series : study.series()) {
+        Json runs = Json::array();
+        for (const raft::sim::TrialResult& run : series.runs)
+            runs.push_back({{"seed", run.seed}, {std::string("value") + unit, number(run.value)}});
+        all.push_back({{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
+                       {std::string("median") + unit, number(series.Median())},
+                       {"runs", std::move(runs)}});
+    }
+    return Line({{"measure", measure.word}, {"series", std::move(all)}}) + "\n";
+}
+
 std::string StudyFile(const raft::sim::ExperimentRunner& study, const ExperimentOptions& options) {
     if (options.out.ends_with(".csv")) return CsvOf(study);
+    if (options.out.ends_with(".json")) return StudyJson(study);
     if (options.out.ends_with(".raft")) {
         const raft::sim::Series& first = study.series().front();
         return ScriptOfRun(study, first, WorstRun(study.plan().measure, first));
@@ -56,24 +120,101 @@ std::string StudyFile(const raft::sim::ExperimentRunner& study, const Experiment
                                                         : FigureFormat::kSvg);
 }
 
-}  // namespace
+// Parses the operands. --like, --set and --seeds become parameters that all configurations inherit.
+Result<raft::sim::ExperimentPlan> PlanOf(const CommandLine& args,
+                                         const ExperimentOptions& options) {
+    std::string text;
+    for (const std::string& word : args.operands()) text += word + " ";
+    if (text.empty()) text = "failover ";
+    std::string parameters;
+    for (const std::string& line : options.cluster.Lines())
+        parameters += " " + (line.starts_with("set ") ? line.substr(4) : line);
+    text.insert(std::min(text.find(" vs "), text.size()), parameters);
+    if (args.Given("--seeds") || args.Given("--seed"))
+        text += " runs " + std::to_string(options.last_seed);
+    raft::sim::TokenReader reader(text, {});
+    const raft::sim::ExperimentPlan plan = raft::sim::ReadPlan(reader);
+    if (reader.failed()) return Error{reader.error()->text};
+    return plan;
+}
 
-int RunExperiment(const ExperimentOptions& options) {
-    if (!options.out.empty()) {
-        const std::string example = "new" + std::filesystem::path(options.out).extension().string();
-        auto writable = CheckSafeToOverwrite(options.out, {}, example, "");
-        if (writable.ok()) writable = CheckWritable(options.out);
-        if (!writable.ok()) return ReportError(writable.error(), options.language);
+Result<int> RunExperiment(const CommandLine& args, const raft::sim::ExperimentPlan& plan,
+                          ExperimentOptions options) {
+    // Some series of a plan may have fewer runs than others, and each needs at least one.
+    options.last_seed = plan.FewestRuns();
+    if (options.first_seed == 0 || options.first_seed > options.last_seed ||
+        options.shards > options.last_seed) {
+        return Error{raft::FormatText(
+            _("--seeds and --shard must select at least one of the seeds 1..{last}"),
+            {{"last", options.last_seed}})};
     }
-    raft::sim::ExperimentRunner study(raft::sim::ParseValidPlan(options.line), nullptr,
-                                      {options.shard, options.shards});
+    const auto first = FirstSeedOfShard(args, options);
+    if (!first.ok()) return Error{first.error()};
+    const std::string extension = std::filesystem::path(options.out).extension().string();
+    const std::string formats = ".svg, .pdf, .png, .csv, .json, .raft";
+    if (!options.out.empty() &&
+        (extension.empty() || (formats + ",").find(extension + ",") == std::string::npos)) {
+        return Error{raft::FormatText(_("cannot write {out}; the supported formats are {formats}"),
+                                      {{"out", options.out}, {"formats", formats}})};
+    }
+    const auto writable = CheckOutput(options.out, {}, "new" + extension);
+    if (!writable.ok()) return Error{writable.error()};
+
+    raft::sim::ExperimentRunner study(
+        plan, nullptr,
+        {static_cast<std::uint32_t>(first.value()), static_cast<std::uint32_t>(options.shards)});
     study.Finish([&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); });
-    const std::string text = options.csv ? CsvOf(study) : StudyTable(study, options.language);
-    // Only the first shard prints the header, so that the outputs can be concatenated.
-    Print(options.shard == 1 ? text : text.substr(text.find('\n') + 1));
+    if (options.json) {
+        Print(StudyJson(study));
+    } else if (options.csv || options.shards > 1) {
+        const std::string csv = CsvOf(study);
+        Print(options.shard == 1 % options.shards ? csv : csv.substr(csv.find('\n') + 1));
+    } else {
+        Print(StudyTable(study, options.language));
+    }
     if (options.out.empty()) return 0;
     const auto written = WriteFileAtomically(options.out, StudyFile(study, options));
-    return written.ok() ? 0 : ReportError(written.error(), options.language);
+    return written.ok() ? Result<int>(0) : Error{written.error()};
+}
+
+}  // namespace
+
+Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
+    ExperimentOptions options;
+    args.Add("--window", options.in_window, _("Open the experiment in the window"));
+    args.Add("--csv", options.csv, _("Print CSV instead of a table"));
+    args.Add("--json", options.json, _("Print the result as one JSON object"));
+    AddOutputFlag(args, options.out, _("File to write"));
+    AddFigureFlags(args, options.width, options.serif);
+    options.cluster.AddTo(args);
+    AddSeedRangeFlags(args, options, _("Seeds to run (default: from 1 to the number of runs)"));
+    AddParallelFlags(args, options);
+    if (auto early = args.Parse(kExperimentUsage)) return *early;
+    if (args.operands().empty() && !options.in_window) {
+        Print(args.Help());
+        return 0;
+    }
+    if (auto error = args.Conflict("--csv", "--json")) return *error;
+    const auto plan = PlanOf(args, options);
+    if (!plan.ok()) return Error{plan.error()};
+
+    if (options.in_window) {
+        for (const char* const flag :
+             {"--csv", "--json", "--output", "--shard", "--seed", "--seeds"}) {
+            if (auto error = args.Conflict("--window", flag)) return *error;
+        }
+        const Link link{.experiment = plan.value().Text()};
+        return run_window(
+            {.start = {.file = FormatLink(link), .link = link}, .language = args.given_language()});
+    }
+    if (options.out == kStandardOutput) {
+        options.out.clear();
+        options.csv = true;
+    }
+    if (options.shards > 1 && !options.out.empty())
+        return Error{_("with --shard, the rows go to standard output; remove -o")};
+    options.language = args.language();
+    return RunExperiment(args, plan.value(), options);
 }
 
 }  // namespace app

@@ -8,12 +8,12 @@
 #include <limits>
 #include <memory>
 
+#include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/log_files.h"
-#include "app/session/session_file.h"
 #include "raft/logs/analysis_report.h"
 #include "raft/logs/log_format.h"
 #include "raft/logs/timestamps.h"
@@ -35,6 +35,44 @@ namespace {
 
 namespace logs = raft::logs;
 using logs::kNobody;
+
+constexpr Usage kExplainUsage{
+    .help = _(R"(Reads the logs of a real cluster and explains each change of leader.
+
+Usage:
+  raftarium explain LOG... [OPTIONS]
+
+LOG is a file (optionally gzipped), a directory, or - for standard input, which is the default.
+The logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB and RabbitMQ are supported, also through
+syslog. Raftarium works out which server wrote each line and how the clocks differ. If the logs do
+not show a cause, it says so. Nothing is sent over the network.
+
+{options}
+
+Your own implementation can print a line of JSON at each state change, and the five safety
+properties are then checked:
+  {"at": 1.203, "server": "S1", "term": 4, "role": "leader", "vote": "S1",
+   "log": [[1, "x=1"], [4, "x=2"]], "commit": 1}
+The roles are follower, precandidate, candidate, leader and down. An omitted field keeps its value.
+
+Exit status: 0 success, 1 a safety property is violated, 2 usage error or nothing could be read.
+
+Examples:
+  $ raftarium explain s1.log s2.log s3.log -o night.raft
+  $ journalctl -u etcd | raftarium explain --terms 5..9
+)"),
+    .operands_max = Usage::kUnlimited};
+
+struct ExplainOptions {
+    std::vector<std::string> files{};  // Files or directories; "-" is standard input.
+    std::string out{};                 // Where to write the script. Empty: no file is written.
+    // Write a script that simulates the same faults, instead of the imported trace. It is printed
+    // if `out` is empty.
+    bool as_script = false;
+    bool json = false;
+    std::optional<NumberRange> terms{};
+    raft::Language language = raft::Language::kEnglish;
+};
 
 // Ctrl+C stops reading an endless pipe such as `journalctl -f`; the input so far is analyzed.
 Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
@@ -168,12 +206,10 @@ std::string ExplanationAsText(const std::vector<Explained>& groups, Language lan
     return text;
 }
 
-}  // namespace
-
-int RunExplain(const ExplainOptions& options) {
+Result<int> RunExplain(const ExplainOptions& options) {
     const Language language = options.language;
     auto reading = ReadLogs(options);
-    if (!reading.ok()) return ReportError(reading.error(), language);
+    if (!reading.ok()) return Error{reading.error()};
     for (const raft::LocalizedText& caveat : reading.value().caveats) ReportError(caveat, language);
     std::vector<Explained> groups;
     for (const logs::ClusterTrace& trace : reading.value().traces) {
@@ -190,13 +226,8 @@ int RunExplain(const ExplainOptions& options) {
         const std::string script =
             options.as_script ? SimulationScript(first.trace, first.analysis, language)
                               : ReplayScript(first.trace, first.analysis, first.from, first.until);
-        if (options.out.empty() || IsStandardOutput(options.out)) {
-            Print(script);
-            return status;
-        }
-        auto written = CheckSafeToOverwrite(options.out, options.files, "night.raft", script);
-        if (written.ok()) written = WriteFileAtomically(options.out, script);
-        if (!written.ok()) return ReportError(written.error(), language);
+        auto written = WriteOutput(options.out, script, options.files, "night.raft", status);
+        if (!written.ok() || options.out.empty() || IsStandardOutput(options.out)) return written;
     }
     Print(options.json ? ExplanationAsJson(groups, language) : ExplanationAsText(groups, language));
     if (!options.json) {
@@ -211,6 +242,37 @@ int RunExplain(const ExplainOptions& options) {
               "\n");
     }
     return status;
+}
+
+}  // namespace
+
+Result<int> ExplainMain(CommandLine& args) {
+    ExplainOptions options;
+    args.Add("--terms", RangeSyntax("5..9"), options.terms,
+             _("Report only the elections of these terms and the incidents around them"));
+    args.Add("--json", options.json, _("Print the result as one JSON object"));
+    AddOutputFlag(args, options.out, _("Write the imported trace as a script (FILE.raft)"));
+    args.Add("--as-script", options.as_script,
+             _("Instead, write a script that injects the same faults into a similar simulated "
+               "cluster"));
+    if (auto early = args.Parse(kExplainUsage)) return *early;
+
+    options.language = args.language();
+    options.files = args.operands();
+    if (options.files.empty() && isatty(STDIN_FILENO) != 0) {
+        return Error{
+            _("explain needs the logs of the servers: raftarium explain s1.log s2.log s3.log")};
+    }
+    if (options.files.empty()) options.files = {"-"};
+    if (!options.out.empty() && options.out != kStandardOutput && !options.out.ends_with(".raft")) {
+        return Error{
+            _("explain writes a script, such as -o night.raft; raftarium render can then "
+              "draw it")};
+    }
+    if (options.json &&
+        (options.out == kStandardOutput || (options.as_script && options.out.empty())))
+        return Error{_("the script and the JSON cannot both go to standard output; use -o FILE")};
+    return RunExplain(options);
 }
 
 }  // namespace app

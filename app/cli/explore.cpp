@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
@@ -13,6 +14,7 @@
 #include "app/session/json.h"
 #include "app/session/session.h"
 #include "app/session/session_file.h"
+#include "raft/base/check.h"
 #include "raft/verify/model_check/model_check_job.h"
 
 namespace app {
@@ -20,6 +22,78 @@ namespace app {
 namespace {
 
 using raft::sim::ModelCheckJob;
+
+constexpr Usage kExploreUsage{
+    .help = _(R"(Model-checks a small cluster: searches all runs within bounds, shortest first.
+
+Usage:
+  raftarium explore [OPTIONS]
+  raftarium explore FILE [OPTIONS]
+
+The search starts from a new cluster, or from the end of the script FILE (- for standard input).
+It looks for a safety violation or, if the injected bug affects liveness, for a cycle without
+progress. Any message may be delayed, reordered or lost.
+
+{options}
+
+The default bounds depend on the cluster and on the injected bugs. Every result states its bounds.
+
+Exit status: 0 nothing found, 1 a run was found, 2 usage or I/O error, 3 undecided (out of time or
+memory, or the cluster uses a feature that the search does not model).
+
+Examples:
+  $ raftarium explore --break forget-vote -o found.raft
+  $ raftarium explore my-run.raft --for 'S3 leads'
+)"),
+    .operands_max = 1};
+
+// Of `SeedOptions`, only the jobs, the shard and the time limit apply.
+struct ExploreOptions : SeedOptions {
+    using Bound = std::pair<std::uint32_t raft::sim::Bounds::*, std::uint32_t>;
+
+    std::string file{};  // Search from the end of this script. Empty: from a new cluster.
+    ScriptFlags script{};
+    std::string sought{};  // The target predicate. Empty: any violation.
+    raft::BugSet bugs{};
+    std::optional<std::uint32_t> servers{};
+    std::vector<Bound> bounds{};  // Bounds given on the command line.
+    std::uint32_t megabytes = 2000;
+    bool json = false;
+    raft::Language language = raft::Language::kEnglish;
+    std::string out{};
+};
+
+// Adds a flag for each element of `BoundSpecs()`.
+void AddBoundFlags(CommandLine& args, std::vector<ExploreOptions::Bound>& bounds) {
+    using raft::sim::kNoBound;
+    constexpr std::pair<std::string_view, MsgId> kHelp[] = {
+        {"terms", _("New terms")},
+        {"timeouts", _("Election timeouts, or any")},
+        {"commands", _("Commands that clients submit")},
+        {"crashes", _("Crashes, each with a restart; also between sending and persisting")},
+        {"duplicates", _("Duplicated messages")},
+        {"heartbeats", _("Heartbeat rounds, which also resend lost entries")},
+        {"reads", _("Reads by ReadIndex, or by lease if that is enabled")},
+        {"retries", _("Retries of the first command while it is unanswered")},
+        {"changes", _("Membership changes, to any set of the servers")},
+        {"waits", _("Clock advances by an election timeout or a lease, within the drift bound")},
+        {"in-flight", _("Messages in flight at a time, or any; the rest are lost")},
+        {"steps", _("Steps (a message delivery or one of the above), or any")}};
+    args.BeginGroup(_("Bounds (the maximum per run)"));
+    for (const raft::sim::BoundSpec& spec : raft::sim::BoundSpecs()) {
+        const auto* const help =
+            std::ranges::find_if(kHelp, [&](const auto& row) { return row.first == spec.name; });
+        RAFT_CHECK(help != std::end(kHelp));
+        ValueSyntax<std::uint32_t> syntax = CountSyntax(0, spec.most, "2");
+        if (raft::sim::Bounds{}.*spec.bound == kNoBound) {
+            syntax.parse = [count = syntax.parse](const std::string& text) {
+                return text == "any" ? kNoBound : count(text);
+            };
+        }
+        args.AddCallback(std::string("--") + spec.name, syntax, help->second,
+                         [&](std::uint32_t most) { bounds.emplace_back(spec.bound, most); });
+    }
+}
 
 // Fixed, because it determines which of several equally short traces is found.
 constexpr std::uint32_t kBlocksAtOnce = 32;
@@ -30,7 +104,7 @@ struct ExploreStart {
 };
 
 Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
-    auto loaded = LoadScript(options.file);
+    auto loaded = options.script.Load(options.file, options.language);
     if (!loaded.ok()) return Error{loaded.error()};
     Session session(std::move(loaded.value()));
     if (!session.script().saved) session.FinishScript();
@@ -46,20 +120,18 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
                                          session.script().title.english(), session.runner())};
 }
 
-Result<ExploreStart> StartFromNewCluster(const ExploreOptions& options) {
+ExploreStart StartFromNewCluster(const ExploreOptions& options) {
     raft::sim::SearchCase one = raft::sim::CaseFor(options.bugs);
     one.servers = options.servers.value_or(one.servers);
+    raft::sim::ModelCheckQuery query = QueryOfCase(one, options.bugs);
+    if (const auto seed = options.script.seed)
+        query.set_up.insert(query.set_up.begin() + 1, "seed " + std::to_string(*seed));
+    const std::vector<std::string> lines = options.script.cluster.Lines();
+    query.set_up.insert(query.set_up.end(), lines.begin(), lines.end());
     raft::sim::Cluster trial;
-    for (std::string setting : options.settings) {
-        std::ranges::replace(setting, '=', ' ');
-        if (const auto status = ExecuteLines(trial, {"set " + setting}); !status.ok()) {
-            return Error{raft::FormatText(_("{file}: {sentence}"), {{"file", "--set " + setting},
-                                                                    {"sentence", status.error()}})};
-        }
-        one.settings.push_back(setting);
-    }
-    if (raft::DependsOnClocks(trial.options().node)) one.bounds.waits = 1;
-    return ExploreStart{QueryOfCase(one, options.bugs),
+    (void)ExecuteLines(trial, lines);  // The flags have been validated.
+    if (raft::DependsOnClocks(trial.options().node)) query.bounds.waits = 1;
+    return ExploreStart{std::move(query),
                         raft::sim::HeaderComments("title", _("What the search found"))};
 }
 
@@ -113,18 +185,13 @@ void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& wa
     Print("\n" + FoundScript(way, check_job, false));
 }
 
-}  // namespace
-
-int RunExplore(const ExploreOptions& options) {
+Result<int> RunExplore(const ExploreOptions& options) {
     constexpr int kUndecided = 3;
     auto start = options.file.empty() ? StartFromNewCluster(options) : StartAfterFile(options);
-    if (!start.ok()) return ReportError(start.error(), options.language);
+    if (!start.ok()) return Error{start.error()};
     auto& [query, way] = start.value();
-    if (!options.out.empty()) {
-        auto free = CheckSafeToOverwrite(options.out, {options.file}, "found.raft", way);
-        if (free.ok()) free = CheckWritable(options.out);
-        if (!free.ok()) return ReportError(free.error(), options.language);
-    }
+    const auto writable = CheckOutput(options.out, {options.file}, "found.raft", way);
+    if (!writable.ok()) return Error{writable.error()};
     for (const auto& [bound, most] : options.bounds) query.bounds.*bound = most;
     if (!options.sought.empty()) query.sought = options.sought;
     query.cycles = query.cycles && options.sought.empty();
@@ -133,18 +200,47 @@ int RunExplore(const ExploreOptions& options) {
     query.memory = std::uint64_t{options.megabytes} << 20U;
 
     ModelCheckJob check_job(std::move(query));
-    if (check_job.answer() == ModelCheckJob::Answer::kRefused)
-        return ReportError(check_job.Headline(), options.language);
+    if (check_job.answer() == ModelCheckJob::Answer::kRefused) return Error{check_job.Headline()};
     const bool whole = SearchToEnd(check_job, options);
     if (check_job.found() && !options.out.empty()) {
         const auto written = WriteFileAtomically(options.out, FoundScript(way, check_job, true));
-        if (!written.ok()) return ReportError(written.error(), options.language);
+        if (!written.ok()) return Error{written.error()};
     }
-    if (!check_job.found() || !IsStandardOutput(options.out))
+    if (!check_job.found() || options.json || !IsStandardOutput(options.out))
         PrintModelCheckResult(check_job, way, options);
     if (!whole) return kExitInterrupted;
     if (check_job.answer() == ModelCheckJob::Answer::kUndecided) return kUndecided;
     return check_job.answer() == ModelCheckJob::Answer::kYes ? 1 : 0;
+}
+
+}  // namespace
+
+Result<int> ExploreMain(CommandLine& args) {
+    ExploreOptions options;
+    args.Add("--for", "CONDITION", options.sought,
+             _("Search for a condition instead, such as 'two leaders', 'entry 2 lost' or 'S1 "
+               "commit 2 and S2 leader'"));
+    args.Add("--servers", CountSyntax(1, raft::sim::kExploredServersMax, "3"), options.servers,
+             _("Number of servers in the new cluster"));
+    AddBreakFlag(args, options.bugs);
+    options.script.AddTo(args);
+    args.Add("--memory", CountSyntax(32, 1'000'000, "8000"), options.megabytes,
+             _("Memory for visited states, in megabytes (default: 2000)"));
+    AddTimeLimitFlag(args, options);
+    AddParallelFlags(args, options);
+    args.Add("--json", options.json, _("Print the result as one JSON object"));
+    AddOutputFlag(args, options.out, _("Write the run that is found as an annotated script"));
+    AddBoundFlags(args, options.bounds);
+    if (auto early = args.Parse(kExploreUsage)) return *early;
+
+    options.language = args.language();
+    if (!args.operands().empty()) options.file = InputPath(args.operands().front());
+    if (!options.file.empty() && (args.Given("--break") || options.servers))
+        return Error{
+            _("--break and --servers apply to a new cluster; with a file, write them there")};
+    // The JSON contains the script.
+    if (options.json && options.out == kStandardOutput) options.out.clear();
+    return RunExplore(options);
 }
 
 }  // namespace app

@@ -5,12 +5,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
-#include <filesystem>
 #include <mutex>
 #include <string>
 #include <vector>
 
-#include "app/cli/command_line.h"
+#include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
@@ -26,6 +25,34 @@ namespace app {
 
 namespace {
 
+constexpr Usage kFuzzUsage{
+    .help = _(R"(Simulates random clusters with random faults, and checks safety and liveness.
+
+Usage:
+  raftarium fuzz [OPTIONS]
+
+Each seed determines a cluster, its options, faults, membership changes, clients and clocks. For
+three simulated seconds faults are injected; the safety properties must hold, and the answers to
+clients must be linearizable. In a recovery phase without faults, a leader must then be elected
+and commit an entry.
+
+{options}
+
+A failure is shrunk and printed as a script, which raftarium FILE opens. --set overrides the random
+choice of an option, so an unsafe or very slow value can cause a failure.
+
+Exit status: 0 no failure, 1 a failure was found, 2 usage or I/O error.
+
+Examples:
+  $ raftarium fuzz --time 60s
+  $ raftarium fuzz --break forget-vote -o failure.raft
+)")};
+
+struct FuzzCommandOptions : CampaignOptions {
+    raft::BugSet bugs{};
+    ClusterFlags cluster{};
+};
+
 std::vector<std::string> InjectedBugNames(const FuzzCommandOptions& options) {
     std::vector<std::string> names;
     for (const raft::Bug bug : options.bugs.List()) names.emplace_back(raft::sim::BugName(bug));
@@ -37,7 +64,11 @@ std::string ReproCommand(const FuzzCommandOptions& options, std::uint64_t seed) 
     std::string call = "raftarium fuzz --seeds " + std::to_string(seed);
     if (options.servers.has_value()) call += " --servers " + std::to_string(*options.servers);
     for (const std::string& bug : InjectedBugNames(options)) call += " --break " + bug;
-    if (options.like != 0) call.append(" --like ").append(raft::sim::Profiles()[options.like].name);
+    if (const auto like = options.cluster.like.value_or(0); like != 0)
+        call.append(" --like ").append(raft::sim::Profiles()[like].name);
+    for (const std::string& setting : options.cluster.settings)
+        call += setting.find(' ') == std::string::npos ? " --set " + setting
+                                                       : " --set '" + setting + "'";
     return call;
 }
 
@@ -92,10 +123,12 @@ class FuzzCampaign {
   private:
     // Runs on each worker thread.
     void Work() {
-        const raft::sim::FuzzOptions fuzz_options{.servers = options_.servers,
-                                                  .bugs = options_.bugs,
-                                                  .like = options_.like,
-                                                  .record_script = false};
+        const raft::sim::FuzzOptions fuzz_options{
+            .servers = options_.servers,
+            .bugs = options_.bugs,
+            .like = options_.cluster.like.value_or(0),
+            .settings = ClusterFlags{.settings = options_.cluster.settings}.Commands(),
+            .record_script = false};
         while (const auto seed = runner_.Next()) {
             const auto result = raft::sim::RunFuzzer(*seed, fuzz_options);
             // Count first: shrinking is slow, and only the failures that are reported need it.
@@ -153,7 +186,7 @@ class FuzzCampaign {
                              {"found", found}});
         const std::string before =
             runner_.interrupted() ? translator_.Say(_("Interrupted: ")) : std::string();
-        Print(before + text + "\n");
+        options_.Report(before + text + "\n");
     }
 
     void Found(const Json& failure) {
@@ -163,14 +196,13 @@ class FuzzCampaign {
         const std::string script = failure.value("script", "");
         if (options_.json) Print(Line(failure) + "\n");
         std::string shown = script;
-        if (!options_.out.empty()) {
-            const std::string path =
-                std::filesystem::path(options_.out) / FileNameOf(options_, seed);
+        if (!options_.out.empty() || !options_.out_dir.empty()) {
+            const std::string path = options_.PathFor(FileNameOf(options_, seed));
             const auto written = WriteFileAtomically(path, script);
             if (written.ok()) shown = path;
             if (!written.ok()) problem_ = written.error();
         }
-        if (!options_.json) Print(shown + "\n");
+        if (!options_.json && options_.out != kStandardOutput) Print(shown + "\n");
         // Show the failure now. A write error is reported at exit.
         (void)FlushStdout();
     }
@@ -190,15 +222,14 @@ class FuzzCampaign {
 
 }  // namespace
 
-int RunFuzzCommand(const FuzzCommandOptions& options) {
-    if (!options.out.empty()) {
-        std::error_code problem;
-        std::filesystem::create_directories(options.out, problem);
-        if (problem)
-            return ReportError(
-                raft::FormatText(_("cannot make the folder {out}"), {{"out", options.out}}),
-                options.language);
-    }
+Result<int> FuzzMain(CommandLine& args) {
+    FuzzCommandOptions options;
+    options.AddTo(args, _("Seeds to run (default: 1..10000, or unlimited with --time)"),
+                  _("Write the script of each failure to a file in DIR"));
+    options.cluster.AddTo(args);
+    AddBreakFlag(args, options.bugs);
+    if (auto early = args.Parse(kFuzzUsage)) return *early;
+    if (const auto ready = options.Prepare(args, {}); !ready.ok()) return Error{ready.error()};
     return FuzzCampaign(options).Run();
 }
 

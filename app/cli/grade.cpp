@@ -14,6 +14,7 @@
 #include <utility>
 #include <variant>
 
+#include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
@@ -35,6 +36,33 @@ namespace {
 namespace files = std::filesystem;
 
 using raft::sim::Micros;
+
+constexpr Usage kGradeUsage{
+    .help = _(R"(Grades submitted lessons: who answered which questions and completed which tasks.
+
+Usage:
+  raftarium grade FILE... [OPTIONS]
+
+FILE is a file that "Hand in" wrote, - for standard input, or a directory, which is searched
+recursively. If your own lesson file is among them, submissions of another version are flagged.
+
+{options}
+
+Only the first answer to a question counts. A task counts if its condition holds when the student's
+actions are replayed. It is marked "shown" if the student asked for the solution.
+
+A remark flags a file that was edited by hand, files from the same session, and identical actions
+at identical times. The grader cannot tell who did the work, or whether a student repeated a
+friend's steps or started again after seeing the answers. A programmer can forge a file, and the
+submission time comes from the student's clock.
+
+Exit status: 0 no remarks, 1 at least one remark, 2 usage or I/O error.
+
+Example:
+  $ raftarium grade submissions/ -o class.csv
+)"),
+    .operands_max = Usage::kUnlimited,
+    .missing = _("grade needs the submissions: raftarium grade FILE...")};
 
 // Replaces line breaks, control, bidirectional and zero-width characters with spaces, and trims.
 std::string OnOneLine(std::string_view text) {
@@ -250,7 +278,9 @@ std::vector<GradedSubmission> GradeFiles(const std::vector<std::string>& files) 
     Grader grader;
     std::vector<FoundFile> handed_in = FilesIn(files);
     std::erase_if(handed_in, [&](const FoundFile& file) {
-        return file.problem.empty() && !file.own_folder && grader.TakeLesson(file.path);
+        // Standard input can be read only once, so it is always taken to be a submission.
+        return file.problem.empty() && !file.own_folder && file.path != kStandardInput &&
+               grader.TakeLesson(file.path);
     });
     for (const FoundFile& file : handed_in) grader.Take(file);
     return grader.Compared();
@@ -459,32 +489,39 @@ std::string GradesAsCsv(const std::vector<GradedSubmission>& all, raft::Language
     return text;
 }
 
-int RunGrade(const GradeOptions& options) {
-    const std::vector<GradedSubmission> all = GradeFiles(options.files);
-    if (all.empty()) {
-        return ReportError(_("nothing was handed in: there is no such file"), options.language);
-    }
-    if (!options.out.empty()) {
-        const bool json = files::path(options.out).extension() == ".json";
-        const std::string table =
-            json ? Line(GradesAsJson(all)) + "\n" : GradesAsCsv(all, options.language);
-        std::vector<std::string> read = options.files;
-        for (const GradedSubmission& one : all) read.push_back(one.file);
+Result<int> GradeMain(CommandLine& args) {
+    bool csv = false;
+    bool json = false;
+    std::string out;
+    args.Add("--csv", csv, _("Print CSV instead of a table"));
+    args.Add("--json", json, _("Print the result as a JSON array"));
+    AddOutputFlag(args, out,
+                  _("Write CSV with a column for each question and task, or JSON if "
+                    "FILE ends in .json"));
+    if (auto early = args.Parse(kGradeUsage)) return *early;
+    if (auto error = args.Conflict("--csv", "--json")) return *error;
+
+    std::vector<std::string> inputs;
+    for (const std::string& word : args.operands()) inputs.push_back(InputPath(word));
+    const std::vector<GradedSubmission> all = GradeFiles(inputs);
+    if (all.empty()) return Error{_("nothing was handed in: there is no such file")};
+    const auto table = [&](bool as_json) {
+        return as_json ? Line(GradesAsJson(all)) + "\n" : GradesAsCsv(all, args.language());
+    };
+    if (!out.empty() && out != kStandardOutput) {
+        const bool as_json = out.ends_with(".json");
+        for (const GradedSubmission& one : all) inputs.push_back(one.file);
         auto written =
-            CheckSafeToOverwrite(options.out, read, json ? "class.json" : "class.csv", table);
-        if (written.ok()) written = WriteFileAtomically(options.out, table);
-        if (!written.ok()) return ReportError(written.error(), options.language);
+            WriteOutput(out, table(as_json), inputs, as_json ? "class.json" : "class.csv");
+        if (!written.ok()) return written;
     }
-    if (options.json) {
-        Print(Line(GradesAsJson(all)) + "\n");
-    } else if (options.csv) {
-        Print(GradesAsCsv(all, options.language));
-    } else if (options.out.empty()) {
-        Print(GradesAsText(all, render::Translator(options.language)));
+    if (json || csv || out == kStandardOutput) {
+        Print(table(json));
+    } else if (out.empty()) {
+        Print(GradesAsText(all, render::Translator(args.language())));
     }
-    const bool no_notes = std::all_of(
-        all.begin(), all.end(), [](const GradedSubmission& one) { return one.notes.empty(); });
-    return no_notes ? 0 : 1;
+    const auto has_notes = [](const GradedSubmission& one) { return !one.notes.empty(); };
+    return std::ranges::any_of(all, has_notes) ? 1 : 0;
 }
 
 }  // namespace app

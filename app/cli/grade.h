@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "app/cli/command_line.h"
 #include "app/session/scenarios.h"
 #include "raft/base/i18n.h"
 #include "raft/course/grading.h"

@@ -1,36 +1,55 @@
-// The entry point of each subcommand. Each returns the process's exit status.
+// The subcommands. Each has one source file with its flags, its help and its implementation.
 //
-// 0: success. 1: an expectation failed, or a failure was found. 2: a usage, file or environment
-// error, described on standard error. `explore` returns 3 if it is undecided.
+// Exit status: 0 for success, 1 if an expectation failed or a failure was found, and 2 for a usage
+// or I/O error. `explore` exits with 3 if it is undecided.
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "app/cli/command_line.h"
-#include "app/os/terminal.h"
-#include "raft/base/i18n.h"
-#include "render/views/translator.h"
+#include "app/export/offscreen.h"
+#include "app/session/session_file.h"
+#include "render/widgets/theme.h"
 
 namespace app {
 
-// Parses the command line, runs the subcommand and flushes standard output.
-int RunProgram(int argc, char** argv);
+// Options of `raftarium [FILE]`, which opens the window. Unset ones come from the user's settings
+// or have a default.
+struct WindowOptions {
+    StartOptions start{};
+    std::optional<render::ThemeKind> theme{};
+    std::optional<raft::Language> language{};
+    std::optional<PixelSize> size{};
+};
 
-// These may leave output in the buffer; see `FlushStdout`.
-int RunWindow(const WindowOptions& options);
-int RunScript(const RunOptions& options);
-int RunDrive(const DriveOptions& options);
-int RunList(const ListOptions& options);
-int RunRender(const RenderOptions& options);
-int RunExperiment(const ExperimentOptions& options);
-int RunExplore(const ExploreOptions& options);
-int RunExport(const ExportOptions& options);
-int RunFuzzCommand(const FuzzCommandOptions& options);
-int RunExplain(const ExplainOptions& options);
-int RunTestCommand(const TestCommandOptions& options);
-int RunGrade(const GradeOptions& options);
+// Opens the window, and returns the exit status once it is closed. app/desktop provides it.
+using WindowRunner = std::function<int(const WindowOptions&)>;
 
-// Returns the UI state for the screenshot, figure or video that `options` describes.
-[[nodiscard]] render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& script);
+// Runs the program, reports any error and flushes standard output. `words` are the arguments
+// without the program's name. Returns the exit status.
+int RunProgram(std::vector<std::string> words, const WindowRunner& run_window);
+
+// Separates the subcommand's name from the other words. Flags may precede the name.
+[[nodiscard]] CommandLine FindSubcommand(std::vector<std::string> words);
+
+// These parse `args` and run a subcommand. They return the exit status, or an error that the caller
+// reports with status 2. After --help they return 0, and the caller prints `args.Help()`.
+Result<int> RunSubcommand(CommandLine& args, const WindowRunner& run_window);
+Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window);
+Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window);
+Result<int> DriveMain(CommandLine& args);
+Result<int> ExplainMain(CommandLine& args);
+Result<int> ExploreMain(CommandLine& args);
+Result<int> ExportMain(CommandLine& args);
+Result<int> FuzzMain(CommandLine& args);
+Result<int> GradeMain(CommandLine& args);
+Result<int> LinkMain(CommandLine& args);
+Result<int> ListMain(CommandLine& args);
+Result<int> RenderMain(CommandLine& args);
+Result<int> RunMain(CommandLine& args);
+Result<int> TestMain(CommandLine& args);
 
 }  // namespace app

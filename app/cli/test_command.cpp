@@ -1,10 +1,10 @@
 // `raftarium test`: runs each level on all cores, and stops after the first level that fails.
 #include <algorithm>
-#include <filesystem>
 #include <map>
 #include <mutex>
 
 #include "app/blackbox/test_report.h"
+#include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
@@ -16,6 +16,37 @@ namespace app {
 namespace blackbox {
 
 namespace {
+
+constexpr Usage kTestUsage{
+    .help =
+        _(R"(Tests your own Raft implementation. Raftarium simulates its network, disks and clock.
+
+Usage:
+  raftarium test [OPTIONS] [--] PROGRAM [ARGUMENT...]
+
+Your server reads one line of JSON per input and answers with one line. docs/your-raft describes
+the protocol and has templates in Go, Python, C++, Rust and Java. The four stages (elections, log,
+disk and snapshots) run in order, until one fails.
+
+{options}
+
+A failure is shrunk to the necessary steps, explained, and saved as a file for the window.
+
+Exit status: 0 all runs passed, 1 a run failed, 2 usage or I/O error.
+
+Examples:
+  $ raftarium test ./my-raft
+  $ raftarium test --stage elections -- java -cp . Server
+)"),
+    .operands_max = Usage::kUnlimited,
+    .missing = _("test needs your server: raftarium test ./my-raft")};
+
+struct TestCommandOptions {
+    std::vector<std::string> program{};  // The server's executable and its arguments.
+    std::optional<TestLevel> stage{};    // Default: all levels, in order.
+    std::string replay{};                // A file whose steps are run instead of random seeds.
+    CampaignOptions runs{};              // The seeds to run at each level.
+};
 
 Json FindingJson(const TestFinding& finding, Language language) {
     constexpr const char* kPromises[] = {"safety", "liveness", "program"};
@@ -122,15 +153,16 @@ class LevelRunner {
     void Found(const Json& failure) {
         failures_ += 1;
         progress_.Clear();
-        Print(runs_.json ? Line(failure) + "\n" : failure.value("text", ""));
-        if (runs_.out.empty() && (runs_.json || !options_.replay.empty())) return;
+        runs_.Report(runs_.json ? Line(failure) + "\n" : failure.value("text", ""));
+        const bool asked = !runs_.out.empty() || !runs_.out_dir.empty();
+        if (!asked && (runs_.json || !options_.replay.empty())) return;
         const std::string name =
             std::string("storm-") + NameOf(stage_) + "-" + Line(failure["seed"]) + ".raft";
-        const std::string path = std::filesystem::path(runs_.out) / name;
+        const std::string path = runs_.PathFor(name);
         if (const auto written = WriteFileAtomically(path, failure.value("script", ""));
             !written.ok())
             problem_ = written.error();
-        if (runs_.json || !problem_.empty()) return;
+        if (runs_.json || !problem_.empty() || path == kStandardOutput) return;
         Print("\n" +
               FormatTable({{_("See it:").In(language_), "raftarium " + path},
                            {_("After a fix:").In(language_),
@@ -161,17 +193,17 @@ class LevelRunner {
         const MsgId stopped = _("{stage}: interrupted after {runs} storms.");
         const auto rate =
             static_cast<std::uint64_t>(static_cast<double>(sums_["inputs"]) / runner_.seconds());
-        Print(FormatText(runner_.interrupted() ? stopped : passed,
-                         {{"stage", NameOf(stage_)},
-                          sum("runs"),
-                          sum("leaders"),
-                          sum("commits"),
-                          sum("crashes"),
-                          {"rate", render::GroupDigits(rate)}})
-                  .In(language_) +
-              "\n");
+        runs_.Report(FormatText(runner_.interrupted() ? stopped : passed,
+                                {{"stage", NameOf(stage_)},
+                                 sum("runs"),
+                                 sum("leaders"),
+                                 sum("commits"),
+                                 sum("crashes"),
+                                 {"rate", render::GroupDigits(rate)}})
+                         .In(language_) +
+                     "\n");
         if (deviations_ == 0) return;
-        Print(
+        runs_.Report(
             FormatText(_("But in {count} of them it departed from a rule, so far without harm. In "
                          "storm {seed}:"),
                        {{"count", deviations_}, {"seed", std::to_string(first_deviation_seed_)}})
@@ -180,7 +212,7 @@ class LevelRunner {
     }
 
     const TestCommandOptions& options_;
-    const FuzzCommandOptions& runs_ = options_.runs;
+    const CampaignOptions& runs_ = options_.runs;
     Language language_ = runs_.language;
     TestLevel stage_;
     SeedRunner runner_;
@@ -200,20 +232,30 @@ class LevelRunner {
 
 }  // namespace blackbox
 
-int RunTestCommand(const TestCommandOptions& options) {
-    const Language language = options.runs.language;
-    std::error_code problem;
-    if (!options.runs.out.empty()) std::filesystem::create_directories(options.runs.out, problem);
-    if (problem)
-        return ReportError(
-            raft::FormatText(_("cannot make the folder {out}"), {{"out", options.runs.out}}),
-            language);
+Result<int> TestMain(CommandLine& args) {
+    blackbox::TestCommandOptions options;
+    options.runs.last_seed = 500;
+    args.Add(
+        "--stage",
+        ValueSyntax<blackbox::TestLevel>{"elections|log|disk|snapshots", blackbox::ParseTestLevel,
+                                         _("elections, log, disk or snapshots"), "log"},
+        options.stage, _("Run only this stage"));
+    args.Add("--replay", "FILE", options.replay, _("Repeat the steps of a saved failure"));
+    options.runs.AddTo(args,
+                       _("Seeds to run per stage (default: 1..500, or unlimited with --time)"),
+                       _("Directory for the scripts of failures (default: the current one)"));
+    if (auto early = args.Parse(blackbox::kTestUsage)) return *early;
+    options.program = args.operands();
+    options.replay = InputPath(options.replay);
+    if (const auto ready = options.runs.Prepare(args, {options.replay}); !ready.ok())
+        return Error{ready.error()};
+
     const TerminationSignals signals;
     if (!options.replay.empty()) {
         const auto text = ReadWholeFile(options.replay);
-        if (!text.ok()) return ReportError(text.error(), language);
+        if (!text.ok()) return Error{text.error()};
         const auto plan = blackbox::ReadPlan(text.value());
-        if (!plan.ok()) return ReportError(plan.error(), language);
+        if (!plan.ok()) return Error{plan.error()};
         return blackbox::LevelRunner(options, plan.value().stage, signals).Replay(plan.value());
     }
     for (std::size_t i = 0; i < blackbox::kTestLevelNames.size(); ++i) {

@@ -1,9 +1,8 @@
-// The desktop entry point. `RunProgram` is in app/cli/subcommands.cpp.
+// The desktop entry point.
 
-namespace app {
-int RunProgram(int argc, char** argv);
-}
+#include "app/cli/subcommands.h"
+#include "app/desktop/window.h"
 
 int main(int argc, char** argv) {
-    return app::RunProgram(argc, argv);
+    return app::RunProgram({argv + 1, argv + argc}, app::RunWindow);
 }

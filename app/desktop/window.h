@@ -1,7 +1,12 @@
-// Desktop geometry, used to find the monitor that a window is on.
+// The desktop window.
 #pragma once
 
 namespace app {
+
+struct WindowOptions;
+
+// Opens the window, and returns the exit status once it is closed.
+int RunWindow(const WindowOptions& options);
 
 // The rectangle of a window or monitor, in screen coordinates.
 struct Area {

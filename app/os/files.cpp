@@ -159,7 +159,10 @@ Result<std::string> ReadWholeFile(const std::string& path) {
             words,
             {{"path", path}, {"why", std::strerror(errno)}, {"most", kInputBytesMax >> 20U}})};
     };
-    const UniqueFd file(open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC));
+    // Standard input cannot be reopened by its path if it is a socket or belongs to another user.
+    const UniqueFd file(path == kStandardInput
+                            ? dup(STDIN_FILENO)
+                            : open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC));
     std::string text;
     if (!file.ok() || !ReadToEnd(file.number(), text)) {
         if (errno == EISDIR) {

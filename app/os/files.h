@@ -40,6 +40,10 @@ class UniqueFd {
 // larger is another kind of file or an endless device.
 constexpr std::size_t kInputBytesMax = std::size_t{64} << 20U;
 
+// The paths that "-" stands for on the command line.
+inline constexpr const char* kStandardInput = "/dev/stdin";
+inline constexpr const char* kStandardOutput = "/dev/stdout";
+
 // Reads a file, or a pipe until all writers have closed it. Returns an error if it is unreadable, a
 // directory, an empty pipe, or larger than `kInputBytesMax`.
 [[nodiscard]] Result<std::string> ReadWholeFile(const std::string& path);

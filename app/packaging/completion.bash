@@ -1,22 +1,21 @@
 # Bash completion for raftarium. It parses the program's help, so new options need no change here.
 _raftarium() {
-    local program=$1 word=$2 before=$3 command="" commands help value="" words="" files="" IFS=$'\n'
+    local program=$1 word=$2 before=$3 command="" commands help entry value="" words="" files="" IFS=$'\n'
     commands=$(LC_ALL=C "$program" --help | sed -n 's/^  raftarium \([a-z][a-z]*\) .*/\1/p')
     if [ "$COMP_CWORD" -gt 1 ]; then
         command=$(grep -xF -- "${COMP_WORDS[1]}" <<<"$commands")
     fi
     help=$(LC_ALL=C "$program" ${command:+"$command"} --help)
-    case $before in
-        -o | --out | --into) value=FILE ;;
-        --*) value=$(sed -n "s/^  $before \([^ ][^ ]*\).*/\1/p" <<<"$help" | head -n 1) ;;
-    esac
+    if [[ $before = -* ]]; then
+        # The flag's entry in the help, on one line: "--view VIEW  ..., one of: ring, logs".
+        entry=$(awk -v flag="$before" '!/^   / { on = index("," $1 ",", "," flag ",") && /^  -/ }
+            on { printf "%s", $0 }' <<<"$help")
+        value=$(sed -n 's/^  [^ ]* \([^ ][^ ]*\).*/\1/p' <<<"$entry")
+    fi
     case $value:$word in
-        [A-Z][A-Z]*:*) ;;  # A placeholder such as FILE: use the shell's default completion.
-        ?*:*)  # Alternatives such as "light|dark", an example value, or a "one of:" list.
-            words=$(tr -d '\n' <<<"$help" |
-                sed -n "s/.*  $before [^:-]* one of: \([a-z, ]*\).*/\1/p")
-            words=$(tr -s '|, ' '\n' <<<"${words:-$value}")
-            ;;
+        [a-z]*:*) words=$(tr '|' '\n' <<<"$value") ;;
+        # Without a list of values, the shell completes file names.
+        ?*:*) words=$(sed -n 's/.*one of: //p' <<<"$entry" | tr -s ', ' '\n') ;;
         :-*) words=$(grep -oE -- '--[a-z][a-z-]+' <<<"$help") ;;
         *)
             if [ -z "$command" ]; then words=$commands; fi

@@ -291,12 +291,17 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
         return Error{
             _("--base is the address of the program's page, like https://example.org/raft/")};
     }
-    if (const auto script = LoadScript(source); !script.ok()) return Error{script.error()};
     std::error_code problem;
-    const auto shipped =
-        std::filesystem::exists(source, problem) ? std::nullopt : FindScenario(source);
+    const bool is_file = std::filesystem::exists(source, problem);
+    if (!is_file) {
+        if (const auto script = LoadScript(source); !script.ok()) return Error{script.error()};
+    }
+    // Read a file only once, because it may be a pipe.
+    const auto shipped = is_file ? std::nullopt : FindScenario(source);
     auto text = shipped ? Result<std::string>(std::string(*shipped)) : ReadScriptFile(source);
     if (!text.ok()) return text;
+    if (const auto script = LoadScriptText(source, text.value()); !script.ok())
+        return Error{script.error()};
     if (text.value().size() <= kPackedTextMax) {
         const std::string link =
             FormatLink({.base = base, .story = text.value().empty() ? "\n" : text.value()});

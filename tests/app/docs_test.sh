@@ -10,7 +10,7 @@ for lesson in docs/example-lesson.raft "$folder/short.raft"; do
 done
 
 sed -n '/^# title:/,/^```$/p' docs/figures.md | sed '$d' >"$folder/figures.raft"
-"$program" render "$folder/figures.raft" --into "$folder" >/dev/null || fail "no figures"
+"$program" render "$folder/figures.raft" --out-dir "$folder" >/dev/null || fail "no figures"
 
 "$program" list >"$folder/list"
 for guide in docs/*.md; do

@@ -53,7 +53,7 @@ grep -q "at 300.0 ms" range.said || fail "the description is of another moment: 
 
 # The gallery matches the program's output; assets/gallery/draw regenerates it.
 for script in "$root"/assets/gallery/*.raft; do
-    "$program" render "$script" --into drawn >/dev/null
+    "$program" render "$script" --out-dir drawn >/dev/null
 done
 for file in "$root"/assets/gallery/*.svg; do
     cmp "$file" "drawn/$(basename "$file")" || fail "$(basename "$file") is drawn otherwise"

@@ -33,7 +33,7 @@ runs=$(sed -n 's/.*"runs":\([0-9]*\).*/\1/p' "$folder/lines" | paste -sd+)
 [ $((runs)) = 31 ] || fail "three shards of 31 seeds ran $((runs))"
 
 # Entries applied as soon as they are appended: the script shows it, and is short.
-expect 1 --seeds 1..500 --break apply-when-appended --out "$folder/found"
+expect 1 --seeds 1..500 --break apply-when-appended --out-dir "$folder/found"
 script=$(find "$folder/found" -name '*.raft' | head -n 1)
 [ -n "$script" ] || fail "no script was written"
 lines=$(grep -vc '^#' "$script")
@@ -70,5 +70,5 @@ expect 2 --time soon
 expect 2 --servers 0
 expect 2 --break G25
 expect 2 --no-such-flag
-expect 2 --out /dev/null/folder
+expect 2 --out-dir /dev/null/folder
 exit $((failures > 0))

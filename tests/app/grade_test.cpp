@@ -196,7 +196,9 @@ TEST_CASE("grade: a table takes the place of a table, and of nothing else") {
     folder.Write("hidden.csv", WorkOf("Carl"));
     std::filesystem::create_symlink("notes.txt", folder.At("link.csv"));
     const auto grade = [&](const std::string& out) {
-        return RunGrade({.files = {folder.At("bert.raft")}, .out = folder.At(out)});
+        CommandLine args("grade", {folder.At("bert.raft"), "-o", folder.At(out)});
+        const Result<int> status = GradeMain(args);
+        return status.ok() ? status.value() : 2;
     };
     for (const char* name : {"anna.raft", "bert.raft", "notes.txt", "hidden.csv", "link.csv"}) {
         INFO(name);

@@ -1,239 +1,211 @@
 // Tests command-line parsing: every flag sets its option, and an invalid one is reported by name.
-#include "app/cli/command_line.h"
-#include "tests/translation_checks.h"
-
 #include <doctest/doctest.h>
 
 #include <string>
-#include <variant>
 #include <vector>
+
+#include "app/cli/render_command.h"
+#include "app/cli/subcommands.h"
+#include "raft/base/text.h"
+#include "tests/translation_checks.h"
 
 namespace app::options_test {
 
 namespace {
 
-Result<Options> Parse(std::vector<const char*> words) {
-    words.insert(words.begin(), "raftarium");
-    return ParseOptions(static_cast<int>(words.size()), words.data());
+using Words = std::vector<std::string>;
+
+WindowOptions WindowOptionsOf(Words words) {
+    CommandLine args = FindSubcommand(std::move(words));
+    WindowOptions opened;
+    const auto status = RunSubcommand(args, [&](const WindowOptions& options) {
+        opened = options;
+        return 7;
+    });
+    REQUIRE((status.ok() && status.value() == 7));
+    return opened;
 }
 
-template <class Kind>
-Kind ParseResult(std::vector<const char*> words) {
-    const auto options = Parse(std::move(words));
-    REQUIRE_MESSAGE(options.ok(), (options.ok() ? std::string() : options.error().english()));
-    REQUIRE(std::holds_alternative<Kind>(options.value()));
-    return std::get<Kind>(options.value());
+RenderOptions RenderOptionsOf(Words words) {
+    CommandLine args("render", std::move(words));
+    RenderOptions options;
+    REQUIRE_FALSE(ParseRenderOptions(args, options).has_value());
+    return options;
 }
 
-std::string ToSyntaxError(std::vector<const char*> words) {
-    const auto options = Parse(std::move(words));
-    return options.ok() ? "" : options.error().english();
+// Returns the error message, or the help if it is requested.
+std::string MessageOf(Words words) {
+    CommandLine args = FindSubcommand(std::move(words));
+    const auto status = RunSubcommand(args, [](const WindowOptions&) { return 0; });
+    if (!status.ok()) return status.error().In(args.language());
+    return args.Given("--help") ? args.Help() : "";
 }
 
 }  // namespace
 
-TEST_CASE("options: without a word the window opens with the default scenario") {
-    const auto options = ParseResult<WindowOptions>({});
-    CHECK(options.start.file.empty());
-    CHECK(options.start.at == 0);
-    CHECK_FALSE(options.start.speed.has_value());
+TEST_CASE("options: without arguments the window opens with its defaults") {
+    const StartOptions start = WindowOptionsOf({}).start;
+    CHECK(start.file.empty());
+    CHECK(start.at == 0);
+    CHECK_FALSE(start.fresh);
+    CHECK_FALSE(start.speed.has_value());
 }
 
-TEST_CASE("options: the window takes a file, a moment, a speed, a size, a theme and a seed") {
+TEST_CASE("options: the window takes a file, a time, a speed, a size, a theme and a seed") {
     const auto options =
-        ParseResult<WindowOptions>({"leader-crash", "--at", "300ms", "--speed", "1/50", "--size",
-                                    "1280x720", "--theme", "dark", "--seed", "42"});
+        WindowOptionsOf({"leader-crash", "--at", "300ms", "--speed", "1/50", "--size", "1280x720",
+                         "--theme=dark", "--seed", "42", "--new"});
     CHECK(options.start.file == "leader-crash");
     CHECK(options.start.at == 300 * raft::sim::kMillisecond);
     CHECK(options.start.speed.value_or(0) == doctest::Approx(0.02));
+    CHECK(options.start.seed == 42);
+    CHECK(options.start.fresh);
     CHECK(options.size == PixelSize{1280, 720});
     CHECK(options.theme == render::ThemeKind::kDark);
-    CHECK(options.start.seed == 42);
 }
 
-TEST_CASE("options: run, drive, list and render each have their own") {
-    const auto run = ParseResult<RunOptions>({"run", "x.raft", "--json", "--seed", "7"});
-    CHECK(run.file == "x.raft");
-    CHECK(run.json);
-    CHECK_FALSE(run.all);
-    CHECK(run.seed == 7);
-    CHECK(ParseResult<ListOptions>({"list", "--json"}).json);
-    ParseResult<DriveOptions>({"drive"});
-    const auto picture =
-        ParseResult<RenderOptions>({"render", "x.raft", "-o", "x.png", "--select", "S3"});
-    CHECK(picture.out == "x.png");
-    CHECK(picture.size == PixelSize{1600, 900});
-    CHECK_FALSE(picture.at.has_value());
-    CHECK(picture.select == render::Target{render::TargetKind::kServer, 2, 0});
-    const auto message =
-        ParseResult<RenderOptions>({"render", "x", "-o", "x.png", "--select", "#17"});
-    CHECK(message.select == render::Target{render::TargetKind::kMessage, 17, 0});
+TEST_CASE("options: --like and --set apply to every configuration of an experiment") {
+    const auto link = [](Words words) {
+        words.insert(words.begin(), {"experiment", "--window", "failover"});
+        return WindowOptionsOf(words).start.file;
+    };
+    CHECK(link({"vs", "servers", "3", "--like", "etcd", "--set", "loss=1%"}) ==
+          link({"like", "etcd", "loss", "1%", "vs", "servers", "3"}));
+}
+
+TEST_CASE("options: the subcommand is the first operand, and flags may precede it") {
+    CHECK(FindSubcommand({"--lang", "zh", "run", "x"}).subcommand() == "run");
+    CHECK(FindSubcommand({"run", "list"}).subcommand() == "run");
+    CHECK(FindSubcommand({"x.raft", "run"}).subcommand().empty());
+    CHECK(FindSubcommand({"check"}).subcommand() == "fuzz");
+    CHECK(FindSubcommand({"storm"}).subcommand() == "test");
+}
+
+TEST_CASE("options: operands are kept as they are, and -- ends the flags") {
+    CommandLine args("test", {"a", "-", "[x,y]", "--lang", "en", "--", "--help", "--", "-c"});
+    CHECK_FALSE(args.Parse({.help = {}, .operands_max = Usage::kUnlimited}).has_value());
+    CHECK(args.operands() == Words{"a", "-", "[x,y]", "--help", "--", "-c"});
 }
 
 TEST_CASE("options: a video has a time range, a speed and a frame rate") {
-    const auto video = ParseResult<RenderOptions>({"render", "x", "-o", "x.mp4", "--from", "100ms",
-                                                   "--to", "600ms", "--speed", "0.1"})
-                           .video.value_or(VideoOptions());
+    const auto video =
+        RenderOptionsOf({"x", "-o", "x.mp4", "--from", "100ms", "--to", "600ms", "--speed", "0.1"})
+            .video.value_or(VideoOptions());
     CHECK(video.format == VideoFormat::kMp4);
     CHECK(video.from == TimeSpec{100 * raft::sim::kMillisecond});
     CHECK(video.to == TimeSpec{600 * raft::sim::kMillisecond});
     CHECK(video.speed == 100);
     CHECK(video.fps == 30);
-    const auto gif = ParseResult<RenderOptions>({"render", "x", "-o", "x.gif"}).video;
-    CHECK(gif.value_or(VideoOptions()).fps == 20);
-    CHECK_FALSE(ParseResult<RenderOptions>({"render", "x", "-o", "x.png"}).video.has_value());
+    CHECK(RenderOptionsOf({"x", "-o", "x.gif"}).video.value_or(VideoOptions()).fps == 20);
+    CHECK_FALSE(RenderOptionsOf({"x", "-o", "x.png"}).video.has_value());
 }
 
-TEST_CASE("options: a picture says which views stand where, and whose names servers bear") {
-    const auto picture = ParseResult<RenderOptions>(
-        {"render", "x", "-o", "x.png", "--view", "members", "--stage", "terms", "--names", "class",
-         "--panel", "story=off", "--panel", "caption=on", "--alone", "--lang", "zh"});
-    CHECK(picture.view == render::ViewById("members"));
-    CHECK(picture.stage == render::ViewById("terms"));
-    CHECK(picture.class_names);
-    CHECK(picture.alone);
-    CHECK(picture.language == kChinese);
-    REQUIRE(picture.panels.size() == 2);
-    CHECK(picture.panels[0].panel == &render::UiState::story_open);
-    CHECK_FALSE(picture.panels[0].open);
-    CHECK(picture.panels[1].panel == &render::UiState::caption_open);
-    CHECK(picture.panels[1].open);
-    CHECK(ToSyntaxError({"render", "x", "-o", "x.png", "--view", "none"}).find("--view") !=
-          std::string::npos);
-    CHECK(ToSyntaxError({"render", "x", "-o", "x.png", "--panel", "story"}).find("--panel") !=
-          std::string::npos);
+TEST_CASE("options: a screenshot has views, panels, a selection and server names") {
+    const auto options =
+        RenderOptionsOf({"x", "-o", "x.png", "--view", "members", "--main-view", "terms", "--names",
+                         "class", "--panel", "story=off", "--panel", "caption=on", "--alone",
+                         "--lang", "zh", "--select", "S3"});
+    CHECK(options.size == PixelSize{1600, 900});
+    CHECK(options.view == render::ViewById("members"));
+    CHECK(options.stage == render::ViewById("terms"));
+    CHECK(options.class_names);
+    CHECK(options.alone);
+    CHECK(options.language == kChinese);
+    CHECK(options.select == render::Target{render::TargetKind::kServer, 2, 0});
+    REQUIRE(options.panels.size() == 2);
+    CHECK(options.panels[0].panel == &render::UiState::story_open);
+    CHECK_FALSE(options.panels[0].open);
+    CHECK(options.panels[1].panel == &render::UiState::caption_open);
+    CHECK(options.panels[1].open);
+    CHECK(RenderOptionsOf({"x", "-o", "x.png", "--select", "#17"}).select ==
+          render::Target{render::TargetKind::kMessage, 17, 0});
 }
 
-TEST_CASE("options: each call speaks the language that it asks for, and complains in it") {
-    CHECK(ParseResult<RunOptions>({"run", "x", "--lang", "zh"}).language == kChinese);
-    CHECK(ParseResult<ListOptions>({"list", "--lang", "zh"}).language == kChinese);
-    CHECK(ParseResult<FuzzCommandOptions>({"fuzz", "--lang", "zh"}).language == kChinese);
-    CHECK(ParseResult<RunOptions>({"run", "x"}).language == render::Language::kEnglish);
-    CHECK(ToSyntaxError({"run", "x", "--lang", "fr"}).find("--lang") != std::string::npos);
-    const auto help = ParseResult<PrintOptions>({"run", "--lang", "zh", "--help"});
-    CHECK(help.text.find("脚本") != std::string::npos);
-    // What is wrong is said in the language of the call, even before the call is understood.
-    const auto wrong = Parse({"--lang=zh", "--at", "soon"});
-    REQUIRE_FALSE(wrong.ok());
-    CHECK(wrong.error().In(kChinese).find("无法理解") != std::string::npos);
-    const std::vector<const char*> words = {"raftarium", "--lang=zh", "--none"};
-    CHECK(LanguageFromArgs(3, words.data()) == kChinese);
-    CHECK(LanguageFromArgs(1, words.data()) == render::Language::kEnglish);
+TEST_CASE("options: former names of flags are accepted") {
+    const auto options =
+        RenderOptionsOf({"x", "--out", "x.png", "--stage", "terms", "--good-part"});
+    CHECK(options.out == "x.png");
+    CHECK(options.stage == render::ViewById("terms"));
+    CHECK(options.script.partial);
+    CHECK(RenderOptionsOf({"x", "--into", "figures"}).out_dir == "figures");
 }
 
-TEST_CASE("options: the good part, a fresh beginning and exports are asked for") {
-    CHECK(ParseResult<RunOptions>({"run", "x.raft", "--good-part"}).good_part);
-    CHECK(ParseResult<RenderOptions>({"render", "x", "-o", "x.png", "--good-part"}).good_part);
-    CHECK(ParseResult<WindowOptions>({"--new"}).start.fresh);
-    CHECK_FALSE(ParseResult<WindowOptions>({}).start.fresh);
-    const auto way =
-        ParseResult<ExportOptions>({"export", "last.raft", "-o", "x.raft", "--branch", "what-if"});
-    CHECK(way.file == "last.raft");
-    CHECK(way.out == "x.raft");
-    CHECK(way.branch == "what-if");
-    CHECK(ParseResult<ExportOptions>({"export", "a", "-o", "b", "--whole"}).whole);
+TEST_CASE("options: --lang applies to help and to errors, wherever it is given") {
+    CHECK(MessageOf({"run", "--none", "--help", "--lang", "zh"}).find("脚本") != std::string::npos);
+    CHECK(MessageOf({"--at", "soon", "--lang=zh"}).find("无效") != std::string::npos);
+    CHECK(MessageOf({"--none", "--lang=zh"}).find("未知") != std::string::npos);
 }
 
-TEST_CASE("options: help names every command and every flag") {
-    const std::string help = ParseResult<PrintOptions>({"--help"}).text;
-    for (const char* word : {"list", "run FILE", "drive", "render FILE", "--at", "--speed",
-                             "--theme", "--size", "--seed", "--version", "--new", "export FILE"}) {
-        INFO(word);
-        CHECK(help.find(word) != std::string::npos);
-    }
-    for (const char* word : {"--json", "--all", "--seed"}) {
-        CHECK(ParseResult<PrintOptions>({"run", "--help"}).text.find(word) != std::string::npos);
-    }
-    for (const char* word : {"--at", "--size", "--theme", "--select", "--seed", "-o"}) {
-        CHECK(ParseResult<PrintOptions>({"render", "-h"}).text.find(word) != std::string::npos);
-    }
-    CHECK(ParseResult<PrintOptions>({"drive", "--help"}).text.find("state") != std::string::npos);
-    CHECK(ParseResult<PrintOptions>({"list", "--help"}).text.find("--json") != std::string::npos);
-}
-
-TEST_CASE("options: what is wrong is said in one sentence that names it") {
+TEST_CASE("options: an error is one line that names the mistake and the remedy") {
     const struct {
-        std::vector<const char*> words;
+        const char* words;
         const char* says;
     } rows[] = {
-        {{"--speeed", "1"}, "--speeed"},
-        {{"--speed", "fast"}, "--speed does not understand \"fast\""},
-        {{"--speed", "11"}, "--speed does not understand \"11\""},
-        {{"--at", "300"}, "--at does not understand \"300\""},
-        {{"--size", "12x9"}, "--size does not understand \"12x9\""},
-        {{"--theme", "pink"}, "--theme does not understand \"pink\""},
-        {{"--seed", "-1"}, "--seed does not understand \"-1\""},
-        {{"run"}, "run needs a script"},
-        {{"render", "x.raft", "-o", "x.bmp"}, "so it cannot make x.bmp"},
-        {{"render", "x", "-o", "x.png", "--select", "X3"}, "--select does not understand \"X3\""},
-        {{"render", "x", "-o", "x.png", "--fps", "30"}, "--fps is for films"},
-        {{"render", "x", "-o", "x.png", "--width", "80mm"}, "--width is for figures"},
-        {{"render", "x", "-o", "x.svg", "--font", "Arial"}, "--font does not understand"},
-        {{"render", "x", "-o", "x.gif", "--at", "1s"}, "a film goes --from one moment"},
-        {{"render", "x", "-o", "x.gif", "--from", "2s", "--to", "1s"}, "later than --from"},
-        {{"render", "x", "-o", "x.gif", "--fps", "60"}, "1 to 50 pictures a second"},
-        {{"render", "x", "-o", "x.mp4", "--fps", "0"}, "1 to 60 pictures a second"},
-        {{"render", "x", "-o", "x.gif", "--captions", "--speed", "1"}, "give one of the two"},
-        {{"render", "x", "-o", "x.gif", "--length", "9s", "--speed", "1"}, "--speed and --length"},
-        {{"render", "x", "-o", "x.gif", "--length", "9ms"}, "a second at least"},
-        {{"render", "x", "-o", "x.gif", "--caption", "@soon now"}, "--caption does not understand"},
-        {{"render", "x", "-o", "x.gif", "--figure", "logs"}, "are for one picture"},
-        {{"render", "x", "-o", "x.svg", "--at", "election:0"}, "--at does not understand"},
-        {{"render", "x", "-o", "x.png", "--at", "bookmarks"}, "several moments make a figure"},
-        {{"drive", "something"}, "something"},
-        {{"export"}, "export needs a session"},
-        {{"export", "x.raft"}, "-o OUT.raft"},
-        {{"export", "x", "-o", "y", "--whole", "--branch", "main"}, "give one of the two"},
+        {"--speeed 1", "unknown option --speeed; did you mean \"--speed\"?"},
+        {"fuzz --fail=1", "unknown option --fail; did you mean \"--failures\"?"},
+        {"run x --version", "unknown option --version (see raftarium run --help)"},
+        {"run x --seed", "--seed needs a value"},
+        {"run x --json=no", "--json takes no value"},
+        {"run x --seed 1 --seed 2", "--seed is given twice"},
+        {"drive something", "unexpected argument \"something\""},
+        {"run", "run needs a script"},
+        {"export", "export needs a session"},
+        {"export x --whole --branch main", "cannot be used together"},
+        {"--speed fast", "invalid value \"fast\" for --speed"},
+        {"--speed 5000/1", "from 1/1000 to 10, as in --speed 1/20"},
+        {"--at 300", "a duration of at most an hour"},
+        {"--at 2h", "a duration of at most an hour"},
+        {"--size 12x9", "320x240 to 7680x4320"},
+        {"--theme pink", "light|dark|projector"},
+        {"--lang xx", "en|zh"},
+        {"--seed -1", "a non-negative integer below 2^64"},
+        {"run x --like zookeeper", "one of: paper, vault"},
+        {"run x --set prevoet=on", "did you mean \"prevote\""},
+        {"render x -o x.bmp", "cannot write x.bmp; the supported formats are .png"},
+        {"render x -o x.png --out-dir d", "cannot be used together"},
+        {"render x -o x.png --select X3", "S1 to S99"},
+        {"render x -o x.png --view none", "ring, logs, inside"},
+        {"render x -o x.png --panel story", "=on or =off"},
+        {"render x -o x.png --page 2..3", "an image shows one page"},
+        {"render x -o x.png --fps 30", "--fps needs a video"},
+        {"render x -o x.png --from 1s", "--from needs a video"},
+        {"render x -o x.png --width 80mm", "--width needs a figure"},
+        {"render x -o x.png --at bookmarks", "several times in --at need a figure"},
+        {"render x -o x.svg --at election:0", "election:2, term:3"},
+        {"render x -o x.svg --width 1mm", "40mm to 1000mm"},
+        {"render x -o x.svg --font Arial", "serif|sans"},
+        {"render x -o x.svg --figure logs,", "one or more of: ring, logs"},
+        {"render x -o x.gif --at 1s", "do not apply to a video"},
+        {"render x -o x.gif --figure logs", "do not apply to a video"},
+        {"render x -o x.gif --from 2s --to 1s", "later than --from"},
+        {"render x -o x.gif --fps 60", "at most 50 frames"},
+        {"render x -o x.mp4 --fps 0", "from 1 to 60"},
+        {"render x -o x.gif --captions --speed 1", "--captions and --speed"},
+        {"render x -o x.gif --length 9s --speed 1", "--speed and --length"},
+        {"render x -o x.gif --length 9ms", "from a second to an hour"},
+        {"render x -o x.gif --caption @soon", "invalid value \"@soon\" for --caption"},
+        {"fuzz --jobs 1025", "from 0 to 1024"},
+        {"fuzz --servers 10", "from 1 to 9"},
+        {"fuzz --seeds 9..1", "an ascending range"},
+        {"fuzz --seeds 1..9 --seed 3", "cannot be used together"},
+        {"fuzz --shard 4/3", "shard I of N"},
+        {"fuzz --seeds 5 --shard 1/3", "this shard gets none of the seeds"},
+        {"fuzz --break forget-votes", "did you mean \"forget-vote\""},
+        {"fuzz --failures 2 -o x.raft", "use --out-dir"},
+        {"experiment failover --seeds 0..3", "at least one of the seeds 1..3"},
+        {"experiment failover runs 2 --shard 1/3", "at least one of the seeds 1..2"},
+        {"explain x --json -o -", "cannot both go to standard output"},
     };
     for (const auto& row : rows) {
-        const std::string error = ToSyntaxError(row.words);
+        const auto words = raft::SplitWords(row.words);
+        const std::string error = MessageOf({words.begin(), words.end()});
         INFO(error);
         CHECK(error.find(row.says) != std::string::npos);
         CHECK(error.find('\n') == std::string::npos);
     }
 }
 
-TEST_CASE("options: whoever is refused learns what is allowed") {
-    const struct {
-        std::vector<const char*> words;
-        const char* allowed;
-    } rows[] = {
-        {{"--size", "1x1"}, "320x240 to 7680x4320"},
-        {{"--speed", "5000/1"}, "1/1000 to 10"},
-        {{"--at", "2h"}, "an hour at most"},
-        {{"--theme", "pink"}, "light, dark, projector"},
-        {{"--lang", "xx"}, "en, zh"},
-        {{"--seed", "-1"}, "a whole number below 2^64"},
-        {{"render", "x", "-o", "x.png", "--page", "two"}, "the number of a text"},
-        {{"render", "x", "-o", "x.png", "--view", "none"}, "ring, logs, inside"},
-        {{"render", "x", "-o", "x.png", "--select", "X3"}, "S1 to S99"},
-        {{"render", "x", "-o", "x.png", "--names", "x"}, "class or servers"},
-        {{"render", "x", "-o", "x.png", "--panel", "story"}, "=on or =off"},
-        {{"render", "x", "-o", "x.svg", "--width", "1mm"}, "40mm to 1000mm"},
-        {{"render", "x", "-o", "x.svg", "--font", "x"}, "serif or sans"},
-        {{"render", "x", "-o", "x.svg", "--text", "x"}, "paths or text"},
-        {{"render", "x", "-o", "x.svg", "--figure", "x"}, "ring, logs, inside"},
-        {{"render", "x", "-o", "x.mp4", "--fps", "x"}, "1 to 60"},
-        {{"fuzz", "--jobs", "1025"}, "1024 at most"},
-        {{"fuzz", "--servers", "10"}, "1 to 9"},
-        {{"fuzz", "--seeds", "9..1"}, "the first and the last"},
-        {{"fuzz", "--shard", "4/3"}, "a part and how many"},
-        {{"fuzz", "--failures", "-1"}, "0 for no limit"},
-    };
-    for (const auto& row : rows) {
-        const std::string error = ToSyntaxError(row.words);
-        INFO(error);
-        CHECK(error.find(row.allowed) != std::string::npos);
-        CHECK(error.find('\n') == std::string::npos);
-    }
-}
-
-TEST_CASE("options: - is standard output, as elsewhere") {
-    CHECK(ParseResult<ExportOptions>({"export", "x", "-o", "-"}).out == "/dev/stdout");
-    CHECK(ParseResult<GradeOptions>({"grade", "x", "-o", "-"}).out == "/dev/stdout");
-}
-
-TEST_CASE("options: a length of time is written as in a script") {
+TEST_CASE("options: a duration is written as in a script") {
     CHECK(ParseDuration("12.5ms") == 12'500);
     CHECK(ParseDuration("2s") == 2 * raft::sim::kSecond);
     CHECK_FALSE(ParseDuration("2").has_value());

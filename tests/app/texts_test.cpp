@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "app/cli/command_line.h"
+#include "app/cli/subcommands.h"
 #include "app/session/json.h"
 #include "raft/sim/script/command_table.h"
 #include "render/views/panels/story.h"
@@ -91,8 +91,9 @@ TEST_CASE("golden: the help of the subcommands") {
     std::string text;
     for (const char* word : {"", "run", "drive", "list", "render", "export", "experiment", "link",
                              "explain", "explore", "fuzz", "test", "grade"}) {
-        text += std::string("== raftarium ") + word + "\n" +
-                SubcommandHelp(word, Language::kEnglish) + "\n";
+        CommandLine args(word, {"--help", "--lang", "en"});
+        REQUIRE(RunSubcommand(args, nullptr).ok());
+        text += std::string("== raftarium ") + word + "\n" + args.Help() + "\n";
     }
     CheckGolden("text/help.txt", text);
 }

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/cli/subcommands.h"
+#include "app/cli/render_command.h"
 #include "app/session/frame.h"
 #include "render/views/screen.h"
 #include "tests/null_backend.h"
@@ -16,9 +16,11 @@ namespace app::slide_test {
 namespace {
 
 std::vector<DrawnWord> WordsOf(Session& session, std::vector<const char*> call) {
-    call.insert(call.begin(), {"raftarium", "render", "x", "--size", "1280x720", "-o"});
-    const auto options = ParseOptions(static_cast<int>(call.size()), call.data());
-    render::UiState ui = UiStateFor(std::get<RenderOptions>(options.value()), session.script());
+    call.insert(call.begin(), {"x", "--size", "1280x720", "-o"});
+    CommandLine args("render", {call.begin(), call.end()});
+    RenderOptions options;
+    REQUIRE_FALSE(ParseRenderOptions(args, options).has_value());
+    render::UiState ui = UiStateFor(options, session.script());
     ui.scale = ui.size_factor;
     const NullBackend screen(1280, 720);
     const render::UiFonts fonts = LoadFonts(1);

@@ -261,6 +261,9 @@ class FuzzRun {
         ChooseOptions();
         if (options_.like == 0) ChooseProtocolOptions();
         if (traits_.leases) ChooseLeaseOptions();
+        for (const Command& setting : options_.settings) {
+            if (const auto* const option = setting.As<SetOption>()) Do(*option);
+        }
         if (traits_.one_fast_clock) Do(SetClockRate{NodeId{1}, LastingRate(NodeId{1})});
     }
 

@@ -34,6 +34,8 @@ struct FuzzOptions {
     // Index into `Profiles()`. If nonzero, the profile replaces the random protocol options, and
     // all durations are scaled to its timeouts.
     std::uint8_t like = 0;
+    // `set` commands that override the random options. A run skips one that its cluster rejects.
+    std::vector<Command> settings{};
     bool record_script = true;  // If false (faster), only a failing run records its script.
 };
 

@@ -1,0 +1,359 @@
+// Parsers and definitions of the shared flags.
+
+#include "app/cli/common_flags.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/session_file.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/token_reader.h"
+#include "raft/verify/model_check/witness.h"
+
+namespace app {
+
+// ---- Value types ----
+
+namespace {
+
+// Parses two numbers with `separator` between them.
+template <class Number>
+std::optional<std::pair<Number, Number>> ParseNumberPair(std::string_view text, char separator) {
+    const std::size_t at = text.find(separator);
+    if (at == std::string_view::npos) return std::nullopt;
+    const auto first = ParseExactNumber<Number>(text.substr(0, at));
+    const auto second = ParseExactNumber<Number>(text.substr(at + 1));
+    if (!first || !second) return std::nullopt;
+    return std::pair(*first, *second);
+}
+
+}  // namespace
+
+ValueSyntax<std::uint32_t> CountSyntax(std::uint32_t least, std::uint32_t most,
+                                       const char* example) {
+    const auto parse = [=](const std::string& text) {
+        const auto count = ParseExactNumber<std::uint32_t>(text);
+        return count >= least && count <= most ? count : std::nullopt;
+    };
+    return {"N", parse,
+            raft::FormatText(_("an integer from {least} to {most}"),
+                             {{"least", least}, {"most", most}}),
+            example};
+}
+
+ValueSyntax<NumberRange> RangeSyntax(const char* example) {
+    return {"FIRST..LAST", ParseNumberRange, _("a number or an ascending range"), example};
+}
+
+ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example) {
+    return {"DURATION", ParseDuration, _("a duration of at most an hour"), example};
+}
+
+ValueSyntax<double> SpeedSyntax() {
+    const auto parse = [](const std::string& text) {
+        auto speed = ParseExactNumber<double>(text);
+        if (const auto ratio = ParseNumberPair<double>(text, '/'); ratio && ratio->second > 0)
+            speed = ratio->first / ratio->second;
+        return speed >= 0.001 && speed <= 10 ? speed : std::nullopt;
+    };
+    return {"SPEED", parse, _("simulated seconds per second, from 1/1000 to 10"), "1/20"};
+}
+
+ValueSyntax<PixelSize> SizeSyntax() {
+    const auto parse = [](const std::string& text) -> std::optional<PixelSize> {
+        const auto [width, height] = ParseNumberPair<int>(text, 'x').value_or(std::pair(0, 0));
+        if (width < 320 || height < 240 || width > 7680 || height > 4320) return std::nullopt;
+        return PixelSize{width, height};
+    };
+    return {"WxH", parse, _("a size in pixels from 320x240 to 7680x4320"), "1600x900"};
+}
+
+ValueSyntax<std::uint64_t> SeedSyntax() {
+    return {"N", ParseExactNumber<std::uint64_t>, _("a non-negative integer below 2^64"), "42"};
+}
+
+ValueSyntax<render::ThemeKind> ThemeSyntax() {
+    std::vector<std::pair<std::string, render::ThemeKind>> themes;
+    for (const render::ThemeKind theme : render::kThemeKinds)
+        themes.emplace_back(NameOf(theme), theme);
+    return ChoiceSyntax(std::move(themes));
+}
+
+// ---- Input and output ----
+
+std::string InputPath(const std::string& word) {
+    return word == "-" ? kStandardInput : word;
+}
+
+Flag& AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help) {
+    const auto parse = [](const std::string& word) { return word == "-" ? kStandardOutput : word; };
+    Flag& flag = args.Add("--output", ValueSyntax<std::string>{"FILE", parse, {}, ""}, path, help);
+    flag.short_name = "-o";
+    flag.old_name = "--out";
+    return flag;
+}
+
+Result<Done> CheckOutput(const std::string& path, const std::vector<std::string>& inputs,
+                         const std::string& example, std::string_view head) {
+    if (path.empty() || path == kStandardOutput) return Done{};
+    const auto safe = CheckSafeToOverwrite(path, inputs, example, head);
+    return safe.ok() ? CheckWritable(path) : safe;
+}
+
+Result<int> WriteOutput(const std::string& path, const std::string& text,
+                        const std::vector<std::string>& inputs, const std::string& example,
+                        int status) {
+    if (path.empty()) {
+        Print(text);
+        return status;
+    }
+    auto written = CheckSafeToOverwrite(path, inputs, example, text);
+    if (written.ok()) written = WriteFileAtomically(path, text);
+    return written.ok() ? Result<int>(status) : Error{written.error()};
+}
+
+void AddFigureFlags(CommandLine& args, double& width, bool& serif) {
+    const auto parse = [](std::string text) {
+        if (text.ends_with("mm")) text.resize(text.size() - 2);
+        const auto millimetres = ParseExactNumber<double>(text);
+        return millimetres >= 40 && millimetres <= 1000 ? millimetres : std::nullopt;
+    };
+    args.Add("--width",
+             ValueSyntax<double>{"WIDTH", parse, _("a width from 40mm to 1000mm"), "88.9mm"}, width,
+             _("Printed width of the figure; text stays 8 to 10 pt (default: 180mm)"));
+    args.Add("--font", ChoiceSyntax<bool>({{"serif", true}, {"sans", false}}), serif,
+             _("Font of the figure (default: sans)"));
+}
+
+// ---- The cluster ----
+
+void ClusterFlags::AddTo(CommandLine& args) {
+    std::string names;
+    for (const auto& profile : raft::sim::Profiles())
+        names.append(names.empty() ? "" : ", ").append(profile.name);
+    const raft::FormatArg list("names", names);
+    args.Add("--like",
+             ValueSyntax<std::uint8_t>{"SYSTEM", raft::sim::FindProfile,
+                                       raft::FormatText(_("one of: {names}"), {list}), "etcd"},
+             like,
+             raft::FormatText(_("Use the options of a real system, one of: {names}"), {list}));
+
+    const auto store = [this](const std::string& text) {
+        settings.push_back(text);
+        raft::sim::Cluster trial;
+        const auto status = ExecuteLines(trial, Lines());
+        if (status.ok()) return raft::LocalizedText();
+        return raft::FormatText(_("{file}: {sentence}"), {{"file", Lines().back().insert(0, "--")},
+                                                          {"sentence", status.error()}});
+    };
+    args.Add({.name = "--set",
+              .placeholder = "NAME=VALUE",
+              .help = _("Set a cluster option, such as prevote=on (repeatable)"),
+              .repeatable = true,
+              .store = store});
+}
+
+std::vector<std::string> ClusterFlags::Lines() const {
+    std::vector<std::string> lines;
+    if (like) lines.push_back(std::string("like ") + raft::sim::Profiles()[*like].name);
+    for (std::string setting : settings) {
+        std::ranges::replace(setting, '=', ' ');
+        lines.push_back("set " + setting);
+    }
+    return lines;
+}
+
+std::vector<raft::sim::Command> ClusterFlags::Commands() const {
+    std::vector<raft::sim::Command> commands;
+    for (const std::string& line : Lines())
+        commands.push_back(std::get<raft::sim::Command>(raft::sim::ParseLine(line).value()));
+    return commands;
+}
+
+namespace {
+
+// Inserts `commands` after the setup of each cluster in `script`, so that they override that setup.
+void InsertAfterSetup(raft::sim::Script& script, const std::vector<raft::sim::Command>& commands) {
+    namespace sim = raft::sim;
+    std::vector<sim::Script::Line> lines;
+    bool in_setup = true;
+    const auto end_setup = [&] {
+        if (!std::exchange(in_setup, false)) return;
+        for (const sim::Command& command : commands)
+            lines.push_back({.text = sim::Print(command), .command = command});
+    };
+    for (sim::Script::Line& line : script.lines) {
+        const sim::Command& command = line.command;
+        if (command.Is<sim::MakeCluster>()) {
+            in_setup = true;
+        } else if (!command.Is<sim::SetSeed>() && !command.Is<sim::SetOption>() &&
+                   !command.Is<sim::UseProfile>()) {
+            end_setup();
+        }
+        lines.push_back(std::move(line));
+    }
+    end_setup();
+    script.lines = std::move(lines);
+}
+
+}  // namespace
+
+void ScriptFlags::AddTo(CommandLine& args) {
+    args.Add("--seed", SeedSyntax(), seed, _("Random seed (default: the script's own)"));
+    cluster.AddTo(args);
+}
+
+void ScriptFlags::AddWithPartialTo(CommandLine& args) {
+    AddTo(args);
+    offers_partial = true;
+    args.Add("--partial", partial, _("If FILE is damaged, use the part before the damage"))
+        .old_name = "--good-part";
+}
+
+Result<LoadedScript> ScriptFlags::Load(const std::string& source, Language language) const {
+    OpenedScript opened = OpenScript(source);
+    if (const auto* error = std::get_if<Error>(&opened)) return *error;
+    if (const auto* damaged = std::get_if<DamagedScript>(&opened)) {
+        if (!offers_partial) return Error{damaged->sentence};
+        if (!partial) {
+            return Error{raft::FormatText(_("{sentence} (--partial runs the lines before it)"),
+                                          {{"sentence", damaged->sentence}})};
+        }
+        ReportError(damaged->sentence, language);
+        opened = LoadedScript(damaged->good);
+    }
+    auto& loaded = std::get<LoadedScript>(opened);
+    if (seed) OverrideSeed(loaded.script, *seed);
+    InsertAfterSetup(loaded.script, cluster.Commands());
+    return std::move(loaded);
+}
+
+void AddBreakFlag(CommandLine& args, raft::BugSet& bugs) {
+    std::vector<const char*> names;
+    std::string list;
+    for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+        names.push_back(raft::sim::BugName(static_cast<raft::Bug>(i)));
+        list.append(list.empty() ? "" : ", ").append(names.back());
+    }
+    const auto store = [&bugs, names](const std::string& word) {
+        if (const auto bug = raft::sim::BugNamed(word)) {
+            bugs.Set(*bug, true);
+            return raft::LocalizedText();
+        }
+        return raft::FormatText(
+            _("unknown bug \"{word}\" for --break{hint} (--help lists the bugs)"),
+            {{"word", word},
+             {"hint", raft::sim::DidYouMean(raft::sim::ClosestMatch(names, word))}});
+    };
+    args.Add({.name = "--break",
+              .placeholder = "BUG",
+              .help = raft::FormatText(_("Inject a bug (repeatable), one of: {names}"),
+                                       {{"names", raft::LocalizedText(list)}}),
+              .repeatable = true,
+              .store = store});
+}
+
+// ---- Dividing work ----
+
+void AddParallelFlags(CommandLine& args, SeedOptions& options) {
+    args.Add("--jobs", CountSyntax(0, kJobsMax, "4"), options.jobs,
+             _("Number of parallel jobs (default: one per core)"));
+    using Shard = std::pair<std::uint64_t, std::uint64_t>;
+    const auto parse = [](const std::string& text) {
+        const auto shard = ParseNumberPair<std::uint64_t>(text, '/');
+        return shard && shard->second > 0 && shard->first <= shard->second ? shard : std::nullopt;
+    };
+    args.AddCallback("--shard",
+                     ValueSyntax<Shard>{"I/N", parse, _("shard I of N, with I <= N"), "3/16"},
+                     _("Divide the work into N shards and run only shard I"), [&](Shard shard) {
+                         options.shard = shard.first % shard.second;  // 0/16 is the same as 16/16.
+                         options.shards = shard.second;
+                     });
+}
+
+void AddSeedRangeFlags(CommandLine& args, SeedOptions& options, const MsgId& help) {
+    args.AddCallback("--seeds", RangeSyntax("1..1000"), help, [&](NumberRange seeds) {
+        options.first_seed = seeds.first;
+        options.last_seed = seeds.last;
+    });
+    args.AddCallback("--seed", SeedSyntax(), _("Run only this seed"),
+                     [&](std::uint64_t seed) { options.first_seed = options.last_seed = seed; });
+}
+
+void AddTimeLimitFlag(CommandLine& args, SeedOptions& options) {
+    const auto parse = [](const std::string& text) {
+        const auto duration = ParseDuration(text);
+        return duration > 0 ? duration : std::nullopt;
+    };
+    args.Add("--time",
+             ValueSyntax<raft::sim::Micros>{
+                 "DURATION", parse, _("a duration longer than 0, and at most an hour"), "60s"},
+             options.time, _("Stop after this much real time, such as 60s"));
+}
+
+Result<std::uint64_t> FirstSeedOfShard(const CommandLine& args, const SeedOptions& options) {
+    if (auto error = args.Conflict("--seed", "--seeds")) return *error;
+    if (std::uint64_t seed = 0; NthSeed(options, 0, seed)) return seed;
+    return Error{raft::FormatText(
+        _("this shard gets none of the seeds {first}..{last}; use more --seeds or fewer than "
+          "{shards} shards"),
+        {{"first", options.first_seed}, {"last", options.last_seed}, {"shards", options.shards}})};
+}
+
+void CampaignOptions::AddTo(CommandLine& args, const MsgId& seeds_help, const MsgId& out_dir_help) {
+    AddSeedRangeFlags(args, *this, seeds_help);
+    AddTimeLimitFlag(args, *this);
+    AddParallelFlags(args, *this);
+    args.Add("--servers", CountSyntax(1, 9, "5"), servers,
+             _("Number of servers (default: depends on the seed)"));
+    args.Add("--failures", CountSyntax(0, UINT32_MAX, "1"), failures_max,
+             _("Stop after this many failures; 0 for no limit (default: 1)"));
+    args.Add("--json", json, _("Print one line of JSON for each failure, and a summary"));
+    AddOutputFlag(args, out, _("Write the script of the failure to FILE")).old_name = "";
+    args.Add("--out-dir", "DIR", out_dir, out_dir_help);
+    // --out used to name the directory here, and a file in other subcommands. It accepts both.
+    const auto store = [this](const std::string& path) {
+        if (path == "-") {
+            out = kStandardOutput;
+        } else {
+            (path.ends_with(".raft") ? out : out_dir) = path;
+        }
+        return raft::LocalizedText();
+    };
+    args.Add({.name = "--out", .placeholder = "PATH", .store = store});
+}
+
+Result<Done> CampaignOptions::Prepare(const CommandLine& args,
+                                      const std::vector<std::string>& inputs) {
+    language = args.language();
+    if (time && !args.Given("--seeds") && !args.Given("--seed")) last_seed = UINT64_MAX - 1;
+    if (const auto seed = FirstSeedOfShard(args, *this); !seed.ok()) return Error{seed.error()};
+    for (const auto& [one, other] :
+         {std::pair("--output", "--out-dir"), {"--output", "--out"}, {"--out", "--out-dir"}}) {
+        if (auto error = args.Conflict(one, other)) return *error;
+    }
+    std::error_code problem;
+    // -o also used to name the directory.
+    if (out.ends_with('/') || std::filesystem::is_directory(out, problem)) out.swap(out_dir);
+    if (json && out == kStandardOutput) out.clear();  // The JSON contains the scripts.
+    if (!out.empty() && out != kStandardOutput && failures_max != 1)
+        return Error{_("-o FILE holds only one failure; use --out-dir DIR with --failures")};
+    if (out_dir.empty()) return CheckOutput(out, inputs, "failure.raft", "");
+    std::filesystem::create_directories(out_dir, problem);
+    if (!problem) return Done{};
+    return Error{raft::FormatText(_("cannot make the folder {out}"), {{"out", out_dir}})};
+}
+
+std::string CampaignOptions::PathFor(const std::string& name) const {
+    return out.empty() ? (std::filesystem::path(out_dir) / name).string() : out;
+}
+
+void CampaignOptions::Report(const std::string& text) const {
+    (out == kStandardOutput ? PrintError : Print)(text);
+}
+
+}  // namespace app

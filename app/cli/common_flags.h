@@ -1,0 +1,137 @@
+// The flags and value types that several subcommands share. Each is defined once, here, so that it
+// means the same everywhere.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/cli/command_line.h"
+#include "app/cli/seed_runner.h"
+#include "app/export/offscreen.h"
+#include "app/session/parse_values.h"
+#include "app/session/scenarios.h"
+#include "raft/protocol/bugs.h"
+#include "render/widgets/theme.h"
+
+namespace app {
+
+// ---- Value types ----
+
+// One of a fixed set of words. The first one is the example in error messages.
+template <class T>
+ValueSyntax<T> ChoiceSyntax(std::vector<std::pair<std::string, T>> choices) {
+    std::string words;
+    for (const auto& choice : choices) words += (words.empty() ? "" : "|") + choice.first;
+    const auto parse = [choices](const std::string& text) -> std::optional<T> {
+        for (const auto& [word, value] : choices) {
+            if (word == text) return value;
+        }
+        return std::nullopt;
+    };
+    return {words, parse, raft::LocalizedText(words), choices.front().first};
+}
+
+// An integer from `least` to `most`, inclusive.
+[[nodiscard]] ValueSyntax<std::uint32_t> CountSyntax(std::uint32_t least, std::uint32_t most,
+                                                     const char* example);
+// "3..7", or one number.
+[[nodiscard]] ValueSyntax<NumberRange> RangeSyntax(const char* example);
+[[nodiscard]] ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example);
+// Simulated seconds per second: "1/50", "0.02", "10".
+[[nodiscard]] ValueSyntax<double> SpeedSyntax();
+[[nodiscard]] ValueSyntax<PixelSize> SizeSyntax();
+[[nodiscard]] ValueSyntax<std::uint64_t> SeedSyntax();
+[[nodiscard]] ValueSyntax<render::ThemeKind> ThemeSyntax();
+
+// ---- Input and output ----
+
+// Returns `kStandardInput` for "-", and any other path unchanged.
+[[nodiscard]] std::string InputPath(const std::string& word);
+
+// Adds -o. "-" is stored as `kStandardOutput`.
+Flag& AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help);
+
+// Returns an error if `path` is not writable or `CheckSafeToOverwrite` objects. Call it before long
+// work in order to fail early. An empty `path` passes.
+[[nodiscard]] Result<Done> CheckOutput(const std::string& path,
+                                       const std::vector<std::string>& inputs,
+                                       const std::string& example, std::string_view head = "");
+
+// Prints `text` if `path` is empty. Otherwise writes it to that file, unless `CheckSafeToOverwrite`
+// objects, to which `inputs` and `example` are passed. Returns `status` on success.
+[[nodiscard]] Result<int> WriteOutput(const std::string& path, const std::string& text,
+                                      const std::vector<std::string>& inputs,
+                                      const std::string& example, int status = 0);
+
+// Adds --width, in millimetres, and --font.
+void AddFigureFlags(CommandLine& args, double& width, bool& serif);
+
+// ---- The cluster ----
+
+// The values of --like and --set.
+struct ClusterFlags {
+    std::optional<std::uint8_t> like{};   // Index into `Profiles()`.
+    std::vector<std::string> settings{};  // As given: "prevote=on".
+
+    // Adds the flags. They accept only values that a new cluster accepts.
+    void AddTo(CommandLine& args);
+    // These return the equivalent script: "like etcd", "set prevote on".
+    [[nodiscard]] std::vector<std::string> Lines() const;
+    [[nodiscard]] std::vector<raft::sim::Command> Commands() const;
+};
+
+// The flags of the subcommands that run a script: --seed, --like and --set.
+struct ScriptFlags {
+    std::optional<std::uint64_t> seed{};
+    ClusterFlags cluster{};
+    bool partial = false;  // Use the part of a damaged file that precedes the damage.
+    bool offers_partial = false;
+
+    void AddTo(CommandLine& args);
+    // Also adds --partial.
+    void AddWithPartialTo(CommandLine& args);
+    // Loads a file, scenario or link and applies the flags to it. With `partial`, damage is only
+    // reported on standard error, in `language`.
+    [[nodiscard]] Result<LoadedScript> Load(const std::string& source, Language language) const;
+};
+
+// Adds --break, which injects a bug and may be repeated.
+void AddBreakFlag(CommandLine& args, raft::BugSet& bugs);
+
+// ---- Dividing work ----
+
+// Adds --jobs and --shard.
+void AddParallelFlags(CommandLine& args, SeedOptions& options);
+// Adds --seeds, and --seed for a range of one.
+void AddSeedRangeFlags(CommandLine& args, SeedOptions& options, const MsgId& help);
+// Adds --time, a positive wall-clock limit.
+void AddTimeLimitFlag(CommandLine& args, SeedOptions& options);
+// Returns the first seed of this shard, or an error if it has none or the flags conflict.
+[[nodiscard]] Result<std::uint64_t> FirstSeedOfShard(const CommandLine& args,
+                                                     const SeedOptions& options);
+
+// The options that `fuzz` and `test` share. Both run many seeds and save failures as scripts.
+struct CampaignOptions : SeedOptions {
+    std::optional<std::uint32_t> servers{};  // Default: chosen at random for each seed.
+    std::uint32_t failures_max = 1;          // Stop after this many failures; 0: no limit.
+    bool json = false;
+    raft::Language language = raft::Language::kEnglish;
+    // Where the scripts of failures go. At most one of the two is set.
+    std::string out{};
+    std::string out_dir{};
+
+    void AddTo(CommandLine& args, const MsgId& seeds_help, const MsgId& out_dir_help);
+    // Call after parsing. Validates the flags, creates `out_dir`, and checks that `out` is writable
+    // and is none of `inputs`.
+    [[nodiscard]] Result<Done> Prepare(const CommandLine& args,
+                                       const std::vector<std::string>& inputs);
+    // Returns `out` or, if that is empty, the path of `name` in `out_dir`.
+    [[nodiscard]] std::string PathFor(const std::string& name) const;
+    // Prints part of the report: on standard error if the scripts go to standard output.
+    void Report(const std::string& text) const;
+};
+
+}  // namespace app

@@ -1,0 +1,84 @@
+// `raftarium export`: converts a saved session to a plain script.
+
+#include <string>
+#include <utility>
+
+#include "app/cli/common_flags.h"
+#include "app/cli/subcommands.h"
+#include "app/os/files.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
+
+namespace app {
+
+namespace {
+
+constexpr Usage kExportUsage{
+    .help = _(R"(Replays a saved session, or any script, and converts it to a plain script.
+
+Usage:
+  raftarium export FILE [OPTIONS]
+
+FILE may be - for standard input. The window saves its last session as raftarium/last.raft in
+XDG_STATE_HOME (default: ~/.local/state).
+
+{options}
+
+Exit status: 0 success, 2 usage or I/O error, or the script failed.
+
+Example:
+  $ raftarium export ~/.local/state/raftarium/last.raft -o my-run.raft
+)"),
+    .operands_max = 1,
+    .missing = _("export needs a session: raftarium export FILE -o OUT.raft")};
+
+// Returns the end of the branch called `name`, or the current position if `name` is empty.
+Result<raft::sim::HistoryCursor> CursorToExport(const raft::sim::History& history,
+                                                const std::string& name) {
+    if (name.empty()) return history.cursor();
+    if (const auto branch = history.Find(name))
+        return raft::sim::HistoryCursor{*branch, history.branches()[*branch].end};
+    std::string names;
+    for (const auto& one : history.branches()) {
+        if (!one.pruned) names += (names.empty() ? "" : ", ") + one.name;
+    }
+    return Error{raft::FormatText(_("no branch {branch}; there are: {names}"),
+                                  {{"branch", name}, {"names", names}})};
+}
+
+}  // namespace
+
+Result<int> ExportMain(CommandLine& args) {
+    std::string out;
+    std::string branch;
+    bool all_branches = false;
+    ScriptFlags script;
+    AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
+    args.Add("--branch", "NAME", branch,
+             _("Export up to the end of this branch (default: the current position)"));
+    args.Add("--all-branches", all_branches, _("Export all branches and bookmarks, as a session"))
+        .old_name = "--whole";
+    script.AddWithPartialTo(args);
+    if (auto early = args.Parse(kExportUsage)) return *early;
+    if (auto error = args.Conflict("--branch", "--all-branches")) return *error;
+
+    const std::string file = InputPath(args.operands().front());
+    auto loaded = script.Load(file, args.language());
+    if (!loaded.ok()) return Error{loaded.error()};
+    Session session(std::move(loaded.value()));
+    // Export a saved session as it was left, without running its pending script lines.
+    if (!session.script().saved) session.FinishScript();
+    if (session.problem()) {
+        return Error{raft::FormatText(_("{file}: {sentence}"),
+                                      {{"file", file}, {"sentence", session.problem()->sentence}})};
+    }
+    const auto cursor = CursorToExport(session.history(), branch);
+    if (!cursor.ok()) return Error{cursor.error()};
+    const std::string text =
+        all_branches ? SessionText(session)
+                     : ReplayScriptText(session.history(), cursor.value(),
+                                        session.script().title.english(), session.runner());
+    return WriteOutput(out.empty() ? kStandardOutput : out, text, {file}, "way.raft");
+}
+
+}  // namespace app

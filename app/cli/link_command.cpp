@@ -1,0 +1,49 @@
+// `raftarium link`: prints a link that contains a script.
+
+#include "app/cli/common_flags.h"
+#include "app/cli/subcommands.h"
+#include "app/session/json.h"
+#include "app/session/link.h"
+
+namespace app {
+
+namespace {
+
+constexpr Usage kLinkUsage{
+    .help = _(R"(Prints a link that contains a whole script, compressed, with its title and texts.
+
+Usage:
+  raftarium link FILE [OPTIONS]
+
+FILE is a script, the name of a scenario, or - for standard input. The window, run and render
+accept a link in place of a file.
+
+{options}
+
+Exit status: 0 success, 2 usage or I/O error, or the script is too long for a link.
+
+Example:
+  $ raftarium link my-lesson.raft --base https://example.org/raft/
+)"),
+    .operands_max = 1,
+    .missing = _("link needs a script: raftarium link FILE")};
+
+}  // namespace
+
+Result<int> LinkMain(CommandLine& args) {
+    std::string base;
+    std::string out;
+    bool json = false;
+    args.Add("--base", "URL", base, _("Address of the web app that the link opens"));
+    args.Add("--json", json, _("Print the result as one JSON object"));
+    AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
+    if (auto early = args.Parse(kLinkUsage)) return *early;
+
+    const std::string file = InputPath(args.operands().front());
+    const auto link = EmbeddedScriptLink(file, base);
+    if (!link.ok()) return Error{link.error()};
+    const std::string text = json ? Line({{"link", link.value()}}) : link.value();
+    return WriteOutput(out, text + "\n", {file}, json ? "link.json" : "link.txt");
+}
+
+}  // namespace app

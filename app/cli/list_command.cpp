@@ -1,0 +1,88 @@
+// `raftarium list`: lists the built-in lessons and scenarios.
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/cli/common_flags.h"
+#include "app/cli/subcommands.h"
+#include "app/os/terminal.h"
+#include "app/session/json.h"
+#include "app/session/scenarios.h"
+#include "raft/course/practice.h"
+#include "render/views/screen.h"
+#include "render/views/translator.h"
+
+namespace app {
+
+namespace {
+
+constexpr Usage kListUsage{.help = _(R"(Lists the built-in lessons and scenarios with their titles.
+
+Usage:
+  raftarium list [OPTIONS]
+
+{options}
+
+Exit status: 0 success, 2 usage or I/O error.
+
+Example:
+  $ raftarium list --json
+)")};
+
+std::string Joined(const std::vector<std::string>& words) {
+    std::string text;
+    for (const std::string& word : words) text += (text.empty() ? "" : " ") + word;
+    return text;
+}
+
+std::string ScenarioTable(const std::vector<Scenario>& scenarios,
+                          const render::Translator& translator) {
+    std::vector<std::vector<std::string>> rows;
+    for (const Scenario& scenario : scenarios) {
+        rows.push_back({"  " + scenario.id, scenario.title.In(translator.language()),
+                        Joined(scenario.covers)});
+    }
+    std::string exercises;
+    for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
+        exercises += (i == 0 ? "" : ", ") + std::string(kPracticePrefix) +
+                     raft::sim::RowOf(static_cast<raft::sim::Exercise>(i)).id;
+    }
+    return FormatTable(rows) +
+           translator.Say(_("\nOpen one with: raftarium {id}\nExercises without end: "
+                            "{exercises}\nGames: {games}\n"),
+                          {{"id", kDefaultScenario},
+                           {"exercises", exercises},
+                           {"games", std::string(render::kChallengeId) + ", " +
+                                         std::string(render::kHiddenBugPrefix) + "today"}});
+}
+
+std::string ScenariosAsJson(const std::vector<Scenario>& scenarios) {
+    Json array = Json::array();
+    for (const Scenario& scenario : scenarios) {
+        Json row{{"id", scenario.id}, {"kind", scenario.lesson.empty() ? "scenario" : "lesson"}};
+        for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
+            const std::string ending = i == 0 ? "" : "_" + std::string(raft::Languages()[i]);
+            row["title" + ending] = scenario.title.In(static_cast<Language>(i));
+        }
+        row["covers"] = scenario.covers;
+        array.push_back(std::move(row));
+    }
+    return Line(array) + "\n";
+}
+
+}  // namespace
+
+Result<int> ListMain(CommandLine& args) {
+    bool json = false;
+    std::string out;
+    args.Add("--json", json, _("Print the result as a JSON array"));
+    AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
+    if (auto early = args.Parse(kListUsage)) return *early;
+
+    if (json) return WriteOutput(out, ScenariosAsJson(Scenarios()), {}, "list.json");
+    const render::Translator translator(args.language());
+    return WriteOutput(out, ScenarioTable(Scenarios(), translator), {}, "list.txt");
+}
+
+}  // namespace app

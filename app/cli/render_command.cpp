@@ -1,0 +1,611 @@
+// `raftarium render`: exports a screenshot, a figure or a video of a script.
+
+#include "app/cli/render_command.h"
+
+#include <unistd.h>
+#include <algorithm>
+#include <filesystem>
+#include <iomanip>
+#include <sstream>
+#include <utility>
+
+#include "app/cli/subcommands.h"
+#include "app/export/figure_files.h"
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/assets.h"
+#include "app/session/link.h"
+#include "app/session/session.h"
+#include "app/session/session_file.h"
+#include "raft/base/text.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/why_not_command.h"
+#include "render/views/screen.h"
+
+namespace app {
+
+// ---- Flags ----
+
+namespace {
+
+constexpr Usage kRenderUsage{
+    .help = _(R"(Runs a script and exports a screenshot, a figure or a video. It needs no display.
+
+Usage:
+  raftarium render FILE -o OUT [OPTIONS]
+  raftarium render FILE [--out-dir DIR]
+
+FILE is a script, a link, the name of a scenario, or - for standard input. The extension of OUT
+selects the format:
+  .png                    a screenshot, or with --figure a figure; -o - also writes PNG
+  .svg .pdf               a figure: only views, with the script's notes and arrows
+  .gif .webp .mp4 .webm   a video, and its last frame as a .png file; MP4 and WebM need ffmpeg
+
+Without -o, the script's own render commands are executed, such as:
+  render "logs.pdf --figure logs --width 88.9mm"
+
+TIME is a simulated time (300ms) or an event (election:2, term:3, crash:1, bookmark:NAME), with an
+optional offset (election:2-10ms). An election lasts from its first candidate to its end.
+
+{options}
+
+A video shows the main view, the dock and a caption. It shows the whole window if --panel opens the
+timeline, the story or the inspector. The same arguments always produce the same image.
+
+Exit status: 0 success, 1 the script failed (the output ends there), 2 usage or I/O error.
+
+Examples:
+  $ raftarium render figure-8 -o logs.pdf --figure logs --width 88.9mm
+  $ raftarium render leader-crash -o crash.gif --from 100ms --to 600ms
+)"),
+    .operands_max = 1,
+    .missing = _("render needs a script: raftarium render FILE -o OUT.png")};
+
+constexpr MsgId kFigureFlagGroup = _("Figure options");
+constexpr MsgId kVideoFlagGroup = _("Video options");
+
+// The flags that are interpreted once the kind of output is known.
+struct RenderFlags {
+    std::optional<render::ThemeKind> theme{};
+    std::string at{};
+    std::optional<TimeSpec> from{};
+    std::optional<TimeSpec> to{};
+    std::optional<NumberRange> pages{};
+    std::optional<double> speed{};
+    FigureOptions figure{};
+    VideoOptions video{};
+};
+
+// Parses a list like "ring,logs". Returns nullopt unless `parse` accepts every item.
+template <class Item, auto parse>
+std::optional<std::vector<Item>> ParseCommaList(const std::string& text) {
+    std::vector<Item> items;
+    for (const std::string_view word : raft::SplitAt(text, ',')) {
+        const auto item = parse(std::string(word));
+        if (!item) return std::nullopt;
+        items.push_back(*item);
+    }
+    return items;
+}
+
+// Rejects "bookmarks", which stands for several times.
+std::optional<TimeSpec> ParseSingleTimeSpec(const std::string& text) {
+    return text == "bookmarks" ? std::nullopt : ParseTimeSpec(text);
+}
+
+std::optional<render::Target> ParseSelection(std::string_view text) {
+    if (text.size() < 2) return std::nullopt;
+    const auto number = ParseExactNumber<std::uint64_t>(text.substr(1));
+    if (!number || *number == 0) return std::nullopt;
+    if (text[0] == '#') return render::Target{render::TargetKind::kMessage, *number, 0};
+    if (text[0] != 'S' && text[0] != 's') return std::nullopt;
+    if (*number > raft::sim::kServersMax) return std::nullopt;
+    return render::Target{render::TargetKind::kServer, *number - 1, 0};
+}
+
+// Parses "story=off".
+std::optional<PanelSwitch> ParsePanel(const std::string& text) {
+    using render::UiState;
+    constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
+        {"story", &UiState::story_open},         {"dock", &UiState::dock_open},
+        {"inspector", &UiState::inspector_open}, {"timeline", &UiState::timeline_open},
+        {"lost", &UiState::risk_open},           {"legend", &UiState::legend_open},
+        {"caption", &UiState::caption_open},     {"everything", &UiState::story_shows_all}};
+    for (const auto& [name, panel] : kPanels) {
+        if (text == std::string(name) + "=on") return PanelSwitch{panel, true};
+        if (text == std::string(name) + "=off") return PanelSwitch{panel, false};
+    }
+    return std::nullopt;
+}
+
+// Accepts only those screen parts that are marks inside a view.
+std::optional<raft::sim::ScreenPart> ParseMark(const std::string& text) {
+    using Part = raft::sim::ScreenPart;
+    for (const Part part : {Part::kTimers, Part::kLinks, Part::kVotes, Part::kCommit,
+                            Part::kProgress, Part::kValues}) {
+        if (text == raft::sim::NameOf(part)) return part;
+    }
+    return std::nullopt;
+}
+
+// Parses "@300ms S1 crashes". Without the @ part, the caption starts at time 0.
+std::optional<VideoCaption> ParseCaption(const std::string& text) {
+    if (!text.starts_with('@')) return VideoCaption{.text = text};
+    const std::size_t space = std::min(text.find(' '), text.size());
+    const auto from = ParseSingleTimeSpec(text.substr(1, space - 1));
+    if (!from) return std::nullopt;
+    return VideoCaption{*from, text.substr(std::min(space + 1, text.size()))};
+}
+
+raft::FormatArg ViewNamesArg() {
+    std::string names;
+    for (const render::ViewSpec& view : render::kViewSpecs)
+        names.append(names.empty() ? "" : ", ").append(view.id);
+    return {"names", names};
+}
+
+void AddTimeFlags(CommandLine& args, RenderFlags& flags) {
+    constexpr MsgId kExpected =
+        _("a time in the first hour, election:2, term:3, crash:1 or bookmark:NAME");
+    const auto one_or_more = [](const std::string& text) {
+        const bool valid = ParseTimeSpec(text) || ParseCommaList<TimeSpec, ParseTimeSpec>(text);
+        return valid ? std::optional(text) : std::nullopt;
+    };
+    args.Add("--at", ValueSyntax<std::string>{"TIME", one_or_more, kExpected, "300ms"}, flags.at,
+             _("Time to draw (default: the end of the script). A figure may have a panel for each "
+               "of several: --at 300ms,1s or --at bookmarks"));
+    const ValueSyntax<TimeSpec> time{"TIME", ParseSingleTimeSpec, kExpected, "300ms"};
+    args.Add("--from", time, flags.from, _("Start of a video, or of a figure's time range"));
+    args.Add("--to", time, flags.to, _("End of a video, or of a figure's time range"));
+    args.Add("--page", RangeSyntax("5"), flags.pages,
+             _("Show this page of a lesson or scenario; in a video, a range of pages"))
+        .placeholder = "N";
+}
+
+void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flags) {
+    args.Add("--size", SizeSyntax(), options.size, _("Size in pixels (default: 1600x900)"));
+    args.Add("--theme", ThemeSyntax(), flags.theme, _("Color theme"));
+    const ValueSyntax<render::ViewKind> view{
+        "VIEW", render::FindViewById, raft::FormatText(_("one of: {names}"), {ViewNamesArg()}),
+        "logs"};
+    args.Add("--main-view", view, options.stage,
+             raft::FormatText(_("Main view, one of: {names}"), {ViewNamesArg()}))
+        .old_name = "--stage";
+    args.Add("--view", view, options.view,
+             raft::FormatText(_("View in the dock, one of: {names}"), {ViewNamesArg()}));
+    args.Add("--alone", options.alone, _("Draw only the main view"));
+    args.AddRepeatable(
+        "--panel",
+        ValueSyntax<PanelSwitch>{"NAME=on|off", ParsePanel,
+                                 _("story, dock, inspector, timeline, lost, legend, caption or "
+                                   "everything, with =on or =off"),
+                                 "story=off"},
+        options.panels,
+        _("Show or hide a panel (repeatable): story, dock, inspector, timeline, legend, caption, "
+          "lost (risk over time) or everything (minor events)"));
+    args.Add("--select",
+             ValueSyntax<render::Target>{
+                 "ID", ParseSelection, _("a server from S1 to S99, or a message like '#17'"), "S3"},
+             options.select, _("Server (S3) or message ('#17') to show in the inspector"));
+    args.Add("--names", ChoiceSyntax<bool>({{"class", true}, {"servers", false}}),
+             options.class_names, _("With class, name the servers like pupils"));
+}
+
+void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, FigureOptions& figure) {
+    using raft::sim::ScreenPart;
+    args.BeginGroup(kFigureFlagGroup);
+    args.Add("--figure",
+             ValueSyntax<std::vector<render::ViewKind>>{
+                 "VIEW,...", ParseCommaList<render::ViewKind, render::FindViewById>,
+                 raft::FormatText(_("one or more of: {names}"), {ViewNamesArg()}), "ring,logs"},
+             figure.views, _("Views to draw side by side, such as ring,logs"));
+    const raft::FormatArg marks("names", "timers, links, votes, commit, progress, values");
+    args.Add("--without",
+             ValueSyntax<std::vector<ScreenPart>>{
+                 "MARK,...", ParseCommaList<ScreenPart, ParseMark>,
+                 raft::FormatText(_("one or more of: {names}"), {marks}), "commit,progress"},
+             figure.without, raft::FormatText(_("Marks to omit: {names}"), {marks}));
+    AddFigureFlags(args, figure.width, figure.serif);
+    args.Add("--text", ChoiceSyntax<bool>({{"paths", true}, {"text", false}}),
+             options.text_as_paths,
+             _("With paths, draw SVG text as outlines, which need no fonts"));
+}
+
+void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
+    args.BeginGroup(kVideoFlagGroup);
+    const auto parse_length = [](const std::string& text) {
+        const auto length = ParseDuration(text);
+        return length >= raft::sim::kSecond ? length : std::nullopt;
+    };
+    args.Add("--length",
+             ValueSyntax<raft::sim::Micros>{"DURATION", parse_length,
+                                            _("a duration from a second to an hour"), "20s"},
+             flags.video.length, _("Playing time of the video, such as 20s"));
+    args.Add("--speed", SpeedSyntax(), flags.speed,
+             _("Simulated seconds per second, from 1/1000 to 10"));
+    args.Add("--captions", flags.video.narrated,
+             _("Show each text of the script long enough to be read"));
+    args.AddRepeatable(
+        "--caption",
+        ValueSyntax<VideoCaption>{"TEXT", ParseCaption, _("a text, optionally after @TIME"),
+                                  "'@crash:1 S1 crashes'"},
+        flags.video.captions,
+        _("Caption to show instead of the script's texts (repeatable); '@crash:1 TEXT' starts at "
+          "that time"));
+    args.Add("--title", "TEXT", flags.video.title, _("Title above the video"));
+    args.Add("--fps", CountSyntax(1, 60, "30"), flags.video.fps,
+             _("Frames per second (default: 30, or 20 for GIF and WebP)"));
+}
+
+// Returns the video format for the file extension; nullopt if it is not a video.
+std::optional<VideoFormat> VideoFormatOf(std::string_view path) {
+    if (path.ends_with(".gif")) return VideoFormat::kGif;
+    if (path.ends_with(".webp")) return VideoFormat::kWebp;
+    if (path.ends_with(".mp4")) return VideoFormat::kMp4;
+    if (path.ends_with(".webm")) return VideoFormat::kWebm;
+    return std::nullopt;
+}
+
+bool IsVectorFile(std::string_view path) {
+    return path.ends_with(".svg") || path.ends_with(".pdf");
+}
+
+// Returns an error if a flag does not apply to this kind of output.
+std::optional<Error> CheckFlagsApply(const CommandLine& args, bool figure, bool video) {
+    if (video && (args.Given("--figure") || args.Given("--at"))) {
+        return Error{
+            _("--at and --figure do not apply to a video; use --from, --to, --main-view "
+              "and --view")};
+    }
+    for (const Flag& flag : args.flags()) {
+        if (flag.values.empty()) continue;
+        const raft::FormatArg name("flag", flag.name);
+        const bool is_range = flag.name == "--from" || flag.name == "--to";
+        if (!video && (flag.group == kVideoFlagGroup || (is_range && !figure))) {
+            return Error{raft::FormatText(
+                _("{flag} needs a video as output: -o OUT.gif, .webp, .mp4 or .webm"), {name})};
+        }
+        if (!figure && flag.group == kFigureFlagGroup) {
+            return Error{raft::FormatText(
+                _("{flag} needs a figure as output: -o OUT.svg or .pdf, or --figure logs"),
+                {name})};
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderFlags& flags,
+                                          RenderOptions& options) {
+    // Each of these pairs would set the pace, or the captions, in two ways.
+    for (const char* const narration : {"--page", "--captions"}) {
+        for (const char* const other : {"--length", "--speed", "--caption"}) {
+            if (auto error = args.Conflict(narration, other)) return error;
+        }
+    }
+    if (auto error = args.Conflict("--speed", "--length")) return error;
+    VideoOptions& video = options.video.emplace(flags.video);
+    video.format = VideoFormatOf(options.out).value();
+    video.from = flags.from;
+    video.to = flags.to;
+    video.pages = flags.pages;
+    video.narrated = video.narrated || video.pages;
+    if (flags.speed) video.speed = render::SpeedFrom(*flags.speed);
+    const bool gif = video.format == VideoFormat::kGif;
+    if (!args.Given("--fps") && (gif || video.format == VideoFormat::kWebp)) video.fps = 20;
+    if (gif && video.fps > 50) return Error{_("--fps: a GIF has at most 50 frames per second")};
+    return std::nullopt;
+}
+
+// Completes the options of a screenshot or, if `is_figure`, of a figure.
+std::optional<Error> CompleteImageOptions(const RenderFlags& flags, bool is_figure,
+                                          RenderOptions& options) {
+    if (flags.pages) {
+        if (flags.pages->first != flags.pages->last || flags.pages->first > UINT32_MAX)
+            return Error{_("an image shows one page, such as --page 5")};
+        options.page = static_cast<std::uint32_t>(flags.pages->first);
+    }
+    if (!is_figure) {
+        if (flags.at.empty()) return std::nullopt;
+        options.at = ParseSingleTimeSpec(flags.at);
+        if (options.at) return std::nullopt;
+        return Error{
+            _("several times in --at need a figure; add its views, such as --figure logs")};
+    }
+    FigureOptions& figure = options.figure.emplace(flags.figure);
+    figure.from = flags.from;
+    figure.to = flags.to;
+    if (auto times = ParseCommaList<TimeSpec, ParseTimeSpec>(flags.at)) figure.moments = *times;
+    // By default, the views and the alt text show the end of the range.
+    if (figure.moments.empty() && figure.to) figure.moments = {*figure.to};
+    return std::nullopt;
+}
+
+// A link supplies defaults for the flags that were not given. An invalid link is rejected later.
+void ApplyLinkDefaults(const CommandLine& args, const RenderFlags& flags, RenderOptions& options) {
+    const auto parsed = ParseLink(options.file);
+    const Link link = IsLink(options.file) && parsed.ok() ? parsed.value() : Link();
+    options.language = args.given_language().value_or(link.language.value_or(Language::kEnglish));
+    options.theme = flags.theme.value_or(link.theme.value_or(options.theme));
+    if (!options.stage) options.stage = link.stage;
+    const bool names_page = link.page > 0 && link.page != kLinkLastPage && !link.NamesMoment();
+    if (names_page && !options.page && !options.at && !options.video)
+        options.page = static_cast<std::uint32_t>(link.page);
+}
+
+}  // namespace
+
+EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
+    RenderFlags flags;
+    AddOutputFlag(args, options.out, _("File to write"));
+    args.Add("--out-dir", "DIR", options.out_dir,
+             _("Directory for the files of the script's render commands"))
+        .old_name = "--into";
+    AddTimeFlags(args, flags);
+    AddLayoutFlags(args, options, flags);
+    options.script.AddWithPartialTo(args);
+    AddFigureOnlyFlags(args, options, flags.figure);
+    AddVideoFlags(args, flags);
+    if (auto early = args.Parse(kRenderUsage)) return early;
+    if (auto error = args.Conflict("--output", "--out-dir")) return *error;
+
+    options.file = InputPath(args.operands().front());
+    options.language = args.language();
+    const std::string& out = options.out;
+    if (out.empty()) return std::nullopt;
+    const bool video = VideoFormatOf(out).has_value();
+    const bool figure = IsVectorFile(out) || args.Given("--figure");
+    if (!video && !IsVectorFile(out) && !out.ends_with(".png") && out != kStandardOutput) {
+        return Error{raft::FormatText(
+            _("cannot write {out}; the supported formats are {formats}"),
+            {{"out", out}, {"formats", ".png, .svg, .pdf, .gif, .webp, .mp4, .webm"}})};
+    }
+    if (out == kStandardOutput && isatty(STDOUT_FILENO) == 1)
+        return Error{_("-o - writes a PNG image; redirect it to a file or a pipe")};
+    // Times that are named by events can be compared only after the run.
+    if (flags.from && flags.to && flags.from->is_absolute() && flags.to->is_absolute() &&
+        flags.to->offset <= flags.from->offset) {
+        return Error{_("--to has to be later than --from")};
+    }
+    auto error = CheckFlagsApply(args, figure, video);
+    if (error) return *error;
+    error = video ? CompleteVideoOptions(args, flags, options)
+                  : CompleteImageOptions(flags, figure, options);
+    if (error) return *error;
+    ApplyLinkDefaults(args, flags, options);
+    return std::nullopt;
+}
+
+// ---- Rendering ----
+
+namespace {
+
+// Whether to use the slide layout rather than that of the full window.
+bool IsSlide(const RenderOptions& options) {
+    using render::UiState;
+    const auto of_window = [](const PanelSwitch& one) {
+        return one.open &&
+               (one.panel == &UiState::timeline_open || one.panel == &UiState::story_open ||
+                one.panel == &UiState::inspector_open);
+    };
+    return options.alone || (options.video && std::ranges::none_of(options.panels, of_window));
+}
+
+// Built-in scenarios end with a prompt to try something, which makes no sense in an export.
+void RemoveClosingPrompt(LoadedScript& script) {
+    if (!script.lesson.empty() || !FindScenario(script.source)) return;
+    auto& lines = script.script.lines;
+    const auto invitation = std::ranges::adjacent_find(
+        lines, [](const raft::sim::Script::Line& one, const raft::sim::Script::Line& next) {
+            return one.command.Is<raft::sim::Say>() && next.command.Is<raft::sim::PauseHere>();
+        });
+    if (invitation != lines.end()) lines.erase(invitation);
+}
+
+}  // namespace
+
+render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& script) {
+    render::UiState ui;
+    ui.hints_off = true;  // Hints are for interactive use.
+    ui.still = !options.video;
+    ui.theme = options.theme;
+    ui.language = options.language;
+    ui.class_names = options.class_names || script.class_names;
+    ui.selected = options.select;
+    if (IsSlide(options)) {
+        ui.slide = {.title = options.video ? options.video->title : ""};
+        ui.dock_view = render::FindViewById(script.view).value_or(render::ViewById("logs"));
+        ui.legend_open = !options.video;
+        ui.caption_open = options.video || options.page;
+        if (options.video) {
+            // Use the layout of a small window at any size, since slides are read from far away.
+            const render::Vec2 size{static_cast<float>(options.size.width),
+                                    static_cast<float>(options.size.height)};
+            const float high = script.lesson.empty() ? 540 : 630;
+            const float scale =
+                std::min(size.x / (options.alone ? 1.3F : 16.0F / 9), size.y) / high;
+            ui.size_factor =
+                scale / render::SuggestedScale(size) / render::MakeTheme(options.theme).scale;
+        }
+    }
+    if (options.view) ui.dock_view = *options.view;
+    // If the dock shows the requested view, swap the two.
+    if (options.stage) {
+        const render::ViewKind before = ui.stage_view;
+        ui.stage_view = *options.stage;
+        if (ui.dock_view == ui.stage_view) ui.dock_view = before;
+    }
+    ui.alone = options.alone;
+    // A moving timeline would account for most of the changed pixels in a video.
+    ui.timeline_open = !options.video;
+    for (const PanelSwitch& one : options.panels) ui.*one.panel = one.open;
+    return ui;
+}
+
+namespace {
+
+// Prints the alt text, and LaTeX and Markdown that embed the file. `width` is in millimetres; 0 for
+// a video.
+void PrintEmbedSnippets(const std::string& file, const std::string& description, double width) {
+    const bool uses_ffmpeg = file.ends_with(".mp4") || file.ends_with(".webm");
+    std::string text = description + "\n";
+    // Silence pdflatex's warning about two page groups on a page. The group is needed: without it,
+    // poppler draws dashes darker.
+    if (file.ends_with(".pdf")) {
+        text +=
+            "\\ifdefined\\pdfsuppresswarningpagegroup\\global\\pdfsuppresswarningpagegroup=1\\fi\n";
+    }
+    if (width > 0 && !file.ends_with(".svg")) {
+        const std::string number = std::to_string(width);
+        text += "\\includegraphics[width=" + number.substr(0, number.find('.') + 2) + "mm]{" +
+                file + "}\n";
+    }
+    if (!uses_ffmpeg) text += "![" + description + "](" + file + ")\n";
+    Print(text);
+}
+
+Result<bool> WriteFigure(Session& session, render::UiState& ui, const RenderOptions& options) {
+    if (options.figure->serif && !FindAsset("fonts/LiberationSerif-Regular.ttf")) {
+        return Error{
+            _("this raftarium was built without a serif font; install Debian's package "
+              "fonts-liberation2 and build it again, or leave out --font")};
+    }
+    const FigureFormat format = options.out.ends_with(".pdf") ? FigureFormat::kPdf
+                                : !IsVectorFile(options.out)  ? FigureFormat::kPng
+                                : options.text_as_paths       ? FigureFormat::kSvgOfPaths
+                                                              : FigureFormat::kSvg;
+    const auto drawn = DrawFigure(session, ui, *options.figure);
+    if (!drawn.ok()) return Error{drawn.error()};
+    const Figure& figure = drawn.value();
+    const auto written = WriteFileAtomically(options.out, EncodeFigure(figure, format));
+    if (!written.ok()) return Error{written.error()};
+    if (options.out != kStandardOutput)
+        PrintEmbedSnippets(options.out, figure.description, figure.width);
+    for (const raft::LocalizedText& warning : figure.warnings)
+        ReportError(warning, options.language);
+    return true;
+}
+
+Result<bool> WriteScreenshot(Session& session, render::UiState& ui, const RenderOptions& options) {
+    const auto image = DrawOffscreen(session, ui, options.size);
+    if (!image.ok()) return Error{image.error()};
+    const auto written = WritePng(image.value(), options.out);
+    return written.ok() ? Result<bool>(true) : Error{written.error()};
+}
+
+// Returns an error message if --page is out of range, else an empty one. A lesson has one extra
+// page, its summary, after the last text.
+raft::LocalizedText CheckPageNumber(const Session& session, std::size_t texts,
+                                    const RenderOptions& options) {
+    const bool ends = !session.script().lesson.empty();
+    if (*options.page > 0 && *options.page <= texts + (ends ? 1 : 0)) return {};
+    return raft::FormatText(
+        ends ? _("there is no page {page}: {file} has {n} texts, and page {end} is its end")
+             : _("there is no page {page}: {file} has {n} texts"),
+        {{"page", *options.page}, {"file", options.file}, {"n", texts}, {"end", texts + 1}});
+}
+
+Result<int> RenderOne(LoadedScript script, const RenderOptions& options) {
+    const std::string example = "new" + std::filesystem::path(options.out).extension().string();
+    const auto writable = CheckSafeToOverwrite(options.out, {options.file}, example, "");
+    if (!writable.ok()) return Error{writable.error()};
+    if ((IsSlide(options) || options.figure) && !options.page) RemoveClosingPrompt(script);
+    Session session(std::move(script));
+    if (options.video || (options.figure && !options.figure->moments.empty())) {
+        // These seek by themselves.
+    } else if (options.page) {
+        const raft::LocalizedText none =
+            CheckPageNumber(session, session.GoToPage(*options.page), options);
+        if (!none.empty()) return Error{none};
+    } else if (options.at) {
+        const auto there = GoToTime(session, *options.at);
+        if (!there.ok()) return Error{there.error()};
+    } else if (!session.script().saved) {
+        session.FinishScript();
+    }
+    const auto servers = session.cluster().servers().size();
+    const bool server = options.select.kind == render::TargetKind::kServer;
+    if (server && options.select.first >= servers) {
+        return Error{raft::FormatText(
+            _("--select names a server that is not there; this cluster has S1 to S{n}"),
+            {{"n", servers}})};
+    }
+
+    render::UiState ui = UiStateFor(options, session.script());
+    if (!options.page && !options.at)
+        ui.why_not =
+            raft::sim::GoalAt(session.script().script, session.script().script.lines.size());
+    const auto written = options.video
+                             ? RecordVideo(session, ui, *options.video, options.size, options.out)
+                         : options.figure ? WriteFigure(session, ui, options)
+                                          : WriteScreenshot(session, ui, options);
+    if (!written.ok()) return Error{written.error()};
+    if (!written.value()) return kExitInterrupted;
+    if (options.video) {
+        PrintEmbedSnippets(options.out, AltTextOf(session.cluster(), options.language), 0);
+    }
+    if (!session.problem()) return 0;
+    // The output shows the run up to the failure.
+    ReportError(
+        raft::FormatText(_("{file}: {sentence}"),
+                         {{"file", options.file}, {"sentence", session.problem()->sentence}}),
+        options.language);
+    return 1;
+}
+
+// Parses a script's `render` line: a file name, then flags. The script is untrusted, so the name
+// must not contain a directory.
+Result<RenderOptions> ParseRenderLine(const std::string& line, const RenderOptions& options) {
+    std::vector<std::string> words{options.file, "-o"};
+    std::istringstream text(line);
+    for (std::string word; text >> std::quoted(word, '\'');) words.push_back(word);
+    const std::string name = words.size() > 2 ? words[2] : "";
+    if (name.empty() || name == "-" || name.starts_with('.') || name.find('/') != std::string::npos)
+        return Error{_("render must begin with a file name, without a directory")};
+    words[2] = (std::filesystem::path(options.out_dir) / name).string();
+    CommandLine args("render", std::move(words));
+    RenderOptions parsed;
+    const EarlyExit early = ParseRenderOptions(args, parsed);
+    if (!early) return parsed;
+    return early->ok() ? Error{_("--help cannot be used in a script")} : Error{early->error()};
+}
+
+// Executes all `render` lines of the script, each with the script up to that line.
+Result<int> RenderAll(const LoadedScript& script, const RenderOptions& options) {
+    std::size_t made = 0;
+    std::error_code problem;  // Reported when a file is written.
+    if (!options.out_dir.empty()) std::filesystem::create_directories(options.out_dir, problem);
+    const auto& lines = script.script.lines;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const auto* const command = lines[i].command.As<raft::sim::RenderCommand>();
+        if (command == nullptr) continue;
+        const auto parsed = ParseRenderLine(command->call, options);
+        if (!parsed.ok()) {
+            return Error{raft::FormatText(
+                _("{file}: line {line}: {sentence}"),
+                {{"file", options.file}, {"line", lines[i].line}, {"sentence", parsed.error()}})};
+        }
+        Print(parsed.value().out + ":\n");
+        LoadedScript until_here = script;
+        until_here.script.lines.resize(i);
+        auto status = RenderOne(std::move(until_here), parsed.value());
+        if (!status.ok() || status.value() != 0) return status;
+        made += 1;
+    }
+    if (made > 0) return 0;
+    return Error{
+        _("nothing to draw: add -o OUT.png, or a line like render \"logs.pdf --figure "
+          "logs\" to the script")};
+}
+
+}  // namespace
+
+Result<int> RenderMain(CommandLine& args) {
+    RenderOptions options;
+    if (auto early = ParseRenderOptions(args, options)) return *early;
+    auto loaded = options.script.Load(options.file, options.language);
+    if (!loaded.ok()) return Error{loaded.error()};
+    if (options.out.empty()) return RenderAll(loaded.value(), options);
+    return RenderOne(std::move(loaded.value()), options);
+}
+
+}  // namespace app

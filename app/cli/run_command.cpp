@@ -1,0 +1,144 @@
+// `raftarium run`: runs a script without a window and prints its events.
+
+#include <algorithm>
+#include <string>
+
+#include "app/cli/common_flags.h"
+#include "app/cli/subcommands.h"
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/json.h"
+#include "raft/sim/history/script_runner.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/why_not_command.h"
+#include "raft/verify/fuzz/fix_search.h"
+#include "render/views/panels/story.h"
+#include "render/views/translator.h"
+
+namespace app {
+
+namespace {
+
+constexpr Usage kRunUsage{
+    .help = _(R"(Runs a script without a window, as fast as possible, and prints its events.
+
+Usage:
+  raftarium run FILE [OPTIONS]
+
+FILE is a script, a link, the name of a scenario (see raftarium list), or - for standard input.
+
+{options}
+
+Exit status: 0 success, 1 an expectation or a command failed, 2 usage, syntax or I/O error.
+
+Examples:
+  $ raftarium run leader-crash --seed 7 --set prevote=on
+  $ echo 'run until leader' | raftarium run - --json
+
+Script commands:
+
+)"),
+    .operands_max = 1,
+    .missing = _("run needs a script: raftarium run FILE"),
+    .appendix = [](Language language) { return raft::sim::Help(language); }};
+
+struct RunOptions {
+    bool json = false;
+    bool all = false;  // Print every event, not only the major ones.
+    Language language = Language::kEnglish;
+};
+
+// "   412.6 ms  S3 became leader of term 4."
+std::string StoryLine(const raft::sim::Event& event, const render::Translator& translator) {
+    constexpr std::size_t kTimeWidth = 11;
+    std::string time = render::TimeText(event.at);
+    if (time.size() < kTimeWidth) time.insert(0, kTimeWidth - time.size(), ' ');
+    return time + "  " + translator.Tell(event).text;
+}
+
+// Formats and clears the events that `history` has buffered.
+std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& options) {
+    std::string text;
+    for (const raft::sim::Event& event : history.cluster().events()) {
+        if (options.json) {
+            text += Line(EventJson(event)) + "\n";
+        } else if (options.all || render::IsMajorEvent(event)) {
+            text += StoryLine(event, render::Translator(options.language)) + "\n";
+        }
+    }
+    history.ClearEvents();
+    return text;
+}
+
+std::string AnswerWhyNot(raft::sim::History& history, const raft::sim::Goal& goal,
+                         Language language) {
+    const auto absence = ExplainWhyNot(history.cluster(), goal, &history);
+    raft::sim::FixSearch search(history.cluster(), goal, absence);
+    search.Finish();
+    return "\n" + FormatWhyNotResult(absence, search, language) + "\n";
+}
+
+bool AsksWhyNot(const raft::sim::Script::Line& line) {
+    return line.command.Is<raft::sim::AskWhyNot>();
+}
+
+// The separator that follows a jump to another time or branch.
+std::string JumpSeparator(const raft::sim::History& history, Language language) {
+    return render::Translator(language).Say(
+        _("--- back at {time}, on {branch}\n"),
+        {{"time", render::TimeText(history.now())},
+         {"branch", history.branches()[history.branch()].name}});
+}
+
+// Runs `script` and passes its output to `emit`. Returns why the script failed, or an empty text.
+raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions& options,
+                              const std::function<void(std::string_view)>& emit) {
+    using Stop = raft::sim::ScriptRunner::Stop;
+    raft::sim::History history;
+    raft::sim::ScriptRunner runner(script);
+    auto stop = Stop::kWaits;
+    const bool asks = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
+    while (FlushStdout() && stop != Stop::kFinished && stop != Stop::kProblem) {
+        // Run in slices, so that a long run streams its output and buffers few events.
+        stop = runner.RunSlice(history, asks);
+        emit(TakeEventsAsText(history, options));
+        if (stop == Stop::kArrives && !options.json) emit(JumpSeparator(history, options.language));
+        if (stop != Stop::kNarrated) continue;
+        const auto& told = script.lines[runner.next_line(history) - 1].command;
+        if (const auto* asked = told.As<raft::sim::AskWhyNot>())
+            emit(AnswerWhyNot(history, asked->goal, options.language));
+    }
+    auto problem = runner.TakeProblem();
+    if (stop == Stop::kFinished) problem = raft::sim::CheckScenes(script);
+    return problem ? problem->sentence : raft::LocalizedText();
+}
+
+}  // namespace
+
+Result<int> RunMain(CommandLine& args) {
+    RunOptions options;
+    ScriptFlags script;
+    std::string out;
+    args.Add("--all", options.all, _("Also print minor events: timers, heartbeats and messages"));
+    args.Add("--json", options.json, _("Print every event as one line of JSON"));
+    AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
+    script.AddWithPartialTo(args);
+    if (auto early = args.Parse(kRunUsage)) return *early;
+
+    options.language = args.language();
+    const std::string file = InputPath(args.operands().front());
+    const auto loaded = script.Load(file, options.language);
+    if (!loaded.ok()) return Error{loaded.error()};
+    const bool streams = out.empty() || out == kStandardOutput;
+    std::string text;
+    const auto problem = RunScript(loaded.value().script, options, [&](std::string_view more) {
+        if (streams) return Print(more);
+        text += more;
+    });
+    if (!problem.empty()) PrintError(file + ": " + problem.In(options.language) + "\n");
+    const int status = problem.empty() ? 0 : 1;
+    if (streams) return status;
+    return WriteOutput(out, text, {file}, options.json ? "events.jsonl" : "events.txt", status);
+}
+
+}  // namespace app

@@ -1,0 +1,83 @@
+// `raftarium [FILE]`: the flags of the window, and the help of the whole program.
+
+#include <utility>
+
+#include "app/cli/common_flags.h"
+#include "app/cli/subcommands.h"
+#include "app/os/terminal.h"
+
+namespace app {
+
+namespace {
+
+// Shell completion and the manual page take the subcommands from the lines "  raftarium NAME ...".
+constexpr Usage kWindowUsage{
+    .help =
+        _(R"(Raftarium is an interactive visualizer and simulator for the Raft consensus algorithm.
+
+Open the window:
+  raftarium                        resume the last session
+  raftarium FILE                   open a script, or a scenario by name
+  raftarium 'LINK'                 open a link, such as '#figure-8&at=80ms'
+
+Subcommands:
+  raftarium list                   list the built-in lessons and scenarios
+  raftarium run FILE               run a script without a window and print its events
+  raftarium drive                  read commands from standard input and answer in JSON
+  raftarium render FILE -o A.png   export a screenshot, figure or video
+  raftarium export FILE -o B.raft  convert a saved session to a plain script
+  raftarium link FILE              print a link that contains the script
+  raftarium experiment figure-16   measure failover time, latency or throughput over many runs
+  raftarium explore                model-check a small cluster
+  raftarium fuzz                   check safety and liveness in random runs with faults
+  raftarium test ./my-raft         test your own Raft implementation with injected faults
+  raftarium explain LOG...         explain the leader changes in the logs of a real cluster
+  raftarium grade FILE...          grade lessons that students have submitted
+
+Each subcommand has its own --help. In place of a file, - means standard input or output.
+
+{options}
+
+In the window, Space plays and pauses, and F1 lists all keys. Right-click a server, message or
+link for its actions. Drag a line across links to cut them.
+
+Exit status: 0 success, 1 a failure was found, 2 usage or I/O error.
+
+Examples:
+  $ raftarium leader-crash --at 300ms
+  $ raftarium run leader-crash
+)"),
+    .operands_max = 1};
+
+}  // namespace
+
+Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
+    WindowOptions options;
+    StartOptions& start = options.start;
+    bool version = false;
+    args.Add("--new", start.fresh, _("Start a new session instead of resuming the last one"));
+    args.Add("--at", DurationSyntax("300ms"), start.at, _("Skip to this time, such as 300ms"));
+    args.Add("--speed", SpeedSyntax(), start.speed,
+             _("Simulated seconds per second, from 1/1000 to 10"));
+    args.Add("--seed", SeedSyntax(), start.seed, _("Random seed (default: the script's own)"));
+    args.Add("--size", SizeSyntax(), options.size, _("Size in pixels (default: 1600x900)"));
+    args.Add("--theme", ThemeSyntax(), options.theme, _("Color theme"));
+    // app/run relies on subcommands rejecting this flag.
+    args.Add("--version", version, _("Print the version"));
+    if (auto early = args.Parse(kWindowUsage)) return *early;
+
+    if (version) {
+        Print("Raftarium " RAFTARIUM_VERSION "\n");
+        return 0;
+    }
+    options.language = args.given_language();
+    if (!args.operands().empty()) start.file = InputPath(args.operands().front());
+    if (IsLink(start.file)) {
+        auto link = ParseLink(start.file);
+        if (!link.ok()) return Error{link.error()};
+        start.link = std::move(link.value());
+    }
+    return run_window(options);
+}
+
+}  // namespace app
