@@ -23,7 +23,7 @@ refuses() {
 
 ln -s /dev/zero zero.raft
 refuses 'too large' run zero.raft
-refuses 'does not end' drive <zero.raft
+refuses 'line is too long' drive <zero.raft
 mkfifo pipe
 refuses 'nothing comes out of the pipe' run pipe
 (sleep 0.3 && cat good.raft >pipe) &
