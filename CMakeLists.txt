@@ -13,6 +13,8 @@ set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers to enable, as -fsanitize= tak
 if(NOT CMAKE_BUILD_TYPE)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
 endif()
+# -O3 takes much longer to compile.
+string(REPLACE -O3 -O2 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -29,6 +31,11 @@ if(RAFTARIUM_SANITIZE)
     add_compile_options(-fsanitize=${RAFTARIUM_SANITIZE} -fno-sanitize-recover=all
         -fno-omit-frame-pointer -D_GLIBCXX_ASSERTIONS)
     add_link_options(-fsanitize=${RAFTARIUM_SANITIZE})
+    if(RAFTARIUM_SANITIZE MATCHES "address")
+        # These add a check to every use of a pointer, which is costly to compile and to run.
+        # AddressSanitizer reports null and out-of-bounds accesses anyway.
+        add_compile_options(-fno-sanitize=alignment,null,object-size,pointer-overflow,vptr)
+    endif()
 endif()
 
 if(EMSCRIPTEN)

@@ -202,7 +202,7 @@ TEST_CASE("lint: file names are unique") {
     for (const char* folder : {"raft", "render", "app"}) {
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
             const std::string name = file.path().filename().string();
-            if (!file.is_regular_file() || name == "main.cpp") continue;
+            if (!file.is_regular_file() || name == "main.cpp" || name == "CMakeLists.txt") continue;
             const bool first = known.emplace(name, file.path().string()).second;
             CHECK_MESSAGE(first, (file.path().string() + " is called like " + known[name]));
         }

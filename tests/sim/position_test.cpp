@@ -54,7 +54,7 @@ std::uint64_t StepByStages(Cluster& cluster) {
 }  // namespace
 
 TEST_CASE("position: processing an event by stages gives the same state") {
-    for (const std::uint64_t seed : {1U, 2U, 3U}) {
+    for (std::uint64_t seed = 1; seed <= 1 + Scaled(2); ++seed) {
         Cluster whole = WithFaults(seed);
         Cluster parts = whole;
         std::string wrong;

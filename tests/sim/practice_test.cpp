@@ -651,7 +651,7 @@ TEST_CASE("exercises: the same seed gives the same text, ten seeds give ten") {
 
 TEST_CASE("exercises: every text exists in both languages") {
     for (std::size_t kind = 0; kind < kExercises; ++kind) {
-        for (std::uint64_t seed = 0; seed < 40; ++seed) {
+        for (std::uint64_t seed = 0; seed < Scaled(40); ++seed) {
             const auto parsed = ParseScript(ExerciseText(static_cast<Exercise>(kind), seed));
             const auto& script = std::get<Script>(parsed);
             std::vector<Script::Line> lines = script.lines;

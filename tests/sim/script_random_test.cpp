@@ -200,6 +200,7 @@ Command AnyForLater(ValueGenerator& draw) {
     return AnyFault(draw);
 }
 
+// NOLINTNEXTLINE(readability-function-size): a table with one case per command.
 Command Any(ValueGenerator& draw) {
     switch (draw.In(0, 30)) {
         case 0:

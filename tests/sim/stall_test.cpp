@@ -218,10 +218,10 @@ TEST_CASE("stall: expected delays are not a stall") {
         "set apply manual; put x 1; run 20s",
         "clock S1 0.01; clock S2 0.01; clock S3 0.01; run 6s; put x 1; run 60s",
         // A follower that is slowly catching up, and one that is cut off from all others.
-        "crash S3; load 100/s; run 5s; load 0/s; set inflight 1; set max-entries 1; restart S3; "
-        "run 20s",
-        "set chunk 1; crash S3; load 100/s; run 1s; load 0/s; run 1s; snapshot S1; "
-        "latency S1 S3 50ms; restart S3; run 30s",
+        ("crash S3; load 100/s; run 5s; load 0/s; set inflight 1; set max-entries 1; restart S3; "
+         "run 20s"),
+        ("set chunk 1; crash S3; load 100/s; run 1s; load 0/s; run 1s; snapshot S1; "
+         "latency S1 S3 50ms; restart S3; run 30s"),
         "set snapshot-every 5; load 100/s; run 30s",
         "isolate S3; put x 1; run 30s",
         "set inflight 1; set max-entries 1; load 500/s; run 20s",

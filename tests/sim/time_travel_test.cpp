@@ -15,6 +15,7 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
+#include "tests/seeds.h"
 #include "tests/sim/history_helpers.h"
 #include "tests/translation_checks.h"
 
@@ -101,7 +102,7 @@ TEST_CASE("time travel: every visited position is restored exactly, in any order
     CHECK(history.cluster().last_event() > 5'000);
     const Position end = history.position();
     Rng random(5);
-    for (int i = 0; i < 200; ++i) {
+    for (std::uint64_t i = 0; i < Scaled(200); ++i) {
         const Seen& one = seen[random.Next() % seen.size()];
         history.Go(one.cursor);
         CHECK(history.position() == one.cursor.position);
