@@ -389,10 +389,10 @@ TEST_CASE("describe: an event caused by an injected bug names the bug, in a bad 
     for (const Row& row : BrokenRows()) events.push_back(row.event);
     for (const Event& event : events) {
         const EventDescription sentence = Describe(event);
-        CHECK(sentence.rule.rfind("Rule G", 0) == 0);
+        CHECK(sentence.rule.starts_with("Bug "));
         CHECK(sentence.tone == Tone::kBad);
         const EventDescription chinese = Describe(event, kChinese);
-        CHECK(chinese.rule.rfind("规则 G", 0) == 0);
+        CHECK(chinese.rule.starts_with("已注入缺陷 "));
     }
 }
 

@@ -221,7 +221,7 @@ constexpr CommandSpec kChoiceCommand{
     .usage =
         "choice TEXT [zh TEXT]|THING ...|other right|half|wrong [shows SCENE] [says TEXT [zh "
         "TEXT]] | "
-        "choice TEXT [zh TEXT] breaks count-old-terms",
+        "choice TEXT [zh TEXT] breaks BUG",
     .sentence = _("One answer to the question above: a text, or something to click."),
     .example = "choice \"Yes\" wrong shows \"say yes\"",
     .parts = _("A right answer goes on, also one that is wrong without a scene; else the question "
