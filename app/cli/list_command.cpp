@@ -30,18 +30,13 @@ Example:
   $ raftarium list --json
 )")};
 
-std::string Joined(const std::vector<std::string>& words) {
-    std::string text;
-    for (const std::string& word : words) text += (text.empty() ? "" : " ") + word;
-    return text;
-}
-
-std::string ScenarioTable(const std::vector<Scenario>& scenarios,
-                          const render::Translator& translator) {
+std::string ScenarioTable(const render::Translator& translator) {
     std::vector<std::vector<std::string>> rows;
-    for (const Scenario& scenario : scenarios) {
-        rows.push_back({"  " + scenario.id, scenario.title.In(translator.language()),
-                        Joined(scenario.covers)});
+    for (const Scenario& scenario : Scenarios()) {
+        rows.push_back({"  " + scenario.id, scenario.title.In(translator.language()), ""});
+    }
+    for (const raft::sim::Topic& topic : Course()) {  // Lessons have no topic.
+        for (const std::size_t i : topic.scenarios) rows[i].back() = translator.Say(topic.title);
     }
     std::string exercises;
     for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
@@ -82,7 +77,7 @@ Result<int> ListMain(CommandLine& args) {
 
     if (json) return WriteOutput(out, ScenariosAsJson(Scenarios()), {}, "list.json");
     const render::Translator translator(args.language());
-    return WriteOutput(out, ScenarioTable(Scenarios(), translator), {}, "list.txt");
+    return WriteOutput(out, ScenarioTable(translator), {}, "list.txt");
 }
 
 }  // namespace app
