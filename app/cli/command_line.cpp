@@ -7,8 +7,9 @@
 #include <CLI/Formatter.hpp>
 #include <algorithm>
 
+#include "app/os/locale.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/script/token_reader.h"
-#include "render/views/translator.h"
 
 namespace app {
 
@@ -165,7 +166,7 @@ std::optional<Error> CommandLine::Conflict(const char* one, const char* other) c
 }
 
 Language CommandLine::language() const {
-    return language_.value_or(Given("--json") ? Language::kEnglish : render::LanguageOfLocale());
+    return language_.value_or(Given("--json") ? Language::kEnglish : LanguageOfLocale());
 }
 
 std::string CommandLine::Help() const {

@@ -15,11 +15,11 @@
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/fuzzer.h"
-#include "render/views/translator.h"
 
 namespace app {
 
@@ -146,10 +146,11 @@ class FuzzCampaign {
         if (Enough()) runner_.Stop();
         progress_.Update([&] {
             const double rate = static_cast<double>(runs_) / runner_.seconds();
-            return translator_.Say(_("{runs} runs, {rate} a second, {found} found"),
-                                   {{"runs", render::GroupDigits(runs_)},
-                                    {"rate", render::GroupDigits(static_cast<std::uint64_t>(rate))},
-                                    {"found", render::GroupDigits(failures_)}});
+            return translator_.Say(
+                _("{runs} runs, {rate} a second, {found} found"),
+                {{"runs", raft::sim::GroupDigits(runs_)},
+                 {"rate", raft::sim::GroupDigits(static_cast<std::uint64_t>(rate))},
+                 {"found", raft::sim::GroupDigits(failures_)}});
         });
         return true;
     }
@@ -175,13 +176,13 @@ class FuzzCampaign {
         const std::string found =
             failures_ == 0
                 ? translator_.Say(_("nothing found"))
-                : translator_.Say(_("{n} failed"), {{"n", render::GroupDigits(failures_)}});
+                : translator_.Say(_("{n} failed"), {{"n", raft::sim::GroupDigits(failures_)}});
         std::array<char, 32> length{};
         std::snprintf(length.data(), length.size(), "%.1f s", seconds);
         const std::string text =
             translator_.Say(_("{runs} runs, {events} events, {length}: {found}"),
-                            {{"runs", render::GroupDigits(runs_)},
-                             {"events", render::GroupDigits(events_)},
+                            {{"runs", raft::sim::GroupDigits(runs_)},
+                             {"events", raft::sim::GroupDigits(events_)},
                              {"length", length.data()},
                              {"found", found}});
         const std::string before =
@@ -208,7 +209,7 @@ class FuzzCampaign {
     }
 
     const FuzzCommandOptions& options_;
-    render::Translator translator_{options_.language};
+    raft::sim::Translator translator_{options_.language};
     TerminationSignals signals_{};
     SeedRunner runner_{options_, signals_};
 

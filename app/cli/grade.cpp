@@ -24,10 +24,10 @@
 #include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
+#include "raft/sim/events/story.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/token_reader.h"
-#include "render/views/panels/story.h"
-#include "render/views/translator.h"
 
 namespace app {
 
@@ -310,7 +310,7 @@ MsgId WordFor(const GradedItem& item) {
     return item.task && item.mark == Mark::kRight ? kDone : WordsOf(item.mark);
 }
 
-std::string NotesOf(const GradedSubmission& one, const render::Translator& translator) {
+std::string NotesOf(const GradedSubmission& one, const raft::sim::Translator& translator) {
     std::string text;
     for (const raft::LocalizedText& note : one.notes) {
         text += (text.empty() ? "" : "; ") + translator.Say(note);
@@ -360,7 +360,7 @@ std::vector<Column> ColumnsOf(const GradedSubmission& one) {
     return columns;
 }
 
-std::string OfAll(std::size_t count, std::size_t all, const render::Translator& translator) {
+std::string OfAll(std::size_t count, std::size_t all, const raft::sim::Translator& translator) {
     return translator.Say(_("{n} of {all}", "questions"),
                           {{"n", std::to_string(count)}, {"all", std::to_string(all)}});
 }
@@ -386,7 +386,7 @@ std::string NameAmong(const GradedSubmission& one, const std::vector<GradedSubmi
 
 // Returns one table per lesson, after the errors for files that could not be graded.
 std::string GradesAsText(const std::vector<GradedSubmission>& all,
-                         const render::Translator& translator) {
+                         const raft::sim::Translator& translator) {
     std::vector<std::string> lessons;
     std::vector<std::vector<std::string>> rows;
     for (const GradedSubmission& one : all) {
@@ -416,7 +416,7 @@ std::string GradesAsText(const std::vector<GradedSubmission>& all,
             rows.push_back({NameAmong(one, all),
                             OfAll(one.Count(false, Mark::kRight), one.All(false), translator),
                             OfAll(one.Count(true, Mark::kRight), one.All(true), translator),
-                            both(Mark::kShown), both(Mark::kOpen), render::TimeText(one.time),
+                            both(Mark::kShown), both(Mark::kOpen), raft::sim::TimeText(one.time),
                             LocalTime(one.handed_in), NotesOf(one, translator)});
         }
     }
@@ -448,7 +448,7 @@ Json GradesAsJson(const std::vector<GradedSubmission>& all) {
 }  // namespace
 
 std::string GradesAsCsv(const std::vector<GradedSubmission>& all, raft::Language language) {
-    const render::Translator translator(language);
+    const raft::sim::Translator translator(language);
     std::vector<Column> columns;
     std::vector<std::string> head;
     for (const MsgId& word :
@@ -518,7 +518,7 @@ Result<int> GradeMain(CommandLine& args) {
     if (json || csv || out == kStandardOutput) {
         Print(table(json));
     } else if (out.empty()) {
-        Print(GradesAsText(all, render::Translator(args.language())));
+        Print(GradesAsText(all, raft::sim::Translator(args.language())));
     }
     const auto has_notes = [](const GradedSubmission& one) { return !one.notes.empty(); };
     return std::ranges::any_of(all, has_notes) ? 1 : 0;

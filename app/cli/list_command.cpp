@@ -10,8 +10,8 @@
 #include "app/session/json.h"
 #include "app/session/scenarios.h"
 #include "raft/course/practice.h"
+#include "raft/sim/events/translator.h"
 #include "render/views/screen.h"
-#include "render/views/translator.h"
 
 namespace app {
 
@@ -30,7 +30,7 @@ Example:
   $ raftarium list --json
 )")};
 
-std::string ScenarioTable(const render::Translator& translator) {
+std::string ScenarioTable(const raft::sim::Translator& translator) {
     std::vector<std::vector<std::string>> rows;
     for (const Scenario& scenario : Scenarios()) {
         rows.push_back({"  " + scenario.id, scenario.title.In(translator.language()), ""});
@@ -48,8 +48,8 @@ std::string ScenarioTable(const render::Translator& translator) {
                             "{exercises}\nGames: {games}\n"),
                           {{"id", kDefaultScenario},
                            {"exercises", exercises},
-                           {"games", std::string(render::kChallengeId) + ", " +
-                                         std::string(render::kHiddenBugPrefix) + "today"}});
+                           {"games", std::string(raft::sim::kChallengeId) + ", " +
+                                         std::string(raft::sim::kHiddenBugPrefix) + "today"}});
 }
 
 std::string ScenariosAsJson(const std::vector<Scenario>& scenarios) {
@@ -76,7 +76,7 @@ Result<int> ListMain(CommandLine& args) {
     if (auto early = args.Parse(kListUsage)) return *early;
 
     if (json) return WriteOutput(out, ScenariosAsJson(Scenarios()), {}, "list.json");
-    const render::Translator translator(args.language());
+    const raft::sim::Translator translator(args.language());
     return WriteOutput(out, ScenarioTable(translator), {}, "list.txt");
 }
 

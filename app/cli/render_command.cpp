@@ -289,7 +289,7 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
     video.to = flags.to;
     video.pages = flags.pages;
     video.narrated = video.narrated || video.pages;
-    if (flags.speed) video.speed = render::SpeedFrom(*flags.speed);
+    if (flags.speed) video.speed = raft::sim::SpeedFrom(*flags.speed);
     const bool gif = video.format == VideoFormat::kGif;
     if (!args.Given("--fps") && (gif || video.format == VideoFormat::kWebp)) video.fps = 20;
     if (gif && video.fps > 50) return Error{_("--fps: a GIF has at most 50 frames per second")};

@@ -8,12 +8,12 @@
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
+#include "raft/sim/events/story.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/why_not_command.h"
 #include "raft/verify/fuzz/fix_search.h"
-#include "render/views/panels/story.h"
-#include "render/views/translator.h"
 
 namespace app {
 
@@ -49,9 +49,9 @@ struct RunOptions {
 };
 
 // "   412.6 ms  S3 became leader of term 4."
-std::string StoryLine(const raft::sim::Event& event, const render::Translator& translator) {
+std::string StoryLine(const raft::sim::Event& event, const raft::sim::Translator& translator) {
     constexpr std::size_t kTimeWidth = 11;
-    std::string time = render::TimeText(event.at);
+    std::string time = raft::sim::TimeText(event.at);
     if (time.size() < kTimeWidth) time.insert(0, kTimeWidth - time.size(), ' ');
     return time + "  " + translator.Tell(event).text;
 }
@@ -62,8 +62,8 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
     for (const raft::sim::Event& event : history.cluster().events()) {
         if (options.json) {
             text += Line(EventJson(event)) + "\n";
-        } else if (options.all || render::IsMajorEvent(event)) {
-            text += StoryLine(event, render::Translator(options.language)) + "\n";
+        } else if (options.all || raft::sim::IsMajorEvent(event)) {
+            text += StoryLine(event, raft::sim::Translator(options.language)) + "\n";
         }
     }
     history.ClearEvents();
@@ -84,9 +84,9 @@ bool AsksWhyNot(const raft::sim::Script::Line& line) {
 
 // The separator that follows a jump to another time or branch.
 std::string JumpSeparator(const raft::sim::History& history, Language language) {
-    return render::Translator(language).Say(
+    return raft::sim::Translator(language).Say(
         _("--- back at {time}, on {branch}\n"),
-        {{"time", render::TimeText(history.now())},
+        {{"time", raft::sim::TimeText(history.now())},
          {"branch", history.branches()[history.branch()].name}});
 }
 

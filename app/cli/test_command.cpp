@@ -140,7 +140,7 @@ class LevelRunner {
             first_deviation_seed_ = test_run.plan().seed;
         }
         progress_.Update(
-            [&] { return NameOf(stage_) + (": " + render::GroupDigits(sums_["runs"])); });
+            [&] { return NameOf(stage_) + (": " + raft::sim::GroupDigits(sums_["runs"])); });
     }
 
     int Finish() {
@@ -183,7 +183,7 @@ class LevelRunner {
         }
         if (failures_ > 0) return;
         const auto sum = [&](const char* name) {
-            return raft::FormatArg(name, render::GroupDigits(sums_[name]));
+            return raft::FormatArg(name, raft::sim::GroupDigits(sums_[name]));
         };
         const MsgId passed =
             !options_.replay.empty()
@@ -199,7 +199,7 @@ class LevelRunner {
                                  sum("leaders"),
                                  sum("commits"),
                                  sum("crashes"),
-                                 {"rate", render::GroupDigits(rate)}})
+                                 {"rate", raft::sim::GroupDigits(rate)}})
                          .In(language_) +
                      "\n");
         if (deviations_ == 0) return;

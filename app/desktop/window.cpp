@@ -17,6 +17,7 @@
 
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
+#include "app/os/locale.h"
 #include "app/os/terminal.h"
 #include "app/session/main_loop.h"
 #include "app/session/scenarios.h"
@@ -25,8 +26,8 @@
 #include "app/session/settings.h"
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
-#include "render/views/translator.h"
 
 namespace app {
 
@@ -304,7 +305,7 @@ int RunWindow(const WindowOptions& options) {
     StartOptions start = options.start;
     start.fresh = start.fresh || !own.first();
     auto session = StartSession(start, file);
-    const raft::Language output_language = options.language.value_or(render::LanguageOfLocale());
+    const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     if (!session.ok()) return ReportError(session.error(), output_language);
     // With --new, a lesson also restarts from its first page.
     if (options.start.fresh && session.value().homework().page > 0) {
@@ -315,7 +316,7 @@ int RunWindow(const WindowOptions& options) {
 
     render::UiState ui;
     SettingsFile settings(SettingsPath());
-    if (!settings.Load(ui)) ui.language = render::LanguageOfLocale();
+    if (!settings.Load(ui)) ui.language = LanguageOfLocale();
     // Show the start page unless a file was given.
     ui.start_open = ui.show_start_page && options.start.file.empty();
     if (options.start.link) ApplyLinkAppearance(*options.start.link, ui);

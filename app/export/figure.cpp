@@ -152,7 +152,7 @@ Result<std::vector<Shot>> ShotsOf(Session& session, const FigureOptions& options
         if (moments.value().size() == 1) break;
         const std::string letter(1, static_cast<char>('a' + shots.size() - 1));
         const std::string name = moment.name.empty() || moment.offset != 0
-                                     ? render::TimeText(there.history().now())
+                                     ? raft::sim::TimeText(there.history().now())
                                      : moment.name;
         shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
     }
@@ -350,7 +350,7 @@ class FigureLayout {
         if (to <= from) {
             return Error{
                 raft::FormatText(_("--from has to be earlier than the figure's moment, {time}"),
-                                 {{"time", render::TimeText(to)}})};
+                                 {{"time", raft::sim::TimeText(to)}})};
         }
         ui_.stage_view = view;
         for (float tall = HeightOf(view, shot, wide); tall <= kTallest; tall *= 1.2F) {
@@ -389,7 +389,7 @@ class FigureLayout {
                 _("line {line} points at something that the figure does not show at "
                   "{time}: {text}"),
                 {{"line", line->line},
-                 {"time", render::TimeText(shot.session->history().now())},
+                 {"time", raft::sim::TimeText(shot.session->history().now())},
                  {"text", line->text}}));
         }
         return panels;
@@ -467,11 +467,11 @@ Result<Figure> DrawShots(const std::vector<Shot>& shots, render::UiState& ui,
 }  // namespace
 
 std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language) {
-    const render::Translator translator(language);
+    const raft::sim::Translator translator(language);
     const auto leads = cluster.leader();
-    const render::FormatArgs gaps{
+    const raft::sim::Placeholders gaps{
         {"n", std::to_string(cluster.servers().size())},
-        {"time", render::TimeText(cluster.now())},
+        {"time", raft::sim::TimeText(cluster.now())},
         {"leader", leads ? raft::PrintServer(*leads) : ""},
         {"term", std::to_string(cluster.highest_term())},
         {"last", std::to_string(leads ? cluster.server(*leads).node().log().last_index() : 0)},

@@ -52,7 +52,7 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
     if (there != wish.endings.end() && !session.MayWrite(stem + *there)) return;
 
     const auto drawn = DrawFigure(session, window, wish.figure);
-    if (!drawn.ok()) return session.Notify({drawn.error(), render::Tone::kBad});
+    if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
     const Figure& figure = drawn.value();
     std::string files;
     for (const auto& [ending, format] : kFormats) {
@@ -61,12 +61,12 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
             continue;
         }
         const auto written = WriteFileAtomically(stem + own, EncodeFigure(figure, format));
-        if (!written.ok()) return session.Notify({written.error(), render::Tone::kBad});
+        if (!written.ok()) return session.Notify({written.error(), raft::sim::Tone::kBad});
         if (files.empty()) window.figure_file = stem + own;
         files += files.empty() ? stem + own : ", " + own;
     }
     session.Notify({raft::FormatText(_("saved as {path}"), {{"path", raft::LocalizedText(files)}}),
-                    render::Tone::kGood});
+                    raft::sim::Tone::kGood});
 }
 
 // ---- Opening the system's file manager ----

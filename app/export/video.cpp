@@ -18,9 +18,9 @@
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "raft/base/text.h"
+#include "raft/sim/events/translator.h"
+#include "raft/sim/history/playback.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "render/views/speed.h"
-#include "render/views/translator.h"
 
 namespace app {
 
@@ -106,7 +106,7 @@ Result<VideoPlan> GoToFirstText(Session& session, const VideoOptions& video, Vid
     }
     if (TextsLeft(session)) return plan;
     return Error{raft::FormatText(_("no text comes from {from} on; leave out --captions"),
-                                  {{"from", render::TimeText(from)}})};
+                                  {{"from", raft::sim::TimeText(from)}})};
 }
 
 // Seeks to the start of the video and returns how much simulated time it covers.
@@ -156,20 +156,21 @@ Result<VideoPlan> GoToBeginning(Session& session, const VideoOptions& video) {
         return Error{
             raft::FormatText(_("the script ends before there is anything to record from {from} "
                                "on; --to says how far the film shall go"),
-                             {{"from", render::TimeText(plan.range.from.value_or(0))}})};
+                             {{"from", raft::sim::TimeText(plan.range.from.value_or(0))}})};
     }
     const Micros end = plan.range.from.value_or(0) + shown;
     if (const auto late = plan.captions.upper_bound(end); late != plan.captions.end()) {
         return Error{
             raft::FormatText(_("the film ends at {time}, before the caption \"{text}\"; give "
                                "that an earlier moment"),
-                             {{"time", render::TimeText(end)}, {"text", late->second}})};
+                             {{"time", raft::sim::TimeText(end)}, {"text", late->second}})};
     }
     const auto rounded_up = [](Micros a, Micros b) { return (a + b - 1) / b; };
-    render::Speed speed = video.speed.value_or(render::kSpeedDefault);
+    raft::sim::Speed speed = video.speed.value_or(raft::sim::kSpeedDefault);
     if (video.length) {
         // Speeds are discrete, so the time per frame is adjusted to reach the exact length.
-        speed = render::SpeedFrom(static_cast<double>(shown) / static_cast<double>(*video.length));
+        speed =
+            raft::sim::SpeedFrom(static_cast<double>(shown) / static_cast<double>(*video.length));
         plan.real = rounded_up(shown * kMillisecond, speed);
         // Hold the last frame, so that it can be read before the video loops.
         plan.held = std::min(*video.length / 5, 2 * kSecond) * video.fps / kSecond;

@@ -11,7 +11,7 @@
 #include "app/session/parse_values.h"
 #include "app/session/session.h"
 #include "app/session/time_spec.h"
-#include "render/views/speed.h"
+#include "raft/sim/history/playback.h"
 #include "render/views/ui_state.h"
 
 namespace app {
@@ -28,7 +28,7 @@ struct VideoOptions {
     std::optional<TimeSpec> from{};  // Default: the start of the script.
     std::optional<TimeSpec> to{};    // Default: the end of the script.
     // The pace. At most one of the next three is set.
-    std::optional<render::Speed> speed{};
+    std::optional<raft::sim::Speed> speed{};
     std::optional<raft::sim::Micros> length{};  // Playing time of the video.
     bool narrated = false;               // Hold each text of the script long enough to be read.
     std::optional<NumberRange> pages{};  // If `narrated`: record only these pages.

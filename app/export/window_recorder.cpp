@@ -15,7 +15,7 @@
 namespace app {
 
 void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording& looks) {
-    using render::Tone;
+    using raft::sim::Tone;
     const raft::sim::Micros now = session.history().now();
     if (writes()) return session.Notify({_("the last film is still being written"), Tone::kPlain});
     // A lesson is recorded by page range, because its clock may pause or restart.
@@ -33,7 +33,7 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
         return session.Notify(
             {raft::FormatText(told ? _("recording the lesson from this text on; F12 ends it")
                                    : _("recording from {time} on; F12 ends it"),
-                              {{"time", render::TimeText(now)}}),
+                              {{"time", raft::sim::TimeText(now)}}),
              Tone::kPlain});
     }
     const std::string title = session.script().title.english();
@@ -58,7 +58,7 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
         words.insert(
             words.end(),
             {"--from=" + std::to_string(*from_) + "us", "--to=" + std::to_string(now) + "us",
-             "--speed=" + std::to_string(render::ToDouble(session.speed())), "--alone",
+             "--speed=" + std::to_string(raft::sim::ToDouble(session.speed())), "--alone",
              "--stage=" + std::string(render::RowOf(looks.stage).id)});
     }
     from_.reset();
@@ -80,11 +80,11 @@ void WindowRecorder::Follow(Session& session) {
     if (!exit) return;
     renderer_.reset();
     if (!exit->ok()) {
-        return session.Notify({_("the film could not be made"), render::Tone::kBad});
+        return session.Notify({_("the film could not be made"), raft::sim::Tone::kBad});
     }
     session.Notify({raft::FormatText(_("saved as {path}; the script beside it makes it again"),
                                      {{"path", raft::LocalizedText(path_)}}),
-                    render::Tone::kGood});
+                    raft::sim::Tone::kGood});
 }
 
 }  // namespace app

@@ -34,18 +34,18 @@ raft::LocalizedText PropertyNamed(const std::string& name) {
 
 std::size_t ToldCount(const std::vector<Event>& events) {
     return static_cast<std::size_t>(
-        std::count_if(events.begin(), events.end(), render::IsMajorEvent));
+        std::count_if(events.begin(), events.end(), raft::sim::IsMajorEvent));
 }
 
-void UpdateNotice(const Event& event, render::Notice& notice) {
+void UpdateNotice(const Event& event, raft::sim::Notice& notice) {
     if (const auto* said = std::get_if<raft::sim::SayEvent>(&event.body)) {
-        notice = {said->text, render::Tone::kPlain};
+        notice = {said->text, raft::sim::Tone::kPlain};
     }
     if (const auto* violation = std::get_if<raft::sim::ViolationEvent>(&event.body)) {
         notice = {raft::FormatText(
                       _("{name} is violated: {detail}"),
                       {{"name", PropertyNamed(violation->name)}, {"detail", violation->detail}}),
-                  render::Tone::kBad};
+                  raft::sim::Tone::kBad};
     }
 }
 
@@ -79,7 +79,7 @@ const Event* EventPageCache::Find(raft::sim::History& history, EventId id) {
     return found != events.end() && found->id == id ? &*found : nullptr;
 }
 
-void EventFeed::Sync(History& history, render::Notice& notice) {
+void EventFeed::Sync(History& history, raft::sim::Notice& notice) {
     if (jumps_ != history.jumps()) {
         jumps_ = history.jumps();
         Rebuild(history, notice);
@@ -91,7 +91,7 @@ void EventFeed::Sync(History& history, render::Notice& notice) {
     history.ClearEvents();
 }
 
-void EventFeed::Rebuild(History& history, render::Notice& notice) {
+void EventFeed::Rebuild(History& history, raft::sim::Notice& notice) {
     const EventId last = history.cluster().last_event();
     const auto branch = history.branch();
     // After a short seek on the same branch, most of the list can be reused.
@@ -115,7 +115,7 @@ void EventFeed::Load(History& history) {
     EventId first = last - std::min(last, kPageOfPast) + 1;
     std::vector<Event> events = history.Events(branch, first, last);
     for (int page = 1;
-         page < kPagesOfPast && first > 1 && ToldCount(events) < render::Story::kMinMajorEvents;
+         page < kPagesOfPast && first > 1 && ToldCount(events) < raft::sim::Story::kMinMajorEvents;
          ++page) {
         const EventId before = first - std::min(first - 1, kPageOfPast);
         std::vector<Event> earlier = history.Events(branch, before, first - 1);

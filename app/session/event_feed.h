@@ -5,8 +5,8 @@
 #include <deque>
 #include <vector>
 
+#include "raft/sim/events/story.h"
 #include "raft/sim/history/history.h"
-#include "render/views/panels/story.h"
 
 namespace app {
 
@@ -37,17 +37,17 @@ class EventPageCache {
 // Owns the event list that the UI shows, and fills it from a history.
 class EventFeed {
   public:
-    [[nodiscard]] const render::Story& story() const { return story_; }
-    [[nodiscard]] render::Story& story() { return story_; }
+    [[nodiscard]] const raft::sim::Story& story() const { return story_; }
+    [[nodiscard]] raft::sim::Story& story() { return story_; }
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::History& history, raft::sim::EventId id);
 
     // Moves the cluster's new events into the list, or rebuilds it after a seek. The last `say`
     // text or violation among them becomes `notice`.
-    void Sync(raft::sim::History& history, render::Notice& notice);
+    void Sync(raft::sim::History& history, raft::sim::Notice& notice);
     // Makes the list end at the history's current position, and sets `notice` likewise.
-    void Rebuild(raft::sim::History& history, render::Notice& notice);
+    void Rebuild(raft::sim::History& history, raft::sim::Notice& notice);
     // Drops all events. Call it when the cluster is replaced.
     void Clear() {
         story_.Clear();
@@ -62,7 +62,7 @@ class EventFeed {
   private:
     void Load(raft::sim::History& history);
 
-    render::Story story_{};
+    raft::sim::Story story_{};
     EventPageCache pages_{};
     std::uint64_t jumps_ = 0;         // `History::jumps()` at the last sync.
     raft::sim::BranchId branch_ = 0;  // The branch that the list shows.

@@ -16,12 +16,12 @@
 #include "app/session/session_file.h"
 #include "imgui.h"
 #include "raft/base/text.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "render/views/screen.h"
-#include "render/views/translator.h"
 #include "render/views/views.h"
 
 namespace app {
@@ -622,11 +622,12 @@ void CopyLink(Session& session, render::UiState& ui) {
     }
     const bool command = link.base.empty();
     if (command) text = "raftarium '" + text + "'";
-    const std::string result = render::ResultOf(session.game(), render::Translator(ui));
+    const std::string result =
+        render::ResultOf(session.game(), raft::sim::Translator(ui.language, ui.class_names));
     if (!result.empty()) text = result + " " + text;
     ImGui::SetClipboardText(text.c_str());
     if (ui.experiment_open) return tell(_("copied: it opens this experiment"));
-    const std::string time = render::TimeText(session.cluster().now());
+    const std::string time = raft::sim::TimeText(session.cluster().now());
     tell(raft::FormatText(command ? _("copied: a command that opens this moment, {time}, paused")
                                   : _("link copied: it opens this moment, {time}, paused"),
                           {{"time", time}}));

@@ -103,18 +103,18 @@ bool Session::playing() const {
 }
 
 // The default playback speed. Real systems take seconds for what the paper does in milliseconds.
-static render::Speed NaturalSpeedOf(const raft::sim::Cluster& cluster) {
-    if (cluster.recorded() && !cluster.recorded()->logs) return render::SpeedFrom(2);
+static raft::sim::Speed NaturalSpeedOf(const raft::sim::Cluster& cluster) {
+    if (cluster.recorded() && !cluster.recorded()->logs) return raft::sim::SpeedFrom(2);
     return raft::sim::Profiles()[cluster.options().like].speed;
 }
 
-render::Speed Session::speed() const {
-    const render::Speed own = NaturalSpeedOf(cluster());
-    if (narrator_.on()) return own == render::kSpeedDefault ? raft::sim::Narrator::kSpeed : own;
+raft::sim::Speed Session::speed() const {
+    const raft::sim::Speed own = NaturalSpeedOf(cluster());
+    if (narrator_.on()) return own == raft::sim::kSpeedDefault ? raft::sim::Narrator::kSpeed : own;
     return own == speed_of_ || !pauses_ ? playback_.speed() : own;
 }
 
-void Session::SetSpeed(render::Speed speed) {
+void Session::SetSpeed(raft::sim::Speed speed) {
     speed_of_ = NaturalSpeedOf(cluster());
     playback_.SetSpeed(speed);
 }
@@ -172,7 +172,7 @@ bool Session::worth_saving() const {
 }
 
 void Session::ReportError(raft::LocalizedText sentence) {
-    notice_ = {std::move(sentence), render::Tone::kBad, true};
+    notice_ = {std::move(sentence), raft::sim::Tone::kBad, true};
 }
 
 // ---- Intents ----
@@ -229,7 +229,7 @@ void Session::ApplyNow(const render::Intent& intent) {
     } else if (const auto* event = std::get_if<render::GoToEvent>(&intent)) {
         Act(GoTo{.kind = GoTo::Kind::kEvent, .event = event->event_id});
     } else if (const auto* speed = std::get_if<render::SetSpeed>(&intent)) {
-        SetSpeed(render::SpeedFrom(speed->speed));
+        SetSpeed(raft::sim::SpeedFrom(speed->speed));
     } else if (const auto* open = std::get_if<render::OpenScenario>(&intent)) {
         if (!open->text.empty()) return Open(OpenScriptText(open->path, open->text));
         OpenChosen(open->path, open->page);
@@ -299,7 +299,7 @@ void Session::StepTo(StepUnit unit) {
         for (int i = 0; i < kEachTime; ++i, --left) {
             const EventId before = session.cluster().last_event();
             if (left == 0 || session.history_.now() >= end || !session.StepOne()) {
-                session.notice_ = {NoFurther(unit), render::Tone::kNotable};
+                session.notice_ = {NoFurther(unit), raft::sim::Tone::kNotable};
                 return true;
             }
             const bool there = unit == StepUnit::kBookmark ? session.BookmarkCount() > marked

@@ -24,12 +24,12 @@
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/cluster_event.h"
+#include "raft/sim/events/story.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/history/playback.h"
 #include "raft/sim/history/script_runner.h"
 #include "render/views/app_state.h"
 #include "render/views/intent.h"
-#include "render/views/panels/story.h"
-#include "render/views/speed.h"
 
 namespace app {
 
@@ -41,7 +41,7 @@ namespace app {
 // Playing from a past position replays the recorded future and then simulates new time. All user
 // actions go through one undo stack.
 
-using render::Notice;
+using raft::sim::Notice;
 
 // Describes a file that could be loaded only in part.
 struct LoadFailure {
@@ -80,7 +80,7 @@ class Session {
     // Runs the script to its end, through its pauses.
     void FinishScript();
     // Sets the playback speed. It lasts until `like` selects a system with another default speed.
-    void SetSpeed(render::Speed speed);
+    void SetSpeed(raft::sim::Speed speed);
     void Play() { playback_.Play(); }
     // Plays without stopping at the script's pauses; for video recording.
     void PlayThrough();
@@ -99,7 +99,7 @@ class Session {
     [[nodiscard]] std::size_t line() const { return narrator_.line(); }
     // Whether simulated time is running, by playback or between two pages, and at what speed.
     [[nodiscard]] bool playing() const;
-    [[nodiscard]] render::Speed speed() const;
+    [[nodiscard]] raft::sim::Speed speed() const;
     // Submits a clicked object as the answer to the current question. Returns false if it is none.
     bool AnswerByClick(const render::Target& target);
 
@@ -144,9 +144,9 @@ class Session {
     [[nodiscard]] const raft::sim::Cluster& cluster() const { return history_.cluster(); }
     [[nodiscard]] raft::sim::History& history() { return history_; }
     [[nodiscard]] const raft::sim::History& history() const { return history_; }
-    [[nodiscard]] const render::Playback& playback() const { return playback_; }
-    [[nodiscard]] const render::Story& story() const { return feed_.story(); }
-    [[nodiscard]] render::Story& story() { return feed_.story(); }
+    [[nodiscard]] const raft::sim::Playback& playback() const { return playback_; }
+    [[nodiscard]] const raft::sim::Story& story() const { return feed_.story(); }
+    [[nodiscard]] raft::sim::Story& story() { return feed_.story(); }
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) {
@@ -185,7 +185,7 @@ class Session {
     // requested twice in a row. On false, the notice says why.
     bool MayWrite(const std::string& path);
     // Shows the result of a user action as the notice.
-    void Notify(const render::Notice& notice) {
+    void Notify(const raft::sim::Notice& notice) {
         front().notice_ = {notice.text, notice.tone, true};
     }
     // A nonzero id, unique within the process. Opening a script or restarting assigns a new one.
@@ -331,8 +331,8 @@ class Session {
     raft::sim::ScriptRunner runner_{};
     std::optional<raft::sim::ScriptProblem> problem_{};
 
-    render::Playback playback_{};
-    render::Speed speed_of_ = render::kSpeedDefault;  // The default when the speed was set.
+    raft::sim::Playback playback_{};
+    raft::sim::Speed speed_of_ = raft::sim::kSpeedDefault;  // The default when the speed was set.
     UndoStack undo_stack_{};
     EventFeed feed_{};
     raft::sim::Narrator narrator_{};

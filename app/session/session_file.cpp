@@ -15,9 +15,9 @@
 #include "app/os/files.h"
 #include "app/session/session.h"
 #include "raft/base/text.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/token_reader.h"
-#include "render/views/translator.h"
 
 namespace app {
 
@@ -315,8 +315,8 @@ bool Session::RestoreSavedPosition() {
     feed_.Rebuild(history_, notice_);
     if (whole) {
         notice_ = {raft::FormatText(_("continued at {time}"),
-                                    {{"time", render::TimeText(history_.now())}}),
-                   render::Tone::kPlain};
+                                    {{"time", raft::sim::TimeText(history_.now())}}),
+                   raft::sim::Tone::kPlain};
     }
     return whole;
 }
@@ -409,7 +409,7 @@ void Session::SaveAs(const std::string& typed) {
     files_.saved_as = path;
     notice_ = {raft::FormatText(_("saved as {path}; anyone can play it: raftarium run {path}"),
                                 {{"path", raft::LocalizedText(path)}}),
-               render::Tone::kGood};
+               raft::sim::Tone::kGood};
 }
 
 // ---- Exporting ----
@@ -660,7 +660,7 @@ Result<Session> StartSession(const StartOptions& options, SessionFile& file) {
     if (named && HoldsHomework(file.path(), next.homework().number)) {
         file.Continue(next.id());
     }
-    if (options.speed) begun.SetSpeed(render::SpeedFrom(*options.speed));
+    if (options.speed) begun.SetSpeed(raft::sim::SpeedFrom(*options.speed));
     begun.SkipToIncrementally(options.at);
     if (!options.link && !begun.script().saved && !begun.damaged()) begun.Play();
     return session;

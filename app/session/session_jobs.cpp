@@ -86,7 +86,7 @@ render::JobStatus Session::work() const {
 void Session::CancelJob() {
     if (work_.next) {
         work_.next.reset();
-        notice_ = {_("Cancelled. All is as it was."), render::Tone::kPlain};
+        notice_ = {_("Cancelled. All is as it was."), raft::sim::Tone::kPlain};
     } else if (has_pending_work()) {
         StopWork();
     } else if (check_ && !check_->runs().over()) {
@@ -112,8 +112,8 @@ void Session::StopWork() {
     Sync();
     notice_ = {back ? raft::LocalizedText(_("Cancelled. All is as it was."))
                     : raft::FormatText(_("Stopped at {time}."),
-                                       {{"time", render::TimeText(history_.now())}}),
-               render::Tone::kPlain};
+                                       {{"time", raft::sim::TimeText(history_.now())}}),
+               raft::sim::Tone::kPlain};
 }
 
 // ---- Commands ----

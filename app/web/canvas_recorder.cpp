@@ -20,7 +20,7 @@ EM_JS(void, EndCanvasRecording, (const char* name),
 }  // namespace
 
 void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording& /*looks*/) {
-    using render::Tone;
+    using raft::sim::Tone;
     if (from_) {
         from_.reset();
         std::string path = UnusedPath(session.script().title.english(), "");
@@ -36,7 +36,7 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
     }
     from_ = now;
     session.Notify({raft::FormatText(_("recording from {time} on; F12 ends it"),
-                                     {{"time", render::TimeText(now)}}),
+                                     {{"time", raft::sim::TimeText(now)}}),
                     Tone::kPlain});
 }
 

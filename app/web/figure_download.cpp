@@ -41,7 +41,7 @@ void LendFonts() {
 void SaveFigure(Session& session, render::UiState& window, const render::SaveFigure& wish) {
     constexpr double kPixelsInMillimetre = 300 / 25.4;
     const auto drawn = DrawFigure(session, window, wish.figure);
-    if (!drawn.ok()) return session.Notify({drawn.error(), render::Tone::kBad});
+    if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
     const Figure& figure = drawn.value();
     const std::string svg = SvgOf(figure);
     std::string files;
@@ -53,12 +53,12 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
         } else if (const auto written =
                        WriteFileAtomically(path, ending == ".csv" ? figure.csv : svg);
                    !written.ok()) {
-            return session.Notify({written.error(), render::Tone::kBad});
+            return session.Notify({written.error(), raft::sim::Tone::kBad});
         }
         files += files.empty() ? path : ", " + ending;
     }
     session.Notify({raft::FormatText(_("saved as {path}"), {{"path", raft::LocalizedText(files)}}),
-                    render::Tone::kGood});
+                    raft::sim::Tone::kGood});
 }
 
 // ---- No file manager in a browser ----

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "app/os/files.h"
+#include "app/os/locale.h"
 #include "app/session/drive.h"
 #include "app/session/link.h"
 #include "app/session/main_loop.h"
@@ -18,8 +19,8 @@
 #include "imgui.h"
 #include "imgui_internal.h"
 #include "raft/base/embedded_catalogs.h"
+#include "raft/sim/events/translator.h"
 #include "render/views/actions.h"
-#include "render/views/translator.h"
 
 namespace {
 
@@ -204,7 +205,7 @@ void UseBrowsersClipboard() {
 render::UiState WebApp::Remembered(const std::string& looks) {
     render::UiState remembered;
     if (settings.Load(remembered)) return remembered;
-    remembered.language = render::LanguageOfLocale();
+    remembered.language = app::LanguageOfLocale();
     if (looks.find("dark") != std::string::npos) remembered.theme = render::ThemeKind::kDark;
     remembered.reduced_motion = looks.find("still") != std::string::npos;
     return remembered;

@@ -4,16 +4,16 @@
 
 #include <utility>
 
+#include "raft/sim/events/translator.h"
 #include "render/views/course/lesson.h"
 #include "render/views/course/review_page.h"
-#include "render/views/translator.h"
 #include "render/views/views.h"
 
 namespace app {
 
 namespace {
 
-std::string TextOf(const render::Narration& narration, const render::Translator& translator) {
+std::string TextOf(const render::Narration& narration, const raft::sim::Translator& translator) {
     std::string text;
     const auto add = [&text](const std::string& line) {
         if (!line.empty()) text += (text.empty() ? "" : "\n") + line;
@@ -48,7 +48,7 @@ bool HasLine(const std::string& text, const std::string& line) {
 }  // namespace
 
 std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::UiState& ui) {
-    const render::Translator translator(ui);
+    const raft::sim::Translator translator(ui.language, ui.class_names);
     std::string news;
     const auto add = [&](std::string& before, std::string now) {
         // If the text has only grown, as by a hint, announce only the new part.
@@ -62,13 +62,13 @@ std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::
         add(notice_, translator.Say(session.notice().text));
     }
     // Announce events only up to the current time, and not again after a seek.
-    render::Story& story = session.story();
+    raft::sim::Story& story = session.story();
     const bool on = session.id() == session_id_ && story.last() > told_ && !ui.start_open;
     // In a lesson, announce events only while the student controls the cluster.
     const bool actions = narration.state == render::Narration::State::kTask || narration.in_sandbox;
     const std::string text = TextOf(narration, translator);
     if (on && (narration.lesson.empty() || actions)) {
-        for (const render::StoryLine& line : story.Lines(false, translator)) {
+        for (const raft::sim::StoryLine& line : story.Lines(false, translator)) {
             if (line.event_id <= told_) continue;
             // Page texts also appear in the event list; skip those.
             if (!HasLine(text, line.sentence) && line.sentence != notice_)

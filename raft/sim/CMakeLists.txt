@@ -24,12 +24,15 @@ raftarium_library(raft_sim
     events/election_sentences.cpp
     events/member_and_read_sentences.cpp
     events/replication_sentences.cpp
+    events/story.cpp
+    events/translator.cpp
     events/why_not.cpp
     history/branches.cpp
     history/event_index.cpp
     history/history.cpp
     history/history_queries.cpp
     history/history_script.cpp
+    history/playback.cpp
     history/script_runner.cpp
     history/what_if_run.cpp
     script/bug_table.cpp

@@ -9,8 +9,6 @@ raftarium_library(render_views
     presenter.cpp
     screen.cpp
     shapes.cpp
-    speed.cpp
-    translator.cpp
     ui_state.cpp
     view.cpp
     course/answer_builder.cpp
@@ -38,7 +36,7 @@ raftarium_library(render_views
     panels/bars.cpp
     panels/inspector.cpp
     panels/risk_strip.cpp
-    panels/story.cpp
+    panels/story_panel.cpp
     panels/timeline.cpp
     panels/timeline_data.cpp
     panels/why_not_card.cpp

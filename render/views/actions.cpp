@@ -176,10 +176,10 @@ std::vector<ActionSpec> ClockActions() {
     rows.push_back(Row(_("To the end of this branch"), _("As far as this branch has been lived."),
                        {ImGuiKey_End}, go_to(sim::GoTo::Kind::kEnd)));
     rows.push_back(Row(_("Faster"), _("Time runs faster."), {'+'}, [](const View& view) {
-        view.PostIntent(SetSpeed{Faster(ToDouble(view.app_state.speed))});
+        view.PostIntent(SetSpeed{raft::sim::Faster(raft::sim::ToDouble(view.app_state.speed))});
     }));
     rows.push_back(Row(_("Slower"), _("Time runs slower."), {'-'}, [](const View& view) {
-        view.PostIntent(SetSpeed{Slower(ToDouble(view.app_state.speed))});
+        view.PostIntent(SetSpeed{raft::sim::Slower(raft::sim::ToDouble(view.app_state.speed))});
     }));
     for (std::size_t i = first; i < rows.size(); ++i) rows[i].reach = ActionScope::kSandbox;
     return rows;
@@ -478,11 +478,12 @@ std::vector<ActionSpec> LooksActions() {
         theme(_("Dark theme"), _("Light on black, for dark rooms."), ImGuiKey_F7, ThemeKind::kDark),
         theme(_("Projector theme"), _("Strong lines, and all of it half as large again."),
               ImGuiKey_F8, ThemeKind::kProjector),
-        Named(Action::kLanguage,
-              {_("Another language"),
-               _("Every word of the screen at once."),
-               {ImGuiKey_L},
-               [](const View& view) { view.ui.language = NextLanguage(view.ui.language); }}),
+        Named(Action::kLanguage, {_("Another language"),
+                                  _("Every word of the screen at once."),
+                                  {ImGuiKey_L},
+                                  [](const View& view) {
+                                      view.ui.language = raft::sim::NextLanguage(view.ui.language);
+                                  }}),
         Switch(_("Class names"), _("Servers are the pupils of a class, the leader is its monitor."),
                ImGuiKey_N, &UiState::class_names),
         Switch(_("As a film"), _("Texts go on by themselves, once there was time to read them."),

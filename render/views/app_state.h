@@ -10,21 +10,34 @@
 
 #include "raft/course/narration.h"
 #include "raft/course/systems_guide.h"
+#include "raft/sim/events/story.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/history/playback.h"
 #include "render/views/intent.h"
-#include "render/views/panels/story.h"
-#include "render/views/speed.h"
 #include "render/widgets/display_list.h"
 
 namespace render {
 
+using raft::_;  // NOLINT(bugprone-reserved-identifier)
+using raft::Language;
+using raft::Micros;
+using raft::MsgId;
+using raft::sim::DurationText;
 using raft::sim::Game;
+using raft::sim::GroupDigits;
 using raft::sim::kChallengeId;
 using raft::sim::kHiddenBugPrefix;
 using raft::sim::kPracticePrefix;
 using raft::sim::Narration;
+using raft::sim::Notice;
+using raft::sim::Placeholders;
 using raft::sim::Scenario;
+using raft::sim::Story;
+using raft::sim::TimeText;
+using raft::sim::Tone;
 using raft::sim::Topic;
+using raft::sim::Translator;
 
 // One field of a JSON object. A string value has no quotes.
 struct JsonField {
@@ -97,7 +110,7 @@ struct AppState {
 
     // Playback.
     bool playing = false;
-    Speed speed = kSpeedDefault;
+    raft::sim::Speed speed = raft::sim::kSpeedDefault;
     bool at_end = false;  // No further event will happen without a command.
     Notice notice{};
     Narration narration{};

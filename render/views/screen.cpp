@@ -321,7 +321,9 @@ void CountTip(UiState& ui) {
 void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, UiState& ui,
                        FigurePanel& panel, DrawView draw, const Rect& area) {
     std::vector<Intent> intents;
-    const View view{ui_context, app_state.history.cluster(), app_state, Translator(ui), ui, intents,
+    const View view{ui_context, app_state.history.cluster(),
+                    app_state,  Translator(ui.language, ui.class_names),
+                    ui,         intents,
                     &panel};
     BeginScreen(ui_context.theme, FromImgui(ImGui::GetIO().DisplaySize));
     draw(view, area);
@@ -332,7 +334,9 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
                                UiState& ui) {
     const Theme& theme = ui_context.theme;
     std::vector<Intent> intents;
-    View context{ui_context, app_state.history.cluster(), app_state, Translator(ui), ui, intents};
+    View context{ui_context, app_state.history.cluster(),
+                 app_state,  Translator(ui.language, ui.class_names),
+                 ui,         intents};
     CountTip(ui);
     const bool tooltips = ui.tooltip_seconds_left > 0;
     // Panels below a dialog show no tooltips.

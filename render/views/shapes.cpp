@@ -137,11 +137,11 @@ std::string TallyText(const View& view, const raft::Node& node) {
     // Replicas of an older term's entry do not count until one of the current term follows.
     const bool older = counts && node.log().TermAt(newest) != node.current_term();
     const auto digits = [](std::size_t number) { return std::to_string(number); };
-    const FormatArgs gaps{{"index", digits(newest)},
-                          {"yes", digits(raft::VotesOf(members.voters, answer_of).yes)},
-                          {"needed", digits(raft::MajorityOf(members.voters.size()))},
-                          {"before", digits(raft::VotesOf(members.outgoing, answer_of).yes)},
-                          {"wanted", digits(raft::MajorityOf(members.outgoing.size()))}};
+    const Placeholders gaps{{"index", digits(newest)},
+                            {"yes", digits(raft::VotesOf(members.voters, answer_of).yes)},
+                            {"needed", digits(raft::MajorityOf(members.voters.size()))},
+                            {"before", digits(raft::VotesOf(members.outgoing, answer_of).yes)},
+                            {"wanted", digits(raft::MajorityOf(members.outgoing.size()))}};
     const MsgId& text = older    ? _("entry {index}: on {yes}, but of an older term")
                         : counts ? _("entry {index}: on {yes}, {needed} needed")
                         : node.candidate() != nullptr ? _("{yes} of {needed} votes")

@@ -13,7 +13,6 @@
 #include "render/views/app_state.h"
 #include "render/views/figure_panel.h"
 #include "render/views/intent.h"
-#include "render/views/translator.h"
 #include "render/views/ui_state.h"
 #include "render/widgets/widgets.h"
 

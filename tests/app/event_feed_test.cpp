@@ -1,10 +1,10 @@
 // Tests the event feed: the latest lines are complete and ordered, and memory is bounded.
-#include "render/views/panels/story.h"
+#include "raft/sim/events/story.h"
 
 #include <doctest/doctest.h>
 
 #include "raft/base/i18n.h"
-#include "render/views/translator.h"
+#include "raft/sim/events/translator.h"
 #include "tests/translation_checks.h"
 
 namespace app::event_feed_test {
@@ -33,7 +33,7 @@ std::vector<Event> MadeUp(EventId first, EventId last) {
 }  // namespace
 
 TEST_CASE("story: tells turning points only, or everything, in order") {
-    render::Story story;
+    raft::sim::Story story;
     story.Add(MadeUp(1, 6));
     const auto& few = story.Lines(false);
     REQUIRE(few.size() == 4);
@@ -46,22 +46,22 @@ TEST_CASE("story: tells turning points only, or everything, in order") {
 }
 
 TEST_CASE("story: new lines join the old ones, and the panel keeps the last ones") {
-    render::Story story;
+    raft::sim::Story story;
     story.Add(MadeUp(1, 10));
     CHECK(story.Lines(true).size() == 10);
     story.Add(MadeUp(11, 300));
     const auto& lines = story.Lines(true);
-    REQUIRE(lines.size() == render::Story::kLinesMax);
+    REQUIRE(lines.size() == raft::sim::Story::kLinesMax);
     CHECK(lines.back().event_id == 300);
-    CHECK(lines.front().event_id == 300 - render::Story::kLinesMax + 1);
-    CHECK(story.Earlier(true) == 300 - render::Story::kLinesMax);
+    CHECK(lines.front().event_id == 300 - raft::sim::Story::kLinesMax + 1);
+    CHECK(story.Earlier(true) == 300 - raft::sim::Story::kLinesMax);
     story.Add(MadeUp(301, 303));
     CHECK(story.Lines(true).back().event_id == 303);
-    CHECK(story.Lines(true).size() == render::Story::kLinesMax);
+    CHECK(story.Lines(true).size() == raft::sim::Story::kLinesMax);
 }
 
 TEST_CASE("story: a long run stays within bounds, and what is forgotten is not found") {
-    render::Story story;
+    raft::sim::Story story;
     constexpr EventId kEvents = 100'000;
     for (EventId id = 1; id < kEvents; id += 1000) story.Add(MadeUp(id, id + 999));
     CHECK(story.Find(1) == nullptr);
@@ -72,7 +72,7 @@ TEST_CASE("story: a long run stays within bounds, and what is forgotten is not f
 }
 
 TEST_CASE("story: a message that died is remembered for the picture") {
-    render::Story story;
+    raft::sim::Story story;
     Event event{.id = 1, .at = 500};
     event.body = raft::sim::MessageEvent{.fate = raft::sim::MessageFate::kDropped, .id = 17};
     story.Add({event});
@@ -89,7 +89,7 @@ TEST_CASE("story: a heartbeat lost to a cut is a detail, one lost by chance is t
             .id = 17,
             .message = {raft::NodeId{1}, raft::NodeId{2}, 1, std::move(body)},
             .loss = why};
-        return render::IsMajorEvent(event);
+        return raft::sim::IsMajorEvent(event);
     };
     using raft::sim::LossReason;
     CHECK_FALSE(lost(raft::AppendEntries{}, LossReason::kCut));
@@ -101,38 +101,38 @@ TEST_CASE("story: a heartbeat lost to a cut is a detail, one lost by chance is t
 }
 
 TEST_CASE("text: moments are cut, not rounded, and long ones are in seconds") {
-    CHECK(render::TimeText(0) == "0.0 ms");
-    CHECK(render::TimeText(412'699) == "412.6 ms");
-    CHECK(render::TimeText(12'413'000) == "12.413 s");
-    CHECK(render::DurationText(6'240) == "6.2 ms");
-    CHECK(render::DurationText(51'900) == "51 ms");
-    CHECK(render::DurationText(2'500'000) == "2.5 s");
+    CHECK(raft::sim::TimeText(0) == "0.0 ms");
+    CHECK(raft::sim::TimeText(412'699) == "412.6 ms");
+    CHECK(raft::sim::TimeText(12'413'000) == "12.413 s");
+    CHECK(raft::sim::DurationText(6'240) == "6.2 ms");
+    CHECK(raft::sim::DurationText(51'900) == "51 ms");
+    CHECK(raft::sim::DurationText(2'500'000) == "2.5 s");
 }
 
 TEST_CASE("text: Chinese has blanks where it touches Latin, and nowhere else") {
-    const render::Translator chinese(kChinese);
+    const raft::sim::Translator chinese(kChinese);
     const raft::MsgId in_term = raft::_("{server} is in term {term}");
     CHECK(chinese.Say(in_term, {{"server", "S1"}, {"term", "3"}}) == "S1 在任期 3");
     CHECK(chinese.Say(in_term, {{"server", "查理"}, {"term", "3"}}) == "查理在任期 3");
     const raft::MsgId expected = raft::_("expected \"{condition}\", but {found}");
     CHECK(chinese.Say(expected, {{"condition", "leader"}, {"found", "S1"}}) ==
           "应为“leader”，但是 S1");
-    CHECK(render::Translator().Say(raft::_("{S1 S2} and {n}"), {{"n", "3"}}) == "{S1 S2} and 3");
+    CHECK(raft::sim::Translator().Say(raft::_("{S1 S2} and {n}"), {{"n", "3"}}) == "{S1 S2} and 3");
 }
 
 TEST_CASE("text: words of a class keep plurals, capitals, properties and commands") {
-    const auto said = [](const char* text, render::Language language) {
-        return render::RelabelForClass(text, language);
+    const auto said = [](const char* text, raft::Language language) {
+        return raft::sim::RelabelForClass(text, language);
     };
-    CHECK(said("Leaders of two terms: S3's logs, S12's log.", render::Language::kEnglish) ==
+    CHECK(said("Leaders of two terms: S3's logs, S12's log.", raft::Language::kEnglish) ==
           "Class monitors of two school terms: Charlie's notebooks, S12's notebook.");
     const std::string same = "Leader Completeness holds in currentTerm; \"crash S3\"";
-    CHECK(said(same.c_str(), render::Language::kEnglish) == same);
+    CHECK(said(same.c_str(), raft::Language::kEnglish) == same);
     CHECK(said("S3 当选任期 4 的领导者，S1 的日志更旧", kChinese) ==
           "查理当选学期 4 的班长，爱丽丝的笔记本更旧");
     raft::sim::Event event;
     event.body = raft::sim::CommandEvent{"crash S3"};
-    CHECK(render::Translator(render::Language::kEnglish, true).Tell(event).text.find("crash S3") !=
+    CHECK(raft::sim::Translator(raft::Language::kEnglish, true).Tell(event).text.find("crash S3") !=
           std::string::npos);
 }
 

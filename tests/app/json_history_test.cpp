@@ -16,7 +16,8 @@ Session Branched() {
          {"goto end", "put x 1", "run 100ms", "bookmark \"before\"", "crash S1", "run 600ms",
           "goto \"before\"", "branch what-if", "pause S2", "run 200ms"}) {
         session.Apply(render::RunCommandText{line});
-        CHECK_MESSAGE(session.notice().tone != render::Tone::kBad, session.notice().text.english());
+        CHECK_MESSAGE(session.notice().tone != raft::sim::Tone::kBad,
+                      session.notice().text.english());
     }
     return session;
 }

@@ -17,7 +17,7 @@
 #include <string>
 
 #include "app/os/files.h"
-#include "render/views/translator.h"
+#include "raft/sim/events/translator.h"
 #include "tests/app/session_fixtures.h"
 
 namespace app::session_file_test {
@@ -87,7 +87,7 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
     CHECK(SessionText(opened.value()) == SessionText(session));
     CHECK_FALSE(opened.value().playback().playing());
     CHECK(opened.value().notice().text.english() ==
-          "continued at " + render::TimeText(session.cluster().now()));
+          "continued at " + raft::sim::TimeText(session.cluster().now()));
     opened.value().Apply(render::RunCommandText{"crash S3"});
     again.Flush(opened.value());
     CHECK(folder.Read("last.raft").find("crash S3") != std::string::npos);
@@ -263,7 +263,7 @@ TEST_CASE("session file: saved as a script, a run is there again, and begins at 
     Session session = SessionWithHistory();
     CHECK(session.SuggestedPath().ends_with("-1.raft"));
     session.Apply(render::SaveScript{folder.At("mine")});
-    REQUIRE(session.notice().tone == render::Tone::kGood);
+    REQUIRE(session.notice().tone == raft::sim::Tone::kGood);
     CHECK(session.SuggestedPath() == folder.At("mine.raft"));
     Session again(ScriptOf(folder.Read("mine.raft")));
     CHECK_FALSE(again.continued());

@@ -50,7 +50,8 @@ inline Session SessionWithHistory() {
     for (const char* text : {"crash S2", "bookmark \"it's here\"", "run 100ms", "back 30",
                              "put x 1", "step stage 2"}) {
         session.Apply(render::RunCommandText{text});
-        CHECK_MESSAGE(session.notice().tone != render::Tone::kBad, session.notice().text.english());
+        CHECK_MESSAGE(session.notice().tone != raft::sim::Tone::kBad,
+                      session.notice().text.english());
     }
     return session;
 }

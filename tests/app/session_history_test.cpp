@@ -27,7 +27,7 @@ Session Playing(std::string_view script) {
 void Type(Session& session, const std::string& text) {
     session.Apply(render::RunCommandText{text});
     INFO(text);
-    const bool refused = session.notice().tone == render::Tone::kBad;
+    const bool refused = session.notice().tone == raft::sim::Tone::kBad;
     CHECK_MESSAGE(!refused, session.notice().text.english());
 }
 
@@ -304,13 +304,13 @@ TEST_CASE("session: an event is gone to, and steps lead to bookmarks and roles i
     CHECK(session.cluster().last_event() >= 40);
     CHECK(session.last_command() == "goto event 40");
     session.Apply(render::GoToEvent{999'999});
-    CHECK(session.notice().tone == render::Tone::kBad);
+    CHECK(session.notice().tone == raft::sim::Tone::kBad);
 
     Type(session, "goto start");
     session.Apply(render::StepToNext{render::StepUnit::kBookmark});
     CHECK(session.cluster().now() == 100 * kMillisecond);
     session.Apply(render::StepToNext{render::StepUnit::kBookmark});
-    CHECK(session.notice().tone == render::Tone::kBad);
+    CHECK(session.notice().tone == raft::sim::Tone::kBad);
     session.Apply(render::StepToNext{render::StepUnit::kRole});
     CHECK(session.last_command() == "step role");
     CHECK(session.cluster().now() < 500 * kMillisecond);
@@ -336,7 +336,7 @@ TEST_CASE("session: a step to a bookmark plays on to one that the script has pre
     CHECK(session.cluster().now() == 500 * kMillisecond);
     step();
     CHECK(session.cluster().now() == 500 * kMillisecond);
-    CHECK(session.notice().tone == render::Tone::kBad);
+    CHECK(session.notice().tone == raft::sim::Tone::kBad);
 }
 
 TEST_CASE("session: a script goes back by itself, and goes on from there on a new branch") {
@@ -380,7 +380,7 @@ TEST_CASE("session: what was done to a cluster cannot be taken back once there i
     PlayFor(session, 100 * kMillisecond);
     REQUIRE(session.cluster().servers().size() == 3);
     session.Apply(render::RunCommandText{"undo"});
-    CHECK(session.notice().tone == render::Tone::kBad);
+    CHECK(session.notice().tone == raft::sim::Tone::kBad);
 }
 
 TEST_CASE("session: who plays freely from a text and acts before it finds the text again") {

@@ -49,11 +49,11 @@ void CheckWork(Session& session, Begin begin) {
     CHECK(session.at_work() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
     CHECK(SessionText(session) == text);
-    CHECK(session.notice().tone == render::Tone::kPlain);
+    CHECK(session.notice().tone == raft::sim::Tone::kPlain);
     begin();
     REQUIRE(session.at_work() != nullptr);
     CHECK(LookOn(session) > 1);
-    CHECK(session.notice().tone != render::Tone::kBad);
+    CHECK(session.notice().tone != raft::sim::Tone::kBad);
 }
 
 }  // namespace
@@ -170,7 +170,7 @@ TEST_CASE("session: waiting in vain for long leaves all as it was, and says why"
     REQUIRE(session.at_work() != nullptr);
     CHECK(LookOn(session) > 1);
     CHECK(StateOf(session.cluster()) == before);
-    CHECK(session.notice().tone == render::Tone::kBad);
+    CHECK(session.notice().tone == raft::sim::Tone::kBad);
     CHECK(session.story().Lines(true).size() ==
           Session(ScriptOf(kHeavy)).story().Lines(true).size());
     Type(session, "crash S1");
@@ -233,7 +233,7 @@ TEST_CASE("session: no text of ours lets anybody wait") {
 
 TEST_CASE("session: under a heavy load a picture brings only so much, and time waits") {
     Session session(ScriptOf("cluster 9\nload 100000/s\n"));
-    session.SetSpeed(render::kSpeedMax);
+    session.SetSpeed(raft::sim::kSpeedMax);
     session.Play();
     for (int i = 0; i < 5; ++i) {
         const raft::sim::EventId before = session.cluster().last_event();

@@ -50,7 +50,7 @@ const std::vector<Deed>& Deeds() {
 // Ten real seconds of a session, with the user's deeds at the same real moments.
 Session PlayAt(int frames_per_second) {
     Session session(ScriptOf("seed 5\nset loss 5%\nload 40/s\nrun until leader\nrun 100ms\n"));
-    session.SetSpeed(render::SpeedFrom(0.1));
+    session.SetSpeed(raft::sim::SpeedFrom(0.1));
     session.Play();
     Micros before = 0;
     std::size_t next = 0;
@@ -105,7 +105,7 @@ TEST_CASE("session: a command that is refused changes nothing and says why") {
     const std::string before = StateOf(session.cluster());
     session.Apply(render::RunCommandText{"restart S1"});
     CHECK(StateOf(session.cluster()) == before);
-    CHECK(session.notice().tone == render::Tone::kBad);
+    CHECK(session.notice().tone == raft::sim::Tone::kBad);
     CHECK_FALSE(session.modified());
     session.Apply(render::RunCommandText{"crsh S1"});
     CHECK(session.notice().text.english().find("crsh") != std::string::npos);
@@ -203,7 +203,7 @@ TEST_CASE("session: starting over and opening another scenario start from nothin
     CHECK(session.script().source == "leader-crash");
     session.Apply(render::OpenScenario{"no-such-scenario"});
     CHECK(session.script().source == "leader-crash");
-    CHECK(session.notice().tone == render::Tone::kBad);
+    CHECK(session.notice().tone == raft::sim::Tone::kBad);
 }
 
 }  // namespace app::session_test

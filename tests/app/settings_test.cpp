@@ -64,7 +64,7 @@ TEST_CASE("settings: a value that makes no sense is named and left, the others a
     CHECK(complaints.size() == 5);
     CHECK(complaints.front().find("theme") != std::string::npos);
     CHECK(ui.language == kChinese);
-    ui.language = render::Language::kEnglish;
+    ui.language = raft::Language::kEnglish;
     CHECK(SettingsText(ui) == SettingsText(UiState()));
 }
 

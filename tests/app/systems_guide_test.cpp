@@ -53,7 +53,7 @@ TEST_CASE("field: a system brings its speed, until the user chooses one") {
     PlayFor(session, raft::kSecond);
     CHECK(session.cluster().now() == 3 * raft::kSecond);
     session.Apply(render::RunCommandText{"like paper"});
-    CHECK(session.speed() == render::kSpeedDefault);
+    CHECK(session.speed() == raft::sim::kSpeedDefault);
 }
 
 }  // namespace app::systems_guide_test

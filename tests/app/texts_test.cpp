@@ -6,9 +6,9 @@
 
 #include "app/cli/subcommands.h"
 #include "app/session/json.h"
+#include "raft/sim/events/story.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/script/command_table.h"
-#include "render/views/panels/story.h"
-#include "render/views/translator.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 #include "tests/translation_checks.h"
@@ -40,7 +40,7 @@ std::string Example(const raft::sim::Event& event) {
 // log index of each server.
 std::string Summary(const Scenario& scenario, const raft::sim::Cluster& cluster) {
     std::string text = scenario.id + ": " + std::to_string(cluster.last_event()) + " events, " +
-                       render::TimeText(cluster.now()) + ";";
+                       raft::sim::TimeText(cluster.now()) + ";";
     for (const auto& server : cluster.servers()) {
         const raft::Node& node = server.node();
         text += " " + std::to_string(node.current_term()) + "/" +
@@ -72,8 +72,8 @@ TEST_CASE("golden: the transcript of Figure 8") {
     Session session = PlayedToEnd(*FindScenario("figure-8"));
     std::string transcript;
     ForEachEvent(session, [&](const raft::sim::Event& event) {
-        if (!render::IsMajorEvent(event)) return;
-        transcript += render::TimeText(event.at) + "  " +
+        if (!raft::sim::IsMajorEvent(event)) return;
+        transcript += raft::sim::TimeText(event.at) + "  " +
                       raft::sim::Describe(event, Language::kEnglish).text + "\n";
     });
     CheckGolden("text/figure-8.txt", transcript);

@@ -124,11 +124,15 @@ void Draw(benchmark::State& state, const char* cluster, const char* load, const 
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight, 1.25F);
     render::ApplyStyle(theme);
     const render::UiFonts fonts;
-    render::Story story;
+    raft::sim::Story story;
     const render::AppState program{
         .history = history, .story = story, .find = [](raft::sim::EventId) { return nullptr; }};
     std::vector<render::Intent> intents;
-    const render::View view{{theme, fonts}, history.cluster(), program, render::Translator(ui), ui,
+    const render::View view{{theme, fonts},
+                            history.cluster(),
+                            program,
+                            raft::sim::Translator(ui.language, ui.class_names),
+                            ui,
                             intents};
     render::ShowWholeRun(view);
     for (auto _ : state) {

@@ -46,7 +46,7 @@ void HeadlessScreen::Draw(const std::function<void(const View&)>& draw) {
     draw({{MakeTheme(ui.theme, ui.scale), {}},
           history.cluster(),
           app_state,
-          Translator(ui),
+          Translator(ui.language, ui.class_names),
           ui,
           intents});
 }

@@ -272,7 +272,7 @@ TEST_CASE("log: a commit sweeps over the entries from left to right") {
 }
 
 TEST_CASE("motion: an election animates for 0.8 s of real time, at any speed") {
-    for (const Speed speed : {10, 50, 1000}) {
+    for (const raft::sim::Speed speed : {10, 50, 1000}) {
         CAPTURE(speed);
         HeadlessScreen screen;
         screen.Play("cluster 3\nseed 1\nrun until leader\n");

@@ -57,7 +57,7 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     Show(screen, "seed 1\ncluster 3\ntimeout S1\nrun 3ms\n");
     const auto& lines = screen.story.Lines(false);
     REQUIRE_FALSE(lines.empty());
-    const StoryLine& sent = lines.back();
+    const raft::sim::StoryLine& sent = lines.back();
     REQUIRE(sent.alike.size() == 1);
     screen.ui.stage_view = ViewById("story");
     screen.Frame();

@@ -26,7 +26,7 @@ namespace {
 struct Look {
     PixelSize size{};
     render::ThemeKind theme{};
-    render::Language language{};
+    raft::Language language{};
 };
 
 std::string NameOf(const Look& look) {
@@ -78,7 +78,7 @@ TEST_CASE("gallery: no text is clipped or overlaps, in any page, theme, language
         if (!screen.ok()) return Skip(screen.error().english());
         for (const auto theme :
              {render::ThemeKind::kLight, render::ThemeKind::kDark, render::ThemeKind::kProjector}) {
-            for (const auto language : {render::Language::kEnglish, kChinese}) {
+            for (const auto language : {raft::Language::kEnglish, kChinese}) {
                 DrawAll(*screen.value(), {size, theme, language});
             }
         }
@@ -87,7 +87,7 @@ TEST_CASE("gallery: no text is clipped or overlaps, in any page, theme, language
 
 TEST_CASE("golden: the display lists of the main screens") {
     using render::ThemeKind;
-    constexpr auto kEnglish = render::Language::kEnglish;
+    constexpr auto kEnglish = raft::Language::kEnglish;
     const std::pair<std::string, Look> screens[] = {
         {"start", {{1280, 720}, ThemeKind::kLight, kEnglish}},
         {"election", {{1280, 720}, ThemeKind::kLight, kEnglish}},
@@ -107,9 +107,9 @@ TEST_CASE("golden: the display lists of the main screens") {
 }
 
 TEST_CASE("gallery: no text of any lesson is clipped, even in the projector theme") {
-    const Look looks[] = {{{1280, 720}, render::ThemeKind::kLight, render::Language::kEnglish},
+    const Look looks[] = {{{1280, 720}, render::ThemeKind::kLight, raft::Language::kEnglish},
                           {{1024, 768}, render::ThemeKind::kProjector, kChinese},
-                          {{1920, 1080}, render::ThemeKind::kDark, render::Language::kEnglish}};
+                          {{1920, 1080}, render::ThemeKind::kDark, raft::Language::kEnglish}};
     for (const Look& look : looks) {
         auto screen = OffscreenRenderer::Make(look.size);
         if (!screen.ok()) return Skip(screen.error().english());
@@ -153,7 +153,7 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
                 render::UiState ui;
                 ui.hints_off = true;
                 ui.stage_view = static_cast<render::ViewKind>(view);
-                ui.language = view % 2 == 0 ? render::Language::kEnglish : kChinese;
+                ui.language = view % 2 == 0 ? raft::Language::kEnglish : kChinese;
                 ui.selected = {render::TargetKind::kServer, static_cast<std::size_t>(view) % 3, 0};
                 for (int picture = 0; picture < 16; ++picture) {
                     ImGui::GetIO().AddMousePosEvent(

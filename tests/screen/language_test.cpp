@@ -24,7 +24,7 @@ namespace app::language_test {
 
 namespace {
 
-using render::Language;
+using raft::Language;
 using render::TargetKind;
 using render::UiState;
 using render::ViewKind;

@@ -45,7 +45,8 @@ int Find(const std::string& file, PixelSize size, const std::string& panel, cons
     if (menu && std::sscanf(why.c_str(), "S%u@%f,%f", &server, &ui.menu_at.x, &ui.menu_at.y) == 3) {
         ui.menu_target = {render::TargetKind::kServer, server - 1, 0};
     } else if (!why.empty()) {
-        for (const render::StoryLine& line : session.story().Lines(false, render::Translator())) {
+        for (const raft::sim::StoryLine& line :
+             session.story().Lines(false, raft::sim::Translator())) {
             if (line.sentence.find(why) == std::string::npos) continue;
             ui.asked_event = line.event_id;
             ui.selected = {render::TargetKind::kEvent, line.event_id, 0};

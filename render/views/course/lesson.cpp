@@ -574,7 +574,7 @@ void DrawLessonBar(const View& view, const Rect& bar) {
         canvas.Disc(dot, pitch * 0.26F, i < narration.page ? theme.accent : theme.track);
         dot.x += pitch;
     }
-    const char* const language = view.Say(kLanguageName);
+    const char* const language = view.Say(raft::sim::kLanguageName);
     const TextStyle soft{theme.ink_soft, theme.type.small, FontKind::kSemiBold};
     if (narrow && !narration.scene) {
         const std::string far =
@@ -585,7 +585,7 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     if (TextLink(view, "###lesson-language", language, {bar.max.x - theme.space.large - wide, y},
                  soft)
             .clicked) {
-        view.ui.language = NextLanguage(view.ui.language);
+        view.ui.language = raft::sim::NextLanguage(view.ui.language);
     }
     if (narration.given && !narration.scene && !narrow) {
         const char* const text = view.Say(_("hand in"));

@@ -572,8 +572,9 @@ void DrawStartFoot(const View& view, Vec2 corner, float width) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
     const Vec2 button{(width - theme.space.small) / 2, 30 * theme.scale};
-    const Language other = NextLanguage(ui.language);
-    if (TextButton(view, "###start-language", kLanguageName.In(other), {corner, corner + button})) {
+    const Language other = raft::sim::NextLanguage(ui.language);
+    if (TextButton(view, "###start-language", raft::sim::kLanguageName.In(other),
+                   {corner, corner + button})) {
         ui.language = other;
     }
     const Vec2 next = corner + Vec2{button.x + theme.space.small, 0};

@@ -45,7 +45,7 @@ class MenuRows {
     void Add(const MsgId& label, const sim::Command& command, const MsgId& why_not = {}) {
         Add(label, {}, command, why_not);
     }
-    void Add(const MsgId& label, const FormatArgs& gaps, sim::Command command,
+    void Add(const MsgId& label, const Placeholders& gaps, sim::Command command,
              const MsgId& why_not = {}) {
         std::string text = sim::Print(command);
         Push(label, gaps, std::move(command), std::move(text));
@@ -63,7 +63,7 @@ class MenuRows {
     [[nodiscard]] std::vector<MenuRow> Take() { return std::move(rows_); }
 
   private:
-    void Push(const MsgId& label, const FormatArgs& gaps, Intent does, std::string command) {
+    void Push(const MsgId& label, const Placeholders& gaps, Intent does, std::string command) {
         rows_.push_back({view_.translator.Say(label, gaps),
                          std::move(does),
                          std::move(command),
@@ -285,8 +285,9 @@ void AddMessage(const sim::Cluster& cluster, const sim::InFlightMessage& flight,
 
 void AddLink(const View& view, NodeId a, NodeId b, MenuRows& menu) {
     const sim::Network& network = view.cluster.network();
-    const FormatArgs there{{"from", view.translator.Server(a)}, {"to", view.translator.Server(b)}};
-    const FormatArgs back{{"from", view.translator.Server(b)}, {"to", view.translator.Server(a)}};
+    const Placeholders there{{"from", view.translator.Server(a)},
+                             {"to", view.translator.Server(b)}};
+    const Placeholders back{{"from", view.translator.Server(b)}, {"to", view.translator.Server(a)}};
     const bool ab = network.IsCut(a, b);
     const bool ba = network.IsCut(b, a);
     constexpr MsgId kCutOnly{_("Cut only {from} → {to}")};
@@ -299,7 +300,7 @@ void AddLink(const View& view, NodeId a, NodeId b, MenuRows& menu) {
     menu.Add(_("Slow: 40 to 80 ms"),
              sim::SetLinkLatency{a, b, {40 * sim::kMillisecond, 80 * sim::kMillisecond}});
     menu.Line();
-    const auto hold = [&](const FormatArgs& way, const raft::sim::MessageFilter& which) {
+    const auto hold = [&](const Placeholders& way, const raft::sim::MessageFilter& which) {
         const auto& holds = network.holds();
         const bool held = std::find(holds.begin(), holds.end(), which) != holds.end();
         menu.Add(kHold, way, sim::Hold{which}, Unless(!held, _("it is held")));

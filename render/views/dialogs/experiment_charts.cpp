@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "raft/verify/experiment/experiment_report.h"
-#include "render/views/translator.h"
+#include "render/views/app_state.h"
 
 namespace render {
 

@@ -57,9 +57,9 @@ std::string OwnRulesFuzzTitle(const View& view, const FuzzProgress& check) {
 
 std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
     const auto& translator = view.translator;
-    const FormatArgs gaps = {{"done", GroupDigits(check.done)},
-                             {"all", GroupDigits(check.all)},
-                             {"lived", LivedText(view, check.lived)}};
+    const Placeholders gaps = {{"done", GroupDigits(check.done)},
+                               {"all", GroupDigits(check.all)},
+                               {"lived", LivedText(view, check.lived)}};
     if (!check.failure.empty()) {
         std::string text = translator.Say(_("It lived for {lived}. Then this was broken:"), gaps) +
                            "\n" + view.Say(ViolatedStatement(check));

@@ -41,8 +41,9 @@ std::vector<Setting> SettingsOf(UiState& ui) {
     std::vector<Choice> languages;
     for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
         const auto language = static_cast<Language>(i);
-        languages.push_back({raft::LocalizedText(std::string(kLanguageName.In(language))),
-                             ui.language == language, [=, &ui] { ui.language = language; }});
+        languages.push_back(
+            {raft::LocalizedText(std::string(raft::sim::kLanguageName.In(language))),
+             ui.language == language, [=, &ui] { ui.language = language; }});
     }
     std::vector<Choice> sizes;
     for (const int percent : {100, 125, 150, 200, 300}) {

@@ -149,7 +149,7 @@ class TopBar {
         std::string languages;
         for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
             languages.append(i == 0 ? "" : " | ");
-            languages.append(kLanguageShort.In(static_cast<Language>(i)));
+            languages.append(raft::sim::kLanguageShort.In(static_cast<Language>(i)));
         }
         const float side = kSide * theme_.scale;
         float right = rect_.max.x - theme_.space.small;
@@ -323,7 +323,7 @@ class TopBar {
         for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
             const auto language = static_cast<Language>(i);
             if (i > 0) word(" | ", false);
-            word(kLanguageShort.In(language), language == view_.ui.language);
+            word(raft::sim::kLanguageShort.In(language), language == view_.ui.language);
         }
     }
 
@@ -447,8 +447,8 @@ class ClockBar {
     }
 
     void DrawSpeed(float most) {
-        const double speed = ToDouble(view_.app_state.speed);
-        const std::string text = SpeedText(view_.app_state.speed);
+        const double speed = raft::sim::ToDouble(view_.app_state.speed);
+        const std::string text = raft::sim::SpeedText(view_.app_state.speed);
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         const float for_text = std::max(canvas_.MeasureText(text, style).x, 46 * theme_.scale);
         const float slider = 100 * theme_.scale;
@@ -456,8 +456,8 @@ class ClockBar {
         if (x_ + Measure(_("speed")) + theme_.space.small + without <= most) Word(_("speed"));
 
         const Rect rect = Take(slider, 22 * theme_.scale, theme_.space.small);
-        if (const auto share = Slider(view_, "###speed", rect, SpeedToSlider(speed))) {
-            const double wish = SliderToSpeed(*share);
+        if (const auto share = Slider(view_, "###speed", rect, raft::sim::SpeedToSlider(speed))) {
+            const double wish = raft::sim::SliderToSpeed(*share);
             if (wish < speed || wish > speed) view_.PostIntent(SetSpeed{wish});
         }
         canvas_.Text(Take(for_text, 0, theme_.space.small).min, text, style);

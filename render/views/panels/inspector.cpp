@@ -197,10 +197,10 @@ std::string NameOrNobody(std::optional<NodeId> id, const Translator& translator)
 
 std::string LogText(const raft::Log& log, const Translator& translator) {
     if (log.empty()) return translator.Say(_("empty"));
-    const FormatArgs gaps{{"n", Digits(log.last_index() - log.base().index)},
-                          {"base", Digits(log.base().index)},
-                          {"index", Digits(log.last().index)},
-                          {"term", Digits(log.last().term)}};
+    const Placeholders gaps{{"n", Digits(log.last_index() - log.base().index)},
+                            {"base", Digits(log.base().index)},
+                            {"index", Digits(log.last().index)},
+                            {"term", Digits(log.last().term)}};
     const bool one = log.last_index() - log.base().index == 1;
     std::string text = translator.Say(one ? _("{n} entry") : _("{n} entries"), gaps);
     if (log.base().index != 0) text += translator.Say(_(" behind index {base}"), gaps);
@@ -659,8 +659,8 @@ std::vector<std::string> HintAbout(const View& view, const Server& server) {
 
 std::vector<std::string> HintAboutLink(const View& view, NodeId a, NodeId b) {
     const Translator& translator = view.translator;
-    const FormatArgs there{{"a", translator.Server(a)}, {"b", translator.Server(b)}};
-    const FormatArgs back{{"a", translator.Server(b)}, {"b", translator.Server(a)}};
+    const Placeholders there{{"a", translator.Server(a)}, {"b", translator.Server(b)}};
+    const Placeholders back{{"a", translator.Server(b)}, {"b", translator.Server(a)}};
     const bool ab = view.cluster.network().IsCut(a, b);
     const bool ba = view.cluster.network().IsCut(b, a);
     return {translator.Say(_("Link {a} – {b}"), there),

@@ -65,7 +65,8 @@ TimelineRange RangeInView(const View& view) {
     const bool is_chosen = state.chosen.length() > 0;
     // An imported trace has no heartbeats to crowd it.
     constexpr double kRecordedLength = 300'000'000;
-    const Speed pace = raft::sim::Profiles()[view.cluster.options().like].speed / kSpeedDefault;
+    const raft::sim::Speed pace =
+        raft::sim::Profiles()[view.cluster.options().like].speed / raft::sim::kSpeedDefault;
     const double usual =
         view.cluster.recorded() ? kRecordedLength : kUsualLength * static_cast<double>(pace);
     const double all = Clamp(EndOfRun(view) / kPlayheadAt, kShortestLength, usual);

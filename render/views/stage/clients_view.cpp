@@ -232,7 +232,7 @@ std::string SessionOf(const View& view, raft::ClientId id) {
 }
 
 std::vector<std::string> OperationHint(const View& view, const Operation& operation) {
-    const auto say = [&](const MsgId& text, const FormatArgs& gaps) {
+    const auto say = [&](const MsgId& text, const Placeholders& gaps) {
         return view.translator.Say(text, gaps);
     };
     std::vector<std::string> lines{raft::PrintClient(operation.client) + "  " + operation.command};

@@ -228,7 +228,7 @@ class Diagram {
 
     // Labels a leader's band with the longest text that fits.
     void WriteTerm(const sim::StateBand& band, const Rect& box) {
-        const FormatArgs term{{"term", TermNumber(view_, band.term)}};
+        const Placeholders term{{"term", TermNumber(view_, band.term)}};
         const TextStyle style{theme_.ink_on_term, theme_.type.tiny, FontKind::kSemiBold};
         for (const MsgId& words : {_("term {term}, leader"), _("term {term}")}) {
             const std::string text = view_.translator.Say(words, term);

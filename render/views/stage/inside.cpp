@@ -364,7 +364,7 @@ class InsideServer {
     }
 
   private:
-    [[nodiscard]] std::string Say(const MsgId& words, const FormatArgs& gaps = {}) const {
+    [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps = {}) const {
         return view_.translator.Say(words, gaps);
     }
     [[nodiscard]] std::string NameOf(std::optional<raft::NodeId> id) const {
@@ -767,7 +767,7 @@ class InsideServer {
             card.note = Say(_("fsync {length}"),
                             {{"length", (low < high ? "≤ " : "") + DurationText(high)}});
         }
-        const auto add = [&](const MsgId& words, const FormatArgs& gaps) {
+        const auto add = [&](const MsgId& words, const Placeholders& gaps) {
             card.lines.push_back({.text = Say(words, gaps)});
         };
         add(_("term {n}"), {{"n", Text(held.hard.term)}});
@@ -993,7 +993,7 @@ class InsideServer {
     // Crashes the server at its current stage or, if it is idle, arms a crash at its next write.
     [[nodiscard]] Button CrashHere() const {
         const raft::NodeId id = server_.id();
-        const FormatArgs gaps{{"server", NameOf(id)}};
+        const Placeholders gaps{{"server", NameOf(id)}};
         if (!server_.up()) {
             return {.label = Say(_("Restart {server}"), gaps), .command = raft::sim::Restart{id}};
         }

@@ -90,9 +90,9 @@ const Node& HolderOf(const raft::sim::Cluster& cluster) {
 }
 
 std::string WhatIsCounted(const View& view, const Node& holder) {
-    const FormatArgs gaps{{"i", Text(holder.log().last_index())},
-                          {"server", view.translator.Server(holder.id())},
-                          {"t", Text(holder.current_term())}};
+    const Placeholders gaps{{"i", Text(holder.log().last_index())},
+                            {"server", view.translator.Server(holder.id())},
+                            {"t", Text(holder.current_term())}};
     const bool leads = holder.leading() != nullptr;
     const bool done = holder.log().last_index() <= holder.commit_index();
     return view.translator.Say(
@@ -107,7 +107,7 @@ std::string WhatIsCounted(const View& view, const Node& holder) {
 
 std::string Title(const View& view, const Node& holder) {
     const Index index = holder.configuration_index();
-    const FormatArgs gaps{{"server", view.translator.Server(holder.id())}, {"i", Text(index)}};
+    const Placeholders gaps{{"server", view.translator.Server(holder.id())}, {"i", Text(index)}};
     if (index == 0) {
         return view.translator.Say(_("{server}'s configuration, from the beginning"), gaps);
     }
@@ -321,7 +321,7 @@ class Notes {
 
   private:
     // `fraction` fills a progress bar; if negative, there is no bar.
-    void Note(Tone tone, const MsgId& phrase, const FormatArgs& gaps, const Fact& rule,
+    void Note(Tone tone, const MsgId& phrase, const Placeholders& gaps, const Fact& rule,
               float fraction = -1, const MsgId* more = nullptr) {
         const Theme& theme = view_.theme;
         ImguiCanvas canvas = WindowCanvas(view_);
@@ -449,9 +449,9 @@ class Notes {
         const Configuration& own = node.configuration();
         const Configuration& shown = holder_.configuration();
         if (!server.up() || own == shown) return;
-        const FormatArgs gaps{{"server", view_.translator.Server(server.id())},
-                              {"members", Set(own)},
-                              {"i", Text(node.configuration_index())}};
+        const Placeholders gaps{{"server", view_.translator.Server(server.id())},
+                                {"members", Set(own)},
+                                {"i", Text(node.configuration_index())}};
         if (!shown.IsMember(server.id()) && own.IsVoter(server.id())) {
             const auto& options = view_.cluster.options().node;
             const bool asks = options.prevote != raft::PreVote::kOff;

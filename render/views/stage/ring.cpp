@@ -100,7 +100,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view) {
         all.push_back(one);
     }
     const Micros fade = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
-    for (const LostMessage& death : view.app_state.story.lost_messages()) {
+    for (const raft::sim::LostMessage& death : view.app_state.story.lost_messages()) {
         if (now - death.at > fade) continue;
         const auto& event = death.message;
         const float at =

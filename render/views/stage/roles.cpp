@@ -431,9 +431,9 @@ class RoleMachine {
         if (!ImGui::IsItemHovered()) return;
         const RoleTransitionText& words = WordsOf(way);
         std::vector<std::string> lines{Say(words.text), Say(words.rule), Say(words.source)};
-        const FormatArgs gaps{{"n", std::to_string(count.times)},
-                              {"server", view_.translator.Server(NodeAt(count.server))},
-                              {"time", TimeText(count.last.at)}};
+        const Placeholders gaps{{"n", std::to_string(count.times)},
+                                {"server", view_.translator.Server(NodeAt(count.server))},
+                                {"time", TimeText(count.last.at)}};
         lines.push_back(view_.translator.Say(
             count.times == 0   ? _("It has not happened yet.")
             : count.times == 1 ? _("Once, {server} at {time}. Click: why?")

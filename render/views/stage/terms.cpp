@@ -161,7 +161,7 @@ class TermStrip {
     };
 
     [[nodiscard]] float Px(float logical) const { return logical * theme_.scale; }
-    [[nodiscard]] std::string Say(const MsgId& words, const FormatArgs& gaps = {}) const {
+    [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps = {}) const {
         return view_.translator.Say(words, gaps);
     }
 

@@ -8,28 +8,23 @@
 
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/time.h"
-#include "render/views/translator.h"
-#include "render/widgets/icons.h"
+#include "raft/sim/events/translator.h"
 
-namespace render {
-
-using raft::sim::Tone;
+namespace raft::sim {
 
 // A status message for the user.
 struct Notice {
-    raft::LocalizedText text{};  // Empty if there is none.
+    LocalizedText text{};  // Empty if there is none.
     Tone tone = Tone::kPlain;
     bool answers = false;  // True if it reports the result of a user request rather than an event.
 };
 
-// One event, formatted for the story panel.
+// One event, formatted for display. `Story::Find` returns the event itself.
 struct StoryLine {
     std::uint64_t event_id = 0;
     std::string time{};      // "412.6 ms"
     std::string sentence{};  // "S3 grants its vote to S1: its log is as up to date."
-    Icon icon = Icon::kEnvelope;
     Tone tone = Tone::kPlain;
-    std::size_t term_hue = 0;
     // Copies of the same message sent to other servers at the same time, collapsed into this line
     // until it is expanded, and a sentence that names their receivers.
     std::vector<StoryLine> alike{};
@@ -38,8 +33,8 @@ struct StoryLine {
 
 // A message that was lost or dropped at time `at`, kept so that the ring can fade it out.
 struct LostMessage {
-    raft::sim::MessageEvent message{};
-    raft::sim::Micros at = 0;
+    MessageEvent message{};
+    Micros at = 0;
 };
 
 // The recent events of the current branch, up to the current position. Major and minor events are
@@ -56,21 +51,21 @@ class Story {
     static constexpr std::size_t kMinMajorEvents = 50;
 
     // Appends `events`, which are ordered oldest first.
-    void Add(const std::vector<raft::sim::Event>& events);
+    void Add(const std::vector<Event>& events);
     void Clear();
     // Replaces the content with `events`; `left_out` is the number of events before them.
-    void Load(const std::vector<raft::sim::Event>& events, std::size_t left_out);
+    void Load(const std::vector<Event>& events, std::size_t left_out);
     // Rewinds to event `last` at time `now`. Returns false and changes nothing if too little would
     // remain; the caller must then call `Load`.
-    [[nodiscard]] bool GoBack(raft::sim::EventId last, raft::sim::Micros now);
+    [[nodiscard]] bool GoBack(EventId last, Micros now);
 
     [[nodiscard]] bool empty() const { return last_ == 0; }
     // The id of the last event added, or 0.
-    [[nodiscard]] raft::sim::EventId last() const { return last_; }
+    [[nodiscard]] EventId last() const { return last_; }
     // The stored major events (see `IsMajorEvent`), oldest first.
-    [[nodiscard]] const std::deque<raft::sim::Event>& told() const { return major_events_; }
+    [[nodiscard]] const std::deque<Event>& told() const { return major_events_; }
     // Returns the event with this id, or null if it is not stored.
-    [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) const;
+    [[nodiscard]] const Event* Find(EventId id) const;
     // Returns the latest major events as sentences, and the minor ones too if `all` is set. Only
     // new events are formatted, unless `translator` has changed since the last call.
     [[nodiscard]] const std::deque<StoryLine>& Lines(bool all,
@@ -81,28 +76,28 @@ class Story {
     // Oldest first.
     [[nodiscard]] const std::deque<LostMessage>& lost_messages() const { return lost_messages_; }
     // The latest major event, or null.
-    [[nodiscard]] const raft::sim::Event* last_major_event() const;
+    [[nodiscard]] const Event* last_major_event() const;
 
   private:
     // The formatted lines for one level of detail.
     struct LineCache {
         std::deque<StoryLine> lines{};
-        raft::sim::EventId worded = 0;  // The last event formatted.
+        EventId worded = 0;  // The last event formatted.
         Translator translator{};
     };
 
-    std::deque<raft::sim::Event> major_events_{};  // By ascending id.
-    std::deque<raft::sim::Event> details_{};       // Minor events, by ascending id.
+    std::deque<Event> major_events_{};  // By ascending id.
+    std::deque<Event> details_{};       // Minor events, by ascending id.
     std::deque<LostMessage> lost_messages_{};
     LineCache turning_points_{};
     LineCache everything_{};
-    raft::sim::EventId last_ = 0;
+    EventId last_ = 0;
     std::size_t left_out_ = 0;  // Events before the last `Load`.
     std::size_t happened_ = 0;  // Events added since.
 };
 
 // Returns whether `event` is listed even when details are hidden. This follows the event's weight,
 // except that heartbeats lost to a cut link or a crashed receiver are minor: there are too many.
-[[nodiscard]] bool IsMajorEvent(const raft::sim::Event& event);
+[[nodiscard]] bool IsMajorEvent(const Event& event);
 
-}  // namespace render
+}  // namespace raft::sim

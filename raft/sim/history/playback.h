@@ -6,9 +6,7 @@
 
 #include "raft/sim/cluster/time.h"
 
-namespace render {
-
-using raft::sim::Micros;
+namespace raft::sim {
 
 // Virtual microseconds per real millisecond: 1000 is real time, and 1 is 1/1000 of it.
 using Speed = std::int64_t;
@@ -59,4 +57,4 @@ inline constexpr double kFastest = 10;
 [[nodiscard]] float SpeedToSlider(double speed);
 [[nodiscard]] double SliderToSpeed(float fraction);
 
-}  // namespace render
+}  // namespace raft::sim

@@ -1,5 +1,5 @@
 // Conversion from real to virtual time, and the speed presets.
-#include "render/views/speed.h"
+#include "raft/sim/history/playback.h"
 
 #include <algorithm>
 #include <array>
@@ -7,9 +7,7 @@
 
 #include "raft/base/check.h"
 
-#include "render/widgets/geometry.h"
-
-namespace render {
+namespace raft::sim {
 
 namespace {
 
@@ -35,8 +33,8 @@ constexpr double kSame = 1.001;
 
 Speed SpeedFrom(double virtual_seconds_per_second) {
     if (std::isnan(virtual_seconds_per_second)) return kSpeedDefault;
-    const double limited = Clamp(virtual_seconds_per_second, 0.0, 10.0);
-    return Clamp<Speed>(std::llround(limited * 1000.0), kSpeedMin, kSpeedMax);
+    const double limited = std::clamp(virtual_seconds_per_second, 0.0, 10.0);
+    return std::clamp<Speed>(std::llround(limited * 1000.0), kSpeedMin, kSpeedMax);
 }
 
 double ToDouble(Speed speed) {
@@ -58,7 +56,7 @@ void Playback::Pause() {
 }
 
 void Playback::SetSpeed(Speed speed) {
-    speed_ = Clamp(speed, kSpeedMin, kSpeedMax);
+    speed_ = std::clamp(speed, kSpeedMin, kSpeedMax);
 }
 
 Micros Playback::Take(Micros real) {
@@ -86,7 +84,7 @@ double Slower(double speed) {
 }
 
 float SpeedToSlider(double speed) {
-    const double bounded = Clamp(speed, kSlowest, kFastest);
+    const double bounded = std::clamp(speed, kSlowest, kFastest);
     return static_cast<float>(std::log(bounded / kSlowest) / std::log(kFastest / kSlowest));
 }
 
@@ -101,4 +99,4 @@ double SliderToSpeed(float fraction) {
     return nearest;
 }
 
-}  // namespace render
+}  // namespace raft::sim

@@ -1,9 +1,8 @@
 // Formatting of times and numbers, classroom names, and the translator.
-#include "render/views/translator.h"
+#include "raft/sim/events/translator.h"
 
 #include <array>
 #include <cstddef>
-#include <cstdlib>
 #include <optional>
 #include <variant>
 #include <vector>
@@ -11,17 +10,12 @@
 #include "raft/base/text.h"
 #include "raft/protocol/safety.h"
 #include "raft/sim/script/script.h"
-#include "render/views/ui_state.h"
 
-namespace render {
+namespace raft::sim {
 
 // ---- Times, durations and numbers ----
 
 namespace {
-
-using raft::sim::kMillisecond;
-using raft::sim::kSecond;
-using raft::sim::Micros;
 
 // Formats `value` / `unit` with exactly `decimals` decimals. Truncates rather than rounds, so that
 // a future time is never shown.
@@ -115,9 +109,9 @@ std::size_t KeptAtFront(std::string_view text) {
         const std::size_t end = text.find('"', 1);
         return end == std::string_view::npos ? 0 : end + 1;
     }
-    for (std::size_t i = 0; i < raft::kProperties; ++i) {
-        const raft::MsgId name = raft::NamesOf(static_cast<raft::Property>(i));
-        for (std::size_t language = 0; language < raft::Languages().size(); ++language) {
+    for (std::size_t i = 0; i < kProperties; ++i) {
+        const MsgId name = NamesOf(static_cast<Property>(i));
+        for (std::size_t language = 0; language < Languages().size(); ++language) {
             const std::string_view one = name.In(static_cast<Language>(language));
             if (text.starts_with(one)) return one.size();
         }
@@ -178,7 +172,7 @@ std::string RelabelForClass(std::string_view text, Language language) {
             continue;
         }
         // A Latin server name has spaces around it; a Chinese name has none.
-        raft::AppendWithCjkSpacing(relabelled, front);
+        AppendWithCjkSpacing(relabelled, front);
         if (text.starts_with(' ')) {
             std::string_view behind = text.substr(1);
             const std::size_t word = ServerAtFront(behind);
@@ -191,9 +185,7 @@ std::string RelabelForClass(std::string_view text, Language language) {
 
 // ---- The translator ----
 
-Translator::Translator(const UiState& ui) : Translator(ui.language, ui.class_names) {}
-
-std::string Translator::Say(const raft::LocalizedText& phrase) const {
+std::string Translator::Say(const LocalizedText& phrase) const {
     return Relabel(phrase.In(language_));
 }
 
@@ -201,8 +193,8 @@ std::string Translator::Say(const MsgId& words) const {
     return Relabel(words.In(language_));
 }
 
-std::string Translator::Say(const MsgId& words, const FormatArgs& gaps) const {
-    return raft::FormatPattern(
+std::string Translator::Say(const MsgId& words, const Placeholders& gaps) const {
+    return FormatPattern(
         words.In(language_), language_,
         [&](std::string_view name) -> std::optional<std::string> {
             for (const auto& [gap, own] : gaps) {
@@ -214,12 +206,12 @@ std::string Translator::Say(const MsgId& words, const FormatArgs& gaps) const {
         [&](std::string_view text) { return Relabel(std::string(text)); });
 }
 
-raft::sim::EventDescription Translator::Tell(const raft::sim::Event& event) const {
-    raft::sim::EventDescription sentence = raft::sim::Describe(event, language_);
+EventDescription Translator::Tell(const Event& event) const {
+    EventDescription sentence = Describe(event, language_);
     if (!class_names_) return sentence;
     sentence.rule = Relabel(std::move(sentence.rule));
     // Leave the quoted command unchanged, since it must be typed that way.
-    const auto* command = std::get_if<raft::sim::CommandEvent>(&event.body);
+    const auto* command = std::get_if<CommandEvent>(&event.body);
     const std::size_t at = command == nullptr ? 0 : sentence.text.find(command->text);
     if (at == std::string::npos || command == nullptr) {
         sentence.text = Relabel(std::move(sentence.text));
@@ -235,14 +227,14 @@ std::string Translator::Relabel(std::string text) const {
     return text;
 }
 
-std::string Translator::Server(raft::NodeId id) const {
-    const std::string name = raft::PrintServer(id);
+std::string Translator::Server(NodeId id) const {
+    const std::string name = PrintServer(id);
     return class_names_ ? PupilOf(name, language_) : name;
 }
 
-std::string Translator::Servers(const std::vector<raft::NodeId>& ids) const {
+std::string Translator::Servers(const std::vector<NodeId>& ids) const {
     std::string text;
-    for (const raft::NodeId id : ids) {
+    for (const NodeId id : ids) {
         if (!text.empty()) text += _(" ", "between the names of servers").In(language_);
         text += Server(id);
     }
@@ -253,16 +245,4 @@ std::string Translator::Count(std::size_t number, const MsgId& one, const MsgId&
     return Say(number == 1 ? one : many, {{"n", std::to_string(number)}});
 }
 
-Language LanguageOfLocale() {
-    // The first variable that is set wins, as POSIX specifies.
-    for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
-        const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): never changed.
-        if (value == nullptr || *value == '\0') continue;
-        constexpr std::size_t kCode = 2;  // The "zh" of "zh_CN.UTF-8".
-        return raft::LanguageOf(std::string_view(value).substr(0, kCode))
-            .value_or(Language::kEnglish);
-    }
-    return Language::kEnglish;
-}
-
-}  // namespace render
+}  // namespace raft::sim

@@ -1,5 +1,4 @@
-// The story's event cache, its panel, and the "why?" card.
-#include "render/views/panels/story.h"
+// The story panel and the "why?" card.
 
 #include <algorithm>
 #include <string>
@@ -19,13 +18,7 @@ namespace {
 namespace sim = raft::sim;
 using sim::Event;
 using sim::EventId;
-
-const Event* FindIn(const std::deque<Event>& events, EventId id) {
-    const auto found =
-        std::lower_bound(events.begin(), events.end(), id,
-                         [](const Event& event, EventId wanted) { return event.id < wanted; });
-    return found != events.end() && found->id == id ? &*found : nullptr;
-}
+using sim::StoryLine;
 
 template <class T, class... Events>
 concept OneOf = (std::is_same_v<T, Events> || ...);
@@ -107,179 +100,19 @@ raft::Term TermToldBy(const Event& event) {
     return 0;
 }
 
-// Returns whether `message` is a heartbeat, or a successful reply that acknowledges no new entry.
-bool IsHeartbeatOrReply(const raft::Message& message) {
-    const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
-    if (reply != nullptr) return reply->success && reply->match_index == reply->prev_log_index;
-    return raft::IsHeartbeat(message);
-}
-
-StoryLine StoryLineOf(const Event& event, const Translator& translator) {
-    sim::EventDescription sentence = translator.Tell(event);
-    return {.event_id = event.id,
-            .time = TimeText(event.at),
-            .sentence = std::move(sentence.text),
-            .icon = std::visit(StoryIconOf{}, event.body),
-            .tone = sentence.tone,
-            .term_hue = HueOf(TermToldBy(event))};
-}
-
-// Returns whether both events are copies of one broadcast.
-bool AreOneSend(const Event& a, const Event& b) {
-    const auto* one = std::get_if<sim::MessageEvent>(&a.body);
-    const auto* other = std::get_if<sim::MessageEvent>(&b.body);
-    return one != nullptr && other != nullptr && a.at == b.at &&
-           one->fate == sim::MessageFate::kSent && other->fate == sim::MessageFate::kSent &&
-           one->message.from == other->message.from &&
-           raft::TypeOf(one->message) == raft::TypeOf(other->message);
-}
-
-template <class T>
-void Limit(std::deque<T>& items, std::size_t max) {
-    while (items.size() > max) items.pop_front();
-}
-
-}  // namespace
-
-bool IsMajorEvent(const Event& event) {
-    if (sim::ImportanceOf(event) == sim::EventImportance::kDetail) return false;
-    const auto* message = std::get_if<sim::MessageEvent>(&event.body);
-    const bool swallowed =
-        message != nullptr && IsHeartbeatOrReply(message->message) &&
-        (message->loss == sim::LossReason::kCut || message->loss == sim::LossReason::kReceiverDown);
-    return !swallowed;
-}
-
-void Story::Add(const std::vector<Event>& events) {
-    for (const Event& event : events) {
-        happened_ += 1;
-        last_ = event.id;
-        if (IsMajorEvent(event)) {
-            major_events_.push_back(event);
-        } else {
-            details_.push_back(event);
-        }
-        const auto* message = std::get_if<sim::MessageEvent>(&event.body);
-        if (message == nullptr) continue;
-        const bool died =
-            message->fate == sim::MessageFate::kLost || message->fate == sim::MessageFate::kDropped;
-        if (died) lost_messages_.push_back({*message, event.at});
-    }
-    Limit(major_events_, kMaxMajorEvents);
-    Limit(details_, kDetailsMax);
-    Limit(lost_messages_, kMaxLostMessages);
-}
-
-void Story::Clear() {
-    *this = Story();
-}
-
-void Story::Load(const std::vector<Event>& events, std::size_t left_out) {
-    Clear();
-    left_out_ = left_out;
-    Add(events);
-}
-
-bool Story::GoBack(EventId last, sim::Micros now) {
-    const auto kept = [last](const std::deque<Event>& events) {
-        const auto behind =
-            std::upper_bound(events.begin(), events.end(), last,
-                             [](EventId wanted, const Event& event) { return wanted < event.id; });
-        return static_cast<std::size_t>(behind - events.begin());
-    };
-    const std::size_t told = kept(major_events_);
-    const std::size_t details = kept(details_);
-    const bool all_there = left_out_ == 0 && happened_ == major_events_.size() + details_.size();
-    const bool enough = told >= kMinMajorEvents && told + details >= kLinesMax;
-    if (!all_there && !enough) return false;
-    turning_points_ = {};
-    everything_ = {};
-    happened_ -= (major_events_.size() - told) + (details_.size() - details);
-    major_events_.resize(told);
-    details_.resize(details);
-    while (!lost_messages_.empty() && lost_messages_.back().at > now) lost_messages_.pop_back();
-    last_ = last;
-    return true;
-}
-
-const Event* Story::Find(EventId id) const {
-    const Event* told = FindIn(major_events_, id);
-    return told != nullptr ? told : FindIn(details_, id);
-}
-
-const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator) {
-    LineCache& reading = all ? everything_ : turning_points_;
-    if (reading.translator != translator) reading = {.translator = translator};
-    // Collect unformatted events from the newest backwards, at most `kLinesMax`.
-    std::vector<const Event*> fresh;
-    auto told = major_events_.rbegin();
-    auto detail = all ? details_.rbegin() : details_.rend();
-    while (fresh.size() < kLinesMax) {
-        const bool has_told = told != major_events_.rend();
-        const bool has_detail = detail != details_.rend();
-        if (!has_told && !has_detail) break;
-        const bool take_told = has_told && (!has_detail || told->id > detail->id);
-        const Event& event = take_told ? *told : *detail;
-        if (event.id <= reading.worded) break;
-        fresh.push_back(&event);
-        if (take_told) {
-            ++told;
-        } else {
-            ++detail;
-        }
-    }
-    if (fresh.size() == kLinesMax) reading.lines.clear();  // There may be a gap before them.
-    for (auto event = fresh.rbegin(); event != fresh.rend(); ++event) {
-        StoryLine line = StoryLineOf(**event, translator);
-        reading.worded = line.event_id;
-        const Event* before =
-            all || reading.lines.empty() ? nullptr : Find(reading.lines.back().event_id);
-        if (before == nullptr || !AreOneSend(*before, **event)) {
-            reading.lines.push_back(std::move(line));
-            continue;
-        }
-        StoryLine& first = reading.lines.back();
-        first.alike.push_back(std::move(line));
-        std::string servers;
-        for (const StoryLine& one : first.alike) {
-            const auto& message = std::get<sim::MessageEvent>(Find(one.event_id)->body).message;
-            servers += (servers.empty() ? "" : " ") + translator.Server(message.to);
-        }
-        first.others = translator.Say(_(" The same went to {servers}."), {{"servers", servers}});
-    }
-    Limit(reading.lines, kLinesMax);
-    return reading.lines;
-}
-
-std::size_t Story::Earlier(bool all) const {
-    const LineCache& reading = all ? everything_ : turning_points_;
-    // No line is missing.
-    if (left_out_ == 0 && reading.lines.size() < kLinesMax) return 0;
-    const std::size_t happened = left_out_ + happened_;
-    if (reading.lines.empty()) return happened;
-    const EventId since = last_ + 1 - reading.lines.front().event_id;
-    return happened - std::min<std::size_t>(happened, since);
-}
-
-const Event* Story::last_major_event() const {
-    return major_events_.empty() ? nullptr : &major_events_.back();
-}
-
 // ---- The panel: a list that follows the newest line until the user scrolls up ----
-
-namespace {
 
 constexpr float kStoryHead = 46;
 constexpr float kStoryTimeRow = 18;
 
-Color StoryInk(const Theme& theme, const StoryLine& line) {
-    switch (line.tone) {
+Color StoryInk(const Theme& theme, const Event& event, Tone tone) {
+    switch (tone) {
         case Tone::kPlain:
             return theme.ink_soft;
         case Tone::kGood:
             return theme.good;
         case Tone::kNotable:
-            return theme.Term(line.term_hue).rim;
+            return theme.Term(HueOf(TermToldBy(event))).rim;
         case Tone::kBad:
             return theme.alarm;
     }
@@ -321,8 +154,9 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
     }
     const float left = box.min.x + theme.space.medium;
     const float time_y = box.min.y + theme.space.tight + kStoryTimeRow * theme.scale / 2;
-    DrawIcon(canvas, line.icon, {left + 6 * theme.scale, time_y}, 12 * theme.scale,
-             StoryInk(theme, line));
+    const Event& event = *view.app_state.story.Find(line.event_id);
+    DrawIcon(canvas, std::visit(StoryIconOf{}, event.body), {left + 6 * theme.scale, time_y},
+             12 * theme.scale, StoryInk(theme, event, line.tone));
     canvas.Text({left + 20 * theme.scale, time_y}, line.time,
                 {theme.ink_soft, theme.type.tiny, FontKind::kMono});
     if (asked || hovered) {

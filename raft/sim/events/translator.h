@@ -13,11 +13,7 @@
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/events/describe.h"
 
-namespace render {
-
-using raft::_;  // NOLINT(bugprone-reserved-identifier)
-using raft::Language;
-using raft::MsgId;
+namespace raft::sim {
 
 inline constexpr MsgId kLanguageName = _("English", "the name of this language");
 inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in short");
@@ -25,16 +21,16 @@ inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in s
 // Returns the language after `language`, wrapping around.
 [[nodiscard]] inline Language NextLanguage(Language language) {
     const std::size_t next = static_cast<std::size_t>(language) + 1;
-    return static_cast<Language>(next % raft::Languages().size());
+    return static_cast<Language>(next % Languages().size());
 }
 
 // ---- Times, durations and numbers ----
 
 // Formats a timestamp, truncating: "412.6 ms", or from ten seconds on "12.413 s".
-[[nodiscard]] std::string TimeText(raft::sim::Micros at);
+[[nodiscard]] std::string TimeText(Micros at);
 
 // Formats a duration briefly, truncating: "51 ms", "6.2 ms", "2.5 s".
-[[nodiscard]] std::string DurationText(raft::sim::Micros length);
+[[nodiscard]] std::string DurationText(Micros length);
 
 // Formats a number with thousands separators: "12,345".
 [[nodiscard]] std::string GroupDigits(std::uint64_t number);
@@ -44,14 +40,12 @@ inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in s
 // Replaces server names and Raft terms in `text` by their classroom equivalents. Matches whole
 // words and preserves plurals and capitals. Field names, property names and quoted text are
 // unchanged, because commands are typed that way.
-[[nodiscard]] std::string RelabelForClass(std::string_view text, raft::Language language);
+[[nodiscard]] std::string RelabelForClass(std::string_view text, Language language);
 
 // ---- Translator ----
 
 // Values for the {named} placeholders of a message.
-using FormatArgs = std::vector<std::pair<std::string_view, std::string>>;
-
-struct UiState;
+using Placeholders = std::vector<std::pair<std::string_view, std::string>>;
 
 // Translates UI text into one language, optionally with classroom names. Cheap to copy.
 class Translator {
@@ -59,24 +53,23 @@ class Translator {
     Translator() = default;
     explicit Translator(Language language, bool class_names = false)
         : language_(language), class_names_(class_names) {}
-    explicit Translator(const UiState& ui);
 
     [[nodiscard]] Language language() const { return language_; }
     [[nodiscard]] bool class_names() const { return class_names_; }
 
     // Returns the text in this language, with classroom names if they are enabled.
-    [[nodiscard]] std::string Say(const raft::LocalizedText& phrase) const;
+    [[nodiscard]] std::string Say(const LocalizedText& phrase) const;
     [[nodiscard]] std::string Say(const MsgId& words) const;
     // Also fills the {named} placeholders. Their values are inserted verbatim.
-    [[nodiscard]] std::string Say(const MsgId& words, const FormatArgs& gaps) const;
+    [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps) const;
     // Describes `event`: its sentence, the rule that it follows and the citations.
-    [[nodiscard]] raft::sim::EventDescription Tell(const raft::sim::Event& event) const;
+    [[nodiscard]] EventDescription Tell(const Event& event) const;
     // Applies `RelabelForClass` to already translated text if classroom names are enabled.
     [[nodiscard]] std::string Relabel(std::string text) const;
     // Returns the display name, "S3" or "Charlie". Commands use `PrintServer` instead.
-    [[nodiscard]] std::string Server(raft::NodeId id) const;
+    [[nodiscard]] std::string Server(NodeId id) const;
     // Returns the display names as a list, such as "S1 S3".
-    [[nodiscard]] std::string Servers(const std::vector<raft::NodeId>& ids) const;
+    [[nodiscard]] std::string Servers(const std::vector<NodeId>& ids) const;
     // Chooses the singular or plural message and fills its {n}: "1 message", "3 messages".
     [[nodiscard]] std::string Count(std::size_t number, const MsgId& one, const MsgId& many) const;
 
@@ -87,8 +80,4 @@ class Translator {
     bool class_names_ = false;
 };
 
-// Returns the language of the system locale (LC_ALL, LC_MESSAGES, LANG), or English if that is
-// unset or unsupported.
-[[nodiscard]] Language LanguageOfLocale();
-
-}  // namespace render
+}  // namespace raft::sim

@@ -1,0 +1,175 @@
+// Stores recent events and formats them on demand.
+#include "raft/sim/events/story.h"
+
+#include <algorithm>
+#include <string>
+
+#include "raft/sim/history/history_queries.h"
+
+namespace raft::sim {
+
+namespace {
+
+const Event* FindIn(const std::deque<Event>& events, EventId id) {
+    const auto found =
+        std::lower_bound(events.begin(), events.end(), id,
+                         [](const Event& event, EventId wanted) { return event.id < wanted; });
+    return found != events.end() && found->id == id ? &*found : nullptr;
+}
+
+// Returns whether `message` is a heartbeat, or a successful reply that acknowledges no new entry.
+bool IsHeartbeatOrReply(const Message& message) {
+    const auto* reply = std::get_if<AppendEntriesReply>(&message.body);
+    if (reply != nullptr) return reply->success && reply->match_index == reply->prev_log_index;
+    return IsHeartbeat(message);
+}
+
+StoryLine StoryLineOf(const Event& event, const Translator& translator) {
+    EventDescription sentence = translator.Tell(event);
+    return {.event_id = event.id,
+            .time = TimeText(event.at),
+            .sentence = std::move(sentence.text),
+            .tone = sentence.tone};
+}
+
+// Returns whether both events are copies of one broadcast.
+bool AreOneSend(const Event& a, const Event& b) {
+    const auto* one = std::get_if<MessageEvent>(&a.body);
+    const auto* other = std::get_if<MessageEvent>(&b.body);
+    return one != nullptr && other != nullptr && a.at == b.at && one->fate == MessageFate::kSent &&
+           other->fate == MessageFate::kSent && one->message.from == other->message.from &&
+           TypeOf(one->message) == TypeOf(other->message);
+}
+
+template <class T>
+void Limit(std::deque<T>& items, std::size_t max) {
+    while (items.size() > max) items.pop_front();
+}
+
+}  // namespace
+
+bool IsMajorEvent(const Event& event) {
+    if (ImportanceOf(event) == EventImportance::kDetail) return false;
+    const auto* message = std::get_if<MessageEvent>(&event.body);
+    const bool swallowed =
+        message != nullptr && IsHeartbeatOrReply(message->message) &&
+        (message->loss == LossReason::kCut || message->loss == LossReason::kReceiverDown);
+    return !swallowed;
+}
+
+void Story::Add(const std::vector<Event>& events) {
+    for (const Event& event : events) {
+        happened_ += 1;
+        last_ = event.id;
+        if (IsMajorEvent(event)) {
+            major_events_.push_back(event);
+        } else {
+            details_.push_back(event);
+        }
+        const auto* message = std::get_if<MessageEvent>(&event.body);
+        if (message == nullptr) continue;
+        const bool died =
+            message->fate == MessageFate::kLost || message->fate == MessageFate::kDropped;
+        if (died) lost_messages_.push_back({*message, event.at});
+    }
+    Limit(major_events_, kMaxMajorEvents);
+    Limit(details_, kDetailsMax);
+    Limit(lost_messages_, kMaxLostMessages);
+}
+
+void Story::Clear() {
+    *this = Story();
+}
+
+void Story::Load(const std::vector<Event>& events, std::size_t left_out) {
+    Clear();
+    left_out_ = left_out;
+    Add(events);
+}
+
+bool Story::GoBack(EventId last, Micros now) {
+    const auto kept = [last](const std::deque<Event>& events) {
+        const auto behind =
+            std::upper_bound(events.begin(), events.end(), last,
+                             [](EventId wanted, const Event& event) { return wanted < event.id; });
+        return static_cast<std::size_t>(behind - events.begin());
+    };
+    const std::size_t told = kept(major_events_);
+    const std::size_t details = kept(details_);
+    const bool all_there = left_out_ == 0 && happened_ == major_events_.size() + details_.size();
+    const bool enough = told >= kMinMajorEvents && told + details >= kLinesMax;
+    if (!all_there && !enough) return false;
+    turning_points_ = {};
+    everything_ = {};
+    happened_ -= (major_events_.size() - told) + (details_.size() - details);
+    major_events_.resize(told);
+    details_.resize(details);
+    while (!lost_messages_.empty() && lost_messages_.back().at > now) lost_messages_.pop_back();
+    last_ = last;
+    return true;
+}
+
+const Event* Story::Find(EventId id) const {
+    const Event* told = FindIn(major_events_, id);
+    return told != nullptr ? told : FindIn(details_, id);
+}
+
+const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator) {
+    LineCache& reading = all ? everything_ : turning_points_;
+    if (reading.translator != translator) reading = {.translator = translator};
+    // Collect unformatted events from the newest backwards, at most `kLinesMax`.
+    std::vector<const Event*> fresh;
+    auto told = major_events_.rbegin();
+    auto detail = all ? details_.rbegin() : details_.rend();
+    while (fresh.size() < kLinesMax) {
+        const bool has_told = told != major_events_.rend();
+        const bool has_detail = detail != details_.rend();
+        if (!has_told && !has_detail) break;
+        const bool take_told = has_told && (!has_detail || told->id > detail->id);
+        const Event& event = take_told ? *told : *detail;
+        if (event.id <= reading.worded) break;
+        fresh.push_back(&event);
+        if (take_told) {
+            ++told;
+        } else {
+            ++detail;
+        }
+    }
+    if (fresh.size() == kLinesMax) reading.lines.clear();  // There may be a gap before them.
+    for (auto event = fresh.rbegin(); event != fresh.rend(); ++event) {
+        StoryLine line = StoryLineOf(**event, translator);
+        reading.worded = line.event_id;
+        const Event* before =
+            all || reading.lines.empty() ? nullptr : Find(reading.lines.back().event_id);
+        if (before == nullptr || !AreOneSend(*before, **event)) {
+            reading.lines.push_back(std::move(line));
+            continue;
+        }
+        StoryLine& first = reading.lines.back();
+        first.alike.push_back(std::move(line));
+        std::string servers;
+        for (const StoryLine& one : first.alike) {
+            const auto& message = std::get<MessageEvent>(Find(one.event_id)->body).message;
+            servers += (servers.empty() ? "" : " ") + translator.Server(message.to);
+        }
+        first.others = translator.Say(_(" The same went to {servers}."), {{"servers", servers}});
+    }
+    Limit(reading.lines, kLinesMax);
+    return reading.lines;
+}
+
+std::size_t Story::Earlier(bool all) const {
+    const LineCache& reading = all ? everything_ : turning_points_;
+    // No line is missing.
+    if (left_out_ == 0 && reading.lines.size() < kLinesMax) return 0;
+    const std::size_t happened = left_out_ + happened_;
+    if (reading.lines.empty()) return happened;
+    const EventId since = last_ + 1 - reading.lines.front().event_id;
+    return happened - std::min<std::size_t>(happened, since);
+}
+
+const Event* Story::last_major_event() const {
+    return major_events_.empty() ? nullptr : &major_events_.back();
+}
+
+}  // namespace raft::sim
