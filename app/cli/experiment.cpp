@@ -163,7 +163,7 @@ Result<int> RunExperiment(const CommandLine& args, const raft::sim::ExperimentPl
     raft::sim::ExperimentRunner study(
         plan, nullptr,
         {static_cast<std::uint32_t>(first.value()), static_cast<std::uint32_t>(options.shards)});
-    study.Finish([&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); });
+    study.FinishWith([&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); });
     if (options.json) {
         Print(StudyJson(study));
     } else if (options.csv || options.shards > 1) {

@@ -1,12 +1,10 @@
 // `raftarium explain`: analyzes the logs of a real cluster and reports why its leader changed.
 #include <unistd.h>
-#include <zlib.h>
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <limits>
-#include <memory>
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
@@ -20,16 +18,6 @@
 #include "raft/logs/trace_scripts.h"
 
 namespace app {
-
-ReadBytes MakeByteReader(int file) {
-    const std::shared_ptr<gzFile_s> open(gzdopen(file, "rb"), gzclose);
-    return [open](std::span<char> buffer) {
-        const int size = gzread(open.get(), buffer.data(), static_cast<unsigned>(buffer.size()));
-        int problem = Z_OK;
-        gzerror(open.get(), &problem);
-        return size == 0 && problem != Z_OK ? -1 : size;
-    };
-}
 
 namespace {
 
@@ -81,18 +69,18 @@ Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
     const TerminationSignals ctrl_c(nullptr, {SIGINT});
     ProgressLine progress;
     auto hint_at = steady_clock::now() + std::chrono::seconds(10);
-    while (files.ReadOn() && !ctrl_c.received()) {
+    while (!files.Step() && !ctrl_c.received()) {
         if (steady_clock::now() > hint_at) {
             hint_at = steady_clock::time_point::max();
             progress.Clear();
             ReportError(_("still reading; Ctrl+C explains what has come so far"), options.language);
         }
-        progress.Update([&] { return files.Progress().In(options.language); });
+        progress.Update([&] { return files.ProgressText().In(options.language); });
     }
     progress.Clear();
     if (ctrl_c.received())
         ReportError(_("interrupted: this is about what was read so far"), options.language);
-    return files.Finish();
+    return files.TakeResult();
 }
 
 // The analysis of one Raft group, limited to the requested range.

@@ -107,17 +107,18 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     auto loaded = options.script.Load(options.file, options.language);
     if (!loaded.ok()) return Error{loaded.error()};
     Session session(std::move(loaded.value()));
-    if (!session.script().saved) session.FinishScript();
-    if (session.problem()) {
-        return Error{
-            raft::FormatText(_("{file}: {sentence}"),
-                             {{"file", options.file}, {"sentence", session.problem()->sentence}})};
+    if (!session.script().saved) session.document().FinishScript();
+    if (session.document().problem()) {
+        return Error{raft::FormatText(
+            _("{file}: {sentence}"),
+            {{"file", options.file}, {"sentence", session.document().problem()->sentence}})};
     }
     const raft::sim::History& history = session.history();
-    return ExploreStart{{.cluster = history.cluster(),
-                         .bounds = raft::sim::DefaultBoundsFor(history.cluster().options().node)},
-                        ReplayScriptText(history, history.cursor(),
-                                         session.script().title.english(), session.runner())};
+    return ExploreStart{
+        {.cluster = history.cluster(),
+         .bounds = raft::sim::DefaultBoundsFor(history.cluster().options().node)},
+        ReplayScriptText(history, history.cursor(), session.script().title.english(),
+                         session.document().runner())};
 }
 
 ExploreStart StartFromNewCluster(const ExploreOptions& options) {
@@ -141,10 +142,7 @@ bool SearchToEnd(ModelCheckJob& check_job, const ExploreOptions& options) {
     const TerminationSignals signals;
     ProgressLine progress(!options.json);
     const auto began = steady_clock::now();
-    raft::ForEachTask for_each;
-    if (options.jobs != 1)
-        for_each = [&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); };
-    while (check_job.Work(kBlocksAtOnce, for_each) == ModelCheckJob::Answer::kSearching) {
+    while (!check_job.Step()) {
         const auto now = steady_clock::now();
         if (signals.received() ||
             (options.time && now - began >= std::chrono::microseconds(*options.time)))
@@ -199,7 +197,10 @@ Result<int> RunExplore(const ExploreOptions& options) {
     query.shard = {options.shard, options.shards};
     query.memory = std::uint64_t{options.megabytes} << 20U;
 
-    ModelCheckJob check_job(std::move(query));
+    raft::ForEachTask for_each;
+    if (options.jobs != 1)
+        for_each = [&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); };
+    ModelCheckJob check_job(std::move(query), kBlocksAtOnce, for_each);
     if (check_job.answer() == ModelCheckJob::Answer::kRefused) return Error{check_job.Headline()};
     const bool whole = SearchToEnd(check_job, options);
     if (check_job.found() && !options.out.empty()) {

@@ -67,17 +67,18 @@ Result<int> ExportMain(CommandLine& args) {
     if (!loaded.ok()) return Error{loaded.error()};
     Session session(std::move(loaded.value()));
     // Export a saved session as it was left, without running its pending script lines.
-    if (!session.script().saved) session.FinishScript();
-    if (session.problem()) {
-        return Error{raft::FormatText(_("{file}: {sentence}"),
-                                      {{"file", file}, {"sentence", session.problem()->sentence}})};
+    if (!session.script().saved) session.document().FinishScript();
+    if (session.document().problem()) {
+        return Error{raft::FormatText(
+            _("{file}: {sentence}"),
+            {{"file", file}, {"sentence", session.document().problem()->sentence}})};
     }
     const auto cursor = CursorToExport(session.history(), branch);
     if (!cursor.ok()) return Error{cursor.error()};
-    const std::string text =
-        all_branches ? SessionText(session)
-                     : ReplayScriptText(session.history(), cursor.value(),
-                                        session.script().title.english(), session.runner());
+    const std::string text = all_branches ? SessionText(session)
+                                          : ReplayScriptText(session.history(), cursor.value(),
+                                                             session.script().title.english(),
+                                                             session.document().runner());
     return WriteOutput(out.empty() ? kStandardOutput : out, text, {file}, "way.raft");
 }
 

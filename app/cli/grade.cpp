@@ -215,12 +215,12 @@ const Asked& Grader::AskedBy(const LoadedScript& lesson) {
     const raft::sim::HistoryLimits limits = raft::sim::GradingLimits();
     Session session(lesson, limits);
     session.GoToPage(kLinkLastPage);
-    asked.items = session.answered();
+    asked.items = session.lesson().narrator().answered();
     if (*limits.steps == 0 || session.history().full()) {
         asked.problem = raft::sim::LimitExceededNote();
-    } else if (session.problem()) {
+    } else if (session.document().problem()) {
         asked.problem = raft::FormatText(_("its lesson cannot go on: {sentence}"),
-                                         {{"sentence", session.problem()->sentence}});
+                                         {{"sentence", session.document().problem()->sentence}});
     } else if (asked.items.empty()) {
         asked.problem = _("its lesson asks nothing, so there is nothing to count");
     }

@@ -520,7 +520,7 @@ Result<int> RenderOne(LoadedScript script, const RenderOptions& options) {
         const auto there = GoToTime(session, *options.at);
         if (!there.ok()) return Error{there.error()};
     } else if (!session.script().saved) {
-        session.FinishScript();
+        session.document().FinishScript();
     }
     const auto servers = session.cluster().servers().size();
     const bool server = options.select.kind == render::TargetKind::kServer;
@@ -543,12 +543,12 @@ Result<int> RenderOne(LoadedScript script, const RenderOptions& options) {
     if (options.video) {
         PrintEmbedSnippets(options.out, AltTextOf(session.cluster(), options.language), 0);
     }
-    if (!session.problem()) return 0;
+    if (!session.document().problem()) return 0;
     // The output shows the run up to the failure.
-    ReportError(
-        raft::FormatText(_("{file}: {sentence}"),
-                         {{"file", options.file}, {"sentence", session.problem()->sentence}}),
-        options.language);
+    ReportError(raft::FormatText(
+                    _("{file}: {sentence}"),
+                    {{"file", options.file}, {"sentence", session.document().problem()->sentence}}),
+                options.language);
     return 1;
 }
 

@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "app/cli/subcommands.h"
+#include "app/export/figure_files.h"
 #include "app/os/files.h"
 #include "app/os/locale.h"
 #include "app/os/terminal.h"
@@ -308,7 +309,7 @@ int RunWindow(const WindowOptions& options) {
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     if (!session.ok()) return ReportError(session.error(), output_language);
     // With --new, a lesson also restarts from its first page.
-    if (options.start.fresh && session.value().homework().page > 0) {
+    if (options.start.fresh && session.value().lesson().homework().page > 0) {
         session.value().Apply(render::Restart{});
     }
     const auto window = OpenWindow(options);
@@ -334,7 +335,7 @@ int RunWindow(const WindowOptions& options) {
         ImGui_ImplGlfw_NewFrame();
         return SurfaceOf(drawn_on);
     };
-    MainLoop loop(begin_frame, gui, session.value(), ui, file, settings);
+    MainLoop loop(begin_frame, gui, session.value(), ui, file, settings, DesktopPlatform());
     RunLoop(drawn_on, loop, session.value(), ui, signals);
     ImGui_ImplGlfw_Shutdown();
     return 0;

@@ -143,7 +143,7 @@ Result<std::vector<Shot>> ShotsOf(Session& session, const FigureOptions& options
         limits.bytes /= moments.value().size();
         Session& there = sessions.emplace_back(session.script(), limits);
         if (const auto went = GoToTime(there, moment); !went.ok()) return Error{went.error()};
-        if (there.problem()) return Error{there.problem()->sentence};
+        if (there.document().problem()) return Error{there.document().problem()->sentence};
         if (there.history().full()) {
             return Error{_("too much happens until these moments; choose fewer or earlier ones")};
         }
@@ -579,6 +579,13 @@ Result<Figure> DrawFigure(Session& session, const render::UiState& window,
         options.to = TimeSpec{wish.to};
     }
     return DrawShots({{&session}}, ui, options);
+}
+
+render::FigurePreview PreviewFigure(Session& session, const render::UiState& window,
+                                    const render::FigureRequest& request) {
+    const auto figure = DrawFigure(session, window, request);
+    if (!figure.ok()) return {.why_not = figure.error()};
+    return {figure.value().drawing};
 }
 
 Figure DrawFigure(const raft::sim::ExperimentRunner& study, raft::Language language, double width,

@@ -54,6 +54,9 @@ struct Figure {
 // Draws the figure requested in the export dialog, with the window's language and layout.
 [[nodiscard]] Result<Figure> DrawFigure(Session& session, const render::UiState& window,
                                         const render::FigureRequest& wish);
+// The same, for display in the export dialog.
+[[nodiscard]] render::FigurePreview PreviewFigure(Session& session, const render::UiState& window,
+                                                  const render::FigureRequest& request);
 
 // Draws the charts of an experiment, `width` millimetres wide.
 [[nodiscard]] Figure DrawFigure(const raft::sim::ExperimentRunner& study, raft::Language language,

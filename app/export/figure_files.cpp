@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "app/export/cairo_canvas.h"
+#include "app/export/window_recorder.h"
 #include "app/os/files.h"
 #include "app/os/subprocess.h"
 #include "app/session/session_file.h"
@@ -49,7 +50,7 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
     const auto there = std::find_if(
         wish.endings.begin(), wish.endings.end(),
         [&](const std::string& ending) { return std::filesystem::exists(stem + ending, problem); });
-    if (there != wish.endings.end() && !session.MayWrite(stem + *there)) return;
+    if (there != wish.endings.end() && !session.document().MayWrite(stem + *there)) return;
 
     const auto drawn = DrawFigure(session, window, wish.figure);
     if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
@@ -71,7 +72,7 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
 
 // ---- Opening the system's file manager ----
 
-bool CanShowFolders() {
+static bool CanShowFolders() {
     static const bool can = [] {
         const char* const path = std::getenv("PATH");
         std::istringstream folders(path == nullptr ? "" : path);
@@ -83,11 +84,21 @@ bool CanShowFolders() {
     return can;
 }
 
-void ShowFolderOf(const std::string& file) {
+static void ShowFolderOf(const std::string& file) {
     // The shell starts xdg-open in the background and exits at once, so waiting is brief.
     Subprocess shell({.arguments = {"sh", "-c", "xdg-open \"$1\" &", "sh",
                                     std::filesystem::path(file).parent_path().string()}});
     if (!shell.start_error()) shell.Wait();
+}
+
+Platform DesktopPlatform() {
+    const auto recorder = std::make_shared<WindowRecorder>();
+    return {.preview_figure = PreviewFigure,
+            .save_figure = SaveFigure,
+            .writes_pdf = true,
+            .show_folder_of = CanShowFolders() ? ShowFolderOf : nullptr,
+            .toggle_recording = std::bind_front(&WindowRecorder::Press, recorder),
+            .poll_recording = std::bind_front(&WindowRecorder::Follow, recorder)};
 }
 
 }  // namespace app

@@ -11,6 +11,7 @@
 #include <cstring>
 #include <utility>
 
+#include "app/export/figure_files.h"
 #include "app/os/files.h"
 #include "app/session/frame.h"
 #include "imgui.h"
@@ -217,6 +218,7 @@ struct OffscreenRenderer::Parts {
     std::unique_ptr<OffscreenContext> context{};
     std::unique_ptr<Framebuffer> framebuffer{};
     std::unique_ptr<Gui> gui{};
+    Platform platform = DesktopPlatform();
 
     // Destroy in dependency order, the context last.
     ~Parts() {
@@ -248,7 +250,7 @@ void OffscreenRenderer::Frame(Session& session, render::UiState& ui, raft::sim::
     io.DisplaySize = {static_cast<float>(size.width), static_cast<float>(size.height)};
     io.DeltaTime = real > 0 ? static_cast<float>(real) / raft::sim::kSecond : 1.0F / 60;
     parts_->gui->NewFrame();
-    RunFrame(session, ui, parts_->gui->fonts(), real);
+    RunFrame(session, ui, parts_->gui->fonts(), parts_->platform, real);
     ImGui::Render();
     parts_->gui->SkipDrawing();
 }

@@ -36,7 +36,7 @@ using raft::sim::Micros;
 Micros TimeLeftInScript(const Session& session) {
     using Stop = raft::sim::ScriptRunner::Stop;
     raft::sim::History history = session.history();
-    raft::sim::ScriptRunner runner = session.runner();
+    raft::sim::ScriptRunner runner = session.document().runner();
     Micros rest = 0;
     for (Stop stop = Stop::kWaits; stop != Stop::kFinished && stop != Stop::kProblem;) {
         if (history.full()) break;
@@ -121,7 +121,7 @@ Micros GoToFirstMoment(Session& session, const VideoOptions& video,
         (void)GoToTime(session, *named);
         end = session.history().branches()[session.history().branch()].end.at;
     } else if (!session.script().saved) {
-        session.SkipTo(from);
+        session.document().SkipTo(from);
         return range.to ? *range.to - from : TimeLeftInScript(session);
     }
     session.Apply(render::GoToTime{from});
@@ -178,8 +178,8 @@ Result<VideoPlan> GoToBeginning(Session& session, const VideoOptions& video) {
     }
     plan.frames = static_cast<std::size_t>(
         video.length ? plan.per : rounded_up(shown * video.fps, speed * kMillisecond));
-    session.SetSpeed(speed);
-    session.PlayThrough();
+    session.document().SetSpeed(speed);
+    session.document().PlayThrough();
     if (plan.frames < kFramesMax) return plan;
     return Error{
         raft::FormatText(_("this film would have {frames} pictures, and {most} are the most; "

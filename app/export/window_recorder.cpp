@@ -24,12 +24,12 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
     const bool told = !lesson.empty() && narration.state != render::Narration::State::kNothing;
     const bool ends = narration.state == render::Narration::State::kEnds;
     const std::size_t page = told ? narration.page + (ends ? 1 : 0) : 0;
-    const bool same = from_ && session_id_ == session.id() && told == (page_ > 0);
+    const bool same = from_ && session_id_ == session.document().id() && told == (page_ > 0);
     if (!same || (told ? page < page_ : now <= *from_)) {
         // Start recording; also after a rewind or a change of session.
         from_ = now;
         page_ = std::min(page, narration.pages);
-        session_id_ = session.id();
+        session_id_ = session.document().id();
         return session.Notify(
             {raft::FormatText(told ? _("recording the lesson from this text on; F12 ends it")
                                    : _("recording from {time} on; F12 ends it"),
@@ -43,7 +43,7 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
     const auto written = WriteFileAtomically(
         script, told ? lesson
                      : ReplayScriptText(session.history(), session.history().cursor(), title,
-                                        session.runner()));
+                                        session.document().runner()));
     if (!written.ok()) return session.Notify({written.error(), Tone::kBad});
     std::vector<std::string> words{"/proc/self/exe",
                                    "render",
@@ -73,18 +73,20 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
                     Tone::kPlain});
 }
 
-void WindowRecorder::Follow(Session& session) {
-    if (!writes()) return;
+bool WindowRecorder::Follow(Session& session) {
+    if (!writes()) return false;
     renderer_->Poll(/*wait=*/false);
     const auto exit = renderer_->exit();
-    if (!exit) return;
+    if (!exit) return true;
     renderer_.reset();
     if (!exit->ok()) {
-        return session.Notify({_("the film could not be made"), raft::sim::Tone::kBad});
+        session.Notify({_("the film could not be made"), raft::sim::Tone::kBad});
+        return false;
     }
     session.Notify({raft::FormatText(_("saved as {path}; the script beside it makes it again"),
                                      {{"path", raft::LocalizedText(path_)}}),
                     raft::sim::Tone::kGood});
+    return false;
 }
 
 }  // namespace app

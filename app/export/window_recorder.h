@@ -1,5 +1,5 @@
-// Records the window as a video. On the desktop, only the time range is noted; a child process then
-// renders it in simulated time. In the web build, the browser records the canvas.
+// Records the window as a video on the desktop. Only the time range is noted; a child process then
+// renders it in simulated time.
 #pragma once
 
 #include <memory>
@@ -18,16 +18,17 @@ class WindowRecorder {
   public:
     // Starts recording, or stops it and has the video written. The session's notice says which.
     void Press(Session& session, const render::ToggleVideoRecording& looks);
-    // Call once per frame. When the child process exits, reports its result as the notice.
-    void Follow(Session& session);
-    // Whether a child process is writing a video.
-    [[nodiscard]] bool writes() const { return renderer_ != nullptr; }
+    // Call once per frame. When the child process exits, reports its result as the notice. Returns
+    // whether it is still running.
+    bool Follow(Session& session);
 
   private:
+    [[nodiscard]] bool writes() const { return renderer_ != nullptr; }
+
     // The start time; nullopt: not recording.
     std::optional<raft::sim::Micros> from_{};
-    [[maybe_unused]] std::size_t page_ = 0;        // The first lesson page; 0: not a lesson.
-    [[maybe_unused]] std::size_t session_id_ = 0;  // Like `page_`, unused in the web build.
+    std::size_t page_ = 0;  // The first lesson page; 0: not a lesson.
+    std::size_t session_id_ = 0;
     std::string path_{};
     // The child process, which may outlive the window. Shared, so that the type can stay incomplete
     // in the web build.

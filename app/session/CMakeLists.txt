@@ -1,13 +1,17 @@
 # The open document and the main loop, shared by the desktop and the web app.
 raftarium_library(app_session
+    analyses.cpp
     assets.cpp
     background_save.cpp
+    document.cpp
     drive.cpp
     event_feed.cpp
     frame.cpp
     fuzz_job.cpp
+    job_queue.cpp
     json.cpp
     learning.cpp
+    lesson_player.cpp
     link.cpp
     log_files.cpp
     main_loop.cpp
@@ -15,13 +19,11 @@ raftarium_library(app_session
     parse_values.cpp
     scenarios.cpp
     session.cpp
-    session_course.cpp
     session_file.cpp
-    session_jobs.cpp
     settings.cpp
     time_spec.cpp
     undo_stack.cpp)
 target_link_libraries(app_session
     PUBLIC app_os render_views nlohmann_json::nlohmann_json
-    PRIVATE app_export glad imgui_backends zlib_library)
+    PRIVATE glad imgui_backends zlib_library)
 raftarium_embed_assets(app_session "${RAFTARIUM_FONTS}")

@@ -92,7 +92,7 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
 Json ExploreAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
     using raft::sim::ModelCheckJob;
     ModelCheckJob check_job(QueryOfText(reader.TakeRest(), cluster));
-    while (check_job.Work(1) == ModelCheckJob::Answer::kSearching) continue;
+    check_job.Finish();
     if (check_job.answer() != ModelCheckJob::Answer::kRefused) return ModelCheckJson(check_job);
     return Failure("refused", check_job.Headline().english(), std::nullopt);
 }

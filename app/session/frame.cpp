@@ -9,15 +9,14 @@
 #include <string>
 #include <string_view>
 
-#include "app/export/figure_files.h"
 #include "app/os/terminal.h"
+#include "app/session/analyses.h"
 #include "app/session/assets.h"
 #include "app/session/json.h"
 #include "app/session/learning.h"
 #include "app/session/link.h"
 #include "app/session/scenarios.h"
 #include "app/session/session_file.h"
-#include "app/web/browser_glyphs.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "render/views/actions.h"
@@ -44,6 +43,8 @@ constexpr float kInterLine = 1.2102F;
 constexpr float kSerifLine = 1.1074F;
 constexpr float kMonoLine = 1.32F;
 
+MergeGlyphs merge_fallback_glyphs = nullptr;
+
 // Returns null if the font is not embedded. A `merged` font supplies the glyphs that the previously
 // added font lacks.
 ImFont* AddFont(std::string_view path, float size, bool merged = false) {
@@ -62,20 +63,17 @@ ImFont* AddFont(std::string_view path, float size, bool merged = false) {
 }
 
 // Adds a Chinese fallback to the last font, which has `size` and the line height `line` (in ems).
-void MergeChinese([[maybe_unused]] float size, float line, bool strong) {
-#ifdef __EMSCRIPTEN__
-    MergeBrowserGlyphs(1 / line, strong);
-#else
+void MergeChinese(float size, float line, bool strong) {
+    if (merge_fallback_glyphs != nullptr) return merge_fallback_glyphs(1 / line, strong);
     constexpr float kChineseLine = 1.448F;
     AddFont(strong ? "fonts/NotoSansSC-Bold.otf" : "fonts/NotoSansSC-Regular.otf",
             size * kChineseLine / line, true);
-#endif
 }
 
 // Syncs `ui` with the session. When the session changes, resets per-session view state. Marks
 // opened scenarios and finished lessons as done. Applies a scenario's pupil names while it is open.
-void FollowSession(const Session& session, render::UiState& ui) {
-    if (ui.session_id == session.id()) {
+void FollowSession(Session& session, render::UiState& ui) {
+    if (ui.session_id == session.document().id()) {
         NoteLearning(session, ui);
         const auto& id = session.script().source;
         const render::Narration narration = session.narration();
@@ -91,9 +89,10 @@ void FollowSession(const Session& session, render::UiState& ui) {
     }
     // The first session was opened by default, not by the user.
     const bool chosen = ui.session_id != 0;
-    ui.session_id = session.id();
-    ui.answers_recorded = session.answered().size();
+    ui.session_id = session.document().id();
+    ui.answers_recorded = session.lesson().narrator().answered().size();
     ui.session_view_state = {};
+    session.analyses().ForgetHistory();
     ui.handed_in = {};
     if (chosen) {
         ui.selected = {};
@@ -112,7 +111,7 @@ void FollowSession(const Session& session, render::UiState& ui) {
         ui.dock_open = true;
     }
     // The start page has its own message for this.
-    if (lesson && session.continued() && !ui.start_open) {
+    if (lesson && session.document().continued() && !ui.start_open) {
         ui.told = raft::FormatText(
                       _("You go on where you left this lesson. {key} begins it anew."),
                       {{"key", render::ShortcutLabel(render::Action::kRestart, ui.language)}})
@@ -142,7 +141,7 @@ Json JsonOf(const Session& session, const render::Target& target) {
     if (const auto* server = render::ServerAt(cluster, target)) return ServerJson(cluster, *server);
     if (const auto* flight = render::FlightAt(cluster, target)) return FlightJson(*flight);
     if (target.kind == render::TargetKind::kEvent) {
-        const raft::sim::Event* event = session.story().Find(target.first);
+        const raft::sim::Event* event = session.document().story().Find(target.first);
         return event == nullptr ? Json() : EventJson(*event);
     }
     if (target.kind != render::TargetKind::kEntry) return {};
@@ -163,13 +162,16 @@ std::vector<render::JsonField> FieldsOf(const Json& json) {
 }
 
 // Builds the views' interface to the session.
-render::AppState ProgramOf(Session& session, const render::UiState& ui) {
+render::AppState ProgramOf(Session& session, const render::UiState& ui, const Platform& platform) {
+    Document& document = session.document();
+    const Session* const at_work = session.at_work();
+    const FuzzJob* const fuzz_job = session.fuzz_job();
     const auto& damage = session.damaged();
     return {
         .history = session.history(),
-        .story = session.story(),
-        .find = [&session](raft::sim::EventId id) { return session.Find(id); },
-        .choose_file = session.file_chooser(),
+        .story = document.story(),
+        .find = [&](raft::sim::EventId id) { return document.Find(id); },
+        .choose_file = platform.choose_file,
         .json =
             [&session](const render::Target& target) {
                 const Json json = JsonOf(session, target);
@@ -178,39 +180,72 @@ render::AppState ProgramOf(Session& session, const render::UiState& ui) {
             },
         .fields =
             [&session](const render::Target& target) { return FieldsOf(JsonOf(session, target)); },
-        .save_as = [&session](const std::string& ending) { return session.SuggestedPath(ending); },
+        .save_as = [&](const std::string& ending) { return document.SuggestedPath(ending); },
         .figure = [&](const render::FigureRequest& wish) -> render::FigurePreview {
-            const auto figure = DrawFigure(session, ui, wish);
-            if (!figure.ok()) return {.why_not = figure.error()};
-            return {figure.value().drawing};
+            if (!platform.preview_figure) return {};
+            return platform.preview_figure(session, ui, wish);
         },
-        .writes_pdf = kWritesPdf,
-        .shows_folders = CanShowFolders(),
+        .writes_pdf = platform.writes_pdf,
+        .shows_folders = platform.show_folder_of != nullptr,
         .title = session.script().title,
         .source = session.script().source,
-        .modified = session.modified(),
-        .continued = session.continued(),
+        .modified = document.modified(),
+        .continued = document.continued(),
         .unsaved = session.unsaved(),
         .playing = session.playing(),
         .speed = session.speed(),
-        .at_end = session.at_end(),
-        .notice = session.notice(),
+        .at_end = document.at_end(),
+        .notice = document.notice(),
         .narration = session.narration(),
-        .last_command = session.last_command(),
-        .undo = session.trail().undo_text(),
-        .redo = session.trail().redo_text(),
+        .last_command = document.last_command(),
+        .undo = document.undo_stack().undo_text(),
+        .redo = document.undo_stack().redo_text(),
         .damage = damage ? &damage->sentence : nullptr,
         .good_part = damage ? &damage->good : nullptr,
-        .at_work = session.at_work() != nullptr ? &session.at_work()->cluster() : nullptr,
-        .work = session.at_work() != nullptr ? session.at_work()->work() : render::JobStatus(),
-        .fuzz_progress = session.check() != nullptr ? &session.check()->runs() : nullptr,
-        .game = session.game(),
+        .at_work = at_work != nullptr ? &at_work->cluster() : nullptr,
+        .work = at_work != nullptr ? at_work->jobs().status() : render::JobStatus(),
+        .fuzz_progress = fuzz_job != nullptr ? &fuzz_job->runs() : nullptr,
+        .job_progress = at_work != nullptr    ? at_work->jobs().progress()
+                        : fuzz_job != nullptr ? fuzz_job->progress()
+                                              : std::nullopt,
+        .game = session.lesson().referee().told(),
         .scenarios = Scenarios(),
         .course = Course(),
         .field_guide = &FieldGuide};
 }
 
+// Passes `intent` to the platform, the analyses, the UI state or the session.
+void Dispatch(Session& session, render::UiState& ui, const Platform& platform,
+              const render::Intent& intent) {
+    Session& front = session.front();
+    const auto* const select = std::get_if<render::Select>(&intent);
+    if (select != nullptr && front.lesson().AnswerByClick(select->target)) return;
+    if (session.analyses().Apply(intent, front.history())) return;
+    if (const auto* const figure = std::get_if<render::SaveFigure>(&intent)) {
+        if (platform.save_figure) platform.save_figure(front, ui, *figure);
+    } else if (std::holds_alternative<render::ShowFigureFolder>(intent)) {
+        if (platform.show_folder_of) platform.show_folder_of(ui.figure_file);
+    } else if (const auto* const toggle = std::get_if<render::ToggleVideoRecording>(&intent)) {
+        // The recording of a lesson continues across its scenes.
+        Session& recorded = session.lesson().InLesson() ? session : front;
+        if (platform.toggle_recording) platform.toggle_recording(recorded, *toggle);
+    } else if (const auto* const hand_in = std::get_if<render::HandIn>(&intent)) {
+        HandInAs(session, ui, hand_in->name);
+    } else if (std::holds_alternative<render::CopyLink>(intent)) {
+        CopyLink(session, ui);
+    } else if (const auto* const request = std::get_if<render::OpenScenario>(&intent)) {
+        const render::OpenScenario open = ForStudent(*request, ui);
+        IsLink(open.path) ? OpenLink(session, ui, open.path) : session.Apply(open);
+    } else if (!render::ApplyToUiState(ui, intent)) {
+        session.Apply(intent);
+    }
+}
+
 }  // namespace
+
+void SetFallbackGlyphs(MergeGlyphs merge) {
+    merge_fallback_glyphs = merge;
+}
 
 render::UiFonts LoadFonts(float scale, bool serif) {
     const float size = kFontSize * scale;
@@ -267,48 +302,29 @@ void Gui::SkipDrawing() {
 }
 
 void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
-              raft::sim::Micros real) {
-    session.front().SetAutoAdvance(ui.auto_advance);
+              const Platform& platform, raft::sim::Micros real) {
+    session.front().lesson().narrator().SetAutoAdvance(ui.auto_advance);
     // Time is paused while the start page, the what-if comparison or the experiments page is open.
     session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : real);
     FollowSession(session, ui);
+    Analyses& analyses = session.analyses();
+    analyses.Advance(session.front().history(), session.front().playing(), ui);
     const render::Theme theme =
         render::ThemeWithin(render::FromImgui(ImGui::GetIO().DisplaySize), ui.theme, ui.scale);
     render::ApplyStyle(theme);
-    const auto intents = render::DrawScreen({theme, fonts}, ProgramOf(session.front(), ui), ui);
+    render::AppState app_state = ProgramOf(session.front(), ui, platform);
+    app_state.analyses = analyses.jobs();
+    const auto intents = render::DrawScreen({theme, fonts}, app_state, ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.
-    for (const render::Intent& intent : intents) {
-        const auto* const select = std::get_if<render::Select>(&intent);
-        if (select != nullptr && session.front().AnswerByClick(select->target)) continue;
-        if (const auto* const figure = std::get_if<render::SaveFigure>(&intent)) {
-            SaveFigure(session.front(), ui, *figure);
-            continue;
-        }
-        if (std::holds_alternative<render::ShowFigureFolder>(intent)) {
-            ShowFolderOf(ui.figure_file);
-            continue;
-        }
-        if (const auto* const hand_in = std::get_if<render::HandIn>(&intent)) {
-            HandInAs(session, ui, hand_in->name);
-            continue;
-        }
-        if (std::holds_alternative<render::CopyLink>(intent)) {
-            CopyLink(session, ui);
-            continue;
-        }
-        if (const auto* const wish = std::get_if<render::OpenScenario>(&intent)) {
-            const render::OpenScenario open = ForStudent(*wish, ui);
-            IsLink(open.path) ? OpenLink(session, ui, open.path) : session.Apply(open);
-            continue;
-        }
-        if (!render::ApplyToUiState(ui, intent)) session.Apply(intent);
-    }
+    for (const render::Intent& intent : intents) Dispatch(session, ui, platform, intent);
 }
 
 void RunFigureView(Session& session, render::UiState& ui, const render::UiContext& ui_context,
                    render::FigurePanel& panel, render::DrawView draw, const render::Rect& area) {
     render::ApplyStyle(ui_context.theme);
-    render::DrawViewForFigure(ui_context, ProgramOf(session.front(), ui), ui, panel, draw, area);
+    const Platform none;
+    render::DrawViewForFigure(ui_context, ProgramOf(session.front(), ui, none), ui, panel, draw,
+                              area);
 }
 
 }  // namespace app

@@ -1,6 +1,7 @@
 // Renders one frame of a session with Dear ImGui, on any OpenGL context.
 #pragma once
 
+#include "app/session/platform.h"
 #include "app/session/session.h"
 #include "render/views/ui_state.h"
 #include "render/views/views.h"
@@ -8,6 +9,12 @@
 #include "render/widgets/widgets.h"
 
 namespace app {
+
+// Merges the glyphs that the most recently added ImGui font lacks into it. `share` is the em size
+// divided by that font's line height; `strong` selects bold.
+using MergeGlyphs = void (*)(float share, bool strong);
+// Makes later calls of `LoadFonts` use `merge` instead of the embedded Chinese fonts.
+void SetFallbackGlyphs(MergeGlyphs merge);
 
 // Adds the program's fonts to ImGui's atlas, each with a Chinese fallback. A font that is not
 // embedded stays null; ImGui's default font then stands in for the regular one. `serif` selects
@@ -40,10 +47,10 @@ class Gui {
     bool ok_ = false;
 };
 
-// Advances the session by `real`, the wall-clock time since the last frame, builds the whole UI and
-// applies the user's intents. Call it between ImGui's `NewFrame` and `Render`.
+// Advances the session by `real`, the wall-clock time since the last frame, steps its analyses,
+// builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and `Render`.
 void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
-              raft::sim::Micros real);
+              const Platform& platform, raft::sim::Micros real);
 
 // Like `RunFrame`, but builds a single view for a figure, and no time passes.
 void RunFigureView(Session& session, render::UiState& ui, const render::UiContext& ui_context,

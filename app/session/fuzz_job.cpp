@@ -16,16 +16,12 @@ FuzzJob::FuzzJob(std::uint32_t servers, const raft::BugSet& bugs, std::uint32_t 
     options_.bugs = bugs;
 }
 
-bool FuzzJob::GoOn(const TimeSlice& slice) {
-    while (!runs_.over()) {
-        runs_.done += 1;
-        const auto result = raft::sim::RunFuzzer(runs_.done, options_);
-        runs_.events += result.events;
-        runs_.lived += result.script.ends_at;
-        if (result.failure) Keep(runs_.done, result);
-        if (slice()) break;
-    }
-    return !runs_.over();
+void FuzzJob::RunSlice(std::int64_t /*events*/) {
+    runs_.done += 1;
+    const auto result = raft::sim::RunFuzzer(runs_.done, options_);
+    runs_.events += result.events;
+    runs_.lived += result.script.ends_at;
+    if (result.failure) Keep(runs_.done, result);
 }
 
 void FuzzJob::Keep(std::uint64_t seed, const raft::sim::FuzzResult& result) {

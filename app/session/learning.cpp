@@ -26,8 +26,9 @@ std::string KindIn(const std::string& exercise) {
 // skipped question does not count: the user may be a teacher.
 static void NoteAnswers(const Session& session, render::UiState& ui) {
     const std::string& source = session.script().source;
-    for (; ui.answers_recorded < session.answered().size(); ++ui.answers_recorded) {
-        const AnswerRecord& answer = session.answered()[ui.answers_recorded];
+    for (; ui.answers_recorded < session.lesson().narrator().answered().size();
+         ++ui.answers_recorded) {
+        const AnswerRecord& answer = session.lesson().narrator().answered()[ui.answers_recorded];
         if (const auto* const card = raft::sim::CardOfPuzzle(source)) {
             ui.knowledge.RecordPuzzleResult(*card, answer.right, ui.today);
             continue;

@@ -280,8 +280,8 @@ Result<LoadedScript> ScriptFromLink(std::string_view text) {
     auto there = LinkNavigator::At(link, script.value());
     if (!there.ok()) return Error{there.error()};
     const raft::sim::History& history = there.value().history();
-    auto way = LoadScriptText(
-        "link", ReplayScriptText(history, history.cursor(), "link", there.value().runner()));
+    auto way = LoadScriptText("link", ReplayScriptText(history, history.cursor(), "link",
+                                                       there.value().document().runner()));
     if (way.ok()) way.value().title = script.value().title;
     return way;
 }
@@ -338,107 +338,90 @@ Result<Session> LinkNavigator::At(const Link& link, LoadedScript script) {
     Session session(std::move(script));
     Follow(session, link);
     session.FinishWork();
-    if (session.work_.lost) return Error{*session.work_.lost};
+    if (const auto& failure = session.jobs().failure()) return Error{*failure};
     return session;
 }
 
 Result<Done> LinkNavigator::Open(Session& self, const Link& link, LoadedScript script) {
-    self.work_.next.reset(new Session);
-    Session& next = *self.work_.next;
+    Session& next = self.CreateNext();
     next.Begin(std::move(script));
-    if (next.script_.saved) {
-        next.work_.jobs.push_back([](Session& session) { return session.ReplaySlice(); });
-        next.work_.jobs.push_back([](Session& session) {
-            session.RestoreSavedPosition();
-            return true;
-        });
+    if (Document& document = next.document(); document.script().saved) {
+        next.jobs().Append([&document] { return document.ReplaySlice(); });
+        next.jobs().AppendAction([&document] { document.RestoreSavedPosition(); });
     }
     Follow(next, link);
-    next.work_.shown.what = _("Following the link");
+    next.jobs().SetStatus({.what = _("Following the link")});
     next.RunInitialSlices();
-    if (next.work_.lost) {
-        const Error lost{*next.work_.lost};
-        self.work_.next.reset();
-        return lost;
+    if (const auto failure = next.jobs().failure()) {
+        self.next_.reset();
+        return Error{*failure};
     }
     // Scripts opened later are narrated as usual.
-    self.host_.narrates = true;
-    if (!next.has_pending_work()) self.AdoptLoadedSession();
+    self.lesson().SetNarrates(true);
+    if (next.jobs().done()) self.AdoptLoadedSession();
     return Done{};
 }
 
 void LinkNavigator::Follow(Session& self, const Link& link) {
     // Give up on links that would take unreasonably long.
     constexpr raft::sim::EventId kEventsMax = 10'000'000;
-    self.work_.events_max = kEventsMax;
-    const auto then = [&self](Session::Job job) { self.work_.jobs.push_back(std::move(job)); };
-    const auto then_at_once = [&](auto deed) {
-        then([deed](Session& session) {
-            deed(session);
-            return true;
-        });
-    };
-    const bool moment = link.NamesMoment();
-    if (link.page > 0 || !moment) {
+    JobQueue& jobs = self.jobs();
+    jobs.LimitEvents(kEventsMax);
+    if (link.page > 0 || !link.NamesMoment()) {
         self.Narrate();
-        const std::size_t page = std::max<std::size_t>(link.page, 1);
-        then([page](Session& session) { return session.ReadOn(page); });
+        jobs.SeekPage(std::max<std::size_t>(link.page, 1));
     }
     if (link.in_sandbox) {
-        then_at_once([](Session& session) {
-            session.Follow(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
-        });
+        jobs.AppendAction(
+            [&self] { self.lesson().Follow({render::NarratorRequest::Wish::kFreely}); });
     }
     if (link.after && link.page == 0)
-        then([](Session& session) { return session.FinishScriptSlice(); });
+        jobs.Append([&self] { return self.document().FinishScriptSlice(); });
     if (link.after) {
-        then_at_once([after = *link.after](Session& session) { SeekAfterAction(session, after); });
+        jobs.AppendAction([&self, after = *link.after] { SeekAfterAction(self, after); });
     } else if (link.at) {
         // Unless the link stops at a page, the script keeps running meanwhile.
-        then([at = *link.at, with_script = link.page == 0](Session& session) {
-            if (at < session.history_.now()) {
-                session.history_.GoUntil(at);
+        jobs.Append([&self, &jobs, at = *link.at, with_script = link.page == 0] {
+            if (at < self.history().now()) {
+                self.history().GoUntil(at);
                 return true;
             }
-            if (with_script) return session.SkipSlice(at);
-            session.PassTime(
-                at, [](Session& s, const raft::LocalizedText& why) { s.work_.lost = why; });
+            if (with_script) return jobs.SkipSlice(at);
+            jobs.PassTime(at, [&jobs](const raft::LocalizedText& why) { jobs.Fail(why); });
             return true;
         });
     }
     const auto lines =
-        std::make_shared<const std::vector<raft::sim::Script::Line>>(self.script_.script.lines);
+        std::make_shared<const std::vector<raft::sim::Script::Line>>(self.script().script.lines);
     for (const std::string& act : link.actions) {
-        then_at_once([act, lines](Session& session) { ReplayLinkAction(session, act, *lines); });
+        jobs.AppendAction([&self, act, lines] { ReplayLinkAction(self, act, *lines); });
     }
-    then_at_once(
-        [behind = link.after.has_value()](Session& session) { PauseAtTarget(session, behind); });
+    jobs.AppendAction([&self, behind = link.after.has_value()] { PauseAtTarget(self, behind); });
 }
 
 void LinkNavigator::SeekAfterAction(Session& self, std::size_t count) {
-    const auto actions = ActionsTo(self.history_, self.history_.cursor());
+    const auto actions = ActionsTo(self.history(), self.history().cursor());
     if (count > actions.size()) {
-        self.work_.lost =
+        return self.jobs().Fail(
             raft::FormatText(_("the link begins behind command {n} of its scenario, which has only "
                                "{all}"),
-                             {{"n", count}, {"all", actions.size()}});
-        return;
+                             {{"n", count}, {"all", actions.size()}}));
     }
     const Position position = count == 0 ? Position{} : actions[count - 1]->after;
-    self.history_.Go({self.history_.branch(), position});
+    self.history().Go({self.history().branch(), position});
     // Branch, so that the scenario's later actions are not replayed.
-    if (!self.history_.at_end()) self.history_.Do(raft::sim::MakeBranch{"link"});
+    if (!self.history().at_end()) self.history().Do(raft::sim::MakeBranch{"link"});
 }
 
 void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
                                      const std::vector<raft::sim::Script::Line>& lines) {
-    const Session::Refused fail = [act](Session& session, const raft::LocalizedText& why) {
-        session.work_.lost =
-            raft::FormatText(_("the link says \"{act}\", which cannot be done: {why}"),
-                             {{"act", act}, {"why", why}});
+    JobQueue& jobs = self.jobs();
+    const JobQueue::OnError fail = [&jobs, act](const raft::LocalizedText& why) {
+        jobs.Fail(raft::FormatText(_("the link says \"{act}\", which cannot be done: {why}"),
+                                   {{"act", act}, {"why", why}}));
     };
     if (const auto length = ParseDuration(act))
-        return self.PassTime(self.history_.now() + *length, fail);
+        return jobs.PassTime(self.history().now() + *length, fail);
     std::vector<raft::sim::Command> commands;
     const std::size_t dash = std::min(act.find('-'), act.size());
     const auto first = CountIn(std::string_view(act).substr(0, dash));
@@ -448,37 +431,35 @@ void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
             const auto number = static_cast<std::size_t>(line.line);
             if (number >= *first && number <= *last) commands.push_back(line.command);
         }
-        if (commands.empty()) return fail(self, _("the scenario has no such line"));
+        if (commands.empty()) return fail(_("the scenario has no such line"));
     } else {
         const raft::sim::ParseContext names{
             static_cast<std::uint32_t>(self.cluster().servers().size())};
         auto parsed = raft::sim::ParseLine(act, names);
         if (!parsed) return;
         const auto* const wrong = std::get_if<raft::sim::SyntaxError>(&*parsed);
-        if (wrong != nullptr) return fail(self, wrong->error);
+        if (wrong != nullptr) return fail(wrong->error);
         commands.push_back(std::get<raft::sim::Command>(std::move(*parsed)));
     }
     for (auto command = commands.rbegin(); command != commands.rend(); ++command) {
         // History commands may fail: the scenario may already have set the same bookmark.
         const bool may_fail = KindOf(*command) == raft::sim::CommandKind::kHistory;
-        self.work_.jobs.push_front(
-            [command = *command, refused = may_fail ? Session::Refused() : fail](Session& s) {
-                s.DoIncrementally(command, refused);
-                return true;
-            });
+        jobs.PrependAction([&jobs, command = *command, on_error = may_fail ? nullptr : fail] {
+            jobs.Do(command, on_error);
+        });
     }
 }
 
 void LinkNavigator::PauseAtTarget(Session& self, bool behind_acts) {
-    if (behind_acts && self.narrator_.on()) {
-        self.narrator_.AnchorToCurrentState(self.run());
+    if (behind_acts && self.lesson().narrator().on()) {
+        self.lesson().narrator().AnchorToCurrentState(self.lesson().run());
     } else if (behind_acts) {
-        self.runner_.Abandon(self.history_.branch());
+        self.document().runner().Abandon(self.history().branch());
     }
-    self.narrator_.SetRunning(false);
-    self.playback_.Pause();
-    self.undo_stack_.Clear();
-    self.Sync();
+    self.lesson().narrator().SetRunning(false);
+    self.document().Pause();
+    self.document().undo_stack().Clear();
+    self.document().Sync();
 }
 
 // ---- Building a link ----
@@ -521,8 +502,7 @@ std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
 Result<Link> LinkNavigator::LinkToCurrentState(Session& self) {
     using State = render::Narration::State;
     // Between two pages, link to the next one.
-    if (self.narrator_.Present().state == State::kMoves)
-        self.WithNarrator([&] { self.narrator_.GoOn(self.run()); });
+    if (self.lesson().narrator().Present().state == State::kMoves) self.lesson().NextPage();
     // Each candidate link is verified by replaying it, which costs as much as the run so far.
     constexpr raft::sim::EventId kEventsMax = 300'000;
     const raft::MsgId too_much =
@@ -530,7 +510,7 @@ Result<Link> LinkNavigator::LinkToCurrentState(Session& self) {
     if (self.cluster().last_event() > kEventsMax) return Error{too_much};
     Link link;
     const std::string& source =
-        self.script_.saved ? self.script_.saved->scenario : self.script_.source;
+        self.script().saved ? self.script().saved->scenario : self.script().source;
     LoadedScript script = FreePlay();
     if (auto shipped = LoadBuiltin(source); shipped.ok()) {
         link.scenario = source;
@@ -539,12 +519,12 @@ Result<Link> LinkNavigator::LinkToCurrentState(Session& self) {
                source.starts_with("#story=") && carried.ok()) {
         link.story = carried.value().story;
         if (auto told = ScriptOf(link); told.ok()) script = std::move(told.value());
-    } else if (!self.script_.saved && IsAddress(source)) {
+    } else if (!self.script().saved && IsAddress(source)) {
         link.src = source;
-        script = self.script_;
+        script = self.script();
     }
     if (const auto found = LinkFrom(self, std::move(link), script)) return *found;
-    link = {.actions = ActsFrom(ScriptTo(self.history_, self.history_.cursor()), {})};
+    link = {.actions = ActsFrom(ScriptTo(self.history(), self.history().cursor()), {})};
     if (ReachesSameState(self, At(link, FreePlay()))) return link;
     return Error{too_much};
 }
@@ -554,11 +534,12 @@ bool LinkNavigator::ReachesSameState(const Session& self, const Result<Session>&
 }
 
 std::size_t LinkNavigator::PageIn(const Session& self, const LoadedScript& script) {
-    const render::Narration told = self.narrator_.Present();
+    const render::Narration told = self.lesson().narrator().Present();
     if (told.state == render::Narration::State::kEnds) return kLinkLastPage;
     const auto waits_at = [&](std::size_t page) {
         const auto there = At({.page = page, .in_sandbox = told.in_sandbox}, script);
-        return there.ok() && there.value().narrator_.line() == self.narrator_.line();
+        return there.ok() &&
+               there.value().lesson().narrator().line() == self.lesson().narrator().line();
     };
     if (told.page == 0 || waits_at(told.page)) return told.page;
     // A user who went back and acted differently may have seen a page twice or skipped one.
@@ -569,34 +550,34 @@ std::size_t LinkNavigator::PageIn(const Session& self, const LoadedScript& scrip
 
 std::optional<Link> LinkNavigator::LinkFrom(const Session& self, Link link,
                                             const LoadedScript& script) {
-    const render::Narration told = self.narrator_.Present();
+    const render::Narration told = self.lesson().narrator().Present();
     link.page = PageIn(self, script);
     link.in_sandbox = link.page > 0 && told.in_sandbox;
     if (link.page > 0 && ReachesSameState(self, At(link, script))) return link;
     Link at = link;
-    at.at = self.history_.now();
+    at.at = self.history().now();
     if (ReachesSameState(self, At(at, script))) return at;
     if (script.script.lines.empty()) return std::nullopt;
     // Find the common prefix of the scenario's own actions and the user's.
     Session own(script);
     if (link.page > 0) own.GoToPage(link.page);
-    if (link.page == 0) own.FinishScript();
-    const auto theirs = ActionsTo(own.history_, own.history_.cursor());
-    const auto mine = ActionsTo(self.history_, self.history_.cursor());
+    if (link.page == 0) own.document().FinishScript();
+    const auto theirs = ActionsTo(own.history(), own.history().cursor());
+    const auto mine = ActionsTo(self.history(), self.history().cursor());
     std::size_t same = 0;
     while (same < std::min(theirs.size(), mine.size()) &&
            theirs[same]->position == mine[same]->position &&
            theirs[same]->command == mine[same]->command) {
         same += 1;
     }
-    const Position next = same < mine.size() ? mine[same]->position : self.history_.position();
-    Position from = own.history_.position();
+    const Position next = same < mine.size() ? mine[same]->position : self.history().position();
+    Position from = own.history().position();
     if (link.page == 0 || same < theirs.size() || next < from) {
         link.after = same;
         from = same == 0 ? Position{} : mine[same - 1]->after;
     }
     link.actions =
-        ActsFrom(ScriptTo(self.history_, self.history_.cursor(), {}, from), script.script);
+        ActsFrom(ScriptTo(self.history(), self.history().cursor(), {}, from), script.script);
     if (ReachesSameState(self, At(link, script))) return link;
     return std::nullopt;
 }
@@ -622,8 +603,8 @@ void CopyLink(Session& session, render::UiState& ui) {
     }
     const bool command = link.base.empty();
     if (command) text = "raftarium '" + text + "'";
-    const std::string result =
-        render::ResultOf(session.game(), raft::sim::Translator(ui.language, ui.class_names));
+    const std::string result = render::ResultOf(session.lesson().referee().told(),
+                                                raft::sim::Translator(ui.language, ui.class_names));
     if (!result.empty()) text = result + " " + text;
     ImGui::SetClipboardText(text.c_str());
     if (ui.experiment_open) return tell(_("copied: it opens this experiment"));

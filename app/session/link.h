@@ -83,7 +83,7 @@ class LinkNavigator {
     static Result<Link> LinkToCurrentState(Session& self);
 
   private:
-    // Queues the jobs that carry out the link.
+    // Queues the tasks that carry out the link. REQUIRES: `self` is not moved until they are done.
     static void Follow(Session& self, const Link& link);
     static void SeekAfterAction(Session& self, std::size_t count);
     static void ReplayLinkAction(Session& self, const std::string& act,

@@ -9,6 +9,11 @@
 #include <cstring>
 #include <ctime>
 #include <filesystem>
+#include <memory>
+
+#ifndef __EMSCRIPTEN__
+#include <zlib.h>
+#endif
 
 #include "app/os/files.h"
 #include "raft/base/text.h"
@@ -17,6 +22,24 @@
 namespace app {
 
 constexpr std::size_t kLogFilesMax = 1000;
+
+// Takes ownership of the descriptor `file`.
+static ReadBytes MakeByteReader(int file) {
+#ifdef __EMSCRIPTEN__
+    // The browser has already decompressed gzipped files.
+    return [open = std::make_shared<UniqueFd>(file)](std::span<char> buffer) {
+        return static_cast<int>(read(open->number(), buffer.data(), buffer.size()));
+    };
+#else
+    const std::shared_ptr<gzFile_s> open(gzdopen(file, "rb"), gzclose);
+    return [open](std::span<char> buffer) {
+        const int size = gzread(open.get(), buffer.data(), static_cast<unsigned>(buffer.size()));
+        int problem = Z_OK;
+        gzerror(open.get(), &problem);
+        return size == 0 && problem != Z_OK ? -1 : size;
+    };
+#endif
+}
 
 LogFiles::LogFiles(const std::vector<std::string>& paths)
     : reader_(raft::Micros{std::time(nullptr)} * raft::kSecond), buffer_(std::size_t{1} << 17U) {
@@ -76,29 +99,28 @@ void LogFiles::OpenNext() {
     reader_.BeginFile(name);
 }
 
-bool LogFiles::ReadOn() {
+void LogFiles::RunSlice(std::int64_t /*events*/) {
     constexpr std::uint64_t kForeignMax = std::uint64_t{1} << 30U;
-    if (error_.empty() && !read_ && next_ < paths_.size()) OpenNext();
-    if (!read_) return false;
+    if (!read_) OpenNext();
+    if (!read_) return;
     const int size = read_(buffer_);
     const std::string_view bytes(buffer_.data(), static_cast<std::size_t>(std::max(size, 0)));
     bytes_ += bytes.size();
     const bool foreign = may_be_endless_ && bytes_ > kForeignMax && !reader_.file_is_known();
-    if (size > 0 && !foreign && reader_.Feed(bytes)) return true;
+    if (size > 0 && !foreign && reader_.Feed(bytes)) return;
     read_ = nullptr;
-    if (size == 0) return true;
+    if (size == 0) return;
     caveats_.push_back(raft::FormatText(
         _("{file}: only its first {n} bytes were read; there it is damaged, or no log"),
         {{"file", paths_[next_ - 1]}, {"n", bytes_}}));
-    return true;
 }
 
-raft::LocalizedText LogFiles::Progress() const {
+raft::LocalizedText LogFiles::ProgressText() const {
     return raft::FormatText(_("Reading file {i} of {n}: {size} MB. Nothing leaves this machine."),
                             {{"i", next_}, {"n", paths_.size()}, {"size", bytes_ / 1'000'000}});
 }
 
-Result<raft::logs::LogImport> LogFiles::Finish() {
+Result<raft::logs::LogImport> LogFiles::TakeResult() {
     if (!error_.empty()) return Error{error_};
     raft::logs::LogImport reading = reader_.Finish();
     reading.caveats.insert(reading.caveats.begin(), caveats_.begin(), caveats_.end());

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/os/result.h"
+#include "raft/base/job.h"
 #include "raft/logs/log_reader.h"
 
 namespace app {
@@ -16,25 +17,24 @@ namespace app {
 // Reads the next bytes of a file into `buffer`. Returns their number, 0 at the end, or a negative
 // value on a read error or corrupt data.
 using ReadBytes = std::function<int(std::span<char> buffer)>;
-// Takes ownership of the descriptor `file`. The desktop build decompresses gzip here; in the web
-// build the browser has already done so.
-[[nodiscard]] ReadBytes MakeByteReader(int file);
 
-// Feeds a set of log files to the log parser, one chunk per call.
-class LogFiles {
+// Feeds a set of log files to the log parser, one chunk per slice. It stops at the first error.
+class LogFiles : public raft::Job {
   public:
     // `paths` holds files, directories (searched recursively) or "-" for standard input.
     explicit LogFiles(const std::vector<std::string>& paths);
 
-    // Reads and parses one chunk. Returns false when nothing is left, or after an error.
-    bool ReadOn();
     // Returns a progress message with the number of the current file and the megabytes read.
-    [[nodiscard]] raft::LocalizedText Progress() const;
+    [[nodiscard]] raft::LocalizedText ProgressText() const;
     // Returns the traces parsed so far. Returns an error if a file could not be opened or the logs
     // contain no Raft events. Call it at most once.
-    [[nodiscard]] Result<raft::logs::LogImport> Finish();
+    [[nodiscard]] Result<raft::logs::LogImport> TakeResult();
 
   private:
+    [[nodiscard]] bool has_work() const override {
+        return error_.empty() && (read_ || next_ < paths_.size());
+    }
+    void RunSlice(std::int64_t events) override;
     void AddFolder(const std::string& folder);
     void OpenNext();
 

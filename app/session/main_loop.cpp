@@ -122,13 +122,14 @@ Micros Stopwatch::SinceLap() const {
 }
 
 MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui,
-                   SessionFile& file, SettingsFile& settings)
+                   SessionFile& file, SettingsFile& settings, Platform platform)
     : begin_frame_(std::move(begin_frame)),
       gui_(gui),
       session_(session),
       ui_(ui),
       file_(file),
       settings_(settings),
+      platform_(std::move(platform)),
       order_([this](float seconds) { Frame(0, seconds); }),
       settling_(kSettleFrames) {}
 
@@ -159,7 +160,7 @@ std::optional<double> MainLoop::pause() const {
     if (file_.has_unsaved_changes(session_) || settings_.has_unsaved_changes(ui_)) {
         return session_.unsaved().empty() ? kSave : kTryAgain;
     }
-    if (session_.recorder().writes()) return kBlink;
+    if (writes_video_) return kBlink;
     if (ui_.tooltip_seconds_left > 0) return static_cast<double>(ui_.tooltip_seconds_left);
     return std::nullopt;
 }
@@ -206,7 +207,8 @@ void MainLoop::Frame(Micros real, float seconds) {
     }
     gui_.NewFrame();
     ui_.today = Today();
-    RunFrame(session_, ui_, gui_.fonts(), real);
+    if (platform_.poll_recording) writes_video_ = platform_.poll_recording(session_);
+    RunFrame(session_, ui_, gui_.fonts(), platform_, real);
     ImGui::Render();
 }
 

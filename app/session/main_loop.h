@@ -105,7 +105,7 @@ class MainLoop {
     using BeginFrame = std::function<Surface()>;
     // REQUIRES: all references outlive this object.
     MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui,
-             SessionFile& file, SettingsFile& settings);
+             SessionFile& file, SettingsFile& settings, Platform platform);
 
     // Whether something is animating, so that the next frame is due at the next screen refresh.
     [[nodiscard]] bool moves() const;
@@ -137,6 +137,8 @@ class MainLoop {
     render::UiState& ui_;
     SessionFile& file_;
     SettingsFile& settings_;
+    Platform platform_;
+    bool writes_video_ = false;
     Stopwatch stopwatch_{};
     Stopwatch unsaved_{};
     InputSequencer order_;

@@ -1,244 +1,173 @@
-// Playback, intents and commands of a `Session`. Opening and saving are in
-// app/session/session_file.cpp.
+// Dispatches intents, steps the jobs between frames, and opens scripts.
 
 #include "app/session/session.h"
 
 #include <algorithm>
-#include <utility>
+#include <chrono>
+#include <filesystem>
 #include <variant>
 
+#include "app/session/analyses.h"
+#include "app/session/log_files.h"
+#include "app/session/session_file.h"
 #include "raft/base/check.h"
-#include "raft/sim/history/history_queries.h"
+#include "raft/logs/trace_scripts.h"
 #include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/profiles.h"
-#include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
 namespace app {
 
 using raft::sim::Command;
-using raft::sim::Event;
-using raft::sim::EventId;
 using raft::sim::GoTo;
 using raft::sim::Micros;
-using raft::sim::StepUnit;
 
-// ---- The session and its clock ----
-
-namespace {
-
-// The message for when stepping finds no further event of this kind.
-raft::MsgId NoFurther(StepUnit unit) {
-    switch (unit) {
-        case StepUnit::kMessage:
-            return _("no further message that arrives came");
-        case StepUnit::kRole:
-            return _("no further change of role came");
-        case StepUnit::kCommit:
-            return _("no further commit came");
-        case StepUnit::kTerm:
-            return _("no further new term came");
-        case StepUnit::kViolation:
-            return _("no further violation came");
-        case StepUnit::kBookmark:
-            return _("no further bookmark came");
-        case StepUnit::kEvent:
-        case StepUnit::kStage:
-            break;  // `StepToNext` never uses these.
-    }
-    return {};
+// Yields once the time that background work may use per frame has passed.
+static raft::ShouldYield FrameDeadline() {
+    using Clock = std::chrono::steady_clock;
+    return [end = Clock::now() + std::chrono::milliseconds(12)] { return Clock::now() >= end; };
 }
 
-}  // namespace
+Session::Session(raft::sim::HistoryLimits limits, std::shared_ptr<const raft::sim::Cluster> from)
+    : document_(std::make_unique<Document>(std::move(limits), std::move(from))),
+      lesson_(std::make_unique<LessonPlayer>(*document_)),
+      jobs_(std::make_unique<JobQueue>(*document_, *lesson_)),
+      analyses_(std::make_unique<Analyses>()) {}
 
 Session::Session(LoadedScript script, raft::sim::HistoryLimits limits)
-    : limits_(std::move(limits)) {
+    : Session(std::move(limits), nullptr) {
     Begin(std::move(script));
-    if (!script_.saved) return;
-    while (!ReplaySlice()) continue;
-    RestoreSavedPosition();
+    if (!document_->script().saved) return;
+    while (!document_->ReplaySlice()) continue;
+    document_->RestoreSavedPosition();
 }
 
-// ---- The clock ----
+// Defined here so that they are compiled only once.
+Session::Session(Session&& other) noexcept = default;
+Session& Session::operator=(Session&& other) noexcept = default;
+Session::~Session() = default;
+
+void Session::Begin(LoadedScript script, bool same_id) {
+    Save();
+    document_->Reset(std::move(script), same_id);
+    lesson_->Reset();
+    jobs_->Clear();
+    fuzz_job_.reset();
+    deferred_.clear();
+    next_.reset();
+    files_ = {};
+    if (document_->script().saved) return;
+    if (!lesson_->narrator().on()) return document_->RunDueLines();
+    document_->Pause();
+    lesson_->NextPage();
+    if (!lesson_->is_scene()) jobs_->ResumeLesson();
+}
+
+void Session::Save() const {
+    if (save_) save_(*this);
+}
+
+// ---- Time ----
 
 void Session::Advance(Micros real) {
-    // The time per frame that background work may use.
-    constexpr std::chrono::milliseconds kBeside{12};
-    host_.recorder.Follow(*this);
-    if (scene_) return scene_->Advance(real);
-    if (at_work() != nullptr) {
-        return WorkUntil(TimeSlice(kBeside));
-    }
-    if (check_ && !check_->runs().over()) check_->GoOn(TimeSlice(kBeside));
-    game_.Follow(history_, TimeSlice(kBeside));
-    if (narrator_.on()) {
-        WithNarrator([&] { narrator_.Advance(run(), real); });
-        return;
-    }
-    if (pauses_) SetSpeed(speed());
-    const Micros length = playback_.Take(real);
-    if (length > 0) PlayForFrame(length);
-}
-
-void Session::PlayForFrame(Micros length) {
-    // Limit the events per frame; a busy cluster then plays more slowly.
-    constexpr EventId kEventsMax = 10'000;
-    // Video frames are not drawn in real time, so they need no limit.
-    if (!pauses_) {
-        GoOn(length);
-        return FinishWork();
-    }
-    const EventId last = cluster().last_event() + kEventsMax;
-    while (length > 0 && playback_.playing() && cluster().last_event() < last &&
-           !has_pending_work()) {
-        const Micros piece = std::min(length, raft::sim::kMillisecond);
-        GoOn(piece);
-        length -= piece;
-    }
+    if (Session* const scene = lesson_->scene()) return scene->Advance(real);
+    if (at_work() != nullptr) return StepJobs(FrameDeadline());
+    if (fuzz_job_) fuzz_job_->Step({.should_yield = FrameDeadline()});
+    lesson_->referee().Follow(history(), FrameDeadline());
+    if (lesson_->narrator().on()) return lesson_->Advance(real);
+    document_->Advance(real);
+    if (document_->plays_through()) FinishWork();
 }
 
 bool Session::playing() const {
-    return narrator_.on() ? narrator_.playing() : playback_.playing();
-}
-
-// The default playback speed. Real systems take seconds for what the paper does in milliseconds.
-static raft::sim::Speed NaturalSpeedOf(const raft::sim::Cluster& cluster) {
-    if (cluster.recorded() && !cluster.recorded()->logs) return raft::sim::SpeedFrom(2);
-    return raft::sim::Profiles()[cluster.options().like].speed;
+    return lesson_->narrator().on() ? lesson_->narrator().playing()
+                                    : document_->playback().playing();
 }
 
 raft::sim::Speed Session::speed() const {
-    const raft::sim::Speed own = NaturalSpeedOf(cluster());
-    if (narrator_.on()) return own == raft::sim::kSpeedDefault ? raft::sim::Narrator::kSpeed : own;
-    return own == speed_of_ || !pauses_ ? playback_.speed() : own;
+    if (!lesson_->narrator().on()) return document_->speed();
+    const raft::sim::Speed own = document_->default_speed();
+    return own == raft::sim::kSpeedDefault ? raft::sim::Narrator::kSpeed : own;
 }
 
-void Session::SetSpeed(raft::sim::Speed speed) {
-    speed_of_ = NaturalSpeedOf(cluster());
-    playback_.SetSpeed(speed);
+void Session::SkipToIncrementally(Micros at) {
+    if (at <= history().now() || next_) return;
+    jobs_->SkipTo(at);
+    RunInitialSlices();
 }
 
-void Session::GoOn(Micros length) {
-    using Stop = raft::sim::ScriptRunner::Stop;
-    // Without pauses, the runner also stops after each text; only then can the script go on to a
-    // new cluster unattended.
-    const auto goes_on = [&](Stop stop) {
-        return stop == Stop::kAboutToJump || stop == Stop::kArrives ||
-               (!pauses_ && (stop == Stop::kPauseHere || stop == Stop::kNarrated));
-    };
-    auto stop = Stop::kAboutToJump;
-    while (goes_on(stop)) {
-        const Micros before = history_.now();
-        stop = runner_.GoOn(history_, before + length, !pauses_);
-        if (stop == Stop::kFinished) history_.RunUntil(before + length);
-        if (const auto status = history_.TakeFailure(); !status.ok()) {
-            playback_.Pause();
-            ReportError(status.error());
-        }
-        // After the script seeks, the remaining time passes at the new position.
-        if (stop != Stop::kArrives) length -= history_.now() - before;
-        OnStop(stop);
-        Sync();
+void Session::Narrate() {
+    lesson_->SetNarrates(true);
+    // Do not restart while a saved session, a pending load or a damaged file is involved.
+    if (!script().saved && !next_ && !files_.damaged) {
+        Begin(script(), true);
+        RunInitialSlices();
     }
+    if (lesson_->narrator().on()) document_->Pause();
 }
 
-void Session::PlayThrough() {
-    pauses_ = false;
-    playback_.Play();
-}
-
-void Session::SkipTo(Micros at) {
-    // One second at a time, to bound the number of buffered events.
-    while (history_.now() < at && !history_.full())
-        GoOn(std::min(at - history_.now(), raft::sim::kSecond));
-}
-
-void Session::OnStop(raft::sim::ScriptRunner::Stop stop) {
-    if (stop == raft::sim::ScriptRunner::Stop::kPauseHere && pauses_) playback_.Pause();
-    if (stop != raft::sim::ScriptRunner::Stop::kProblem || !runner_.problem()) return;
-    // After a failure, the rest of the script is dropped and the user takes over.
-    playback_.Pause();
-    problem_ = runner_.TakeProblem();
-    ReportError(problem_->sentence);
-}
-
-bool Session::at_end() const {
-    return runner_.finished(history_) && !history_.NextDue().has_value();
-}
-
-bool Session::worth_saving() const {
-    return modified_ || history_.branches().size() > 1 || history_.branches().front().end.at > 0;
-}
-
-void Session::ReportError(raft::LocalizedText sentence) {
-    notice_ = {std::move(sentence), raft::sim::Tone::kBad, true};
+std::size_t Session::GoToPage(std::size_t page) {
+    Narrate();
+    std::size_t texts = 0;  // A scenario forgets its page count when it ends.
+    jobs_->Append([&] {
+        texts = std::max(texts, narration().pages);
+        return jobs_->SeekPageSlice(page);
+    });
+    FinishWork();
+    return std::max(texts, narration().pages);
 }
 
 // ---- Intents ----
 
 void Session::Apply(const render::Intent& intent) {
-    if (const auto* tell = std::get_if<render::NarratorRequest>(&intent)) return Follow(*tell);
-    const bool elsewhere = std::holds_alternative<render::OpenScenario>(intent) ||
-                           std::holds_alternative<render::Restart>(intent) ||
-                           std::holds_alternative<render::Quit>(intent);
-    // The recording of a lesson continues across its scenes.
-    const bool toggles_recording =
-        std::holds_alternative<render::ToggleVideoRecording>(intent) && InLesson();
-    if (scene_ && !elsewhere && !toggles_recording) return scene_->Apply(intent);
-    if (ApplyBackgroundIntent(intent)) return;
-    if (elsewhere || !has_pending_work()) return ApplyNow(intent);
-    // Earlier work finishes first.
-    work_.wanted.push_back(intent);
+    if (const auto* request = std::get_if<render::NarratorRequest>(&intent)) {
+        return lesson_->Follow(*request);
+    }
+    const bool ends_session = std::holds_alternative<render::OpenScenario>(intent) ||
+                              std::holds_alternative<render::Restart>(intent) ||
+                              std::holds_alternative<render::Quit>(intent);
+    if (ends_session) return ApplyNow(intent);
+    if (Session* const scene = lesson_->scene()) return scene->Apply(intent);
+    if (lesson_->ApplyToGame(intent) || ApplyToJobs(intent)) return;
+    if (jobs_->done()) return ApplyNow(intent);
+    deferred_.push_back(intent);
 }
 
 void Session::ApplyNow(const render::Intent& intent) {
-    if (const auto* answer = std::get_if<render::GiveAnswer>(&intent)) {
-        return WithNarrator([&] { narrator_.Answer(run(), answer->choice); });
-    }
-    if (narrator_.on() && std::holds_alternative<render::StepEvents>(intent)) {
-        // Step without running script lines, which belong to the transition to the next page.
-        return WithNarrator([&] { narrator_.Step(run()); });
-    }
-    const auto* const next = std::get_if<render::StepToNext>(&intent);
-    if (next != nullptr && InLesson()) return Act(raft::sim::StepOnce{next->unit, 1});
-    if (narrator_.on() && (std::holds_alternative<render::Play>(intent) ||
-                           std::holds_alternative<render::Pause>(intent))) {
-        return narrator_.SetRunning(std::holds_alternative<render::Play>(intent));
-    }
+    if (lesson_->ApplyToPage(intent)) return;
     if (const auto* command = std::get_if<raft::sim::Command>(&intent)) {
         Act(*command);
     } else if (const auto* run = std::get_if<render::RunCommandText>(&intent)) {
-        if (const auto typed = ParseTypedLine(run->text)) Act(*typed);
+        if (const auto typed = jobs_->Parse(run->text)) Act(*typed);
     } else if (std::holds_alternative<render::Play>(intent)) {
-        playback_.Play();
+        document_->Play();
     } else if (std::holds_alternative<render::Pause>(intent)) {
-        playback_.Pause();
+        document_->Pause();
     } else if (const auto* steps = std::get_if<render::StepEvents>(&intent)) {
-        playback_.Pause();
+        document_->Pause();
         int done = 0;
-        while (done < steps->count && StepOne()) done += 1;
-        if (done > 0) last_command_ = done == 1 ? "step" : "step " + std::to_string(done);
+        while (done < steps->count && document_->StepOne()) done += 1;
+        if (done > 0)
+            document_->SetLastCommand(done == 1 ? "step" : "step " + std::to_string(done));
     } else if (const auto* step = std::get_if<render::StepToNext>(&intent)) {
-        playback_.Pause();
-        StepTo(step->unit);
+        if (lesson_->InLesson()) return Act(raft::sim::StepOnce{step->unit, 1});
+        document_->Pause();
+        jobs_->StepTo(step->unit);
         RunInitialSlices();
     } else if (const auto* moment = std::get_if<render::GoToTime>(&intent)) {
-        if (InLesson()) return Act(GoTo{.at = std::max<Micros>(moment->at_us, 0)});
-        Scrub(moment->at_us);
+        if (lesson_->InLesson()) return Act(GoTo{.at = std::max<Micros>(moment->at_us, 0)});
+        document_->Scrub(moment->at_us);
     } else if (const auto* event = std::get_if<render::GoToEvent>(&intent)) {
         Act(GoTo{.kind = GoTo::Kind::kEvent, .event = event->event_id});
     } else if (const auto* speed = std::get_if<render::SetSpeed>(&intent)) {
-        SetSpeed(raft::sim::SpeedFrom(speed->speed));
+        document_->SetSpeed(raft::sim::SpeedFrom(speed->speed));
     } else if (const auto* open = std::get_if<render::OpenScenario>(&intent)) {
         if (!open->text.empty()) return Open(OpenScriptText(open->path, open->text));
         OpenChosen(open->path, open->page);
     } else if (std::holds_alternative<render::Restart>(intent)) {
         Restart();
-    } else if (const auto* toggle = std::get_if<render::ToggleVideoRecording>(&intent)) {
-        host_.recorder.Press(*this, *toggle);
     } else if (const auto* save = std::get_if<render::SaveScript>(&intent)) {
-        SaveAs(save->path);
+        document_->SaveAs(save->path);
     } else if (const auto* answer = std::get_if<render::ResolveDamagedFile>(&intent)) {
         files_.damaged.reset();
         auto good = std::exchange(files_.good_part, std::nullopt);
@@ -253,193 +182,233 @@ void Session::ApplyNow(const render::Intent& intent) {
     }
 }
 
-bool Session::StepOne() {
-    const bool stepped = runner_.StepOne(history_);
-    if (runner_.problem()) OnStop(raft::sim::ScriptRunner::Stop::kProblem);
-    Sync();
-    return stepped;
-}
-
-bool Session::Passed(EventId before, StepUnit unit) const {
-    // The events just simulated are the last ones in the event list.
-    for (EventId id = before + 1; id <= cluster().last_event(); ++id) {
-        const Event* event = story().Find(id);
-        if (event != nullptr && raft::sim::IsStep(*event, unit)) return true;
+bool Session::ApplyToJobs(const render::Intent& intent) {
+    if (std::holds_alternative<render::CancelJob>(intent)) {
+        CancelJob();
+        return true;
     }
-    return false;
-}
-
-bool Session::PreparesBookmark() const {
-    const std::vector<std::string> rest = runner_.RemainingLines(history_, history_.branch());
-    return std::any_of(rest.begin(), rest.end(),
-                       [](const std::string& line) { return line.starts_with("bookmark"); });
-}
-
-void Session::StepTo(StepUnit unit) {
-    const raft::sim::StepOnce command{unit, 1};
-    // Remaining script lines are executed at their proper times.
-    if (unit == StepUnit::kBookmark) {
-        const raft::sim::Position before = history_.position();
-        Do(command);
-        if (history_.position() != before || !PreparesBookmark()) return;
-        // The script sets another bookmark in time that has not been simulated yet.
-        notice_ = {};
-        if (!history_.at_end()) Do(GoTo{.kind = GoTo::Kind::kEnd});
-    } else if (runner_.finished(history_)) {
-        if (at_end()) return ReportError(NoFurther(unit));
-        return DoIncrementally(command);
+    if (std::holds_alternative<render::ChangeAnswer>(intent) && fuzz_job_) {
+        const auto blamed = fuzz_job_->runs().blamed;
+        fuzz_job_.reset();
+        if (!blamed.empty()) lesson_->narrator().AskAgain(lesson_->run(), blamed.front());
+        return true;
     }
-    // Far more than any election takes.
-    constexpr int kStepsMax = 100'000;
-    constexpr Micros kLengthMax = 60 * raft::sim::kSecond;
-    work_.jobs.push_front([command, unit, marked = BookmarkCount(),
-                           end = history_.now() + kLengthMax,
-                           left = kStepsMax](Session& session) mutable {
-        constexpr int kEachTime = 200;
-        for (int i = 0; i < kEachTime; ++i, --left) {
-            const EventId before = session.cluster().last_event();
-            if (left == 0 || session.history_.now() >= end || !session.StepOne()) {
-                session.notice_ = {NoFurther(unit), raft::sim::Tone::kNotable};
-                return true;
-            }
-            const bool there = unit == StepUnit::kBookmark ? session.BookmarkCount() > marked
-                                                           : session.Passed(before, unit);
-            if (!there) continue;
-            session.last_command_ = raft::sim::Print(command);
-            return true;
-        }
-        return false;
-    });
-}
-
-std::size_t Session::BookmarkCount() const {
-    return history_.branches()[history_.branch()].bookmarks.size();
-}
-
-// ---- Helpers for commands ----
-
-namespace {
-
-bool IsJump(const Command& command) {
-    return command
-        .Is<raft::sim::GoBack, GoTo, raft::sim::SwitchBranch, raft::sim::Undo, raft::sim::Redo>();
-}
-
-// The script that a restart uses for a cluster created by a command.
-LoadedScript FreePlay(std::uint64_t seed, const Command& cluster) {
-    LoadedScript script;
-    script.title = _("Free play");
-    script.view = "logs";
-    for (const Command& command : {Command{raft::sim::SetSeed{seed}}, cluster}) {
-        script.script.lines.push_back({0, raft::sim::Print(command), command});
+    if (std::holds_alternative<render::OpenFailingRun>(intent) && fuzz_job_) {
+        OpenFailingRun();
+        return true;
     }
-    return script;
-}
-
-}  // namespace
-
-// ---- Commands ----
-
-std::optional<Command> Session::ParseTypedLine(const std::string& text) {
-    const raft::sim::ParseContext names{static_cast<std::uint32_t>(cluster().servers().size())};
-    auto parsed = raft::sim::ParseLine(text, names);
-    if (!parsed) return std::nullopt;
-    if (const auto* error = std::get_if<raft::sim::SyntaxError>(&*parsed)) {
-        ReportError(error->error);
-        return std::nullopt;
+    const auto* const request = std::get_if<render::StartFuzzing>(&intent);
+    if (request == nullptr) return false;
+    document_->Pause();
+    if (cluster().options().hidden_bug != 0) {
+        document_->ReportError(_("random runs would give away which rule is missing"));
+        return true;
     }
-    return std::get<Command>(std::move(*parsed));
-}
-
-void Session::RunText(const std::string& text) {
-    if (const auto command = ParseTypedLine(text)) DoIncrementally(*command);
+    // With three servers, a wrong rule causes a violation soonest and the run is easy to follow.
+    const auto servers = static_cast<std::uint32_t>(cluster().servers().size());
+    fuzz_job_.emplace(request->yours ? 3 : servers,
+                      request->yours.value_or(cluster().options().node.bugs), request->runs,
+                      request->yours.has_value(), cluster().options().like);
+    return true;
 }
 
 void Session::Act(const Command& command) {
-    if (InLesson() && KindOf(command) != raft::sim::CommandKind::kQuestion) {
-        if (!narrator_.waits_for_act()) {
-            return ReportError(
-                _("The lesson holds the cluster until it gives you something to do."));
-        }
-        const bool of_task = KindOf(command) != raft::sim::CommandKind::kHistory || IsJump(command);
-        const bool elsewhere = command.Is<raft::sim::MakeCluster, raft::sim::SwitchBranch>();
-        if (!of_task || elsewhere) {
-            return ReportError(
-                _("a task has one cluster and one future; \"try it yourself\" has more"));
-        }
-    }
-    DoIncrementally(command);
+    if (auto why_not = lesson_->WhyNot(command); !why_not.empty())
+        return document_->ReportError(std::move(why_not));
+    if (command.Is<raft::sim::MakeCluster>()) Save();
+    jobs_->Do(command);
     RunInitialSlices();
 }
 
 raft::sim::Status Session::Do(const Command& command) {
-    if (command.Is<raft::sim::MakeCluster>()) return StartNewCluster(command);
-    if (raft::LocalizedText why_not = game_.WhyNot(command); !why_not.empty()) {
-        ReportError(why_not);
-        return raft::sim::Refused(std::move(why_not));
-    }
-    const bool asks = KindOf(command) == raft::sim::CommandKind::kQuestion;
-    if (!asks) narrator_.BeforeAct(run());
-    const auto stood = runner_.BranchAtScript(history_);
-    return AfterCommand(command, stood, undo_stack_.Do(history_, command));
+    if (command.Is<raft::sim::MakeCluster>()) Save();
+    return lesson_->Do(command);
 }
 
-raft::sim::Status Session::AfterCommand(const Command& command,
-                                        std::optional<raft::sim::BranchId> stood,
-                                        raft::sim::Status status) {
-    const bool asks = KindOf(command) == raft::sim::CommandKind::kQuestion;
-    runner_.Follow(history_, stood);
-    if (status.ok() && !asks) narrator_.AfterAct(run());
-    if (!status.ok()) {
-        Sync();
-        ReportError(status.error());
-        return status;
+void Session::OpenFailingRun() {
+    if (!fuzz_job_->runs().yours) {
+        const std::string text = fuzz_job_->script();
+        fuzz_job_.reset();
+        return Open(OpenScriptText("found.raft", text));
     }
-    last_command_ = raft::sim::Print(command);
-    notice_ = {};
-    if (IsJump(command)) playback_.Pause();
-    const bool passes = KindOf(command) == raft::sim::CommandKind::kTime;
-    if (IsAction(command) || (passes && history_.at_end())) {
-        modified_ = true;
-        runner_.IgnoreFailures(history_.branch());
-    }
-    Sync();
-    return Status::Ok();
+    auto found = LoadScriptText("found.raft", fuzz_job_->script());
+    RAFT_CHECK(found.ok());
+    lesson_->BeginScene(std::move(found.value()), nullptr);
+    // Show the failure; the user can rewind from there.
+    lesson_->scene()->document().FinishScript();
 }
 
-raft::sim::Status Session::StartNewCluster(const Command& command) {
-    Leave();
-    if (auto status = history_.Do(command); !status.ok()) {
-        ReportError(status.error());
-        return status;
+// ---- Jobs ----
+
+const Session* Session::at_work() const {
+    if (next_) return next_.get();
+    return jobs_->done() ? nullptr : this;
+}
+
+void Session::StepJobs(const raft::ShouldYield& should_yield) {
+    (next_ ? next_->jobs_ : jobs_)->Step({.should_yield = should_yield});
+    while (!deferred_.empty() && at_work() == nullptr) {
+        const render::Intent intent = std::move(deferred_.front());
+        deferred_.pop_front();
+        ApplyNow(intent);
     }
-    id_ = NextId();
-    script_ = FreePlay(cluster().seed(), command);
-    narrator_ = raft::sim::Narrator();
-    game_ = raft::sim::Referee();
-    continued_ = false;
-    undo_stack_.Clear();
-    runner_ = raft::sim::ScriptRunner();
-    feed_.Clear();
-    feed_.IgnoreJumps(history_);
-    last_command_ = raft::sim::Print(command);
-    notice_ = {};
-    modified_ = true;
-    Sync();
-    return Status::Ok();
+    if (next_ && next_->jobs_->done()) AdoptLoadedSession();
 }
 
-void Session::Scrub(Micros at) {
-    playback_.Pause();
-    history_.GoUntil(std::max<Micros>(at, 0));
-    last_command_ = raft::sim::Print(raft::sim::GoTo{.at = history_.now()});
-    Sync();
+void Session::RunInitialSlices() {
+    // The narrator has already used its own budget.
+    if ((next_ ? next_->lesson_ : lesson_)->narrator().runs_ahead()) return;
+    // A count rather than a time, to be deterministic.
+    constexpr int kPiecesAtOnce = 25;
+    StepJobs([pieces = 0]() mutable { return ++pieces == kPiecesAtOnce; });
 }
 
-// Defined here so that they are compiled only once.
-Session::Session() = default;
-Session::Session(Session&& other) noexcept = default;
-Session& Session::operator=(Session&& other) noexcept = default;
-Session::~Session() = default;
+void Session::FinishWork() {
+    while (at_work() != nullptr) StepJobs([] { return false; });
+}
+
+void Session::CancelJob() {
+    if (next_) {
+        next_.reset();
+        document_->SetNotice({_("Cancelled. All is as it was."), raft::sim::Tone::kPlain});
+    } else if (!jobs_->done()) {
+        deferred_.clear();
+        jobs_->Cancel();
+    } else if (fuzz_job_ && !fuzz_job_->done()) {
+        fuzz_job_->Cancel();
+    } else {
+        fuzz_job_.reset();
+    }
+}
+
+// ---- Opening ----
+
+void Session::ReplaceWith(Session other) {
+    Save();
+    other.save_ = std::move(save_);
+    other.analyses_ = std::move(analyses_);
+    other.lesson_->SetNarrates(lesson_->narrates());
+    other.document_->CopySpeedFrom(*document_);
+    *this = std::move(other);
+}
+
+void Session::Open(OpenedScript opened, std::size_t page) {
+    if (const auto* error = std::get_if<Error>(&opened))
+        return document_->ReportError(error->sentence);
+    if (auto* damaged = std::get_if<DamagedScript>(&opened))
+        return OfferValidPrefix(std::move(*damaged));
+    auto& script = std::get<LoadedScript>(opened);
+    RestoreProgress(script);
+    // A line may still fail when it is executed.
+    LoadInBackground(std::move(script), page);
+}
+
+void Session::OpenChosen(const std::string& chosen, std::size_t page) {
+    const std::string source = ResolveGameId(chosen);
+    const auto lesson = FindScenario(source);
+    OpenedScript opened = lesson ? OpenScriptText(source, *lesson) : OpenScript(source);
+    auto* const script = std::get_if<LoadedScript>(&opened);
+    if (page > 1 && script != nullptr) RememberHomework(*script);
+    Open(std::move(opened), page);
+}
+
+bool Session::ReloadScript(LoadedScript script) {
+    const auto& known = lesson_->narrator().answered();
+    const bool worked =
+        document_->modified() || std::any_of(known.begin(), known.end(), [](const auto& one) {
+            return one.right || one.choice.has_value();
+        });
+    if (worked) {
+        files_.renewed = std::move(script);
+        return false;
+    }
+    LoadInBackground(std::move(script), lesson_->narrator().Present().page);
+    return true;
+}
+
+void Session::Restart() {
+    if (files_.renewed) {
+        return LoadInBackground(LoadedScript(*files_.renewed), lesson_->narrator().Present().page);
+    }
+    if (!script().saved) {
+        LoadedScript again = script();
+        again.homework.number = 0;
+        return LoadInBackground(std::move(again));
+    }
+    // Reopen the original scenario if it is known; otherwise rewind.
+    if (!script().saved->scenario.empty()) return OpenChosen(script().saved->scenario);
+    if (const auto rewind = jobs_->Parse("goto start")) jobs_->Do(*rewind);
+}
+
+void Session::OfferValidPrefix(DamagedScript damaged) {
+    document_->Pause();
+    files_.damaged = {.sentence = damaged.sentence, .good = damaged.how_much};
+    files_.good_part = std::move(damaged.good);
+}
+
+void Session::AppendToError(const raft::LocalizedText& more) {
+    raft::sim::Notice notice = document_->notice();
+    raft::LocalizedText& sentence = files_.damaged ? files_.damaged->sentence : notice.text;
+    sentence = raft::FormatText(_("{sentence}{more}"), {{"sentence", sentence}, {"more", more}});
+    document_->SetNotice(std::move(notice));
+}
+
+Session& Session::CreateNext() {
+    next_.reset(new Session(raft::sim::HistoryLimits(), nullptr));
+    return *next_;
+}
+
+void Session::LoadInBackground(LoadedScript script, std::size_t page) {
+    Session& next = CreateNext();
+    Document& document = next.document();
+    next.lesson_->SetNarrates(lesson_->narrates());
+    if (!script.saved) document.Play();  // The script may pause playback again.
+    next.Begin(std::move(script));
+    if (document.script().saved) next.jobs_->Append([&document] { return document.ReplaySlice(); });
+    if (page > 1) next.jobs_->SeekPage(page);
+    RunInitialSlices();
+}
+
+static Result<LoadedScript> RecordingIn(LogFiles& files) {
+    const auto reading = files.TakeResult();
+    if (!reading.ok()) return Error{reading.error()};
+    const raft::logs::ClusterTrace& trace = reading.value().traces[0];
+    return LoadScriptText(
+        "recording.raft",
+        ReplayScript(trace, AnalyzeTrace(trace), raft::kDistantPast, trace.log_events.back().at));
+}
+
+void Session::OpenDropped(const std::vector<std::string>& paths) {
+    std::error_code problem;
+    if (!std::filesystem::is_directory(paths[0], problem) &&
+        std::ranges::none_of(paths, LooksLikeLog)) {
+        return Apply(render::OpenScenario{paths[0]});
+    }
+    Session& next = CreateNext();
+    next.jobs_->Append([&next, files = std::make_shared<LogFiles>(paths)] {
+        next.jobs_->SetStatus({.what = _("Reading logs"), .detail = files->ProgressText()});
+        if (!files->Step()) return false;
+        auto script = RecordingIn(*files);
+        if (!script.ok()) next.jobs_->Fail(script.error());
+        if (script.ok()) next.files_.imported = std::move(script.value());
+        return true;
+    });
+    RunInitialSlices();
+}
+
+void Session::AdoptLoadedSession() {
+    const std::unique_ptr<Session> loaded = std::move(next_);
+    Document& document = loaded->document();
+    if (const auto& failure = loaded->jobs_->failure()) return document_->ReportError(*failure);
+    if (auto& imported = loaded->files_.imported) return LoadInBackground(std::move(*imported));
+    const bool replayed = document.script().saved && !document.continued();
+    if (!replayed || document.RestoreSavedPosition()) return ReplaceWith(std::move(*loaded));
+    const raft::sim::ScriptProblem& problem = *document.problem();
+    const raft::LocalizedText sentence =
+        raft::FormatText(_("{source}: {sentence}"),
+                         {{"source", document.script().source}, {"sentence", problem.sentence}});
+    OfferValidPrefix(TruncateBeforeLine(document.script(), problem.line, sentence));
+    files_.damaged->session_id = document.id();
+}
 
 }  // namespace app

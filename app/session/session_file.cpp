@@ -1,4 +1,4 @@
-// Autosave and rotation of session files, and the parts of `Session` that open, save and export.
+// Autosave and rotation of session files, export paths, and the initial session.
 
 #include "app/session/session_file.h"
 
@@ -15,7 +15,6 @@
 #include "app/os/files.h"
 #include "app/session/session.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -105,13 +104,13 @@ SessionFile::SessionFile(std::string path) : path_(std::move(path)) {}
 
 SessionFile::State SessionFile::StateOf(const Session& session) {
     const raft::sim::History& history = session.history();
-    return {.session_id = session.id(),
+    return {.session_id = session.document().id(),
             .branch = history.branch(),
             .position = history.position(),
             .end = history.branches()[history.branch()].end,
             .changes = history.changes(),
             .text = session.narration().page,
-            .answered = session.answered().size()};
+            .answered = session.lesson().narrator().answered().size()};
 }
 
 bool SessionFile::Holds(std::size_t session_id) {
@@ -121,7 +120,7 @@ bool SessionFile::Holds(std::size_t session_id) {
 
 bool SessionFile::has_unsaved_changes(const Session& session) const {
     if (path_.empty()) return false;
-    return !saving_.done() || (session.worth_saving() && StateOf(session) != saved_);
+    return !saving_.done() || (session.document().worth_saving() && StateOf(session) != saved_);
 }
 
 void SessionFile::Follow(const Session& session, raft::sim::Micros real) {
@@ -136,7 +135,7 @@ void SessionFile::Save(const Session& session) {
 void SessionFile::Flush(const Session& session) {
     Save(session);
     // The first call may only have retried the previous session's save.
-    if (saved_.session_id != session.id()) Save(session);
+    if (saved_.session_id != session.document().id()) Save(session);
     saving_.Finish();
 }
 
@@ -147,9 +146,9 @@ raft::LocalizedText SessionFile::why_not() const {
 
 void SessionFile::Begin(const Session& session) {
     // First retry the failed save of the previous session.
-    if (!saving_.done() && saved_.session_id != session.id()) return saving_.Repeat();
+    if (!saving_.done() && saved_.session_id != session.document().id()) return saving_.Repeat();
     saved_ = StateOf(session);
-    saving_.Begin([this, session_id = session.id(), text = SessionText(session)] {
+    saving_.Begin([this, session_id = session.document().id(), text = SessionText(session)] {
         return Write(session_id, text);
     });
 }
@@ -196,10 +195,6 @@ void ForgetForeignPath(LoadedScript& script) {
     if (!FindScenario(scenario) && !IsAutosaveFile(script.source)) scenario.clear();
 }
 
-}  // namespace
-
-namespace {
-
 // Turns a saved session of a lesson back into that lesson, with the student's progress. If the
 // student had switched to the sandbox, leaves it as it is.
 void LeadBackToLesson(LoadedScript& script) {
@@ -221,7 +216,8 @@ void LeadBackToLesson(LoadedScript& script) {
     script = std::move(lesson.value());
 }
 
-// Restores the newest autosaved progress in this lesson, if there is any.
+}  // namespace
+
 void RememberHomework(LoadedScript& script) {
     if (script.homework.lesson.empty() || script.homework.number != 0) return;
     constexpr std::uintmax_t kBytesMax = std::uintmax_t{4} << 20U;  // Larger files are not lessons.
@@ -238,178 +234,13 @@ void RememberHomework(LoadedScript& script) {
     }
 }
 
-}  // namespace
-
-void Session::ReplaceWith(Session other) {
-    Leave();
-    other.host_ = std::move(host_);
-    other.playback_.SetSpeed(playback_.speed());
-    other.speed_of_ = speed_of_;
-    *this = std::move(other);
-}
-
-void Session::Leave() {
-    if (host_.save) host_.save(*this);
-}
-
-std::size_t Session::NextId() {
-    static std::size_t last = 0;
-    return ++last;
-}
-
-void Session::Begin(LoadedScript script) {
-    Leave();
-    id_ = NextId();
-    script_ = std::move(script);
-    history_ = raft::sim::History(from_ ? *from_ : raft::sim::Cluster(), limits_);
-    runner_ = raft::sim::ScriptRunner(script_.script);
-    narrator_ = host_.narrates && !script_.saved
-                    ? raft::sim::Narrator(script_.script, script_.homework.answered)
-                    : raft::sim::Narrator();
-    scene_.reset();
-    undo_stack_.Clear();
-    feed_.Clear();
-    feed_.IgnoreJumps(history_);
-    modified_ = continued_ = false;
-    notice_ = {};
-    problem_.reset();
-    last_command_.clear();
-    files_ = {};
-    work_.jobs.clear();
-    work_.wanted.clear();
-    work_.passage = {};
-    check_.reset();
-    game_ = is_scene_
-                ? raft::sim::Referee()
-                : raft::sim::Referee(script_.saved ? script_.saved->scenario : script_.source);
-    work_.next.reset();
-    if (script_.saved) return;
-    if (narrator_.on()) {
-        playback_.Pause();
-        WithNarrator([&] { narrator_.GoOn(run()); });
-        if (!is_scene_) ResumeLesson();
-        return;
-    }
-    OnStop(runner_.GoOn(history_, history_.now()));
-    Sync();
-}
-
-void Session::BeginPlaying(LoadedScript script) {
-    // The script may pause playback again.
-    playback_.Play();
-    Begin(std::move(script));
-}
-
-bool Session::RestoreSavedPosition() {
-    continued_ = true;
-    modified_ = script_.saved->acted;
-    playback_.Pause();
-    const bool whole = !problem_.has_value();
-    runner_ = raft::sim::ScriptRunner();
-    for (const PendingScript& rest : script_.saved->rests) {
-        const auto branch = history_.Find(rest.branch);
-        if (branch && whole) runner_.Resume(history_, *branch, rest.script, modified_);
-    }
-    feed_.Clear();
-    feed_.IgnoreJumps(history_);
-    feed_.Rebuild(history_, notice_);
-    if (whole) {
-        notice_ = {raft::FormatText(_("continued at {time}"),
-                                    {{"time", raft::sim::TimeText(history_.now())}}),
-                   raft::sim::Tone::kPlain};
-    }
-    return whole;
-}
-
-void Session::Open(OpenedScript opened, std::size_t page) {
-    if (const auto* error = std::get_if<Error>(&opened)) return ReportError(error->sentence);
-    if (auto* damaged = std::get_if<DamagedScript>(&opened))
-        return OfferValidPrefix(std::move(*damaged));
-    auto& script = std::get<LoadedScript>(opened);
+void RestoreProgress(LoadedScript& script) {
     if (script.saved) {
         LeadBackToLesson(script);
         if (script.saved) ForgetForeignPath(script);
     } else if (!FindScenario(script.source) && !script.source.starts_with(kPracticePrefix)) {
         RememberHomework(script);  // Reopening a teacher's lesson resumes it.
     }
-    // A line may still fail when it is executed.
-    LoadInBackground(std::move(script), page);
-}
-
-void Session::OpenChosen(const std::string& chosen, std::size_t page) {
-    const std::string source = ResolveGameId(chosen);
-    const auto lesson = FindScenario(source);
-    OpenedScript opened = lesson ? OpenScriptText(source, *lesson) : OpenScript(source);
-    auto* const script = std::get_if<LoadedScript>(&opened);
-    if (page > 1 && script != nullptr) RememberHomework(*script);
-    Open(std::move(opened), page);
-}
-
-void Session::OfferValidPrefix(DamagedScript damaged) {
-    playback_.Pause();
-    files_.damaged = {.sentence = damaged.sentence, .good = damaged.how_much};
-    files_.good_part = std::move(damaged.good);
-}
-
-void Session::AppendToError(const raft::LocalizedText& more) {
-    raft::LocalizedText& sentence = files_.damaged ? files_.damaged->sentence : notice_.text;
-    sentence = raft::FormatText(_("{sentence}{more}"), {{"sentence", sentence}, {"more", more}});
-}
-
-void Session::Restart() {
-    if (files_.renewed) {
-        return LoadInBackground(LoadedScript(*files_.renewed), narrator_.Present().page);
-    }
-    if (!script_.saved) {
-        LoadedScript again = script_;
-        again.homework.number = 0;
-        return LoadInBackground(std::move(again));
-    }
-    // Reopen the original scenario if it is known; otherwise rewind.
-    if (!script_.saved->scenario.empty()) return OpenChosen(script_.saved->scenario);
-    RunText("goto start");
-}
-
-std::string Session::SuggestedPath(const std::string& ending) const {
-    const bool known = ending == ".raft" && !files_.saved_as.empty();
-    return known ? files_.saved_as : UnusedPath(script_.title.english(), ExportFolder(), ending);
-}
-
-bool Session::MayWrite(const std::string& path) {
-    std::error_code problem;
-    const std::string example = "new" + files::path(path).extension().string();
-    if (const auto stays = CheckSafeToOverwrite(path, {}, example, ""); !stays.ok()) {
-        ReportError(stays.error());
-        return false;
-    }
-    if (std::exchange(files_.may_replace, path) == path || !files::exists(path, problem))
-        return true;
-    ReportError(
-        raft::FormatText(_("{path} is there already; save under this name once more to replace it"),
-                         {{"path", raft::LocalizedText(path)}}));
-    return false;
-}
-
-void Session::SaveAs(const std::string& typed) {
-    // A scene's script would lack the history before the scene.
-    if (from_)
-        return ReportError(_("a scene begins in the middle of a run; go back, and save that"));
-    const std::string path = FullPath(typed, ".raft");
-    if (!MayWrite(path)) return;
-    std::string text =
-        ReplayScriptText(history_, history_.cursor(), script_.title.english(), runner_);
-    // Append the rest of the script, unless the user has changed the run.
-    if (!modified_ && script_.lesson.empty() && runner_.BranchAtScript(history_)) {
-        for (const std::string& line : runner_.RemainingLines(history_, history_.branch())) {
-            text += line + "\n";
-        }
-    }
-    const auto written = WriteFileAtomically(path, text);
-    if (!written.ok()) return ReportError(written.error());
-    files_.saved_as = path;
-    notice_ = {raft::FormatText(_("saved as {path}; anyone can play it: raftarium run {path}"),
-                                {{"path", raft::LocalizedText(path)}}),
-               raft::sim::Tone::kGood};
 }
 
 // ---- Exporting ----
@@ -453,17 +284,17 @@ std::string FileNameOf(const std::string& title) {
 std::string SessionText(const Session& session, const std::string& name,
                         const std::string& handed_in) {
     const raft::sim::History& history = session.history();
-    Homework work = session.homework();
+    Homework work = session.lesson().homework();
     work.name = name;
     work.handed_in = handed_in;
     std::vector<PendingLines> rests;
     for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
         const auto& branch = history.branches()[id];
         if (!branch.pruned)
-            rests.push_back({branch.name, session.runner().RemainingLines(history, id)});
+            rests.push_back({branch.name, session.document().runner().RemainingLines(history, id)});
     }
-    return WriteSession(session.script(), session.modified(), raft::sim::ScriptForTree(history),
-                        rests, work);
+    return WriteSession(session.script(), session.document().modified(),
+                        raft::sim::ScriptForTree(history), rests, work);
 }
 
 namespace {
@@ -538,7 +369,7 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
 }
 
 Result<std::string> HandIn(const Session& session, const std::string& name) {
-    const std::uint64_t number = session.homework().number;
+    const std::uint64_t number = session.lesson().homework().number;
     if (number == 0) return Error{_("only a lesson can be handed in")};
     const std::string stem = NameOfLesson(session.script()) + "-" + AllowedInFileName(name);
     std::string path = FullPath(stem, ".raft");
@@ -627,11 +458,11 @@ void ResumeLastSession(Session& session, SessionFile& file) {
     std::error_code problem;
     const std::string& path = file.path();
     if (path.empty() || !std::filesystem::exists(path, problem)) return;
-    const std::size_t before = session.id();
+    const std::size_t before = session.document().id();
     session.Open(OpenScript(path));
-    if (session.id() != before) return file.Continue(session.id());
+    if (session.document().id() != before) return file.Continue(session.document().id());
     // A long session is still being replayed and will replace this one later.
-    if (session.at_work() != nullptr) return file.Continue(session.at_work()->id());
+    if (session.at_work() != nullptr) return file.Continue(session.at_work()->document().id());
     SetAside(session, file);
 }
 
@@ -657,12 +488,12 @@ Result<Session> StartSession(const StartOptions& options, SessionFile& file) {
     if (goes_on) ResumeLastSession(begun, file);
     // A long script may still be loading.
     const Session& next = begun.at_work() != nullptr ? *begun.at_work() : begun;
-    if (named && HoldsHomework(file.path(), next.homework().number)) {
-        file.Continue(next.id());
+    if (named && HoldsHomework(file.path(), next.lesson().homework().number)) {
+        file.Continue(next.document().id());
     }
-    if (options.speed) begun.SetSpeed(raft::sim::SpeedFrom(*options.speed));
+    if (options.speed) begun.document().SetSpeed(raft::sim::SpeedFrom(*options.speed));
     begun.SkipToIncrementally(options.at);
-    if (!options.link && !begun.script().saved && !begun.damaged()) begun.Play();
+    if (!options.link && !begun.script().saved && !begun.damaged()) begun.document().Play();
     return session;
 }
 

@@ -85,6 +85,14 @@ class SessionFile {
     BackgroundSave saving_{};
 };
 
+// ---- Opening ----
+
+// Restores the newest autosaved progress in the lesson `script`, if there is any.
+void RememberHomework(LoadedScript& script);
+// Prepares a script that the user opens. A saved session of a lesson becomes that lesson with the
+// student's progress, and a teacher's lesson resumes where it was left.
+void RestoreProgress(LoadedScript& script);
+
 // ---- Export: as a saved session, or as a plain script ----
 
 // Serializes all branches, the unexecuted script lines of each, and the progress in a lesson. For a

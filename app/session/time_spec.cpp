@@ -128,8 +128,8 @@ Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
                 _("this script has several clusters, each with its own elections, terms and "
                   "crashes; name the moment by a bookmark")};
         }
-        if (!session.script().saved) session.FinishScript();
-        if (session.problem()) return Error{session.problem()->sentence};
+        if (!session.script().saved) session.document().FinishScript();
+        if (session.document().problem()) return Error{session.document().problem()->sentence};
         GoTo go{.kind = GoTo::Kind::kBookmark, .bookmark = moment.name};
         if (moment.kind != TimeSpec::Kind::kBookmark) {
             const auto event = EventOf(session.history(), moment, edge);
@@ -140,7 +140,7 @@ Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
         at += session.history().now();
     }
     if (at < session.history().now()) session.Apply(render::GoToTime{at});
-    session.SkipTo(at);
+    session.document().SkipTo(at);
     return Done{};
 }
 

@@ -4,11 +4,9 @@
 # declare, and functions that only JavaScript calls.
 add_library(app_web OBJECT
     browser_glyphs.cpp
-    byte_reader.cpp
-    canvas_recorder.cpp
     console.cpp
-    figure_download.cpp
-    screen_reader.cpp)
+    screen_reader.cpp
+    web_platform.cpp)
 target_link_libraries(app_web PUBLIC app_export glad imgui_backends)
 target_compile_options(app_web PRIVATE -fno-exceptions)
 if(RAFTARIUM_FONTS MATCHES "Inter-Regular")

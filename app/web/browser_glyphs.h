@@ -4,8 +4,7 @@
 
 namespace app {
 
-// Merges the browser's glyphs into the most recently added ImGui font. `share` is the em size
-// divided by that font's line height; `strong` selects bold.
+// A `MergeGlyphs` function (app/session/frame.h) that supplies the browser's glyphs.
 void MergeBrowserGlyphs(float share, bool strong);
 
 }  // namespace app

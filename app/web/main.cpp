@@ -15,7 +15,9 @@
 #include "app/session/drive.h"
 #include "app/session/link.h"
 #include "app/session/main_loop.h"
+#include "app/web/browser_glyphs.h"
 #include "app/web/screen_reader.h"
+#include "app/web/web_platform.h"
 #include "imgui.h"
 #include "imgui_internal.h"
 #include "raft/base/embedded_catalogs.h"
@@ -175,7 +177,6 @@ ImGuiKeyChord ModifiersOf(int held) {
 // ---- Calls into JavaScript ----
 
 EM_JS(void, TellCursor, (const char* name), { Module.page.cursor(UTF8ToString(name)); });
-EM_JS(void, AskForFile, (), { Module.page.chooseFile(); });
 EM_JS(void, FillScreen, (int wished), { Module.page.fillScreen(wished); });
 EM_JS(void, TellEnd, (), { Module.page.end(); });
 EM_JS(void, TellCopied, (const char* text), { Module.page.copied(UTF8ToString(text)); });
@@ -212,10 +213,11 @@ render::UiState WebApp::Remembered(const std::string& looks) {
 }
 
 void WebApp::Begin() {
+    app::SetFallbackGlyphs(app::MergeBrowserGlyphs);
     gui = std::make_unique<app::Gui>(1.0F);
     UseBrowsersClipboard();
-    session.SetFileChooser(AskForFile);
-    loop = std::make_unique<app::MainLoop>(BeginFrame, *gui, session, ui, file, settings);
+    loop = std::make_unique<app::MainLoop>(BeginFrame, *gui, session, ui, file, settings,
+                                           app::WebPlatform());
 }
 
 // Uses the WebGL 2 context that app/web/load.js has already requested.
@@ -399,7 +401,7 @@ EMSCRIPTEN_KEEPALIVE const char* take_announcements() {
 
 // Returns the last command, such as "crash S3". Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* last_command() {
-    page->answer = page->session.front().last_command();
+    page->answer = page->session.front().document().last_command();
     return page->answer.c_str();
 }
 

@@ -59,11 +59,12 @@ std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::
     const render::Narration narration = session.narration();
     // While a page is shown, the notice would repeat its text.
     if (narration.state == render::Narration::State::kNothing) {
-        add(notice_, translator.Say(session.notice().text));
+        add(notice_, translator.Say(session.document().notice().text));
     }
     // Announce events only up to the current time, and not again after a seek.
-    raft::sim::Story& story = session.story();
-    const bool on = session.id() == session_id_ && story.last() > told_ && !ui.start_open;
+    raft::sim::Story& story = session.document().story();
+    const bool on =
+        session.document().id() == session_id_ && story.last() > told_ && !ui.start_open;
     // In a lesson, announce events only while the student controls the cluster.
     const bool actions = narration.state == render::Narration::State::kTask || narration.in_sandbox;
     const std::string text = TextOf(narration, translator);
@@ -75,7 +76,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::
                 news += line.sentence + "\n";
         }
     }
-    session_id_ = session.id();
+    session_id_ = session.document().id();
     told_ = story.last();
     if (ui.review_open) {
         std::string rules = translator.Say(render::KnowledgeSummary(ui));

@@ -107,7 +107,7 @@ bool WhatIf::Knows(Bug bug) const {
                        [&](const Found& found) { return found.bug == bug; });
 }
 
-bool WhatIf::GoOn(History& history, const ShouldYield& enough) {
+bool WhatIf::CatchUp(History& history, const ShouldYield& enough) {
     // After a branch switch or an edit of the history, replay at most this many recent actions.
     constexpr std::size_t kActsAgain = 60;
     if (Violated(history.cluster())) return false;
@@ -333,7 +333,7 @@ void Referee::Follow(History& history, const ShouldYield& enough) {
         told_.faults = FaultsIn(history) + told_.kept.size();
     }
     if (told_.kind != Game::Kind::kChallenge) return;
-    told_.checking = what_if_.GoOn(history, enough);
+    told_.checking = what_if_.CatchUp(history, enough);
     for (std::size_t i = told_.stopped.size(); i < what_if_.found().size(); ++i) {
         const WhatIf::Found& found = what_if_.found()[i];
         told_.stopped.push_back({found.bug, found.violation.detail});

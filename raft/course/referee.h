@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/base/job.h"
 #include "raft/course/narration.h"
 #include "raft/protocol/bugs.h"
 #include "raft/protocol/safety.h"
@@ -19,9 +20,6 @@
 #include "raft/verify/fuzz/fuzzer.h"
 
 namespace raft::sim {
-
-// Polled during incremental work. Returns true when the work should yield to its caller.
-using ShouldYield = std::function<bool()>;
 
 // Returns the setup script for "dare", "missing:2026-12-23" or "missing:7"; otherwise nullopt.
 [[nodiscard]] std::optional<std::string> GameScript(std::string_view id);
@@ -50,7 +48,7 @@ class WhatIf {
     [[nodiscard]] static bool Matters(Bug bug);
 
     // Catches up with the history's current position. Returns true if it yielded with work left.
-    bool GoOn(History& history, const ShouldYield& enough);
+    bool CatchUp(History& history, const ShouldYield& enough);
     [[nodiscard]] const std::vector<Found>& found() const { return found_; }
 
   private:

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -16,6 +17,12 @@
 #include "raft/sim/history/playback.h"
 #include "render/views/intent.h"
 #include "render/widgets/display_list.h"
+
+namespace raft::sim {
+class FixSearch;
+class ModelCheckJob;
+class RiskAnalysis;
+}  // namespace raft::sim
 
 namespace render {
 
@@ -63,10 +70,16 @@ struct FuzzProgress {
 // Describes a job that the user waits for. An empty `what` means replaying a saved session.
 struct JobStatus {
     raft::LocalizedText what{};
-    // The virtual time range to simulate; both are 0 if unknown.
-    raft::sim::Micros from = 0;
-    raft::sim::Micros until = 0;
+    raft::sim::Micros until = 0;   // The virtual time to simulate up to; 0 if unknown.
     raft::LocalizedText detail{};  // Progress text for a job that does not simulate a cluster.
+};
+
+// The jobs whose results views display. Each is null until the frame after a view requests it.
+struct AnalysisJobs {
+    const raft::sim::ModelCheckJob* model_check = nullptr;
+    const raft::sim::FixSearch* fix_search = nullptr;
+    const raft::sim::RiskAnalysis* risk = nullptr;
+    std::shared_ptr<const raft::sim::ExperimentRunner> experiment{};  // Of `UiState::experiment`.
 };
 
 // A rendered figure, or null and the reason why it cannot be rendered.
@@ -126,6 +139,8 @@ struct AppState {
     const raft::sim::Cluster* at_work = nullptr;
     JobStatus work{};
     const FuzzProgress* fuzz_progress = nullptr;
+    std::optional<float> job_progress{};  // `Job::progress` of that job or of fuzzing.
+    AnalysisJobs analyses{};
     Game game{};
     // All scenarios by name, and their topics in teaching order.
     std::span<const Scenario> scenarios{};

@@ -13,11 +13,14 @@
 #include "raft/course/narration.h"
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/goal.h"
 #include "render/widgets/theme.h"
 
 namespace raft::sim {
 class ExperimentRunner;
-}
+struct ModelCheckQuery;
+enum class FailureKind : std::uint8_t;
+}  // namespace raft::sim
 
 namespace render {
 
@@ -212,6 +215,36 @@ struct OpenModelChecker {
     bool operator==(const OpenModelChecker&) const = default;
 };
 
+// Starts `AnalysisJobs::model_check`, which runs until the model checker dialog is closed.
+struct StartModelCheck {
+    std::shared_ptr<const raft::sim::ModelCheckQuery> query{};  // Not null.
+
+    bool operator==(const StartModelCheck&) const = default;
+};
+struct CancelModelCheck {};
+
+// Starts `AnalysisJobs::fix_search` from the current state of the cluster.
+struct SearchForFixes {
+    raft::sim::Goal goal{};
+
+    bool operator==(const SearchForFixes&) const = default;
+};
+
+// Continues `AnalysisJobs::risk` for one frame, on this time range of the current branch.
+struct EstimateRisk {
+    raft::sim::FailureKind failure_kind{};
+    raft::sim::Range range{};
+
+    bool operator==(const EstimateRisk&) const = default;
+};
+
+// Searches for the event that changes the risk between two samples. Nullopt discards the result.
+struct FindTurningPoint {
+    std::optional<raft::sim::Range> between{};
+
+    bool operator==(const FindTurningPoint&) const = default;
+};
+
 // In the missing-rule game, guesses that `bug` is the hidden one.
 struct GuessMissingRule {
     raft::Bug bug{};
@@ -279,7 +312,8 @@ using AnyIntent =
                  GoToTime, GoToEvent, SaveScript, HandIn, SaveFigure, ShowFigureFolder,
                  ToggleVideoRecording, CopyLink, ResolveDamagedFile, OpenScenario, Restart,
                  CancelJob, StartFuzzing, OpenFailingRun, ChangeAnswer, NarratorRequest, GiveAnswer,
-                 ReplayWithoutRule, WatchRun, OpenModelChecker, GuessMissingRule, Quit, Select,
+                 ReplayWithoutRule, WatchRun, OpenModelChecker, StartModelCheck, CancelModelCheck,
+                 SearchForFixes, EstimateRisk, FindTurningPoint, GuessMissingRule, Quit, Select,
                  AskWhy, ShowBranches, CompareBranches, Explain, EditDisk, ToggleTheme,
                  ShowExperiment>;
 

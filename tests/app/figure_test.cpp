@@ -26,7 +26,7 @@ using render::ViewKind;
 std::string TriedAs(const std::string& script, const FigureOptions& options,
                     raft::Language language = raft::Language::kEnglish) {
     Session session(ScriptOf(script));
-    session.FinishScript();
+    session.document().FinishScript();
     render::UiState ui;
     ui.language = language;
     ui.selected = {render::TargetKind::kServer, 0, 0};

@@ -7,7 +7,6 @@
 
 #include <doctest/doctest.h>
 
-#include <chrono>
 #include <regex>
 #include <set>
 #include <string>
@@ -32,8 +31,6 @@ using raft::Bug;
 using raft::sim::Command;
 using raft::sim::History;
 using raft::sim::SetBug;
-
-constexpr std::chrono::milliseconds kLong{60'000};
 
 // A rule, and the scenario that shows the violation caused by its absence.
 struct Demonstration {
@@ -61,7 +58,7 @@ Session Opened(const std::string& id) {
 void Think(Session& session) {
     do {
         session.Advance(0);
-    } while (session.game().checking);
+    } while (session.lesson().referee().told().checking);
 }
 
 void Type(Session& session, const std::string& commands) {
@@ -88,7 +85,7 @@ TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that
         const std::string name = raft::sim::BugName(bug);
         CAPTURE(name);
         Session shown = Opened(id);
-        shown.FinishScript();
+        shown.document().FinishScript();
         // The same acts, with the rule in force.
         const History& there = shown.history();
         History here(*there.branches().front().checkpoints.front().cluster);
@@ -101,7 +98,7 @@ TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that
         REQUIRE(here.cluster().violations().empty());
 
         raft::sim::WhatIf what_if;
-        while (what_if.GoOn(here, TimeSlice(kLong))) continue;
+        CHECK_FALSE(what_if.CatchUp(here, [] { return false; }));
         std::string found;
         for (const raft::sim::WhatIf::Found& one : what_if.found()) {
             found += std::string(" ") + raft::sim::BugName(one.bug);
@@ -136,7 +133,7 @@ TEST_CASE("dare: an attack as anybody would try it shows which rule stopped it, 
         Session session = Opened("dare");
         Type(session, attack.commands);
         Think(session);
-        const render::Game& game = session.game();
+        const render::Game& game = session.lesson().referee().told();
         const auto stopped = std::find_if(
             game.stopped.begin(), game.stopped.end(),
             [&](const auto& one) { return raft::sim::BugName(one.bug) == attack.row; });
@@ -173,7 +170,7 @@ TEST_CASE("dare: whatever is allowed, nothing is violated") {
         const auto drawn = raft::sim::RunFuzzer(seed, options).script.commands;
         for (const auto& [at, command] : drawn) {
             if (KindOf(command) == raft::sim::CommandKind::kNewCluster) continue;
-            session.SkipTo(at);
+            session.document().SkipTo(at);
             done += session.Do(command).ok() ? 1 : 0;
             // Timers can fire whenever somebody wants them to.
             const raft::NodeId anybody{static_cast<std::uint32_t>((done + seed) % 5 + 1)};
@@ -190,8 +187,8 @@ TEST_CASE("dare: what Raft promises nothing about is refused, at once and for la
         CAPTURE(std::string(line));
         Session session = Opened("dare");
         session.Apply(render::RunCommandText{line});
-        CHECK(session.notice().text.english().starts_with("not in the dare: "));
-        CHECK_FALSE(session.modified());
+        CHECK(session.document().notice().text.english().starts_with("not in the dare: "));
+        CHECK_FALSE(session.document().modified());
     }
 }
 
@@ -244,8 +241,9 @@ TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere
             line.text = raft::sim::Print(line.command);
         }
         Session session(script);
-        session.FinishScript();
-        const std::string problem = session.problem() ? session.problem()->sentence.english() : "";
+        session.document().FinishScript();
+        const std::string problem =
+            session.document().problem() ? session.document().problem()->sentence.english() : "";
         CHECK_MESSAGE(problem.empty(), problem);
         CHECK(session.cluster().violations().size() + session.cluster().stalls().size() > 0);
 
@@ -283,17 +281,18 @@ TEST_CASE("missing rule: faults and wrong names are counted, and the result lead
     const Bug other = hidden == Bug::kForgetVote ? Bug::kRetryWithoutSession : Bug::kForgetVote;
     Type(session, "run until leader\ncrash S2\nrun 100ms\nrestart S2\ncut S1 S3\nput x 1\n");
     Think(session);
-    CHECK(session.game().faults == 2);
+    CHECK(session.lesson().referee().told().faults == 2);
     session.Apply(render::GuessMissingRule{other});
     session.Apply(render::GuessMissingRule{other});
     Think(session);
-    CHECK(session.game().faults == 3);
-    CHECK(session.game().kept == std::vector<Bug>{other});
-    CHECK(render::ResultOf(session.game(), {}).empty());
+    CHECK(session.lesson().referee().told().faults == 3);
+    CHECK(session.lesson().referee().told().kept == std::vector<Bug>{other});
+    CHECK(render::ResultOf(session.lesson().referee().told(), {}).empty());
 
     session.Apply(render::GuessMissingRule{hidden});
-    CHECK(session.game().found == hidden);
-    CHECK(render::ResultOf(session.game(), {}) == "Raftarium 7: found with 3 faults.");
+    CHECK(session.lesson().referee().told().found == hidden);
+    CHECK(render::ResultOf(session.lesson().referee().told(), {}) ==
+          "Raftarium 7: found with 3 faults.");
     const auto link = LinkNavigator::LinkToCurrentState(session);
     REQUIRE(link.ok());
     CHECK(link.value().scenario == "missing:7");
@@ -303,10 +302,10 @@ TEST_CASE("missing rule: faults and wrong names are counted, and the result lead
     REQUIRE(there.ok());
     CHECK(StateOf(there.value().cluster()) == StateOf(session.cluster()));
     Think(there.value());
-    CHECK(there.value().game().faults == 2);
+    CHECK(there.value().lesson().referee().told().faults == 2);
 
     session.Apply(render::RunCommandText{"mend count-old-terms"});
-    CHECK(session.notice().text.english().starts_with("not in this game: "));
+    CHECK(session.document().notice().text.english().starts_with("not in this game: "));
 }
 
 }  // namespace app::game_test

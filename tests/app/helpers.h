@@ -29,8 +29,9 @@ inline LoadedScript ScriptOf(std::string_view text) {
 // Returns a session that has run `script` to its end. Fails the test if the script fails.
 inline Session PlayedToEnd(std::string_view script) {
     Session session(ScriptOf(script));
-    session.FinishScript();
-    const std::string problem = session.problem() ? session.problem()->sentence.english() : "";
+    session.document().FinishScript();
+    const std::string problem =
+        session.document().problem() ? session.document().problem()->sentence.english() : "";
     REQUIRE_MESSAGE(problem.empty(), problem);
     return session;
 }
@@ -39,7 +40,7 @@ constexpr raft::sim::Micros kFrame = 16'666;
 
 // Plays the session for `length`, in frames of 1/60 s.
 inline void PlayFor(Session& session, raft::sim::Micros length) {
-    session.Play();
+    session.document().Play();
     for (raft::sim::Micros passed = 0; passed < length; passed += kFrame) {
         session.Advance(std::min(kFrame, length - passed));
     }
@@ -72,7 +73,7 @@ inline Lines EndsOf(raft::sim::History& history) {
 inline Lines EventsOf(const Session& session) {
     Lines lines;
     for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
-        const auto* event = session.story().Find(id);
+        const auto* event = session.document().story().Find(id);
         if (event != nullptr) lines.push_back(Line(EventJson(*event)));
     }
     return lines;

@@ -106,9 +106,9 @@ TEST_CASE("homework: a lesson that is gone on with knows its answers, and stands
     opened.value().Narrate();
     CHECK(opened.value().narration().prompt.english() == "Make S1 the leader again.");
     CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
-    REQUIRE(opened.value().answered().size() == 1);
-    CHECK(opened.value().answered()[0].choice == 0);
-    CHECK(opened.value().homework().number == session.homework().number);
+    REQUIRE(opened.value().lesson().narrator().answered().size() == 1);
+    CHECK(opened.value().lesson().narrator().answered()[0].choice == 0);
+    CHECK(opened.value().lesson().homework().number == session.lesson().homework().number);
     opened.value().Apply(render::RunCommandText{"timeout S1"});
     PlayFor(opened.value(), 5 * kSecond);
     CHECK(opened.value().narration().state == State::kDone);
@@ -116,8 +116,8 @@ TEST_CASE("homework: a lesson that is gone on with knows its answers, and stands
     CHECK_FALSE(std::filesystem::exists(folder.At("previous-1.raft")));
 
     opened.value().Apply(render::Restart{});
-    CHECK(opened.value().answered().empty());
-    CHECK(opened.value().homework().number != session.homework().number);
+    CHECK(opened.value().lesson().narrator().answered().empty());
+    CHECK(opened.value().lesson().homework().number != session.lesson().homework().number);
 }
 
 TEST_CASE("homework: who left a lesson for the laboratory finds that, and the lesson's answers") {
@@ -133,7 +133,7 @@ TEST_CASE("homework: who left a lesson for the laboratory finds that, and the le
     REQUIRE(opened.ok());
     opened.value().Narrate();
     CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
-    CHECK(opened.value().homework().answered.size() == 1);
+    CHECK(opened.value().lesson().homework().answered.size() == 1);
 }
 
 TEST_CASE("homework: first answers and own acts count, whatever the program showed is said") {
@@ -250,10 +250,10 @@ TEST_CASE("homework: an author's change is shown at the same text, unless somebo
     CHECK(session.narration().prompt.english() == "S1 will be back soon. Who is it then?");
     session.Apply(render::GiveAnswer{0});
     CHECK_FALSE(session.ReloadScript(ScriptOf(kLesson)));
-    CHECK(session.answered().size() == 1);
+    CHECK(session.lesson().narrator().answered().size() == 1);
     session.Apply(render::Restart{});
     CHECK(session.narration().prompt.english() == "S1 will be back soon. Who leads then?");
-    CHECK(session.answered().empty());
+    CHECK(session.lesson().narrator().answered().empty());
 }
 
 TEST_CASE("homework: a file that is being written is told of once, when it is whole") {

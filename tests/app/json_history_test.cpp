@@ -11,13 +11,13 @@ namespace {
 // main: S1 crashes after 300 ms; what-if: at 300 ms S2 is paused instead.
 Session Branched() {
     Session session(ScriptOf("run until leader\nrun 100ms\n"));
-    session.FinishScript();
+    session.document().FinishScript();
     for (const char* line :
          {"goto end", "put x 1", "run 100ms", "bookmark \"before\"", "crash S1", "run 600ms",
           "goto \"before\"", "branch what-if", "pause S2", "run 200ms"}) {
         session.Apply(render::RunCommandText{line});
-        CHECK_MESSAGE(session.notice().tone != raft::sim::Tone::kBad,
-                      session.notice().text.english());
+        CHECK_MESSAGE(session.document().notice().tone != raft::sim::Tone::kBad,
+                      session.document().notice().text.english());
     }
     return session;
 }

@@ -51,7 +51,7 @@ void Settle(Session& session) {
         waited += kFrame;
         REQUIRE(waited < 3 * kSecond + 3 * kFrame);
     }
-    const auto& problem = session.front().problem();
+    const auto& problem = session.front().document().problem();
     const std::string sentence = problem ? problem->sentence.english() : "";
     CHECK_MESSAGE(sentence.empty(), sentence);
 }
@@ -83,10 +83,10 @@ void Give(Session& session, const Answer& answer) {
         return Settle(session);
     }
     for (const raft::NodeId server : answer.choice.things.servers) {
-        session.AnswerByClick({render::TargetKind::kServer, raft::Number(server) - 1, 0});
+        session.lesson().AnswerByClick({render::TargetKind::kServer, raft::Number(server) - 1, 0});
     }
     for (const auto& entry : answer.choice.things.entries) {
-        session.AnswerByClick(
+        session.lesson().AnswerByClick(
             {render::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
     }
     if (session.narration().several) session.Apply(NarratorRequest{Wish::kOn});
@@ -186,8 +186,8 @@ TEST_CASE("lessons: entries that are an answer together are all clicked first") 
         REQUIRE(session.narration().state != State::kEnds);
         Want(session, Wish::kOn);
     }
-    session.AnswerByClick({render::TargetKind::kEntry, 1, 2});
-    session.AnswerByClick({render::TargetKind::kEntry, 1, 3});
+    session.lesson().AnswerByClick({render::TargetKind::kEntry, 1, 2});
+    session.lesson().AnswerByClick({render::TargetKind::kEntry, 1, 3});
     Want(session, Wish::kOn);
     CHECK(session.narration().text.english().starts_with("S2 takes y = 3."));
 }
@@ -240,7 +240,7 @@ std::string AnyAct(const Session& session, raft::Rng& random) {
 std::vector<std::string> AnyWay(const Session& session, raft::Rng& random) {
     std::vector<std::string> way;
     const auto& lines = session.script().script.lines;
-    for (std::size_t i = session.line(); i < lines.size(); ++i) {
+    for (std::size_t i = session.lesson().narrator().line(); i < lines.size(); ++i) {
         const raft::sim::Command& command = lines[i].command;
         const bool lesson = KindOf(command) == raft::sim::CommandKind::kLesson;
         if (command.Is<raft::sim::EndOfTask>()) break;
@@ -307,7 +307,8 @@ TEST_CASE("lessons: what is said after a task holds, whatever way the reader too
                 const std::string said = session.narration().text.english();
                 if (!own || session.narration().state == State::kTask) continue;
                 CAPTURE(said);
-                for (const auto& claim : ClaimsOf(session.script().script, session.line())) {
+                for (const auto& claim :
+                     ClaimsOf(session.script().script, session.lesson().narrator().line())) {
                     CAPTURE(raft::sim::Print(claim));
                     CHECK(session.history().Do(claim).ok());
                 }
@@ -323,14 +324,14 @@ TEST_CASE("lessons: what was answered first is known, and what the program had t
         while (session.narration().state != state) Want(session, Wish::kOn);
     };
     go_on_to(State::kAsks);
-    session.AnswerByClick({render::TargetKind::kServer, 2, 0});
+    session.lesson().AnswerByClick({render::TargetKind::kServer, 2, 0});
     Settle(session);
     go_on_to(State::kAsks);
     const std::string question = session.narration().prompt.english();
     session.Apply(render::GiveAnswer{0});
     Settle(session);
-    while (session.answered().size() < 3) Want(session, Wish::kOn);
-    const auto& answered = session.answered();
+    while (session.lesson().narrator().answered().size() < 3) Want(session, Wish::kOn);
+    const auto& answered = session.lesson().narrator().answered();
     CHECK(answered[0].right);
     CHECK(answered[1].prompt.english() == question);
     CHECK(answered[1].choice == 0);
@@ -407,7 +408,7 @@ TEST_CASE("lessons: as a video, texts go on by themselves; else nothing moves wi
     const std::string text = session.narration().text.english();
     PlayFor(session, 20 * kSecond);
     CHECK(session.narration().text.english() == text);
-    session.SetAutoAdvance(true);
+    session.lesson().narrator().SetAutoAdvance(true);
     PlayFor(session, 60 * kSecond);
     CHECK(session.narration().state == State::kNothing);
     CHECK(session.cluster().leader().has_value());

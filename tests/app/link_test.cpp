@@ -169,7 +169,7 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
             PlayFor(session, rng.In(1, 400) * kMillisecond);
             if (rng.In(0, 4) == 0) session.Apply(render::NarratorRequest{});
             Type(session, OrdinaryAct(rng));
-            actions += session.notice().tone == raft::sim::Tone::kBad ? 0 : 1;
+            actions += session.document().notice().tone == raft::sim::Tone::kBad ? 0 : 1;
         }
         const std::string text = CheckLinkHere(session);
         CHECK(text.size() < 2000);

@@ -153,7 +153,7 @@ TEST_CASE(
                  "say \"S1 waits.\" zh \"S1 在等待。\"\n"
                  "pause-here\n"
                  "say \"S2 waits.\" zh \"S2 在等待。\"\n"));
-    session.FinishScript();
+    session.document().FinishScript();
     const std::string text = SessionText(session);
     const auto holds = [&](const char* line) { return text.find(line) != std::string::npos; };
     CHECK(holds("# title-zh: 等待\n"));

@@ -112,8 +112,9 @@ TEST_CASE("scenarios: each passes all that it expects, and violates only what it
         const LoadedScript loaded = Shipped(scenario);
         const auto& lines = loaded.script.lines;
         Session session(loaded);
-        session.FinishScript();
-        const std::string problem = session.problem() ? session.problem()->sentence.english() : "";
+        session.document().FinishScript();
+        const std::string problem =
+            session.document().problem() ? session.document().problem()->sentence.english() : "";
         CHECK_MESSAGE(problem.empty(), problem);
         if (std::any_of(lines.begin(), lines.end(), ExpectsViolation)) continue;
         CHECK(session.cluster().violations().empty());
@@ -152,13 +153,13 @@ TEST_CASE("scenarios: with the rule in force nothing is violated, and what it le
         std::erase_if(loaded.script.lines, BreaksRule);
         tried += 1;
         Session session(loaded);
-        session.FinishScript();
+        session.document().FinishScript();
 
         CHECK(session.cluster().violations().empty());
         CHECK(session.cluster().stalls().empty());
-        REQUIRE(session.problem().has_value());
-        INFO(session.problem()->sentence.english());
-        CHECK(session.problem()->line > broken);
+        REQUIRE(session.document().problem().has_value());
+        INFO(session.document().problem()->sentence.english());
+        CHECK(session.document().problem()->line > broken);
     }
     CHECK(tried >= 24);
 }

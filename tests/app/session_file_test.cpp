@@ -85,8 +85,8 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
     CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
     CHECK(EndsOf(opened.value().history()) == EndsOf(session.history()));
     CHECK(SessionText(opened.value()) == SessionText(session));
-    CHECK_FALSE(opened.value().playback().playing());
-    CHECK(opened.value().notice().text.english() ==
+    CHECK_FALSE(opened.value().document().playback().playing());
+    CHECK(opened.value().document().notice().text.english() ==
           "continued at " + raft::sim::TimeText(session.cluster().now()));
     opened.value().Apply(render::RunCommandText{"crash S3"});
     again.Flush(opened.value());
@@ -103,7 +103,7 @@ TEST_CASE("session file: a session in which nothing happened is not kept") {
     auto opened = StartSession({}, file);
     REQUIRE(opened.ok());
     CHECK(opened.value().script().source == kDefaultScenario);
-    CHECK(opened.value().playback().playing());
+    CHECK(opened.value().document().playback().playing());
 }
 
 TEST_CASE("session file: killed at any moment, the session is there again, a second old at most") {
@@ -124,7 +124,7 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
         if (child == 0) {
             Session session = SessionWithHistory();
             SessionFile file(folder.last());
-            session.Play();
+            session.document().Play();
             for (std::size_t i = 0; i < kFrames; ++i) {
                 session.Advance(kFrame);
                 if (i % 40 == 0) session.Apply(render::RunCommandText{"put x 2"});
@@ -197,7 +197,8 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
         if (damaged == nullptr) continue;
         // Its last line, cut off, is never taken for another.
         Session part(damaged->good);
-        CHECK_MESSAGE(!part.problem().has_value(), part.notice().text.english());
+        CHECK_MESSAGE(!part.document().problem().has_value(),
+                      part.document().notice().text.english());
     }
     std::string wrong = whole;
     wrong.replace(wrong.find("crash S2"), 8, "crash S9");
@@ -241,7 +242,8 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
     auto opened = StartSession({}, file);
     REQUIRE(opened.ok());
     CHECK_FALSE(opened.value().damaged().has_value());
-    CHECK(opened.value().notice().text.english().find("is empty; ") != std::string::npos);
+    CHECK(opened.value().document().notice().text.english().find("is empty; ") !=
+          std::string::npos);
     CHECK(files::exists(folder.At("damaged-3.raft")));
 }
 
@@ -261,19 +263,19 @@ TEST_CASE("session file: the good part is left alone when nobody wants it") {
 TEST_CASE("session file: saved as a script, a run is there again, and begins at its beginning") {
     const TempDir folder;
     Session session = SessionWithHistory();
-    CHECK(session.SuggestedPath().ends_with("-1.raft"));
+    CHECK(session.document().SuggestedPath().ends_with("-1.raft"));
     session.Apply(render::SaveScript{folder.At("mine")});
-    REQUIRE(session.notice().tone == raft::sim::Tone::kGood);
-    CHECK(session.SuggestedPath() == folder.At("mine.raft"));
+    REQUIRE(session.document().notice().tone == raft::sim::Tone::kGood);
+    CHECK(session.document().SuggestedPath() == folder.At("mine.raft"));
     Session again(ScriptOf(folder.Read("mine.raft")));
-    CHECK_FALSE(again.continued());
+    CHECK_FALSE(again.document().continued());
     CHECK(again.history().now() == 0);
-    again.FinishScript();
-    CHECK_FALSE(again.problem().has_value());
+    again.document().FinishScript();
+    CHECK_FALSE(again.document().problem().has_value());
     CHECK(StateOf(again.cluster()) == StateOf(session.cluster()));
     CHECK(again.history().branches().size() == 1);
     session.Apply(render::SaveScript{folder.At("no/such/folder")});
-    CHECK(session.notice().text.english().starts_with("cannot write"));
+    CHECK(session.document().notice().text.english().starts_with("cannot write"));
 }
 
 TEST_CASE("session file: another file is replaced only by whoever says it twice") {
@@ -281,7 +283,7 @@ TEST_CASE("session file: another file is replaced only by whoever says it twice"
     folder.Write("notes.raft", "cluster 3\n");
     Session session = SessionWithHistory();
     session.Apply(render::SaveScript{folder.At("notes.raft")});
-    CHECK(session.notice().text.english().find("is there already") != std::string::npos);
+    CHECK(session.document().notice().text.english().find("is there already") != std::string::npos);
     CHECK(folder.Read("notes.raft") == "cluster 3\n");
     session.Apply(render::SaveScript{folder.At("notes.raft")});
     CHECK(folder.Read("notes.raft").starts_with("# title: "));
@@ -293,7 +295,7 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
                  "cluster 3\nrun until leader\nbookmark \"elected\"\npause-here\n"
                  "put x 1\nrun 1s\nbookmark \"done\"\npause-here\nput x 2\nrun 1s\n");
     Session session(ScriptOf(folder.Read("lecture.raft")));
-    session.SkipTo(session.history().now() + kSecond);
+    session.document().SkipTo(session.history().now() + kSecond);
     session.Apply(render::SaveScript{folder.At("again.raft")});
     const std::string saved = folder.Read("again.raft");
     CAPTURE(saved);
@@ -309,8 +311,8 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
     CHECK(count("bookmark \"elected\"\n") == 1);
     CHECK(count("bookmark \"done\"\n") == 1);
     Session one(ScriptOf(saved));
-    one.FinishScript();
-    session.FinishScript();
+    one.document().FinishScript();
+    session.document().FinishScript();
     CHECK(StateOf(one.cluster()) == StateOf(session.cluster()));
 }
 

@@ -45,13 +45,13 @@ inline Session SessionWithHistory() {
     LoadedScript script = ScriptOf("seed 3\nrun 100ms\nrun 100s\ncrash S1\n");
     script.source = kDefaultScenario;
     Session session(std::move(script));
-    session.SetSpeed(1000);
+    session.document().SetSpeed(1000);
     PlayFor(session, 300 * raft::sim::kMillisecond);
     for (const char* text : {"crash S2", "bookmark \"it's here\"", "run 100ms", "back 30",
                              "put x 1", "step stage 2"}) {
         session.Apply(render::RunCommandText{text});
-        CHECK_MESSAGE(session.notice().tone != raft::sim::Tone::kBad,
-                      session.notice().text.english());
+        CHECK_MESSAGE(session.document().notice().tone != raft::sim::Tone::kBad,
+                      session.document().notice().text.english());
     }
     return session;
 }

@@ -19,16 +19,16 @@ using raft::sim::Micros;
 
 Session Playing(std::string_view script) {
     Session session(ScriptOf(script));
-    session.Play();
-    session.SetSpeed(1000);
+    session.document().Play();
+    session.document().SetSpeed(1000);
     return session;
 }
 
 void Type(Session& session, const std::string& text) {
     session.Apply(render::RunCommandText{text});
     INFO(text);
-    const bool refused = session.notice().tone == raft::sim::Tone::kBad;
-    CHECK_MESSAGE(!refused, session.notice().text.english());
+    const bool refused = session.document().notice().tone == raft::sim::Tone::kBad;
+    CHECK_MESSAGE(!refused, session.document().notice().text.english());
 }
 
 std::string BranchOf(const Session& session) {
@@ -37,7 +37,7 @@ std::string BranchOf(const Session& session) {
 
 Lines Sentences(Session& session) {
     Lines lines;
-    for (const auto& line : session.story().Lines(true)) lines.push_back(line.sentence);
+    for (const auto& line : session.document().story().Lines(true)) lines.push_back(line.sentence);
     return lines;
 }
 
@@ -52,7 +52,7 @@ TEST_CASE("session: in the past playing lives the known future again, then new t
     const Lines told = Sentences(session);
 
     Type(session, "goto 150ms");
-    CHECK_FALSE(session.playback().playing());
+    CHECK_FALSE(session.document().playback().playing());
     CHECK(session.cluster().servers()[1].up());
     CHECK_FALSE(session.history().at_end());
     PlayFor(session, 450 * kMillisecond);
@@ -70,10 +70,11 @@ TEST_CASE("session: after every jump the story is the one that was told on the w
         session.Apply(render::GoToTime{at * kMillisecond});
         INFO(at);
         Session fresh = Playing("seed 4\nload 100/s\nrun 1s\n");
-        fresh.SkipTo(at * kMillisecond);
+        fresh.document().SkipTo(at * kMillisecond);
         CHECK(StateOf(session.cluster()) == StateOf(fresh.cluster()));
         CHECK(Sentences(session) == Sentences(fresh));
-        CHECK(session.story().lost_messages().size() == fresh.story().lost_messages().size());
+        CHECK(session.document().story().lost_messages().size() ==
+              fresh.document().story().lost_messages().size());
     }
 }
 
@@ -82,14 +83,14 @@ TEST_CASE("session: what the story has forgotten, and what comes again, is found
     PlayFor(session, 6 * kSecond);
     const raft::sim::EventId last = session.cluster().last_event();
     REQUIRE(last > 80'000);
-    CHECK(session.story().Find(100) == nullptr);
-    REQUIRE(session.Find(100) != nullptr);
-    CHECK(session.Find(100)->id == 100);
+    CHECK(session.document().story().Find(100) == nullptr);
+    REQUIRE(session.document().Find(100) != nullptr);
+    CHECK(session.document().Find(100)->id == 100);
     Type(session, "goto 100ms");
-    REQUIRE(session.Find(last) != nullptr);
-    CHECK(session.Find(last)->id == last);
-    CHECK(session.Find(last + 1) == nullptr);
-    CHECK(session.Find(0) == nullptr);
+    REQUIRE(session.document().Find(last) != nullptr);
+    CHECK(session.document().Find(last)->id == last);
+    CHECK(session.document().Find(last + 1) == nullptr);
+    CHECK(session.document().Find(0) == nullptr);
 }
 
 TEST_CASE("session: acting in the past begins a branch, where the script goes on from there") {
@@ -140,18 +141,18 @@ TEST_CASE("session: going to the past and back in the middle of a script changes
 TEST_CASE("session: what was done is taken back and done again, and nothing is lost") {
     Session session = Playing("seed 3\nrun 100ms\n");
     PlayFor(session, 200 * kMillisecond);
-    CHECK_FALSE(session.trail().can_undo());
+    CHECK_FALSE(session.document().undo_stack().can_undo());
     Type(session, "crash S1");
     PlayFor(session, 100 * kMillisecond);
     const std::string crashed = StateOf(session.cluster());
-    CHECK(session.trail().undo_text() == "crash S1");
+    CHECK(session.document().undo_stack().undo_text() == "crash S1");
 
     Type(session, "undo");
     CHECK(session.cluster().now() == 200 * kMillisecond);
     CHECK(session.cluster().servers()[0].up());
-    CHECK(session.last_command() == "undo");
-    CHECK_FALSE(session.trail().can_undo());
-    CHECK(session.trail().redo_text() == "crash S1");
+    CHECK(session.document().last_command() == "undo");
+    CHECK_FALSE(session.document().undo_stack().can_undo());
+    CHECK(session.document().undo_stack().redo_text() == "crash S1");
     Type(session, "redo");
     CHECK(StateOf(session.cluster()) == crashed);
 
@@ -159,7 +160,7 @@ TEST_CASE("session: what was done is taken back and done again, and nothing is l
     Type(session, "undo");
     Type(session, "crash S2");
     PlayFor(session, 100 * kMillisecond);
-    CHECK_FALSE(session.trail().can_redo());
+    CHECK_FALSE(session.document().undo_stack().can_redo());
     CHECK(session.history().branches().size() == 1);
     CHECK(session.cluster().servers()[0].up());
     CHECK_FALSE(session.cluster().servers()[1].up());
@@ -175,7 +176,7 @@ TEST_CASE("session: what was done is taken back and done again, and nothing is l
     CHECK_FALSE(session.cluster().servers()[1].up());
     CHECK(session.cluster().servers()[2].up());
     session.Apply(render::RunCommandText{"redo"});
-    CHECK(session.notice().text.english() == "there is nothing to do again");
+    CHECK(session.document().notice().text.english() == "there is nothing to do again");
 }
 
 TEST_CASE("session: names, bookmarks and branches are taken back by their opposite") {
@@ -195,7 +196,7 @@ TEST_CASE("session: names, bookmarks and branches are taken back by their opposi
         Type(session, "undo");
         CHECK(shape() == shapes[*deed - 1]);
     }
-    CHECK_FALSE(session.trail().can_undo());
+    CHECK_FALSE(session.document().undo_stack().can_undo());
     for (const std::size_t deed : deeds) {
         INFO(deed);
         if (deed == 6) Type(session, "switch main");
@@ -280,13 +281,13 @@ TEST_CASE("session: undo takes back acts, not the clock") {
     PlayFor(session, 100 * kMillisecond);
     session.Apply(render::StepEvents{3});
     session.Apply(render::GoToTime{50 * kMillisecond});
-    CHECK_FALSE(session.playback().playing());
+    CHECK_FALSE(session.document().playback().playing());
     Type(session, "step");
-    CHECK(session.trail().undo_text() == "crash S1");
+    CHECK(session.document().undo_stack().undo_text() == "crash S1");
     Type(session, "undo");
     CHECK(session.cluster().now() == 300 * kMillisecond);
     CHECK(session.cluster().servers()[0].up());
-    CHECK_FALSE(session.trail().can_undo());
+    CHECK_FALSE(session.document().undo_stack().can_undo());
     Type(session, "redo");
     CHECK_FALSE(session.cluster().servers()[0].up());
     session.Apply(render::GoToTime{-5});
@@ -302,22 +303,22 @@ TEST_CASE("session: an event is gone to, and steps lead to bookmarks and roles i
     const std::string end = StateOf(session.cluster());
     session.Apply(render::GoToEvent{40});
     CHECK(session.cluster().last_event() >= 40);
-    CHECK(session.last_command() == "goto event 40");
+    CHECK(session.document().last_command() == "goto event 40");
     session.Apply(render::GoToEvent{999'999});
-    CHECK(session.notice().tone == raft::sim::Tone::kBad);
+    CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
 
     Type(session, "goto start");
     session.Apply(render::StepToNext{render::StepUnit::kBookmark});
     CHECK(session.cluster().now() == 100 * kMillisecond);
     session.Apply(render::StepToNext{render::StepUnit::kBookmark});
-    CHECK(session.notice().tone == raft::sim::Tone::kBad);
+    CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
     session.Apply(render::StepToNext{render::StepUnit::kRole});
-    CHECK(session.last_command() == "step role");
+    CHECK(session.document().last_command() == "step role");
     CHECK(session.cluster().now() < 500 * kMillisecond);
     Type(session, "back role");
     Type(session, "goto end");
     CHECK(StateOf(session.cluster()) == end);
-    CHECK_FALSE(session.modified());
+    CHECK_FALSE(session.document().modified());
 }
 
 TEST_CASE("session: a step to a bookmark plays on to one that the script has prepared") {
@@ -326,7 +327,7 @@ TEST_CASE("session: a step to a bookmark plays on to one that the script has pre
     const auto step = [&] { session.Apply(render::StepToNext{render::StepUnit::kBookmark}); };
     step();
     CHECK(session.cluster().now() == 200 * kMillisecond);
-    CHECK(session.notice().text.empty());
+    CHECK(session.document().notice().text.empty());
     Type(session, "goto 50ms");
     step();
     CHECK(session.cluster().now() == 200 * kMillisecond);
@@ -336,15 +337,15 @@ TEST_CASE("session: a step to a bookmark plays on to one that the script has pre
     CHECK(session.cluster().now() == 500 * kMillisecond);
     step();
     CHECK(session.cluster().now() == 500 * kMillisecond);
-    CHECK(session.notice().tone == raft::sim::Tone::kBad);
+    CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
 }
 
 TEST_CASE("session: a script goes back by itself, and goes on from there on a new branch") {
     Session session(
         ScriptOf("seed 3\nrun 300ms\nbookmark \"here\"\nrun 200ms\ngoto \"here\"\n"
                  "crash S1\nrun 100ms\nswitch main\ngoto end\nput x 1\nrun 10ms\n"));
-    session.FinishScript();
-    CHECK_FALSE(session.problem().has_value());
+    session.document().FinishScript();
+    CHECK_FALSE(session.document().problem().has_value());
     CHECK(BranchOf(session) == "main");
     CHECK(session.cluster().now() == 510 * kMillisecond);
     CHECK(session.cluster().servers()[0].up());
@@ -364,10 +365,10 @@ TEST_CASE("session: what is left of a script goes on after the session was opene
         Session first = Playing(script);
         PlayFor(first, at * kMillisecond);
         Session second(ScriptOf(SessionText(first)));
-        CHECK_FALSE(second.problem().has_value());
-        CHECK(second.continued());
-        CHECK_FALSE(second.playback().playing());
-        second.SetSpeed(1000);
+        CHECK_FALSE(second.document().problem().has_value());
+        CHECK(second.document().continued());
+        CHECK_FALSE(second.document().playback().playing());
+        second.document().SetSpeed(1000);
         PlayFor(second, 3 * kSecond - at * kMillisecond);
         CHECK(StateOf(second.cluster()) == StateOf(straight.cluster()));
     }
@@ -380,7 +381,7 @@ TEST_CASE("session: what was done to a cluster cannot be taken back once there i
     PlayFor(session, 100 * kMillisecond);
     REQUIRE(session.cluster().servers().size() == 3);
     session.Apply(render::RunCommandText{"undo"});
-    CHECK(session.notice().tone == raft::sim::Tone::kBad);
+    CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
 }
 
 TEST_CASE("session: who plays freely from a text and acts before it finds the text again") {

@@ -15,9 +15,6 @@ namespace app::session_jobs_test {
 
 namespace {
 
-constexpr std::chrono::milliseconds kNothing{0};
-constexpr std::chrono::milliseconds kLong{2000};
-
 // How much happens that nobody simulates it between two pictures.
 constexpr const char* kHeavy = "seed 2\ncluster 5\nload 1000/s\n";
 
@@ -49,11 +46,11 @@ void CheckWork(Session& session, Begin begin) {
     CHECK(session.at_work() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
     CHECK(SessionText(session) == text);
-    CHECK(session.notice().tone == raft::sim::Tone::kPlain);
+    CHECK(session.document().notice().tone == raft::sim::Tone::kPlain);
     begin();
     REQUIRE(session.at_work() != nullptr);
     CHECK(LookOn(session) > 1);
-    CHECK(session.notice().tone != raft::sim::Tone::kBad);
+    CHECK(session.document().notice().tone != raft::sim::Tone::kBad);
 }
 
 }  // namespace
@@ -73,7 +70,7 @@ TEST_CASE("random check: each slice does at least one run, and it ends with the 
     FuzzJob check(3, {}, 5);
     for (std::uint32_t i = 1; i <= 5; ++i) {
         CHECK_FALSE(check.runs().over());
-        check.GoOn(TimeSlice(kNothing));
+        check.Step();
         CHECK(check.runs().done == i);
     }
     CHECK(check.runs().over());
@@ -85,34 +82,34 @@ TEST_CASE("random check: with a rule broken it finds a script that shows the vio
     raft::BugSet bugs;
     bugs.Set(raft::Bug::kVoteWithoutLogCheck, true);
     FuzzJob check(5, bugs, 3000);
-    while (check.GoOn(TimeSlice(kLong))) continue;
+    check.Finish();
     REQUIRE_FALSE(check.runs().failure.empty());
 
     auto loaded = LoadScriptText("found.raft", check.script());
     REQUIRE(loaded.ok());
     Session session(std::move(loaded.value()));
-    session.FinishScript();
-    CHECK_FALSE(session.problem().has_value());
+    session.document().FinishScript();
+    CHECK_FALSE(session.document().problem().has_value());
 }
 
 TEST_CASE("session: a check is told while it goes on, can be cancelled, and changes nothing") {
     Session session(ScriptOf("cluster 3\nrun 300ms\n"));
-    session.FinishScript();
+    session.document().FinishScript();
     const std::string before = StateOf(session.cluster());
-    CHECK(session.check() == nullptr);
+    CHECK(session.fuzz_job() == nullptr);
 
     session.Apply(render::StartFuzzing{100'000});
     session.Advance(16'000);
-    REQUIRE(session.check() != nullptr);
-    CHECK_FALSE(session.check()->runs().over());
-    CHECK(session.check()->runs().done > 0);
+    REQUIRE(session.fuzz_job() != nullptr);
+    CHECK_FALSE(session.fuzz_job()->runs().over());
+    CHECK(session.fuzz_job()->runs().done > 0);
 
     session.Apply(render::CancelJob{});
-    REQUIRE(session.check() != nullptr);
-    CHECK(session.check()->runs().over());
+    REQUIRE(session.fuzz_job() != nullptr);
+    CHECK(session.fuzz_job()->runs().over());
 
     session.Apply(render::CancelJob{});
-    CHECK(session.check() == nullptr);
+    CHECK(session.fuzz_job() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
 }
 
@@ -121,13 +118,13 @@ TEST_CASE(
     const auto path = std::filesystem::temp_directory_path() / "raftarium-long-work-test.raft";
     {
         Session long_one(ScriptOf("cluster 7\nload 200/s\n"));
-        long_one.SkipTo(120 * raft::sim::kSecond);
+        long_one.document().SkipTo(120 * raft::sim::kSecond);
         std::ofstream(path, std::ios::binary) << SessionText(long_one);
     }
     Session session(ScriptOf("cluster 3\nrun 300ms\n"));
-    session.FinishScript();
+    session.document().FinishScript();
     const std::string before = StateOf(session.cluster());
-    const std::size_t session_id = session.id();
+    const std::size_t session_id = session.document().id();
 
     session.Apply(render::OpenScenario{path.string()});
     REQUIRE(session.at_work() != nullptr);
@@ -145,8 +142,8 @@ TEST_CASE(
     }
     std::filesystem::remove(path);
     CHECK(pictures > 1);
-    CHECK(session.id() != session_id);
-    CHECK(session.continued());
+    CHECK(session.document().id() != session_id);
+    CHECK(session.document().continued());
     CHECK(session.cluster().now() == 120 * raft::sim::kSecond);
 }
 
@@ -170,9 +167,9 @@ TEST_CASE("session: waiting in vain for long leaves all as it was, and says why"
     REQUIRE(session.at_work() != nullptr);
     CHECK(LookOn(session) > 1);
     CHECK(StateOf(session.cluster()) == before);
-    CHECK(session.notice().tone == raft::sim::Tone::kBad);
-    CHECK(session.story().Lines(true).size() ==
-          Session(ScriptOf(kHeavy)).story().Lines(true).size());
+    CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
+    CHECK(session.document().story().Lines(true).size() ==
+          Session(ScriptOf(kHeavy)).document().story().Lines(true).size());
     Type(session, "crash S1");
     CHECK_FALSE(session.cluster().servers()[0].up());
 }
@@ -233,8 +230,8 @@ TEST_CASE("session: no text of ours lets anybody wait") {
 
 TEST_CASE("session: under a heavy load a picture brings only so much, and time waits") {
     Session session(ScriptOf("cluster 9\nload 100000/s\n"));
-    session.SetSpeed(raft::sim::kSpeedMax);
-    session.Play();
+    session.document().SetSpeed(raft::sim::kSpeedMax);
+    session.document().Play();
     for (int i = 0; i < 5; ++i) {
         const raft::sim::EventId before = session.cluster().last_event();
         session.Advance(500'000);
@@ -250,7 +247,7 @@ TEST_CASE("long work: dropped logs become a recording, and what is no log change
     CHECK(session.cluster().servers().size() == 2);
     session.OpenDropped({"tests/app/logs/etcd"});
     LookOn(session);
-    session.FinishScript();
+    session.document().FinishScript();
     REQUIRE(session.cluster().recorded().has_value());
     CHECK(session.cluster().recorded()->names.at(4) == "s5");
     Type(session, "back term 2");

@@ -50,8 +50,8 @@ const std::vector<Deed>& Deeds() {
 // Ten real seconds of a session, with the user's deeds at the same real moments.
 Session PlayAt(int frames_per_second) {
     Session session(ScriptOf("seed 5\nset loss 5%\nload 40/s\nrun until leader\nrun 100ms\n"));
-    session.SetSpeed(raft::sim::SpeedFrom(0.1));
-    session.Play();
+    session.document().SetSpeed(raft::sim::SpeedFrom(0.1));
+    session.document().Play();
     Micros before = 0;
     std::size_t next = 0;
     for (int frame = 1; frame <= 10 * frames_per_second; ++frame) {
@@ -69,8 +69,8 @@ Session PlayAt(int frames_per_second) {
 
 Session Started(std::string_view script) {
     Session session(ScriptOf(script));
-    session.Play();
-    session.SetSpeed(1000);
+    session.document().Play();
+    session.document().SetSpeed(1000);
     return session;
 }
 
@@ -93,7 +93,7 @@ TEST_CASE("session: 10, 60 and 240 frames a second give the same events, byte fo
 TEST_CASE("session: the file that it leaves rebuilds the cluster, even between two events") {
     Session session = PlayAt(60);
     Session again(ScriptOf(SessionText(session)));
-    CHECK_FALSE(again.problem().has_value());
+    CHECK_FALSE(again.document().problem().has_value());
     CHECK(StateOf(again.cluster()) == StateOf(session.cluster()));
     CHECK(EndsOf(again.history()) == EndsOf(session.history()));
     CHECK(SessionText(again) == SessionText(session));
@@ -105,27 +105,27 @@ TEST_CASE("session: a command that is refused changes nothing and says why") {
     const std::string before = StateOf(session.cluster());
     session.Apply(render::RunCommandText{"restart S1"});
     CHECK(StateOf(session.cluster()) == before);
-    CHECK(session.notice().tone == raft::sim::Tone::kBad);
-    CHECK_FALSE(session.modified());
+    CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
+    CHECK_FALSE(session.document().modified());
     session.Apply(render::RunCommandText{"crsh S1"});
-    CHECK(session.notice().text.english().find("crsh") != std::string::npos);
+    CHECK(session.document().notice().text.english().find("crsh") != std::string::npos);
     session.Apply(render::RunCommandText{"run until S1 term 9 within 1s"});
     CHECK(StateOf(session.cluster()) == before);
-    CHECK(session.last_command().empty());
+    CHECK(session.document().last_command().empty());
 }
 
 TEST_CASE("session: what the user did is echoed as its command") {
     Session session = Started("run 1s\n");
     session.Apply(render::RunCommandText{"CRASH s2"});
-    CHECK(session.last_command() == "crash S2");
-    CHECK(session.modified());
-    CHECK(session.notice().text.empty());
+    CHECK(session.document().last_command() == "crash S2");
+    CHECK(session.document().modified());
+    CHECK(session.document().notice().text.empty());
 }
 
 TEST_CASE("session: pause-here pauses play, and playing on goes behind it") {
     Session session = Started("run 20ms\npause-here\nrun 20ms\ncrash S1\n");
     session.Advance(kSecond);
-    CHECK_FALSE(session.playback().playing());
+    CHECK_FALSE(session.document().playback().playing());
     CHECK(session.cluster().now() == 20 * kMillisecond);
     session.Apply(render::Play{});
     session.Advance(kSecond);
@@ -136,26 +136,27 @@ TEST_CASE("session: pause-here pauses play, and playing on goes behind it") {
 TEST_CASE("session: an expectation that fails is shown, and time is the user's") {
     Session session = Started("run 5ms\nexpect leader\nrun 1s\n");
     session.Advance(10 * kMillisecond);
-    CHECK_FALSE(session.playback().playing());
-    REQUIRE(session.problem().has_value());
-    CHECK(session.problem()->line == 2);
-    CHECK(session.notice().text.english() == session.problem()->sentence.english());
+    CHECK_FALSE(session.document().playback().playing());
+    REQUIRE(session.document().problem().has_value());
+    CHECK(session.document().problem()->line == 2);
+    CHECK(session.document().notice().text.english() ==
+          session.document().problem()->sentence.english());
 }
 
 TEST_CASE("session: once the user has acted, the script expects nothing any more") {
     Session session = Started("run until leader\nrun 1s\nexpect leader S1\nrun 10ms\n");
     session.Apply(render::RunCommandText{"crash S1"});
     session.Advance(5 * kSecond);
-    CHECK_FALSE(session.problem().has_value());
-    CHECK(session.playback().playing());
+    CHECK_FALSE(session.document().problem().has_value());
+    CHECK(session.document().playback().playing());
 }
 
 TEST_CASE("session: stepping to the next message, role, commit or term stops right behind it") {
     Session session = Started("seed 2\nrun 1s\n");
     const auto step_to = [&](render::StepUnit goal) {
         session.Apply(render::StepToNext{goal});
-        CHECK(session.notice().text.empty());
-        const auto* last = session.story().Find(session.cluster().last_event());
+        CHECK(session.document().notice().text.empty());
+        const auto* last = session.document().story().Find(session.cluster().last_event());
         return last != nullptr;
     };
     CHECK(step_to(render::StepUnit::kTerm));
@@ -171,20 +172,20 @@ TEST_CASE("session: stepping to the next message, role, commit or term stops rig
 TEST_CASE("session: stepping towards what never comes ends with a notice") {
     Session session = Started("set clock manual\n");
     session.Apply(render::StepToNext{render::StepUnit::kCommit});
-    CHECK(session.at_end());
-    CHECK(session.notice().text.english() == "no further commit came");
+    CHECK(session.document().at_end());
+    CHECK(session.document().notice().text.english() == "no further commit came");
 }
 
 TEST_CASE("session: starting over with `cluster` forgets all that was") {
     Session session = Started("run 1s\n");
     session.Advance(100 * kMillisecond);
-    const std::size_t session_id = session.id();
+    const std::size_t session_id = session.document().id();
     session.Apply(render::RunCommandText{"crash S1"});
     session.Apply(render::RunCommandText{"cluster 3"});
     CHECK(session.cluster().servers().size() == 3);
     CHECK(session.cluster().now() == 0);
-    CHECK(session.id() != session_id);
-    CHECK_FALSE(session.trail().can_undo());
+    CHECK(session.document().id() != session_id);
+    CHECK_FALSE(session.document().undo_stack().can_undo());
     session.Advance(2 * kSecond);
     CHECK(session.history().branches().size() == 1);
 }
@@ -193,17 +194,17 @@ TEST_CASE("session: starting over and opening another scenario start from nothin
     Session session = Started("run 1s\n");
     session.Advance(500 * kMillisecond);
     session.Apply(render::RunCommandText{"crash S1"});
-    const std::size_t session_id = session.id();
+    const std::size_t session_id = session.document().id();
     session.Apply(render::Restart{});
     CHECK(session.cluster().now() == 0);
     CHECK(session.cluster().servers()[0].up());
-    CHECK_FALSE(session.modified());
-    CHECK(session.id() != session_id);
+    CHECK_FALSE(session.document().modified());
+    CHECK(session.document().id() != session_id);
     session.Apply(render::OpenScenario{"leader-crash"});
     CHECK(session.script().source == "leader-crash");
     session.Apply(render::OpenScenario{"no-such-scenario"});
     CHECK(session.script().source == "leader-crash");
-    CHECK(session.notice().tone == raft::sim::Tone::kBad);
+    CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
 }
 
 }  // namespace app::session_test

@@ -89,7 +89,7 @@ TEST_CASE("story link: any bytes come back, and a link that was cut or changed i
 
 TEST_CASE("story link: without a window, a link to a moment is the way there") {
     Session session(LoadScript("#do=cluster+3;400ms;crash+S2;5ms").value());
-    session.FinishScript();
+    session.document().FinishScript();
     CHECK(StateOf(session.cluster()) ==
           StateOf(PlayedToEnd("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").cluster()));
 }
@@ -103,7 +103,7 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
             ImGui::GetIO().AddMousePosEvent(x, y);
             ImGui::GetIO().AddMouseButtonEvent(0, i == 4);
             ImGui::NewFrame();
-            RunFrame(session, ui, {}, 0);
+            RunFrame(session, ui, {}, {}, 0);
             ImGui::Render();
             NullBackend::AcknowledgeTextures();
         }
@@ -117,7 +117,7 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
     for (const bool told : {true, false}) {
         INFO(told);
         Session gone(LoadScript("symptom-done-and-gone").value());
-        told ? void(gone.GoToPage(4)) : gone.FinishScript();
+        told ? void(gone.GoToPage(4)) : gone.document().FinishScript();
         ui.risk_open = true;
         click(gone, 653, 660);   // The second jump,
         click(gone, 1240, 695);  // and the link below it.
@@ -130,7 +130,7 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
         CHECK(gone.cluster().now() >= end);
         CHECK(branch == gone.history().branch());
         CHECK(gone.cluster().violations().empty());
-        CHECK_FALSE(gone.problem());
+        CHECK_FALSE(gone.document().problem());
     }
 }
 

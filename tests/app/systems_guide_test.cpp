@@ -33,8 +33,8 @@ TEST_CASE("field: each row of the guide is translated, and its link plays") {
             const auto script = LoadScript("#" + row.plays);
             REQUIRE(script.ok());
             Session session(script.value());
-            session.FinishScript();
-            CHECK_FALSE(session.problem().has_value());
+            session.document().FinishScript();
+            CHECK_FALSE(session.document().problem().has_value());
             CHECK(session.cluster().violations().empty() !=
                   (row.plays == "like:seaweedfs:restart"));
             played += 1;

@@ -22,7 +22,7 @@ using raft::Language;
 template <class Visit>
 void ForEachEvent(Session& session, const Visit& visit) {
     for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
-        if (const auto* const event = session.Find(id)) visit(*event);
+        if (const auto* const event = session.document().Find(id)) visit(*event);
     }
 }
 

@@ -59,8 +59,8 @@ Session AnswerRecord(std::optional<raft::Bug> bug) {
 
 const render::FuzzProgress& RunOwnRulesFuzzer(Session& session) {
     session.Apply(render::StartFuzzing{10'000, session.narration().yours});
-    while (!session.check()->runs().over()) session.Advance(kFrame);
-    return session.check()->runs();
+    while (!session.fuzz_job()->runs().over()) session.Advance(kFrame);
+    return session.fuzz_job()->runs();
 }
 
 }  // namespace
@@ -85,8 +85,8 @@ TEST_CASE("your raft: every other answer kills it, and can be changed") {
 
             session.Apply(render::OpenFailingRun{});
             REQUIRE(&session.front() != &session);
-            session.front().FinishScript();
-            CHECK_FALSE(session.front().problem().has_value());
+            session.front().document().FinishScript();
+            CHECK_FALSE(session.front().document().problem().has_value());
             session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
             REQUIRE(&session.front() == &session);
 

@@ -27,14 +27,14 @@ void Frames(benchmark::State& state, const char* script, render::UiState ui) {
     auto loaded = app::LoadScriptText("bench.raft", script);
     if (!loaded.ok()) return state.SkipWithError(loaded.error().english().c_str());
     app::Session session(loaded.value());
-    session.FinishScript();
-    session.Play();
+    session.document().FinishScript();
+    session.document().Play();
     const NullBackend screen(1920, 1080);
     ui.selected = {render::TargetKind::kServer, 0, 0};
     std::uint64_t messages = 0;
     for (auto _ : state) {
         ImGui::NewFrame();
-        app::RunFrame(session, ui, {}, 16'667);
+        app::RunFrame(session, ui, {}, {}, 16'667);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
         messages += session.cluster().network().size();

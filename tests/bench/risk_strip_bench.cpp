@@ -17,12 +17,12 @@ namespace {
 
 void LostStrip(benchmark::State& state, const char* source) {
     app::Session session(app::LoadScript(source).value());
-    session.FinishScript();
+    session.document().FinishScript();
     const NullBackend screen(1920, 1080);
     const auto picture = [&](render::UiState& ui) {
         const std::clock_t before = std::clock();
         ImGui::NewFrame();
-        app::RunFrame(session, ui, {}, 0);
+        app::RunFrame(session, ui, {}, {}, 0);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
         return 1000.0 * static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;

@@ -42,7 +42,7 @@ void OpenForHours(benchmark::State& state) {
     for (auto _ : state) {
         auto loaded = LoadScriptText("bench.raft", "load 20/s\n");
         Session session(std::move(loaded.value()));
-        session.SkipTo(hours * 3600 * raft::sim::kSecond);
+        session.document().SkipTo(hours * 3600 * raft::sim::kSecond);
         state.counters["events"] = static_cast<double>(session.cluster().last_event());
         state.counters["MB"] = Megabytes() - before;
         double worst_ms = 0;

@@ -46,6 +46,8 @@ constexpr Ban kBans[] = {
     {"render/", "std::clamp",  "undefined where a small window crosses its bounds; take Clamp"},
     {"app/os/",       "\"app/cli/", "only the desktop program has a command line"},
     {"app/session/",  "\"app/cli/", "only the desktop program has a command line"},
+    {"app/session/",  "\"app/export/", "use app/session/platform.h"},
+    {"app/session/",  "\"app/web/", "use app/session/platform.h"},
     {"app/export/",   "\"app/cli/", "only the desktop program has a command line"},
     {"app/blackbox/", "\"app/cli/", "only the desktop program has a command line"},
     {"app/blackbox/", "\"app/session/", "the tester does not depend on the window's document"},

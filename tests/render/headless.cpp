@@ -34,9 +34,13 @@ std::vector<Intent> HeadlessScreen::Frame() {
     ImGui::NewFrame();
     const Theme theme = MakeTheme(ui.theme, ui.scale);
     ApplyStyle(theme);
+    analyses.Advance(history, app_state.playing, ui);
+    app_state.analyses = analyses.jobs();
     std::vector<Intent> intents = DrawScreen({theme, {}}, app_state, ui);
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
+    std::erase_if(intents, [&](const Intent& intent) { return analyses.Apply(intent, history); });
+    app_state.analyses = analyses.jobs();
     for (const Intent& intent : intents) ApplyToUiState(ui, intent);
     return intents;
 }

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/session/analyses.h"
 #include "imgui.h"
 #include "render/views/intent.h"
 #include "render/views/layout.h"
@@ -17,8 +18,8 @@
 
 namespace render {
 
-// Owns one ImGui context for its lifetime. Intents that change the UI state are applied as in the
-// application.
+// Owns one ImGui context for its lifetime. Intents that change the UI state or start an analysis
+// are applied as in the application.
 class HeadlessScreen {
   public:
     explicit HeadlessScreen(Vec2 size = {1280, 720});
@@ -28,11 +29,12 @@ class HeadlessScreen {
     AppState app_state{
         .history = history, .story = story, .find = [this](auto id) { return story.Find(id); }};
     UiState ui{};
+    app::Analyses analyses{};
 
     // Runs the commands in `script`, one per line, and adds their events to `story`.
     void Play(std::string_view script);
 
-    // Draws one frame and returns the intents that it produced.
+    // Draws one frame and returns the intents that it produced, except those for `analyses`.
     std::vector<Intent> Frame();
 
     // Calls `draw` with a `View`, so that it can draw onto any canvas, such as a `RecordingCanvas`.

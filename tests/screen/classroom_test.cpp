@@ -111,7 +111,7 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
     for (const char* id : {"lesson-04-when-is-it-done", "first-election"}) {
         for (std::size_t page = 0; page < 12; ++page) {
             Classroom room(id, page);
-            room.session.Play();
+            room.session.document().Play();
             room.Press(ImGuiKey_Q);
             const std::string before = SessionText(room.session);
             for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_1, ImGuiKey_C, ImGuiKey_PageDown})
@@ -128,7 +128,7 @@ TEST_CASE("classroom: after an action without effect, both what-if runs are the 
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
         Session session{LoadScript(scenario.id).value()};
-        session.FinishScript();
+        session.document().FinishScript();
         raft::sim::WhatIfRun two(session.history());
         two.first().GoUntil(0);
         REQUIRE(two.Do(raft::sim::Say{raft::LocalizedText("Nothing.")}).ok());

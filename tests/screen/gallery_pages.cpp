@@ -125,7 +125,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     add("joint", "joint-consensus", 0, nothing);
     add("election", "first-election", 216 * kMillisecond, nothing);
     add("why", "split-vote", 0, [](Session& session, UiState& ui) {
-        const auto* event = session.story().last_major_event();
+        const auto* event = session.document().story().last_major_event();
         if (event != nullptr) ui.asked_event = event->id;
         ui.selected = {TargetKind::kServer, 1, 0};
     });

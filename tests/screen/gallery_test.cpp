@@ -41,9 +41,9 @@ void Draw(OffscreenRenderer& screen, const GalleryPage& page, const Look& look) 
     REQUIRE(script.ok());
     Session session(std::move(script.value()));
     if (page.at > 0) {
-        session.SkipTo(page.at);
+        session.document().SkipTo(page.at);
     } else {
-        session.FinishScript();
+        session.document().FinishScript();
     }
     render::UiState ui;
     ui.theme = look.theme;
@@ -148,7 +148,8 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
         REQUIRE(script.ok());
         Session session(std::move(script.value()));
         for (const bool end : {false, true}) {
-            end ? session.FinishScript() : session.SkipTo(200 * raft::sim::kMillisecond);
+            end ? session.document().FinishScript()
+                : session.document().SkipTo(200 * raft::sim::kMillisecond);
             for (int view = 0; view <= static_cast<int>(render::ViewById("inspector")); ++view) {
                 render::UiState ui;
                 ui.hints_off = true;

@@ -42,7 +42,7 @@ void InputDriver::Frame(raft::sim::Micros real, float seconds) {
     ui_.scale = render::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.size_factor;
     io.DeltaTime = std::max({seconds, static_cast<float>(real) / 1e6F, 1e-5F});
     ImGui::NewFrame();
-    RunFrame(session_, ui_, {}, real);
+    RunFrame(session_, ui_, {}, platform_, real);
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
 }

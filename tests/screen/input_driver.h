@@ -6,6 +6,7 @@
 
 #include <string_view>
 
+#include "app/export/figure_files.h"
 #include "app/session/main_loop.h"
 #include "app/session/session.h"
 #include "imgui.h"
@@ -40,6 +41,7 @@ class InputDriver {
 
     Session& session_;
     render::UiState& ui_;
+    Platform platform_ = DesktopPlatform();
     NullBackend screen_;
     InputSequencer order_;
 };

@@ -24,7 +24,7 @@ struct InputFixture {
     std::size_t before = 0;
 
     InputFixture() {
-        session.FinishScript();
+        session.document().FinishScript();
         ui.hints_off = true;
         driver.Type("1");
         Settle();

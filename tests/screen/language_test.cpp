@@ -96,7 +96,7 @@ Session AtEnd(const std::string& scenario) {
     auto loaded = LoadScript(scenario);
     REQUIRE(loaded.ok());
     Session session(std::move(loaded.value()));
-    session.FinishScript();
+    session.document().FinishScript();
     return session;
 }
 

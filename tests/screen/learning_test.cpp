@@ -100,7 +100,7 @@ TEST_CASE("learning: every rule card is reached in its lesson, and can be export
     Student student("lesson-01-who-is-in-charge");
     for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
         const Session there = SessionAt(card);
-        student.ui.answers_recorded = there.answered().size();
+        student.ui.answers_recorded = there.lesson().narrator().answered().size();
         NoteLearning(there, student.ui);
         CHECK_MESSAGE(student.ui.knowledge.ScheduleOf(card).has_value(), std::string(card.id));
     }
@@ -158,7 +158,7 @@ TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and s
         CHECK(student.now().built.size() < 2);
         for (int i = 0; i < 60 && student.session.narration().state != State::kEnds; ++i) {
             student.session.Apply(render::NarratorRequest{});
-            CHECK_FALSE(student.session.front().problem().has_value());
+            CHECK_FALSE(student.session.front().document().problem().has_value());
         }
         CHECK(student.now().state == State::kEnds);
     }
@@ -206,7 +206,7 @@ TEST_CASE("learning: \"show me\" finds every action in a menu, and then restores
             CHECK(student.session.cluster().last_event() == before);
             CHECK(Student::Sees("Now you."));
         }
-        CHECK_FALSE(student.session.problem().has_value());
+        CHECK_FALSE(student.session.document().problem().has_value());
     }
 }
 
@@ -230,7 +230,7 @@ TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on
     CHECK(Student::Sees("arrives"));
     CHECK_FALSE(Student::Sees("Story"));
     student.Click("Doit");
-    CHECK(student.session.last_command().starts_with("crash"));
+    CHECK(student.session.document().last_command().starts_with("crash"));
     CHECK(student.session.playing());
     CHECK_FALSE(Student::Sees("arrives"));
     student.Click("panels");

@@ -46,7 +46,7 @@ int Find(const std::string& file, PixelSize size, const std::string& panel, cons
         ui.menu_target = {render::TargetKind::kServer, server - 1, 0};
     } else if (!why.empty()) {
         for (const raft::sim::StoryLine& line :
-             session.story().Lines(false, raft::sim::Translator())) {
+             session.document().story().Lines(false, raft::sim::Translator())) {
             if (line.sentence.find(why) == std::string::npos) continue;
             ui.asked_event = line.event_id;
             ui.selected = {render::TargetKind::kEvent, line.event_id, 0};

@@ -364,15 +364,16 @@ void Trial::OpenAgain() {
     auto kept = LoadScriptText("last.raft", SessionText(session_));
     if (!kept.ok()) Fail("the session cannot be opened again: " + kept.error().english());
     session_ = Session(std::move(kept.value()));
-    if (session_.problem())
-        Fail("the session cannot be played again: " + session_.problem()->sentence.english());
+    if (session_.document().problem())
+        Fail("the session cannot be played again: " +
+             session_.document().problem()->sentence.english());
 }
 
 namespace {
 
 std::string AnswersOf(const Session& session) {
     std::string all;
-    for (const AnswerRecord& one : session.homework().answered) {
+    for (const AnswerRecord& one : session.lesson().homework().answered) {
         all += std::to_string(one.line) + "." + std::to_string(one.message) +
                (one.right ? " right " : " wrong ") +
                (one.choice ? std::to_string(*one.choice) : "-") + "; ";
@@ -385,12 +386,12 @@ std::string AnswersOf(const Session& session) {
 void Trial::GoOnAfterClosing() {
     using State = render::Narration::State;
     DrawFrames(6);  // Let pending input take effect first.
-    if (!session_.worth_saving() || session_.at_work() != nullptr) return;
+    if (!session_.document().worth_saving() || session_.at_work() != nullptr) return;
     const render::Narration told = session_.narration();
     const std::string answers = AnswersOf(session_);
     // A scene, an animation or a verdict resumes at the preceding text. A demonstration in which
     // the user has acted resumes in the sandbox.
-    const bool reads = !told.lesson.empty() || session_.homework().page > 0;
+    const bool reads = !told.lesson.empty() || session_.lesson().homework().page > 0;
     const bool same = reads && &session_.front() == &session_ && told.state != State::kMoves &&
                       told.state != State::kNothing && told.reply.empty() && !told.in_sandbox;
     OpenAgain();
@@ -423,7 +424,7 @@ void Trial::ReadToEnd() {
         session_.Apply(render::NarratorRequest{});
         DrawFrames(1, raft::sim::kSecond / 2);
     }
-    if (session_.problem()) Fail(session_.problem()->sentence.english());
+    if (session_.document().problem()) Fail(session_.document().problem()->sentence.english());
 }
 
 std::string Trial::InTheWay() const {
@@ -448,7 +449,7 @@ std::string Trial::InTheWay() const {
         {ui_.command_open, "the command line"},
         {session_.damaged().has_value(), "the offer for a damaged file"},
         {session_.at_work() != nullptr, "a session that is being opened"},
-        {session_.check() != nullptr, "the random check"},
+        {session_.fuzz_job() != nullptr, "the random check"},
         {ImGui::GetIO().WantTextInput, "a text field"}};
     std::string names;
     for (const auto& [there, name] : all) {

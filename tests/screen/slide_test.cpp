@@ -26,7 +26,7 @@ std::vector<DrawnWord> WordsOf(Session& session, std::vector<const char*> call) 
     const render::UiFonts fonts = LoadFonts(1);
     for (int i = 0; i < 3; ++i) {
         ImGui::NewFrame();
-        RunFrame(session, ui, fonts, 0);
+        RunFrame(session, ui, fonts, {}, 0);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
     }
@@ -57,7 +57,7 @@ std::string WordOfWindowIn(std::string text) {
 TEST_CASE("render: no view contains interactive-only text, at the start or in mid-run") {
     for (const raft::sim::Micros at : {0, 600'000}) {
         Session session{LoadScript("leader-crash").value()};
-        session.SkipTo(at);
+        session.document().SkipTo(at);
         CHECK(WordOfWindowIn(TextOf(WordsOf(session, {"a.png"}))) != "");
         for (const render::ViewSpec& row : render::kViewSpecs) {
             CAPTURE(row.id);

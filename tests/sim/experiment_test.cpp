@@ -28,7 +28,7 @@ TEST_CASE("experiment: the results do not depend on the order in which trials ru
     ExperimentRunner forward(plan);
     forward.Finish();
     ExperimentRunner backward(plan);
-    backward.Finish([](std::size_t count, const auto& task) {
+    backward.FinishWith([](std::size_t count, const auto& task) {
         while (count > 0) task(--count);
     });
 
@@ -92,7 +92,7 @@ TEST_CASE("experiment: the script of a run reproduces that run") {
 TEST_CASE("experiment: slicing does not change results, and earlier runs are reused") {
     const std::string line = "failover loss 0%,10% runs 30";
     ExperimentRunner pieces(ParseValidPlan(line));
-    while (pieces.missing() > 0) pieces.Work(1000);
+    while (!pieces.Step({.events = 1000})) continue;
     CHECK(CsvOf(pieces) == CsvOf(Finished(line)));
     CHECK(ExperimentRunner(ParseValidPlan(line + " vs servers 3"), &pieces).missing() == 2 * 29);
 }

@@ -279,8 +279,8 @@ bool Compare(const Cluster& start, const Cluster& later, const std::string& goal
     const Bounds bounds = BoundsOf(start, later);
     const SearchTarget sought = std::get<SearchTarget>(ParseSearchTarget(goal, start));
     if (sought.HoldsIn(start)) return true;
-    ModelCheckJob check_job({.cluster = start, .sought = goal, .bounds = bounds});
-    while (check_job.Work(8) == Answer::kSearching) continue;
+    ModelCheckJob check_job({.cluster = start, .sought = goal, .bounds = bounds}, 8);
+    check_job.Finish();
     INFO(goal, "\n", BoundsText(bounds, Language::kEnglish), "\n", check_job.Headline().english());
     const ParseContext kinds = KindsOf(start);
     if (check_job.answer() == Answer::kRefused) {

@@ -41,8 +41,8 @@ Explorer Explored(const Cluster& start, const Bounds& bounds, Reductions reducti
 }
 
 ModelCheckJob Asked(const ModelCheckQuery& query) {
-    ModelCheckJob check_job(query);
-    while (check_job.Work(8) == Answer::kSearching) continue;
+    ModelCheckJob check_job(query, 8);
+    check_job.Finish();
     return check_job;
 }
 

@@ -86,8 +86,7 @@ TEST_CASE("speed: one between two steps goes to the neighbours") {
     CHECK(Slower(0.3) == doctest::Approx(0.2));
 }
 
-TEST_CASE(
-    "speed: the slider's ends are the slowest and the fastest, and a step stays where it is") {
+TEST_CASE("speed: the slider spans the whole range and preserves every step") {
     CHECK(SpeedToSlider(kSlowest) == doctest::Approx(0));
     CHECK(SpeedToSlider(kFastest) == doctest::Approx(1));
     CHECK(SliderToSpeed(-1) == doctest::Approx(kSlowest));

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 #include <utility>
 
 #include "raft/base/median.h"
@@ -128,11 +127,11 @@ std::size_t ExperimentRunner::missing() const {
     return all;
 }
 
-void ExperimentRunner::Work(std::uint64_t events) {
+void ExperimentRunner::RunSlice(std::int64_t events) {
     constexpr std::uint64_t kSetUp = 200;  // Cost of creating a cluster, in events.
     std::vector<std::ptrdiff_t> sorted;
     for (const Series& one : series_) sorted.push_back(std::ssize(one.runs));
-    for (std::uint64_t spent = 0; spent < events;) {
+    for (std::uint64_t spent = 0; std::cmp_less(spent, events);) {
         Series& next = *std::ranges::max_element(series_, {}, [&](const Series& one) {
             return MissingOf(one) * std::uint64_t{plan_.runs} / RunsOf(one);
         });
@@ -148,8 +147,12 @@ void ExperimentRunner::Work(std::uint64_t events) {
     }
 }
 
-void ExperimentRunner::Finish(const ForEachTask& for_each) {
-    if (!for_each) return Work(std::numeric_limits<std::uint64_t>::max());
+std::optional<float> ExperimentRunner::progress() const {
+    return 1 - static_cast<float>(missing()) / static_cast<float>(plan_.runs * series_.size());
+}
+
+void ExperimentRunner::FinishWith(const ForEachTask& for_each) {
+    if (!for_each) return Finish();
     for (Series& one : series_) {
         while (std::size_t count = MissingOf(one)) {
             const std::size_t done = one.runs.size();

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/base/for_each_task.h"
+#include "raft/base/job.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "raft/verify/experiment/figure_16.h"
 
@@ -53,18 +54,17 @@ struct SeedShard {
 };
 
 // An experiment in progress: a plan and the trials completed so far.
-class ExperimentRunner {
+class ExperimentRunner : public Job {
   public:
     // Reuses the matching trials of `before`, if given, and runs one trial for each series that has
     // none. REQUIRES: seeds.first <= plan.FewestRuns(), and `before` has the same seeds.
     explicit ExperimentRunner(ExperimentPlan plan, const ExperimentRunner* before = nullptr,
                               SeedShard seeds = {});
 
-    // Runs trials, spread evenly over all series, for about `events` simulation events.
-    void Work(std::uint64_t events);
     // Runs all remaining trials, through `for_each` if it is not null. The results do not depend on
     // the order in which it runs them.
-    void Finish(const ForEachTask& for_each = nullptr);
+    void FinishWith(const ForEachTask& for_each);
+    [[nodiscard]] std::optional<float> progress() const override;
     // Returns the number of trials still to run.
     [[nodiscard]] std::size_t missing() const;
 
@@ -79,6 +79,9 @@ class ExperimentRunner {
 
   private:
     [[nodiscard]] TrialResult NthTrial(const Series& series, std::size_t n) const;
+    [[nodiscard]] bool has_work() const override { return missing() > 0; }
+    // Runs trials, spread evenly over all series.
+    void RunSlice(std::int64_t events) override;
     [[nodiscard]] std::uint32_t RunsOf(const Series& series) const;
     [[nodiscard]] std::size_t MissingOf(const Series& series) const;
 

@@ -99,8 +99,8 @@ void FixSearch::Try(const std::vector<Command>& actions) {
     spent_ += 20 * start_.servers().size() + start_.requests().size();  // What a copy costs.
 }
 
-void FixSearch::Work(EventId events) {
-    for (const EventId last = spent_ + events; !over() && spent_ < last;) {
+void FixSearch::RunSlice(std::int64_t events) {
+    for (const EventId last = spent_ + static_cast<EventId>(events); !done() && spent_ < last;) {
         const auto due = trial_.NextDue();
         // `run` does everything that is due at its last instant, so the goal must outlast that.
         const bool reached = due != trial_.now() && watch_.Reached(trial_);
@@ -178,7 +178,7 @@ bool FixSearch::TryNext(bool reached) {
 LocalizedText FixSearch::Summary() const {
     const FormatArg time{"time", PrintDuration(within_)};
     if (start_.recorded()) return _("Nothing can be tried on a recording.");
-    if (!over()) return _("Trying it on copies of the cluster…");
+    if (!done()) return kSearchingForFixesText;
     if (found_.empty() && spent_ >= kEventsMax)
         return _("Too much happens in this cluster to try it all.");
     if (found_.empty())

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/job.h"
 #include "raft/sim/events/why_not.h"
 
 namespace raft::sim {
@@ -21,16 +22,11 @@ struct SuggestedFix {
 // all repairs together, removing one at a time while the goal is still reached. Finally it tries
 // generic operator actions: crash, restart and leadership transfer. Actions that lead to a safety
 // violation are never suggested.
-class FixSearch {
+class FixSearch : public Job {
   public:
     // REQUIRES: `analysis` is the result of `ExplainWhyNot` for this cluster and goal.
     FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& analysis);
 
-    // Simulates about this many events.
-    void Work(EventId events);
-    void Finish() { Work(kEventsMax); }
-
-    [[nodiscard]] bool over() const { return phase_ == Phase::kOver; }
     [[nodiscard]] const std::vector<SuggestedFix>& found() const { return found_; }
     // Returns the sentence shown above the list of fixes.
     [[nodiscard]] LocalizedText Summary() const;
@@ -39,6 +35,8 @@ class FixSearch {
     enum class Phase : std::uint8_t { kWaiting, kAlone, kTogether, kFewer, kOperator, kOver };
     static constexpr EventId kEventsMax = 20'000'000;  // Over all trials; takes a second or two.
 
+    [[nodiscard]] bool has_work() const override { return phase_ != Phase::kOver; }
+    void RunSlice(std::int64_t events) override;
     void Try(const std::vector<Command>& actions);
     void AfterTrial(bool reached);
     void Keep(SuggestedFix fix);
@@ -63,11 +61,12 @@ class FixSearch {
     std::vector<Command> tried_{};
 };
 
-// Formats the analysis and the fixes for a terminal. REQUIRES: `search.over()`.
+// Formats the analysis and the fixes for a terminal. REQUIRES: `search.done()`.
 [[nodiscard]] std::string FormatWhyNotResult(const WhyNotResult& analysis, const FixSearch& search,
                                              Language language);
 
 inline constexpr MsgId kSuggestedFixesTitle = _("What would help?");
+inline constexpr MsgId kSearchingForFixesText = _("Trying it on copies of the cluster…");
 inline constexpr MsgId kFixDelayText = _("works in {time}");
 
 }  // namespace raft::sim

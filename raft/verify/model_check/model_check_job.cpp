@@ -57,7 +57,8 @@ ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here) {
     return query;
 }
 
-ModelCheckJob::ModelCheckJob(ModelCheckQuery query) : query_(std::move(query)) {
+ModelCheckJob::ModelCheckJob(ModelCheckQuery query, std::size_t blocks, ForEachTask for_each)
+    : query_(std::move(query)), blocks_(blocks), for_each_(std::move(for_each)) {
     if (const Status status = ExecuteLines(query_.cluster, query_.set_up); !status.ok()) {
         Conclude(Answer::kRefused, status.error());
         return;
@@ -160,20 +161,15 @@ void ModelCheckJob::OnEnd() {
     explorer_.emplace(prepared_.cluster, query_.bounds, search_target_, query_.memory);
 }
 
-ModelCheckJob::Answer ModelCheckJob::Work(std::size_t blocks, const ForEachTask& for_each) {
-    if (answer_ != Answer::kSearching) return answer_;
+void ModelCheckJob::RunSlice(std::int64_t /*events*/) {
     states_ = explorer_->states();
-    if (query_.cycles && cycles_tried_ < states_) {
-        TryCycle();
-        return answer_;
-    }
+    if (query_.cycles && cycles_tried_ < states_) return TryCycle();
     depth_ = explorer_->depth();
     if (explorer_->status() == Explorer::Status::kSearching) {
-        explorer_->Work(blocks, for_each);
+        explorer_->Work(blocks_, for_each_);
     } else {
         OnEnd();
     }
-    return answer_;
 }
 
 LocalizedText ModelCheckJob::Headline() const {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/base/job.h"
 #include "raft/verify/model_check/counterexample.h"
 #include "raft/verify/model_check/omissions.h"
 
@@ -33,7 +34,7 @@ struct ModelCheckQuery {
 [[nodiscard]] ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here);
 
 // Runs one query incrementally, and confirms a trace by replaying it in the simulator.
-class ModelCheckJob {
+class ModelCheckJob : public Job {
   public:
     enum class Answer : std::uint8_t {
         kSearching,
@@ -45,11 +46,11 @@ class ModelCheckJob {
         kRefused,
     };
 
-    explicit ModelCheckJob(ModelCheckQuery query);
+    // Each slice is one call of `Explorer::Work` with `blocks` and `for_each`.
+    explicit ModelCheckJob(ModelCheckQuery query, std::size_t blocks = 1,
+                           ForEachTask for_each = nullptr);
 
-    // Does one slice of the search (see `Explorer::Work`) and returns the current answer.
-    Answer Work(std::size_t blocks, const ForEachTask& for_each = nullptr);
-    void Cancel();
+    void Cancel() override;
 
     [[nodiscard]] const ModelCheckQuery& query() const { return query_; }
     [[nodiscard]] Answer answer() const { return answer_; }
@@ -64,6 +65,8 @@ class ModelCheckJob {
     [[nodiscard]] std::uint32_t depth() const { return depth_; }
 
   private:
+    [[nodiscard]] bool has_work() const override { return answer_ == Answer::kSearching; }
+    void RunSlice(std::int64_t events) override;
     void Conclude(Answer answer, LocalizedText headline);
     void Found(Counterexample example, const LocalizedText& headline);
     void TryCycle();
@@ -72,6 +75,8 @@ class ModelCheckJob {
     void OnFound();
 
     ModelCheckQuery query_;
+    std::size_t blocks_;
+    ForEachTask for_each_;
     PreparedCluster prepared_{Cluster()};
     SearchTarget search_target_{};
     std::optional<Explorer> explorer_{};

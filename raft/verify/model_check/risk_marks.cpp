@@ -63,4 +63,31 @@ bool RiskMarks::Work(const std::map<Micros, RiskSample>& moments) {
     return walk_ == Walk::kOver;
 }
 
+void RiskAnalysis::Follow(History& history, FailureKind failure_kind, Range range) {
+    const std::vector<std::uint64_t> branch{history.beginnings(), history.branch(),
+                                            history.branches()[history.branch()].cuts};
+    if (std::exchange(branch_, branch) != branch) search_.reset();
+    history_ = &history;
+    failure_kind_ = failure_kind;
+    range_ = range;
+    stage_ = Stage::kCurve;
+}
+
+void RiskAnalysis::FindTurningPoint(std::optional<Range> between) {
+    search_.reset();
+    const auto& samples = curve_.moments();
+    if (!between || !samples.contains(between->low) || !samples.contains(between->high)) return;
+    search_.emplace(samples.at(between->low), samples.at(between->high), failure_kind_);
+    stage_ = Stage::kTurningPoint;
+}
+
+void RiskAnalysis::RunSlice(std::int64_t events) {
+    stage_ = Stage::kTurningPoint;
+    if (search_ && !search_->Work(*history_, events)) return;
+    stage_ = Stage::kCurve;
+    if (!curve_.Work(*history_, failure_kind_, range_, events)) return;
+    if (failure_kind_ == FailureKind::kViolation && !marks_.Work(curve_.moments())) return;
+    stage_ = Stage::kDone;
+}
+
 }  // namespace raft::sim

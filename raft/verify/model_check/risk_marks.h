@@ -1,4 +1,4 @@
-// Model-checks two points on the risk-over-time curve that random rollouts cannot establish.
+// Risk over time: combines the curve of random rollouts with two points that are model-checked.
 #pragma once
 
 #include <map>
@@ -6,11 +6,13 @@
 #include <optional>
 #include <vector>
 
+#include "raft/base/job.h"
 #include "raft/verify/fuzz/rollouts.h"
 #include "raft/verify/model_check/explorer.h"
 
 namespace raft::sim {
 
+// Model-checks two points on the curve that random rollouts cannot establish.
 class RiskMarks {
   public:
     // The trace length for `can_be_lost`. Without a bound, that mark would be at the start of the
@@ -40,6 +42,38 @@ class RiskMarks {
     std::optional<Micros> cannot_be_saved_{};
     std::shared_ptr<Explorer> explorer_{};
     std::vector<Micros> made_of_{};
+};
+
+// Computes a turning point if one is requested, then the curve, and then its marks.
+class RiskAnalysis : public Job {
+  public:
+    // Sets what to compute, and keeps the results that are still valid. REQUIRES: it is called
+    // before the first `Step` and after each change of `history`, which outlives those steps.
+    void Follow(History& history, FailureKind failure_kind, Range range);
+    // Starts a search between the samples at these two times. Nullopt discards the search.
+    void FindTurningPoint(std::optional<Range> between);
+
+    [[nodiscard]] const RiskCurve& curve() const { return curve_; }
+    // Whether the turning point search is still running.
+    [[nodiscard]] bool searching() const { return stage_ == Stage::kTurningPoint; }
+    [[nodiscard]] const std::optional<TurningPointSearch>& turning_point() const { return search_; }
+    // Valid once the job is done, and only for `FailureKind::kViolation`.
+    [[nodiscard]] const RiskMarks& marks() const { return marks_; }
+
+  private:
+    enum class Stage : std::uint8_t { kTurningPoint, kCurve, kDone };
+
+    [[nodiscard]] bool has_work() const override { return stage_ != Stage::kDone; }
+    void RunSlice(std::int64_t events) override;
+
+    History* history_ = nullptr;
+    FailureKind failure_kind_ = FailureKind::kViolation;
+    Range range_{};
+    std::vector<std::uint64_t> branch_{};  // Identifies the branch that `search_` belongs to.
+    Stage stage_ = Stage::kCurve;
+    RiskCurve curve_{};
+    RiskMarks marks_{};
+    std::optional<TurningPointSearch> search_{};
 };
 
 }  // namespace raft::sim

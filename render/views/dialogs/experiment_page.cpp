@@ -149,8 +149,7 @@ std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
 // ---- The page ----
 
 struct ExperimentState {
-    std::shared_ptr<sim::ExperimentRunner> study{};
-    std::string line{};       // The line that `study` was built from.
+    std::shared_ptr<const sim::ExperimentRunner> study{};  // The other fields refer to it.
     sim::TrialSetup setup{};  // For the setting that the sliders change.
     std::size_t told = 0;     // The series whose statistics are shown.
     std::string saving{};     // Extension of a file to save once all runs are done.
@@ -192,37 +191,27 @@ class ExperimentPage {
             if ((slider.measures & MeasureBit(study().plan().measure)) != 0) DrawSlider(slider);
         }
         EndColumn();
-        if (plan_ != study().plan()) view_.ui.experiment = plan_.Text();
-        if (study().missing() > 0 || view_.ui.experiment != state_.line)
-            view_.ui.wants_frame = true;
+        const bool changed = plan_ != study().plan();
+        if (changed) view_.ui.experiment = plan_.Text();
+        if (changed || !study().done()) view_.ui.wants_frame = true;
     }
 
   private:
     [[nodiscard]] const sim::ExperimentRunner& study() const { return *state_.study; }
 
-    // Rebuilds the study if the experiment line has changed, then simulates one frame's runs.
+    // Resets the page for a new experiment, and saves a requested file once all runs are done.
     void Follow() {
-        constexpr std::uint64_t kEventsAtOnce = 120'000;
-        UiState& ui = view_.ui;
-        if (state_.study == nullptr || ui.experiment != state_.line) {
-            sim::TokenReader reader(ui.experiment, {});
-            sim::ExperimentPlan plan = sim::ReadPlan(reader);
-            if (reader.failed()) {
-                ui.told = reader.error()->text.In(ui.language);
-                ui.experiment = state_.line;
-                plan = sim::ParseValidPlan(state_.line);
-            }
-            state_ = {std::make_shared<sim::ExperimentRunner>(plan, state_.study.get()),
-                      ui.experiment, TrialSetupOf(plan.settings.front())};
-            state_.told = study().series().size() / plan.settings.size() / 2;
+        if (const auto& current = view_.app_state.analyses.experiment; current != state_.study) {
+            const auto& settings = current->plan().settings;
+            state_ = {current, TrialSetupOf(settings.front()),
+                      current->series().size() / settings.size() / 2};
         }
-        ui.still ? state_.study->Finish() : state_.study->Work(kEventsAtOnce);
-        if (state_.saving.empty() || study().missing() > 0) return;
+        if (state_.saving.empty() || !study().done()) return;
         const std::string name =
             study().plan().paper ? "figure-16" : NameOf(study().plan().measure);
         view_.PostIntent(SaveFigure{
             {.width = 180, .study = state_.study}, name, {std::exchange(state_.saving, {})}});
-        state_.saved = ui.wants_frame = true;
+        state_.saved = view_.ui.wants_frame = true;
     }
 
     // ---- Column layout ----
@@ -370,11 +359,9 @@ class ExperimentPage {
         pen_.y = end;
         const float y = NextRow(theme_.space.medium).center().y;
         canvas.Line({left_, y}, {left_ + width_, y}, {theme_.border, theme_.thin});
-        const float missing = static_cast<float>(study().missing()) /
-                              static_cast<float>(study().plan().runs * study().series().size());
-        if (missing > 0)
-            canvas.Line({left_, y}, {left_ + width_ * (1 - missing), y},
-                        {theme_.accent, theme_.thick});
+        if (study().done()) return;
+        canvas.Line({left_, y}, {left_ + width_ * study().progress().value_or(0), y},
+                    {theme_.accent, theme_.thick});
     }
 
     void DrawSlider(const KnobSlider& slider) {
@@ -436,7 +423,7 @@ class ExperimentPage {
 
 bool DrawExperimentPage(const View& view, Vec2 screen) {
     if (view.ui.start_open) view.ui.experiment_open = false;
-    if (!view.ui.experiment_open) return false;
+    if (!view.ui.experiment_open || !view.app_state.analyses.experiment) return false;
     ExperimentPage(view).Draw(screen);
     DrawToast(view, {{}, screen});
     return true;

@@ -81,14 +81,6 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
            view.Say(raft::sim::SpecOf(yours->List().front()).description);
 }
 
-// Returns the fraction of the job's virtual time that has been simulated; nullopt if unknown.
-std::optional<float> ShareOfTime(const View& view) {
-    const auto& [what, from, until, detail] = view.app_state.work;
-    if (until <= from) return std::nullopt;
-    return static_cast<float>(view.app_state.at_work->now() - from) /
-           static_cast<float>(until - from);
-}
-
 std::string TitleOfWork(const View& view) {
     if (view.app_state.at_work != nullptr) {
         const raft::LocalizedText& what = view.app_state.work.what;
@@ -151,11 +143,7 @@ void DrawJobDialog(const View& view, Vec2 screen) {
     // Ignore the result: a click outside does not cancel the job.
     BeginDialog(view, "###work-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall});
     Vec2 at = DrawDialogTitle(view, TitleOfWork(view));
-    std::optional<float> fraction;
-    if (check != nullptr)
-        fraction = static_cast<float>(check->done) / static_cast<float>(check->all);
-    if (check == nullptr) fraction = ShareOfTime(view);
-    DrawProgress(view, {at, at + Vec2{room, bar}}, fraction,
+    DrawProgress(view, {at, at + Vec2{room, bar}}, view.app_state.job_progress,
                  found  ? theme.alarm
                  : over ? theme.good
                         : theme.accent);

@@ -1,7 +1,5 @@
 // The model checker dialog ("Can this happen?"): finds a run that reaches a condition, or reports
 // the bounds within which none does.
-//
-// The search runs only while the dialog is drawn, a slice in each frame.
 #include <algorithm>
 #include <array>
 #include <memory>
@@ -27,7 +25,7 @@ struct SearchState {
     std::array<char, 200> typed{};
     std::string asked{};
     raft::sim::Bounds bounds{};
-    std::shared_ptr<ModelCheckJob> check_job{};
+    std::shared_ptr<const raft::sim::ModelCheckQuery> query{};  // Null until one is asked.
     raft::sim::EventId asked_after = 0;
     bool shows_bounds = false;
     float height = 0;  // Content height in the previous frame.
@@ -42,10 +40,9 @@ class ModelCheckerDialog {
         if (!view_.ui.search_text.empty()) Ask(std::exchange(view_.ui.search_text, {}));
         const std::vector<std::string_view> words = raft::SplitWords(state_.asked);
         OfRule() ? DrawRule(*raft::sim::BugNamed(words[1])) : DrawQuestion();
-        if (state_.check_job != nullptr) {
-            Search();
-            DrawAnswer();
-        }
+        const bool outdated = state_.asked_after != view_.cluster.last_event();
+        if (state_.query != nullptr && !OfRule() && outdated) Ask(state_.asked, true);
+        if (const auto* const job = view_.app_state.analyses.model_check) DrawAnswer(*job);
         EndRow();
         const float height = at_.y - first.y;
         if (std::abs(std::exchange(state_.height, height) - height) > 1)
@@ -56,7 +53,7 @@ class ModelCheckerDialog {
 
   private:
     [[nodiscard]] bool OfRule() const {
-        return state_.check_job != nullptr && !state_.check_job->query().set_up.empty();
+        return state_.query != nullptr && !state_.query->set_up.empty();
     }
 
     void Ask(const std::string& text, bool same_bounds = false) {
@@ -66,21 +63,10 @@ class ModelCheckerDialog {
         state_.asked = text;
         state_.asked_after = view_.cluster.last_event();
         SetFieldText(state_.typed, text);
-        state_.check_job = std::make_shared<ModelCheckJob>(std::move(query));
+        state_.query = std::make_shared<raft::sim::ModelCheckQuery>(std::move(query));
         view_.ui.wants_frame = true;
         view_.PostIntent(Pause{});
-    }
-
-    void Search() {
-        constexpr std::size_t kBlocksPerFrame = 24;
-        if (!OfRule() && state_.asked_after != view_.cluster.last_event()) Ask(state_.asked, true);
-        ModelCheckJob& check_job = *state_.check_job;
-        while (check_job.answer() == ModelCheckJob::Answer::kSearching) {
-            check_job.Work(check_job.query().cluster.servers().size() > 3 ? kBlocksPerFrame / 4
-                                                                          : kBlocksPerFrame);
-            view_.ui.wants_frame = true;
-            if (!view_.ui.still) break;
-        }
+        view_.PostIntent(StartModelCheck{state_.query});
     }
 
     // ---- Flow layout: left to right, with wrapping ----
@@ -120,12 +106,11 @@ class ModelCheckerDialog {
     }
 
     void DrawQuestion() {
-        if (state_.check_job == nullptr)
+        if (state_.query == nullptr)
             Paragraph(view_.Say(_("Choose or type a condition. Every run from here is tried, the "
                                   "shortest first.")),
                       theme_.type.small, theme_.ink_soft);
-        if (ImGui::IsWindowAppearing() && state_.check_job == nullptr)
-            ImGui::SetKeyboardFocusHere();
+        if (ImGui::IsWindowAppearing() && state_.query == nullptr) ImGui::SetKeyboardFocusHere();
         if (TextField(view_, "###sought", Position(width_), state_.typed, FontKind::kMono))
             Ask(state_.typed.data());
         Offer("two leaders", _("two leaders"));
@@ -147,24 +132,23 @@ class ModelCheckerDialog {
         }
     }
 
-    void DrawAnswer() {
-        const std::shared_ptr<ModelCheckJob> check_job = state_.check_job;
-        const bool refused = check_job->answer() == ModelCheckJob::Answer::kRefused;
+    void DrawAnswer(const ModelCheckJob& job) {
+        if (!job.done()) view_.ui.wants_frame = true;
+        const bool refused = job.answer() == ModelCheckJob::Answer::kRefused;
         EndRow();
         at_.y += theme_.space.medium;
-        Paragraph(view_.translator.Say(check_job->Headline()), theme_.type.body,
+        Paragraph(view_.translator.Say(job.Headline()), theme_.type.body,
                   refused ? theme_.alarm : theme_.ink, FontKind::kSemiBold);
-        const auto& found = check_job->found();
+        const auto& found = job.found();
         if (found && !found->outcome.empty())
             Paragraph(view_.translator.Say(found->outcome.front()), theme_.type.small,
                       theme_.alarm);
-        for (const std::string& line : check_job->ScopeNotes(view_.ui.language))
+        for (const std::string& line : job.ScopeNotes(view_.ui.language))
             Paragraph(line, theme_.type.small, theme_.ink_soft);
-        if (check_job->states() == 0) return;
+        if (job.states() == 0) return;
         if (found) DrawWaysOn(*found);
-        if (check_job->answer() == ModelCheckJob::Answer::kSearching &&
-            Button("stop", view_.Say(_("Stop searching"))))
-            check_job->Cancel();
+        if (!job.done() && Button("stop", view_.Say(_("Stop searching"))))
+            view_.PostIntent(CancelModelCheck{});
         if (Button("bounds", view_.Say(_("Other bounds")), {.on = state_.shows_bounds}))
             state_.shows_bounds = !state_.shows_bounds;
         EndRow();

@@ -1,7 +1,5 @@
 // The risk strip ("When was it lost?"): for each point of the timeline, the fraction of random
 // rollouts that fail.
-//
-// Rollouts run only while the strip is drawn, a few in each frame.
 
 #include <cmath>
 #include <utility>
@@ -23,12 +21,8 @@ using raft::sim::RiskSample;
 
 struct RiskStripState {
     FailureKind failure_kind = FailureKind::kViolation;
-    raft::sim::RiskCurve curve{};
-    raft::sim::RiskMarks marks{};
-    std::optional<raft::sim::TurningPointSearch>
-        turn{};                            // The search for the clicked jump's cause.
-    std::vector<std::uint64_t> turn_on{};  // Identifies the branch that it ran on.
-    int drawn_in = -2;                     // The last frame in which it was drawn.
+    EstimateRisk request{};  // The last one posted.
+    int drawn_in = -2;       // The last frame in which it was drawn.
 };
 
 MsgId HazardName(FailureKind failure_kind) {
@@ -55,25 +49,24 @@ class RiskStrip {
         DrawHead();
         if (view_.cluster.options().hidden_bug != 0)
             return Line(0, view_.Say(raft::sim::kHiddenBugText), theme_.ink);
-        const std::vector<std::uint64_t> on{history_.beginnings(), history_.branch(),
-                                            history_.branches()[history_.branch()].cuts};
-        if (std::exchange(state_.turn_on, on) != on) state_.turn.reset();
-        const bool searches =
-            state_.turn && !state_.turn->Work(history_, EventBudgetPerFrame(view_));
         raft::sim::Range range{static_cast<raft::Micros>(std::max(range_.from, 0.0)),
                                static_cast<raft::Micros>(range_.to)};
         if (view_.app_state.narration.ran_ahead) range.high = std::min(range.high, history_.now());
-        const bool whole = !searches && state_.curve.Work(history_, state_.failure_kind, range,
-                                                          EventBudgetPerFrame(view_));
-        if (!whole) view_.ui.wants_frame = true;
-        if (searches) {
+        const EstimateRisk request{state_.failure_kind, range};
+        view_.PostIntent(request);
+        const raft::sim::RiskAnalysis* const risk = view_.app_state.analyses.risk;
+        const bool changed = std::exchange(state_.request, request) != request;
+        if (changed || risk == nullptr || !risk->done()) view_.ui.wants_frame = true;
+        if (risk == nullptr) return;
+        if (risk->searching()) {
             Line(0, view_.Say(_("Looking for the event that made the difference…")),
                  theme_.ink_soft);
         } else {
-            state_.turn ? DrawTurn(*state_.turn) : DrawMeaning();
+            risk->turning_point() ? DrawTurn(*risk->turning_point()) : DrawMeaning();
         }
-        DrawCurve();
-        if (whole && state_.failure_kind == FailureKind::kViolation) DrawMarks();
+        DrawCurve(risk->curve().moments());
+        if (risk->done() && state_.failure_kind == FailureKind::kViolation)
+            DrawMarks(risk->marks());
         if (!tip_.empty()) DrawTooltip(view_, {&tip_, 1});
     }
 
@@ -107,7 +100,7 @@ class RiskStrip {
             if (TextButton(view_, id.c_str(), name, {at - Vec2{0, half}, at + Vec2{wide, half}},
                            {.on = failure_kind == state_.failure_kind, .bare = true})) {
                 state_.failure_kind = failure_kind;
-                state_.turn.reset();
+                view_.PostIntent(FindTurningPoint{});
             }
             at.x += wide + theme_.space.tight;
         }
@@ -178,15 +171,14 @@ class RiskStrip {
         view_.PostIntent(Play{});
     }
 
-    void DrawCurve() {
+    void DrawCurve(const std::map<Micros, RiskSample>& moments) {
         canvas_.FillRect(plot_, 0, theme_.stage);
         const TextStyle label{theme_.ink_soft, theme_.type.tiny * 0.92F, FontKind::kRegular,
                               Align::kRight};
         canvas_.Text(plot_.min + Vec2{-theme_.space.small, 3 * theme_.scale}, "100%", label);
         canvas_.Text({plot_.min.x - theme_.space.small, plot_.max.y - 3 * theme_.scale}, "0%",
                      label);
-        const auto& moments = state_.curve.moments();
-        const RiskSample* before = nullptr;
+        auto before = moments.end();
         for (auto one = moments.begin(); one != moments.end(); ++one) {
             const RiskSample& here = one->second;
             if (here.completed == 0) continue;
@@ -202,7 +194,8 @@ class RiskStrip {
             canvas_.Line({x, y}, {right, y},
                          {here.failures > 0 ? theme_.alarm : theme_.good, theme_.line});
             ImGui::PushID(std::to_string(one->first).c_str());
-            if (before != nullptr && IsSignificantChange(*before, here)) DrawJump(x, *before, here);
+            if (before != moments.end() && IsSignificantChange(before->second, here))
+                DrawJump(x, {before->first, one->first});
             ImGui::PopID();
             if (ImGui::IsWindowHovered() && Rect{{x, plot_.min.y}, {right, plot_.max.y}}.Contains(
                                                 FromImgui(ImGui::GetMousePos()))) {
@@ -211,27 +204,23 @@ class RiskStrip {
                                              {"lost", std::to_string(here.failures)},
                                              {"n", std::to_string(here.completed)}});
             }
-            before = &here;
+            before = one;
         }
         if (!range_.Holds(static_cast<double>(history_.now()))) return;
         const float now = XAt(history_.now());
         canvas_.Line({now, plot_.min.y}, {now, plot_.max.y}, {theme_.accent, theme_.line});
     }
 
-    void DrawMarks() {
+    void DrawMarks(const raft::sim::RiskMarks& marks) {
         using raft::sim::RiskMarks;
-        while (!state_.marks.Work(state_.curve.moments())) {
-            view_.ui.wants_frame = true;
-            if (!view_.ui.still) return;
-        }
-        if (const auto at = state_.marks.can_be_lost()) {
+        if (const auto at = marks.can_be_lost()) {
             DrawMark(
                 *at, 0, _("from here it can be lost"),
                 raft::FormatText(_("A run to a violation is known: a random one, or one of up to "
                                    "{steps} steps."),
                                  {{"steps", RiskMarks::kSteps}}));
         }
-        if (const auto at = state_.marks.cannot_be_saved()) {
+        if (const auto at = marks.cannot_be_saved()) {
             const raft::sim::Bounds bounds = RiskMarks::SavingBounds(view_.cluster);
             DrawMark(*at, 1, _("from here it cannot be saved"),
                      raft::FormatText(
@@ -257,11 +246,11 @@ class RiskStrip {
             tip_ = view_.translator.Say(meaning);
     }
 
-    void DrawJump(float x, const RiskSample& before, const RiskSample& after) {
+    void DrawJump(float x, raft::sim::Range between) {
         const float reach = 8 * theme_.scale;
         if (InvisibleButtonAt("###jump",
                               {{x - reach, plot_.min.y - reach}, {x + reach, plot_.max.y}})) {
-            state_.turn.emplace(before, after, state_.failure_kind);
+            view_.PostIntent(FindTurningPoint{between});
             view_.ui.wants_frame = true;
         }
         if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -295,7 +284,7 @@ void DrawRiskStrip(const View& view, const Rect& area) {
     if (std::exchange(state.drawn_in, ImGui::GetFrameCount()) + 1 < ImGui::GetFrameCount()) {
         if (view.cluster.now() > 0) ShowWholeRun(view);
         const auto overdue = OverdueGoal(view.cluster);
-        state.turn.reset();
+        view.PostIntent(FindTurningPoint{});
         state.failure_kind =
             !overdue || !view.cluster.violations().empty()      ? FailureKind::kViolation
             : overdue->kind == raft::sim::Goal::Kind::kAnswered ? FailureKind::kWaiting

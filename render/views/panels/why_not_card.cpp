@@ -40,7 +40,7 @@ struct CachedWhyNot {
 struct WhyNotState {
     CachedWhyNot card{};
     CachedWhyNot badge{};
-    std::optional<raft::sim::FixSearch> search{};
+    bool fixes_outdated = true;             // The card has changed since fixes were last requested.
     std::optional<raft::sim::Goal> told{};  // The goal set by the current narration step.
     bool begun = false;
     float helps = 0;  // Height of the suggested fixes in the previous frame.
@@ -108,13 +108,16 @@ void DrawFixes(TextColumn& column, WhyNotState& state) {
     // Fixes become outdated while the simulation runs.
     if (view.app_state.playing)
         return column.SaySoftly(view.Say(_("Hold the clock to have it tried.")));
-    if (!state.search) state.search.emplace(view.cluster, state.card.goal, state.card.analysis);
-    if (!state.search->over()) view.ui.wants_frame = true;
-    state.search->Work(static_cast<raft::sim::EventId>(EventBudgetPerFrame(view)));
-    column.SaySoftly(view.translator.Say(state.search->Summary()));
-    if (!state.search->over()) return;
+    const raft::sim::FixSearch* const search = view.app_state.analyses.fix_search;
+    const bool starts = std::exchange(state.fixes_outdated, false) || search == nullptr;
+    if (starts) view.PostIntent(SearchForFixes{state.card.goal});
+    if (starts || !search->done()) {
+        view.ui.wants_frame = true;
+        return column.SaySoftly(view.translator.Say(raft::sim::kSearchingForFixesText));
+    }
+    column.SaySoftly(view.translator.Say(search->Summary()));
     column.at.y += view.theme.space.tight;
-    for (const raft::sim::SuggestedFix& fix : state.search->found()) DrawFix(column, fix);
+    for (const raft::sim::SuggestedFix& fix : search->found()) DrawFix(column, fix);
 }
 
 // Draws a separately scrolling part of the card. Returns the height of its content.
@@ -154,7 +157,7 @@ void FollowWhyNot(const View& view) {
 void DrawWhyNotCard(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     auto& state = view.SessionViewState<WhyNotState>();
-    if (state.card.Refresh(view, *view.ui.why_not)) state.search.reset();
+    if (state.card.Refresh(view, *view.ui.why_not)) state.fixes_outdated = true;
     const raft::sim::WhyNotResult& analysis = state.card.analysis;
     BeginPanel("###why-not", area, theme.panel);
     const float side = 26 * theme.scale;
@@ -217,10 +220,6 @@ void DoInBranch(const View& view, const std::string& name,
     for (int n = 2; view.app_state.history.Find(free); ++n) free = name + "-" + std::to_string(n);
     view.Do(raft::sim::MakeBranch{free});
     for (const raft::sim::Command& command : way) view.Do(command);
-}
-
-std::int64_t EventBudgetPerFrame(const View& view) {
-    return view.ui.still ? 20'000'000 : 7'000;
 }
 
 }  // namespace render

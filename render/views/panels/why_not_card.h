@@ -31,9 +31,6 @@ struct StallSummary {
 // to `name` if it is taken.
 void DoInBranch(const View& view, const std::string& name, std::span<const raft::sim::Command> way);
 
-// Returns how many events a view may simulate speculatively in one frame.
-[[nodiscard]] std::int64_t EventBudgetPerFrame(const View& view);
-
 // The risk strip ("When was it lost?") below the timeline. Its height is 0 while it is hidden.
 [[nodiscard]] float RiskStripHeight(const View& view, Vec2 screen);
 void DrawRiskStrip(const View& view, const Rect& area);

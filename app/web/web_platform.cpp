@@ -1,4 +1,7 @@
-// Saves figures in the web build. The browser rasterizes the SVG to produce a PNG.
+// Saves figures and videos in the web build. The browser rasterizes the SVG to produce a PNG, and
+// records the canvas as WebM.
+
+#include "app/web/web_platform.h"
 
 #include <emscripten.h>
 
@@ -6,7 +9,7 @@
 #include <string>
 #include <utility>
 
-#include "app/export/figure_files.h"
+#include "app/export/figure.h"
 #include "app/os/files.h"
 #include "app/session/assets.h"
 #include "app/session/session_file.h"
@@ -14,6 +17,12 @@
 namespace app {
 
 namespace {
+
+EM_JS(void, AskForFile, (), { Module.page.chooseFile(); });
+// `BeginCanvasRecording` returns false if the browser cannot record.
+EM_JS(bool, BeginCanvasRecording, (), { return Module.page.beginRecording(); });
+EM_JS(void, EndCanvasRecording, (const char* name),
+      { Module.page.endRecording(UTF8ToString(name)); });
 
 // An SVG loaded as an image cannot use the page's fonts, so they are embedded in it.
 EM_JS(void, SavePng, (const char* path, const char* svg, double pixels),
@@ -36,9 +45,7 @@ void LendFonts() {
     }
 }
 
-}  // namespace
-
-void SaveFigure(Session& session, render::UiState& window, const render::SaveFigure& wish) {
+void DownloadFigure(Session& session, render::UiState& window, const render::SaveFigure& wish) {
     constexpr double kPixelsInMillimetre = 300 / 25.4;
     const auto drawn = DrawFigure(session, window, wish.figure);
     if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
@@ -61,12 +68,36 @@ void SaveFigure(Session& session, render::UiState& window, const render::SaveFig
                     raft::sim::Tone::kGood});
 }
 
-// ---- No file manager in a browser ----
-
-bool CanShowFolders() {
-    return false;
+void ToggleCanvasRecording(Session& session, bool& recording) {
+    using raft::sim::Tone;
+    if (std::exchange(recording, false)) {
+        std::string path = UnusedPath(session.script().title.english(), "");
+        path.replace(path.rfind('.'), std::string::npos, ".webm");
+        EndCanvasRecording(path.c_str());
+        return session.Notify(
+            {raft::FormatText(_("saved as {path}"), {{"path", path}}), Tone::kGood});
+    }
+    const raft::sim::Micros now = session.history().now();
+    if (!BeginCanvasRecording()) {
+        return session.Notify(
+            {_("this browser records no films; the program itself does"), Tone::kBad});
+    }
+    recording = true;
+    session.Notify({raft::FormatText(_("recording from {time} on; F12 ends it"),
+                                     {{"time", raft::sim::TimeText(now)}}),
+                    Tone::kPlain});
 }
 
-void ShowFolderOf(const std::string& /*file*/) {}
+}  // namespace
+
+Platform WebPlatform() {
+    return {
+        .preview_figure = PreviewFigure,
+        .save_figure = DownloadFigure,
+        .choose_file = AskForFile,
+        .toggle_recording = [recording = false](Session& session, const auto& /*looks*/) mutable {
+            ToggleCanvasRecording(session, recording);
+        }};
+}
 
 }  // namespace app

@@ -1,0 +1,75 @@
+// Starts the views' jobs on request and gives each a slice per frame.
+
+#include "app/session/analyses.h"
+
+#include <utility>
+#include <variant>
+
+namespace app {
+
+bool Analyses::Apply(const render::Intent& intent, raft::sim::History& history) {
+    const raft::sim::Cluster& cluster = history.cluster();
+    if (const auto* const check = std::get_if<render::StartModelCheck>(&intent)) {
+        // The states of larger clusters take longer to expand.
+        const std::size_t blocks = check->query->cluster.servers().size() > 3 ? 6 : 24;
+        model_check_ = std::make_unique<raft::sim::ModelCheckJob>(*check->query, blocks);
+    } else if (std::holds_alternative<render::CancelModelCheck>(intent)) {
+        if (model_check_) model_check_->Cancel();
+    } else if (const auto* const fixes = std::get_if<render::SearchForFixes>(&intent)) {
+        const auto analysis = ExplainWhyNot(cluster, fixes->goal, &history);
+        fix_search_ = std::make_unique<raft::sim::FixSearch>(cluster, fixes->goal, analysis);
+    } else if (const auto* const risk = std::get_if<render::EstimateRisk>(&intent)) {
+        risk_request_ = *risk;
+    } else if (const auto* const point = std::get_if<render::FindTurningPoint>(&intent)) {
+        if (risk_) risk_->FindTurningPoint(point->between);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void Analyses::Advance(raft::sim::History& history, bool playing, render::UiState& ui) {
+    const auto step = [&](raft::Job& job, const raft::Budget& budget = {}) {
+        if (ui.still) return job.Finish();
+        job.Step(budget);
+    };
+    if (!ui.search_open) model_check_.reset();
+    if (model_check_) step(*model_check_);
+    // Fixes become outdated while the simulation runs.
+    if (playing || !ui.why_not) fix_search_.reset();
+    if (fix_search_) step(*fix_search_);
+    if (const auto request = std::exchange(risk_request_, std::nullopt)) {
+        if (!risk_) risk_ = std::make_unique<raft::sim::RiskAnalysis>();
+        risk_->Follow(history, request->failure_kind, request->range);
+        step(*risk_);
+    }
+    if (!ui.experiment_open || ui.start_open) return;
+    if (!experiment_ || ui.experiment != experiment_line_) RestartExperiment(ui);
+    // The page covers the cluster, so the experiment may take most of the frame.
+    step(*experiment_, {.events = 120'000});
+}
+
+void Analyses::RestartExperiment(render::UiState& ui) {
+    raft::sim::TokenReader reader(ui.experiment, {});
+    raft::sim::ExperimentPlan plan = raft::sim::ReadPlan(reader);
+    if (reader.failed()) {
+        ui.told = reader.error()->text.In(ui.language);
+        ui.experiment = experiment_line_;
+        plan = raft::sim::ParseValidPlan(experiment_line_);
+    }
+    experiment_ = std::make_shared<raft::sim::ExperimentRunner>(plan, experiment_.get());
+    experiment_line_ = ui.experiment;
+}
+
+void Analyses::ForgetHistory() {
+    model_check_.reset();
+    fix_search_.reset();
+    risk_.reset();
+    risk_request_.reset();
+}
+
+render::AnalysisJobs Analyses::jobs() const {
+    return {model_check_.get(), fix_search_.get(), risk_.get(), experiment_};
+}
+
+}  // namespace app

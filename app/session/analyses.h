@@ -1,0 +1,44 @@
+// Runs the searches and simulations whose results the views display.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "raft/verify/experiment/experiment_runner.h"
+#include "raft/verify/fuzz/fix_search.h"
+#include "raft/verify/model_check/model_check_job.h"
+#include "raft/verify/model_check/risk_marks.h"
+#include "render/views/app_state.h"
+#include "render/views/ui_state.h"
+
+namespace app {
+
+// Owns the jobs behind the model checker dialog, the "why not?" card, the risk strip and the
+// experiments page. They work on copies of the cluster, and run only while their view is open.
+class Analyses {
+  public:
+    // Starts or cancels a job for the current position of `history`. Returns false if `intent` is
+    // not about an analysis.
+    bool Apply(const render::Intent& intent, raft::sim::History& history);
+    // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.still` is set.
+    // If `ui.experiment` is invalid, restores its previous value and puts the error in `ui.told`.
+    void Advance(raft::sim::History& history, bool playing, render::UiState& ui);
+    // Discards all results that depend on the history. The experiment does not.
+    void ForgetHistory();
+
+    // The pointers are valid until the next call of another method.
+    [[nodiscard]] render::AnalysisJobs jobs() const;
+
+  private:
+    void RestartExperiment(render::UiState& ui);
+
+    std::unique_ptr<raft::sim::ModelCheckJob> model_check_{};
+    std::unique_ptr<raft::sim::FixSearch> fix_search_{};
+    std::unique_ptr<raft::sim::RiskAnalysis> risk_{};
+    std::optional<render::EstimateRisk> risk_request_{};  // Posted in the previous frame.
+    std::shared_ptr<raft::sim::ExperimentRunner> experiment_{};
+    std::string experiment_line_{};  // The text that `experiment_` was built from.
+};
+
+}  // namespace app

@@ -1,0 +1,302 @@
+// Playback, script execution and saving of a `Document`.
+
+#include "app/session/document.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "app/os/files.h"
+#include "app/session/session_file.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
+
+namespace app {
+
+using raft::sim::Command;
+using raft::sim::EventId;
+using raft::sim::Micros;
+
+static std::size_t NextDocumentId() {
+    static std::size_t last = 0;
+    return ++last;
+}
+
+Document::Document(raft::sim::HistoryLimits limits, std::shared_ptr<const raft::sim::Cluster> from)
+    : limits_(std::move(limits)), from_(std::move(from)) {}
+
+void Document::Reset(LoadedScript script, bool same_id) {
+    if (!same_id) id_ = NextDocumentId();
+    script_ = std::move(script);
+    history_ = raft::sim::History(from_ ? *from_ : raft::sim::Cluster(), limits_);
+    runner_ = raft::sim::ScriptRunner(script_.script);
+    ClearEventsAndUndo();
+    modified_ = continued_ = false;
+    notice_ = {};
+    problem_.reset();
+    last_command_ = saved_as_ = may_replace_ = "";
+}
+
+void Document::ClearEventsAndUndo() {
+    undo_stack_.Clear();
+    feed_.Clear();
+    feed_.IgnoreJumps(history_);
+}
+
+// ---- Playback ----
+
+void Document::Advance(Micros real) {
+    // Limit the events per frame; a busy cluster then plays more slowly.
+    constexpr EventId kEventsMax = 10'000;
+    if (pauses_) SetSpeed(speed());
+    Micros length = playback_.Take(real);
+    // Video frames are not drawn in real time, so they need no limit.
+    if (!pauses_ && length > 0) return Run(length);
+    const EventId last = cluster().last_event() + kEventsMax;
+    while (length > 0 && playback_.playing() && cluster().last_event() < last &&
+           !runner_.is_seeking(history_)) {
+        const Micros piece = std::min(length, raft::sim::kMillisecond);
+        Run(piece);
+        length -= piece;
+    }
+}
+
+void Document::PlayThrough() {
+    pauses_ = false;
+    playback_.Play();
+}
+
+raft::sim::Speed Document::default_speed() const {
+    if (cluster().recorded() && !cluster().recorded()->logs) return raft::sim::SpeedFrom(2);
+    return raft::sim::Profiles()[cluster().options().like].speed;
+}
+
+raft::sim::Speed Document::speed() const {
+    return default_speed() == speed_of_ || !pauses_ ? playback_.speed() : default_speed();
+}
+
+void Document::SetSpeed(raft::sim::Speed speed) {
+    speed_of_ = default_speed();
+    playback_.SetSpeed(speed);
+}
+
+void Document::CopySpeedFrom(const Document& other) {
+    playback_.SetSpeed(other.playback_.speed());
+    speed_of_ = other.speed_of_;
+}
+
+// ---- Running the script ----
+
+void Document::Run(Micros length) {
+    using Stop = raft::sim::ScriptRunner::Stop;
+    // Without pauses, the runner also stops after each text; only then can the script go on to a
+    // new cluster unattended.
+    const auto goes_on = [&](Stop stop) {
+        return stop == Stop::kAboutToJump || stop == Stop::kArrives ||
+               (!pauses_ && (stop == Stop::kPauseHere || stop == Stop::kNarrated));
+    };
+    auto stop = Stop::kAboutToJump;
+    while (goes_on(stop)) {
+        const Micros before = history_.now();
+        stop = runner_.GoOn(history_, before + length, !pauses_);
+        if (stop == Stop::kFinished) history_.RunUntil(before + length);
+        if (const auto status = history_.TakeFailure(); !status.ok()) {
+            playback_.Pause();
+            ReportError(status.error());
+        }
+        // After the script seeks, the remaining time passes at the new position.
+        if (stop != Stop::kArrives) length -= history_.now() - before;
+        OnStop(stop);
+        Sync();
+    }
+}
+
+void Document::OnStop(raft::sim::ScriptRunner::Stop stop) {
+    if (stop == raft::sim::ScriptRunner::Stop::kPauseHere && pauses_) playback_.Pause();
+    if (stop == raft::sim::ScriptRunner::Stop::kProblem) ReportScriptProblem();
+}
+
+void Document::ReportScriptProblem() {
+    if (!runner_.problem()) return;
+    playback_.Pause();
+    problem_ = runner_.TakeProblem();
+    ReportError(problem_->sentence);
+}
+
+void Document::RunDueLines() {
+    OnStop(runner_.GoOn(history_, history_.now()));
+    Sync();
+}
+
+bool Document::StepOne() {
+    const bool stepped = runner_.StepOne(history_);
+    ReportScriptProblem();
+    Sync();
+    return stepped;
+}
+
+void Document::SkipTo(Micros at) {
+    // One second at a time, to bound the number of buffered events.
+    while (history_.now() < at && !history_.full())
+        Run(std::min(at - history_.now(), raft::sim::kSecond));
+}
+
+bool Document::SkipSlice(Micros at) {
+    const EventId last = cluster().last_event() + raft::sim::kEventsPerSlice;
+    const bool pauses = std::exchange(pauses_, false);
+    do {
+        // Step at least 100 µs, which is too short to hold many events.
+        const Micros soon = history_.now() + 100;
+        Run(std::min(at, std::max(soon, history_.NextDue().value_or(at))) - history_.now());
+    } while (history_.now() < at && cluster().last_event() < last && !history_.full());
+    pauses_ = pauses;
+    return history_.now() >= at || history_.full();
+}
+
+bool Document::FinishScriptSlice() {
+    if (runner_.finished(history_)) return true;
+    if (!runner_.BranchAtScript(history_)) history_.Go(runner_.ScriptCursor(history_));
+    OnStop(runner_.RunSlice(history_));
+    Sync();
+    return runner_.finished(history_);
+}
+
+void Document::FinishScript() {
+    while (!FinishScriptSlice()) continue;
+}
+
+bool Document::ReplaySlice() {
+    if (runner_.finished(history_)) return true;
+    const auto stop = runner_.RunSlice(history_);
+    // Replayed events are not shown.
+    history_.ClearEvents();
+    OnStop(stop);
+    return runner_.finished(history_);
+}
+
+bool Document::RestoreSavedPosition() {
+    continued_ = true;
+    modified_ = script_.saved->acted;
+    playback_.Pause();
+    const bool whole = !problem_.has_value();
+    runner_ = raft::sim::ScriptRunner();
+    for (const PendingScript& rest : script_.saved->rests) {
+        const auto branch = history_.Find(rest.branch);
+        if (branch && whole) runner_.Resume(history_, *branch, rest.script, modified_);
+    }
+    feed_.Clear();
+    feed_.IgnoreJumps(history_);
+    feed_.Rebuild(history_, notice_);
+    if (whole) {
+        notice_ = {raft::FormatText(_("continued at {time}"),
+                                    {{"time", raft::sim::TimeText(history_.now())}}),
+                   raft::sim::Tone::kPlain};
+    }
+    return whole;
+}
+
+void Document::Scrub(Micros at) {
+    playback_.Pause();
+    history_.GoUntil(std::max<Micros>(at, 0));
+    last_command_ = raft::sim::Print(raft::sim::GoTo{.at = history_.now()});
+    Sync();
+}
+
+bool Document::at_end() const {
+    return runner_.finished(history_) && !history_.NextDue().has_value();
+}
+
+bool Document::worth_saving() const {
+    return modified_ || history_.branches().size() > 1 || history_.branches().front().end.at > 0;
+}
+
+// ---- Commands ----
+
+bool IsJump(const Command& command) {
+    return command.Is<raft::sim::GoBack, raft::sim::GoTo, raft::sim::SwitchBranch, raft::sim::Undo,
+                      raft::sim::Redo>();
+}
+
+void Document::OnCommand(const Command& command) {
+    last_command_ = raft::sim::Print(command);
+    notice_ = {};
+    if (IsJump(command)) playback_.Pause();
+    const bool passes = KindOf(command) == raft::sim::CommandKind::kTime;
+    if (IsAction(command) || (passes && history_.at_end())) {
+        modified_ = true;
+        runner_.IgnoreFailures(history_.branch());
+    }
+    Sync();
+}
+
+void Document::OnNewCluster(const Command& command) {
+    id_ = NextDocumentId();
+    script_ = {.title = _("Free play"), .view = "logs"};
+    for (const Command& line : {Command{raft::sim::SetSeed{cluster().seed()}}, command}) {
+        script_.script.lines.push_back({0, raft::sim::Print(line), line});
+    }
+    runner_ = raft::sim::ScriptRunner();
+    ClearEventsAndUndo();
+    last_command_ = raft::sim::Print(command);
+    notice_ = {};
+    continued_ = false;
+    modified_ = true;
+    Sync();
+}
+
+void Document::OnHistoryReplaced() {
+    undo_stack_.Clear();  // Its steps refer to the previous cluster.
+    feed_.Clear();
+    feed_.Rebuild(history_, notice_);
+}
+
+// ---- Messages and files ----
+
+void Document::ReportError(raft::LocalizedText sentence) {
+    notice_ = {std::move(sentence), raft::sim::Tone::kBad, true};
+}
+
+std::string Document::SuggestedPath(const std::string& ending) const {
+    const bool known = ending == ".raft" && !saved_as_.empty();
+    return known ? saved_as_ : UnusedPath(script_.title.english(), ExportFolder(), ending);
+}
+
+bool Document::MayWrite(const std::string& path) {
+    std::error_code problem;
+    const std::string example = "new" + std::filesystem::path(path).extension().string();
+    if (const auto stays = CheckSafeToOverwrite(path, {}, example, ""); !stays.ok()) {
+        ReportError(stays.error());
+        return false;
+    }
+    if (std::exchange(may_replace_, path) == path || !std::filesystem::exists(path, problem))
+        return true;
+    ReportError(
+        raft::FormatText(_("{path} is there already; save under this name once more to replace it"),
+                         {{"path", raft::LocalizedText(path)}}));
+    return false;
+}
+
+void Document::SaveAs(const std::string& typed_path) {
+    // A scene's script would lack the history before the scene.
+    if (from_)
+        return ReportError(_("a scene begins in the middle of a run; go back, and save that"));
+    const std::string path = FullPath(typed_path, ".raft");
+    if (!MayWrite(path)) return;
+    std::string text =
+        ReplayScriptText(history_, history_.cursor(), script_.title.english(), runner_);
+    // Append the rest of the script, unless the user has changed the run.
+    if (!modified_ && script_.lesson.empty() && runner_.BranchAtScript(history_)) {
+        for (const std::string& line : runner_.RemainingLines(history_, history_.branch())) {
+            text += line + "\n";
+        }
+    }
+    const auto written = WriteFileAtomically(path, text);
+    if (!written.ok()) return ReportError(written.error());
+    saved_as_ = path;
+    notice_ = {raft::FormatText(_("saved as {path}; anyone can play it: raftarium run {path}"),
+                                {{"path", raft::LocalizedText(path)}}),
+               raft::sim::Tone::kGood};
+}
+
+}  // namespace app

@@ -1,0 +1,159 @@
+// `Document`: an open script with its cluster history, playback clock, event list and undo stack.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "app/session/event_feed.h"
+#include "app/session/scenarios.h"
+#include "app/session/undo_stack.h"
+#include "raft/sim/history/playback.h"
+#include "raft/sim/history/script_runner.h"
+
+namespace app {
+
+// A document is deterministic: the same calls produce the same run at any frame rate. Playing from
+// a past position replays the recorded future and then simulates new time.
+class Document {
+  public:
+    // Scripts run on a copy of `from`, or on a new cluster if that is null.
+    Document(raft::sim::HistoryLimits limits, std::shared_ptr<const raft::sim::Cluster> from);
+
+    // Replaces the run by that of `script`, without executing a line. Keeps the playback state, and
+    // the id if `same_id` is set.
+    void Reset(LoadedScript script, bool same_id = false);
+
+    // ---- Playback ----
+
+    // Plays for `real` microseconds of wall-clock time, unless paused. REQUIRES: real >= 0.
+    void Advance(raft::sim::Micros real);
+    void Play() { playback_.Play(); }
+    void Pause() { playback_.Pause(); }
+    // Plays without stopping at the script's pauses; for video recording.
+    void PlayThrough();
+    // Sets the playback speed. It lasts until `like` selects a system with another default speed.
+    void SetSpeed(raft::sim::Speed speed);
+    void CopySpeedFrom(const Document& other);
+    [[nodiscard]] raft::sim::Speed speed() const;
+    // The default speed. Real systems take seconds for what the paper does in milliseconds.
+    [[nodiscard]] raft::sim::Speed default_speed() const;
+    [[nodiscard]] const raft::sim::Playback& playback() const { return playback_; }
+    [[nodiscard]] bool plays_through() const { return !pauses_; }
+
+    // ---- Running the script. Each `...Slice` does bounded work and returns true when finished.
+
+    // Executes the script up to the first line that needs time to pass.
+    void RunDueLines();
+    // Simulates one event. Returns false if there is none.
+    bool StepOne();
+    // Simulates up to time `at`, whether playing or not, through the script's pauses.
+    void SkipTo(raft::sim::Micros at);
+    bool SkipSlice(raft::sim::Micros at);
+    // Runs the script to its end, through its pauses.
+    void FinishScript();
+    bool FinishScriptSlice();
+    // Replays a saved session without listing its events.
+    bool ReplaySlice();
+    // Call after the last `ReplaySlice`. Returns false if a line failed; see `problem()`.
+    bool RestoreSavedPosition();
+    // Pauses and seeks to time `at`.
+    void Scrub(raft::sim::Micros at);
+
+    // ---- Recording changes that were made through `history()` and `runner()` ----
+
+    // Brings the event list up to date.
+    void Sync() { feed_.Sync(history_, notice_); }
+    // Pauses and shows the runner's problem, if it has one. The rest of the script is dropped.
+    void ReportScriptProblem();
+    // Updates the notice, the last command and `modified()` after the user's `command` succeeded.
+    void OnCommand(const raft::sim::Command& command);
+    // Like `OnCommand`, for a command that created a new cluster: it becomes the whole script.
+    void OnNewCluster(const raft::sim::Command& command);
+    // Call when the history was swapped for that of another cluster.
+    void OnHistoryReplaced();
+
+    // ---- Messages and files ----
+
+    // The status message to show; its text is empty if there is none.
+    [[nodiscard]] const raft::sim::Notice& notice() const { return notice_; }
+    void SetNotice(raft::sim::Notice notice) { notice_ = std::move(notice); }
+    void ReportError(raft::LocalizedText sentence);
+    // The user's last action, as a command: "crash S3".
+    [[nodiscard]] const std::string& last_command() const { return last_command_; }
+    void SetLastCommand(std::string text) { last_command_ = std::move(text); }
+    // The default path for saving this run, with the file extension `ending`.
+    [[nodiscard]] std::string SuggestedPath(const std::string& ending = ".raft") const;
+    // Whether `path` may be written. An existing file may be replaced only if the same path is
+    // requested twice in a row. On false, the notice says why.
+    bool MayWrite(const std::string& path);
+    // Saves the run as a script. The notice reports the result.
+    void SaveAs(const std::string& typed_path);
+
+    // ---- Accessors ----
+
+    [[nodiscard]] const raft::sim::Cluster& cluster() const { return history_.cluster(); }
+    [[nodiscard]] raft::sim::History& history() { return history_; }
+    [[nodiscard]] const raft::sim::History& history() const { return history_; }
+    [[nodiscard]] const raft::sim::HistoryLimits& limits() const { return limits_; }
+    [[nodiscard]] const LoadedScript& script() const { return script_; }
+    [[nodiscard]] Homework& homework() { return script_.homework; }
+    [[nodiscard]] raft::sim::ScriptRunner& runner() { return runner_; }
+    [[nodiscard]] const raft::sim::ScriptRunner& runner() const { return runner_; }
+    [[nodiscard]] UndoStack& undo_stack() { return undo_stack_; }
+    [[nodiscard]] EventFeed& feed() { return feed_; }
+    [[nodiscard]] raft::sim::Story& story() { return feed_.story(); }
+    [[nodiscard]] const raft::sim::Story& story() const { return feed_.story(); }
+    // See `EventFeed::Find`.
+    [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) {
+        return feed_.Find(history_, id);
+    }
+    // A nonzero id, unique within the process. Opening a script or restarting assigns a new one.
+    [[nodiscard]] std::size_t id() const { return id_; }
+    // Whether the user has acted on the cluster since the script began.
+    [[nodiscard]] bool modified() const { return modified_; }
+    // Whether this document was resumed from a saved session.
+    [[nodiscard]] bool continued() const { return continued_; }
+    void SetContinued(bool continued) { continued_ = continued; }
+    // Whether the script has finished and no simulation event is scheduled.
+    [[nodiscard]] bool at_end() const;
+    // Whether there is anything to save: the user has acted, or time has passed.
+    [[nodiscard]] bool worth_saving() const;
+    // The script line that was rejected or whose expectation failed, if any.
+    [[nodiscard]] const std::optional<raft::sim::ScriptProblem>& problem() const {
+        return problem_;
+    }
+
+  private:
+    // Runs the cluster and the script for `length` of simulated time, or up to a pause.
+    void Run(raft::sim::Micros length);
+    void OnStop(raft::sim::ScriptRunner::Stop stop);
+    void ClearEventsAndUndo();
+
+    raft::sim::HistoryLimits limits_;
+    std::shared_ptr<const raft::sim::Cluster> from_;
+    std::size_t id_ = 0;
+    LoadedScript script_{};
+    raft::sim::History history_{};
+    raft::sim::ScriptRunner runner_{};
+    std::optional<raft::sim::ScriptProblem> problem_{};
+    UndoStack undo_stack_{};
+    EventFeed feed_{};
+
+    raft::sim::Playback playback_{};
+    raft::sim::Speed speed_of_ = raft::sim::kSpeedDefault;  // The default when the speed was set.
+    bool pauses_ = true;  // Whether playback stops at the script's pauses.
+
+    bool modified_ = false;
+    bool continued_ = false;
+    raft::sim::Notice notice_{};
+    std::string last_command_{};
+    std::string saved_as_{};     // Where the script was last saved.
+    std::string may_replace_{};  // The path last passed to `MayWrite`.
+};
+
+// Returns whether `command` moves to another position in the history.
+[[nodiscard]] bool IsJump(const raft::sim::Command& command);
+
+}  // namespace app

@@ -1,0 +1,307 @@
+// Runs a document's queued tasks: long commands, stepping, seeking and turning pages.
+
+#include "app/session/job_queue.h"
+
+#include <sys/random.h>
+#include <unistd.h>
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace app {
+
+using raft::sim::Command;
+using raft::sim::EventId;
+using raft::sim::Micros;
+using raft::sim::StepUnit;
+
+namespace {
+
+raft::LocalizedText TooFarForLink() {
+    return _("more happens on the way there than a link can lead over");
+}
+
+// The message for when stepping finds no further event of this kind.
+raft::MsgId NoFurther(StepUnit unit) {
+    switch (unit) {
+        case StepUnit::kMessage:
+            return _("no further message that arrives came");
+        case StepUnit::kRole:
+            return _("no further change of role came");
+        case StepUnit::kCommit:
+            return _("no further commit came");
+        case StepUnit::kTerm:
+            return _("no further new term came");
+        case StepUnit::kViolation:
+            return _("no further violation came");
+        case StepUnit::kBookmark:
+            return _("no further bookmark came");
+        case StepUnit::kEvent:
+        case StepUnit::kStage:
+            break;  // `StepToNext` never uses these.
+    }
+    return {};
+}
+
+// Returns a random nonzero id for a piece of homework.
+std::uint64_t RandomHomeworkId() {
+    std::uint64_t number = 0;
+    // If `getentropy` fails, the id is 1 and no longer unique.
+    while (number == 0 && getentropy(&number, sizeof(number)) == 0) continue;
+    return number == 0 ? 1 : number;
+}
+
+std::size_t BookmarkCount(const raft::sim::History& history) {
+    return history.branches()[history.branch()].bookmarks.size();
+}
+
+// Whether the rest of the script sets a bookmark on the current branch.
+bool PreparesBookmark(const raft::sim::ScriptRunner& runner, const raft::sim::History& history) {
+    return std::ranges::any_of(
+        runner.RemainingLines(history, history.branch()),
+        [](const std::string& line) { return line.starts_with("bookmark"); });
+}
+
+// Whether an event after `before` is of the kind `unit`.
+bool PassedStep(const Document& document, EventId before, StepUnit unit) {
+    // The events just simulated are the last ones in the event list.
+    for (EventId id = before + 1; id <= document.cluster().last_event(); ++id) {
+        const raft::sim::Event* event = document.story().Find(id);
+        if (event != nullptr && raft::sim::IsStep(*event, unit)) return true;
+    }
+    return false;
+}
+
+JobQueue::Task SingleSlice(std::function<void()> action) {
+    return [action = std::move(action)] {
+        action();
+        return true;
+    };
+}
+
+}  // namespace
+
+// ---- Running and cancelling ----
+
+void JobQueue::AppendAction(std::function<void()> action) {
+    tasks_.push_back(SingleSlice(std::move(action)));
+}
+
+void JobQueue::PrependAction(std::function<void()> action) {
+    tasks_.push_front(SingleSlice(std::move(action)));
+}
+
+bool JobQueue::has_work() const {
+    return lesson_.narrator().runs_ahead() || runner_.is_seeking(history_) || !tasks_.empty();
+}
+
+void JobQueue::RunSlice(std::int64_t /*events*/) {
+    if (lesson_.narrator().runs_ahead()) return lesson_.NextPage();
+    if (runner_.is_seeking(history_)) return document_.RunDueLines();
+    // The task may push others in front of itself.
+    const auto task = tasks_.begin();
+    if ((*task)()) tasks_.erase(task);
+    if (failure_) tasks_.clear();
+}
+
+void JobQueue::Clear() {
+    tasks_.clear();
+    command_run_ = {};
+}
+
+void JobQueue::Cancel() {
+    tasks_.clear();
+    const bool back = command_run_.before != nullptr || lesson_.narration().page > 0;
+    history_.CancelRun(std::exchange(command_run_, {}));
+    lesson_.CancelLookAhead();
+    if (runner_.is_seeking(history_)) runner_.Jump(history_, runner_.next_line(history_));
+    document_.Pause();
+    document_.Sync();
+    document_.SetNotice({back ? raft::LocalizedText(_("Cancelled. All is as it was."))
+                              : raft::FormatText(_("Stopped at {time}."),
+                                                 {{"time", raft::sim::TimeText(history_.now())}})});
+}
+
+render::JobStatus JobQueue::status() const {
+    render::JobStatus status = status_;
+    if (status.what.empty() && !document_.script().saved) status.what = document_.script().title;
+    if (status.until == 0) status.until = runner_.EndOfLine(history_).value_or(0);
+    return status;
+}
+
+std::optional<float> JobQueue::progress() const {
+    const Micros until = status().until;
+    if (until <= from_) return std::nullopt;
+    const float share =
+        static_cast<float>(history_.now() - from_) / static_cast<float>(until - from_);
+    return std::clamp(share, 0.0F, 1.0F);
+}
+
+bool JobQueue::over_event_limit() const {
+    return events_max_ > 0 && document_.cluster().last_event() > events_max_;
+}
+
+// ---- Commands ----
+
+std::optional<Command> JobQueue::Parse(const std::string& line) {
+    const raft::sim::ParseContext names{
+        static_cast<std::uint32_t>(document_.cluster().servers().size())};
+    auto parsed = raft::sim::ParseLine(line, names);
+    if (!parsed) return std::nullopt;
+    if (const auto* error = std::get_if<raft::sim::SyntaxError>(&*parsed)) {
+        document_.ReportError(error->error);
+        return std::nullopt;
+    }
+    return std::get<Command>(std::move(*parsed));
+}
+
+void JobQueue::Do(const Command& command, const OnError& on_error) {
+    if (!raft::sim::TakesTime(command) || !lesson_.referee().WhyNot(command).empty()) {
+        const auto status = lesson_.Do(command);
+        if (!status.ok() && on_error) on_error(status.error());
+        return;
+    }
+    lesson_.narrator().BeforeAct(lesson_.run());
+    // If tasks are pending, this command is part of larger work that has its own label.
+    if (tasks_.empty()) status_.what = raft::LocalizedText(raft::sim::Print(command));
+    from_ = history_.now();
+    status_.until = 0;
+    if (const auto* run = command.As<raft::sim::RunFor>()) {
+        status_.until = from_ + run->length;
+    } else if (const auto* until = command.As<raft::sim::RunUntilHolds>()) {
+        status_.until = from_ + until->within;
+    } else if (const auto* go = command.As<raft::sim::GoTo>()) {
+        status_.until = go->at;
+    }
+    const auto branch = runner_.BranchAtScript(history_);
+    command_run_ = history_.Begin(command);
+    tasks_.push_front([this, command, branch, on_error] {
+        const EventId last = document_.cluster().last_event();
+        const bool too_far = over_event_limit();
+        if (too_far) history_.CancelRun(command_run_);
+        if (!too_far && !command_run_.advance(history_, last + raft::sim::kEventsPerSlice)) {
+            document_.Sync();
+            return false;
+        }
+        command_run_ = {};
+        auto status = history_.TakeFailure();
+        if (too_far) status = raft::sim::Refused(TooFarForLink());
+        status = lesson_.AfterCommand(command, branch, std::move(status));
+        if (!status.ok() && on_error) on_error(status.error());
+        status_.until = 0;
+        if (tasks_.size() == 1) {
+            status_ = {};
+            from_ = 0;
+        }
+        return true;
+    });
+}
+
+void JobQueue::PassTime(Micros to, const OnError& on_error) {
+    tasks_.push_front([this, to, on_error, begun = false]() mutable {
+        const Micros now = history_.now();
+        if (std::exchange(begun, true) && now >= to) return true;
+        const Micros length = std::min(std::max<Micros>(to - now, 0), raft::sim::kMaxDuration);
+        Do(raft::sim::RunFor{length}, on_error);
+        return false;
+    });
+}
+
+void JobQueue::StepTo(StepUnit unit) {
+    const raft::sim::StepOnce command{unit, 1};
+    // Remaining script lines are executed at their proper times.
+    if (unit == StepUnit::kBookmark) {
+        const raft::sim::Position before = history_.position();
+        lesson_.Do(command);
+        if (history_.position() != before || !PreparesBookmark(runner_, history_)) return;
+        // The script sets another bookmark in time that has not been simulated yet.
+        document_.SetNotice({});
+        if (!history_.at_end()) lesson_.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kEnd});
+    } else if (runner_.finished(history_)) {
+        if (document_.at_end()) return document_.ReportError(NoFurther(unit));
+        return Do(command);
+    }
+    // Far more than any election takes.
+    constexpr int kStepsMax = 100'000;
+    constexpr Micros kLengthMax = 60 * raft::sim::kSecond;
+    tasks_.push_front([this, command, unit, marked = BookmarkCount(history_),
+                       end = history_.now() + kLengthMax, left = kStepsMax]() mutable {
+        constexpr int kEachTime = 200;
+        for (int i = 0; i < kEachTime; ++i, --left) {
+            const EventId before = document_.cluster().last_event();
+            if (left == 0 || history_.now() >= end || !document_.StepOne()) {
+                document_.SetNotice({NoFurther(unit), raft::sim::Tone::kNotable});
+                return true;
+            }
+            const bool there = unit == StepUnit::kBookmark ? BookmarkCount(history_) > marked
+                                                           : PassedStep(document_, before, unit);
+            if (!there) continue;
+            document_.SetLastCommand(raft::sim::Print(command));
+            return true;
+        }
+        return false;
+    });
+}
+
+void JobQueue::SkipTo(Micros at) {
+    from_ = history_.now();
+    status_ = {.until = at};
+    Append([this, at] { return SkipSlice(at); });
+}
+
+bool JobQueue::SkipSlice(Micros at) {
+    const bool finished = document_.SkipSlice(at);
+    if (over_event_limit() || (events_max_ > 0 && history_.full())) Fail(TooFarForLink());
+    return finished || failure_;
+}
+
+// ---- Pages ----
+
+void JobQueue::SeekPage(std::size_t page) {
+    Append([this, page] { return SeekPageSlice(page); });
+}
+
+bool JobQueue::SeekPageSlice(std::size_t page) {
+    using State = render::Narration::State;
+    const render::Narration now = lesson_.narration();
+    if (now.state == State::kEnds || now.state == State::kNothing) return true;
+    const bool there = now.page >= page && now.state != State::kMoves;
+    if (!there) PrependAction([this] { lesson_.Follow({}); });
+    if (now.state == State::kTask) PrependCommands(lesson_.narrator().SavedSolution());
+    return there;
+}
+
+void JobQueue::PrependCommands(const std::vector<std::string>& lines) {
+    for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
+        PrependAction([this, text = *line] {
+            if (const auto command = Parse(text)) Do(*command);
+        });
+    }
+}
+
+void JobQueue::ResumeLesson() {
+    Homework& homework = document_.homework();
+    if (document_.script().lesson.empty()) {
+        if (const std::size_t page = std::exchange(homework.page, 0); page > 1) SeekPage(page);
+        return;
+    }
+    Homework saved = std::exchange(homework, {.lesson = homework.lesson});
+    homework.number = saved.number == 0 ? RandomHomeworkId() : saved.number;
+    if (saved.page < 2 && saved.here.empty()) return;
+    AppendAction([this, known = std::move(saved.answered)] {
+        lesson_.narrator().SetAnswered(known);
+        lesson_.narrator().SetRunning(false);
+        document_.undo_stack().Clear();
+        document_.SetNotice({});
+        document_.SetContinued(!lesson_.narrator().ended());
+    });
+    PrependCommands(saved.here);
+    tasks_.push_front([this, page = saved.page] { return SeekPageSlice(page); });
+}
+
+}  // namespace app

@@ -1,0 +1,267 @@
+// Drives the narrator and the referee, and plays scenes.
+
+#include "app/session/lesson_player.h"
+
+#include <utility>
+#include <variant>
+
+#include "app/session/session.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/setup_commands.h"
+
+namespace app {
+
+using raft::sim::Command;
+
+LessonPlayer::LessonPlayer(Document& document) : document_(document) {}
+LessonPlayer::~LessonPlayer() = default;
+
+void LessonPlayer::Reset() {
+    const LoadedScript& script = document_.script();
+    narrator_ = narrates_ && !script.saved
+                    ? raft::sim::Narrator(script.script, script.homework.answered)
+                    : raft::sim::Narrator();
+    referee_ = is_scene_
+                   ? raft::sim::Referee()
+                   : raft::sim::Referee(script.saved ? script.saved->scenario : script.source);
+    scene_.reset();
+}
+
+// ---- Pages ----
+
+void LessonPlayer::WithNarrator(const std::function<void()>& action) {
+    const bool moved = narrator_.playing();
+    action();
+    // The narrator's look-ahead and rewind must not count as a seek.
+    if (!moved && narrator_.playing()) document_.feed().IgnoreJumps(document_.history());
+    if (narrator_.TakeClusterChanged()) document_.OnHistoryReplaced();
+    document_.ReportScriptProblem();
+    document_.Sync();
+    if (narrator_.ended() && document_.script().lesson.empty() && !is_scene_)
+        narrator_ = raft::sim::Narrator();
+    if (auto scene = narrator_.TakeScene()) PlayScene(std::move(*scene));
+}
+
+void LessonPlayer::Advance(raft::sim::Micros real) {
+    WithNarrator([&] { narrator_.Advance(run(), real); });
+}
+
+void LessonPlayer::NextPage() {
+    WithNarrator([&] { narrator_.GoOn(run()); });
+}
+
+void LessonPlayer::Follow(const render::NarratorRequest& request) {
+    using Wish = render::NarratorRequest::Wish;
+    if (scene_) {
+        LessonPlayer& scene = scene_->lesson();
+        if (request.wish == Wish::kAgain && !scene.scene_) {
+            return scene_->Begin(scene_->script());
+        }
+        const bool over =
+            scene.narrator_.ended() || !scene.narrator_.on() || request.wish == Wish::kLeave;
+        if (!over || scene.scene_) scene.Follow(request);
+        // Close the scene after its last page.
+        if (over || (request.wish == Wish::kOn && scene.narrator_.ended())) scene_.reset();
+        return;
+    }
+    WithNarrator([&] {
+        switch (request.wish) {
+            case Wish::kOn:
+                return narrator_.GoOn(run());
+            case Wish::kBack:
+                return narrator_.GoBack(run());
+            case Wish::kHint:
+                return narrator_.ShowHint();
+            case Wish::kShow:
+                return narrator_.ShowSolution(run());
+            case Wish::kAgain:
+                return narrator_.TryAgain(run());
+            case Wish::kFreely:
+                return narrator_.SetSandbox(run(), true);
+            case Wish::kReturn:
+                return narrator_.SetSandbox(run(), false);
+            case Wish::kLeave:
+                return;
+        }
+    });
+    if (request.wish == Wish::kFreely || request.wish == Wish::kAgain) document_.Pause();
+}
+
+bool LessonPlayer::ApplyToPage(const render::Intent& intent) {
+    const bool plays = std::holds_alternative<render::Play>(intent);
+    if (const auto* answer = std::get_if<render::GiveAnswer>(&intent)) {
+        WithNarrator([&] { narrator_.Answer(run(), answer->choice); });
+    } else if (narrator_.on() && std::holds_alternative<render::StepEvents>(intent)) {
+        // Step without running script lines, which belong to the transition to the next page.
+        WithNarrator([&] { narrator_.Step(run()); });
+    } else if (narrator_.on() && (plays || std::holds_alternative<render::Pause>(intent))) {
+        narrator_.SetRunning(plays);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+bool LessonPlayer::AnswerByClick(const render::Target& target) {
+    bool answers = false;
+    if (narrator_.on()) {
+        WithNarrator([&] { answers = narrator_.AnswerByClick(run(), target); });
+    }
+    return answers;
+}
+
+void LessonPlayer::CancelLookAhead() {
+    if (!narrator_.runs_ahead()) return;
+    if (narration().page > 0) return WithNarrator([&] { narrator_.GoBack(run()); });
+    // There is no page to return to, so end the narration.
+    narrator_ = raft::sim::Narrator();
+}
+
+raft::sim::Narration LessonPlayer::narration() const {
+    const LoadedScript& script = document_.script();
+    raft::sim::Narration narration = narrator_.Present();
+    narration.lesson = script.lesson;
+    narration.learned = script.learned;
+    narration.next = script.next;
+    narration.scene = is_scene_;
+    // Above an early step of a multi-step answer, "Wrong." would seem to refer to that step.
+    const bool early = judges_last_ && narration.page < narration.pages;
+    if (is_scene_ && !early && narration.judged.verdict == raft::sim::Narration::Verdict::kNone)
+        narration.judged = answers_;
+    narration.in_sandbox = narration.in_sandbox || (is_scene_ && !narrator_.on());
+    if (script.lesson.empty()) return narration;
+    if (const auto proposal = narrator_.Proposal(document_.cluster())) {
+        narration.prompt = proposal->text;
+        narration.experiment = proposal->command;
+    }
+    narration.given = !FindScenario(script.source) && !script.source.starts_with(kPracticePrefix);
+    if (script.source.starts_with(kPracticePrefix)) {
+        narration.next_lesson = kPracticePrefix;
+        return narration;
+    }
+    // Look it up by lesson number, since the file may have any name.
+    narration.next_lesson = LessonAfter(Scenarios(), script.lesson);
+    return narration;
+}
+
+bool LessonPlayer::InLesson() const {
+    return narrator_.on() && !document_.script().lesson.empty();
+}
+
+Homework LessonPlayer::homework() const {
+    const LoadedScript& script = document_.script();
+    if (script.saved) return script.saved->homework;
+    Homework work = script.homework;
+    // A user who has only read a scenario resumes at the same page.
+    const bool reads = script.lesson.empty() && narrator_.on() && !document_.modified();
+    if (reads && document_.undo_stack().undo_text().empty()) work.page = narrator_.Present().page;
+    if (work.number == 0 || !narrates_) return work;
+    const raft::sim::Narration told = narrator_.Present();
+    work.page = told.page + (narrator_.ended() ? 1 : 0);
+    work.in_sandbox = told.in_sandbox;
+    work.answered = narrator_.answered();
+    work.here = narrator_.TaskCommandsSoFar(document_.history());
+    return work;
+}
+
+// ---- Commands ----
+
+raft::LocalizedText LessonPlayer::WhyNot(const Command& command) const {
+    if (!InLesson() || KindOf(command) == raft::sim::CommandKind::kQuestion) return {};
+    if (!narrator_.waits_for_act()) {
+        return _("The lesson holds the cluster until it gives you something to do.");
+    }
+    const bool of_task = KindOf(command) != raft::sim::CommandKind::kHistory || IsJump(command);
+    if (of_task && !command.Is<raft::sim::MakeCluster, raft::sim::SwitchBranch>()) return {};
+    return _("a task has one cluster and one future; \"try it yourself\" has more");
+}
+
+raft::sim::Status LessonPlayer::Do(const Command& command) {
+    if (command.Is<raft::sim::MakeCluster>()) {
+        if (auto status = document_.history().Do(command); !status.ok()) {
+            document_.ReportError(status.error());
+            return status;
+        }
+        narrator_ = raft::sim::Narrator();
+        referee_ = raft::sim::Referee();
+        document_.OnNewCluster(command);
+        return raft::sim::Status::Ok();
+    }
+    if (raft::LocalizedText why_not = referee_.WhyNot(command); !why_not.empty()) {
+        document_.ReportError(why_not);
+        return raft::sim::Refused(std::move(why_not));
+    }
+    const bool asks = KindOf(command) == raft::sim::CommandKind::kQuestion;
+    if (!asks) narrator_.BeforeAct(run());
+    const auto branch = document_.runner().BranchAtScript(document_.history());
+    return AfterCommand(command, branch, document_.undo_stack().Do(document_.history(), command));
+}
+
+raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
+                                             std::optional<raft::sim::BranchId> branch,
+                                             raft::sim::Status status) {
+    const bool asks = KindOf(command) == raft::sim::CommandKind::kQuestion;
+    document_.runner().Follow(document_.history(), branch);
+    if (status.ok() && !asks) narrator_.AfterAct(run());
+    if (!status.ok()) {
+        document_.Sync();
+        document_.ReportError(status.error());
+        return status;
+    }
+    document_.OnCommand(command);
+    return raft::sim::Status::Ok();
+}
+
+// ---- Games and scenes ----
+
+bool LessonPlayer::ApplyToGame(const render::Intent& intent) {
+    if (const auto* const named = std::get_if<render::GuessMissingRule>(&intent)) {
+        referee_.Name(named->bug, document_.cluster());
+        return true;
+    }
+    if (const auto* const without = std::get_if<render::ReplayWithoutRule>(&intent)) {
+        document_.Pause();
+        const auto found = referee_.Stopped(without->which);
+        if (!found) return true;
+        const LoadedScript scene{.title = document_.script().title,
+                                 .lesson = std::string(kChallengeId),
+                                 .script = raft::sim::SceneOf(*found)};
+        BeginScene(scene, found->from);
+        return true;
+    }
+    if (const auto* const found = std::get_if<render::WatchRun>(&intent)) {
+        document_.Pause();
+        LoadedScript scene{.title = _("What the search found"),
+                           .lesson = std::string(raft::sim::kFoundId)};
+        for (const Command& command : found->commands)
+            scene.script.lines.push_back({0, raft::sim::Print(command), command});
+        BeginScene(std::move(scene), found->from_here
+                                         ? std::make_shared<raft::sim::Cluster>(document_.cluster())
+                                         : nullptr);
+        return true;
+    }
+    return false;
+}
+
+void LessonPlayer::PlayScene(raft::sim::Script scene) {
+    LoadedScript script = document_.script();
+    script.homework = {};
+    script.script = std::move(scene);
+    // Keep the visible screen parts until the scene changes them.
+    if (const auto parts = narrator_.Present().parts) {
+        const Command show = raft::sim::Show{*parts};
+        script.script.lines.insert(script.script.lines.begin(), {0, raft::sim::Print(show), show});
+    }
+    BeginScene(std::move(script), std::make_shared<raft::sim::Cluster>(document_.cluster()));
+    scene_->lesson().answers_ = narrator_.judged();
+    scene_->lesson().judges_last_ = narrator_.Present().build.has_value();
+}
+
+void LessonPlayer::BeginScene(LoadedScript script, std::shared_ptr<const raft::sim::Cluster> from) {
+    scene_.reset(new Session(document_.limits(), std::move(from)));
+    scene_->lesson().is_scene_ = scene_->lesson().narrates_ = true;
+    scene_->Begin(std::move(script));
+}
+
+}  // namespace app

@@ -1,0 +1,97 @@
+// `LessonPlayer`: the narration, scenes and games of a `Document`.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+
+#include "app/session/document.h"
+#include "raft/course/narrator.h"
+#include "raft/course/referee.h"
+#include "render/views/intent.h"
+
+namespace app {
+
+class Session;
+
+// Stops a document's script at each page, and checks the user's commands against the current task
+// or game. Without narration or a game, commands pass through unchanged.
+class LessonPlayer {
+  public:
+    // REQUIRES: `document` outlives this object.
+    explicit LessonPlayer(Document& document);
+    ~LessonPlayer();
+
+    // Whether scripts are narrated, from the next `Reset` on.
+    [[nodiscard]] bool narrates() const { return narrates_; }
+    void SetNarrates(bool narrates) { narrates_ = narrates; }
+    // Call after `Document::Reset`. Closes the scene.
+    void Reset();
+
+    // ---- Pages ----
+
+    // Advances the animation or the running task by `real` microseconds of wall-clock time.
+    void Advance(raft::sim::Micros real);
+    // See `Narrator::GoOn`. Unlike `Follow`, it ignores the scene.
+    void NextPage();
+    // Handles a page-navigation request, such as next, back or hint, in the innermost scene.
+    void Follow(const render::NarratorRequest& request);
+    // Handles answers and, during narration, play, pause and step. Returns false for other intents.
+    bool ApplyToPage(const render::Intent& intent);
+    // Submits a clicked object as the answer to the current question. Returns false if it is none.
+    bool AnswerByClick(const render::Target& target);
+    // Aborts the simulation that leads to the next page, if one is running.
+    void CancelLookAhead();
+    // The current page, for display.
+    [[nodiscard]] raft::sim::Narration narration() const;
+    // Whether a lesson is being narrated. The user may then change the cluster only in tasks.
+    [[nodiscard]] bool InLesson() const;
+    // The student's progress in this lesson. Its `number` is 0 if this is not a lesson.
+    [[nodiscard]] Homework homework() const;
+    [[nodiscard]] raft::sim::Narrator& narrator() { return narrator_; }
+    [[nodiscard]] const raft::sim::Narrator& narrator() const { return narrator_; }
+    // The first argument of the narrator's methods.
+    [[nodiscard]] raft::sim::Narrator::Run run() {
+        return {document_.history(), document_.runner()};
+    }
+
+    // ---- Commands ----
+
+    // Returns why the lesson forbids `command` on this page, or empty if it is allowed.
+    [[nodiscard]] raft::LocalizedText WhyNot(const raft::sim::Command& command) const;
+    // Executes `command` at once, unless the game forbids it. An error also becomes the notice.
+    raft::sim::Status Do(const raft::sim::Command& command);
+    // Updates the runner, the narrator and the document after a command ended with `status`.
+    // `branch` is what `ScriptRunner::BranchAtScript` returned before the command.
+    raft::sim::Status AfterCommand(const raft::sim::Command& command,
+                                   std::optional<raft::sim::BranchId> branch,
+                                   raft::sim::Status status);
+
+    // ---- Games, and scenes: nested sessions, such as one that follows up a wrong answer ----
+
+    [[nodiscard]] raft::sim::Referee& referee() { return referee_; }
+    // Handles a guess in a game, and requests to watch a run. Returns false for other intents.
+    bool ApplyToGame(const render::Intent& intent);
+    // Starts a scene that runs `script` on the cluster `from`, or on a new one if that is null.
+    void BeginScene(LoadedScript script, std::shared_ptr<const raft::sim::Cluster> from);
+    // The scene that is playing, or null.
+    [[nodiscard]] Session* scene() const { return scene_.get(); }
+    // Whether this player's own document is a scene.
+    [[nodiscard]] bool is_scene() const { return is_scene_; }
+
+  private:
+    // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
+    void WithNarrator(const std::function<void()>& action);
+    void PlayScene(raft::sim::Script scene);
+
+    Document& document_;
+    raft::sim::Narrator narrator_{};
+    raft::sim::Referee referee_{};
+    bool narrates_ = false;
+    std::unique_ptr<Session> scene_;
+    bool is_scene_ = false;
+    raft::sim::Narration::Judged answers_{};  // The answer that this scene responds to.
+    bool judges_last_ = false;                // Show that verdict only on the last page.
+};
+
+}  // namespace app

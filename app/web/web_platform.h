@@ -1,0 +1,11 @@
+// The browser's implementation of `Platform`.
+#pragma once
+
+#include "app/session/platform.h"
+
+namespace app {
+
+// Figures and videos become downloads. There is no PDF output and no file manager.
+[[nodiscard]] Platform WebPlatform();
+
+}  // namespace app
