@@ -203,14 +203,14 @@ std::vector<HelpLine> HelpLines(const View& view) {
         const bool first = last == nullptr || last->name != row.name;
         last = &row;
         if (row.name == Action::kDock) {
-            if (first) add(_("Ctrl 1 … 9"), _("a view into the dock"));
+            if (first) add(_("Ctrl 1 … 9, D"), _("a view into the dock"));
         } else if (row.name == Action::kStage) {
-            if (first) add(_("Alt 1 … 9"), _("a view onto the stage"));
+            if (first) add(_("Alt 1 … 9, D"), _("a view onto the stage"));
         } else {
             lines.push_back({ShortcutLabel(row, view.ui.language), view.Say(row.title)});
         }
     }
-    add(_("Esc"), _("close, deselect, leave full screen"));
+    add(_("Esc"), _("close, deselect"));
     add(_("Pointer"), {});
     for (const Gesture& gesture : kGestures) add(gesture.what, gesture.does);
     return lines;
