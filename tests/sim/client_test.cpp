@@ -109,6 +109,12 @@ TEST_CASE("client: without a session, a retry is executed again") {
     CHECK(Last(session).value == "5");  // The cached result.
 }
 
+TEST_CASE("client: a request that is answered before its retry does not block later commands") {
+    Cluster cluster = WithLeader();
+    Do(cluster, {"put x 1", "deliver all", "put x 2", "retry C1 to S1", "retry C1", "deliver all",
+                 "put y 3", "deliver all", "expect state S1 y=3"});
+}
+
 TEST_CASE("client: a request to a specific server is not retried when it is rejected") {
     Cluster cluster = WithLeader();
     Do(cluster, {"put x 1 to S2"});

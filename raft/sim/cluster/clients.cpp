@@ -251,9 +251,8 @@ void Clients::FinishRequest(Simulation& sim, Request& request, const Reply& repl
         client.session = Client::SessionState::kNone;
     }
     if (reply.status == RequestStatus::kExpired) client.session = Client::SessionState::kExpired;
-    if (!client.queue.empty() && client.queue.front() == request.id) {
-        client.queue.erase(client.queue.begin());
-    }
+    // The request need not be first: `retry` queues a copy ahead of one that is still pending.
+    std::erase(client.queue, request.id);
     StartNext(sim, client, request.cause);
     ForgetOldRequests();
 }
