@@ -23,7 +23,7 @@ std::string BytesOf(const std::filesystem::path& path) {
 
 }  // namespace
 
-TEST_CASE("assets: every file under assets/ but pictures and words is embedded unchanged") {
+TEST_CASE("assets: every file under assets/ except images and translations is embedded unchanged") {
     std::size_t files = 0;
     for (const auto& entry : std::filesystem::recursive_directory_iterator("assets")) {
         const auto kind = entry.path().extension();
@@ -55,7 +55,7 @@ TEST_CASE("assets: the table is sorted by path, and a path outside it is not fou
     CHECK_FALSE(FindAsset("").has_value());
 }
 
-TEST_CASE("assets: an embedded font is one that can be read") {
+TEST_CASE("assets: every embedded font has a valid signature") {
     for (const Asset& asset : Assets()) {
         if (!asset.path.starts_with("fonts/") || asset.path.ends_with(".txt")) continue;
         INFO(asset.path);

@@ -57,11 +57,11 @@ struct Model {
         std::map<std::string, std::size_t> match{};
     };
     std::map<std::string, One> all{};
-    std::set<std::string> near{};  // Who reach each other; empty: all.
+    std::set<std::string> near{};  // The servers that can reach each other; empty means all.
     std::string broken{};
-    std::map<std::string, std::size_t> heartbeat{};  // The fields of one that was made up.
+    std::map<std::string, std::size_t> heartbeat{};  // The fields of an injected heartbeat.
     std::map<int, std::string> led{};
-    std::map<int, Terms> committed{};  // By the term in which that happened.
+    std::map<int, Terms> committed{};  // Keyed by the term of the commit.
     bool violated = false;
 
     explicit Model(const Asked& asked) {
@@ -131,7 +131,7 @@ struct Model {
                 violated || (!of_votes && term < one.term && Shared(log, one.log) < log.size());
     }
 
-    // False: it cannot be done.
+    // Executes a script line. Returns false if that is impossible in the current state.
     bool Do(std::string line) {
         std::ranges::replace_if(
             line, [](char c) { return std::string_view("{}[]").find(c) < 4; }, ' ');
@@ -171,8 +171,8 @@ struct Model {
     }
 };
 
-// A thousand instances, of which a good part must be right, and a good part wrong. `judge` makes an
-// answer of the solution, and says whether that is right.
+// Compares the grader with the model on 1,000 instances, with plenty of both right and wrong
+// answers. `judge` mutates the solution and returns whether the model accepts the result.
 template <class Judge>
 void CheckAgainst(const std::vector<std::string>& rules, Judge judge) {
     raft::Rng rng(7);
@@ -189,7 +189,7 @@ void CheckAgainst(const std::vector<std::string>& rules, Judge judge) {
     CHECK(right < 900);
 }
 
-// Whether some answer that begins like this one, and has at most `length` steps, is right.
+// Returns whether any answer with the prefix `begun` and at most `length` steps is right.
 bool AnyRight(const Asked& asked, BuiltAnswer begun, std::size_t length) {
     if (!begun.empty() && asked.Right(begun)) return true;
     if (begun.size() == length) return false;
@@ -201,10 +201,10 @@ bool AnyRight(const Asked& asked, BuiltAnswer begun, std::size_t length) {
 
 }  // namespace
 
-TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, and no shorter") {
+TEST_CASE("built answers: every variant of every puzzle is solvable, and has no shorter solution") {
     for (const RuleCard& card : RuleCards()) {
         CAPTURE(std::string(card.id));
-        std::set<std::string> dresses;
+        std::set<std::string> variants;
         for (std::uint64_t seed = 1; seed <= 40; ++seed) {
             const Asked asked(card.id, seed);
             CHECK(asked.cluster.violations().empty());
@@ -212,9 +212,9 @@ TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, 
                 asked.question.Judge(asked.cluster, asked.question.Solution(asked.cluster));
             CHECK_MESSAGE(judged.right, seed << ": " << judged.why.english());
             if (!judged.right) break;
-            dresses.insert(MakePuzzle(card, seed));
+            variants.insert(MakePuzzle(card, seed));
         }
-        CHECK(dresses.size() > 20);
+        CHECK(variants.size() > 20);
         const Asked asked(card.id, 1);
         BuiltAnswer solution = asked.question.Solution(asked.cluster);
         if (!asked.question.build.uses_pieces()) continue;
@@ -223,12 +223,12 @@ TEST_CASE("built answers: the puzzle of each rule can be solved in every dress, 
         if (asked.question.build.kind == BuildAnswer::Kind::kSteps)
             CHECK_FALSE(AnyRight(asked, {}, solution.size() - 1));
         std::rotate(solution.begin(), solution.end() - 1, solution.end());
-        // The two steps of these happen apart, in either order.
+        // In these two puzzles the steps are independent, so their order does not matter.
         if (card.id != "one-vote" && card.id != "joint") CHECK_FALSE(asked.Right(solution));
     }
 }
 
-TEST_CASE("built answers: a commit line is right where counting says so") {
+TEST_CASE("built answers: a commit index is right if and only if the model computes it") {
     CheckAgainst({"majority", "progress", "no-op", "follow"},
                  [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
                      Model model(asked);
@@ -240,8 +240,7 @@ TEST_CASE("built answers: a commit line is right where counting says so") {
                  });
 }
 
-TEST_CASE(
-    "built answers: a log is right where it shares an entry with another, but not all before") {
+TEST_CASE("built answers: a log is right if and only if it violates Log Matching") {
     CheckAgainst({"matching"}, [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
         answer.resize(1 + rng.Below(6));
         for (std::size_t& part : answer) part = rng.Below(4);
@@ -260,7 +259,7 @@ TEST_CASE(
     });
 }
 
-TEST_CASE("built answers: an order is right where the model reaches a violation") {
+TEST_CASE("built answers: an order of steps is right if and only if it causes a violation") {
     CheckAgainst({"own-term"}, [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
         std::swap(answer[rng.Below(answer.size())], answer[rng.Below(answer.size())]);
         if (rng.Below(2) == 0) rng.Shuffle(answer);
@@ -268,8 +267,7 @@ TEST_CASE("built answers: an order is right where the model reaches a violation"
     });
 }
 
-TEST_CASE(
-    "built answers: a few steps are right where the model reaches a violation, and none is spare") {
+TEST_CASE("built answers: steps are right if they cause a violation and none is superfluous") {
     CheckAgainst({"one-vote", "up-to-date", "completeness", "vote-on-disk"},
                  [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
                      const bool spare = rng.Below(8) == 0;
@@ -281,7 +279,7 @@ TEST_CASE(
                  });
 }
 
-TEST_CASE("built answers: what an author got wrong is said, and a heavy piece comes to an end") {
+TEST_CASE("built answers: authoring errors are reported, and an expensive piece terminates") {
     const auto error = [](const std::string& text) {
         return std::get<SyntaxError>(ParseScript(text)).error.english();
     };
@@ -296,7 +294,7 @@ TEST_CASE("built answers: what an author got wrong is said, and a heavy piece co
     CHECK_FALSE(BuiltQuestionAt(std::get<Script>(heavy), 1)->Judge(Cluster(), {0}).right);
 }
 
-TEST_CASE("knowledge: a rule comes back after longer and longer, and tomorrow after a mistake") {
+TEST_CASE("spaced repetition: review intervals grow, and a mistake resets them to one day") {
     const RuleCard& card = *FindCard("majority");
     ReviewState known{.rules = {"", "majority", "gone 1 1"}};
     CHECK(known.Due(100).empty());
@@ -315,7 +313,7 @@ TEST_CASE("knowledge: a rule comes back after longer and longer, and tomorrow af
     CHECK(known.ScheduleOf(card)->streak == 0);
 }
 
-TEST_CASE("waiting: between Shanghai and Frankfurt the prices are as lesson 2 says") {
+TEST_CASE("timeout costs: the figures for Shanghai and Frankfurt match lesson 2") {
     const auto prices = [](Micros timeout) {
         TimeoutCosts all;
         while (all.runs < 100) all.AddRun(200 * kMillisecond, timeout * kMillisecond);

@@ -14,7 +14,7 @@ namespace app::drive_choice_test {
 
 namespace {
 
-// The answer to 300 ms under load, after these lines.
+// Executes `lines` on a cluster under load, and returns the response to "run 300ms".
 Json Loaded(const Lines& lines) {
     JsonDriver drive;
     for (const char* line : {"run until leader S1", "load 100/s", "run 300ms"}) {
@@ -30,7 +30,7 @@ Json Loaded(const Lines& lines) {
 
 }  // namespace
 
-TEST_CASE("drive events: by kind, by server, the last ones, or none, and the others are counted") {
+TEST_CASE("drive events: filters select by kind, server or count, and report what they omit") {
     const Json all = Loaded({});
     const std::size_t count = all.at("events").size();
     REQUIRE(count > 500);
@@ -92,7 +92,7 @@ TEST_CASE("drive state: some servers, some entries, or none of them") {
     CHECK(drive.Answer("state log 100000..200000").at("servers").at(0).at("log").empty());
 }
 
-TEST_CASE("drive: a part that makes no sense is refused where it stands, and nothing changes") {
+TEST_CASE("drive: an invalid filter is rejected with its column, and changes nothing") {
     const struct {
         const char* line;
         const char* code;
@@ -120,7 +120,7 @@ TEST_CASE("drive: a part that makes no sense is refused where it stands, and not
     CHECK_FALSE(drive.Answer("").contains("left_out"));
 }
 
-TEST_CASE("drive: a loop of seeds gives a run of its own for each, the same as alone") {
+TEST_CASE("drive: each seed in a loop gives the same run as on a new driver") {
     JsonDriver drive;
     std::set<std::int64_t> moments;
     for (int seed = 1; seed <= 8; ++seed) {

@@ -9,7 +9,7 @@
 
 namespace app::drive_history_test {
 
-TEST_CASE("drive: history is moved in, branched and named, and each answer says where one is") {
+TEST_CASE("drive: seeking, branching and bookmarks report the new position") {
     JsonDriver drive;
     REQUIRE(drive.Answer("run 200ms").at("ok") == true);
     const std::string there = StateOf(drive.cluster());
@@ -20,7 +20,7 @@ TEST_CASE("drive: history is moved in, branched and named, and each answer says 
     CHECK(StateOf(drive.cluster()) == there);
     CHECK(drive.Answer("goto 100ms").at("now_us") == 100'000);
     CHECK(drive.Answer("bookmark \"half\"").at("ok") == true);
-    // The known future comes again, with its events.
+    // Running through known history reports its events again.
     const Json again = drive.Answer("run 100ms");
     CHECK_FALSE(again.at("events").empty());
     CHECK_FALSE(again.contains("branch"));
@@ -46,7 +46,7 @@ TEST_CASE("drive: history is moved in, branched and named, and each answer says 
     CHECK(drive.Answer("switch \"what if\"").at("code") == "unknown");
 }
 
-TEST_CASE("drive: a jump brings no events, however much lies between") {
+TEST_CASE("drive: a jump within known history reports no events") {
     JsonDriver drive;
     REQUIRE(drive.Answer("run until leader").at("ok") == true);
     REQUIRE(drive.Answer("bookmark \"led\"").at("ok") == true);
@@ -72,7 +72,7 @@ TEST_CASE("drive: a jump brings no events, however much lies between") {
     REQUIRE(drive.Answer("goto \"led\"").at("ok") == true);
     CHECK(Line(drive.Answer("step bookmark").at("events")) == "[]");
 
-    // Where nobody has been yet, all of it is new; what lies before that is not told again.
+    // A jump past the end reports only the new events.
     REQUIRE(drive.Answer("goto end").at("ok") == true);
     const raft::sim::EventId end = drive.cluster().last_event();
     REQUIRE(drive.Answer("goto 100ms").at("ok") == true);
@@ -81,7 +81,7 @@ TEST_CASE("drive: a jump brings no events, however much lies between") {
     CHECK(beyond.at("events").front().at("id") == end + 1);
 }
 
-TEST_CASE("drive: what was done is undone and done again") {
+TEST_CASE("drive: undo and redo") {
     JsonDriver drive;
     CHECK(drive.Answer("undo").at("code") == "refused");
     REQUIRE(drive.Answer("run 100ms").at("ok") == true);
@@ -97,7 +97,7 @@ TEST_CASE("drive: what was done is undone and done again") {
     CHECK(drive.Answer("undo").at("code") == "refused");
 }
 
-TEST_CASE("drive: two branches are compared, and an event's causes are told back to its root") {
+TEST_CASE("drive: branches can be compared, and an event's causes traced to the root") {
     JsonDriver drive;
     REQUIRE(drive.Answer("run until leader").at("ok") == true);
     REQUIRE(drive.Answer("run 100ms").at("ok") == true);

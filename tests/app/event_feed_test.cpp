@@ -14,8 +14,8 @@ namespace {
 using raft::sim::Event;
 using raft::sim::EventId;
 
-// Every third event is a timer (a detail), the others something said.
-std::vector<Event> MadeUp(EventId first, EventId last) {
+// Every third event is a timer (a minor event); the others are narration.
+std::vector<Event> MakeEvents(EventId first, EventId last) {
     std::vector<Event> events;
     for (EventId id = first; id <= last; ++id) {
         Event event{.id = id, .at = static_cast<raft::sim::Micros>(id) * 1000};
@@ -32,9 +32,9 @@ std::vector<Event> MadeUp(EventId first, EventId last) {
 
 }  // namespace
 
-TEST_CASE("story: tells turning points only, or everything, in order") {
+TEST_CASE("event feed: lists major events or all events, in order") {
     raft::sim::Story story;
-    story.Add(MadeUp(1, 6));
+    story.Add(MakeEvents(1, 6));
     const auto& few = story.Lines(false);
     REQUIRE(few.size() == 4);
     CHECK(few.front().sentence == "line 1");
@@ -45,25 +45,25 @@ TEST_CASE("story: tells turning points only, or everything, in order") {
     for (std::size_t i = 0; i < all.size(); ++i) CHECK(all[i].event_id == i + 1);
 }
 
-TEST_CASE("story: new lines join the old ones, and the panel keeps the last ones") {
+TEST_CASE("event feed: new lines are appended, and only the latest are kept") {
     raft::sim::Story story;
-    story.Add(MadeUp(1, 10));
+    story.Add(MakeEvents(1, 10));
     CHECK(story.Lines(true).size() == 10);
-    story.Add(MadeUp(11, 300));
+    story.Add(MakeEvents(11, 300));
     const auto& lines = story.Lines(true);
     REQUIRE(lines.size() == raft::sim::Story::kLinesMax);
     CHECK(lines.back().event_id == 300);
     CHECK(lines.front().event_id == 300 - raft::sim::Story::kLinesMax + 1);
     CHECK(story.Earlier(true) == 300 - raft::sim::Story::kLinesMax);
-    story.Add(MadeUp(301, 303));
+    story.Add(MakeEvents(301, 303));
     CHECK(story.Lines(true).back().event_id == 303);
     CHECK(story.Lines(true).size() == raft::sim::Story::kLinesMax);
 }
 
-TEST_CASE("story: a long run stays within bounds, and what is forgotten is not found") {
+TEST_CASE("event feed: a long run evicts old events") {
     raft::sim::Story story;
     constexpr EventId kEvents = 100'000;
-    for (EventId id = 1; id < kEvents; id += 1000) story.Add(MadeUp(id, id + 999));
+    for (EventId id = 1; id < kEvents; id += 1000) story.Add(MakeEvents(id, id + 999));
     CHECK(story.Find(1) == nullptr);
     REQUIRE(story.Find(kEvents) != nullptr);
     CHECK(story.Find(kEvents)->id == kEvents);
@@ -71,7 +71,7 @@ TEST_CASE("story: a long run stays within bounds, and what is forgotten is not f
     CHECK(story.Find(0) == nullptr);
 }
 
-TEST_CASE("story: a message that died is remembered for the picture") {
+TEST_CASE("event feed: a dropped message is kept for drawing") {
     raft::sim::Story story;
     Event event{.id = 1, .at = 500};
     event.body = raft::sim::MessageEvent{.fate = raft::sim::MessageFate::kDropped, .id = 17};
@@ -81,7 +81,7 @@ TEST_CASE("story: a message that died is remembered for the picture") {
     CHECK(story.lost_messages().front().at == 500);
 }
 
-TEST_CASE("story: a heartbeat lost to a cut is a detail, one lost by chance is told") {
+TEST_CASE("event feed: a heartbeat lost to a cut link is minor, a random loss is major") {
     const auto lost = [](raft::MessageBody body, raft::sim::LossReason why) {
         Event event{.id = 1, .server = raft::NodeId{2}};
         event.body = raft::sim::MessageEvent{
@@ -100,7 +100,7 @@ TEST_CASE("story: a heartbeat lost to a cut is a detail, one lost by chance is t
     CHECK(lost(raft::AppendEntries{.entries = raft::Entries({{1, nullptr}})}, LossReason::kCut));
 }
 
-TEST_CASE("text: moments are cut, not rounded, and long ones are in seconds") {
+TEST_CASE("text: times are truncated, not rounded, and long ones are in seconds") {
     CHECK(raft::sim::TimeText(0) == "0.0 ms");
     CHECK(raft::sim::TimeText(412'699) == "412.6 ms");
     CHECK(raft::sim::TimeText(12'413'000) == "12.413 s");
@@ -109,7 +109,7 @@ TEST_CASE("text: moments are cut, not rounded, and long ones are in seconds") {
     CHECK(raft::sim::DurationText(2'500'000) == "2.5 s");
 }
 
-TEST_CASE("text: Chinese has blanks where it touches Latin, and nowhere else") {
+TEST_CASE("text: Chinese has spaces only next to Latin text") {
     const raft::sim::Translator chinese(kChinese);
     const raft::MsgId in_term = raft::_("{server} is in term {term}");
     CHECK(chinese.Say(in_term, {{"server", "S1"}, {"term", "3"}}) == "S1 在任期 3");
@@ -120,7 +120,7 @@ TEST_CASE("text: Chinese has blanks where it touches Latin, and nowhere else") {
     CHECK(raft::sim::Translator().Say(raft::_("{S1 S2} and {n}"), {{"n", "3"}}) == "{S1 S2} and 3");
 }
 
-TEST_CASE("text: words of a class keep plurals, capitals, properties and commands") {
+TEST_CASE("text: classroom labels preserve plurals, capitals, property names and commands") {
     const auto said = [](const char* text, raft::Language language) {
         return raft::sim::RelabelForClass(text, language);
     };

@@ -22,7 +22,7 @@ namespace {
 
 using render::ViewKind;
 
-// The SVG, or the sentence that says why there is none.
+// Returns the SVG, or the error message.
 std::string TriedAs(const std::string& script, const FigureOptions& options,
                     raft::Language language = raft::Language::kEnglish) {
     Session session(ScriptOf(script));
@@ -55,7 +55,7 @@ std::size_t Times(const std::string& text, const std::string& part) {
     return times;
 }
 
-// Its texts as one reads them: those at one height are a line.
+// Returns the SVG's text in reading order. Texts at the same height form a line.
 std::string Read(const std::string& svg) {
     std::map<float, std::multimap<float, std::string>> lines;
     for (auto at = svg.find("<text "); at != svg.npos; at = svg.find("<text ", at + 1)) {
@@ -98,7 +98,7 @@ TEST_CASE("golden: the figure of each view") {
     check("ring", kChinese, "-zh.svg");
 }
 
-TEST_CASE("figure: it says what the view says, and has no control") {
+TEST_CASE("figure: has the view's text and no controls") {
     const std::string inside = DrawnAs(kRun, {.views = {render::ViewById("inside")}});
     CHECK(Has(inside, ">persist<"));
     CHECK_FALSE(Has(inside, "Next stage"));
@@ -109,7 +109,7 @@ TEST_CASE("figure: it says what the view says, and has no control") {
     CHECK_FALSE(Has(DrawnAs(kRun, {.views = {render::ViewById("members")}}), "Click a server"));
 }
 
-TEST_CASE("figure: letters with serifs are as wide as those that stand there") {
+TEST_CASE("figure: serif text is measured with the metrics of Times New Roman") {
     const auto width = [](const std::string& svg) {
         const std::size_t word = svg.find(">term 1</text>");
         REQUIRE(word != std::string::npos);
@@ -120,17 +120,16 @@ TEST_CASE("figure: letters with serifs are as wide as those that stand there") {
     CHECK(Has(serif, "'Times New Roman'"));
     CHECK_FALSE(Has(DrawnAs(kRun, {}), "Times"));
     if (!FindAsset("fonts/LiberationSerif-Regular.ttf")) return;
-    // Of Times New Roman's letters, in their own size: .278 .444 .333 .778 .25 .5
+    // The advance widths of "term 1" in Times New Roman, in em: .278 .444 .333 .778 .25 .5
     CHECK(width(serif) == doctest::Approx(2.583).epsilon(0.01));
 }
 
-TEST_CASE("figure: what colours tell is told without them, too") {
-    // Each sign is a line of its own on paper.
+TEST_CASE("figure: a small figure still labels each server with its term") {
     const std::string small = DrawnAs("cluster 9\nrun until leader\n", {.width = 60});
     CHECK(Has(small, ">S9 t1<"));
 }
 
-TEST_CASE("figure: a letter is a moment, however many views it has") {
+TEST_CASE("figure: each moment gets one panel letter, however many views it has") {
     FigureOptions options{.views = {render::ViewById("ring"), render::ViewById("logs")},
                           .moments = {At("50ms"), At("400ms")}};
     const std::string two = Read(DrawnAs(kRun, options));
@@ -173,7 +172,7 @@ TEST_CASE("figure: Figure 8 fits a column, with one legend") {
     CHECK(std::stof(svg.substr(svg.find("height=\"") + 8)) < 170);
 }
 
-TEST_CASE("figure: logs have every entry at any width, or there is no figure") {
+TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow") {
     std::size_t refused = 0;
     for (const std::size_t entries : {1U, 7U, 20U, 45U, 200U}) {
         std::string script = "cluster 2\ngiven S1 term 7 log [";
@@ -193,7 +192,7 @@ TEST_CASE("figure: logs have every entry at any width, or there is no figure") {
     CHECK(refused == 6);
 }
 
-TEST_CASE("figure: no other view drops what it has no room for") {
+TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     std::string script = "run until leader\n";
     for (int i = 1; i <= 12; ++i) script += "put x 1 as C" + std::to_string(i) + "\n";
     for (int i = 0; i < 14; ++i)
@@ -227,7 +226,7 @@ TEST_CASE("figure: each arrow of a time diagram has its own label, also in a col
     }
 }
 
-TEST_CASE("figure: moments are named by what happens, and described as they are drawn") {
+TEST_CASE("figure: moments can be named by events, and are described in drawing order") {
     const std::string script = OfGallery("figures-4-and-5.raft");
     const auto time = [&](const char* name, Edge edge) {
         const auto found = TimeOf(ScriptOf(script), At(name), edge);
@@ -246,7 +245,7 @@ TEST_CASE("figure: moments are named by what happens, and described as they are 
     CHECK_FALSE(Has(svg, "term 4"));
 }
 
-TEST_CASE("figure: bookmarks of several clusters; two leaders; a dark theme has its own ground") {
+TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark theme's background") {
     const std::string two = "cluster 3\nbookmark \"three\"\n" +
                             std::string("cluster 5\ntimeout S1\nrun 50ms\nisolate S1\nrun 1s\n") +
                             "bookmark \"five\"\n";
@@ -263,7 +262,7 @@ TEST_CASE("figure: bookmarks of several clusters; two leaders; a dark theme has 
         DrawFigure(session, ui, FigureOptions{.views = {render::ViewById("inspector")}}).ok());
 }
 
-TEST_CASE("figure: a note stands at its own moment, in its reader's language") {
+TEST_CASE("figure: an annotation appears at its own moment, in the chosen language") {
     const std::string script =
         "timeout S1\nrun 5ms\nnote RequestVote S1 -> S2 \"asks\" zh \"请求\"\nbookmark \"a\"\n"
         "run 100ms\narrow S1 to S3 \"leads\"\n";
@@ -282,8 +281,7 @@ TEST_CASE("figure: a note stands at its own moment, in its reader's language") {
     CHECK(warnings[0].english().starts_with("line 2 points at something"));
 }
 
-TEST_CASE(
-    "figure: an SVG has nothing that could reach another one, and names fonts that others know") {
+TEST_CASE("figure: an SVG has no ids or styles that could clash, and names common fonts") {
     for (const render::ViewSpec& row : render::kViewSpecs) {
         const std::string svg =
             DrawnAs(kRun, {.views = {*render::FindViewById(row.id)}}, raft::Language{1});
@@ -297,7 +295,7 @@ TEST_CASE(
     }
 }
 
-TEST_CASE("figure: whatever a run contains, each number is one and each sign is written out") {
+TEST_CASE("figure: random runs give finite numbers and escaped text") {
     raft::Rng rng(7);
     const auto below = [&](std::uint64_t end) { return std::to_string(rng.Next() % end); };
     for (int run = 0; run < 12; ++run) {

@@ -23,7 +23,7 @@ namespace {
 
 constexpr const char* kNoChinese = "this build has no Chinese font (third_party/install)";
 
-// ImGui with our fonts, and nobody who draws.
+// An ImGui context with the program's fonts and no renderer.
 class FontsInMemory {
   public:
     explicit FontsInMemory(bool serif = false) {
@@ -73,7 +73,7 @@ float Advance(ImFont* font, float size, unsigned point) {
     return font->GetFontBaked(size)->GetCharAdvance(static_cast<ImWchar>(point));
 }
 
-// Which of the merged fonts draws this.
+// Returns the index of the merged font that supplies the glyph.
 unsigned SourceOf(ImFont* font, unsigned point) {
     return font->GetFontBaked(15)->FindGlyph(static_cast<ImWchar>(point))->SourceIdx;
 }
@@ -118,7 +118,7 @@ TEST_CASE("fonts: what the build collected includes every embedded text") {
     }
 }
 
-TEST_CASE("fonts: Chinese can be typed, and all of it is strong where Latin is") {
+TEST_CASE("fonts: typed Chinese has glyphs in both weights") {
     if (!FindAsset("fonts/NotoSansSC-Regular.otf")) {
         return Skip(kNoChinese);
     }
@@ -132,10 +132,10 @@ TEST_CASE("fonts: Chinese can be typed, and all of it is strong where Latin is")
     }
     CHECK(characters >= 6763);
     CHECK(in_one_weight == 0);
-    // The first and the last of GB2312, the first of "doze", and what ends a sentence.
+    // The first and last hanzi of GB2312, a rare one, and sentence punctuation.
     for (const unsigned point : {0x554AU, 0x9F44U, 0x778CU, 0x3002U, 0xFF0CU, 0xFF01U}) {
         for (ImFont* font : loaded.All()) CHECK(Has(font, point));
-        CHECK(SourceOf(loaded.fonts.semibold, point) == 1);  // Behind Inter, the bold face.
+        CHECK(SourceOf(loaded.fonts.semibold, point) == 1);  // The bold Chinese face follows Inter.
     }
 }
 
@@ -144,7 +144,7 @@ TEST_CASE("fonts: Chinese is as large as the Latin beside it") {
         return Skip(kNoChinese);
     }
     const FontsInMemory loaded;
-    // In these sizes of line, the letters' own size is 30.
+    // At these line heights, the em size is 30.
     const std::array<float, 3> sizes{36.306F, 36.306F, 39.6F};
     for (std::size_t i = 0; i < sizes.size(); ++i) {
         CAPTURE(i);
@@ -166,7 +166,7 @@ TEST_CASE("fonts: all digits are equally wide, at every size") {
     }
 }
 
-TEST_CASE("fonts: they take a small part of the program") {
+TEST_CASE("fonts: the embedded fonts stay within their size limits") {
     std::size_t all = 0;
     for (const Asset& asset : Assets()) {
         if (!asset.path.starts_with("fonts/")) continue;

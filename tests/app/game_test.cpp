@@ -54,7 +54,7 @@ Session Opened(const std::string& id) {
     return Session(std::move(loaded.value()));
 }
 
-// Until it has thought of all that was done.
+// Advances until the session has analyzed every action.
 void Think(Session& session) {
     do {
         session.Advance(0);
@@ -71,22 +71,22 @@ void Type(Session& session, const std::string& commands) {
 
 }  // namespace
 
-// ---- The dare ----
+// ---- The challenge ----
 
-TEST_CASE("games: today's has the day for its name, and is the same all day") {
+TEST_CASE("games: the daily game is named after the date, and is reproducible") {
     const Session today = Opened("missing:today");
     CHECK(std::regex_match(today.script().source, std::regex("missing:\\d{4}-\\d\\d-\\d\\d")));
     CHECK(StateOf(today.cluster()) == StateOf(Opened(today.script().source).cluster()));
 }
 
-TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that rule") {
+TEST_CASE("challenge: each bug's demonstration is stopped by the corresponding rule") {
     for (const auto& [bug, id] : Demonstrations()) {
         if (!raft::sim::WhatIf::Matters(bug)) continue;
         const std::string name = raft::sim::BugName(bug);
         CAPTURE(name);
         Session shown = Opened(id);
         shown.document().FinishScript();
-        // The same acts, with the rule in force.
+        // Replay the same actions with the rule in force.
         const History& there = shown.history();
         History here(*there.branches().front().checkpoints.front().cluster);
         for (const raft::sim::HistoryAction* act : ActionsTo(there, there.cursor())) {
@@ -109,21 +109,21 @@ TEST_CASE("dare: what the demonstration of a broken rule does is stopped by that
     }
 }
 
-TEST_CASE("dare: an attack as anybody would try it shows which rule stopped it, and how") {
+TEST_CASE("challenge: typical attacks show which rule stopped them, and how") {
     struct Attack {
         std::string row;
         std::string commands;
     };
     const std::vector<Attack> attacks = {
-        // One that missed everything wants to lead.
+        // A server with an outdated log starts an election.
         {"vote-without-log-check",
          "run until leader\nisolate S5\nrun 500ms\nheal\ntimeout S5\nrun 300ms\n"},
-        // A voter restarts, and is asked once more in the same term.
+        // A voter restarts, and gets a second RequestVote in the same term.
         {"forget-vote",
          "run until leader\nrun 100ms\npartition {S1 S3 S4} {S2 S5}\ntimeout S1\n"
          "run until leader S1\ncrash S3\nheal\npartition {S2 S3 S5} {S1 S4}\nrestart S3\n"
          "timeout S2\nrun 100ms\n"},
-        // A leader goes on alone, and comes back.
+        // An isolated leader accepts a write, then rejoins.
         {"commit-own-log",
          "run until leader S4\nrun 50ms\nisolate S4\nput x 1 to S4\nrun 600ms\nheal\n"
          "run 500ms\n"},
@@ -159,7 +159,7 @@ TEST_CASE("dare: an attack as anybody would try it shows which rule stopped it, 
     }
 }
 
-TEST_CASE("dare: whatever is allowed, nothing is violated") {
+TEST_CASE("challenge: no allowed action causes a violation") {
     constexpr std::uint64_t kSessions = 60;
     std::size_t done = 0;
     for (std::uint64_t seed = 1; seed <= kSessions; ++seed) {
@@ -172,7 +172,7 @@ TEST_CASE("dare: whatever is allowed, nothing is violated") {
             if (KindOf(command) == raft::sim::CommandKind::kNewCluster) continue;
             session.document().SkipTo(at);
             done += session.Do(command).ok() ? 1 : 0;
-            // Timers can fire whenever somebody wants them to.
+            // The player may fire any timer at any time.
             const raft::NodeId anybody{static_cast<std::uint32_t>((done + seed) % 5 + 1)};
             if (done % 7 == 0) (void)session.Do(raft::sim::FireTimeout{anybody});
         }
@@ -181,7 +181,7 @@ TEST_CASE("dare: whatever is allowed, nothing is violated") {
     CHECK(done > kSessions * 20);
 }
 
-TEST_CASE("dare: what Raft promises nothing about is refused, at once and for later") {
+TEST_CASE("challenge: faults outside Raft's model are refused, even if scheduled") {
     for (const char* const line : {"wipe S1", "edit S1 term 9", "break count-old-terms",
                                    "set hidden-rule 7", "get x mode lease", "at 3s wipe S2"}) {
         CAPTURE(std::string(line));
@@ -196,15 +196,15 @@ TEST_CASE("dare: what Raft promises nothing about is refused, at once and for la
 
 namespace {
 
-// That hides the rule.
+// Returns the first game number that hides `bug`.
 std::uint32_t NumberHiding(Bug bug) {
     std::uint32_t number = 1;
     while (raft::sim::HiddenBug(number) != bug) number += 1;
     return number;
 }
 
-// Everything that the program says or writes of a session, by whatever way.
-std::string AllSaidOf(Session& session) {
+// Returns every text that the program can output about a session.
+std::string AllOutputOf(Session& session) {
     std::string all = SessionText(session) + StateOf(session.cluster()) + Joined(EventsOf(session));
     History& history = session.history();
     for (const auto& event : history.Events(history.branch(), 1, session.cluster().last_event())) {
@@ -219,7 +219,7 @@ std::string AllSaidOf(Session& session) {
 
 }  // namespace
 
-TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere") {
+TEST_CASE("missing rule: each hidden bug has a visible effect, and no output names it") {
     const std::regex row("\\bG[0-9]");
     for (const auto& [bug, id] : Demonstrations()) {
         if (!raft::sim::CanBeHidden(bug)) continue;
@@ -247,7 +247,7 @@ TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere
         CHECK_MESSAGE(problem.empty(), problem);
         CHECK(session.cluster().violations().size() + session.cluster().stalls().size() > 0);
 
-        const std::string all = AllSaidOf(session);
+        const std::string all = AllOutputOf(session);
         std::smatch named;
         std::string where;
         if (std::regex_search(all, named, row)) {
@@ -259,7 +259,7 @@ TEST_CASE("missing rule: each shows itself by what it does, and is named nowhere
     }
 }
 
-TEST_CASE("missing rule: the same day is the same game, and other days have other rules") {
+TEST_CASE("missing rule: the date determines the game") {
     std::set<Bug> bugs;
     for (int day = 10; day < 29; ++day) {
         const std::string id = "missing:2026-12-" + std::to_string(day);
@@ -275,7 +275,7 @@ TEST_CASE("missing rule: the same day is the same game, and other days have othe
     CHECK(LoadBuiltin(ResolveGameId("missing:new")).ok());
 }
 
-TEST_CASE("missing rule: faults and wrong names are counted, and the result leads to the run") {
+TEST_CASE("missing rule: faults and wrong guesses are counted, and the result reproduces the run") {
     Session session = Opened("missing:7");
     const Bug hidden = raft::sim::HiddenBug(session.cluster().options().hidden_bug);
     const Bug other = hidden == Bug::kForgetVote ? Bug::kRetryWithoutSession : Bug::kForgetVote;

@@ -31,7 +31,7 @@ Session LessonOf(const std::string& text) {
     return session;
 }
 
-// What somebody hands in who has only begun.
+// Returns the submission of a student who has only started the lesson.
 std::string WorkOf(const std::string& name, const std::string& text = kHead + kQuestion) {
     return SessionText(LessonOf(text), name, "2026-12-23T08:18:29Z");
 }
@@ -42,7 +42,7 @@ std::string JoinedNotes(const GradedSubmission& graded) {
     return text;
 }
 
-// "Anna: ...; Bert: ...": all that is said of each.
+// Returns the notes on all submissions, as "Anna: ...; Bert: ...".
 std::string Told(const std::vector<GradedSubmission>& all) {
     std::string text;
     for (const GradedSubmission& one : all) text += one.name + ": " + JoinedNotes(one) + "; ";
@@ -59,7 +59,7 @@ std::string Utf16(const std::string& ascii) {
     return text;
 }
 
-// As a mail with lines of 76 letters does it, and with a greeting.
+// Returns `text` as in an email: wrapped, with CRLF, a greeting and a signature.
 std::string Mailed(const std::string& text) {
     std::string mail = "Dear teacher,\r\nhere it is.\r\n\r\n";
     std::size_t length = 0;
@@ -73,7 +73,7 @@ std::string Mailed(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("grade: a folder is taken whole, with the folder of each student") {
+TEST_CASE("grade: a folder is searched recursively, and every student's subfolder is reported") {
     const TempDir folder;
     const auto in = [&](const std::string& below) {
         std::filesystem::create_directories(folder.At(below));
@@ -98,7 +98,7 @@ TEST_CASE("grade: a folder is taken whole, with the folder of each student") {
     CHECK(GradeFiles({folder.At(""), folder.At("Anna_12_file")}).size() == 4);
 }
 
-TEST_CASE("grade: what editors and mails do to a file changes nothing") {
+TEST_CASE("grade: changes made by editors and mail clients do not affect the result") {
     const TempDir folder;
     const std::string text = WorkOf("Anna", kHead +
                                                 "say \"One picture, one sentence, one step, and "
@@ -120,7 +120,7 @@ TEST_CASE("grade: what editors and mails do to a file changes nothing") {
     check("a mail", Mailed(text));
 }
 
-TEST_CASE("grade: a file that is too heavy is named, and the others are graded") {
+TEST_CASE("grade: a file that is too expensive to replay is flagged, and the others are graded") {
     const TempDir folder;
     const std::string heavy = "load 100000/s\nrun 3600s\n";
     folder.Write("anna.raft", WorkOf("Anna"));
@@ -144,7 +144,7 @@ TEST_CASE("grade: a file that is too heavy is named, and the others are graded")
     CHECK_MESSAGE(Has(JoinedNotes(all[2]), "too heavy"), Told(all));
 }
 
-TEST_CASE("grade: a lesson that asks nothing, or cannot go on, says so") {
+TEST_CASE("grade: a lesson that has no questions or cannot continue is flagged") {
     const TempDir folder;
     folder.Write("a.raft", WorkOf("Anna", kHead + "say \"That was all.\"\n"));
     folder.Write("b.raft",
@@ -155,7 +155,7 @@ TEST_CASE("grade: a lesson that asks nothing, or cannot go on, says so") {
     CHECK_MESSAGE(Has(JoinedNotes(all[1]), "cannot go on: line 6"), Told(all));
 }
 
-TEST_CASE("grade: of equal files each is told of the others") {
+TEST_CASE("grade: identical submissions are flagged with each other's names") {
     const TempDir folder;
     folder.Write("anna.raft", WorkOf("Anna"));
     folder.Write("bert.raft", folder.Read("anna.raft"));
@@ -165,13 +165,13 @@ TEST_CASE("grade: of equal files each is told of the others") {
     CHECK(JoinedNotes(all[0]) == "the same session as bert.raft\n");
     CHECK(JoinedNotes(all[1]) == "the same session as anna.raft\n");
     CHECK(all[2].notes.empty());
-    // Whoever changes a copy cannot cast doubt on the others.
+    // An edited copy must not put the original under suspicion.
     std::string changed = folder.Read("carl.raft");
     folder.Write("dora.raft", changed.replace(changed.find("# name: Carl"), 12, "# name: Dora"));
     CHECK(GradeFiles({folder.At("")})[2].notes.empty());
 }
 
-TEST_CASE("grade: no name brings a formula or a line of its own into a spreadsheet") {
+TEST_CASE("grade: a name cannot inject a formula or a row into the CSV") {
     const auto first = [](const std::string& name) {
         const std::string csv = GradesAsCsv({{.name = name}}, Language::kEnglish);
         const std::string line = csv.substr(csv.find('\n') + 1);
@@ -188,7 +188,7 @@ TEST_CASE("grade: no name brings a formula or a line of its own into a spreadshe
     CHECK(first("Jean-Luc") == "Jean-Luc");
 }
 
-TEST_CASE("grade: a table takes the place of a table, and of nothing else") {
+TEST_CASE("grade: the output overwrites only an earlier grade table") {
     const TempDir folder;
     folder.Write("anna.raft", WorkOf("Anna"));
     folder.Write("bert.raft", WorkOf("Bert"));
@@ -215,7 +215,7 @@ TEST_CASE("grade: a table takes the place of a table, and of nothing else") {
     CHECK(folder.Read("class.json").starts_with("[{"));
 }
 
-TEST_CASE("grade: who hands in adds the time, and only then") {
+TEST_CASE("grade: only a submitted file has a timestamp") {
     const TempDir folder;
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder.At(""));

@@ -61,7 +61,8 @@ void ReadOn(Session& session, State until) {
     }
 }
 
-// With this answer, and the task done by these commands; without any the program shows it.
+// Plays the lesson with this answer, and does the task with the commands in `way`. If there are
+// none, the program shows the solution.
 Session Read(std::size_t answer, const std::vector<std::string>& way) {
     Session session = Told();
     ReadOn(session, State::kAsks);
@@ -85,7 +86,7 @@ std::string NotesOn(const GradedSubmission& graded) {
 
 }  // namespace
 
-TEST_CASE("homework: a lesson that is gone on with knows its answers, and stands where it was") {
+TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     const TempDir folder;
     SessionFile file(folder.last());
     auto begun = StartSession({.fresh = true}, file);
@@ -120,7 +121,7 @@ TEST_CASE("homework: a lesson that is gone on with knows its answers, and stands
     CHECK(opened.value().lesson().homework().number != session.lesson().homework().number);
 }
 
-TEST_CASE("homework: who left a lesson for the laboratory finds that, and the lesson's answers") {
+TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the answers") {
     const TempDir folder;
     Session session = Told();
     ReadOn(session, State::kAsks);
@@ -136,7 +137,7 @@ TEST_CASE("homework: who left a lesson for the laboratory finds that, and the le
     CHECK(opened.value().lesson().homework().answered.size() == 1);
 }
 
-TEST_CASE("homework: first answers and own acts count, whatever the program showed is said") {
+TEST_CASE("homework: first answers and own actions count, and shown solutions are marked") {
     const TempDir folder;
     folder.Write("a.raft", SessionText(Read(1, kWay), "张伟"));
     folder.Write("b.raft", SessionText(Read(0, {"pause S3", "timeout S1", "resume S3"}), "=B"));
@@ -164,7 +165,7 @@ TEST_CASE("homework: first answers and own acts count, whatever the program show
     CHECK(csv.find(",right,shown\n") != std::string::npos);
 }
 
-TEST_CASE("homework: handed in again it is the same file, and nobody else's") {
+TEST_CASE("homework: resubmitting overwrites the student's own file and no other") {
     const TempDir folder;
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder.At(""));
@@ -183,7 +184,7 @@ TEST_CASE("homework: handed in again it is the same file, and nobody else's") {
     std::filesystem::current_path(before);
 }
 
-TEST_CASE("homework: a file that is not what it seems gets a note, and the others are graded") {
+TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
     const TempDir folder;
     const std::string good = SessionText(Read(0, {"pause S3", "timeout S1"}), "A");
     const auto changed = [&](const std::string& from, const std::string& to) {
@@ -224,7 +225,7 @@ TEST_CASE("homework: a file that is not what it seems gets a note, and the other
     check("none.raft", "none.raft");
 }
 
-TEST_CASE("homework: acts at the same odd moments are no chance, the same plain way is") {
+TEST_CASE("homework: identical unusual timings are flagged, identical obvious solutions are not") {
     const TempDir folder;
     const auto done = [](const char* moment) {
         return SessionText(Read(0, {"pause S3", std::string("run ") + moment, "resume S3",
@@ -240,7 +241,7 @@ TEST_CASE("homework: acts at the same odd moments are no chance, the same plain 
     CHECK(notes(SessionText(Read(1, kWay)), SessionText(Read(1, kWay))).empty());
 }
 
-TEST_CASE("homework: an author's change is shown at the same text, unless somebody has worked") {
+TEST_CASE("homework: an edited lesson is reloaded in place, unless the student has answered") {
     Session session = Told();
     session.Apply(NarratorRequest{});
     ReadOn(session, State::kAsks);
@@ -256,7 +257,7 @@ TEST_CASE("homework: an author's change is shown at the same text, unless somebo
     CHECK(session.lesson().narrator().answered().empty());
 }
 
-TEST_CASE("homework: a file that is being written is told of once, when it is whole") {
+TEST_CASE("homework: a changed file is reported once, after it has stopped changing") {
     const TempDir folder;
     folder.Write("a.raft", "one");
     FileWatcher watch;

@@ -22,7 +22,7 @@ Json JsonOf(EventBody body) {
     return EventJson({.id = 7, .cause = 3, .at = 1000, .server = S1, .body = std::move(body)});
 }
 
-// From "server" on.
+// Returns the JSON text that follows the "server" field.
 std::string FieldsOf(EventBody body) {
     const std::string line = Line(JsonOf(std::move(body)));
     const std::string begin = R"("server":"S1",)";
@@ -31,7 +31,7 @@ std::string FieldsOf(EventBody body) {
     return line.substr(at + begin.size());
 }
 
-// How many different words stand in the field, one for each enumerator up to `last`.
+// Checks that each enumerator up to `last` gives a distinct value of `field`.
 template <class Enum, class Make>
 void CheckWords(const char* field, Enum last, Make make) {
     CAPTURE(field);
@@ -45,7 +45,7 @@ void CheckWords(const char* field, Enum last, Make make) {
 
 }  // namespace
 
-TEST_CASE("json events: snapshots name what they hold and how far they have come") {
+TEST_CASE("json events: snapshot events have the last included entry and the transfer's progress") {
     CHECK(FieldsOf(raft::NodeEvent(raft::SnapshotTaken{{2, 5}, 64})) ==
           R"("snapshot_index":5,"snapshot_term":2,"size":64})");
     CHECK(FieldsOf(raft::NodeEvent(raft::SnapshotJudged{.leader = S3,
@@ -61,7 +61,7 @@ TEST_CASE("json events: snapshots name what they hold and how far they have come
           R"("index":5,"term":2,"restored":true})");
 }
 
-TEST_CASE("json events: changes of the membership name whom they concern") {
+TEST_CASE("json events: membership changes name the affected server") {
     CHECK(FieldsOf(raft::NodeEvent(raft::ChangeJudged{.kind = raft::ChangeKind::kAdd,
                                                       .verdict = raft::ChangeVerdict::kAccepted,
                                                       .server = S3,
@@ -118,7 +118,7 @@ TEST_CASE("json events: a refused vote says how long ago the leader was heard, e
     CHECK(behind.at("pre") == true);
 }
 
-TEST_CASE("json events: a read's answer says its mode and which state it shows") {
+TEST_CASE("json events: a read's reply has its mode and the state that it observed") {
     raft::sim::RequestEvent read{.request = 2,
                                  .step = raft::sim::RequestStep::kRejectedStale,
                                  .client = raft::ClientId{1},
@@ -134,14 +134,14 @@ TEST_CASE("json events: a read's answer says its mode and which state it shows")
     CHECK(JsonOf(read).at("state_index").is_null());
 }
 
-TEST_CASE("json events: what is said has its Chinese beside it, where there is one") {
+TEST_CASE("json events: narration includes its Chinese translation, if there is one") {
     CHECK(FieldsOf(raft::sim::SayEvent{raft::LocalizedText("S1 waits.")}) ==
           R"("text":"S1 waits."})");
     CHECK(FieldsOf(raft::sim::SayEvent{Bilingual("S1 waits.", "S1 在等待。")}) ==
           R"("text":"S1 waits.","text_zh":"S1 在等待。"})");
 }
 
-TEST_CASE("json events: violations name the event that they clash with, stalls their cause") {
+TEST_CASE("json events: violations name the conflicting event, and stalls their cause") {
     CHECK(FieldsOf(raft::sim::ViolationEvent{"Linearizability", raft::LocalizedText("C2 read x=1."),
                                              5}) ==
           R"("name":"Linearizability","detail":"C2 read x=1.","clash":5})");
@@ -152,7 +152,7 @@ TEST_CASE("json events: violations name the event that they clash with, stalls t
           R"("needed":3})");
 }
 
-TEST_CASE("json events: every reason inside a server has a word of its own") {
+TEST_CASE("json events: every enumerator in node events has a distinct name") {
     const auto inner = [](auto event) { return EventBody(raft::NodeEvent(event)); };
     CheckWords("reason", raft::RoleReason::kGiven,
                [&](auto reason) { return inner(raft::RoleChanged{.reason = reason}); });
@@ -196,7 +196,7 @@ TEST_CASE("json events: every reason inside a server has a word of its own") {
                [&](auto reason) { return inner(raft::LeaseTaken{.reason = reason}); });
 }
 
-TEST_CASE("json events: every reason outside of servers has a word of its own") {
+TEST_CASE("json events: every enumerator in simulator events has a distinct name") {
     CheckWords("reason", raft::sim::LossReason::kSenderStopped, [](auto reason) {
         return raft::sim::MessageEvent{.fate = raft::sim::MessageFate::kLost, .loss = reason};
     });

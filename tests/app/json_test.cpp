@@ -13,7 +13,7 @@ namespace app::json_test {
 
 namespace {
 
-// Does the lines, and returns the last answer.
+// Executes the lines and returns the last response.
 Json After(const std::vector<const char*>& lines) {
     JsonDriver drive;
     Json answer;
@@ -69,7 +69,7 @@ TEST_CASE("json: a crashed server shows what its disk holds, and runs no timer")
     CHECK(server.at("kv") == Json::object());
 }
 
-TEST_CASE("json: a learner of its configuration is called one") {
+TEST_CASE("json: a learner has the role \"learner\"") {
     const Json state = After({"cluster 3 learners 1", "state"});
     CHECK(state.at("servers").at(3).at("role") == "learner");
     CHECK(state.at("servers").at(3).at("config").at("learners") == Json::array({"S4"}));
@@ -174,7 +174,7 @@ TEST_CASE("json: an event begins with id, cause, time, kind and server") {
     CHECK(voted);
 }
 
-TEST_CASE("json: a read says how it reads, and what") {
+TEST_CASE("json: a read has its mode and key") {
     const Json state = After({"get x from S2 as C3 mode local", "state"});
     REQUIRE(state.at("requests").size() == 1);
     CHECK(Line(state.at("requests").at(0)) ==
@@ -182,7 +182,7 @@ TEST_CASE("json: a read says how it reads, and what") {
           R"("index":null,"term":null,"status":"waiting","value":null})");
 }
 
-TEST_CASE("json: broken rules are listed until they are restored") {
+TEST_CASE("json: injected bugs are listed until they are removed") {
     CHECK(Line(After({"break G16", "break count-old-terms", "state"}).at("broken")) ==
           R"(["G1","G16"])");
     CHECK(Line(After({"break G16", "break G1", "mend G1", "state"}).at("broken")) == R"(["G16"])");
@@ -191,7 +191,7 @@ TEST_CASE("json: broken rules are listed until they are restored") {
     CHECK(WithLegacyBugId("put break forget-vote") == "put break forget-vote");
 }
 
-TEST_CASE("json: a log whose beginning is a snapshot begins behind it") {
+TEST_CASE("json: a compacted log starts after its snapshot") {
     const Json state = After({"cluster 3", "set clock manual",
                               "given S1 term 4 log [1:x=1 2:x=2 4:y=1] snapshot 2", "state"});
     const Json& server = state.at("servers").at(0);
@@ -203,7 +203,7 @@ TEST_CASE("json: a log whose beginning is a snapshot begins behind it") {
     CHECK(Line(server.at("kv")) == R"({"x":"2"})");
 }
 
-TEST_CASE("json: a pre-candidate is called one, and shows who would vote for it") {
+TEST_CASE("json: a pre-candidate has its role and its pre-votes") {
     const Json state =
         After({"cluster 3", "set clock manual", "given S1 term 4 role precandidate", "state"});
     const Json& server = state.at("servers").at(0);
@@ -211,7 +211,7 @@ TEST_CASE("json: a pre-candidate is called one, and shows who would vote for it"
     CHECK(server.at("votes") == Json::array({"S1"}));
 }
 
-TEST_CASE("json: a leader's lease is what is left of it now, and nothing when it is over") {
+TEST_CASE("json: lease_us is the remaining lease, or null after it expires") {
     JsonDriver drive;
     for (const char* line : {"cluster 3", "set checkquorum on", "set clock-drift-bound 1.5",
                              "set latency 5ms", "timeout S1", "run until leader S1", "run 60ms"}) {
@@ -233,7 +233,7 @@ TEST_CASE("json: a leader's lease is what is left of it now, and nothing when it
     CHECK(lease().is_null());
 }
 
-TEST_CASE("json: a leader that hands over names its target until it is done") {
+TEST_CASE("json: a leadership transfer names its target until it ends") {
     JsonDriver drive;
     for (const char* line : {"cluster 3", "timeout S1", "run until leader S1", "cut S1 S3",
                              "put x 1", "run 20ms", "transfer S3"}) {
@@ -244,7 +244,7 @@ TEST_CASE("json: a leader that hands over names its target until it is done") {
     CHECK(drive.Answer("state").at("servers").at(0).at("transfer").is_null());
 }
 
-TEST_CASE("json: what is no UTF-8 is replaced, so that a line is always valid") {
+TEST_CASE("json: invalid UTF-8 is replaced, so that a line is always valid JSON") {
     const Json json = {{"text",
                         "a\xFF"
                         "b"}};

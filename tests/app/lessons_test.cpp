@@ -43,7 +43,7 @@ Session Told(const std::string& id) {
     return session;
 }
 
-// Until nothing moves; nobody waits longer than three seconds.
+// Advances until the animation ends, which must take at most three seconds.
 void Settle(Session& session) {
     Micros waited = 0;
     while (session.front().narration().state == State::kMoves) {
@@ -61,7 +61,7 @@ void Want(Session& session, Wish wish) {
     Settle(session);
 }
 
-// As somebody does who has nothing but one key.
+// Presses "next" until the lesson ends.
 void GoOnToEnd(Session& session) {
     for (int presses = 0; session.narration().state != State::kEnds; ++presses) {
         REQUIRE(presses < 300);
@@ -71,7 +71,7 @@ void GoOnToEnd(Session& session) {
     }
 }
 
-// One answer: a text to choose, or what to click.
+// An answer: a text choice, or the servers and entries to click.
 struct Answer {
     std::size_t number = 0;
     raft::sim::Choice choice{};
@@ -104,7 +104,7 @@ std::vector<std::vector<Answer>> QuestionsOf(const raft::sim::Script& script) {
     return questions;
 }
 
-// "# other way: crash S1; run 300ms" behind each task.
+// Returns the commands of each "# other way: crash S1; run 300ms" comment, one per task.
 std::vector<std::vector<std::string>> OtherWays(std::string_view text) {
     constexpr std::string_view kMark = "# other way: ";
     std::vector<std::vector<std::string>> ways;
@@ -122,7 +122,7 @@ std::vector<std::vector<std::string>> OtherWays(std::string_view text) {
 
 }  // namespace
 
-TEST_CASE("lessons: each is gone through with one key, and back again") {
+TEST_CASE("lessons: each can be played to the end with one key, and back again") {
     REQUIRE(Lessons().size() >= 14);
     for (const Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
@@ -140,7 +140,7 @@ TEST_CASE("lessons: each is gone through with one key, and back again") {
     }
 }
 
-TEST_CASE("lessons: each wrong answer is refuted by a run of its own, and the question returns") {
+TEST_CASE("lessons: each wrong answer is refuted by its own run, and the question is repeated") {
     for (const Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
         Session session = Told(lesson.id);
@@ -180,7 +180,7 @@ TEST_CASE("lessons: each wrong answer is refuted by a run of its own, and the qu
     }
 }
 
-TEST_CASE("lessons: entries that are an answer together are all clicked first") {
+TEST_CASE("lessons: an answer of several entries is graded after all are clicked") {
     Session session = Told("lesson-08-every-heartbeat-asks");
     while (session.narration().prompt.english() != "What will S2 remove? Click it all.") {
         REQUIRE(session.narration().state != State::kEnds);
@@ -192,7 +192,7 @@ TEST_CASE("lessons: entries that are an answer together are all clicked first") 
     CHECK(session.narration().text.english().starts_with("S2 takes y = 3."));
 }
 
-TEST_CASE("lessons: a task ends in another way, too, and not before") {
+TEST_CASE("lessons: each task accepts its alternative solution, and does not end early") {
     for (const Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
         const auto ways = OtherWays(lesson.text);
@@ -254,14 +254,15 @@ std::vector<std::string> AnyWay(const Session& session, raft::Rng& random) {
     return way;
 }
 
-// The conditions that stand right above the line where a text ends, and so are about it.
+// Returns the expectations just before the text that ends at `line`. They state what the text
+// claims.
 std::vector<raft::sim::Command> ClaimsOf(const raft::sim::Script& script, std::size_t line) {
     std::vector<raft::sim::Command> claims;
     while (line > 0) {
         const raft::sim::Command& above = script.lines[--line].command;
         const bool lesson = KindOf(above) == raft::sim::CommandKind::kLesson;
         const bool task = above.Is<raft::sim::EndOfTask>();
-        if (task) break;  // Above it stands the author's way.
+        if (task) break;  // The author's solution precedes this line.
         const bool text = above.Is<raft::sim::Say>() || lesson;
         const bool claims_something = KindOf(above) == raft::sim::CommandKind::kQuestion;
         if (claims_something) claims.push_back(above);
@@ -273,7 +274,7 @@ std::vector<raft::sim::Command> ClaimsOf(const raft::sim::Script& script, std::s
 
 }  // namespace
 
-TEST_CASE("lessons: what is said after a task holds, whatever way the reader took") {
+TEST_CASE("lessons: the text after a task holds for any solution") {
     std::size_t ways = 0;
     for (const Scenario& lesson : Lessons()) {
         if (lesson.text.find("\ntask ") == std::string_view::npos) continue;
@@ -281,7 +282,7 @@ TEST_CASE("lessons: what is said after a task holds, whatever way the reader too
         raft::Rng random(7);
         for (std::uint64_t time = 0; time < Scaled(3); ++time) {
             Session session = Told(lesson.id);
-            bool own = false;  // The way to here was the reader's.
+            bool own = false;  // Whether this run includes a random solution.
             std::size_t cluster = 0;
             while (session.narration().state != State::kEnds) {
                 constexpr int kTriesMost = 8;
@@ -290,7 +291,7 @@ TEST_CASE("lessons: what is said after a task holds, whatever way the reader too
                 for (int i = 0; i < kTriesMost && session.narration().state == State::kTask; ++i) {
                     if (i > 0) Want(session, Wish::kAgain);
                     way.clear();
-                    for (const std::string& text : AnyWay(session, random)) {
+                    for (const std::string& text : RandomSolution(session, random)) {
                         way += text + "; ";
                         session.Apply(render::RunCommandText{text});
                     }
@@ -318,7 +319,7 @@ TEST_CASE("lessons: what is said after a task holds, whatever way the reader too
     CHECK(ways >= Scaled(20));
 }
 
-TEST_CASE("lessons: what was answered first is known, and what the program had to show") {
+TEST_CASE("lessons: first answers and shown solutions are recorded") {
     Session session = Told("lesson-01-who-is-in-charge");
     const auto go_on_to = [&](State state) {
         while (session.narration().state != state) Want(session, Wish::kOn);
@@ -345,7 +346,7 @@ TEST_CASE("lessons: what was answered first is known, and what the program had t
     CHECK(answered.back().right);
 }
 
-TEST_CASE("lessons: a task whose moment has passed begins again") {
+TEST_CASE("lessons: a task restarts if its opportunity has passed") {
     Session session = Told("lesson-18-trust-with-a-deadline");
     while (session.narration().state != State::kTask) Want(session, Wish::kOn);
     const std::string task = session.narration().prompt.english();
@@ -359,7 +360,7 @@ TEST_CASE("lessons: a task whose moment has passed begins again") {
     CHECK(StateOf(session.cluster()) == before);
 }
 
-TEST_CASE("lessons: of the settings that a task offers, one ends it") {
+TEST_CASE("lessons: exactly one of a task's offered settings solves it") {
     std::size_t offers = 0;
     for (const Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
@@ -387,7 +388,7 @@ TEST_CASE("lessons: of the settings that a task offers, one ends it") {
     CHECK(offers >= 6);
 }
 
-TEST_CASE("lessons: trying something leads to a branch, and back to the same text") {
+TEST_CASE("lessons: experimenting creates a branch, and returning restores the same text") {
     Session session = Told("lesson-01-who-is-in-charge");
     session.GoToPage(3);
     const std::string before = StateOf(session.cluster());
@@ -403,7 +404,7 @@ TEST_CASE("lessons: trying something leads to a branch, and back to the same tex
     GoOnToEnd(session);
 }
 
-TEST_CASE("lessons: as a video, texts go on by themselves; else nothing moves without the reader") {
+TEST_CASE("lessons: texts advance on their own only with auto-advance") {
     Session session = Told("first-election");
     const std::string text = session.narration().text.english();
     PlayFor(session, 20 * kSecond);
@@ -414,7 +415,7 @@ TEST_CASE("lessons: as a video, texts go on by themselves; else nothing moves wi
     CHECK(session.cluster().leader().has_value());
 }
 
-TEST_CASE("lessons: an open question is closed first, and then answered") {
+TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer") {
     Session session = Told("lesson-01-who-is-in-charge");
     session.GoToPage(4);
     REQUIRE(session.narration().state == State::kAsks);
@@ -425,9 +426,10 @@ TEST_CASE("lessons: an open question is closed first, and then answered") {
     CHECK(session.narration().page == 5);
 }
 
-TEST_CASE("lessons: whoever is a server is asked about its timer once for each thing it can do") {
+TEST_CASE("lessons: playing a server, the student is asked once about each timer outcome") {
     Session session = Told("lesson-07-highest-term-loses");
-    std::map<std::string, std::set<std::size_t>> asked;  // The places of each question.
+    // The pages on which each question appears.
+    std::map<std::string, std::set<std::size_t>> asked;
     while (session.narration().state != State::kEnds) {
         const Narration narration = session.narration();
         if (narration.you) asked[narration.prompt.english()].insert(narration.page);
@@ -437,7 +439,7 @@ TEST_CASE("lessons: whoever is a server is asked about its timer once for each t
     CHECK(asked["What does your election timer do?"].size() == 2);
 }
 
-TEST_CASE("lessons: exercises are told like lessons, and another one follows") {
+TEST_CASE("lessons: exercises play like lessons, and lead to another exercise") {
     for (const char* name : {"practice:who-can-win:5", "practice:old-leader-commits:2:3"}) {
         Session session = Told(name);
         GoOnToEnd(session);

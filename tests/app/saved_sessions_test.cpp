@@ -19,7 +19,7 @@ using raft::sim::kMillisecond;
 
 }  // namespace
 
-TEST_CASE("kept sessions: another session moves the ones before it up, and five are kept") {
+TEST_CASE("saved sessions: a new session shifts the previous ones, and five are kept") {
     const TempDir folder;
     SessionFile file(folder.last());
     Session session = SessionWithHistory();
@@ -47,7 +47,7 @@ TEST_CASE("kept sessions: another session moves the ones before it up, and five 
     CHECK(fresh.value().script().source == kDefaultScenario);
 }
 
-TEST_CASE("kept sessions: what was done last is saved when another session takes the place") {
+TEST_CASE("saved sessions: unsaved changes are written when a session is replaced") {
     const TempDir folder;
     SessionFile file(folder.last());
     auto opened = StartSession({}, file);
@@ -66,7 +66,7 @@ TEST_CASE("kept sessions: what was done last is saved when another session takes
     CHECK(folder.Read("last.raft").find("crash S5") != std::string::npos);
 }
 
-TEST_CASE("kept sessions: a session goes only for want of room, first one that was but watched") {
+TEST_CASE("saved sessions: eviction needs full slots, and prefers sessions without actions") {
     const TempDir folder;
     const auto previous = [&](int number) {
         return folder.Read("previous-" + std::to_string(number) + ".raft");
@@ -100,7 +100,7 @@ TEST_CASE("kept sessions: a session goes only for want of room, first one that w
     CHECK(previous(5) == texts[3]);
 }
 
-TEST_CASE("kept sessions: a session from elsewhere cannot name a file that Restart opens") {
+TEST_CASE("saved sessions: a session file cannot make Restart open an arbitrary path") {
     const TempDir folder;
     folder.Write("other.raft", "# title: Other\ncrash S1\n");
     const std::string head = "# raftarium session\n# title: Mine\n# scenario: ";

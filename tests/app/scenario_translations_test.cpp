@@ -52,7 +52,7 @@ bool IsHalfMark(char32_t c) {
     return std::u32string_view(U",.;:?!()\"'").find(c) != std::u32string_view::npos;
 }
 
-// The first two characters that do not stand side by side in Chinese; empty when it is well set.
+// Returns the first pair of characters that violates Chinese typography, or an empty string.
 std::u32string BadPair(const std::u32string& text) {
     for (std::size_t i = 0; i + 1 < text.size(); ++i) {
         const char32_t a = text[i];
@@ -69,7 +69,7 @@ void CheckChinese(const std::string& text) {
     const std::u32string points = CodePoints(text);
     CHECK(std::any_of(points.begin(), points.end(), IsHan));
     CHECK(BadPair(points).empty());
-    // English, word for word: nobody says so in Chinese.
+    // Unidiomatic literal translations.
     for (const char* odd : {"领导任期", "领导过任期", "抄给", "抄到"}) {
         CHECK(text.find(odd) == text.npos);
     }
@@ -79,7 +79,7 @@ Tokens Found(const std::string& text, const std::regex& pattern) {
     return {std::sregex_token_iterator(text.begin(), text.end(), pattern), {}};
 }
 
-// What is the same in every language: S1, C_old,new, x = 2, {S1 S2}, 1.25, commitIndex, TimeoutNow.
+// Returns the tokens that are not translated: S1, C_old,new, x = 2, {S1 S2}, 1.25, commitIndex.
 Tokens NamesIn(const std::string& text) {
     static const std::regex pattern(
         R"([SC]\d+|C_\w+(,\w+)?|\b\w+ = \w+|\{[^}]*\}|\d+(\.\d+)?|\b[A-Za-z][a-z]+[A-Z]\w+)");
@@ -93,7 +93,7 @@ Tokens PeersIn(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("scenario words: every title and every summary is there in Chinese") {
+TEST_CASE("scenario texts: every title and summary is translated into Chinese") {
     std::set<std::string> titles;
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
@@ -106,7 +106,7 @@ TEST_CASE("scenario words: every title and every summary is there in Chinese") {
     }
 }
 
-TEST_CASE("scenario words: all that is said is said in Chinese, with the same names and numbers") {
+TEST_CASE("scenario texts: narration is translated with the same names and numbers") {
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
         const std::vector<Say> said = SaidIn(scenario);
@@ -122,7 +122,7 @@ TEST_CASE("scenario words: all that is said is said in Chinese, with the same na
     }
 }
 
-TEST_CASE("scenario words: what is said is short enough for a caption of two lines") {
+TEST_CASE("scenario texts: narration fits a two-line caption") {
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
         for (const Say& say : SaidIn(scenario)) {
@@ -133,7 +133,7 @@ TEST_CASE("scenario words: what is said is short enough for a caption of two lin
     }
 }
 
-TEST_CASE("scenario words: the check of Chinese finds what does not belong") {
+TEST_CASE("scenario texts: the checks of typography and names work") {
     CHECK(BadPair(CodePoints("S1 的日志：x = 1，{S1 S2} 已提交。")).empty());
     CHECK(BadPair(CodePoints("S1的日志")) == U"1的");
     CHECK(BadPair(CodePoints("任期2")) == U"期2");
@@ -143,8 +143,7 @@ TEST_CASE("scenario words: the check of Chinese finds what does not belong") {
         Tokens{"1.25", "C_old,new", "S1", "TimeoutNow", "commitIndex", "x = 2", "{S1 S2}"});
 }
 
-TEST_CASE(
-    "scenario words: a kept session keeps both titles, and what is still to be said in both") {
+TEST_CASE("scenario texts: a saved session keeps its title and narration in both languages") {
     Session session(
         ScriptOf("# title: Waiting\n"
                  "# title-zh: 等待\n"

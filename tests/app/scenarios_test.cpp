@@ -66,7 +66,7 @@ TEST_CASE("scenarios: each has a title, a summary and rows of the coverage table
     }
 }
 
-TEST_CASE("scenarios: together they cover the table, and each broken rule has one of its own") {
+TEST_CASE("scenarios: they cover the topic table, with exactly one per injectable bug") {
     // The last key of the first topic is left out: it is about names on the screen.
     const std::map<char, int> rows = {{'A', 10}, {'B', 11}, {'C', 3}, {'D', 3}, {'E', 7}, {'F', 7}};
     std::map<std::string, int> scenarios_of;
@@ -92,7 +92,7 @@ TEST_CASE("scenarios: a bug's scenario is also found by its former id") {
     CHECK_FALSE(FindScenario("g03-figure-8").has_value());
 }
 
-TEST_CASE("scenarios: whatever is demonstrated is taught, and every wrong belief refuted") {
+TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconception") {
     constexpr int kBeliefs = 25;
     std::set<std::string> taught;
     std::set<std::string> wanted;
@@ -106,7 +106,7 @@ TEST_CASE("scenarios: whatever is demonstrated is taught, and every wrong belief
     }
 }
 
-TEST_CASE("scenarios: each passes all that it expects, and violates only what it says") {
+TEST_CASE("scenarios: each meets its expectations, and has no unexpected violation") {
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
         const LoadedScript loaded = Shipped(scenario);
@@ -122,8 +122,7 @@ TEST_CASE("scenarios: each passes all that it expects, and violates only what it
     }
 }
 
-TEST_CASE(
-    "scenarios: one about a broken rule breaks that rule, and the monitor sees the violation") {
+TEST_CASE("scenarios: a bug's scenario injects that bug and expects a violation") {
     for (const Scenario& scenario : Scenarios()) {
         for (const std::string& row : scenario.covers) {
             if (std::isupper(row.front()) != 0 || !scenario.lesson.empty()) continue;
@@ -141,7 +140,7 @@ TEST_CASE(
     }
 }
 
-TEST_CASE("scenarios: with the rule in force nothing is violated, and what it led to is missed") {
+TEST_CASE("scenarios: without its bug, a scenario has no violation and fails its expectations") {
     int tried = 0;
     for (const Scenario& scenario : Scenarios()) {
         INFO(scenario.id);
@@ -164,7 +163,7 @@ TEST_CASE("scenarios: with the rule in force nothing is violated, and what it le
     CHECK(tried >= 24);
 }
 
-TEST_CASE("scenarios: the first comments of a script are its title, rows and summary") {
+TEST_CASE("scenarios: a script's header comments give its title, topics and summary") {
     const Scenario scenario = ReadScenario("x",
                                            "# title: A title\n"
                                            "# title-zh: 标题\n"
@@ -187,9 +186,7 @@ TEST_CASE("scenarios: the first comments of a script are its title, rows and sum
     CHECK(plain.summary.In(kChinese) == "It says");
 }
 
-TEST_CASE(
-    "scenarios: the chapters have each demonstration once, from the easy rows to the broken "
-    "rules") {
+TEST_CASE("scenarios: the chapters list each demonstration once, in topic order") {
     const std::vector<Scenario>& all = Scenarios();
     const std::vector<Topic>& course = Course();
     std::vector<std::size_t> seen;
@@ -234,7 +231,7 @@ TEST_CASE(
     CHECK(follows("removed-server", "removed-server-ignored"));
 }
 
-TEST_CASE("scenarios: a name that is neither a file nor a scenario is told, with the nearest one") {
+TEST_CASE("scenarios: an unknown name gives an error that suggests the closest one") {
     const auto loaded = LoadScript("frist-election");
     REQUIRE_FALSE(loaded.ok());
     CHECK(loaded.error().english() ==
@@ -243,14 +240,14 @@ TEST_CASE("scenarios: a name that is neither a file nor a scenario is told, with
     CHECK_FALSE(LoadScript("assets").ok());  // A folder.
 }
 
-TEST_CASE("scenarios: a script that is not understood names its line and column") {
+TEST_CASE("scenarios: a syntax error has its line and column") {
     const auto loaded = LoadScriptText("x.raft", "cluster 5\ncrash S9\n");
     REQUIRE_FALSE(loaded.ok());
     CHECK(loaded.error().english() ==
           "x.raft: line 2, column 7: no server S9; this cluster has S1 to S5");
 }
 
-TEST_CASE("scenarios: another seed replaces the script's own, or follows its cluster") {
+TEST_CASE("scenarios: a seed override applies wherever the script sets its seed or cluster") {
     const auto seed_after = [](std::string_view text) {
         LoadedScript loaded = ScriptOf(text);
         OverrideSeed(loaded.script, 42);

@@ -16,7 +16,7 @@ using raft::sim::kMillisecond;
 using raft::sim::Micros;
 using Stop = raft::sim::ScriptRunner::Stop;
 
-// Runs a script to its end, at most `piece` of time at once.
+// Runs a script to its end in slices of at most `piece`.
 std::string StateAfter(std::string_view text, Micros piece) {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf(text).script);
@@ -38,12 +38,12 @@ std::string ProblemOf(std::string_view text) {
 
 }  // namespace
 
-TEST_CASE("script runner: the same script ends in the same state, whatever the pieces of time") {
+TEST_CASE("script runner: the final state does not depend on the slice length") {
     const std::string script =
         "seed 3\nrun until leader\nput x 1\nrun 80ms\ncrash S1\nstep 5\nrun until not S2 "
         "candidate\n"
         "step message 3\nload 50/s for 200ms\nrun 300ms\n";
-    // That nobody leads is noticed between two events.
+    // A stall is detected between two events.
     const std::string stall_script =
         "cluster 3\ncrash S1\ncrash S2\nrun until violation \"Liveness\"\ncrash S3\n";
     for (const std::string& text : {script, stall_script}) {
@@ -66,7 +66,7 @@ TEST_CASE("script runner: a line that takes time waits for it") {
     CHECK(history.now() == 300 * kMillisecond);
 }
 
-TEST_CASE("script runner: pause-here stops once, and the next call goes on behind it") {
+TEST_CASE("script runner: pause-here stops once, and the next call continues after it") {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf("run 10ms\npause-here\ncrash S1\n").script);
     CHECK(runner.GoOn(history, raft::sim::kSecond) == Stop::kPauseHere);
@@ -75,7 +75,7 @@ TEST_CASE("script runner: pause-here stops once, and the next call goes on behin
     CHECK_FALSE(history.cluster().servers()[0].up());
 }
 
-TEST_CASE("script runner: what fails names its line and says what was found instead") {
+TEST_CASE("script runner: a failure reports its line and the actual state") {
     CHECK(ProblemOf("run 10ms\nexpect leader\n").starts_with("line 2: expected \"leader\""));
     CHECK(ProblemOf("crash S1\n\ncrash S1\n").starts_with("line 3: "));
     CHECK(ProblemOf("run until S1 term 9 within 50ms\n") ==
@@ -86,11 +86,11 @@ TEST_CASE("script runner: what fails names its line and says what was found inst
     CHECK(ProblemOf("run 10ms\n").empty());
 }
 
-TEST_CASE("script runner: what has happened once is remembered, though its event is forgotten") {
+TEST_CASE("script runner: a condition on an event stays true after the event is discarded") {
     History history;
     raft::sim::ScriptRunner runner(
         ScriptOf("timeout S1\nrun until delivered RequestVote S1 S2 and S1 commit 1\n").script);
-    // Piece by piece, and every event is thrown away as the window does.
+    // Run in slices and discard the events, as the GUI does.
     auto stop = Stop::kWaits;
     while (stop == Stop::kWaits && history.now() < raft::sim::kSecond) {
         stop = runner.GoOn(history, history.now() + kMillisecond);
@@ -100,7 +100,7 @@ TEST_CASE("script runner: what has happened once is remembered, though its event
     CHECK(history.now() < 100 * kMillisecond);
 }
 
-TEST_CASE("script runner: a forgiving one passes over what is refused and goes on") {
+TEST_CASE("script runner: IgnoreFailures skips failing lines") {
     History history;
     raft::sim::ScriptRunner runner(ScriptOf("run 10ms\nexpect leader\ncrash S2\n").script);
     runner.IgnoreFailures(history.branch());
@@ -109,7 +109,7 @@ TEST_CASE("script runner: a forgiving one passes over what is refused and goes o
     CHECK_FALSE(history.cluster().servers()[1].up());
 }
 
-TEST_CASE("script runner: a single step is one event, or the line that comes before it") {
+TEST_CASE("script runner: a single step runs one event or one script line, whichever is first") {
     History history;
     raft::sim::ScriptRunner runner(
         ScriptOf("set latency 10ms\ntimeout S1\nrun 5ms\ncrash S5\n").script);

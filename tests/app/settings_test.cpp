@@ -41,7 +41,7 @@ UiState Unusual() {
 
 }  // namespace
 
-TEST_CASE("settings: every remembered value goes to text and comes back") {
+TEST_CASE("settings: every value round-trips through text") {
     const UiState unusual = Unusual();
     const std::string text = SettingsText(unusual);
     CHECK(text != SettingsText(UiState()));
@@ -55,7 +55,7 @@ TEST_CASE("settings: every remembered value goes to text and comes back") {
     CHECK_FALSE(ui.story_open);
 }
 
-TEST_CASE("settings: a value that makes no sense is named and left, the others are taken") {
+TEST_CASE("settings: an invalid value is reported and ignored, and the others are applied") {
     UiState ui;
     const auto complaints = ApplySettings(
         R"({"theme": "neon", "size": 900, "story": "yes", "places": [[2, 0]], "language": "zh",
@@ -70,7 +70,7 @@ TEST_CASE("settings: a value that makes no sense is named and left, the others a
 
 TEST_CASE("settings: a corrupt file affects only the values that it names") {
     const std::string good = SettingsText(Unusual());
-    std::mt19937 random(1);  // Of the test alone.
+    std::mt19937 random(1);  // Fixed seed.
     for (int i = 0; i < 2000; ++i) {
         std::string text = good;
         const int changes = 1 + static_cast<int>(random() % 5);
@@ -85,7 +85,7 @@ TEST_CASE("settings: a corrupt file affects only the values that it names") {
     }
 }
 
-TEST_CASE("settings file: kept after a change, found again, and kept aside when damaged") {
+TEST_CASE("settings file: it is saved after a change, reloaded, and renamed if corrupt") {
     const TempDir folder;
     UiState ui;
     SettingsFile file(folder.At("raftarium/settings.json"));

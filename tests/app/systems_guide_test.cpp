@@ -22,7 +22,7 @@ std::set<std::string> FiguresIn(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("field: each row of the guide is translated, and its link plays") {
+TEST_CASE("systems guide: each row is translated, and its link runs") {
     int played = 0;
     for (const raft::sim::SystemsGuideSection& section : FieldGuide()) {
         for (const raft::sim::SystemsGuideRow& row : section.rows) {
@@ -45,7 +45,7 @@ TEST_CASE("field: each row of the guide is translated, and its link plays") {
     CHECK_FALSE(LoadScript("like:").ok());
 }
 
-TEST_CASE("field: a system brings its speed, until the user chooses one") {
+TEST_CASE("systems guide: a system's preset sets the speed until the user chooses one") {
     Session session(ScriptOf("cluster 3\nlike vault\n"));
     PlayFor(session, raft::kSecond);
     CHECK(session.cluster().now() == 2 * raft::kSecond);

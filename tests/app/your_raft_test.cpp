@@ -37,7 +37,7 @@ void GoOn(Session& session, const render::Intent& intent) {
     while (session.narration().state == State::kMoves) session.Advance(kFrame);
 }
 
-// At the end, with all questions answered as Raft does, but for the one whose answer injects `bug`.
+// Plays the lesson to its end with Raft's answers, except for the answer that injects `bug`.
 Session AnswerRecord(std::optional<raft::Bug> bug) {
     Session session = Session(std::move(LoadScript("your-raft").value()));
     session.Narrate();
@@ -65,14 +65,14 @@ const render::FuzzProgress& RunOwnRulesFuzzer(Session& session) {
 
 }  // namespace
 
-TEST_CASE("your raft: with Raft's own answers it lives") {
+TEST_CASE("your raft: Raft's own answers pass the fuzzer") {
     Session session = AnswerRecord(std::nullopt);
     REQUIRE(session.narration().yours);
     CHECK(session.narration().yours->empty());
     CHECK(RunOwnRulesFuzzer(session).failure.empty());
 }
 
-TEST_CASE("your raft: every other answer kills it, and can be changed") {
+TEST_CASE("your raft: every other answer fails the fuzzer, and can be corrected") {
     for (const auto& choices : Questions()) {
         for (const Choice& choice : choices) {
             if (!choice.breaks) continue;

@@ -29,11 +29,11 @@ TEST_CASE("zoom: what is under the pointer stays under it, so clicks stay right"
             CHECK((pointer.y - part.min.y) * zoom == doctest::Approx(pointer.y));
         }
     }
-    // A pointer far outside, as ImGui says that there is none.
+    // ImGui reports a missing pointer as a position far off screen.
     CHECK(ZoomedRegion(size, {-1e9F, -1e9F}, 2).min.x == 0);
 }
 
-TEST_CASE("zoom: it goes there smoothly and comes to rest; at once where motion is unwelcome") {
+TEST_CASE("zoom: it animates and converges, or jumps with reduced motion") {
     Zoom zoom;
     CHECK(zoom.density() == 1);
     zoom.Follow(2, 0.016F, false);
