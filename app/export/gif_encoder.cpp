@@ -157,7 +157,7 @@ bool GifWriter::Finish() {
 }  // namespace
 
 Result<VideoEncoder> MakeGifEncoder(PixelSize size, std::uint32_t fps, const ColourCounts& counts) {
-    const Error no_memory("giflib has no memory for this film");
+    const Error no_memory("giflib ran out of memory");
     const auto video = std::make_shared<GifWriter>(size, fps, counts);
     if (!video->Begin()) return no_memory;
     return VideoEncoder{.add = [=](const Image& image, std::size_t frames) -> Result<Done> {

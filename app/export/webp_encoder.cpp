@@ -80,7 +80,7 @@ class WebpWriter {
 
 Result<VideoEncoder> MakeWebpEncoder(PixelSize size, std::uint32_t fps,
                                      const ColourCounts& counts) {
-    const Error no_memory("libwebp has no memory for this film");
+    const Error no_memory("libwebp ran out of memory");
     const auto video = std::make_shared<WebpWriter>(size, fps, counts);
     if (!video->ok()) return no_memory;
     return VideoEncoder{.add = [=](const Image& image, std::size_t frames) -> Result<Done> {
