@@ -67,7 +67,7 @@ TEST_CASE("vote-without-log-check: a log that is behind gets a vote, of either k
             server.Step({S2, S1, 2, RequestVote{{}, pre, false}});
             CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted == buggy);
         }
-        // One vote a term it remains.
+        // A server still votes only once per term.
         Server spent({.options = With(Bug::kVoteWithoutLogCheck, buggy), .term = 2, .vote = S3});
         spent.Step(VoteRequest({S2, S1, 2}, {1, 1}));
         CHECK_FALSE(BodiesOf<RequestVoteReply>(spent.out).at(0).vote_granted);
@@ -85,7 +85,7 @@ TEST_CASE("forget-vote: a restart forgets the vote, and nothing else does") {
     }
 }
 
-TEST_CASE("answer-before-disk: an acknowledgement leaves before its write, a vote does not") {
+TEST_CASE("answer-before-disk: an acknowledgement is sent before its write, but a vote is not") {
     for (const bool buggy : kBoth) {
         Server server({.options = With(Bug::kAnswerBeforeDisk, buggy), .log = {1}, .term = 1});
         server.auto_persist = false;
@@ -98,7 +98,7 @@ TEST_CASE("answer-before-disk: an acknowledgement leaves before its write, a vot
     }
 }
 
-TEST_CASE("always-truncate: a late and shorter message removes what came after it") {
+TEST_CASE("always-truncate: a late, shorter AppendEntries removes the entries after it") {
     for (const bool buggy : kBoth) {
         Server server({.options = With(Bug::kAlwaysTruncate, buggy), .log = {1, 1, 1}, .term = 1});
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
@@ -109,7 +109,7 @@ TEST_CASE("always-truncate: a late and shorter message removes what came after i
     }
 }
 
-TEST_CASE("ignore-heartbeats: the leader's word does not restart the timer, a granted vote does") {
+TEST_CASE("ignore-heartbeats: AppendEntries does not reset the timer, but granting a vote does") {
     for (const bool buggy : kBoth) {
         Server server({.options = With(Bug::kIgnoreHeartbeats, buggy), .log = {1}, .term = 1});
         server.Tick(10);
@@ -192,7 +192,7 @@ TEST_CASE("change-before-commit: the membership changes before the leader has co
         CHECK(server.Change({ChangeKind::kRemove, S3, {}}) ==
               (buggy ? ChangeVerdict::kAccepted : ChangeVerdict::kNoOwnCommit));
         CHECK(server.Events<ChangeJudged>().at(0).early == buggy);
-        // Two at a time they are not even so.
+        // Two concurrent changes are still rejected.
         CHECK(server.Change({ChangeKind::kRemove, S3, {}}) ==
               (buggy ? ChangeVerdict::kInProgress : ChangeVerdict::kNoOwnCommit));
     }
@@ -204,7 +204,7 @@ TEST_CASE("apply-when-appended: entries are applied as soon as they are in the l
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
         CHECK(server.machine.last_applied() == (buggy ? 2 : 0));
         CHECK(server.node.commit_index() == 0);
-        // Applied once, and what takes its place is not applied there.
+        // The index is applied only once, so the entry that replaces it is skipped.
         server.Step(Append({S3, S1, 2}, {.prev = {1, 1}, .entries = {2, 2}, .commit = 3}));
         CHECK(server.node.commit_index() == 3);
         CHECK(server.machine.last_applied() == 3);
@@ -229,7 +229,7 @@ TEST_CASE(
         CHECK(server.Events<ReadJudged>().at(0).reason ==
               (buggy ? ReadReason::kTooEarly : ReadReason::kWaitsForOwnTerm));
         CHECK(BodiesOf<AppendEntries>(server.out).size() == (buggy ? 2 : 0));
-        // Its leadership is confirmed all the same.
+        // The read still waits until leadership is confirmed.
         CHECK(server.reads.empty());
     }
 }
@@ -238,7 +238,8 @@ TEST_CASE(
     "heartbeat-without-check: a heartbeat is acknowledged whatever the log holds; entries are "
     "not") {
     for (const bool buggy : kBoth) {
-        for (const Terms& log : {Terms{1}, Terms{1, 1, 1}}) {  // Too short, and another entry.
+        // A missing entry, and a conflicting one.
+        for (const Terms& log : {Terms{1}, Terms{1, 1, 1}}) {
             Server server(
                 {.options = With(Bug::kHeartbeatWithoutCheck, buggy), .log = log, .term = 2});
             server.Step(Append({S2, S1, 2}, {.prev = {2, 3}, .commit = 3}));
@@ -265,7 +266,7 @@ TEST_CASE("keep-after-conflict: what follows a conflicting entry stays") {
     }
 }
 
-TEST_CASE("count-old-answers: answers of an earlier term count: votes and acknowledgements") {
+TEST_CASE("count-old-answers: votes and acknowledgements from an earlier term are counted") {
     for (const bool buggy : kBoth) {
         const NodeOptions options = With(Bug::kCountOldAnswers, buggy);
         Server server({.servers = 3, .options = options, .log = {1}, .term = 1});
@@ -280,13 +281,13 @@ TEST_CASE("count-old-answers: answers of an earlier term count: votes and acknow
         Server leader = Elected(options);
         leader.Step(Accept({S2, S1, 1}, 3));
         CHECK(leader.node.commit_index() == (buggy ? 3 : 0));
-        // A request is no answer.
+        // Stale requests are still rejected.
         leader.Step(Append({S2, S1, 1}, {}));
         CHECK_FALSE(BodiesOf<AppendEntriesReply>(leader.out).at(0).success);
     }
 }
 
-TEST_CASE("leave-at-once: a leader that is removed goes before that is committed") {
+TEST_CASE("leave-at-once: a removed leader steps down before the change is committed") {
     for (const bool buggy : kBoth) {
         Server server({.servers = 2,
                        .options = With(Bug::kLeaveAtOnce, buggy),
@@ -336,7 +337,7 @@ TEST_CASE("refusal-restarts-timer: a refused vote restarts the timer") {
     }
 }
 
-TEST_CASE("obey-old-leader: entries of an earlier term's leader are taken") {
+TEST_CASE("obey-old-leader: entries from the leader of an earlier term are accepted") {
     for (const bool buggy : kBoth) {
         Server server({.options = With(Bug::kObeyOldLeader, buggy), .log = {1, 2}, .term = 2});
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1, 1}}));
