@@ -157,7 +157,7 @@ class LevelRunner {
         const bool asked = !runs_.out.empty() || !runs_.out_dir.empty();
         if (!asked && (runs_.json || !options_.replay.empty())) return;
         const std::string name =
-            std::string("storm-") + NameOf(stage_) + "-" + Line(failure["seed"]) + ".raft";
+            std::string("test-") + NameOf(stage_) + "-" + Line(failure["seed"]) + ".raft";
         const std::string path = runs_.PathFor(name);
         if (const auto written = WriteFileAtomically(path, failure.value("script", ""));
             !written.ok())

@@ -220,8 +220,8 @@ TEST_CASE("lessons: each task accepts its alternative solution, and does not end
 
 namespace {
 
-// Something that a reader could do during this task.
-std::string AnyAct(const Session& session, raft::Rng& random) {
+// Returns a random command that a student could give during a task.
+std::string RandomAction(const Session& session, raft::Rng& random) {
     const auto any = [&](std::int64_t last) { return random.In(0, last); };
     const auto servers = static_cast<std::int64_t>(session.cluster().servers().size());
     const std::string server = "S" + std::to_string(1 + any(servers - 1));
@@ -236,15 +236,15 @@ std::string AnyAct(const Session& session, raft::Rng& random) {
     return actions[any(std::ssize(actions) - 1)];
 }
 
-// The author's way through a task, with other acts in between and some of its own left out.
-std::vector<std::string> AnyWay(const Session& session, raft::Rng& random) {
+// Returns the author's solution of the task, with random commands inserted and some omitted.
+std::vector<std::string> RandomSolution(const Session& session, raft::Rng& random) {
     std::vector<std::string> way;
     const auto& lines = session.script().script.lines;
     for (std::size_t i = session.lesson().narrator().line(); i < lines.size(); ++i) {
         const raft::sim::Command& command = lines[i].command;
         const bool lesson = KindOf(command) == raft::sim::CommandKind::kLesson;
         if (command.Is<raft::sim::EndOfTask>()) break;
-        if (random.In(0, 2) == 0) way.push_back(AnyAct(session, random));
+        if (random.In(0, 2) == 0) way.push_back(RandomAction(session, random));
         if (lesson || random.In(0, 5) == 0) continue;
         if (KindOf(command) != raft::sim::CommandKind::kQuestion) {
             way.push_back(raft::sim::Print(command));

@@ -136,7 +136,7 @@ TEST_CASE("options: --lang applies to help and to errors, wherever it is given")
     CHECK(MessageOf({"--none", "--lang=zh"}).find("未知") != std::string::npos);
 }
 
-TEST_CASE("options: an error is one line that names the mistake and the remedy") {
+TEST_CASE("options: an error is one line that names the mistake and the fix") {
     const struct {
         const char* words;
         const char* says;

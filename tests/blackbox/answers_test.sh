@@ -8,7 +8,7 @@ ends() {
     "$program" test --jobs 1 --seeds 1 "${@:3}" >said 2>&1
     [ $? = "$1" ] && grep -aqF -- "$2" said || fail "${*:3}: $(cat said)"
     [ "$1" = 1 ] || return
-    "$program" run storm-elections-1.raft >said 2>&1
+    "$program" run test-elections-1.raft >said 2>&1
     grep -q FAILED said || fail "the file of ${*:3}: $(cat said)"
 }
 answering() { ends 1 "$1" -- sh -c 'while read -r line; do echo "$0"; done' "$2"; }
@@ -22,7 +22,7 @@ ends 1 "exit code 1" --time 1us false
 "$program" test --shard 600/700 false 2>&1 | grep -q passed && fail "a shard beyond the default seeds passed"
 ends 2 "cannot start ./nothing" ./nothing
 ends 2 "elections, log, disk or snapshots" --stage votes cat
-printf '# storm: log 1 3\n# step: 1 wait 4\n' >damaged.raft
+printf '# test-plan: log 1 3\n# step: 1 wait 4\n' >damaged.raft
 ends 2 "line 2 of the storm" --replay damaged.raft cat
 ends 1 "exit code 3" -- sh -c 'exit 3'
 ends 1 "| last words" -- sh -c 'printf "last words \377\"\n" >&2'

@@ -369,7 +369,7 @@ Status ChangeMembers::Do(Simulation& sim) const {
     return Status::Ok();
 }
 
-// ---- `break`, `mend` ----
+// ---- Bug injection ----
 
 constexpr MsgId kBugParts =
     _("BUG: count-old-terms, vote-without-log-check, forget-vote, answer-before-disk,\n"
@@ -384,7 +384,7 @@ static Command ParseBug(TokenReader& reader) {
     return SetBug{ReadBug(reader), kEnabled};
 }
 
-constexpr CommandSpec kBreakCommand{
+constexpr CommandSpec kInjectBugCommand{
     .word = "break",
     .category = CommandCategory::kBugs,
     .usage = "break BUG",
@@ -394,7 +394,7 @@ constexpr CommandSpec kBreakCommand{
     .parse = &ParseBug<true>,
 };
 
-constexpr CommandSpec kMendCommand{
+constexpr CommandSpec kRemoveBugCommand{
     .word = "mend",
     .category = CommandCategory::kBugs,
     .usage = "mend BUG",
@@ -425,7 +425,7 @@ Status SetBug::Do(Simulation& sim) const {
 std::vector<CommandSpec> ProtocolCommandSpecs() {
     return {kTimeoutCommand, kHeartbeatCommand, kTransferCommand, kSnapshotCommand,
             kAddCommand,     kPromoteCommand,   kDemoteCommand,   kRemoveCommand,
-            kChangeCommand,  kBreakCommand,     kMendCommand};
+            kChangeCommand,  kInjectBugCommand, kRemoveBugCommand};
 }
 
 }  // namespace raft::sim
