@@ -40,7 +40,7 @@ TEST_CASE("playback: no time passes while paused, and none is caught up afterwar
     CHECK(playback.Take(kSecond) == 0);
 }
 
-TEST_CASE("playback: a change of speed keeps the fraction that has been gathered") {
+TEST_CASE("playback: a change of speed keeps the accumulated fraction of a microsecond") {
     Playback playback;
     playback.Play();
     playback.SetSpeed(500);
@@ -49,7 +49,7 @@ TEST_CASE("playback: a change of speed keeps the fraction that has been gathered
     CHECK(playback.Take(2) == 1);  // The other half.
 }
 
-TEST_CASE("playback: a speed is limited to what the clock can do") {
+TEST_CASE("playback: the speed is clamped to the supported range") {
     CHECK(SpeedFrom(0.02) == 20);
     CHECK(SpeedFrom(0) == kSpeedMin);
     CHECK(SpeedFrom(-3) == kSpeedMin);
