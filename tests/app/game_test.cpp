@@ -21,6 +21,7 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
+#include "render/views/views.h"
 #include "tests/app/helpers.h"
 
 namespace app::game_test {
