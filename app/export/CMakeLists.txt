@@ -14,5 +14,5 @@ if(NOT EMSCRIPTEN)
         webp_encoder.cpp
         window_recorder.cpp)
     target_link_libraries(app_export PRIVATE
-        app_cli cairo_library gif_library glad imgui_backends png_library webp_library)
+        cairo_library gif_library glad imgui_backends png_library webp_library)
 endif()

@@ -30,7 +30,6 @@ using render::Vec2;
 
 // Points per drawing unit, chosen so that the smallest text is 8 points high.
 constexpr double kUnit = 0.775;
-constexpr double kPointsInMillimetre = 72 / 25.4;
 
 // A temporary ImGui context without a renderer. Its fonts serve only to measure text.
 class HeadlessImgui {

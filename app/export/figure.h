@@ -15,6 +15,8 @@
 
 namespace app {
 
+inline constexpr double kPointsInMillimetre = 72 / 25.4;
+
 // What a figure shows, and how large it is.
 struct FigureOptions {
     std::vector<render::ViewKind> views{render::ViewById("ring")};

@@ -22,7 +22,6 @@ namespace app {
 std::string EncodeFigure(const Figure& figure, FigureFormat format) {
     if (format == FigureFormat::kSvg) return SvgOf(figure);
     if (format == FigureFormat::kCsv) return figure.csv;
-    constexpr double kPointsInMillimetre = 72 / 25.4;
     const CairoFormat kind = format == FigureFormat::kPdf   ? CairoFormat::kPdf
                              : format == FigureFormat::kPng ? CairoFormat::kPng
                                                             : CairoFormat::kSvgOfPaths;

@@ -203,7 +203,7 @@ std::vector<Scenario> ReadScenarios() {
 }  // namespace
 
 std::optional<std::string_view> FindScenario(std::string_view id) {
-    // Old sessions and links say "bug-forget-vote" for "bug-forget-vote".
+    // Old sessions and links say "g03-forget-vote" for "bug-forget-vote".
     const bool legacy = id.size() > 4 && id[0] == 'g' && raft::sim::BugNamed(id.substr(4));
     const std::string name = legacy ? "bug-" + std::string(id.substr(4)) : std::string(id);
     return FindAsset("scenarios/" + name + ".raft");

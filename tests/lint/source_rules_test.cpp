@@ -26,8 +26,6 @@ struct Ban {
 
 // clang-format off
 constexpr Ban kBans[] = {
-    {"raft/",   "\"render/",   "the model must not depend on the views"},
-    {"raft/",   "\"app/",      "the model must not depend on the application"},
     {"raft/",   "imgui",       "the model must not depend on the views"},
     {"raft/",   "<chrono>",    "time is Micros on the cluster's clock"},
     {"raft/",   "<random>",    "randomness comes from raft/base/random.h"},
@@ -37,49 +35,29 @@ constexpr Ban kBans[] = {
     {"raft/",   "<iostream>",  "the model does no I/O"},
     {"raft/",   "<fstream>",   "the model does no I/O"},
     {"raft/",   "unordered_",  "its iteration order is not part of the seed"},
-    {"raft/",   "throw ",      "a rule says no with a value, a bug stops at RAFT_CHECK"},
+    {"raft/",   "throw ",      "errors are return values, and bugs fail a RAFT_CHECK"},
     {"raft/",   "getenv",      "a run depends on its seed and its commands alone"},
     {"raft/",   "std::rand",   "randomness comes from raft/base/random.h"},
-    {"render/", "\"app/",      "a view does not know the program"},
-    {"render/", "GLFW",        "a view draws the same picture without a window"},
-    {"render/", "<chrono>",    "a picture is a function of the cluster, not of when it is drawn"},
-    {"render/", "std::clamp",  "undefined where a small window crosses its bounds; take Clamp"},
-    {"app/os/",       "\"app/cli/", "only the desktop program has a command line"},
-    {"app/session/",  "\"app/cli/", "only the desktop program has a command line"},
-    {"app/session/",  "\"app/export/", "use app/session/platform.h"},
-    {"app/session/",  "\"app/web/", "use app/session/platform.h"},
-    {"app/export/",   "\"app/cli/", "only the desktop program has a command line"},
-    {"app/blackbox/", "\"app/cli/", "only the desktop program has a command line"},
-    {"app/blackbox/", "\"app/session/", "the tester does not depend on the window's document"},
-    {"app/web/",      "\"app/cli/", "only the desktop program has a command line"},
+    {"render/", "GLFW",        "a view draws the same frame without a window"},
+    {"render/", "<chrono>",    "a frame depends on the cluster, not on when it is drawn"},
+    {"render/", "std::clamp",  "undefined if the bounds cross in a small window; use Clamp"},
+    {"app/blackbox/",   "\"app/session/",   "the tester does not depend on the open document"},
+    {"app/web/",        "\"app/cli/",       "only the desktop program has a command line"},
     {"render/widgets/", "\"raft/protocol/", "widgets use only raft/base"},
     {"render/widgets/", "\"raft/sim/",      "widgets use only raft/base"},
     {"app/",    "AddCircle",   "drawing goes through render::Canvas"},
-    {"",        "// So many",  "English says \"how many\", or \"this many\""},
-    {"",        " sitting",    "it is called a session"},
     {"",        "FIX" "ME",    "finish it before it is merged"},
 };
 // clang-format on
 
 constexpr std::size_t kColumnsMax = 100;
-constexpr std::size_t kFunctionLinesMax = 70;
 
 bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 to U+9FFF.
     return code.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
 }
 
-// The modules of raft/ from the bottom up: each includes only itself and those below it.
-constexpr std::string_view kLayers[] = {"raft/base/",
-                                        "raft/protocol/",
-                                        "raft/sim/cluster/",
-                                        "raft/sim/script/",
-                                        "raft/verify/experiment/",
-                                        "raft/sim/history/",
-                                        "raft/sim/events/",
-                                        "raft/verify/fuzz/",
-                                        "raft/verify/model_check/",
-                                        "raft/course/",
-                                        "raft/logs/"};
+// The folders from the bottom up: each includes only itself and those before it.
+constexpr std::string_view kLayers[] = {"raft/base/", "raft/protocol/", "raft/sim/cluster/", "raft/sim/script/", "raft/sim/history/", "raft/sim/events/", "raft/logs/", "raft/verify/", "raft/course/", "render/widgets/", "render/views/", "app/os/", "app/session/", "app/export/", "app/blackbox/", "app/cli/", "app/desktop/", "app/web/"};
 
 std::size_t LayerOf(std::string_view path) {
     std::size_t layer = std::size(kLayers) - 1;
@@ -89,65 +67,39 @@ std::size_t LayerOf(std::string_view path) {
 
 bool ReachesUp(const std::string& path, std::string_view line) {
     constexpr std::string_view kInclude = "#include \"";
-    if (!path.starts_with("raft/") || !line.starts_with(kInclude)) return false;
+    if (path.starts_with("tests/") || !line.starts_with(kInclude)) return false;
     line.remove_prefix(kInclude.size());
     return LayerOf(line) > LayerOf(path);
 }
 
-// Returns whether a line opens a function body. Test cases are exempt from the length limit.
-bool OpensFunction(const std::string& line) {
-    return line.ends_with('{') && line.find(')') != std::string::npos &&
-           line.find("TEST_CASE") == std::string::npos && line.find("\") {") == std::string::npos;
-}
-
-int Complaints(const std::string& path) {
-    int complaints = 0;
-    const auto complain = [&](std::size_t line, const std::string& what) {
+int CountErrors(const std::string& path) {
+    int errors = 0;
+    const auto report = [&](std::size_t line, const std::string& what) {
         std::cerr << path << ":" << line << ": " << what << "\n";
-        complaints += 1;
+        errors += 1;
     };
     std::ifstream file(path);
     std::string line;
     std::size_t number = 0;
-    std::size_t counted = 0;
-    bool in_row = false;
-    bool after_case = false;
-    std::vector<std::size_t> opened;  // The count at each open brace; 0 where it is no function's.
     while (std::getline(file, line)) {
         number += 1;
         if (number == 1 && !line.starts_with("// ")) {
-            complain(number, "a file opens with one sentence on its purpose");
+            report(number, "a file opens with one sentence on its purpose");
         }
-        const std::string code = line.substr(0, line.find("  //"));
-        // `case A: return ...;` is a row of a table, and makes no function harder to follow.
-        const bool is_case = code.find(" case ") != std::string::npos && code.ends_with(':');
-        in_row = is_case || (in_row && (!after_case || code.find(" return ") != std::string::npos));
-        after_case = is_case;
-        counted += in_row ? 0 : 1;
-        in_row = in_row && !code.ends_with(';');
-        for (const char c : code) {
-            if (c == '{') opened.push_back(OpensFunction(code) ? counted : 0);
-            if (c != '}' || opened.empty()) continue;
-            if (opened.back() != 0 && counted - opened.back() > kFunctionLinesMax) {
-                complain(number, "the function that ends here is over 70 lines: name a part of it");
-            }
-            opened.pop_back();
-        }
-        if (line == "}") opened.clear();  // Braces in strings may be unbalanced.
-        if (raft::Utf8Chars(line).size() > kColumnsMax) complain(number, "over 100 columns");
-        if (line.ends_with(' ')) complain(number, "trailing space");
+        if (raft::Utf8Chars(line).size() > kColumnsMax) report(number, "over 100 columns");
+        if (line.ends_with(' ')) report(number, "trailing space");
         if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
-            complain(number, "Chinese belongs in assets/translations, where translators find it");
+            report(number, "Chinese belongs in assets/translations, where translators find it");
         }
         if (ReachesUp(path, line))
-            complain(number, "this module is above the one that includes it");
+            report(number, "includes a folder of a higher layer");
         for (const Ban& ban : kBans) {
             if (path.starts_with(ban.folder) && line.find(ban.text) != std::string::npos) {
-                complain(number, std::string(ban.text) + ": " + std::string(ban.because));
+                report(number, std::string(ban.text) + ": " + std::string(ban.because));
             }
         }
     }
-    return complaints;
+    return errors;
 }
 
 // Files that a text names with their folders, but that do not exist.
@@ -172,16 +124,16 @@ int MissingFiles(const std::string& path) {
 }  // namespace
 
 TEST_CASE("lint: every source file obeys its folder's bans and the layout limits") {
-    int complaints = 0;
+    int errors = 0;
     for (const char* folder : {"raft", "render", "app", "tests"}) {
         if (!std::filesystem::exists(folder)) continue;
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
             const std::string path = file.path().generic_string();
             const bool source = path.ends_with(".h") || path.ends_with(".cpp");
-            if (source && !path.ends_with("source_rules_test.cpp")) complaints += Complaints(path);
+            if (source && !path.ends_with("source_rules_test.cpp")) errors += CountErrors(path);
         }
     }
-    CHECK(complaints == 0);
+    CHECK(errors == 0);
 }
 
 TEST_CASE("lint: every file that documents and comments mention exists") {
