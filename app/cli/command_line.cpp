@@ -11,7 +11,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/token_reader.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -191,4 +191,4 @@ std::string CommandLine::Help() const {
     return text.In(language()) + (usage_.appendix != nullptr ? usage_.appendix(language()) : "");
 }
 
-}  // namespace app
+}  // namespace app::cli

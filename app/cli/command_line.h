@@ -15,7 +15,7 @@
 
 #include "app/os/result.h"
 
-namespace app {
+namespace app::cli {
 
 // The syntax of a flag's value.
 template <class T>
@@ -145,4 +145,4 @@ class CommandLine {
     std::optional<Language> language_{};
 };
 
-}  // namespace app
+}  // namespace app::cli

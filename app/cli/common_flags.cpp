@@ -14,7 +14,7 @@
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/model_check/witness.h"
 
-namespace app {
+namespace app::cli {
 
 // ---- Value types ----
 
@@ -25,8 +25,8 @@ template <class Number>
 std::optional<std::pair<Number, Number>> ParseNumberPair(std::string_view text, char separator) {
     const std::size_t at = text.find(separator);
     if (at == std::string_view::npos) return std::nullopt;
-    const auto first = ParseExactNumber<Number>(text.substr(0, at));
-    const auto second = ParseExactNumber<Number>(text.substr(at + 1));
+    const auto first = raft::sim::ParseExactNumber<Number>(text.substr(0, at));
+    const auto second = raft::sim::ParseExactNumber<Number>(text.substr(at + 1));
     if (!first || !second) return std::nullopt;
     return std::pair(*first, *second);
 }
@@ -36,7 +36,7 @@ std::optional<std::pair<Number, Number>> ParseNumberPair(std::string_view text, 
 ValueSyntax<std::uint32_t> CountSyntax(std::uint32_t least, std::uint32_t most,
                                        const char* example) {
     const auto parse = [=](const std::string& text) {
-        const auto count = ParseExactNumber<std::uint32_t>(text);
+        const auto count = raft::sim::ParseExactNumber<std::uint32_t>(text);
         return count >= least && count <= most ? count : std::nullopt;
     };
     return {"N", parse,
@@ -45,17 +45,17 @@ ValueSyntax<std::uint32_t> CountSyntax(std::uint32_t least, std::uint32_t most,
             example};
 }
 
-ValueSyntax<NumberRange> RangeSyntax(const char* example) {
-    return {"FIRST..LAST", ParseNumberRange, _("a number or an ascending range"), example};
+ValueSyntax<session::NumberRange> RangeSyntax(const char* example) {
+    return {"FIRST..LAST", session::ParseNumberRange, _("a number or an ascending range"), example};
 }
 
 ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example) {
-    return {"DURATION", ParseDuration, _("a duration of at most an hour"), example};
+    return {"DURATION", session::ParseDuration, _("a duration of at most an hour"), example};
 }
 
 ValueSyntax<double> SpeedSyntax() {
     const auto parse = [](const std::string& text) {
-        auto speed = ParseExactNumber<double>(text);
+        auto speed = raft::sim::ParseExactNumber<double>(text);
         if (const auto ratio = ParseNumberPair<double>(text, '/'); ratio && ratio->second > 0)
             speed = ratio->first / ratio->second;
         return speed >= 0.001 && speed <= 10 ? speed : std::nullopt;
@@ -63,17 +63,18 @@ ValueSyntax<double> SpeedSyntax() {
     return {"SPEED", parse, _("simulated seconds per second, from 1/1000 to 10"), "1/20"};
 }
 
-ValueSyntax<PixelSize> SizeSyntax() {
-    const auto parse = [](const std::string& text) -> std::optional<PixelSize> {
+ValueSyntax<exports::PixelSize> SizeSyntax() {
+    const auto parse = [](const std::string& text) -> std::optional<exports::PixelSize> {
         const auto [width, height] = ParseNumberPair<int>(text, 'x').value_or(std::pair(0, 0));
         if (width < 320 || height < 240 || width > 7680 || height > 4320) return std::nullopt;
-        return PixelSize{width, height};
+        return exports::PixelSize{width, height};
     };
     return {"WxH", parse, _("a size in pixels from 320x240 to 7680x4320"), "1600x900"};
 }
 
 ValueSyntax<std::uint64_t> SeedSyntax() {
-    return {"N", ParseExactNumber<std::uint64_t>, _("a non-negative integer below 2^64"), "42"};
+    return {"N", raft::sim::ParseExactNumber<std::uint64_t>, _("a non-negative integer below 2^64"),
+            "42"};
 }
 
 ValueSyntax<render::ThemeKind> ThemeSyntax() {
@@ -100,7 +101,7 @@ Flag& AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help) {
 Result<Done> CheckOutput(const std::string& path, const std::vector<std::string>& inputs,
                          const std::string& example, std::string_view head) {
     if (path.empty() || path == kStandardOutput) return Done{};
-    const auto safe = CheckSafeToOverwrite(path, inputs, example, head);
+    const auto safe = session::CheckSafeToOverwrite(path, inputs, example, head);
     return safe.ok() ? CheckWritable(path) : safe;
 }
 
@@ -111,7 +112,7 @@ Result<int> WriteOutput(const std::string& path, const std::string& text,
         Print(text);
         return status;
     }
-    auto written = CheckSafeToOverwrite(path, inputs, example, text);
+    auto written = session::CheckSafeToOverwrite(path, inputs, example, text);
     if (written.ok()) written = WriteFileAtomically(path, text);
     return written.ok() ? Result<int>(status) : Error{written.error()};
 }
@@ -119,7 +120,7 @@ Result<int> WriteOutput(const std::string& path, const std::string& text,
 void AddFigureFlags(CommandLine& args, double& width, bool& serif) {
     const auto parse = [](std::string text) {
         if (text.ends_with("mm")) text.resize(text.size() - 2);
-        const auto millimetres = ParseExactNumber<double>(text);
+        const auto millimetres = raft::sim::ParseExactNumber<double>(text);
         return millimetres >= 40 && millimetres <= 1000 ? millimetres : std::nullopt;
     };
     args.Add("--width",
@@ -145,7 +146,7 @@ void ClusterFlags::AddTo(CommandLine& args) {
     const auto store = [this](const std::string& text) {
         settings.push_back(text);
         raft::sim::Cluster trial;
-        const auto status = ExecuteLines(trial, Lines());
+        const auto status = raft::verify::ExecuteLines(trial, Lines());
         if (status.ok()) return raft::LocalizedText();
         return raft::FormatText(_("{file}: {sentence}"), {{"file", Lines().back().insert(0, "--")},
                                                           {"sentence", status.error()}});
@@ -214,20 +215,21 @@ void ScriptFlags::AddWithPartialTo(CommandLine& args) {
         .old_name = "--good-part";
 }
 
-Result<LoadedScript> ScriptFlags::Load(const std::string& source, Language language) const {
-    OpenedScript opened = OpenScript(source);
+Result<session::LoadedScript> ScriptFlags::Load(const std::string& source,
+                                                Language language) const {
+    session::OpenedScript opened = session::OpenScript(source);
     if (const auto* error = std::get_if<Error>(&opened)) return *error;
-    if (const auto* damaged = std::get_if<DamagedScript>(&opened)) {
+    if (const auto* damaged = std::get_if<session::DamagedScript>(&opened)) {
         if (!offers_partial) return Error{damaged->sentence};
         if (!partial) {
             return Error{raft::FormatText(_("{sentence} (--partial runs the lines before it)"),
                                           {{"sentence", damaged->sentence}})};
         }
         ReportError(damaged->sentence, language);
-        opened = LoadedScript(damaged->good);
+        opened = session::LoadedScript(damaged->good);
     }
-    auto& loaded = std::get<LoadedScript>(opened);
-    if (seed) OverrideSeed(loaded.script, *seed);
+    auto& loaded = std::get<session::LoadedScript>(opened);
+    if (seed) session::OverrideSeed(loaded.script, *seed);
     InsertAfterSetup(loaded.script, cluster.Commands());
     return std::move(loaded);
 }
@@ -276,7 +278,7 @@ void AddParallelFlags(CommandLine& args, SeedOptions& options) {
 }
 
 void AddSeedRangeFlags(CommandLine& args, SeedOptions& options, const MsgId& help) {
-    args.AddCallback("--seeds", RangeSyntax("1..1000"), help, [&](NumberRange seeds) {
+    args.AddCallback("--seeds", RangeSyntax("1..1000"), help, [&](session::NumberRange seeds) {
         options.first_seed = seeds.first;
         options.last_seed = seeds.last;
     });
@@ -286,7 +288,7 @@ void AddSeedRangeFlags(CommandLine& args, SeedOptions& options, const MsgId& hel
 
 void AddTimeLimitFlag(CommandLine& args, SeedOptions& options) {
     const auto parse = [](const std::string& text) {
-        const auto duration = ParseDuration(text);
+        const auto duration = session::ParseDuration(text);
         return duration > 0 ? duration : std::nullopt;
     };
     args.Add("--time",
@@ -356,4 +358,4 @@ void CampaignOptions::Report(const std::string& text) const {
     (out == kStandardOutput ? PrintError : Print)(text);
 }
 
-}  // namespace app
+}  // namespace app::cli

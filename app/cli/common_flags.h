@@ -16,7 +16,7 @@
 #include "raft/protocol/bugs.h"
 #include "render/widgets/theme.h"
 
-namespace app {
+namespace app::cli {
 
 // ---- Value types ----
 
@@ -38,11 +38,11 @@ ValueSyntax<T> ChoiceSyntax(std::vector<std::pair<std::string, T>> choices) {
 [[nodiscard]] ValueSyntax<std::uint32_t> CountSyntax(std::uint32_t least, std::uint32_t most,
                                                      const char* example);
 // "3..7", or one number.
-[[nodiscard]] ValueSyntax<NumberRange> RangeSyntax(const char* example);
+[[nodiscard]] ValueSyntax<session::NumberRange> RangeSyntax(const char* example);
 [[nodiscard]] ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example);
 // Simulated seconds per second: "1/50", "0.02", "10".
 [[nodiscard]] ValueSyntax<double> SpeedSyntax();
-[[nodiscard]] ValueSyntax<PixelSize> SizeSyntax();
+[[nodiscard]] ValueSyntax<exports::PixelSize> SizeSyntax();
 [[nodiscard]] ValueSyntax<std::uint64_t> SeedSyntax();
 [[nodiscard]] ValueSyntax<render::ThemeKind> ThemeSyntax();
 
@@ -95,7 +95,8 @@ struct ScriptFlags {
     void AddWithPartialTo(CommandLine& args);
     // Loads a file, scenario or link and applies the flags to it. With `partial`, damage is only
     // reported on standard error, in `language`.
-    [[nodiscard]] Result<LoadedScript> Load(const std::string& source, Language language) const;
+    [[nodiscard]] Result<session::LoadedScript> Load(const std::string& source,
+                                                     Language language) const;
 };
 
 // Adds --break, which injects a bug and may be repeated.
@@ -134,4 +135,4 @@ struct CampaignOptions : SeedOptions {
     void Report(const std::string& text) const;
 };
 
-}  // namespace app
+}  // namespace app::cli

@@ -9,7 +9,7 @@
 #include "app/os/terminal.h"
 #include "app/session/drive.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -58,7 +58,7 @@ Result<int> DriveMain(CommandLine& args) {
     cluster.AddTo(args);
     if (auto early = args.Parse(kDriveUsage)) return *early;
 
-    JsonDriver drive;
+    session::JsonDriver drive;
     const auto discard = [](std::string_view) {};
     if (seed) drive.PrintAnswer("seed " + std::to_string(*seed), discard);
     for (const std::string& line : cluster.Lines()) drive.PrintAnswer(line, discard);
@@ -70,4 +70,4 @@ Result<int> DriveMain(CommandLine& args) {
     return 0;
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -15,7 +15,7 @@
 #include "app/session/link.h"
 #include "raft/verify/experiment/experiment_report.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -54,15 +54,15 @@ struct ExperimentOptions : SeedOptions {
     bool csv = false;
     bool json = false;
     bool in_window = false;
-    double width = FigureOptions().width;
+    double width = exports::FigureOptions().width;
     bool serif = false;
     raft::Language language = raft::Language::kEnglish;
 };
 
-std::string StudyTable(const raft::sim::ExperimentRunner& study, raft::Language language) {
+std::string StudyTable(const raft::verify::ExperimentRunner& study, raft::Language language) {
     std::vector<std::vector<std::string>> rows;
     std::size_t groups = 0;
-    for (const raft::sim::Series& series : study.series()) {
+    for (const raft::verify::Series& series : study.series()) {
         std::vector<std::string> head{"  " + series.varied};
         std::vector<std::string> row{"  " + series.value};
         for (const auto& [name, text] : StatisticsOf(study, series)) {
@@ -76,7 +76,7 @@ std::string StudyTable(const raft::sim::ExperimentRunner& study, raft::Language 
         }
         rows.push_back(row);
     }
-    const raft::sim::MetricSpec& measure = RowOf(study.plan().measure);
+    const raft::verify::MetricSpec& measure = RowOf(study.plan().measure);
     const std::vector<raft::LocalizedText> advice = AdviceOf(study);
     std::string text =
         (advice.empty() ? measure.axis : measure.name).In(language) + ("\n" + FormatTable(rows));
@@ -88,17 +88,17 @@ std::string StudyTable(const raft::sim::ExperimentRunner& study, raft::Language 
 }
 
 // The result of every run, by series. Times are in microseconds; null marks a run that timed out.
-std::string StudyJson(const raft::sim::ExperimentRunner& study) {
-    const raft::sim::MetricSpec& measure = RowOf(study.plan().measure);
-    const bool is_time = measure.is_time || study.plan().measure == raft::sim::Metric::kAdvice;
+std::string StudyJson(const raft::verify::ExperimentRunner& study) {
+    const raft::verify::MetricSpec& measure = RowOf(study.plan().measure);
+    const bool is_time = measure.is_time || study.plan().measure == raft::verify::Metric::kAdvice;
     const char* const unit = is_time ? "_us" : "";
     const auto number = [](double value) {
-        return value == raft::sim::kTimedOutValue ? Json() : Json(value);
+        return value == raft::verify::kTimedOutValue ? Json() : Json(value);
     };
     Json all = Json::array();
-    for (const raft::sim::Series& series : study.series()) {
+    for (const raft::verify::Series& series : study.series()) {
         Json runs = Json::array();
-        for (const raft::sim::TrialResult& run : series.runs)
+        for (const raft::verify::TrialResult& run : series.runs)
             runs.push_back({{"seed", run.seed}, {std::string("value") + unit, number(run.value)}});
         all.push_back({{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
                        {std::string("median") + unit, number(series.Median())},
@@ -107,22 +107,24 @@ std::string StudyJson(const raft::sim::ExperimentRunner& study) {
     return Line({{"measure", measure.word}, {"series", std::move(all)}}) + "\n";
 }
 
-std::string StudyFile(const raft::sim::ExperimentRunner& study, const ExperimentOptions& options) {
+std::string StudyFile(const raft::verify::ExperimentRunner& study,
+                      const ExperimentOptions& options) {
     if (options.out.ends_with(".csv")) return CsvOf(study);
     if (options.out.ends_with(".json")) return StudyJson(study);
     if (options.out.ends_with(".raft")) {
-        const raft::sim::Series& first = study.series().front();
+        const raft::verify::Series& first = study.series().front();
         return ScriptOfRun(study, first, WorstRun(study.plan().measure, first));
     }
-    return EncodeFigure(DrawFigure(study, options.language, options.width, options.serif),
-                        options.out.ends_with(".pdf")   ? FigureFormat::kPdf
-                        : options.out.ends_with(".png") ? FigureFormat::kPng
-                                                        : FigureFormat::kSvg);
+    return exports::EncodeFigure(
+        exports::DrawFigure(study, options.language, options.width, options.serif),
+        options.out.ends_with(".pdf")   ? exports::FigureFormat::kPdf
+        : options.out.ends_with(".png") ? exports::FigureFormat::kPng
+                                        : exports::FigureFormat::kSvg);
 }
 
 // Parses the operands. --like, --set and --seeds become parameters that all configurations inherit.
-Result<raft::sim::ExperimentPlan> PlanOf(const CommandLine& args,
-                                         const ExperimentOptions& options) {
+Result<raft::verify::ExperimentPlan> PlanOf(const CommandLine& args,
+                                            const ExperimentOptions& options) {
     std::string text;
     for (const std::string& word : args.operands()) text += word + " ";
     if (text.empty()) text = "failover ";
@@ -133,12 +135,12 @@ Result<raft::sim::ExperimentPlan> PlanOf(const CommandLine& args,
     if (args.Given("--seeds") || args.Given("--seed"))
         text += " runs " + std::to_string(options.last_seed);
     raft::sim::TokenReader reader(text, {});
-    const raft::sim::ExperimentPlan plan = raft::sim::ReadPlan(reader);
+    const raft::verify::ExperimentPlan plan = raft::verify::ReadPlan(reader);
     if (reader.failed()) return Error{reader.error()->text};
     return plan;
 }
 
-Result<int> RunExperiment(const CommandLine& args, const raft::sim::ExperimentPlan& plan,
+Result<int> RunExperiment(const CommandLine& args, const raft::verify::ExperimentPlan& plan,
                           ExperimentOptions options) {
     // Some series of a plan may have fewer runs than others, and each needs at least one.
     options.last_seed = plan.FewestRuns();
@@ -160,7 +162,7 @@ Result<int> RunExperiment(const CommandLine& args, const raft::sim::ExperimentPl
     const auto writable = CheckOutput(options.out, {}, "new" + extension);
     if (!writable.ok()) return Error{writable.error()};
 
-    raft::sim::ExperimentRunner study(
+    raft::verify::ExperimentRunner study(
         plan, nullptr,
         {static_cast<std::uint32_t>(first.value()), static_cast<std::uint32_t>(options.shards)});
     study.FinishWith([&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); });
@@ -203,9 +205,9 @@ Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
              {"--csv", "--json", "--output", "--shard", "--seed", "--seeds"}) {
             if (auto error = args.Conflict("--window", flag)) return *error;
         }
-        const Link link{.experiment = plan.value().Text()};
-        return run_window(
-            {.start = {.file = FormatLink(link), .link = link}, .language = args.given_language()});
+        const session::Link link{.experiment = plan.value().Text()};
+        return run_window({.start = {.file = session::FormatLink(link), .link = link},
+                           .language = args.given_language()});
     }
     if (options.out == kStandardOutput) {
         options.out.clear();
@@ -217,4 +219,4 @@ Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
     return RunExperiment(args, plan.value(), options);
 }
 
-}  // namespace app
+}  // namespace app::cli

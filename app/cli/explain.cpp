@@ -17,7 +17,7 @@
 #include "raft/logs/timestamps.h"
 #include "raft/logs/trace_scripts.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -58,14 +58,14 @@ struct ExplainOptions {
     // if `out` is empty.
     bool as_script = false;
     bool json = false;
-    std::optional<NumberRange> terms{};
+    std::optional<session::NumberRange> terms{};
     raft::Language language = raft::Language::kEnglish;
 };
 
 // Ctrl+C stops reading an endless pipe such as `journalctl -f`; the input so far is analyzed.
 Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
     using std::chrono::steady_clock;
-    LogFiles files(options.files);
+    session::LogFiles files(options.files);
     const TerminationSignals ctrl_c(nullptr, {SIGINT});
     ProgressLine progress;
     auto hint_at = steady_clock::now() + std::chrono::seconds(10);
@@ -94,7 +94,7 @@ struct Explained {
 
 // Keeps only the elections of `terms` and the incidents around them. Returns false if there are
 // none.
-bool NarrowToTerms(Explained& one, NumberRange terms) {
+bool NarrowToTerms(Explained& one, session::NumberRange terms) {
     logs::LogAnalysis& analysis = one.analysis;
     for (const auto& change : analysis.changes) {
         if (change.to.leader != kNobody && change.to.term < terms.first)
@@ -263,4 +263,4 @@ Result<int> ExplainMain(CommandLine& args) {
     return RunExplain(options);
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -17,11 +17,11 @@
 #include "raft/base/check.h"
 #include "raft/verify/model_check/model_check_job.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
-using raft::sim::ModelCheckJob;
+using raft::verify::ModelCheckJob;
 
 constexpr Usage kExploreUsage{
     .help = _(R"(Model-checks a small cluster: searches all runs within bounds, shortest first.
@@ -49,7 +49,7 @@ Examples:
 
 // Of `SeedOptions`, only the jobs, the shard and the time limit apply.
 struct ExploreOptions : SeedOptions {
-    using Bound = std::pair<std::uint32_t raft::sim::Bounds::*, std::uint32_t>;
+    using Bound = std::pair<std::uint32_t raft::verify::Bounds::*, std::uint32_t>;
 
     std::string file{};  // Search from the end of this script. Empty: from a new cluster.
     ScriptFlags script{};
@@ -65,7 +65,7 @@ struct ExploreOptions : SeedOptions {
 
 // Adds a flag for each element of `BoundSpecs()`.
 void AddBoundFlags(CommandLine& args, std::vector<ExploreOptions::Bound>& bounds) {
-    using raft::sim::kNoBound;
+    using raft::verify::kNoBound;
     constexpr std::pair<std::string_view, MsgId> kHelp[] = {
         {"terms", _("New terms")},
         {"timeouts", _("Election timeouts, or any")},
@@ -80,12 +80,12 @@ void AddBoundFlags(CommandLine& args, std::vector<ExploreOptions::Bound>& bounds
         {"in-flight", _("Messages in flight at a time, or any; the rest are lost")},
         {"steps", _("Steps (a message delivery or one of the above), or any")}};
     args.BeginGroup(_("Bounds (the maximum per run)"));
-    for (const raft::sim::BoundSpec& spec : raft::sim::BoundSpecs()) {
+    for (const raft::verify::BoundSpec& spec : raft::verify::BoundSpecs()) {
         const auto* const help =
             std::ranges::find_if(kHelp, [&](const auto& row) { return row.first == spec.name; });
         RAFT_CHECK(help != std::end(kHelp));
         ValueSyntax<std::uint32_t> syntax = CountSyntax(0, spec.most, "2");
-        if (raft::sim::Bounds{}.*spec.bound == kNoBound) {
+        if (raft::verify::Bounds{}.*spec.bound == kNoBound) {
             syntax.parse = [count = syntax.parse](const std::string& text) {
                 return text == "any" ? kNoBound : count(text);
             };
@@ -99,14 +99,14 @@ void AddBoundFlags(CommandLine& args, std::vector<ExploreOptions::Bound>& bounds
 constexpr std::uint32_t kBlocksAtOnce = 32;
 
 struct ExploreStart {
-    raft::sim::ModelCheckQuery query{};
+    raft::verify::ModelCheckQuery query{};
     std::string way{};  // The script that leads to the initial state.
 };
 
 Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     auto loaded = options.script.Load(options.file, options.language);
     if (!loaded.ok()) return Error{loaded.error()};
-    Session session(std::move(loaded.value()));
+    session::Session session(std::move(loaded.value()));
     if (!session.script().saved) session.document().FinishScript();
     if (session.document().problem()) {
         return Error{raft::FormatText(
@@ -116,24 +116,24 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     const raft::sim::History& history = session.history();
     return ExploreStart{
         {.cluster = history.cluster(),
-         .bounds = raft::sim::DefaultBoundsFor(history.cluster().options().node)},
-        ReplayScriptText(history, history.cursor(), session.script().title.english(),
-                         session.document().runner())};
+         .bounds = raft::verify::DefaultBoundsFor(history.cluster().options().node)},
+        session::ReplayScriptText(history, history.cursor(), session.script().title.english(),
+                                  session.document().runner())};
 }
 
 ExploreStart StartFromNewCluster(const ExploreOptions& options) {
-    raft::sim::SearchCase one = raft::sim::CaseFor(options.bugs);
+    raft::verify::SearchCase one = raft::verify::CaseFor(options.bugs);
     one.servers = options.servers.value_or(one.servers);
-    raft::sim::ModelCheckQuery query = QueryOfCase(one, options.bugs);
+    raft::verify::ModelCheckQuery query = QueryOfCase(one, options.bugs);
     if (const auto seed = options.script.seed)
         query.set_up.insert(query.set_up.begin() + 1, "seed " + std::to_string(*seed));
     const std::vector<std::string> lines = options.script.cluster.Lines();
     query.set_up.insert(query.set_up.end(), lines.begin(), lines.end());
     raft::sim::Cluster trial;
-    (void)ExecuteLines(trial, lines);  // The flags have been validated.
+    (void)raft::verify::ExecuteLines(trial, lines);  // The flags have been validated.
     if (raft::DependsOnClocks(trial.options().node)) query.bounds.waits = 1;
     return ExploreStart{std::move(query),
-                        raft::sim::HeaderComments("title", _("What the search found"))};
+                        raft::course::HeaderComments("title", _("What the search found"))};
 }
 
 // Returns false if a signal interrupted the search.
@@ -160,7 +160,7 @@ std::string FoundScript(std::string way, const ModelCheckJob& check_job, bool wi
 void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& way,
                            const ExploreOptions& options) {
     if (options.json) {
-        Json json = ModelCheckJson(check_job);
+        Json json = session::ModelCheckJson(check_job);
         json["shard"] = std::to_string(options.shard) + "/" + std::to_string(options.shards);
         json["cpu_ms"] = std::clock() / (CLOCKS_PER_SEC / 1000);
         if (check_job.found()) json["script"] = FoundScript(way, check_job, false);
@@ -221,7 +221,7 @@ Result<int> ExploreMain(CommandLine& args) {
     args.Add("--for", "CONDITION", options.sought,
              _("Search for a condition instead, such as 'two leaders', 'entry 2 lost' or 'S1 "
                "commit 2 and S2 leader'"));
-    args.Add("--servers", CountSyntax(1, raft::sim::kExploredServersMax, "3"), options.servers,
+    args.Add("--servers", CountSyntax(1, raft::verify::kExploredServersMax, "3"), options.servers,
              _("Number of servers in the new cluster"));
     AddBreakFlag(args, options.bugs);
     options.script.AddTo(args);
@@ -244,4 +244,4 @@ Result<int> ExploreMain(CommandLine& args) {
     return RunExplore(options);
 }
 
-}  // namespace app
+}  // namespace app::cli

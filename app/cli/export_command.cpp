@@ -9,7 +9,7 @@
 #include "app/session/session.h"
 #include "app/session/session_file.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -65,7 +65,7 @@ Result<int> ExportMain(CommandLine& args) {
     const std::string file = InputPath(args.operands().front());
     auto loaded = script.Load(file, args.language());
     if (!loaded.ok()) return Error{loaded.error()};
-    Session session(std::move(loaded.value()));
+    session::Session session(std::move(loaded.value()));
     // Export a saved session as it was left, without running its pending script lines.
     if (!session.script().saved) session.document().FinishScript();
     if (session.document().problem()) {
@@ -75,11 +75,12 @@ Result<int> ExportMain(CommandLine& args) {
     }
     const auto cursor = CursorToExport(session.history(), branch);
     if (!cursor.ok()) return Error{cursor.error()};
-    const std::string text = all_branches ? SessionText(session)
-                                          : ReplayScriptText(session.history(), cursor.value(),
+    const std::string text = all_branches
+                                 ? session::SessionText(session)
+                                 : session::ReplayScriptText(session.history(), cursor.value(),
                                                              session.script().title.english(),
                                                              session.document().runner());
     return WriteOutput(out.empty() ? kStandardOutput : out, text, {file}, "way.raft");
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -21,7 +21,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/fuzzer.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -74,18 +74,18 @@ std::string ReproCommand(const FuzzCommandOptions& options, std::uint64_t seed) 
 
 // Shrinks a failing seed and returns the failure with its script.
 Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
-                 const raft::sim::FuzzResult& result) {
-    const auto shrunk = raft::sim::Shrink(result.script, *result.failure);
+                 const raft::verify::FuzzResult& result) {
+    const auto shrunk = raft::verify::Shrink(result.script, *result.failure);
     std::string detail = shrunk.failure.detail;
     std::replace(detail.begin(), detail.end(), '\n', ' ');
-    const std::string real = raft::sim::KnownDeviationBehind(shrunk.script);
+    const std::string real = raft::verify::KnownDeviationBehind(shrunk.script);
     if (!real.empty()) detail += " (" + real + ")";
     std::string script = "# " + shrunk.failure.name + ": " + detail +
                          "\n# Found by: " + ReproCommand(options, seed) + "\n";
     for (const raft::sim::Command& command : shrunk.commands) {
         script += raft::sim::Print(command) + "\n";
     }
-    const bool safety = shrunk.failure.kind == raft::sim::FuzzFailure::Kind::kSafety;
+    const bool safety = shrunk.failure.kind == raft::verify::FuzzFailure::Kind::kSafety;
     return {{"kind", "failure"},
             {"seed", seed},
             {"promise", safety ? "safety" : "liveness"},
@@ -123,21 +123,21 @@ class FuzzCampaign {
   private:
     // Runs on each worker thread.
     void Work() {
-        const raft::sim::FuzzOptions fuzz_options{
+        const raft::verify::FuzzOptions fuzz_options{
             .servers = options_.servers,
             .bugs = options_.bugs,
             .like = options_.cluster.like.value_or(0),
             .settings = ClusterFlags{.settings = options_.cluster.settings}.Commands(),
             .record_script = false};
         while (const auto seed = runner_.Next()) {
-            const auto result = raft::sim::RunFuzzer(*seed, fuzz_options);
+            const auto result = raft::verify::RunFuzzer(*seed, fuzz_options);
             // Count first: shrinking is slow, and only the failures that are reported need it.
             if (Count(result) && result.failure) Found(FailureJson(options_, *seed, result));
         }
     }
 
     // Adds a run to the totals. Returns false instead if enough failures have been found.
-    bool Count(const raft::sim::FuzzResult& result) {
+    bool Count(const raft::verify::FuzzResult& result) {
         const std::scoped_lock lock(mutex_);
         if (Enough()) return false;
         runs_ += 1;
@@ -234,4 +234,4 @@ Result<int> FuzzMain(CommandLine& args) {
     return FuzzCampaign(options).Run();
 }
 
-}  // namespace app
+}  // namespace app::cli

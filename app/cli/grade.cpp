@@ -29,7 +29,7 @@
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/token_reader.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -100,7 +100,7 @@ bool MayBeSubmission(const files::path& path) {
     if (raft::EqualsIgnoreCase(path.extension().string(), ".raft") || IsArchive(path)) return true;
     std::string beginning = ReadFileHead(path.string());
     std::erase(beginning, '\0');  // Makes UTF-16 match too.
-    return beginning.find(raft::sim::kSessionFileHeader) != std::string::npos;
+    return beginning.find(raft::course::kSessionFileHeader) != std::string::npos;
 }
 
 // Recurses, since course systems export a directory per student. `left` is the remaining budget of
@@ -175,7 +175,7 @@ std::vector<FoundFile> FilesIn(const std::vector<std::string>& named) {
 
 // The questions and tasks of a lesson, found by playing it through.
 struct Asked {
-    std::vector<AnswerRecord> items{};
+    std::vector<raft::course::AnswerRecord> items{};
     raft::LocalizedText problem{};  // Why the lesson could not be played through.
 };
 
@@ -192,7 +192,7 @@ class Grader {
 
   private:
     void Read(const std::string& file, GradedSubmission& graded);
-    const Asked& AskedBy(const LoadedScript& lesson);
+    const Asked& AskedBy(const session::LoadedScript& lesson);
 
     std::map<std::string, std::string> given_{};  // Reference lesson texts, by title.
     std::map<std::string, Asked> asked_{};        // By the lesson's text.
@@ -200,24 +200,24 @@ class Grader {
 };
 
 bool Grader::TakeLesson(const std::string& file) {
-    const auto text = ReadScriptFile(file);
-    if (!text.ok() || ParsePartialSession(text.value())) return false;
-    const auto lesson = LoadScriptText(file, text.value());
+    const auto text = session::ReadScriptFile(file);
+    if (!text.ok() || session::ParsePartialSession(text.value())) return false;
+    const auto lesson = session::LoadScriptText(file, text.value());
     if (!lesson.ok() || lesson.value().homework.lesson.empty()) return false;
     given_[lesson.value().title.english()] = lesson.value().homework.lesson;
     return true;
 }
 
-const Asked& Grader::AskedBy(const LoadedScript& lesson) {
+const Asked& Grader::AskedBy(const session::LoadedScript& lesson) {
     const auto [known, fresh] = asked_.try_emplace(lesson.homework.lesson);
     Asked& asked = known->second;
     if (!fresh) return asked;
-    const raft::sim::HistoryLimits limits = raft::sim::GradingLimits();
-    Session session(lesson, limits);
-    session.GoToPage(kLinkLastPage);
+    const raft::sim::HistoryLimits limits = raft::course::GradingLimits();
+    session::Session session(lesson, limits);
+    session.GoToPage(session::kLinkLastPage);
     asked.items = session.lesson().narrator().answered();
     if (*limits.steps == 0 || session.history().full()) {
-        asked.problem = raft::sim::LimitExceededNote();
+        asked.problem = raft::course::LimitExceededNote();
     } else if (session.document().problem()) {
         asked.problem = raft::FormatText(_("its lesson cannot go on: {sentence}"),
                                          {{"sentence", session.document().problem()->sentence}});
@@ -235,25 +235,25 @@ void Grader::Read(const std::string& file, GradedSubmission& graded) {
         files::file_size(file, problem) > kHomeworkBytesMax) {
         return note(_("too heavy: no lesson makes so large a file"));
     }
-    const auto read = ReadScriptFile(file);
+    const auto read = session::ReadScriptFile(file);
     if (!read.ok()) return note(read.error());
-    const std::string text = raft::sim::UndoMailWrapping(read.value());
-    const auto saved = ParsePartialSession(text);
+    const std::string text = raft::course::UndoMailWrapping(read.value());
+    const auto saved = session::ParsePartialSession(text);
     if (!saved || saved->homework.lesson.empty()) {
         return note(
             _("no lesson was handed in with this file; the right one is made by “Hand in”"));
     }
-    const Homework& work = saved->homework;
+    const raft::course::Homework& work = saved->homework;
     const std::string name = OnOneLine(work.name);
     if (!name.empty()) graded.name = name;
     graded.handed_in = work.handed_in;
-    graded.origin = {work.number, ActionFingerprint(work), raft::sim::HasValidChecksum(text)};
-    const auto lesson = LoadScriptText(saved->scenario, work.lesson);
+    graded.origin = {work.number, ActionFingerprint(work), raft::course::HasValidChecksum(text)};
+    const auto lesson = session::LoadScriptText(saved->scenario, work.lesson);
     if (!graded.origin.whole) note(_("changed since it was handed in, or not whole"));
     if (!lesson.ok()) return note(lesson.error());
     graded.lesson = lesson.value().title;
     const auto given = given_.find(graded.lesson.english());
-    const auto shipped = LoadBuiltin(saved->scenario);
+    const auto shipped = session::LoadBuiltin(saved->scenario);
     const bool known = given != given_.end() || shipped.ok();
     if (known &&
         work.lesson != (given != given_.end() ? given->second : shipped.value().homework.lesson)) {
@@ -524,4 +524,4 @@ Result<int> GradeMain(CommandLine& args) {
     return std::ranges::any_of(all, has_notes) ? 1 : 0;
 }
 
-}  // namespace app
+}  // namespace app::cli

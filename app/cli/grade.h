@@ -10,11 +10,11 @@
 #include "raft/base/i18n.h"
 #include "raft/course/grading.h"
 
-namespace app {
+namespace app::cli {
 
-using raft::sim::GradedItem;
-using raft::sim::GradedSubmission;
-using raft::sim::Mark;
+using raft::course::GradedItem;
+using raft::course::GradedSubmission;
+using raft::course::Mark;
 
 // Grades the submissions in `files`, in order; directories are searched recursively. A lesson file
 // among them is not graded, but is the reference that submissions of that lesson are compared with.
@@ -24,4 +24,4 @@ using raft::sim::Mark;
 [[nodiscard]] std::string GradesAsCsv(const std::vector<GradedSubmission>& all,
                                       raft::Language language);
 
-}  // namespace app
+}  // namespace app::cli

@@ -5,7 +5,7 @@
 #include "app/session/json.h"
 #include "app/session/link.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -40,10 +40,10 @@ Result<int> LinkMain(CommandLine& args) {
     if (auto early = args.Parse(kLinkUsage)) return *early;
 
     const std::string file = InputPath(args.operands().front());
-    const auto link = EmbeddedScriptLink(file, base);
+    const auto link = session::EmbeddedScriptLink(file, base);
     if (!link.ok()) return Error{link.error()};
     const std::string text = json ? Line({{"link", link.value()}}) : link.value();
     return WriteOutput(out, text + "\n", {file}, json ? "link.json" : "link.txt");
 }
 
-}  // namespace app
+}  // namespace app::cli

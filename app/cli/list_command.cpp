@@ -13,7 +13,7 @@
 #include "raft/sim/events/translator.h"
 #include "render/views/screen.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -32,29 +32,29 @@ Example:
 
 std::string ScenarioTable(const raft::sim::Translator& translator) {
     std::vector<std::vector<std::string>> rows;
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         rows.push_back({"  " + scenario.id, scenario.title.In(translator.language()), ""});
     }
-    for (const raft::sim::Topic& topic : Course()) {  // Lessons have no topic.
+    for (const raft::course::Topic& topic : session::Course()) {  // Lessons have no topic.
         for (const std::size_t i : topic.scenarios) rows[i].back() = translator.Say(topic.title);
     }
     std::string exercises;
-    for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
-        exercises += (i == 0 ? "" : ", ") + std::string(kPracticePrefix) +
-                     raft::sim::RowOf(static_cast<raft::sim::Exercise>(i)).id;
+    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
+        exercises += (i == 0 ? "" : ", ") + std::string(raft::course::kPracticePrefix) +
+                     RowOf(static_cast<raft::course::Exercise>(i)).id;
     }
     return FormatTable(rows) +
            translator.Say(_("\nOpen one with: raftarium {id}\nExercises without end: "
                             "{exercises}\nGames: {games}\n"),
-                          {{"id", kDefaultScenario},
+                          {{"id", session::kDefaultScenario},
                            {"exercises", exercises},
-                           {"games", std::string(raft::sim::kChallengeId) + ", " +
-                                         std::string(raft::sim::kHiddenBugPrefix) + "today"}});
+                           {"games", std::string(raft::course::kChallengeId) + ", " +
+                                         std::string(raft::course::kHiddenBugPrefix) + "today"}});
 }
 
-std::string ScenariosAsJson(const std::vector<Scenario>& scenarios) {
+std::string ScenariosAsJson(const std::vector<raft::course::Scenario>& scenarios) {
     Json array = Json::array();
-    for (const Scenario& scenario : scenarios) {
+    for (const raft::course::Scenario& scenario : scenarios) {
         Json row{{"id", scenario.id}, {"kind", scenario.lesson.empty() ? "scenario" : "lesson"}};
         for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
             const std::string ending = i == 0 ? "" : "_" + std::string(raft::Languages()[i]);
@@ -75,9 +75,9 @@ Result<int> ListMain(CommandLine& args) {
     AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
     if (auto early = args.Parse(kListUsage)) return *early;
 
-    if (json) return WriteOutput(out, ScenariosAsJson(Scenarios()), {}, "list.json");
+    if (json) return WriteOutput(out, ScenariosAsJson(session::Scenarios()), {}, "list.json");
     const raft::sim::Translator translator(args.language());
     return WriteOutput(out, ScenarioTable(translator), {}, "list.txt");
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -22,7 +22,7 @@
 #include "raft/sim/script/why_not_command.h"
 #include "render/views/screen.h"
 
-namespace app {
+namespace app::cli {
 
 // ---- Flags ----
 
@@ -68,12 +68,12 @@ constexpr MsgId kVideoFlagGroup = _("Video options");
 struct RenderFlags {
     std::optional<render::ThemeKind> theme{};
     std::string at{};
-    std::optional<TimeSpec> from{};
-    std::optional<TimeSpec> to{};
-    std::optional<NumberRange> pages{};
+    std::optional<session::TimeSpec> from{};
+    std::optional<session::TimeSpec> to{};
+    std::optional<session::NumberRange> pages{};
     std::optional<double> speed{};
-    FigureOptions figure{};
-    VideoOptions video{};
+    exports::FigureOptions figure{};
+    exports::VideoOptions video{};
 };
 
 // Parses a list like "ring,logs". Returns nullopt unless `parse` accepts every item.
@@ -89,23 +89,23 @@ std::optional<std::vector<Item>> ParseCommaList(const std::string& text) {
 }
 
 // Rejects "bookmarks", which stands for several times.
-std::optional<TimeSpec> ParseSingleTimeSpec(const std::string& text) {
-    return text == "bookmarks" ? std::nullopt : ParseTimeSpec(text);
+std::optional<session::TimeSpec> ParseSingleTimeSpec(const std::string& text) {
+    return text == "bookmarks" ? std::nullopt : session::ParseTimeSpec(text);
 }
 
-std::optional<render::Target> ParseSelection(std::string_view text) {
+std::optional<raft::course::Target> ParseSelection(std::string_view text) {
     if (text.size() < 2) return std::nullopt;
-    const auto number = ParseExactNumber<std::uint64_t>(text.substr(1));
+    const auto number = raft::sim::ParseExactNumber<std::uint64_t>(text.substr(1));
     if (!number || *number == 0) return std::nullopt;
-    if (text[0] == '#') return render::Target{render::TargetKind::kMessage, *number, 0};
+    if (text[0] == '#') return raft::course::Target{raft::course::TargetKind::kMessage, *number, 0};
     if (text[0] != 'S' && text[0] != 's') return std::nullopt;
     if (*number > raft::sim::kServersMax) return std::nullopt;
-    return render::Target{render::TargetKind::kServer, *number - 1, 0};
+    return raft::course::Target{raft::course::TargetKind::kServer, *number - 1, 0};
 }
 
 // Parses "story=off".
 std::optional<PanelSwitch> ParsePanel(const std::string& text) {
-    using render::UiState;
+    using views::UiState;
     constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
         {"story", &UiState::story_open},         {"dock", &UiState::dock_open},
         {"inspector", &UiState::inspector_open}, {"timeline", &UiState::timeline_open},
@@ -123,23 +123,23 @@ std::optional<raft::sim::ScreenPart> ParseMark(const std::string& text) {
     using Part = raft::sim::ScreenPart;
     for (const Part part : {Part::kTimers, Part::kLinks, Part::kVotes, Part::kCommit,
                             Part::kProgress, Part::kValues}) {
-        if (text == raft::sim::NameOf(part)) return part;
+        if (text == NameOf(part)) return part;
     }
     return std::nullopt;
 }
 
 // Parses "@300ms S1 crashes". Without the @ part, the caption starts at time 0.
-std::optional<VideoCaption> ParseCaption(const std::string& text) {
-    if (!text.starts_with('@')) return VideoCaption{.text = text};
+std::optional<exports::VideoCaption> ParseCaption(const std::string& text) {
+    if (!text.starts_with('@')) return exports::VideoCaption{.text = text};
     const std::size_t space = std::min(text.find(' '), text.size());
     const auto from = ParseSingleTimeSpec(text.substr(1, space - 1));
     if (!from) return std::nullopt;
-    return VideoCaption{*from, text.substr(std::min(space + 1, text.size()))};
+    return exports::VideoCaption{*from, text.substr(std::min(space + 1, text.size()))};
 }
 
 raft::FormatArg ViewNamesArg() {
     std::string names;
-    for (const render::ViewSpec& view : render::kViewSpecs)
+    for (const views::ViewSpec& view : views::kViewSpecs)
         names.append(names.empty() ? "" : ", ").append(view.id);
     return {"names", names};
 }
@@ -148,13 +148,14 @@ void AddTimeFlags(CommandLine& args, RenderFlags& flags) {
     constexpr MsgId kExpected =
         _("a time in the first hour, election:2, term:3, crash:1 or bookmark:NAME");
     const auto one_or_more = [](const std::string& text) {
-        const bool valid = ParseTimeSpec(text) || ParseCommaList<TimeSpec, ParseTimeSpec>(text);
+        const bool valid = session::ParseTimeSpec(text) ||
+                           ParseCommaList<session::TimeSpec, session::ParseTimeSpec>(text);
         return valid ? std::optional(text) : std::nullopt;
     };
     args.Add("--at", ValueSyntax<std::string>{"TIME", one_or_more, kExpected, "300ms"}, flags.at,
              _("Time to draw (default: the end of the script). A figure may have a panel for each "
                "of several: --at 300ms,1s or --at bookmarks"));
-    const ValueSyntax<TimeSpec> time{"TIME", ParseSingleTimeSpec, kExpected, "300ms"};
+    const ValueSyntax<session::TimeSpec> time{"TIME", ParseSingleTimeSpec, kExpected, "300ms"};
     args.Add("--from", time, flags.from, _("Start of a video, or of a figure's time range"));
     args.Add("--to", time, flags.to, _("End of a video, or of a figure's time range"));
     args.Add("--page", RangeSyntax("5"), flags.pages,
@@ -165,8 +166,8 @@ void AddTimeFlags(CommandLine& args, RenderFlags& flags) {
 void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flags) {
     args.Add("--size", SizeSyntax(), options.size, _("Size in pixels (default: 1600x900)"));
     args.Add("--theme", ThemeSyntax(), flags.theme, _("Color theme"));
-    const ValueSyntax<render::ViewKind> view{
-        "VIEW", render::FindViewById, raft::FormatText(_("one of: {names}"), {ViewNamesArg()}),
+    const ValueSyntax<views::ViewKind> view{
+        "VIEW", views::FindViewById, raft::FormatText(_("one of: {names}"), {ViewNamesArg()}),
         "logs"};
     args.Add("--main-view", view, options.stage,
              raft::FormatText(_("Main view, one of: {names}"), {ViewNamesArg()}))
@@ -184,19 +185,19 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
         _("Show or hide a panel (repeatable): story, dock, inspector, timeline, legend, caption, "
           "lost (risk over time) or everything (minor events)"));
     args.Add("--select",
-             ValueSyntax<render::Target>{
+             ValueSyntax<raft::course::Target>{
                  "ID", ParseSelection, _("a server from S1 to S99, or a message like '#17'"), "S3"},
              options.select, _("Server (S3) or message ('#17') to show in the inspector"));
     args.Add("--names", ChoiceSyntax<bool>({{"class", true}, {"servers", false}}),
              options.class_names, _("With class, name the servers like pupils"));
 }
 
-void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, FigureOptions& figure) {
+void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::FigureOptions& figure) {
     using raft::sim::ScreenPart;
     args.BeginGroup(kFigureFlagGroup);
     args.Add("--figure",
-             ValueSyntax<std::vector<render::ViewKind>>{
-                 "VIEW,...", ParseCommaList<render::ViewKind, render::FindViewById>,
+             ValueSyntax<std::vector<views::ViewKind>>{
+                 "VIEW,...", ParseCommaList<views::ViewKind, views::FindViewById>,
                  raft::FormatText(_("one or more of: {names}"), {ViewNamesArg()}), "ring,logs"},
              figure.views, _("Views to draw side by side, such as ring,logs"));
     const raft::FormatArg marks("names", "timers, links, votes, commit, progress, values");
@@ -214,7 +215,7 @@ void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, FigureOptions
 void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
     args.BeginGroup(kVideoFlagGroup);
     const auto parse_length = [](const std::string& text) {
-        const auto length = ParseDuration(text);
+        const auto length = session::ParseDuration(text);
         return length >= raft::sim::kSecond ? length : std::nullopt;
     };
     args.Add("--length",
@@ -227,8 +228,8 @@ void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
              _("Show each text of the script long enough to be read"));
     args.AddRepeatable(
         "--caption",
-        ValueSyntax<VideoCaption>{"TEXT", ParseCaption, _("a text, optionally after @TIME"),
-                                  "'@crash:1 S1 crashes'"},
+        ValueSyntax<exports::VideoCaption>{
+            "TEXT", ParseCaption, _("a text, optionally after @TIME"), "'@crash:1 S1 crashes'"},
         flags.video.captions,
         _("Caption to show instead of the script's texts (repeatable); '@crash:1 TEXT' starts at "
           "that time"));
@@ -238,11 +239,11 @@ void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
 }
 
 // Returns the video format for the file extension; nullopt if it is not a video.
-std::optional<VideoFormat> VideoFormatOf(std::string_view path) {
-    if (path.ends_with(".gif")) return VideoFormat::kGif;
-    if (path.ends_with(".webp")) return VideoFormat::kWebp;
-    if (path.ends_with(".mp4")) return VideoFormat::kMp4;
-    if (path.ends_with(".webm")) return VideoFormat::kWebm;
+std::optional<exports::VideoFormat> VideoFormatOf(std::string_view path) {
+    if (path.ends_with(".gif")) return exports::VideoFormat::kGif;
+    if (path.ends_with(".webp")) return exports::VideoFormat::kWebp;
+    if (path.ends_with(".mp4")) return exports::VideoFormat::kMp4;
+    if (path.ends_with(".webm")) return exports::VideoFormat::kWebm;
     return std::nullopt;
 }
 
@@ -283,15 +284,16 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
         }
     }
     if (auto error = args.Conflict("--speed", "--length")) return error;
-    VideoOptions& video = options.video.emplace(flags.video);
+    exports::VideoOptions& video = options.video.emplace(flags.video);
     video.format = VideoFormatOf(options.out).value();
     video.from = flags.from;
     video.to = flags.to;
     video.pages = flags.pages;
     video.narrated = video.narrated || video.pages;
     if (flags.speed) video.speed = raft::sim::SpeedFrom(*flags.speed);
-    const bool gif = video.format == VideoFormat::kGif;
-    if (!args.Given("--fps") && (gif || video.format == VideoFormat::kWebp)) video.fps = 20;
+    const bool gif = video.format == exports::VideoFormat::kGif;
+    if (!args.Given("--fps") && (gif || video.format == exports::VideoFormat::kWebp))
+        video.fps = 20;
     if (gif && video.fps > 50) return Error{_("--fps: a GIF has at most 50 frames per second")};
     return std::nullopt;
 }
@@ -311,10 +313,11 @@ std::optional<Error> CompleteImageOptions(const RenderFlags& flags, bool is_figu
         return Error{
             _("several times in --at need a figure; add its views, such as --figure logs")};
     }
-    FigureOptions& figure = options.figure.emplace(flags.figure);
+    exports::FigureOptions& figure = options.figure.emplace(flags.figure);
     figure.from = flags.from;
     figure.to = flags.to;
-    if (auto times = ParseCommaList<TimeSpec, ParseTimeSpec>(flags.at)) figure.moments = *times;
+    if (auto times = ParseCommaList<session::TimeSpec, session::ParseTimeSpec>(flags.at))
+        figure.moments = *times;
     // By default, the views and the alt text show the end of the range.
     if (figure.moments.empty() && figure.to) figure.moments = {*figure.to};
     return std::nullopt;
@@ -322,12 +325,14 @@ std::optional<Error> CompleteImageOptions(const RenderFlags& flags, bool is_figu
 
 // A link supplies defaults for the flags that were not given. An invalid link is rejected later.
 void ApplyLinkDefaults(const CommandLine& args, const RenderFlags& flags, RenderOptions& options) {
-    const auto parsed = ParseLink(options.file);
-    const Link link = IsLink(options.file) && parsed.ok() ? parsed.value() : Link();
+    const auto parsed = session::ParseLink(options.file);
+    const session::Link link =
+        session::IsLink(options.file) && parsed.ok() ? parsed.value() : session::Link();
     options.language = args.given_language().value_or(link.language.value_or(Language::kEnglish));
     options.theme = flags.theme.value_or(link.theme.value_or(options.theme));
     if (!options.stage) options.stage = link.stage;
-    const bool names_page = link.page > 0 && link.page != kLinkLastPage && !link.NamesMoment();
+    const bool names_page =
+        link.page > 0 && link.page != session::kLinkLastPage && !link.NamesMoment();
     if (names_page && !options.page && !options.at && !options.video)
         options.page = static_cast<std::uint32_t>(link.page);
 }
@@ -381,7 +386,7 @@ namespace {
 
 // Whether to use the slide layout rather than that of the full window.
 bool IsSlide(const RenderOptions& options) {
-    using render::UiState;
+    using views::UiState;
     const auto of_window = [](const PanelSwitch& one) {
         return one.open &&
                (one.panel == &UiState::timeline_open || one.panel == &UiState::story_open ||
@@ -391,8 +396,8 @@ bool IsSlide(const RenderOptions& options) {
 }
 
 // Built-in scenarios end with a prompt to try something, which makes no sense in an export.
-void RemoveClosingPrompt(LoadedScript& script) {
-    if (!script.lesson.empty() || !FindScenario(script.source)) return;
+void RemoveClosingPrompt(session::LoadedScript& script) {
+    if (!script.lesson.empty() || !session::FindScenario(script.source)) return;
     auto& lines = script.script.lines;
     const auto invitation = std::ranges::adjacent_find(
         lines, [](const raft::sim::Script::Line& one, const raft::sim::Script::Line& next) {
@@ -403,8 +408,8 @@ void RemoveClosingPrompt(LoadedScript& script) {
 
 }  // namespace
 
-render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& script) {
-    render::UiState ui;
+views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScript& script) {
+    views::UiState ui;
     ui.hints_off = true;  // Hints are for interactive use.
     ui.still = !options.video;
     ui.theme = options.theme;
@@ -413,7 +418,7 @@ render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& scr
     ui.selected = options.select;
     if (IsSlide(options)) {
         ui.slide = {.title = options.video ? options.video->title : ""};
-        ui.dock_view = render::FindViewById(script.view).value_or(render::ViewById("logs"));
+        ui.dock_view = views::FindViewById(script.view).value_or(views::ViewById("logs"));
         ui.legend_open = !options.video;
         ui.caption_open = options.video || options.page;
         if (options.video) {
@@ -424,13 +429,13 @@ render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& scr
             const float scale =
                 std::min(size.x / (options.alone ? 1.3F : 16.0F / 9), size.y) / high;
             ui.size_factor =
-                scale / render::SuggestedScale(size) / render::MakeTheme(options.theme).scale;
+                scale / views::SuggestedScale(size) / render::MakeTheme(options.theme).scale;
         }
     }
     if (options.view) ui.dock_view = *options.view;
     // If the dock shows the requested view, swap the two.
     if (options.stage) {
-        const render::ViewKind before = ui.stage_view;
+        const views::ViewKind before = ui.stage_view;
         ui.stage_view = *options.stage;
         if (ui.dock_view == ui.stage_view) ui.dock_view = before;
     }
@@ -463,20 +468,22 @@ void PrintEmbedSnippets(const std::string& file, const std::string& description,
     Print(text);
 }
 
-Result<bool> WriteFigure(Session& session, render::UiState& ui, const RenderOptions& options) {
-    if (options.figure->serif && !FindAsset("fonts/LiberationSerif-Regular.ttf")) {
+Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
+                         const RenderOptions& options) {
+    if (options.figure->serif && !session::FindAsset("fonts/LiberationSerif-Regular.ttf")) {
         return Error{
             _("this raftarium was built without a serif font; install Debian's package "
               "fonts-liberation2 and build it again, or leave out --font")};
     }
-    const FigureFormat format = options.out.ends_with(".pdf") ? FigureFormat::kPdf
-                                : !IsVectorFile(options.out)  ? FigureFormat::kPng
-                                : options.text_as_paths       ? FigureFormat::kSvgOfPaths
-                                                              : FigureFormat::kSvg;
-    const auto drawn = DrawFigure(session, ui, *options.figure);
+    const exports::FigureFormat format = options.out.ends_with(".pdf") ? exports::FigureFormat::kPdf
+                                         : !IsVectorFile(options.out)  ? exports::FigureFormat::kPng
+                                         : options.text_as_paths
+                                             ? exports::FigureFormat::kSvgOfPaths
+                                             : exports::FigureFormat::kSvg;
+    const auto drawn = exports::DrawFigure(session, ui, *options.figure);
     if (!drawn.ok()) return Error{drawn.error()};
-    const Figure& figure = drawn.value();
-    const auto written = WriteFileAtomically(options.out, EncodeFigure(figure, format));
+    const exports::Figure& figure = drawn.value();
+    const auto written = WriteFileAtomically(options.out, exports::EncodeFigure(figure, format));
     if (!written.ok()) return Error{written.error()};
     if (options.out != kStandardOutput)
         PrintEmbedSnippets(options.out, figure.description, figure.width);
@@ -485,16 +492,17 @@ Result<bool> WriteFigure(Session& session, render::UiState& ui, const RenderOpti
     return true;
 }
 
-Result<bool> WriteScreenshot(Session& session, render::UiState& ui, const RenderOptions& options) {
-    const auto image = DrawOffscreen(session, ui, options.size);
+Result<bool> WriteScreenshot(session::Session& session, views::UiState& ui,
+                             const RenderOptions& options) {
+    const auto image = exports::DrawOffscreen(session, ui, options.size);
     if (!image.ok()) return Error{image.error()};
-    const auto written = WritePng(image.value(), options.out);
+    const auto written = exports::WritePng(image.value(), options.out);
     return written.ok() ? Result<bool>(true) : Error{written.error()};
 }
 
 // Returns an error message if --page is out of range, else an empty one. A lesson has one extra
 // page, its summary, after the last text.
-raft::LocalizedText CheckPageNumber(const Session& session, std::size_t texts,
+raft::LocalizedText CheckPageNumber(const session::Session& session, std::size_t texts,
                                     const RenderOptions& options) {
     const bool ends = !session.script().lesson.empty();
     if (*options.page > 0 && *options.page <= texts + (ends ? 1 : 0)) return {};
@@ -504,12 +512,12 @@ raft::LocalizedText CheckPageNumber(const Session& session, std::size_t texts,
         {{"page", *options.page}, {"file", options.file}, {"n", texts}, {"end", texts + 1}});
 }
 
-Result<int> RenderOne(LoadedScript script, const RenderOptions& options) {
+Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options) {
     const std::string example = "new" + std::filesystem::path(options.out).extension().string();
-    const auto writable = CheckSafeToOverwrite(options.out, {options.file}, example, "");
+    const auto writable = session::CheckSafeToOverwrite(options.out, {options.file}, example, "");
     if (!writable.ok()) return Error{writable.error()};
     if ((IsSlide(options) || options.figure) && !options.page) RemoveClosingPrompt(script);
-    Session session(std::move(script));
+    session::Session session(std::move(script));
     if (options.video || (options.figure && !options.figure->moments.empty())) {
         // These seek by themselves.
     } else if (options.page) {
@@ -517,31 +525,31 @@ Result<int> RenderOne(LoadedScript script, const RenderOptions& options) {
             CheckPageNumber(session, session.GoToPage(*options.page), options);
         if (!none.empty()) return Error{none};
     } else if (options.at) {
-        const auto there = GoToTime(session, *options.at);
+        const auto there = session::GoToTime(session, *options.at);
         if (!there.ok()) return Error{there.error()};
     } else if (!session.script().saved) {
         session.document().FinishScript();
     }
     const auto servers = session.cluster().servers().size();
-    const bool server = options.select.kind == render::TargetKind::kServer;
+    const bool server = options.select.kind == raft::course::TargetKind::kServer;
     if (server && options.select.first >= servers) {
         return Error{raft::FormatText(
             _("--select names a server that is not there; this cluster has S1 to S{n}"),
             {{"n", servers}})};
     }
 
-    render::UiState ui = UiStateFor(options, session.script());
+    views::UiState ui = UiStateFor(options, session.script());
     if (!options.page && !options.at)
         ui.why_not =
-            raft::sim::GoalAt(session.script().script, session.script().script.lines.size());
-    const auto written = options.video
-                             ? RecordVideo(session, ui, *options.video, options.size, options.out)
-                         : options.figure ? WriteFigure(session, ui, options)
-                                          : WriteScreenshot(session, ui, options);
+            raft::course::GoalAt(session.script().script, session.script().script.lines.size());
+    const auto written =
+        options.video ? exports::RecordVideo(session, ui, *options.video, options.size, options.out)
+        : options.figure ? WriteFigure(session, ui, options)
+                         : WriteScreenshot(session, ui, options);
     if (!written.ok()) return Error{written.error()};
     if (!written.value()) return kExitInterrupted;
     if (options.video) {
-        PrintEmbedSnippets(options.out, AltTextOf(session.cluster(), options.language), 0);
+        PrintEmbedSnippets(options.out, exports::AltTextOf(session.cluster(), options.language), 0);
     }
     if (!session.document().problem()) return 0;
     // The output shows the run up to the failure.
@@ -570,7 +578,7 @@ Result<RenderOptions> ParseRenderLine(const std::string& line, const RenderOptio
 }
 
 // Executes all `render` lines of the script, each with the script up to that line.
-Result<int> RenderAll(const LoadedScript& script, const RenderOptions& options) {
+Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& options) {
     std::size_t made = 0;
     std::error_code problem;  // Reported when a file is written.
     if (!options.out_dir.empty()) std::filesystem::create_directories(options.out_dir, problem);
@@ -585,7 +593,7 @@ Result<int> RenderAll(const LoadedScript& script, const RenderOptions& options) 
                 {{"file", options.file}, {"line", lines[i].line}, {"sentence", parsed.error()}})};
         }
         Print(parsed.value().out + ":\n");
-        LoadedScript until_here = script;
+        session::LoadedScript until_here = script;
         until_here.script.lines.resize(i);
         auto status = RenderOne(std::move(until_here), parsed.value());
         if (!status.ok() || status.value() != 0) return status;
@@ -608,4 +616,4 @@ Result<int> RenderMain(CommandLine& args) {
     return RenderOne(std::move(loaded.value()), options);
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -12,11 +12,13 @@
 #include "render/views/ui_state.h"
 #include "render/views/views.h"
 
-namespace app {
+namespace app::cli {
+
+namespace views = render::views;
 
 // One --panel flag: opens or closes the panel whose visibility is stored in `panel`.
 struct PanelSwitch {
-    bool render::UiState::*panel = nullptr;
+    bool views::UiState::*panel = nullptr;
     bool open = false;
 };
 
@@ -24,28 +26,29 @@ struct PanelSwitch {
 struct RenderOptions {
     std::string file{};
     ScriptFlags script{};
-    std::string out{};             // Empty: produce what the script's `render` lines ask for.
-    std::string out_dir{};         // The directory for the files of those lines.
-    std::optional<TimeSpec> at{};  // Time of a screenshot. Default: the end of the script.
-    std::optional<std::uint32_t> page{};  // Show this page of the script (from 1).
-    PixelSize size{1600, 900};
+    std::string out{};      // Empty: produce what the script's `render` lines ask for.
+    std::string out_dir{};  // The directory for the files of those lines.
+    std::optional<session::TimeSpec> at{};  // Time of a screenshot. Default: the end of the script.
+    std::optional<std::uint32_t> page{};    // Show this page of the script (from 1).
+    exports::PixelSize size{1600, 900};
     render::ThemeKind theme = render::ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;
-    render::Target select{};
-    std::optional<render::ViewKind> view{};   // The view in the dock.
-    std::optional<render::ViewKind> stage{};  // The main view.
-    bool class_names = false;                 // Name the servers like pupils of a class.
-    bool alone = false;                       // Draw only the main view.
+    raft::course::Target select{};
+    std::optional<views::ViewKind> view{};   // The view in the dock.
+    std::optional<views::ViewKind> stage{};  // The main view.
+    bool class_names = false;                // Name the servers like pupils of a class.
+    bool alone = false;                      // Draw only the main view.
     std::vector<PanelSwitch> panels{};
-    std::optional<FigureOptions> figure{};
+    std::optional<exports::FigureOptions> figure{};
     bool text_as_paths = false;
-    std::optional<VideoOptions> video{};
+    std::optional<exports::VideoOptions> video{};
 };
 
 // Parses and validates the arguments of `render`.
 [[nodiscard]] EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options);
 
 // Returns the UI state for the screenshot, figure or video that `options` describes.
-[[nodiscard]] render::UiState UiStateFor(const RenderOptions& options, const LoadedScript& script);
+[[nodiscard]] views::UiState UiStateFor(const RenderOptions& options,
+                                        const session::LoadedScript& script);
 
-}  // namespace app
+}  // namespace app::cli

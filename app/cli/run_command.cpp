@@ -15,7 +15,7 @@
 #include "raft/sim/script/why_not_command.h"
 #include "raft/verify/fuzz/fix_search.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -61,7 +61,7 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
     std::string text;
     for (const raft::sim::Event& event : history.cluster().events()) {
         if (options.json) {
-            text += Line(EventJson(event)) + "\n";
+            text += Line(session::EventJson(event)) + "\n";
         } else if (options.all || raft::sim::IsMajorEvent(event)) {
             text += StoryLine(event, raft::sim::Translator(options.language)) + "\n";
         }
@@ -73,7 +73,7 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
 std::string AnswerWhyNot(raft::sim::History& history, const raft::sim::Goal& goal,
                          Language language) {
     const auto absence = ExplainWhyNot(history.cluster(), goal, &history);
-    raft::sim::FixSearch search(history.cluster(), goal, absence);
+    raft::verify::FixSearch search(history.cluster(), goal, absence);
     search.Finish();
     return "\n" + FormatWhyNotResult(absence, search, language) + "\n";
 }
@@ -141,4 +141,4 @@ Result<int> RunMain(CommandLine& args) {
     return WriteOutput(out, text, {file}, options.json ? "events.jsonl" : "events.txt", status);
 }
 
-}  // namespace app
+}  // namespace app::cli

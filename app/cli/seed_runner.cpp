@@ -10,7 +10,7 @@
 #include <thread>
 #include <vector>
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -73,4 +73,4 @@ std::optional<std::uint64_t> SeedRunner::Next() {
     return current_seed = seed;
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -11,7 +11,7 @@
 #include "app/os/terminal.h"
 #include "raft/protocol/types.h"
 
-namespace app {
+namespace app::cli {
 
 // The largest value of --jobs.
 inline constexpr std::uint32_t kJobsMax = 1024;
@@ -66,4 +66,4 @@ class SeedRunner {
     std::atomic<bool> stopped_ = false;
 };
 
-}  // namespace app
+}  // namespace app::cli

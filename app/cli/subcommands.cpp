@@ -9,7 +9,7 @@
 
 #include "app/os/terminal.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -61,4 +61,4 @@ int RunProgram(std::vector<std::string> words, const WindowRunner& run_window) {
     return ReportError(_("cannot write to standard output; is the disk full?"), args.language());
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -14,15 +14,15 @@
 #include "app/session/session_file.h"
 #include "render/widgets/theme.h"
 
-namespace app {
+namespace app::cli {
 
 // Options of `raftarium [FILE]`, which opens the window. Unset ones come from the user's settings
 // or have a default.
 struct WindowOptions {
-    StartOptions start{};
+    session::StartOptions start{};
     std::optional<render::ThemeKind> theme{};
     std::optional<raft::Language> language{};
-    std::optional<PixelSize> size{};
+    std::optional<exports::PixelSize> size{};
 };
 
 // Opens the window, and returns the exit status once it is closed. app/desktop provides it.
@@ -52,4 +52,4 @@ Result<int> RenderMain(CommandLine& args);
 Result<int> RunMain(CommandLine& args);
 Result<int> TestMain(CommandLine& args);
 
-}  // namespace app
+}  // namespace app::cli

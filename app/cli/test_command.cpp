@@ -11,9 +11,7 @@
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"
 
-namespace app {
-
-namespace blackbox {
+namespace app::cli {
 
 namespace {
 
@@ -42,16 +40,16 @@ Examples:
     .missing = _("test needs your server: raftarium test ./my-raft")};
 
 struct TestCommandOptions {
-    std::vector<std::string> program{};  // The server's executable and its arguments.
-    std::optional<TestLevel> stage{};    // Default: all levels, in order.
-    std::string replay{};                // A file whose steps are run instead of random seeds.
-    CampaignOptions runs{};              // The seeds to run at each level.
+    std::vector<std::string> program{};          // The server's executable and its arguments.
+    std::optional<blackbox::TestLevel> stage{};  // Default: all levels, in order.
+    std::string replay{};    // A file whose steps are run instead of random seeds.
+    CampaignOptions runs{};  // The seeds to run at each level.
 };
 
-Json FindingJson(const TestFinding& finding, Language language) {
+Json FindingJson(const blackbox::TestFinding& finding, Language language) {
     constexpr const char* kPromises[] = {"safety", "liveness", "program"};
-    const TestRun& test_run = finding.test_run;
-    const ServerTurn* const deviating = test_run.FirstDeviation();
+    const blackbox::TestRun& test_run = finding.test_run;
+    const blackbox::ServerTurn* const deviating = test_run.FirstDeviation();
     return {{"kind", "failure"},
             {"stage", NameOf(test_run.plan().stage)},
             {"seed", test_run.plan().seed},
@@ -79,7 +77,7 @@ std::string ProgramWords(const std::vector<std::string>& program) {
 // Runs all seeds of one level, or replays one plan.
 class LevelRunner {
   public:
-    LevelRunner(const TestCommandOptions& options, TestLevel stage,
+    LevelRunner(const TestCommandOptions& options, blackbox::TestLevel stage,
                 const TerminationSignals& signals)
         : options_(options), stage_(stage), runner_(options.runs, signals) {}
 
@@ -90,19 +88,22 @@ class LevelRunner {
             auto seed = runner_.Next();
             const auto pool = seed ? StartPool() : std::nullopt;
             for (; pool && seed; seed = runner_.Next())
-                Examine(*pool, RandomTestRun(*pool, stage_, *seed, runs_.servers), ShrinkFailure);
+                Examine(*pool, RandomTestRun(*pool, stage_, *seed, runs_.servers),
+                        blackbox::ShrinkFailure);
         });
         return Finish();
     }
-    int Replay(const TestPlan& plan) {
+    int Replay(const blackbox::TestPlan& plan) {
         if (const auto pool = StartPool())
-            Examine(*pool, TestRun(*pool, plan, CrashMode::kKill), CheckRepeatable);
+            Examine(*pool, blackbox::TestRun(*pool, plan, blackbox::CrashMode::kKill),
+                    blackbox::CheckRepeatable);
         return Finish();
     }
 
   private:
-    std::optional<ServerPool> StartPool() {
-        const auto pool = ProcessPool(options_.program, [this] { return runner_.stopped(); });
+    std::optional<blackbox::ServerPool> StartPool() {
+        const auto pool =
+            blackbox::ProcessPool(options_.program, [this] { return runner_.stopped(); });
         if (pool.ok()) return pool.value();
         const std::scoped_lock lock(mutex_);
         problem_ = pool.error();
@@ -112,28 +113,30 @@ class LevelRunner {
 
     // Counts a run and reports its failure, if any. Once the runner has stopped, the pool fails
     // every request, so results are discarded.
-    void Examine(const ServerPool& pool, TestRun test_run,
-                 TestFinding (*analyze)(const ServerPool&, TestRun)) {
+    void Examine(const blackbox::ServerPool& pool, blackbox::TestRun test_run,
+                 blackbox::TestFinding (*analyze)(const blackbox::ServerPool&, blackbox::TestRun)) {
         std::unique_lock lock(mutex_);
         if (runner_.stopped()) return;
         Count(test_run);
         if (!test_run.failure()) return;
         lock.unlock();
-        const TestFinding finding = analyze(pool, std::move(test_run));
+        const blackbox::TestFinding finding = analyze(pool, std::move(test_run));
         lock.lock();
         if (runner_.stopped()) return;
         Found(FindingJson(finding, language_));
         if (failures_ == runs_.failures_max || !problem_.empty()) runner_.Stop();
     }
 
-    void Count(const TestRun& test_run) {
+    void Count(const blackbox::TestRun& test_run) {
         sums_["runs"] += 1;
         sums_["inputs"] += test_run.turns().size();
         sums_["commits"] += test_run.committed().last_index();
-        for (const ServerTurn& turn : test_run.turns()) {
-            if (turn.after.role == Role::kLeader && turn.before.role != Role::kLeader)
+        for (const blackbox::ServerTurn& turn : test_run.turns()) {
+            if (turn.after.role == blackbox::Role::kLeader &&
+                turn.before.role != blackbox::Role::kLeader)
                 sums_["leaders"] += 1;
-            if (turn.step > 0 && turn.kind == TestStep::Kind::kCrash) sums_["crashes"] += 1;
+            if (turn.step > 0 && turn.kind == blackbox::TestStep::Kind::kCrash)
+                sums_["crashes"] += 1;
         }
         if (!test_run.failure() && test_run.FirstDeviation() != nullptr && deviations_++ == 0) {
             first_deviation_ = DeviationText(*test_run.FirstDeviation(), language_);
@@ -214,7 +217,7 @@ class LevelRunner {
     const TestCommandOptions& options_;
     const CampaignOptions& runs_ = options_.runs;
     Language language_ = runs_.language;
-    TestLevel stage_;
+    blackbox::TestLevel stage_;
     SeedRunner runner_;
 
     std::mutex mutex_{};  // Guards the members below, and the terminal.
@@ -225,15 +228,13 @@ class LevelRunner {
     std::uint64_t deviations_ = 0;   // Runs that passed despite a deviation.
     std::string first_deviation_{};  // Describes the first of those runs.
     std::uint64_t first_deviation_seed_ = 0;
-    LocalizedText problem_{};
+    blackbox::LocalizedText problem_{};
 };
 
 }  // namespace
 
-}  // namespace blackbox
-
 Result<int> TestMain(CommandLine& args) {
-    blackbox::TestCommandOptions options;
+    TestCommandOptions options;
     options.runs.last_seed = 500;
     args.Add(
         "--stage",
@@ -244,7 +245,7 @@ Result<int> TestMain(CommandLine& args) {
     options.runs.AddTo(args,
                        _("Seeds to run per stage (default: 1..500, or unlimited with --time)"),
                        _("Directory for the scripts of failures (default: the current one)"));
-    if (auto early = args.Parse(blackbox::kTestUsage)) return *early;
+    if (auto early = args.Parse(kTestUsage)) return *early;
     options.program = args.operands();
     options.replay = InputPath(options.replay);
     if (const auto ready = options.runs.Prepare(args, {options.replay}); !ready.ok())
@@ -256,15 +257,15 @@ Result<int> TestMain(CommandLine& args) {
         if (!text.ok()) return Error{text.error()};
         const auto plan = blackbox::ReadPlan(text.value());
         if (!plan.ok()) return Error{plan.error()};
-        return blackbox::LevelRunner(options, plan.value().stage, signals).Replay(plan.value());
+        return LevelRunner(options, plan.value().stage, signals).Replay(plan.value());
     }
     for (std::size_t i = 0; i < blackbox::kTestLevelNames.size(); ++i) {
         const auto stage = static_cast<blackbox::TestLevel>(i);
         if (options.stage && stage != options.stage) continue;
-        if (const int code = blackbox::LevelRunner(options, stage, signals).RunSeeds(); code != 0)
+        if (const int code = LevelRunner(options, stage, signals).RunSeeds(); code != 0)
             return code;
     }
     return 0;
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -6,7 +6,7 @@
 #include "app/cli/subcommands.h"
 #include "app/os/terminal.h"
 
-namespace app {
+namespace app::cli {
 
 namespace {
 
@@ -53,7 +53,7 @@ Examples:
 
 Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     WindowOptions options;
-    StartOptions& start = options.start;
+    session::StartOptions& start = options.start;
     bool version = false;
     args.Add("--new", start.fresh, _("Start a new session instead of resuming the last one"));
     args.Add("--at", DurationSyntax("300ms"), start.at, _("Skip to this time, such as 300ms"));
@@ -72,12 +72,12 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     }
     options.language = args.given_language();
     if (!args.operands().empty()) start.file = InputPath(args.operands().front());
-    if (IsLink(start.file)) {
-        auto link = ParseLink(start.file);
+    if (session::IsLink(start.file)) {
+        auto link = session::ParseLink(start.file);
         if (!link.ok()) return Error{link.error()};
         start.link = std::move(link.value());
     }
     return run_window(options);
 }
 
-}  // namespace app
+}  // namespace app::cli

@@ -4,5 +4,5 @@
 #include "app/desktop/window.h"
 
 int main(int argc, char** argv) {
-    return app::RunProgram({argv + 1, argv + argc}, app::RunWindow);
+    return app::cli::RunProgram({argv + 1, argv + argc}, app::desktop::RunWindow);
 }

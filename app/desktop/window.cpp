@@ -30,7 +30,9 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 
-namespace app {
+namespace app::desktop {
+
+namespace views = render::views;
 
 long Overlap(const Area& a, const Area& b) {
     const long wide = std::min(a.x + a.width, b.x + b.width) - std::max(a.x, b.x);
@@ -68,9 +70,9 @@ struct EndGlfw {
 using Window = std::unique_ptr<GLFWwindow, EndGlfw>;
 
 // Returns --size, or else 1600x900 limited to 95% of the screen.
-PixelSize WindowSize(const WindowOptions& options) {
+exports::PixelSize WindowSize(const cli::WindowOptions& options) {
     if (options.size) return *options.size;
-    PixelSize size{1600, 900};
+    exports::PixelSize size{1600, 900};
     GLFWmonitor* monitor = glfwGetPrimaryMonitor();
     if (monitor == nullptr) return size;
     int x = 0;
@@ -84,7 +86,7 @@ PixelSize WindowSize(const WindowOptions& options) {
     return size;
 }
 
-Result<Window> OpenWindow(const WindowOptions& options) {
+Result<Window> OpenWindow(const cli::WindowOptions& options) {
     glfwSetErrorCallback(OnGlfwError);
 #ifdef __linux__
     // GLFW would otherwise try Wayland first, whose library prints an error if there is no session.
@@ -101,7 +103,7 @@ Result<Window> OpenWindow(const WindowOptions& options) {
     // The desktop finds the window's icon by this id.
     glfwWindowHintString(GLFW_WAYLAND_APP_ID, "raftarium");
 #endif
-    const PixelSize size = WindowSize(options);
+    const exports::PixelSize size = WindowSize(options);
     Window window(glfwCreateWindow(size.width, size.height, "Raftarium", nullptr, nullptr));
     if (window == nullptr) return NoWindow();
     glfwMakeContextCurrent(window.get());
@@ -115,7 +117,7 @@ Result<Window> OpenWindow(const WindowOptions& options) {
 
 // On some systems window coordinates are pixels, and the program must apply the content scale.
 // Other systems apply it themselves.
-Surface SurfaceOf(GLFWwindow* window) {
+session::Surface SurfaceOf(GLFWwindow* window) {
     float content = 1;
     glfwGetWindowContentScale(window, &content, nullptr);
     int width = 0;
@@ -150,35 +152,37 @@ GLFWmonitor* MonitorOf(const Area& window) {
 
 // The window's user pointer is the `MainLoop`.
 void Wake(GLFWwindow* window) {
-    if (auto* loop = static_cast<MainLoop*>(glfwGetWindowUserPointer(window))) loop->Wake();
+    if (auto* loop = static_cast<session::MainLoop*>(glfwGetWindowUserPointer(window)))
+        loop->Wake();
 }
 
 // Wakes the loop and reports the input to its `InputSequencer`.
-void Note(GLFWwindow* window, void (InputSequencer::*what)()) {
-    auto* loop = static_cast<MainLoop*>(glfwGetWindowUserPointer(window));
+void Note(GLFWwindow* window, void (session::InputSequencer::*what)()) {
+    auto* loop = static_cast<session::MainLoop*>(glfwGetWindowUserPointer(window));
     if (loop == nullptr) return;
     loop->Wake();
     (loop->order().*what)();
 }
 
 void TakeDropped(GLFWwindow* window, int count, const char** paths) {
-    auto* loop = static_cast<MainLoop*>(glfwGetWindowUserPointer(window));
+    auto* loop = static_cast<session::MainLoop*>(glfwGetWindowUserPointer(window));
     for (int i = 0; loop != nullptr && i < count; ++i) loop->Drop(paths[i]);
 }
 
 // REQUIRES: called before ImGui installs its callbacks, which chain to these.
 void ListenForInput(GLFWwindow* window) {
     glfwSetCursorPosCallback(
-        window, [](GLFWwindow* w, double, double) { Note(w, &InputSequencer::Moved); });
+        window, [](GLFWwindow* w, double, double) { Note(w, &session::InputSequencer::Moved); });
     glfwSetCursorEnterCallback(window, [](GLFWwindow* w, int) { Wake(w); });
-    glfwSetMouseButtonCallback(
-        window, [](GLFWwindow* w, int, int, int) { Note(w, &InputSequencer::BeforePress); });
-    glfwSetScrollCallback(window,
-                          [](GLFWwindow* w, double, double) { Note(w, &InputSequencer::Moved); });
+    glfwSetMouseButtonCallback(window, [](GLFWwindow* w, int, int, int) {
+        Note(w, &session::InputSequencer::BeforePress);
+    });
+    glfwSetScrollCallback(
+        window, [](GLFWwindow* w, double, double) { Note(w, &session::InputSequencer::Moved); });
     glfwSetKeyCallback(window, [](GLFWwindow* w, int, int, int action, int) {
-        Note(w, action == GLFW_PRESS    ? &InputSequencer::BeforePress
-                : action == GLFW_REPEAT ? &InputSequencer::Repeated
-                                        : &InputSequencer::BeforeRelease);
+        Note(w, action == GLFW_PRESS    ? &session::InputSequencer::BeforePress
+                : action == GLFW_REPEAT ? &session::InputSequencer::Repeated
+                                        : &session::InputSequencer::BeforeRelease);
     });
     glfwSetCharCallback(window, [](GLFWwindow* w, unsigned) { Wake(w); });
     glfwSetWindowFocusCallback(window, [](GLFWwindow* w, int) { Wake(w); });
@@ -214,7 +218,7 @@ class FullScreen {
 };
 
 // Blocks until input arrives or the next frame is due.
-void Wait(GLFWwindow* window, const MainLoop& loop, bool follows) {
+void Wait(GLFWwindow* window, const session::MainLoop& loop, bool follows) {
     constexpr Micros kFrame = raft::sim::kSecond / 60;
     if (loop.moves() && glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_FALSE) {
         // Limit the rate to 60 frames per second, in case vsync does not.
@@ -232,7 +236,7 @@ void Wait(GLFWwindow* window, const MainLoop& loop, bool follows) {
 // and keeps the old one.
 class ScriptReloader {
   public:
-    ScriptReloader(Session& session, render::UiState& ui) : session_(session), ui_(ui) {}
+    ScriptReloader(session::Session& session, views::UiState& ui) : session_(session), ui_(ui) {}
 
     // Whether there is a file to poll every `FileWatcher::kEvery`.
     [[nodiscard]] bool follows() const {
@@ -244,14 +248,14 @@ class ScriptReloader {
     bool Follow() {
         const std::string path = session_.script().saved ? "" : session_.script().source;
         if (!watch_.Changed(path, clock_.Lap())) return false;
-        auto loaded = LoadScript(path);
+        auto loaded = session::LoadScript(path);
         ui_.told = loaded.ok() ? "" : loaded.error().In(ui_.language);
         if (loaded.ok()) Show(path, std::move(loaded.value()));
         return true;
     }
 
   private:
-    void Show(const std::string& path, LoadedScript script) {
+    void Show(const std::string& path, session::LoadedScript script) {
         const auto tell = [&](const raft::LocalizedText& what) {
             ui_.told = what.In(ui_.language);
         };
@@ -270,14 +274,14 @@ class ScriptReloader {
                               {{"file", path}, {"sentence", problem->sentence}}));
     }
 
-    Session& session_;
-    render::UiState& ui_;
+    session::Session& session_;
+    views::UiState& ui_;
     FileWatcher watch_{};
-    Stopwatch clock_{};
+    session::Stopwatch clock_{};
 };
 
-void RunLoop(GLFWwindow* window, MainLoop& loop, Session& session, render::UiState& ui,
-             const TerminationSignals& signals) {
+void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& session,
+             views::UiState& ui, const TerminationSignals& signals) {
     FullScreen full_screen;
     ScriptReloader follower(session, ui);
     glfwSetWindowUserPointer(window, &loop);
@@ -298,33 +302,33 @@ void RunLoop(GLFWwindow* window, MainLoop& loop, Session& session, render::UiSta
 
 }  // namespace
 
-int RunWindow(const WindowOptions& options) {
+int RunWindow(const cli::WindowOptions& options) {
     const TerminationSignals signals(glfwPostEmptyEvent);
-    const LockedFile own(SessionFilePath());
-    SessionFile file(own.path());
+    const LockedFile own(session::SessionFilePath());
+    session::SessionFile file(own.path());
     // A second window starts a new session.
-    StartOptions start = options.start;
+    session::StartOptions start = options.start;
     start.fresh = start.fresh || !own.first();
-    auto session = StartSession(start, file);
+    auto session = session::StartSession(start, file);
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     if (!session.ok()) return ReportError(session.error(), output_language);
     // With --new, a lesson also restarts from its first page.
     if (options.start.fresh && session.value().lesson().homework().page > 0) {
-        session.value().Apply(render::Restart{});
+        session.value().Apply(views::Restart{});
     }
     const auto window = OpenWindow(options);
     if (!window.ok()) return ReportError(window.error(), output_language);
 
-    render::UiState ui;
-    SettingsFile settings(SettingsPath());
+    views::UiState ui;
+    session::SettingsFile settings(session::SettingsPath());
     if (!settings.Load(ui)) ui.language = LanguageOfLocale();
     // Show the start page unless a file was given.
     ui.start_open = ui.show_start_page && options.start.file.empty();
-    if (options.start.link) ApplyLinkAppearance(*options.start.link, ui);
+    if (options.start.link) session::ApplyLinkAppearance(*options.start.link, ui);
     if (options.theme) ui.theme = *options.theme;
     ui.language = options.language.value_or(ui.language);
     GLFWwindow* const drawn_on = window.value().get();
-    Gui gui(ScaleOf(SurfaceOf(drawn_on)) * ui.size_factor);
+    session::Gui gui(session::ScaleOf(SurfaceOf(drawn_on)) * ui.size_factor);
     ListenForInput(drawn_on);
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(drawn_on, true)) {
         return ReportError(_("cannot draw here: the graphics driver refuses OpenGL 3.3"),
@@ -335,10 +339,11 @@ int RunWindow(const WindowOptions& options) {
         ImGui_ImplGlfw_NewFrame();
         return SurfaceOf(drawn_on);
     };
-    MainLoop loop(begin_frame, gui, session.value(), ui, file, settings, DesktopPlatform());
+    session::MainLoop loop(begin_frame, gui, session.value(), ui, file, settings,
+                           exports::DesktopPlatform());
     RunLoop(drawn_on, loop, session.value(), ui, signals);
     ImGui_ImplGlfw_Shutdown();
     return 0;
 }
 
-}  // namespace app
+}  // namespace app::desktop

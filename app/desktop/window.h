@@ -1,12 +1,14 @@
 // The desktop window.
 #pragma once
 
-namespace app {
-
+namespace app::cli {
 struct WindowOptions;
+}
+
+namespace app::desktop {
 
 // Opens the window, and returns the exit status once it is closed.
-int RunWindow(const WindowOptions& options);
+int RunWindow(const cli::WindowOptions& options);
 
 // The rectangle of a window or monitor, in screen coordinates.
 struct Area {
@@ -19,4 +21,4 @@ struct Area {
 // Returns the area of the intersection of `a` and `b`; 0 if they are disjoint.
 [[nodiscard]] long Overlap(const Area& a, const Area& b);
 
-}  // namespace app
+}  // namespace app::desktop

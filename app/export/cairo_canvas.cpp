@@ -17,7 +17,7 @@
 #include "raft/base/text.h"
 #include "render/widgets/svg_canvas.h"
 
-namespace app {
+namespace app::exports {
 
 namespace {
 
@@ -69,7 +69,7 @@ class Faces {
     };
 
     void Load(FT_Library library, const char* name) {
-        const auto bytes = FindAsset(name);
+        const auto bytes = session::FindAsset(name);
         if (!bytes) return;
         Face face;
         const auto* const data = reinterpret_cast<const FT_Byte*>(bytes->data());
@@ -306,4 +306,4 @@ std::string RenderWithCairo(const CairoTarget& paper, render::Canvas& metrics,
     return file;
 }
 
-}  // namespace app
+}  // namespace app::exports

@@ -6,7 +6,7 @@
 
 #include "render/widgets/canvas.h"
 
-namespace app {
+namespace app::exports {
 
 enum class CairoFormat { kPdf, kSvgOfPaths, kPng };
 
@@ -26,4 +26,4 @@ struct CairoTarget {
 [[nodiscard]] std::string RenderWithCairo(const CairoTarget& paper, render::Canvas& metrics,
                                           const std::function<void(render::Canvas&)>& draw);
 
-}  // namespace app
+}  // namespace app::exports

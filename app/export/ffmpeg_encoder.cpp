@@ -12,7 +12,7 @@
 #include "app/export/video_encoder.h"
 #include "app/os/subprocess.h"
 
-namespace app {
+namespace app::exports {
 
 namespace {
 
@@ -130,4 +130,4 @@ Result<VideoEncoder> MakeFfmpegEncoder(PixelSize size, std::uint32_t fps, VideoF
         .finish = [=] { return video->Finish(); }};
 }
 
-}  // namespace app
+}  // namespace app::exports

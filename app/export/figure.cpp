@@ -21,7 +21,7 @@
 #include "render/views/screen.h"
 #include "render/widgets/svg_canvas.h"
 
-namespace app {
+namespace app::exports {
 
 namespace {
 
@@ -41,7 +41,7 @@ class HeadlessImgui {
         io.LogFilename = nullptr;
         io.DisplaySize = render::ToImgui(size);
         io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
-        fonts_ = LoadFonts(1, serif);
+        fonts_ = session::LoadFonts(1, serif);
     }
     ~HeadlessImgui() {
         for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
@@ -84,8 +84,8 @@ using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 
 // One point in time that the figure shows.
 struct Shot {
-    Session* session = nullptr;  // Positioned at that time.
-    std::string heading{};       // "(b) 245 ms"; empty if the figure has only one.
+    session::Session* session = nullptr;  // Positioned at that time.
+    std::string heading{};                // "(b) 245 ms"; empty if the figure has only one.
     AnnotationLines annotations{};
 };
 
@@ -97,7 +97,7 @@ AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::st
     for (const auto& line : script.lines) {
         const bool draws = line.command.Is<raft::sim::RenderCommand>();
         if (std::exchange(drawn, draws) && !draws) found.clear();
-        const std::string* const name = BookmarkIn(line);
+        const std::string* const name = session::BookmarkIn(line);
         if (name != nullptr && !bookmark.empty() && *name == bookmark) return found;
         if (name != nullptr) found.clear();
         if (line.command.Is<raft::sim::Annotation>()) found.push_back(&line);
@@ -106,18 +106,18 @@ AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::st
 }
 
 // Expands "bookmarks" to one entry per bookmark of the script.
-Result<std::vector<TimeSpec>> EachMoment(const raft::sim::Script& script,
-                                         const std::vector<TimeSpec>& wanted) {
+Result<std::vector<session::TimeSpec>> EachMoment(const raft::sim::Script& script,
+                                                  const std::vector<session::TimeSpec>& wanted) {
     constexpr std::size_t kLetters = 26;
-    std::vector<TimeSpec> moments;
-    for (const TimeSpec& moment : wanted) {
-        if (moment != TimeSpec{.kind = TimeSpec::Kind::kBookmark}) {
+    std::vector<session::TimeSpec> moments;
+    for (const session::TimeSpec& moment : wanted) {
+        if (moment != session::TimeSpec{.kind = session::TimeSpec::Kind::kBookmark}) {
             moments.push_back(moment);
             continue;
         }
         const std::size_t before = moments.size();
         for (const auto& line : script.lines) {
-            const std::string* const name = BookmarkIn(line);
+            const std::string* const name = session::BookmarkIn(line);
             if (name != nullptr) moments.push_back({.kind = moment.kind, .name = *name});
         }
         if (moments.size() > before) continue;
@@ -131,17 +131,18 @@ Result<std::vector<TimeSpec>> EachMoment(const raft::sim::Script& script,
 
 // Creates one session per time, stored in `sessions`. One would not do: a script may replace its
 // cluster between two times, and then cannot seek back.
-Result<std::vector<Shot>> ShotsOf(Session& session, const FigureOptions& options,
-                                  std::deque<Session>& sessions) {
+Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions& options,
+                                  std::deque<session::Session>& sessions) {
     const raft::sim::Script& script = session.script().script;
     const auto moments = EachMoment(script, options.moments);
     if (!moments.ok()) return Error{moments.error()};
     std::vector<Shot> shots;
-    for (const TimeSpec& moment : moments.value()) {
+    for (const session::TimeSpec& moment : moments.value()) {
         raft::sim::HistoryLimits limits;
         limits.bytes /= moments.value().size();
-        Session& there = sessions.emplace_back(session.script(), limits);
-        if (const auto went = GoToTime(there, moment); !went.ok()) return Error{went.error()};
+        session::Session& there = sessions.emplace_back(session.script(), limits);
+        if (const auto went = session::GoToTime(there, moment); !went.ok())
+            return Error{went.error()};
         if (there.document().problem()) return Error{there.document().problem()->sentence};
         if (there.history().full()) {
             return Error{_("too much happens until these moments; choose fewer or earlier ones")};
@@ -188,7 +189,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
         add(shot.heading.substr(0, shot.heading.find(' ')));
         add(AltTextOf(cluster, language));
         for (const raft::sim::Server& server : cluster.servers()) {
-            if (render::RoleOf(server) != render::DisplayRole::kLeader ||
+            if (views::RoleOf(server) != views::DisplayRole::kLeader ||
                 cluster.leader() == server.id())
                 continue;
             add(raft::FormatText(_("{server} leads, too, in term {term}."),
@@ -217,8 +218,8 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
 // Arranges the panels in a grid with as many columns as stay legible.
 class FigureLayout {
   public:
-    FigureLayout(const std::vector<Shot>& shots, render::UiState& ui, const FigureOptions& options,
-                 const ResolvedTimeRange& range)
+    FigureLayout(const std::vector<Shot>& shots, views::UiState& ui, const FigureOptions& options,
+                 const session::ResolvedTimeRange& range)
         : shots_(shots),
           ui_(ui),
           options_(options),
@@ -253,16 +254,16 @@ class FigureLayout {
                 panel->DrawOn(*sketch, corner + Vec2{0, head});
             }
         }
-        const auto below = [&](render::DrawView draw) {
-            render::FigurePanel panel{.logs = logs_};
+        const auto below = [&](views::DrawView draw) {
+            views::FigurePanel panel{.logs = logs_};
             Print(shots_.back(), panel, draw, {std::max(sketch->Bounds().max.x, width_ * 0.8F), 28})
                 ->DrawOn(*sketch, {0, sketch->Bounds().max.y + theme_.space.hair});
         };
-        if (HasLogs()) below(&render::DrawLogsLegend);
+        if (HasLogs()) below(&views::DrawLogsLegend);
         // A run with an injected bug must be marked as such. The ring view does that itself.
-        if (std::ranges::count(options_.views, render::ViewById("ring")) == 0) {
-            below([](const render::View& view, const Rect& area) {
-                render::DrawBugBanner(view, *view.paper, area);
+        if (std::ranges::count(options_.views, views::ViewById("ring")) == 0) {
+            below([](const views::View& view, const Rect& area) {
+                views::DrawBugBanner(view, *view.paper, area);
             });
         }
         return Finish(*sketch);
@@ -275,7 +276,7 @@ class FigureLayout {
     static constexpr float kTallest = 8000;  // Maximum panel height, about two metres.
 
     [[nodiscard]] bool HasLogs() const {
-        return std::ranges::count(options_.views, render::ViewById("logs")) > 0;
+        return std::ranges::count(options_.views, views::ViewById("logs")) > 0;
     }
     [[nodiscard]] float WidthOfOne(std::size_t columns) const {
         return (width_ + kBetween) / static_cast<float>(columns) - kBetween;
@@ -291,9 +292,9 @@ class FigureLayout {
             std::clamp<std::size_t>(static_cast<std::size_t>(width_ / least), 1,
                                     logs_alone ? panels : std::min<std::size_t>(panels, 2));
         for (; HasLogs(); --columns) {
-            render::FigurePanel panel{.without = options_.without};
+            views::FigurePanel panel{.without = options_.without};
             for (const Shot& shot : shots_)
-                Print(shot, panel, &render::DrawLogs, {WidthOfOne(columns), kTallest});
+                Print(shot, panel, &views::DrawLogs, {WidthOfOne(columns), kTallest});
             logs_ = panel.logs;
             if (columns == 1 || (!panel.crowded && panel.fit_error.empty())) break;
         }
@@ -302,28 +303,28 @@ class FigureLayout {
         return (panels + rows - 1) / rows;
     }
 
-    [[nodiscard]] static float HeightOf(render::ViewKind view, const Shot& shot, float wide) {
-        using render::ViewKind;
+    [[nodiscard]] static float HeightOf(views::ViewKind view, const Shot& shot, float wide) {
+        using views::ViewKind;
         const auto servers = static_cast<float>(shot.session->cluster().servers().size());
-        if (view == render::ViewById("diagram")) return 54 + servers * 62;
-        if (view == render::ViewById("terms")) return 110 + servers * 20;
-        if (view == render::ViewById("roles")) return 240 + servers * 4;
-        if (view == render::ViewById("clients")) return 210;
-        if (view == render::ViewById("inside")) return std::max(wide, 700.0F);
+        if (view == views::ViewById("diagram")) return 54 + servers * 62;
+        if (view == views::ViewById("terms")) return 110 + servers * 20;
+        if (view == views::ViewById("roles")) return 240 + servers * 4;
+        if (view == views::ViewById("clients")) return 210;
+        if (view == views::ViewById("inside")) return std::max(wide, 700.0F);
         // Other views draw from the top, and the unused space is cropped.
-        return view == render::ViewById("ring") ? wide * 0.8F : kTallest;
+        return view == views::ViewById("ring") ? wide * 0.8F : kTallest;
     }
 
-    Drawing Print(const Shot& shot, render::FigurePanel& panel, render::DrawView draw, Vec2 size) {
+    Drawing Print(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         ui_.session_view_state = {};
-        const render::FigurePanel wanted = panel;
+        const views::FigurePanel wanted = panel;
         Drawing paper;
         // The layout settles in the second frame; only the last frame is used.
         for (int frame = 0; frame < 3; ++frame) {
             paper = std::make_unique<render::DisplayList>(metrics_);
             panel = wanted;
             imgui_.Frame([&] {
-                RunFigureView(*shot.session, ui_, KitFor(*paper), panel, draw, {{}, size});
+                session::RunFigureView(*shot.session, ui_, KitFor(*paper), panel, draw, {{}, size});
             });
         }
         return paper;
@@ -337,13 +338,13 @@ class FigureLayout {
     }
 
     // Draws one panel, increasing its height until the view fits.
-    Result<Drawing> PanelOf(const Shot& shot, render::ViewKind view, float wide,
-                            render::FigurePanel& panel) {
+    Result<Drawing> PanelOf(const Shot& shot, views::ViewKind view, float wide,
+                            views::FigurePanel& panel) {
         constexpr raft::sim::Micros kLast = 60 * raft::sim::kMillisecond;
         const raft::sim::Micros to =
             range_.to.value_or(std::max<raft::sim::Micros>(shot.session->history().now(), 1));
         const raft::sim::Micros from = range_.from.value_or(
-            view == render::ViewById("diagram") && !shot.session->cluster().recorded()
+            view == views::ViewById("diagram") && !shot.session->cluster().recorded()
                 ? std::max<raft::sim::Micros>(to - kLast, 0)
                 : 0);
         if (to <= from) {
@@ -355,7 +356,7 @@ class FigureLayout {
         for (float tall = HeightOf(view, shot, wide); tall <= kTallest; tall *= 1.2F) {
             panel = {from, to, range_.from.has_value(), options_.without, &shot == &shots_.front(),
                      logs_};
-            Drawing paper = Print(shot, panel, render::RowOf(view).draw, {wide, tall});
+            Drawing paper = Print(shot, panel, views::RowOf(view).draw, {wide, tall});
             if (!panel.fit_error.empty()) return Error{panel.fit_error};
             if (paper->overflows()) continue;
             logs_ = panel.logs;
@@ -364,22 +365,22 @@ class FigureLayout {
         }
         return Error{
             raft::FormatText(_("no paper is high enough for all of {view}; choose a shorter time"),
-                             {{"view", render::RowOf(view).id}})};
+                             {{"view", views::RowOf(view).id}})};
     }
 
     // Draws one panel per view. Each note goes on the first panel that shows its target.
     Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float wide) {
         std::vector<Drawing> panels;
         AnnotationLines left = shot.annotations;
-        for (const render::ViewKind view : options_.views) {
-            render::FigurePanel panel;
+        for (const views::ViewKind view : options_.views) {
+            views::FigurePanel panel;
             auto drawn = PanelOf(shot, view, wide, panel);
             if (!drawn.ok()) return Error{drawn.error()};
             render::DisplayList& paper = *panels.emplace_back(std::move(drawn.value()));
             std::erase_if(left, [&](const auto* line) {
-                return render::Annotate(KitFor(paper), paper, wide, panel.anchors,
-                                        *line->command.template As<raft::sim::Annotation>(),
-                                        ui_.language);
+                return views::Annotate(KitFor(paper), paper, wide, panel.anchors,
+                                       *line->command.template As<raft::sim::Annotation>(),
+                                       ui_.language);
             });
         }
         for (const auto* line : left) {
@@ -440,23 +441,23 @@ class FigureLayout {
     }
 
     const std::vector<Shot>& shots_;
-    render::UiState& ui_;
+    views::UiState& ui_;
     const FigureOptions& options_;
-    const ResolvedTimeRange range_;
+    const session::ResolvedTimeRange range_;
     const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
     HeadlessImgui imgui_;
     ImDrawList list_;
     render::ImguiCanvas metrics_;
-    render::LogColumns logs_{};
+    views::LogColumns logs_{};
     AnnotationLines left_out_{};
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t unlabelled_ = 0;
 };
 
-Result<Figure> DrawShots(const std::vector<Shot>& shots, render::UiState& ui,
+Result<Figure> DrawShots(const std::vector<Shot>& shots, views::UiState& ui,
                          const FigureOptions& options) {
-    const auto range = RangeOf(shots.front().session->script(), options.from, options.to);
+    const auto range = session::RangeOf(shots.front().session->script(), options.from, options.to);
     if (!range.ok()) return Error{range.error()};
     ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     ui.legend_open = false;
@@ -485,21 +486,22 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
         gaps);
 }
 
-Result<Figure> DrawFigure(Session& session, render::UiState& ui, const FigureOptions& options) {
-    std::deque<Session> sessions;
+Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
+                          const FigureOptions& options) {
+    std::deque<session::Session> sessions;
     const auto shots = ShotsOf(session, options, sessions);
     if (!shots.ok()) return Error{shots.error()};
     return DrawShots(shots.value(), ui, options);
 }
 
 // Draws the cluster on the lesson page that introduces the rule.
-static Result<Figure> DrawRule(const raft::sim::RuleCard& card, raft::Language language) {
-    Session session = SessionAt(card);
+static Result<Figure> DrawRule(const raft::course::RuleCard& card, raft::Language language) {
+    session::Session session = session::SessionAt(card);
     const auto parts = session.narration().parts.value_or(std::vector<raft::sim::ScreenPart>());
     // Use the sandbox's smaller cells, but only the marks that the lesson shows.
-    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
-    render::UiState ui{.language = language, .sandbox = true};
-    FigureOptions options{.views = {*render::FindViewById(card.view)}, .width = 84};
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
+    views::UiState ui{.language = language, .sandbox = true};
+    FigureOptions options{.views = {*views::FindViewById(card.view)}, .width = 84};
     // Five logs are so tall that the figure is scaled down anyway; voter lists need the width.
     if (std::string_view(card.view) == "logs" && session.cluster().servers().size() > 4)
         options.width = 130;
@@ -511,12 +513,12 @@ static Result<Figure> DrawRule(const raft::sim::RuleCard& card, raft::Language l
 }
 
 // Draws the student's review cards on A4 pages, stacked vertically.
-static Result<Figure> DrawKnowledge(const render::UiState& ui) {
+static Result<Figure> DrawKnowledge(const views::UiState& ui) {
     constexpr float kWide = 820;
     constexpr float kHigh = kWide * 297 / 210;
     constexpr float kMargin = 60;
-    std::vector<render::ReviewCard> cards = render::ReviewCards(ui.knowledge, Scenarios());
-    for (render::ReviewCard& card : cards) {
+    std::vector<views::ReviewCard> cards = views::ReviewCards(ui.knowledge, session::Scenarios());
+    for (views::ReviewCard& card : cards) {
         if (card.rule == nullptr) continue;
         auto picture = DrawRule(*card.rule, ui.language);
         if (!picture.ok()) return picture;
@@ -528,7 +530,7 @@ static Result<Figure> DrawKnowledge(const render::UiState& ui) {
     Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
                   .width = 210,
                   .title = _("What I know about Raft").In(ui.language),
-                  .description = render::KnowledgeSummary(ui).In(ui.language)};
+                  .description = views::KnowledgeSummary(ui).In(ui.language)};
     render::DisplayList& paper = *figure.drawing;
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
     const render::UiContext ui_context{.theme = theme, .fonts = imgui.fonts(), .paper = &paper};
@@ -544,29 +546,29 @@ static Result<Figure> DrawKnowledge(const render::UiState& ui) {
                    name + (name.empty() ? "" : " · ") + date.data() + " · " + figure.description,
                    {theme.ink_soft, theme.type.small});
         Vec2 at{kMargin, kMargin + 46};
-        for (const render::ReviewCard& card : cards) {
-            const float tall = render::DrawReviewCard(ui_context, nullptr, card, ui.language, at,
-                                                      kWide - 2 * kMargin);
+        for (const views::ReviewCard& card : cards) {
+            const float tall = views::DrawReviewCard(ui_context, nullptr, card, ui.language, at,
+                                                     kWide - 2 * kMargin);
             const float end = kHigh * static_cast<float>(figure.page_count);
             if (at.y + tall > end - kMargin / 2) {
                 at.y = end + kMargin;
                 figure.page_count += 1;
             }
-            at.y += render::DrawReviewCard(ui_context, &paper, card, ui.language, at,
-                                           kWide - 2 * kMargin);
+            at.y += views::DrawReviewCard(ui_context, &paper, card, ui.language, at,
+                                          kWide - 2 * kMargin);
         }
     });
     paper.set_area({{0, 0}, {kWide, kHigh * static_cast<float>(figure.page_count)}});
     return figure;
 }
 
-Result<Figure> DrawFigure(Session& session, const render::UiState& window,
-                          const render::FigureRequest& wish) {
+Result<Figure> DrawFigure(session::Session& session, const views::UiState& window,
+                          const views::FigureRequest& wish) {
     if (wish.study) return DrawFigure(*wish.study, window.language, wish.width, false);
     if (wish.knowledge) return DrawKnowledge(window);
-    if (const auto* const card = raft::sim::FindCard(wish.rule))
+    if (const auto* const card = raft::course::FindCard(wish.rule))
         return DrawRule(*card, window.language);
-    render::UiState ui;
+    views::UiState ui;
     ui.language = window.language;
     ui.class_names = window.class_names;
     ui.selected = window.selected;
@@ -574,21 +576,21 @@ Result<Figure> DrawFigure(Session& session, const render::UiState& window,
     ui.places = window.places;
     FigureOptions options{.views = {wish.view}, .width = wish.width};
     if (wish.to > wish.from) {
-        options.from = TimeSpec{wish.from};
-        options.to = TimeSpec{wish.to};
+        options.from = session::TimeSpec{wish.from};
+        options.to = session::TimeSpec{wish.to};
     }
     return DrawShots({{&session}}, ui, options);
 }
 
-render::FigurePreview PreviewFigure(Session& session, const render::UiState& window,
-                                    const render::FigureRequest& request) {
+views::FigurePreview PreviewFigure(session::Session& session, const views::UiState& window,
+                                   const views::FigureRequest& request) {
     const auto figure = DrawFigure(session, window, request);
     if (!figure.ok()) return {.why_not = figure.error()};
     return {figure.value().drawing};
 }
 
-Figure DrawFigure(const raft::sim::ExperimentRunner& study, raft::Language language, double width,
-                  bool serif) {
+Figure DrawFigure(const raft::verify::ExperimentRunner& study, raft::Language language,
+                  double width, bool serif) {
     constexpr float kMargin = 4;
     const auto wide = static_cast<float>(width * kPointsInMillimetre / kUnit);
     HeadlessImgui imgui({wide, wide}, serif);
@@ -604,8 +606,8 @@ Figure DrawFigure(const raft::sim::ExperimentRunner& study, raft::Language langu
     const render::UiContext ui_context{theme, imgui.fonts()};
     imgui.Frame([&] {
         const Rect area{
-            {}, {wide, render::StudyHeight(ui_context, study, language, wide - 2 * kMargin)}};
-        render::DrawStudy(ui_context, *figure.drawing, study, language, area.Inset(kMargin));
+            {}, {wide, views::StudyHeight(ui_context, study, language, wide - 2 * kMargin)}};
+        views::DrawStudy(ui_context, *figure.drawing, study, language, area.Inset(kMargin));
         figure.drawing->set_area(area);
     });
     return figure;
@@ -617,4 +619,4 @@ std::string SvgOf(const Figure& figure) {
     return svg.File(figure.drawing->area(), figure.width, figure.title, figure.description);
 }
 
-}  // namespace app
+}  // namespace app::exports

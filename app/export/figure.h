@@ -13,19 +13,21 @@
 #include "render/views/views.h"
 #include "render/widgets/display_list.h"
 
-namespace app {
+namespace app::exports {
+
+namespace views = render::views;
 
 inline constexpr double kPointsInMillimetre = 72 / 25.4;
 
 // What a figure shows, and how large it is.
 struct FigureOptions {
-    std::vector<render::ViewKind> views{render::ViewById("ring")};
+    std::vector<views::ViewKind> views{views::ViewById("ring")};
     // Each view is drawn at each of these times, in order. Empty: at the session's current time.
-    std::vector<TimeSpec> moments{};
+    std::vector<session::TimeSpec> moments{};
     // The range of views that have a time axis. Default: from the start of the run to the time
     // drawn; for the time diagram, the last 60 ms.
-    std::optional<TimeSpec> from{};
-    std::optional<TimeSpec> to{};
+    std::optional<session::TimeSpec> from{};
+    std::optional<session::TimeSpec> to{};
     // Marks to leave out.
     std::vector<raft::sim::ScreenPart> without{};
     double width = 180;  // In millimetres.
@@ -51,20 +53,21 @@ struct Figure {
 // Draws the figure described by `options`. Text is 8 to 10 points high at the given width. Several
 // times are labelled (a), (b), (c) and carry the script's notes and arrows. Returns an error if a
 // time never occurs in the run, or if part of the cluster would not fit.
-[[nodiscard]] Result<Figure> DrawFigure(Session& session, render::UiState& ui,
+[[nodiscard]] Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
                                         const FigureOptions& options);
 // Draws the figure requested in the export dialog, with the window's language and layout.
-[[nodiscard]] Result<Figure> DrawFigure(Session& session, const render::UiState& window,
-                                        const render::FigureRequest& wish);
+[[nodiscard]] Result<Figure> DrawFigure(session::Session& session, const views::UiState& window,
+                                        const views::FigureRequest& wish);
 // The same, for display in the export dialog.
-[[nodiscard]] render::FigurePreview PreviewFigure(Session& session, const render::UiState& window,
-                                                  const render::FigureRequest& request);
+[[nodiscard]] views::FigurePreview PreviewFigure(session::Session& session,
+                                                 const views::UiState& window,
+                                                 const views::FigureRequest& request);
 
 // Draws the charts of an experiment, `width` millimetres wide.
-[[nodiscard]] Figure DrawFigure(const raft::sim::ExperimentRunner& study, raft::Language language,
-                                double width, bool serif);
+[[nodiscard]] Figure DrawFigure(const raft::verify::ExperimentRunner& study,
+                                raft::Language language, double width, bool serif);
 
 // Returns the contents of an SVG file in which text remains text, not outlines.
 [[nodiscard]] std::string SvgOf(const Figure& figure);
 
-}  // namespace app
+}  // namespace app::exports

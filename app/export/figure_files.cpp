@@ -17,7 +17,7 @@
 #include "app/os/subprocess.h"
 #include "app/session/session_file.h"
 
-namespace app {
+namespace app::exports {
 
 std::string EncodeFigure(const Figure& figure, FigureFormat format) {
     if (format == FigureFormat::kSvg) return SvgOf(figure);
@@ -34,14 +34,14 @@ std::string EncodeFigure(const Figure& figure, FigureFormat format) {
         [&](render::Canvas& canvas) { figure.drawing->DrawOn(canvas); });
 }
 
-void SaveFigure(Session& session, render::UiState& window, const render::SaveFigure& wish) {
+void SaveFigure(session::Session& session, views::UiState& window, const views::SaveFigure& wish) {
     constexpr std::array<std::pair<std::string_view, FigureFormat>, 4> kFormats{
         {{".svg", FigureFormat::kSvg},
          {".pdf", FigureFormat::kPdf},
          {".png", FigureFormat::kPng},
          {".csv", FigureFormat::kCsv}}};
     window.figure_file.clear();
-    std::string stem = FullPath(wish.path, "");
+    std::string stem = session::FullPath(wish.path, "");
     for (const auto& [ending, format] : kFormats) {
         if (stem.ends_with(ending)) stem.resize(stem.size() - ending.size());
     }
@@ -90,7 +90,7 @@ static void ShowFolderOf(const std::string& file) {
     if (!shell.start_error()) shell.Wait();
 }
 
-Platform DesktopPlatform() {
+session::Platform DesktopPlatform() {
     const auto recorder = std::make_shared<WindowRecorder>();
     return {.preview_figure = PreviewFigure,
             .save_figure = SaveFigure,
@@ -100,4 +100,4 @@ Platform DesktopPlatform() {
             .poll_recording = std::bind_front(&WindowRecorder::Follow, recorder)};
 }
 
-}  // namespace app
+}  // namespace app::exports

@@ -8,7 +8,7 @@
 #include "app/export/figure.h"
 #include "app/session/platform.h"
 
-namespace app {
+namespace app::exports {
 
 // `kSvgOfPaths` draws text as outlines, which look the same everywhere but cannot be searched.
 enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
@@ -18,9 +18,9 @@ enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 
 // Saves the figure requested in the export dialog. Reports the result as the session's notice, and
 // stores the path in `UiState::figure_file`.
-void SaveFigure(Session& session, render::UiState& window, const render::SaveFigure& wish);
+void SaveFigure(session::Session& session, views::UiState& window, const views::SaveFigure& wish);
 
 // Returns the desktop's services: figures, the file manager and video recording.
-[[nodiscard]] Platform DesktopPlatform();
+[[nodiscard]] session::Platform DesktopPlatform();
 
-}  // namespace app
+}  // namespace app::exports

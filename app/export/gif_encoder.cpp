@@ -11,7 +11,7 @@
 
 #include "app/export/video_encoder.h"
 
-namespace app {
+namespace app::exports {
 
 namespace {
 
@@ -170,4 +170,4 @@ Result<VideoEncoder> MakeGifEncoder(PixelSize size, std::uint32_t fps, const Col
                         }};
 }
 
-}  // namespace app
+}  // namespace app::exports

@@ -17,7 +17,7 @@
 #include "imgui.h"
 #include "render/views/layout.h"
 
-namespace app {
+namespace app::exports {
 
 namespace {
 
@@ -122,8 +122,7 @@ Image ReadPixels(PixelSize size) {
 }
 
 float SuggestedScaleOf(PixelSize size) {
-    return render::SuggestedScale(
-        {static_cast<float>(size.width), static_cast<float>(size.height)});
+    return views::SuggestedScale({static_cast<float>(size.width), static_cast<float>(size.height)});
 }
 
 }  // namespace
@@ -217,8 +216,8 @@ struct OffscreenRenderer::Parts {
     PixelSize size{};
     std::unique_ptr<OffscreenContext> context{};
     std::unique_ptr<Framebuffer> framebuffer{};
-    std::unique_ptr<Gui> gui{};
-    Platform platform = DesktopPlatform();
+    std::unique_ptr<session::Gui> gui{};
+    session::Platform platform = DesktopPlatform();
 
     // Destroy in dependency order, the context last.
     ~Parts() {
@@ -238,19 +237,20 @@ Result<std::unique_ptr<OffscreenRenderer>> OffscreenRenderer::Make(PixelSize siz
     parts->context = std::move(context.value());
     parts->framebuffer = std::make_unique<Framebuffer>(size);
     if (!parts->framebuffer->ok()) return CannotDraw("a picture of this size does not fit");
-    parts->gui = std::make_unique<Gui>(SuggestedScaleOf(size));
+    parts->gui = std::make_unique<session::Gui>(SuggestedScaleOf(size));
     if (!parts->gui->ok()) return CannotDraw("its OpenGL refuses the shaders");
     return std::unique_ptr<OffscreenRenderer>(new OffscreenRenderer(std::move(parts)));
 }
 
-void OffscreenRenderer::Frame(Session& session, render::UiState& ui, raft::sim::Micros real) {
+void OffscreenRenderer::Frame(session::Session& session, views::UiState& ui,
+                              raft::sim::Micros real) {
     const PixelSize size = parts_->size;
     ui.scale = SuggestedScaleOf(size) * ui.size_factor;
     ImGuiIO& io = ImGui::GetIO();
     io.DisplaySize = {static_cast<float>(size.width), static_cast<float>(size.height)};
     io.DeltaTime = real > 0 ? static_cast<float>(real) / raft::sim::kSecond : 1.0F / 60;
     parts_->gui->NewFrame();
-    RunFrame(session, ui, parts_->gui->fonts(), parts_->platform, real);
+    session::RunFrame(session, ui, parts_->gui->fonts(), parts_->platform, real);
     ImGui::Render();
     parts_->gui->SkipDrawing();
 }
@@ -260,7 +260,7 @@ Image OffscreenRenderer::Picture() const {
     return ReadPixels(parts_->size);
 }
 
-Result<Image> DrawOffscreen(Session& session, render::UiState& ui, PixelSize size) {
+Result<Image> DrawOffscreen(session::Session& session, views::UiState& ui, PixelSize size) {
     auto screen = OffscreenRenderer::Make(size);
     if (!screen.ok()) return Error{screen.error()};
     // The layout, such as the number of log columns, settles in the second frame.
@@ -269,4 +269,4 @@ Result<Image> DrawOffscreen(Session& session, render::UiState& ui, PixelSize siz
     return screen.value()->Picture();
 }
 
-}  // namespace app
+}  // namespace app::exports

@@ -11,7 +11,9 @@
 #include "app/session/session.h"
 #include "render/views/ui_state.h"
 
-namespace app {
+namespace app::exports {
+
+namespace views = render::views;
 
 // ---- PNG files ----
 
@@ -49,7 +51,7 @@ class OffscreenRenderer {
 
     // Runs one frame, `real` after the previous one, and applies its intents. Nothing is
     // rasterized.
-    void Frame(Session& session, render::UiState& ui, raft::sim::Micros real = 0);
+    void Frame(session::Session& session, views::UiState& ui, raft::sim::Micros real = 0);
     // Rasterizes the last frame and returns its pixels.
     [[nodiscard]] Image Picture() const;
 
@@ -61,6 +63,6 @@ class OffscreenRenderer {
 };
 
 // Returns a screenshot of the session in its current state. No time passes.
-Result<Image> DrawOffscreen(Session& session, render::UiState& ui, PixelSize size);
+Result<Image> DrawOffscreen(session::Session& session, views::UiState& ui, PixelSize size);
 
-}  // namespace app
+}  // namespace app::exports

@@ -22,7 +22,7 @@
 #include "raft/sim/history/playback.h"
 #include "raft/sim/script/lesson_commands.h"
 
-namespace app {
+namespace app::exports {
 
 namespace {
 
@@ -33,7 +33,7 @@ using raft::sim::Micros;
 // ---- Frames ----
 
 // Returns the simulated time that the rest of the script takes, not counting seeks.
-Micros TimeLeftInScript(const Session& session) {
+Micros TimeLeftInScript(const session::Session& session) {
     using Stop = raft::sim::ScriptRunner::Stop;
     raft::sim::History history = session.history();
     raft::sim::ScriptRunner runner = session.document().runner();
@@ -50,12 +50,12 @@ Micros TimeLeftInScript(const Session& session) {
 }
 
 // Estimates how long it takes to read the new text on this page.
-Micros ReadingTime(const render::Narration& narration, raft::Language language) {
+Micros ReadingTime(const raft::course::Narration& narration, raft::Language language) {
     constexpr Micros kLeast = 1500 * kMillisecond;
     constexpr Micros kLetter = 60 * kMillisecond;
     constexpr Micros kChineseCharacter = 200 * kMillisecond;
     std::string text = narration.reply.In(language);
-    if (narration.state == render::Narration::State::kEnds) {
+    if (narration.state == raft::course::Narration::State::kEnds) {
         text = narration.learned.In(language) + narration.next.In(language);
     }
     if (text.empty() && !narration.closed) {
@@ -68,15 +68,16 @@ Micros ReadingTime(const render::Narration& narration, raft::Language language) 
     return std::max(time, kLeast);
 }
 
-bool TextsLeft(const Session& session) {
+bool TextsLeft(const session::Session& session) {
     const auto state = session.narration().state;
-    return state != render::Narration::State::kNothing && state != render::Narration::State::kEnds;
+    return state != raft::course::Narration::State::kNothing &&
+           state != raft::course::Narration::State::kEnds;
 }
 
 // `VideoOptions` resolved to simulated times and frame counts.
 struct VideoPlan {
     std::uint32_t fps = 0;
-    ResolvedTimeRange range{};
+    session::ResolvedTimeRange range{};
     std::map<Micros, std::string> captions{};
     bool narrated = false;
     std::size_t last_text = std::numeric_limits<std::size_t>::max();
@@ -88,7 +89,8 @@ struct VideoPlan {
     Micros held = 0;  // Extra frames for which the last image is held.
 };
 
-Result<VideoPlan> GoToFirstText(Session& session, const VideoOptions& video, VideoPlan plan) {
+Result<VideoPlan> GoToFirstText(session::Session& session, const VideoOptions& video,
+                                VideoPlan plan) {
     const std::size_t first = video.pages ? static_cast<std::size_t>(video.pages->first) : 1;
     const std::size_t texts = session.GoToPage(first);
     if (video.pages) {
@@ -101,7 +103,7 @@ Result<VideoPlan> GoToFirstText(Session& session, const VideoOptions& video, Vid
     }
     const Micros from = plan.range.from.value_or(0);
     while (TextsLeft(session) && session.cluster().now() < from) {
-        session.Apply(render::NarratorRequest{});
+        session.Apply(views::NarratorRequest{});
         session.FinishWork();
     }
     if (TextsLeft(session)) return plan;
@@ -110,33 +112,33 @@ Result<VideoPlan> GoToFirstText(Session& session, const VideoOptions& video, Vid
 }
 
 // Seeks to the start of the video and returns how much simulated time it covers.
-Micros GoToFirstMoment(Session& session, const VideoOptions& video,
-                       const ResolvedTimeRange& range) {
+Micros GoToFirstMoment(session::Session& session, const VideoOptions& video,
+                       const session::ResolvedTimeRange& range) {
     const Micros from = range.from.value_or(0);
     const auto& named = video.to && !video.to->is_absolute() ? video.to : video.from;
     // A saved session is already at its end, so its past is replayed.
     Micros end = session.cluster().now();
     if (named && !named->is_absolute()) {
         // So is the branch that contains a named event. `RangeOf` has checked that it occurs.
-        (void)GoToTime(session, *named);
+        (void)session::GoToTime(session, *named);
         end = session.history().branches()[session.history().branch()].end.at;
     } else if (!session.script().saved) {
         session.document().SkipTo(from);
         return range.to ? *range.to - from : TimeLeftInScript(session);
     }
-    session.Apply(render::GoToTime{from});
+    session.Apply(views::GoToTime{from});
     return range.to.value_or(end) - from;
 }
 
 // Plans the video and moves the session to its start.
-Result<VideoPlan> GoToBeginning(Session& session, const VideoOptions& video) {
+Result<VideoPlan> GoToBeginning(session::Session& session, const VideoOptions& video) {
     constexpr std::size_t kFramesMax = 20'000;
-    const LoadedScript& script = session.script();
-    const auto range = RangeOf(script, video.from, video.to);
+    const session::LoadedScript& script = session.script();
+    const auto range = session::RangeOf(script, video.from, video.to);
     if (!range.ok()) return Error{range.error()};
     VideoPlan plan{.fps = video.fps, .range = range.value(), .per = video.fps};
     for (const VideoCaption& caption : video.captions) {
-        const auto from = TimeOf(script, caption.from, Edge::kBeginning);
+        const auto from = session::TimeOf(script, caption.from, session::Edge::kBeginning);
         if (!from.ok()) return Error{from.error()};
         plan.captions[from.value()] = caption.text;
     }
@@ -147,7 +149,7 @@ Result<VideoPlan> GoToBeginning(Session& session, const VideoOptions& video) {
         [](const raft::sim::Script::Line& line) { return line.command.Is<raft::sim::Say>(); });
     // Narration skips what precedes the first text; only lessons and scenarios are written for
     // that.
-    const bool told = !script.lesson.empty() || FindScenario(script.source);
+    const bool told = !script.lesson.empty() || session::FindScenario(script.source);
     plan.narrated = video.narrated || (whole && speaks && told && !script.saved);
     if (plan.narrated) return GoToFirstText(session, video, plan);
 
@@ -191,7 +193,7 @@ Result<VideoPlan> GoToBeginning(Session& session, const VideoOptions& video) {
 class FrameSequence {
   public:
     // REQUIRES: `session` is at the start of the video.
-    FrameSequence(OffscreenRenderer& screen, Session& session, render::UiState ui,
+    FrameSequence(OffscreenRenderer& screen, session::Session& session, views::UiState ui,
                   const VideoPlan& video)
         : screen_(screen), session_(session), ui_(std::move(ui)), plan_(video) {
         // The layout settles in the second frame.
@@ -210,8 +212,8 @@ class FrameSequence {
     [[nodiscard]] bool NextWithTexts();
 
     OffscreenRenderer& screen_;
-    Session& session_;
-    render::UiState ui_;
+    session::Session& session_;
+    views::UiState ui_;
     const VideoPlan& plan_;
     std::size_t begun_ = 0;   // Frames so far.
     std::size_t frames_ = 1;  // For the current image.
@@ -248,9 +250,9 @@ bool FrameSequence::Next() {
 
 bool FrameSequence::NextWithTexts() {
     if (over_) return false;
-    const render::Narration narration = session_.front().narration();
-    using State = render::Narration::State;
-    const render::Narration told = session_.narration();
+    const raft::course::Narration narration = session_.front().narration();
+    using State = raft::course::Narration::State;
+    const raft::course::Narration told = session_.narration();
     const bool leaves = told.state == State::kMoves || told.state == State::kEnds;
     // A scenario has no closing page, so its last text was the last image.
     if (told.page + (leaves ? 1 : 0) > plan_.last_text || told.state == State::kNothing)
@@ -266,13 +268,13 @@ bool FrameSequence::NextWithTexts() {
         static_cast<std::size_t>(ReadingTime(narration, ui_.language) * plan_.fps / kSecond);
     frames_ = std::max(needed, read_) - read_ + 1;
     read_ = 0;
-    if (!over_) session_.Apply(render::NarratorRequest{});
+    if (!over_) session_.Apply(views::NarratorRequest{});
     session_.FinishWork();
     return true;
 }
 
 double FrameSequence::share() const {
-    const render::Narration narration = session_.narration();
+    const raft::course::Narration narration = session_.narration();
     const std::size_t done = plan_.narrated ? narration.page : begun_;
     const std::size_t all = plan_.narrated ? narration.pages + 1 : plan_.frames + 1;
     return static_cast<double>(done) / static_cast<double>(all);
@@ -281,10 +283,10 @@ double FrameSequence::share() const {
 // ---- Recording ----
 
 // Builds the colour histogram in a first pass at two frames per second.
-Result<ColourCounts> ColoursOf(const LoadedScript& script, const render::UiState& ui,
+Result<ColourCounts> ColoursOf(const session::LoadedScript& script, const views::UiState& ui,
                                VideoOptions video, PixelSize size) {
     video.fps = 2;
-    Session session{LoadedScript(script)};
+    session::Session session{session::LoadedScript(script)};
     const auto plan = GoToBeginning(session, video);
     if (!plan.ok()) return Error{plan.error()};
     auto screen = OffscreenRenderer::Make(size);
@@ -354,8 +356,8 @@ Result<Done> WritePoster(const Image& image, const std::string& video_path, Lang
 
 }  // namespace
 
-Result<bool> RecordVideo(Session& session, const render::UiState& ui, const VideoOptions& video,
-                         PixelSize size, const std::string& path) {
+Result<bool> RecordVideo(session::Session& session, const views::UiState& ui,
+                         const VideoOptions& video, PixelSize size, const std::string& path) {
     // Preparation can be slow and writes nothing, so a signal during it exits immediately.
     std::atomic<bool> prepares = true;
     const TerminationSignals signals([&prepares] {
@@ -398,4 +400,4 @@ Result<bool> RecordVideo(Session& session, const render::UiState& ui, const Vide
     return poster.ok() ? Result<bool>(true) : Error{poster.error()};
 }
 
-}  // namespace app
+}  // namespace app::exports

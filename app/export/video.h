@@ -14,24 +14,24 @@
 #include "raft/sim/history/playback.h"
 #include "render/views/ui_state.h"
 
-namespace app {
+namespace app::exports {
 
 // A caption that is shown below a video from `from` until the next caption starts.
 struct VideoCaption {
-    TimeSpec from{};
+    session::TimeSpec from{};
     std::string text{};
 };
 
 // The format, time range, pace and texts of a video or animation.
 struct VideoOptions {
     VideoFormat format = VideoFormat::kGif;
-    std::optional<TimeSpec> from{};  // Default: the start of the script.
-    std::optional<TimeSpec> to{};    // Default: the end of the script.
+    std::optional<session::TimeSpec> from{};  // Default: the start of the script.
+    std::optional<session::TimeSpec> to{};    // Default: the end of the script.
     // The pace. At most one of the next three is set.
     std::optional<raft::sim::Speed> speed{};
     std::optional<raft::sim::Micros> length{};  // Playing time of the video.
-    bool narrated = false;               // Hold each text of the script long enough to be read.
-    std::optional<NumberRange> pages{};  // If `narrated`: record only these pages.
+    bool narrated = false;  // Hold each text of the script long enough to be read.
+    std::optional<session::NumberRange> pages{};  // If `narrated`: record only these pages.
     std::uint32_t fps = 30;
     std::string title{};
     std::vector<VideoCaption> captions{};  // Shown instead of the script's texts.
@@ -42,8 +42,8 @@ struct VideoOptions {
 // written nothing, if a signal interrupted it.
 //
 // REQUIRES: `session` has just been opened.
-[[nodiscard]] Result<bool> RecordVideo(Session& session, const render::UiState& ui,
+[[nodiscard]] Result<bool> RecordVideo(session::Session& session, const views::UiState& ui,
                                        const VideoOptions& video, PixelSize size,
                                        const std::string& path);
 
-}  // namespace app
+}  // namespace app::exports

@@ -11,7 +11,7 @@
 #include "app/export/offscreen.h"
 #include "app/os/result.h"
 
-namespace app {
+namespace app::exports {
 
 enum class VideoFormat : std::uint8_t { kGif, kWebp, kMp4, kWebm };
 
@@ -64,4 +64,4 @@ class VideoPalette {
 [[nodiscard]] Result<VideoEncoder> MakeFfmpegEncoder(PixelSize size, std::uint32_t fps,
                                                      VideoFormat format);
 
-}  // namespace app
+}  // namespace app::exports

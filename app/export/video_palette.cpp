@@ -6,7 +6,7 @@
 
 #include "app/export/video_encoder.h"
 
-namespace app {
+namespace app::exports {
 
 namespace {
 
@@ -86,4 +86,4 @@ std::vector<std::uint8_t> VideoPalette::Quantize(const Image& image) {
     return places;
 }
 
-}  // namespace app
+}  // namespace app::exports

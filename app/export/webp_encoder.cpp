@@ -7,7 +7,7 @@
 
 #include "app/export/video_encoder.h"
 
-namespace app {
+namespace app::exports {
 
 namespace {
 
@@ -94,4 +94,4 @@ Result<VideoEncoder> MakeWebpEncoder(PixelSize size, std::uint32_t fps,
                         }};
 }
 
-}  // namespace app
+}  // namespace app::exports

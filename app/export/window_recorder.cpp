@@ -12,17 +12,18 @@
 #include "app/session/session_file.h"
 #include "render/views/views.h"
 
-namespace app {
+namespace app::exports {
 
-void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording& looks) {
+void WindowRecorder::Press(session::Session& session, const views::ToggleVideoRecording& looks) {
     using raft::sim::Tone;
     const raft::sim::Micros now = session.history().now();
     if (writes()) return session.Notify({_("the last film is still being written"), Tone::kPlain});
     // A lesson is recorded by page range, because its clock may pause or restart.
-    const render::Narration narration = session.narration();
+    const raft::course::Narration narration = session.narration();
     const std::string& lesson = session.script().homework.lesson;
-    const bool told = !lesson.empty() && narration.state != render::Narration::State::kNothing;
-    const bool ends = narration.state == render::Narration::State::kEnds;
+    const bool told =
+        !lesson.empty() && narration.state != raft::course::Narration::State::kNothing;
+    const bool ends = narration.state == raft::course::Narration::State::kEnds;
     const std::size_t page = told ? narration.page + (ends ? 1 : 0) : 0;
     const bool same = from_ && session_id_ == session.document().id() && told == (page_ > 0);
     if (!same || (told ? page < page_ : now <= *from_)) {
@@ -37,13 +38,13 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
              Tone::kPlain});
     }
     const std::string title = session.script().title.english();
-    path_ = UnusedPath(title, ExportFolder(), ".gif");
+    path_ = session::UnusedPath(title, session::ExportFolder(), ".gif");
     // The script stays next to the video, so that it can be rendered again with other options.
-    const std::string script = UnusedPath(title, ExportFolder(), ".raft");
+    const std::string script = session::UnusedPath(title, session::ExportFolder(), ".raft");
     const auto written = WriteFileAtomically(
         script, told ? lesson
-                     : ReplayScriptText(session.history(), session.history().cursor(), title,
-                                        session.document().runner()));
+                     : session::ReplayScriptText(session.history(), session.history().cursor(),
+                                                 title, session.document().runner()));
     if (!written.ok()) return session.Notify({written.error(), Tone::kBad});
     std::vector<std::string> words{"/proc/self/exe",
                                    "render",
@@ -59,7 +60,7 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
             words.end(),
             {"--from=" + std::to_string(*from_) + "us", "--to=" + std::to_string(now) + "us",
              "--speed=" + std::to_string(raft::sim::ToDouble(session.speed())), "--alone",
-             "--stage=" + std::string(render::RowOf(looks.stage).id)});
+             "--stage=" + std::string(views::RowOf(looks.stage).id)});
     }
     from_.reset();
     // Its standard output is meant for command-line users.
@@ -73,7 +74,7 @@ void WindowRecorder::Press(Session& session, const render::ToggleVideoRecording&
                     Tone::kPlain});
 }
 
-bool WindowRecorder::Follow(Session& session) {
+bool WindowRecorder::Follow(session::Session& session) {
     if (!writes()) return false;
     renderer_->Poll(/*wait=*/false);
     const auto exit = renderer_->exit();
@@ -89,4 +90,4 @@ bool WindowRecorder::Follow(Session& session) {
     return false;
 }
 
-}  // namespace app
+}  // namespace app::exports

@@ -9,18 +9,25 @@
 #include "raft/sim/cluster/time.h"
 #include "render/views/intent.h"
 
-namespace app {
-
+namespace app::session {
 class Session;
+}
+
+namespace app {
 class Subprocess;
+}
+
+namespace app::exports {
+
+namespace views = render::views;
 
 class WindowRecorder {
   public:
     // Starts recording, or stops it and has the video written. The session's notice says which.
-    void Press(Session& session, const render::ToggleVideoRecording& looks);
+    void Press(session::Session& session, const views::ToggleVideoRecording& looks);
     // Call once per frame. When the child process exits, reports its result as the notice. Returns
     // whether it is still running.
-    bool Follow(Session& session);
+    bool Follow(session::Session& session);
 
   private:
     [[nodiscard]] bool writes() const { return renderer_ != nullptr; }
@@ -35,4 +42,4 @@ class WindowRecorder {
     std::shared_ptr<Subprocess> renderer_{};
 };
 
-}  // namespace app
+}  // namespace app::exports

@@ -5,22 +5,22 @@
 #include <utility>
 #include <variant>
 
-namespace app {
+namespace app::session {
 
-bool Analyses::Apply(const render::Intent& intent, raft::sim::History& history) {
+bool Analyses::Apply(const views::Intent& intent, raft::sim::History& history) {
     const raft::sim::Cluster& cluster = history.cluster();
-    if (const auto* const check = std::get_if<render::StartModelCheck>(&intent)) {
+    if (const auto* const check = std::get_if<views::StartModelCheck>(&intent)) {
         // The states of larger clusters take longer to expand.
         const std::size_t blocks = check->query->cluster.servers().size() > 3 ? 6 : 24;
-        model_check_ = std::make_unique<raft::sim::ModelCheckJob>(*check->query, blocks);
-    } else if (std::holds_alternative<render::CancelModelCheck>(intent)) {
+        model_check_ = std::make_unique<raft::verify::ModelCheckJob>(*check->query, blocks);
+    } else if (std::holds_alternative<views::CancelModelCheck>(intent)) {
         if (model_check_) model_check_->Cancel();
-    } else if (const auto* const fixes = std::get_if<render::SearchForFixes>(&intent)) {
+    } else if (const auto* const fixes = std::get_if<views::SearchForFixes>(&intent)) {
         const auto analysis = ExplainWhyNot(cluster, fixes->goal, &history);
-        fix_search_ = std::make_unique<raft::sim::FixSearch>(cluster, fixes->goal, analysis);
-    } else if (const auto* const risk = std::get_if<render::EstimateRisk>(&intent)) {
+        fix_search_ = std::make_unique<raft::verify::FixSearch>(cluster, fixes->goal, analysis);
+    } else if (const auto* const risk = std::get_if<views::EstimateRisk>(&intent)) {
         risk_request_ = *risk;
-    } else if (const auto* const point = std::get_if<render::FindTurningPoint>(&intent)) {
+    } else if (const auto* const point = std::get_if<views::FindTurningPoint>(&intent)) {
         if (risk_) risk_->FindTurningPoint(point->between);
     } else {
         return false;
@@ -28,7 +28,7 @@ bool Analyses::Apply(const render::Intent& intent, raft::sim::History& history) 
     return true;
 }
 
-void Analyses::Advance(raft::sim::History& history, bool playing, render::UiState& ui) {
+void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState& ui) {
     const auto step = [&](raft::Job& job, const raft::Budget& budget = {}) {
         if (ui.still) return job.Finish();
         job.Step(budget);
@@ -39,7 +39,7 @@ void Analyses::Advance(raft::sim::History& history, bool playing, render::UiStat
     if (playing || !ui.why_not) fix_search_.reset();
     if (fix_search_) step(*fix_search_);
     if (const auto request = std::exchange(risk_request_, std::nullopt)) {
-        if (!risk_) risk_ = std::make_unique<raft::sim::RiskAnalysis>();
+        if (!risk_) risk_ = std::make_unique<raft::verify::RiskAnalysis>();
         risk_->Follow(history, request->failure_kind, request->range);
         step(*risk_);
     }
@@ -49,15 +49,15 @@ void Analyses::Advance(raft::sim::History& history, bool playing, render::UiStat
     step(*experiment_, {.events = 120'000});
 }
 
-void Analyses::RestartExperiment(render::UiState& ui) {
+void Analyses::RestartExperiment(views::UiState& ui) {
     raft::sim::TokenReader reader(ui.experiment, {});
-    raft::sim::ExperimentPlan plan = raft::sim::ReadPlan(reader);
+    raft::verify::ExperimentPlan plan = raft::verify::ReadPlan(reader);
     if (reader.failed()) {
         ui.told = reader.error()->text.In(ui.language);
         ui.experiment = experiment_line_;
-        plan = raft::sim::ParseValidPlan(experiment_line_);
+        plan = raft::verify::ParseValidPlan(experiment_line_);
     }
-    experiment_ = std::make_shared<raft::sim::ExperimentRunner>(plan, experiment_.get());
+    experiment_ = std::make_shared<raft::verify::ExperimentRunner>(plan, experiment_.get());
     experiment_line_ = ui.experiment;
 }
 
@@ -68,8 +68,8 @@ void Analyses::ForgetHistory() {
     risk_request_.reset();
 }
 
-render::AnalysisJobs Analyses::jobs() const {
+views::AnalysisJobs Analyses::jobs() const {
     return {model_check_.get(), fix_search_.get(), risk_.get(), experiment_};
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -12,7 +12,9 @@
 #include "render/views/app_state.h"
 #include "render/views/ui_state.h"
 
-namespace app {
+namespace app::session {
+
+namespace views = render::views;
 
 // Owns the jobs behind the model checker dialog, the "why not?" card, the risk strip and the
 // experiments page. They work on copies of the cluster, and run only while their view is open.
@@ -20,25 +22,25 @@ class Analyses {
   public:
     // Starts or cancels a job for the current position of `history`. Returns false if `intent` is
     // not about an analysis.
-    bool Apply(const render::Intent& intent, raft::sim::History& history);
+    bool Apply(const views::Intent& intent, raft::sim::History& history);
     // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.still` is set.
     // If `ui.experiment` is invalid, restores its previous value and puts the error in `ui.told`.
-    void Advance(raft::sim::History& history, bool playing, render::UiState& ui);
+    void Advance(raft::sim::History& history, bool playing, views::UiState& ui);
     // Discards all results that depend on the history. The experiment does not.
     void ForgetHistory();
 
     // The pointers are valid until the next call of another method.
-    [[nodiscard]] render::AnalysisJobs jobs() const;
+    [[nodiscard]] views::AnalysisJobs jobs() const;
 
   private:
-    void RestartExperiment(render::UiState& ui);
+    void RestartExperiment(views::UiState& ui);
 
-    std::unique_ptr<raft::sim::ModelCheckJob> model_check_{};
-    std::unique_ptr<raft::sim::FixSearch> fix_search_{};
-    std::unique_ptr<raft::sim::RiskAnalysis> risk_{};
-    std::optional<render::EstimateRisk> risk_request_{};  // Posted in the previous frame.
-    std::shared_ptr<raft::sim::ExperimentRunner> experiment_{};
+    std::unique_ptr<raft::verify::ModelCheckJob> model_check_{};
+    std::unique_ptr<raft::verify::FixSearch> fix_search_{};
+    std::unique_ptr<raft::verify::RiskAnalysis> risk_{};
+    std::optional<views::EstimateRisk> risk_request_{};  // Posted in the previous frame.
+    std::shared_ptr<raft::verify::ExperimentRunner> experiment_{};
     std::string experiment_line_{};  // The text that `experiment_` was built from.
 };
 
-}  // namespace app
+}  // namespace app::session

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace app {
+namespace app::session {
 
 std::optional<std::string_view> FindAsset(std::string_view path) {
     const auto assets = Assets();
@@ -14,4 +14,4 @@ std::optional<std::string_view> FindAsset(std::string_view path) {
     return std::nullopt;
 }
 
-}  // namespace app
+}  // namespace app::session

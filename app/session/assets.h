@@ -9,7 +9,7 @@
 #include <span>
 #include <string_view>
 
-namespace app {
+namespace app::session {
 
 struct Asset {
     std::string_view path{};   // "scenarios/first-election.raft"
@@ -22,4 +22,4 @@ struct Asset {
 // Returns the contents of the embedded file at `path`, or nullopt if there is none.
 [[nodiscard]] std::optional<std::string_view> FindAsset(std::string_view path);
 
-}  // namespace app
+}  // namespace app::session

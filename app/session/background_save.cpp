@@ -8,7 +8,7 @@
 
 #include "app/os/terminal.h"
 
-namespace app {
+namespace app::session {
 
 bool BackgroundSave::Due(raft::Micros real) {
     since_ = std::min(since_ + real, kEvery);
@@ -46,4 +46,4 @@ void BackgroundSave::Finish() {
     if (result.ok()) save_ = nullptr;
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -7,7 +7,7 @@
 #include "app/os/result.h"
 #include "raft/protocol/types.h"
 
-namespace app {
+namespace app::session {
 
 // Runs one save at a time on another thread (in the web build, inside `Finish`). A failed save is
 // retained, so that the owner can retry it until it succeeds.
@@ -39,4 +39,4 @@ class BackgroundSave {
     std::future<Result<Done>> pending_{};  // Declared last, so that it is joined first.
 };
 
-}  // namespace app
+}  // namespace app::session

@@ -12,7 +12,7 @@
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 
-namespace app {
+namespace app::session {
 
 using raft::sim::Command;
 using raft::sim::EventId;
@@ -299,4 +299,4 @@ void Document::SaveAs(const std::string& typed_path) {
                raft::sim::Tone::kGood};
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -12,7 +12,7 @@
 #include "raft/sim/history/playback.h"
 #include "raft/sim/history/script_runner.h"
 
-namespace app {
+namespace app::session {
 
 // A document is deterministic: the same calls produce the same run at any frame rate. Playing from
 // a past position replays the recorded future and then simulates new time.
@@ -156,4 +156,4 @@ class Document {
 // Returns whether `command` moves to another position in the history.
 [[nodiscard]] bool IsJump(const raft::sim::Command& command);
 
-}  // namespace app
+}  // namespace app::session

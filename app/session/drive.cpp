@@ -19,7 +19,7 @@
 #include "raft/verify/fuzz/fix_search.h"
 #include "raft/verify/model_check/model_check_job.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -73,10 +73,10 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
                          {"paper", need.source.paper},
                          {"dissertation", need.source.dissertation}});
     }
-    raft::sim::FixSearch search(history.cluster(), goal, absence);
+    raft::verify::FixSearch search(history.cluster(), goal, absence);
     search.Finish();
     Json helps = Json::array();
-    for (const raft::sim::SuggestedFix& fix : search.found()) {
+    for (const raft::verify::SuggestedFix& fix : search.found()) {
         Json actions = Json::array();
         for (const Command& act : fix.actions)
             actions.push_back(WithLegacyBugId(raft::sim::Print(act)));
@@ -90,8 +90,8 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
 }
 
 Json ExploreAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
-    using raft::sim::ModelCheckJob;
-    ModelCheckJob check_job(QueryOfText(reader.TakeRest(), cluster));
+    using raft::verify::ModelCheckJob;
+    ModelCheckJob check_job(raft::verify::QueryOfText(reader.TakeRest(), cluster));
     check_job.Finish();
     if (check_job.answer() != ModelCheckJob::Answer::kRefused) return ModelCheckJson(check_job);
     return Failure("refused", check_job.Headline().english(), std::nullopt);
@@ -126,20 +126,20 @@ EventFilter ParseEventFilter(TokenReader& reader) {
 // Responds with the sorted values of each series. Times are in microseconds; null marks a run that
 // was abandoned.
 Json ExperimentAnswer(TokenReader& reader) {
-    const raft::sim::ExperimentPlan plan = raft::sim::ReadPlan(reader);
+    const raft::verify::ExperimentPlan plan = raft::verify::ReadPlan(reader);
     if (reader.failed()) return nullptr;
-    raft::sim::ExperimentRunner study(plan);
+    raft::verify::ExperimentRunner study(plan);
     study.Finish();
     const auto number = [](double value) {
-        return value == raft::sim::kTimedOutValue ? Json() : Json(value);
+        return value == raft::verify::kTimedOutValue ? Json() : Json(value);
     };
     Json all = Json::array();
-    for (const raft::sim::Series& series : study.series()) {
+    for (const raft::verify::Series& series : study.series()) {
         Json one = {{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
                     {"values", Json::array()}};
-        for (const raft::sim::TrialResult& run : series.runs)
+        for (const raft::verify::TrialResult& run : series.runs)
             one["values"].push_back(number(run.value));
-        if (plan.measure == raft::sim::Metric::kAdvice) {
+        if (plan.measure == raft::verify::Metric::kAdvice) {
             one["elections_a_day"] = number(ForecastOf(series).elections_per_day);
             one["seconds_a_month"] = number(ForecastOf(series).leaderless_seconds_per_month);
         }
@@ -308,4 +308,4 @@ Json JsonDriver::Do(const Command& command) {
     return Success(of_history || history_->branch() != before);
 }
 
-}  // namespace app
+}  // namespace app::session

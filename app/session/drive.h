@@ -14,7 +14,7 @@
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/token_reader.h"
 
-namespace app {
+namespace app::session {
 
 // Selects the events that responses include. Set by the `events` command.
 struct EventFilter {
@@ -70,4 +70,4 @@ class JsonDriver {
     std::vector<const raft::sim::Event*> reported_{};
 };
 
-}  // namespace app
+}  // namespace app::session

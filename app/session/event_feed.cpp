@@ -9,7 +9,7 @@
 
 #include "app/os/result.h"
 
-namespace app {
+namespace app::session {
 
 using raft::sim::Event;
 using raft::sim::EventId;
@@ -135,4 +135,4 @@ const Event* EventFeed::Find(History& history, EventId id) {
     return pages_.Find(history, id);
 }
 
-}  // namespace app
+}  // namespace app::session

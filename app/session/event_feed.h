@@ -8,7 +8,7 @@
 #include "raft/sim/events/story.h"
 #include "raft/sim/history/history.h"
 
-namespace app {
+namespace app::session {
 
 // A FIFO cache of events, fetched from the history in pages because lookups tend to be close
 // together.
@@ -68,4 +68,4 @@ class EventFeed {
     raft::sim::BranchId branch_ = 0;  // The branch that the list shows.
 };
 
-}  // namespace app
+}  // namespace app::session

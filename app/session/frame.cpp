@@ -24,7 +24,7 @@
 #include "render/views/screen.h"
 #include "render/widgets/theme.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -72,13 +72,13 @@ void MergeChinese(float size, float line, bool strong) {
 
 // Syncs `ui` with the session. When the session changes, resets per-session view state. Marks
 // opened scenarios and finished lessons as done. Applies a scenario's pupil names while it is open.
-void FollowSession(Session& session, render::UiState& ui) {
+void FollowSession(Session& session, views::UiState& ui) {
     if (ui.session_id == session.document().id()) {
         NoteLearning(session, ui);
         const auto& id = session.script().source;
-        const render::Narration narration = session.narration();
+        const raft::course::Narration narration = session.narration();
         ui.sandbox = ui.sandbox && narration.in_sandbox;
-        const bool done = narration.state == render::Narration::State::kEnds;
+        const bool done = narration.state == raft::course::Narration::State::kEnds;
         const bool known = std::find(ui.opened.begin(), ui.opened.end(), id) != ui.opened.end();
         if (done && !known && FindScenario(id)) ui.opened.push_back(id);
         if (!narration.lesson.empty() && narration.pages > 0) {
@@ -105,17 +105,17 @@ void FollowSession(Session& session, render::UiState& ui) {
     if (chosen && !seen && !lesson && known) ui.opened.push_back(source);
     // A lesson docks the logs by default, so that the sandbox looks the same afterwards.
     const std::string& wish = session.script().view;
-    if (const auto view = render::FindViewById(lesson && wish.empty() ? "logs" : wish);
+    if (const auto view = views::FindViewById(lesson && wish.empty() ? "logs" : wish);
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
         ui.dock_open = true;
     }
     // The start page has its own message for this.
     if (lesson && session.document().continued() && !ui.start_open) {
-        ui.told = raft::FormatText(
-                      _("You go on where you left this lesson. {key} begins it anew."),
-                      {{"key", render::ShortcutLabel(render::Action::kRestart, ui.language)}})
-                      .In(ui.language);
+        ui.told =
+            raft::FormatText(_("You go on where you left this lesson. {key} begins it anew."),
+                             {{"key", views::ShortcutLabel(views::Action::kRestart, ui.language)}})
+                .In(ui.language);
     }
     const bool wished = session.script().class_names;
     if (wished && !ui.class_names) {
@@ -125,35 +125,36 @@ void FollowSession(Session& session, render::UiState& ui) {
     }
 }
 
-void HandInAs(const Session& session, render::UiState& ui, const std::string& name) {
+void HandInAs(const Session& session, views::UiState& ui, const std::string& name) {
     const auto path = HandIn(session, name);
     const raft::LocalizedText told =
         path.ok() ? raft::FormatText(_("Your work is in {path}. Send this file to your teacher."),
                                      {{"path", raft::LocalizedText(path.value())}})
                   : path.error();
     if (path.ok()) ui.handed_in = told;
-    const bool ends = session.narration().state == render::Narration::State::kEnds;
+    const bool ends = session.narration().state == raft::course::Narration::State::kEnds;
     if (!path.ok() || !ends) ui.told = told.In(ui.language);
 }
 
-Json JsonOf(const Session& session, const render::Target& target) {
+Json JsonOf(const Session& session, const raft::course::Target& target) {
     const raft::sim::Cluster& cluster = session.cluster();
-    if (const auto* server = render::ServerAt(cluster, target)) return ServerJson(cluster, *server);
-    if (const auto* flight = render::FlightAt(cluster, target)) return FlightJson(*flight);
-    if (target.kind == render::TargetKind::kEvent) {
+    if (const auto* server = views::ServerAt(cluster, target)) return ServerJson(cluster, *server);
+    if (const auto* flight = views::FlightAt(cluster, target)) return FlightJson(*flight);
+    if (target.kind == raft::course::TargetKind::kEvent) {
         const raft::sim::Event* event = session.document().story().Find(target.first);
         return event == nullptr ? Json() : EventJson(*event);
     }
-    if (target.kind != render::TargetKind::kEntry) return {};
-    const auto* server = render::ServerAt(cluster, {render::TargetKind::kServer, target.first, 0});
+    if (target.kind != raft::course::TargetKind::kEntry) return {};
+    const auto* server =
+        views::ServerAt(cluster, {raft::course::TargetKind::kServer, target.first, 0});
     if (server == nullptr) return {};
     const raft::Log& log = server->node().log();
     const bool there = target.second >= log.first_index() && target.second <= log.last_index();
     return there ? EntryJson(target.second, log.At(target.second)) : Json();
 }
 
-std::vector<render::JsonField> FieldsOf(const Json& json) {
-    std::vector<render::JsonField> fields;
+std::vector<views::JsonField> FieldsOf(const Json& json) {
+    std::vector<views::JsonField> fields;
     for (const auto& [name, value] : json.items()) {
         if (value.is_object()) continue;
         fields.push_back({name, value.is_string() ? value.get<std::string>() : Line(value)});
@@ -162,81 +163,83 @@ std::vector<render::JsonField> FieldsOf(const Json& json) {
 }
 
 // Builds the views' interface to the session.
-render::AppState ProgramOf(Session& session, const render::UiState& ui, const Platform& platform) {
+views::AppState ProgramOf(Session& session, const views::UiState& ui, const Platform& platform) {
     Document& document = session.document();
     const Session* const at_work = session.at_work();
     const FuzzJob* const fuzz_job = session.fuzz_job();
     const auto& damage = session.damaged();
-    return {
-        .history = session.history(),
-        .story = document.story(),
-        .find = [&](raft::sim::EventId id) { return document.Find(id); },
-        .choose_file = platform.choose_file,
-        .json =
-            [&session](const render::Target& target) {
-                const Json json = JsonOf(session, target);
-                return json.is_null() ? std::string()
-                                      : json.dump(2, ' ', false, Json::error_handler_t::replace);
+    return {.history = session.history(),
+            .story = document.story(),
+            .find = [&](raft::sim::EventId id) { return document.Find(id); },
+            .choose_file = platform.choose_file,
+            .json =
+                [&session](const raft::course::Target& target) {
+                    const Json json = JsonOf(session, target);
+                    return json.is_null()
+                               ? std::string()
+                               : json.dump(2, ' ', false, Json::error_handler_t::replace);
+                },
+            .fields =
+                [&session](const raft::course::Target& target) {
+                    return FieldsOf(JsonOf(session, target));
+                },
+            .save_as = [&](const std::string& ending) { return document.SuggestedPath(ending); },
+            .figure = [&](const views::FigureRequest& wish) -> views::FigurePreview {
+                if (!platform.preview_figure) return {};
+                return platform.preview_figure(session, ui, wish);
             },
-        .fields =
-            [&session](const render::Target& target) { return FieldsOf(JsonOf(session, target)); },
-        .save_as = [&](const std::string& ending) { return document.SuggestedPath(ending); },
-        .figure = [&](const render::FigureRequest& wish) -> render::FigurePreview {
-            if (!platform.preview_figure) return {};
-            return platform.preview_figure(session, ui, wish);
-        },
-        .writes_pdf = platform.writes_pdf,
-        .shows_folders = platform.show_folder_of != nullptr,
-        .title = session.script().title,
-        .source = session.script().source,
-        .modified = document.modified(),
-        .continued = document.continued(),
-        .unsaved = session.unsaved(),
-        .playing = session.playing(),
-        .speed = session.speed(),
-        .at_end = document.at_end(),
-        .notice = document.notice(),
-        .narration = session.narration(),
-        .last_command = document.last_command(),
-        .undo = document.undo_stack().undo_text(),
-        .redo = document.undo_stack().redo_text(),
-        .damage = damage ? &damage->sentence : nullptr,
-        .good_part = damage ? &damage->good : nullptr,
-        .at_work = at_work != nullptr ? &at_work->cluster() : nullptr,
-        .work = at_work != nullptr ? at_work->jobs().status() : render::JobStatus(),
-        .fuzz_progress = fuzz_job != nullptr ? &fuzz_job->runs() : nullptr,
-        .job_progress = at_work != nullptr    ? at_work->jobs().progress()
-                        : fuzz_job != nullptr ? fuzz_job->progress()
-                                              : std::nullopt,
-        .game = session.lesson().referee().told(),
-        .scenarios = Scenarios(),
-        .course = Course(),
-        .field_guide = &FieldGuide};
+            .writes_pdf = platform.writes_pdf,
+            .shows_folders = platform.show_folder_of != nullptr,
+            .title = session.script().title,
+            .source = session.script().source,
+            .modified = document.modified(),
+            .continued = document.continued(),
+            .unsaved = session.unsaved(),
+            .playing = session.playing(),
+            .speed = session.speed(),
+            .at_end = document.at_end(),
+            .notice = document.notice(),
+            .narration = session.narration(),
+            .last_command = document.last_command(),
+            .undo = document.undo_stack().undo_text(),
+            .redo = document.undo_stack().redo_text(),
+            .damage = damage ? &damage->sentence : nullptr,
+            .good_part = damage ? &damage->good : nullptr,
+            .at_work = at_work != nullptr ? &at_work->cluster() : nullptr,
+            .work = at_work != nullptr ? at_work->jobs().status() : views::JobStatus(),
+            .fuzz_progress = fuzz_job != nullptr ? &fuzz_job->runs() : nullptr,
+            .job_progress = at_work != nullptr    ? at_work->jobs().progress()
+                            : fuzz_job != nullptr ? fuzz_job->progress()
+                                                  : std::nullopt,
+            .game = session.lesson().referee().told(),
+            .scenarios = Scenarios(),
+            .course = Course(),
+            .field_guide = &FieldGuide};
 }
 
 // Passes `intent` to the platform, the analyses, the UI state or the session.
-void Dispatch(Session& session, render::UiState& ui, const Platform& platform,
-              const render::Intent& intent) {
+void Dispatch(Session& session, views::UiState& ui, const Platform& platform,
+              const views::Intent& intent) {
     Session& front = session.front();
-    const auto* const select = std::get_if<render::Select>(&intent);
+    const auto* const select = std::get_if<views::Select>(&intent);
     if (select != nullptr && front.lesson().AnswerByClick(select->target)) return;
     if (session.analyses().Apply(intent, front.history())) return;
-    if (const auto* const figure = std::get_if<render::SaveFigure>(&intent)) {
+    if (const auto* const figure = std::get_if<views::SaveFigure>(&intent)) {
         if (platform.save_figure) platform.save_figure(front, ui, *figure);
-    } else if (std::holds_alternative<render::ShowFigureFolder>(intent)) {
+    } else if (std::holds_alternative<views::ShowFigureFolder>(intent)) {
         if (platform.show_folder_of) platform.show_folder_of(ui.figure_file);
-    } else if (const auto* const toggle = std::get_if<render::ToggleVideoRecording>(&intent)) {
+    } else if (const auto* const toggle = std::get_if<views::ToggleVideoRecording>(&intent)) {
         // The recording of a lesson continues across its scenes.
         Session& recorded = session.lesson().InLesson() ? session : front;
         if (platform.toggle_recording) platform.toggle_recording(recorded, *toggle);
-    } else if (const auto* const hand_in = std::get_if<render::HandIn>(&intent)) {
+    } else if (const auto* const hand_in = std::get_if<views::HandIn>(&intent)) {
         HandInAs(session, ui, hand_in->name);
-    } else if (std::holds_alternative<render::CopyLink>(intent)) {
+    } else if (std::holds_alternative<views::CopyLink>(intent)) {
         CopyLink(session, ui);
-    } else if (const auto* const request = std::get_if<render::OpenScenario>(&intent)) {
-        const render::OpenScenario open = ForStudent(*request, ui);
+    } else if (const auto* const request = std::get_if<views::OpenScenario>(&intent)) {
+        const views::OpenScenario open = ForStudent(*request, ui);
         IsLink(open.path) ? OpenLink(session, ui, open.path) : session.Apply(open);
-    } else if (!render::ApplyToUiState(ui, intent)) {
+    } else if (!views::ApplyToUiState(ui, intent)) {
         session.Apply(intent);
     }
 }
@@ -301,7 +304,7 @@ void Gui::SkipDrawing() {
     }
 }
 
-void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
+void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros real) {
     session.front().lesson().narrator().SetAutoAdvance(ui.auto_advance);
     // Time is paused while the start page, the what-if comparison or the experiments page is open.
@@ -310,21 +313,21 @@ void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& font
     Analyses& analyses = session.analyses();
     analyses.Advance(session.front().history(), session.front().playing(), ui);
     const render::Theme theme =
-        render::ThemeWithin(render::FromImgui(ImGui::GetIO().DisplaySize), ui.theme, ui.scale);
+        views::ThemeWithin(render::FromImgui(ImGui::GetIO().DisplaySize), ui.theme, ui.scale);
     render::ApplyStyle(theme);
-    render::AppState app_state = ProgramOf(session.front(), ui, platform);
+    views::AppState app_state = ProgramOf(session.front(), ui, platform);
     app_state.analyses = analyses.jobs();
-    const auto intents = render::DrawScreen({theme, fonts}, app_state, ui);
+    const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.
-    for (const render::Intent& intent : intents) Dispatch(session, ui, platform, intent);
+    for (const views::Intent& intent : intents) Dispatch(session, ui, platform, intent);
 }
 
-void RunFigureView(Session& session, render::UiState& ui, const render::UiContext& ui_context,
-                   render::FigurePanel& panel, render::DrawView draw, const render::Rect& area) {
+void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,
+                   views::FigurePanel& panel, views::DrawView draw, const render::Rect& area) {
     render::ApplyStyle(ui_context.theme);
     const Platform none;
-    render::DrawViewForFigure(ui_context, ProgramOf(session.front(), ui, none), ui, panel, draw,
-                              area);
+    views::DrawViewForFigure(ui_context, ProgramOf(session.front(), ui, none), ui, panel, draw,
+                             area);
 }
 
-}  // namespace app
+}  // namespace app::session

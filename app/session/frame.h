@@ -8,7 +8,7 @@
 #include "render/widgets/theme.h"
 #include "render/widgets/widgets.h"
 
-namespace app {
+namespace app::session {
 
 // Merges the glyphs that the most recently added ImGui font lacks into it. `share` is the em size
 // divided by that font's line height; `strong` selects bold.
@@ -49,11 +49,11 @@ class Gui {
 
 // Advances the session by `real`, the wall-clock time since the last frame, steps its analyses,
 // builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and `Render`.
-void RunFrame(Session& session, render::UiState& ui, const render::UiFonts& fonts,
+void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros real);
 
 // Like `RunFrame`, but builds a single view for a figure, and no time passes.
-void RunFigureView(Session& session, render::UiState& ui, const render::UiContext& ui_context,
-                   render::FigurePanel& panel, render::DrawView draw, const render::Rect& area);
+void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,
+                   views::FigurePanel& panel, views::DrawView draw, const render::Rect& area);
 
-}  // namespace app
+}  // namespace app::session

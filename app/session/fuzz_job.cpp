@@ -4,7 +4,7 @@
 
 #include "raft/sim/script/protocol_commands.h"
 
-namespace app {
+namespace app::session {
 
 FuzzJob::FuzzJob(std::uint32_t servers, const raft::BugSet& bugs, std::uint32_t runs, bool yours,
                  std::uint8_t like) {
@@ -18,18 +18,18 @@ FuzzJob::FuzzJob(std::uint32_t servers, const raft::BugSet& bugs, std::uint32_t 
 
 void FuzzJob::RunSlice(std::int64_t /*events*/) {
     runs_.done += 1;
-    const auto result = raft::sim::RunFuzzer(runs_.done, options_);
+    const auto result = raft::verify::RunFuzzer(runs_.done, options_);
     runs_.events += result.events;
     runs_.lived += result.script.ends_at;
     if (result.failure) Keep(runs_.done, result);
 }
 
-void FuzzJob::Keep(std::uint64_t seed, const raft::sim::FuzzResult& result) {
+void FuzzJob::Keep(std::uint64_t seed, const raft::verify::FuzzResult& result) {
     // Bound the shrinking, because the UI waits for it.
     constexpr std::size_t kReplaysMax = 400;
     runs_.failure = result.failure->name;
     const auto shrunk =
-        raft::sim::Shrink(result.script, *result.failure, {.replays_max = kReplaysMax});
+        raft::verify::Shrink(result.script, *result.failure, {.replays_max = kReplaysMax});
     script_ = "# title: " + runs_.failure + ", found by random run " + std::to_string(seed) + "\n";
     for (const raft::sim::Command& command : shrunk.commands) {
         script_ += raft::sim::Print(command) + "\n";
@@ -38,4 +38,4 @@ void FuzzJob::Keep(std::uint64_t seed, const raft::sim::FuzzResult& result) {
     }
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -8,7 +8,9 @@
 #include "raft/verify/fuzz/fuzzer.h"
 #include "render/views/app_state.h"
 
-namespace app {
+namespace app::session {
+
+namespace views = render::views;
 
 // Fuzzes clusters of one size with one set of injected bugs (raft/verify/fuzz/fuzzer.h). Tries the
 // seeds 1 to `runs`, stops at the first failure and shrinks it. A slice is one seed.
@@ -23,18 +25,18 @@ class FuzzJob : public raft::Job {
         return static_cast<float>(runs_.done) / static_cast<float>(runs_.all);
     }
 
-    [[nodiscard]] const render::FuzzProgress& runs() const { return runs_; }
+    [[nodiscard]] const views::FuzzProgress& runs() const { return runs_; }
     // The script that reproduces the failure; empty until one is found.
     [[nodiscard]] const std::string& script() const { return script_; }
 
   private:
     [[nodiscard]] bool has_work() const override { return !runs_.over(); }
     void RunSlice(std::int64_t events) override;
-    void Keep(std::uint64_t seed, const raft::sim::FuzzResult& result);
+    void Keep(std::uint64_t seed, const raft::verify::FuzzResult& result);
 
-    raft::sim::FuzzOptions options_{};
-    render::FuzzProgress runs_{};
+    raft::verify::FuzzOptions options_{};
+    views::FuzzProgress runs_{};
     std::string script_{};
 };
 
-}  // namespace app
+}  // namespace app::session

@@ -13,7 +13,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace app {
+namespace app::session {
 
 using raft::sim::Command;
 using raft::sim::EventId;
@@ -127,8 +127,8 @@ void JobQueue::Cancel() {
                                                  {{"time", raft::sim::TimeText(history_.now())}})});
 }
 
-render::JobStatus JobQueue::status() const {
-    render::JobStatus status = status_;
+views::JobStatus JobQueue::status() const {
+    views::JobStatus status = status_;
     if (status.what.empty() && !document_.script().saved) status.what = document_.script().title;
     if (status.until == 0) status.until = runner_.EndOfLine(history_).value_or(0);
     return status;
@@ -267,8 +267,8 @@ void JobQueue::SeekPage(std::size_t page) {
 }
 
 bool JobQueue::SeekPageSlice(std::size_t page) {
-    using State = render::Narration::State;
-    const render::Narration now = lesson_.narration();
+    using State = raft::course::Narration::State;
+    const raft::course::Narration now = lesson_.narration();
     if (now.state == State::kEnds || now.state == State::kNothing) return true;
     const bool there = now.page >= page && now.state != State::kMoves;
     if (!there) PrependAction([this] { lesson_.Follow({}); });
@@ -304,4 +304,4 @@ void JobQueue::ResumeLesson() {
     tasks_.push_front([this, page = saved.page] { return SeekPageSlice(page); });
 }
 
-}  // namespace app
+}  // namespace app::session

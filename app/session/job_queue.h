@@ -13,7 +13,7 @@
 #include "raft/base/job.h"
 #include "render/views/app_state.h"
 
-namespace app {
+namespace app::session {
 
 // Runs the narrator's look-ahead and the script's seeks, and then the queued tasks. Unlike other
 // jobs, it has work again whenever a task is added, even after `Cancel`.
@@ -41,8 +41,8 @@ class JobQueue : public raft::Job {
     void LimitEvents(raft::sim::EventId events) { events_max_ = events; }
 
     // Describes the work for the progress display.
-    [[nodiscard]] render::JobStatus status() const;
-    void SetStatus(render::JobStatus status) { status_ = std::move(status); }
+    [[nodiscard]] views::JobStatus status() const;
+    void SetStatus(views::JobStatus status) { status_ = std::move(status); }
     [[nodiscard]] std::optional<float> progress() const override;
 
     // ---- Kinds of tasks. A `...Slice` method can be called from a task. ----
@@ -78,10 +78,10 @@ class JobQueue : public raft::Job {
     raft::sim::ScriptRunner& runner_ = document_.runner();
     std::list<Task> tasks_{};
     raft::sim::History::IncrementalRun command_run_{};  // State of the command being executed.
-    render::JobStatus status_{};
+    views::JobStatus status_{};
     raft::sim::Micros from_ = 0;         // The simulated time at which the work in `status_` began.
     raft::sim::EventId events_max_ = 0;  // 0: no limit.
     std::optional<raft::LocalizedText> failure_{};
 };
 
-}  // namespace app
+}  // namespace app::session

@@ -14,7 +14,7 @@
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/model_check/model_check_job.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -324,10 +324,10 @@ struct AddBody {
         json["restored"] = event.restored;
     }
     void operator()(const raft::sim::LifecycleEvent& event) const {
-        if (event.stage) json["stage"] = raft::sim::NameOf(*event.stage);
+        if (event.stage) json["stage"] = NameOf(*event.stage);
     }
     void operator()(const raft::sim::ObservedEvent& event) const {
-        if (event.state) json["state"] = raft::sim::NameOf(*event.state);
+        if (event.state) json["state"] = NameOf(*event.state);
         if (event.term != 0) json["term"] = event.term;
     }
     void operator()(const raft::sim::EditEvent& event) const {
@@ -711,11 +711,11 @@ Json CompareJson(History& history, BranchId left, BranchId right) {
             {"servers", std::move(servers)}};
 }
 
-Json ModelCheckJson(const raft::sim::ModelCheckJob& check_job) {
+Json ModelCheckJson(const raft::verify::ModelCheckJob& check_job) {
     Json bounds = Json::object();
-    for (const raft::sim::BoundSpec& row : raft::sim::BoundSpecs()) {
+    for (const raft::verify::BoundSpec& row : raft::verify::BoundSpecs()) {
         const std::uint32_t most = check_job.query().bounds.*row.bound;
-        bounds[row.name] = most == raft::sim::kNoBound ? Json() : Json(most);
+        bounds[row.name] = most == raft::verify::kNoBound ? Json() : Json(most);
     }
     Json json = {{"ok", true},
                  {"answer", ModelCheckAnswerName(check_job.answer())},
@@ -725,7 +725,7 @@ Json ModelCheckJson(const raft::sim::ModelCheckJob& check_job) {
                  {"bounds", bounds},
                  {"scope", check_job.ScopeNotes(raft::Language::kEnglish)},
                  {"left_out", Json::array()}};
-    for (const raft::sim::Omission& one : check_job.omissions())
+    for (const raft::verify::Omission& one : check_job.omissions())
         json["left_out"].push_back({{"name", one.name}, {"text", one.text.english()}});
     if (!check_job.found()) return json;
     json["commands"] = Json::array();
@@ -734,4 +734,4 @@ Json ModelCheckJson(const raft::sim::ModelCheckJob& check_job) {
     return json;
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -11,11 +11,11 @@
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/history/history.h"
 
-namespace raft::sim {
+namespace raft::verify {
 class ModelCheckJob;
 }
 
-namespace app {
+namespace app::session {
 
 // Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name.
 [[nodiscard]] std::string WithLegacyBugId(const std::string& line);
@@ -55,6 +55,6 @@ struct LogIndexRange {
 
 // Encodes a model checker result: its verdict, bounds (null: unbounded) and, if a run was found,
 // the commands of that run.
-[[nodiscard]] Json ModelCheckJson(const raft::sim::ModelCheckJob& check_job);
+[[nodiscard]] Json ModelCheckJson(const raft::verify::ModelCheckJob& check_job);
 
-}  // namespace app
+}  // namespace app::session

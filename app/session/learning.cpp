@@ -10,7 +10,7 @@
 
 #include "raft/course/exercise_scheduler.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -24,17 +24,17 @@ std::string KindIn(const std::string& exercise) {
 
 // In a lesson only wrong answers are recorded, once each, since they show what to practise. A
 // skipped question does not count: the user may be a teacher.
-static void NoteAnswers(const Session& session, render::UiState& ui) {
+static void NoteAnswers(const Session& session, views::UiState& ui) {
     const std::string& source = session.script().source;
     for (; ui.answers_recorded < session.lesson().narrator().answered().size();
          ++ui.answers_recorded) {
         const AnswerRecord& answer = session.lesson().narrator().answered()[ui.answers_recorded];
-        if (const auto* const card = raft::sim::CardOfPuzzle(source)) {
+        if (const auto* const card = raft::course::CardOfPuzzle(source)) {
             ui.knowledge.RecordPuzzleResult(*card, answer.right, ui.today);
             continue;
         }
         if (source.starts_with(kPracticePrefix)) {
-            raft::sim::RecordAnswer(ui.answers, KindIn(source), answer.right);
+            raft::course::RecordAnswer(ui.answers, KindIn(source), answer.right);
             continue;
         }
         std::string beliefs;
@@ -47,50 +47,50 @@ static void NoteAnswers(const Session& session, render::UiState& ui) {
             }
         }
         const bool known = !ui.answers.empty() && ui.answers.back() == "-" + beliefs;
-        if (!beliefs.empty() && !known) raft::sim::RecordAnswer(ui.answers, beliefs, false);
+        if (!beliefs.empty() && !known) raft::course::RecordAnswer(ui.answers, beliefs, false);
     }
 }
 
 // Chooses an exercise and a level for the student. The seed comes from the clock, so repeats are
 // rare.
-static std::string FittingExercise(const std::string& wished, const render::UiState& ui) {
-    using raft::sim::Exercise;
+static std::string FittingExercise(const std::string& wished, const views::UiState& ui) {
+    using raft::course::Exercise;
     const std::string kind = KindIn(wished);
     if (wished.size() > kPracticePrefix.size() + kind.size())
         return wished;  // It already names a seed.
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const std::string seed = std::to_string(now / std::chrono::milliseconds(1) % 99991);
-    if (raft::sim::CardOfPuzzle(wished) != nullptr) return wished + ":" + seed;
+    if (raft::course::CardOfPuzzle(wished) != nullptr) return wished + ":" + seed;
     if (const auto due = ui.knowledge.Due(ui.today); kind.empty() && !due.empty()) {
-        return std::string(raft::sim::kRulePuzzlePrefix).append(due.front()->id) + ":" + seed;
+        return std::string(raft::course::kRulePuzzlePrefix).append(due.front()->id) + ":" + seed;
     }
-    auto exercise = raft::sim::NextExercise(ui.answers);
-    for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
-        if (raft::sim::RowOf(static_cast<Exercise>(i)).id == kind) exercise = Exercise(i);
+    auto exercise = raft::course::NextExercise(ui.answers);
+    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
+        if (RowOf(static_cast<Exercise>(i)).id == kind) exercise = Exercise(i);
     }
-    return std::string(kPracticePrefix) + raft::sim::RowOf(exercise).id + ":" + seed + ":" +
-           std::to_string(raft::sim::LevelOf(ui.answers, exercise));
+    return std::string(kPracticePrefix) + RowOf(exercise).id + ":" + seed + ":" +
+           std::to_string(raft::course::LevelOf(ui.answers, exercise));
 }
 
-static const Scenario& LessonOf(const raft::sim::RuleCard& card) {
+static const Scenario& LessonOf(const raft::course::RuleCard& card) {
     const auto found = std::ranges::find(Scenarios(), card.lesson, &Scenario::lesson);
     RAFT_CHECK(found != Scenarios().end());
     return *found;
 }
 
-raft::sim::Day Today() {
+raft::course::Day Today() {
     constexpr std::time_t kSecondsOfDay = 86'400;
     const std::time_t now = std::time(nullptr);
     std::tm local{};
     localtime_r(&now, &local);
-    return static_cast<raft::sim::Day>((now + local.tm_gmtoff) / kSecondsOfDay);
+    return static_cast<raft::course::Day>((now + local.tm_gmtoff) / kSecondsOfDay);
 }
 
-void NoteLearning(const Session& session, render::UiState& ui) {
+void NoteLearning(const Session& session, views::UiState& ui) {
     NoteAnswers(session, ui);
     if (!ui.start_open && session.script().lesson.empty()) return;
     const std::string text = session.narration().text.english();
-    for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
+    for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
         const std::string& lesson = LessonOf(card).id;
         const bool here = session.script().source == lesson && text.starts_with(card.at);
         // A finished lesson counts too: it may have been read before this page was added.
@@ -98,27 +98,27 @@ void NoteLearning(const Session& session, render::UiState& ui) {
     }
 }
 
-render::OpenScenario ForStudent(const render::OpenScenario& wish, const render::UiState& ui) {
-    using raft::sim::kRuleLessonPrefix;
+views::OpenScenario ForStudent(const views::OpenScenario& wish, const views::UiState& ui) {
+    using raft::course::kRuleLessonPrefix;
     if (wish.path.starts_with(kPracticePrefix)) return {FittingExercise(wish.path, ui)};
     if (!wish.path.starts_with(kRuleLessonPrefix)) return wish;
-    const auto* const card = raft::sim::FindCard(wish.path.substr(kRuleLessonPrefix.size()));
+    const auto* const card = raft::course::FindCard(wish.path.substr(kRuleLessonPrefix.size()));
     if (card == nullptr) return wish;
     // Use a link, because opening the lesson by id would resume at the saved page.
     return {"#" + LessonOf(*card).id +
             "&page=" + std::to_string(SessionAt(*card).narration().page)};
 }
 
-Session SessionAt(const raft::sim::RuleCard& card) {
-    using State = render::Narration::State;
+Session SessionAt(const raft::course::RuleCard& card) {
+    using State = raft::course::Narration::State;
     Session session(LoadBuiltin(LessonOf(card).id).value());
     session.Narrate();
     for (;;) {
         session.FinishWork();
-        const render::Narration now = session.narration();
+        const raft::course::Narration now = session.narration();
         if (now.state == State::kEnds || now.text.english().starts_with(card.at)) return session;
-        session.Apply(render::NarratorRequest{});
+        session.Apply(views::NarratorRequest{});
     }
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -4,18 +4,18 @@
 #include "app/session/session.h"
 #include "render/views/ui_state.h"
 
-namespace app {
+namespace app::session {
 
 // Returns the local date, as days since 1970-01-01.
-[[nodiscard]] raft::sim::Day Today();
+[[nodiscard]] raft::course::Day Today();
 
 // Records in `ui` the rules that the student has seen and the answers given since the last call.
-void NoteLearning(const Session& session, render::UiState& ui);
+void NoteLearning(const Session& session, views::UiState& ui);
 // Resolves a "practice:" path to an exercise that suits the student, and a "rule:" path to the
 // lesson page that introduces the rule. Returns other requests unchanged.
-[[nodiscard]] render::OpenScenario ForStudent(const render::OpenScenario& wish,
-                                              const render::UiState& ui);
+[[nodiscard]] views::OpenScenario ForStudent(const views::OpenScenario& wish,
+                                             const views::UiState& ui);
 // Returns the rule's lesson, advanced to the page that introduces it, or else to its end.
-[[nodiscard]] Session SessionAt(const raft::sim::RuleCard& card);
+[[nodiscard]] Session SessionAt(const raft::course::RuleCard& card);
 
-}  // namespace app
+}  // namespace app::session

@@ -10,7 +10,7 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 
-namespace app {
+namespace app::session {
 
 using raft::sim::Command;
 
@@ -20,11 +20,11 @@ LessonPlayer::~LessonPlayer() = default;
 void LessonPlayer::Reset() {
     const LoadedScript& script = document_.script();
     narrator_ = narrates_ && !script.saved
-                    ? raft::sim::Narrator(script.script, script.homework.answered)
-                    : raft::sim::Narrator();
+                    ? raft::course::Narrator(script.script, script.homework.answered)
+                    : raft::course::Narrator();
     referee_ = is_scene_
-                   ? raft::sim::Referee()
-                   : raft::sim::Referee(script.saved ? script.saved->scenario : script.source);
+                   ? raft::course::Referee()
+                   : raft::course::Referee(script.saved ? script.saved->scenario : script.source);
     scene_.reset();
 }
 
@@ -39,7 +39,7 @@ void LessonPlayer::WithNarrator(const std::function<void()>& action) {
     document_.ReportScriptProblem();
     document_.Sync();
     if (narrator_.ended() && document_.script().lesson.empty() && !is_scene_)
-        narrator_ = raft::sim::Narrator();
+        narrator_ = raft::course::Narrator();
     if (auto scene = narrator_.TakeScene()) PlayScene(std::move(*scene));
 }
 
@@ -51,8 +51,8 @@ void LessonPlayer::NextPage() {
     WithNarrator([&] { narrator_.GoOn(run()); });
 }
 
-void LessonPlayer::Follow(const render::NarratorRequest& request) {
-    using Wish = render::NarratorRequest::Wish;
+void LessonPlayer::Follow(const views::NarratorRequest& request) {
+    using Wish = views::NarratorRequest::Wish;
     if (scene_) {
         LessonPlayer& scene = scene_->lesson();
         if (request.wish == Wish::kAgain && !scene.scene_) {
@@ -88,14 +88,14 @@ void LessonPlayer::Follow(const render::NarratorRequest& request) {
     if (request.wish == Wish::kFreely || request.wish == Wish::kAgain) document_.Pause();
 }
 
-bool LessonPlayer::ApplyToPage(const render::Intent& intent) {
-    const bool plays = std::holds_alternative<render::Play>(intent);
-    if (const auto* answer = std::get_if<render::GiveAnswer>(&intent)) {
+bool LessonPlayer::ApplyToPage(const views::Intent& intent) {
+    const bool plays = std::holds_alternative<views::Play>(intent);
+    if (const auto* answer = std::get_if<views::GiveAnswer>(&intent)) {
         WithNarrator([&] { narrator_.Answer(run(), answer->choice); });
-    } else if (narrator_.on() && std::holds_alternative<render::StepEvents>(intent)) {
+    } else if (narrator_.on() && std::holds_alternative<views::StepEvents>(intent)) {
         // Step without running script lines, which belong to the transition to the next page.
         WithNarrator([&] { narrator_.Step(run()); });
-    } else if (narrator_.on() && (plays || std::holds_alternative<render::Pause>(intent))) {
+    } else if (narrator_.on() && (plays || std::holds_alternative<views::Pause>(intent))) {
         narrator_.SetRunning(plays);
     } else {
         return false;
@@ -103,7 +103,7 @@ bool LessonPlayer::ApplyToPage(const render::Intent& intent) {
     return true;
 }
 
-bool LessonPlayer::AnswerByClick(const render::Target& target) {
+bool LessonPlayer::AnswerByClick(const raft::course::Target& target) {
     bool answers = false;
     if (narrator_.on()) {
         WithNarrator([&] { answers = narrator_.AnswerByClick(run(), target); });
@@ -115,19 +115,19 @@ void LessonPlayer::CancelLookAhead() {
     if (!narrator_.runs_ahead()) return;
     if (narration().page > 0) return WithNarrator([&] { narrator_.GoBack(run()); });
     // There is no page to return to, so end the narration.
-    narrator_ = raft::sim::Narrator();
+    narrator_ = raft::course::Narrator();
 }
 
-raft::sim::Narration LessonPlayer::narration() const {
+raft::course::Narration LessonPlayer::narration() const {
     const LoadedScript& script = document_.script();
-    raft::sim::Narration narration = narrator_.Present();
+    raft::course::Narration narration = narrator_.Present();
     narration.lesson = script.lesson;
     narration.learned = script.learned;
     narration.next = script.next;
     narration.scene = is_scene_;
     // Above an early step of a multi-step answer, "Wrong." would seem to refer to that step.
     const bool early = judges_last_ && narration.page < narration.pages;
-    if (is_scene_ && !early && narration.judged.verdict == raft::sim::Narration::Verdict::kNone)
+    if (is_scene_ && !early && narration.judged.verdict == raft::course::Narration::Verdict::kNone)
         narration.judged = answers_;
     narration.in_sandbox = narration.in_sandbox || (is_scene_ && !narrator_.on());
     if (script.lesson.empty()) return narration;
@@ -157,7 +157,7 @@ Homework LessonPlayer::homework() const {
     const bool reads = script.lesson.empty() && narrator_.on() && !document_.modified();
     if (reads && document_.undo_stack().undo_text().empty()) work.page = narrator_.Present().page;
     if (work.number == 0 || !narrates_) return work;
-    const raft::sim::Narration told = narrator_.Present();
+    const raft::course::Narration told = narrator_.Present();
     work.page = told.page + (narrator_.ended() ? 1 : 0);
     work.in_sandbox = told.in_sandbox;
     work.answered = narrator_.answered();
@@ -183,8 +183,8 @@ raft::sim::Status LessonPlayer::Do(const Command& command) {
             document_.ReportError(status.error());
             return status;
         }
-        narrator_ = raft::sim::Narrator();
-        referee_ = raft::sim::Referee();
+        narrator_ = raft::course::Narrator();
+        referee_ = raft::course::Referee();
         document_.OnNewCluster(command);
         return raft::sim::Status::Ok();
     }
@@ -215,25 +215,25 @@ raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
 
 // ---- Games and scenes ----
 
-bool LessonPlayer::ApplyToGame(const render::Intent& intent) {
-    if (const auto* const named = std::get_if<render::GuessMissingRule>(&intent)) {
+bool LessonPlayer::ApplyToGame(const views::Intent& intent) {
+    if (const auto* const named = std::get_if<views::GuessMissingRule>(&intent)) {
         referee_.Name(named->bug, document_.cluster());
         return true;
     }
-    if (const auto* const without = std::get_if<render::ReplayWithoutRule>(&intent)) {
+    if (const auto* const without = std::get_if<views::ReplayWithoutRule>(&intent)) {
         document_.Pause();
         const auto found = referee_.Stopped(without->which);
         if (!found) return true;
         const LoadedScript scene{.title = document_.script().title,
                                  .lesson = std::string(kChallengeId),
-                                 .script = raft::sim::SceneOf(*found)};
+                                 .script = raft::course::SceneOf(*found)};
         BeginScene(scene, found->from);
         return true;
     }
-    if (const auto* const found = std::get_if<render::WatchRun>(&intent)) {
+    if (const auto* const found = std::get_if<views::WatchRun>(&intent)) {
         document_.Pause();
         LoadedScript scene{.title = _("What the search found"),
-                           .lesson = std::string(raft::sim::kFoundId)};
+                           .lesson = std::string(raft::course::kFoundId)};
         for (const Command& command : found->commands)
             scene.script.lines.push_back({0, raft::sim::Print(command), command});
         BeginScene(std::move(scene), found->from_here
@@ -264,4 +264,4 @@ void LessonPlayer::BeginScene(LoadedScript script, std::shared_ptr<const raft::s
     scene_->Begin(std::move(script));
 }
 
-}  // namespace app
+}  // namespace app::session

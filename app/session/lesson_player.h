@@ -10,7 +10,9 @@
 #include "raft/course/referee.h"
 #include "render/views/intent.h"
 
-namespace app {
+namespace app::session {
+
+namespace views = render::views;
 
 class Session;
 
@@ -35,23 +37,23 @@ class LessonPlayer {
     // See `Narrator::GoOn`. Unlike `Follow`, it ignores the scene.
     void NextPage();
     // Handles a page-navigation request, such as next, back or hint, in the innermost scene.
-    void Follow(const render::NarratorRequest& request);
+    void Follow(const views::NarratorRequest& request);
     // Handles answers and, during narration, play, pause and step. Returns false for other intents.
-    bool ApplyToPage(const render::Intent& intent);
+    bool ApplyToPage(const views::Intent& intent);
     // Submits a clicked object as the answer to the current question. Returns false if it is none.
-    bool AnswerByClick(const render::Target& target);
+    bool AnswerByClick(const raft::course::Target& target);
     // Aborts the simulation that leads to the next page, if one is running.
     void CancelLookAhead();
     // The current page, for display.
-    [[nodiscard]] raft::sim::Narration narration() const;
+    [[nodiscard]] raft::course::Narration narration() const;
     // Whether a lesson is being narrated. The user may then change the cluster only in tasks.
     [[nodiscard]] bool InLesson() const;
     // The student's progress in this lesson. Its `number` is 0 if this is not a lesson.
     [[nodiscard]] Homework homework() const;
-    [[nodiscard]] raft::sim::Narrator& narrator() { return narrator_; }
-    [[nodiscard]] const raft::sim::Narrator& narrator() const { return narrator_; }
+    [[nodiscard]] raft::course::Narrator& narrator() { return narrator_; }
+    [[nodiscard]] const raft::course::Narrator& narrator() const { return narrator_; }
     // The first argument of the narrator's methods.
-    [[nodiscard]] raft::sim::Narrator::Run run() {
+    [[nodiscard]] raft::course::Narrator::Run run() {
         return {document_.history(), document_.runner()};
     }
 
@@ -69,9 +71,9 @@ class LessonPlayer {
 
     // ---- Games, and scenes: nested sessions, such as one that follows up a wrong answer ----
 
-    [[nodiscard]] raft::sim::Referee& referee() { return referee_; }
+    [[nodiscard]] raft::course::Referee& referee() { return referee_; }
     // Handles a guess in a game, and requests to watch a run. Returns false for other intents.
-    bool ApplyToGame(const render::Intent& intent);
+    bool ApplyToGame(const views::Intent& intent);
     // Starts a scene that runs `script` on the cluster `from`, or on a new one if that is null.
     void BeginScene(LoadedScript script, std::shared_ptr<const raft::sim::Cluster> from);
     // The scene that is playing, or null.
@@ -85,13 +87,13 @@ class LessonPlayer {
     void PlayScene(raft::sim::Script scene);
 
     Document& document_;
-    raft::sim::Narrator narrator_{};
-    raft::sim::Referee referee_{};
+    raft::course::Narrator narrator_{};
+    raft::course::Referee referee_{};
     bool narrates_ = false;
     std::unique_ptr<Session> scene_;
     bool is_scene_ = false;
-    raft::sim::Narration::Judged answers_{};  // The answer that this scene responds to.
-    bool judges_last_ = false;                // Show that verdict only on the last page.
+    raft::course::Narration::Judged answers_{};  // The answer that this scene responds to.
+    bool judges_last_ = false;                   // Show that verdict only on the last page.
 };
 
-}  // namespace app
+}  // namespace app::session

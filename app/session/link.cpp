@@ -24,7 +24,7 @@
 #include "render/views/screen.h"
 #include "render/views/views.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -131,7 +131,7 @@ constexpr std::array<LinkPart, 9> kLinkParts{
      {"experiment", "figure-16",
       [](const std::string& value, Link& link) {
           raft::sim::TokenReader reader(value, {});
-          link.experiment = raft::sim::ReadPlan(reader).Text();
+          link.experiment = raft::verify::ReadPlan(reader).Text();
           return !reader.failed();
       }},
      {"lang", "zh",
@@ -140,7 +140,7 @@ constexpr std::array<LinkPart, 9> kLinkParts{
       }},
      {"stage", "logs",
       [](const std::string& value, Link& link) {
-          return Keep(render::FindViewById(value), link.stage);
+          return Keep(views::FindViewById(value), link.stage);
       }},
      {"theme", "projector", [](const std::string& value, Link& link) {
           return Keep(render::ThemeNamed(value), link.theme);
@@ -240,7 +240,7 @@ std::string FormatLink(const Link& link) {
     if (!actions.empty()) say("do", actions);
     if (!link.experiment.empty()) say("experiment", Escaped(link.experiment));
     if (link.language) say("lang", std::string(raft::CodeOf(*link.language)));
-    if (link.stage) say("stage", render::RowOf(*link.stage).id);
+    if (link.stage) say("stage", views::RowOf(*link.stage).id);
     if (link.theme) say("theme", std::string(render::NameOf(*link.theme)));
     return text;
 }
@@ -313,17 +313,17 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
                          {{"source", source}, {"most", kLinkLengthMax}})};
 }
 
-void ApplyLinkAppearance(const Link& link, render::UiState& ui) {
+void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     ui.language = link.language.value_or(ui.language);
     ui.theme = link.theme.value_or(ui.theme);
-    if (link.stage) render::PutOnStage(ui, *link.stage);
+    if (link.stage) views::PutOnStage(ui, *link.stage);
     if (!link.base.empty()) ui.link_base = link.base;
     ui.start_open = false;
     ui.experiment_open = !link.experiment.empty();
     if (ui.experiment_open) ui.experiment = link.experiment;
 }
 
-void OpenLink(Session& session, render::UiState& ui, const std::string& text) {
+void OpenLink(Session& session, views::UiState& ui, const std::string& text) {
     const auto complain = [&](const raft::LocalizedText& why) { ui.told = why.In(ui.language); };
     const auto link = ParseLink(text);
     if (!link.ok()) return complain(link.error());
@@ -373,7 +373,7 @@ void LinkNavigator::Follow(Session& self, const Link& link) {
     }
     if (link.in_sandbox) {
         jobs.AppendAction(
-            [&self] { self.lesson().Follow({render::NarratorRequest::Wish::kFreely}); });
+            [&self] { self.lesson().Follow({views::NarratorRequest::Wish::kFreely}); });
     }
     if (link.after && link.page == 0)
         jobs.Append([&self] { return self.document().FinishScriptSlice(); });
@@ -500,7 +500,7 @@ std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
 }  // namespace
 
 Result<Link> LinkNavigator::LinkToCurrentState(Session& self) {
-    using State = render::Narration::State;
+    using State = raft::course::Narration::State;
     // Between two pages, link to the next one.
     if (self.lesson().narrator().Present().state == State::kMoves) self.lesson().NextPage();
     // Each candidate link is verified by replaying it, which costs as much as the run so far.
@@ -534,8 +534,8 @@ bool LinkNavigator::ReachesSameState(const Session& self, const Result<Session>&
 }
 
 std::size_t LinkNavigator::PageIn(const Session& self, const LoadedScript& script) {
-    const render::Narration told = self.lesson().narrator().Present();
-    if (told.state == render::Narration::State::kEnds) return kLinkLastPage;
+    const raft::course::Narration told = self.lesson().narrator().Present();
+    if (told.state == raft::course::Narration::State::kEnds) return kLinkLastPage;
     const auto waits_at = [&](std::size_t page) {
         const auto there = At({.page = page, .in_sandbox = told.in_sandbox}, script);
         return there.ok() &&
@@ -550,7 +550,7 @@ std::size_t LinkNavigator::PageIn(const Session& self, const LoadedScript& scrip
 
 std::optional<Link> LinkNavigator::LinkFrom(const Session& self, Link link,
                                             const LoadedScript& script) {
-    const render::Narration told = self.lesson().narrator().Present();
+    const raft::course::Narration told = self.lesson().narrator().Present();
     link.page = PageIn(self, script);
     link.in_sandbox = link.page > 0 && told.in_sandbox;
     if (link.page > 0 && ReachesSameState(self, At(link, script))) return link;
@@ -582,7 +582,7 @@ std::optional<Link> LinkNavigator::LinkFrom(const Session& self, Link link,
     return std::nullopt;
 }
 
-void CopyLink(Session& session, render::UiState& ui) {
+void CopyLink(Session& session, views::UiState& ui) {
     const auto found = ui.experiment_open ? Result<Link>(Link{.experiment = ui.experiment})
                                           : LinkNavigator::LinkToCurrentState(session);
     const auto tell = [&](const raft::LocalizedText& sentence) {
@@ -603,8 +603,8 @@ void CopyLink(Session& session, render::UiState& ui) {
     }
     const bool command = link.base.empty();
     if (command) text = "raftarium '" + text + "'";
-    const std::string result = render::ResultOf(session.lesson().referee().told(),
-                                                raft::sim::Translator(ui.language, ui.class_names));
+    const std::string result = views::ResultOf(session.lesson().referee().told(),
+                                               raft::sim::Translator(ui.language, ui.class_names));
     if (!result.empty()) text = result + " " + text;
     ImGui::SetClipboardText(text.c_str());
     if (ui.experiment_open) return tell(_("copied: it opens this experiment"));
@@ -614,4 +614,4 @@ void CopyLink(Session& session, render::UiState& ui) {
                           {{"time", time}}));
 }
 
-}  // namespace app
+}  // namespace app::session

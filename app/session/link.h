@@ -32,7 +32,7 @@
 #include "raft/sim/cluster/time.h"
 #include "render/views/ui_state.h"
 
-namespace app {
+namespace app::session {
 
 // The value of `Link::page` for "page=end": a page number after the last page.
 inline constexpr std::size_t kLinkLastPage = 1'000'000;
@@ -50,7 +50,7 @@ struct Link {
     // The items of "do=".
     std::vector<std::string> actions{};
     std::optional<raft::Language> language{};
-    std::optional<render::ViewKind> stage{};
+    std::optional<views::ViewKind> stage{};
     std::optional<render::ThemeKind> theme{};
     std::string experiment{};
 
@@ -107,12 +107,12 @@ class LinkNavigator {
 [[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
                                                      const std::string& base);
 // Applies the link's language, theme, main view, base URL and experiment to `ui`.
-void ApplyLinkAppearance(const Link& link, render::UiState& ui);
+void ApplyLinkAppearance(const Link& link, views::UiState& ui);
 
 // Replaces `session` with the link's target. On failure, puts the error in `UiState::told`.
-void OpenLink(Session& session, render::UiState& ui, const std::string& text);
+void OpenLink(Session& session, views::UiState& ui, const std::string& text);
 // Copies a link to the current state and display settings to the clipboard, and puts a confirmation
 // or an error in `UiState::told`.
-void CopyLink(Session& session, render::UiState& ui);
+void CopyLink(Session& session, views::UiState& ui);
 
-}  // namespace app
+}  // namespace app::session

@@ -19,7 +19,7 @@
 #include "raft/base/text.h"
 #include "raft/logs/timestamps.h"
 
-namespace app {
+namespace app::session {
 
 constexpr std::size_t kLogFilesMax = 1000;
 
@@ -146,4 +146,4 @@ bool LooksLikeLog(const std::string& path) {
            (!beginning.starts_with('#') && raft::logs::ParseLinePrefix(beginning, 0).timestamp);
 }
 
-}  // namespace app
+}  // namespace app::session

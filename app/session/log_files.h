@@ -12,7 +12,7 @@
 #include "raft/base/job.h"
 #include "raft/logs/log_reader.h"
 
-namespace app {
+namespace app::session {
 
 // Reads the next bytes of a file into `buffer`. Returns their number, 0 at the end, or a negative
 // value on a read error or corrupt data.
@@ -53,4 +53,4 @@ class LogFiles : public raft::Job {
 // Guesses from its name and first bytes whether `path` is a log file rather than a script.
 [[nodiscard]] bool LooksLikeLog(const std::string& path);
 
-}  // namespace app
+}  // namespace app::session

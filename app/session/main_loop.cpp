@@ -11,7 +11,7 @@
 #include "imgui.h"
 #include "render/views/layout.h"
 
-namespace app {
+namespace app::session {
 
 // ---- Input ----
 
@@ -103,7 +103,7 @@ constexpr int kSettleFrames = 12;
 }  // namespace
 
 float ScaleOf(const Surface& surface) {
-    return surface.density * render::SuggestedScale(surface.size * (1 / surface.density));
+    return surface.density * views::SuggestedScale(surface.size * (1 / surface.density));
 }
 
 Micros Stopwatch::Now() {
@@ -121,7 +121,7 @@ Micros Stopwatch::SinceLap() const {
     return Now() - last_;
 }
 
-MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui,
+MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, views::UiState& ui,
                    SessionFile& file, SettingsFile& settings, Platform platform)
     : begin_frame_(std::move(begin_frame)),
       gui_(gui),
@@ -146,7 +146,7 @@ bool MainLoop::moves() const {
     // Time is paused while a full-screen page is open.
     const Session& front = session_.front();
     const bool auto_advance =
-        ui_.auto_advance && front.narration().state != render::Narration::State::kNothing;
+        ui_.auto_advance && front.narration().state != raft::course::Narration::State::kNothing;
     const bool plays = (front.playing() || auto_advance) && !ui_.start_open && !ui_.what_if_open &&
                        !ui_.experiment_open;
     return settling_ > 0 || plays || ui_.wants_frame || zoom_.moving();
@@ -231,4 +231,4 @@ void MainLoop::Draw() {
     gui_.Draw(static_cast<int>(surface_.pixels.x), static_cast<int>(surface_.pixels.y));
 }
 
-}  // namespace app
+}  // namespace app::session

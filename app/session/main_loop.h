@@ -13,7 +13,7 @@
 
 struct ImDrawData;
 
-namespace app {
+namespace app::session {
 
 // ---- Input ordering ----
 
@@ -104,7 +104,7 @@ class MainLoop {
     // Passes pending input to ImGui and returns the current surface.
     using BeginFrame = std::function<Surface()>;
     // REQUIRES: all references outlive this object.
-    MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, render::UiState& ui,
+    MainLoop(BeginFrame begin_frame, Gui& gui, Session& session, views::UiState& ui,
              SessionFile& file, SettingsFile& settings, Platform platform);
 
     // Whether something is animating, so that the next frame is due at the next screen refresh.
@@ -134,7 +134,7 @@ class MainLoop {
     BeginFrame begin_frame_;
     Gui& gui_;
     Session& session_;
-    render::UiState& ui_;
+    views::UiState& ui_;
     SessionFile& file_;
     SettingsFile& settings_;
     Platform platform_;
@@ -149,4 +149,4 @@ class MainLoop {
     render::Vec2 pointer_{};
 };
 
-}  // namespace app
+}  // namespace app::session

@@ -10,7 +10,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -70,4 +70,4 @@ std::optional<std::string> UnpackText(std::string_view packed) {
     return text;
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -13,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-namespace app {
+namespace app::session {
 
 // The largest text in bytes. It bounds the memory that an untrusted link can demand.
 inline constexpr std::size_t kPackedTextMax = 64'000;
@@ -24,4 +24,4 @@ inline constexpr std::size_t kPackedTextMax = 64'000;
 // or of another version.
 [[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed);
 
-}  // namespace app
+}  // namespace app::session

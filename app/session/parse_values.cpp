@@ -8,7 +8,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace app {
+namespace app::session {
 
 std::optional<raft::sim::Micros> ParseDuration(const std::string& text) {
     const auto parsed = raft::sim::ParseLine("run " + text);
@@ -27,4 +27,4 @@ std::optional<NumberRange> ParseNumberRange(std::string_view text) {
     return NumberRange{*first, *last};
 }
 
-}  // namespace app
+}  // namespace app::session

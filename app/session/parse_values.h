@@ -9,7 +9,7 @@
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
 
-namespace app {
+namespace app::session {
 
 using raft::sim::ParseExactNumber;
 
@@ -24,4 +24,4 @@ struct NumberRange {
 // Parses "1..10000" or a single number. Returns nullopt if it is invalid or descending.
 [[nodiscard]] std::optional<NumberRange> ParseNumberRange(std::string_view text);
 
-}  // namespace app
+}  // namespace app::session

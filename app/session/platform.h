@@ -7,7 +7,9 @@
 #include "render/views/app_state.h"
 #include "render/views/ui_state.h"
 
-namespace app {
+namespace app::session {
+
+namespace views = render::views;
 
 class Session;
 
@@ -15,19 +17,19 @@ class Session;
 // unavailable. Results are reported as the session's notice.
 struct Platform {
     // Draws and saves the figure of the export dialog.
-    std::function<render::FigurePreview(Session&, const render::UiState&,
-                                        const render::FigureRequest&)>
+    std::function<views::FigurePreview(Session&, const views::UiState&,
+                                       const views::FigureRequest&)>
         preview_figure{};
-    std::function<void(Session&, render::UiState&, const render::SaveFigure&)> save_figure{};
+    std::function<void(Session&, views::UiState&, const views::SaveFigure&)> save_figure{};
     bool writes_pdf = false;
     // Opens the directory that contains `file` in the file manager.
     std::function<void(const std::string& file)> show_folder_of{};
     // Opens a file picker, where paths cannot be typed.
     std::function<void()> choose_file{};
     // Starts recording the window as a video, or stops and has the video written.
-    std::function<void(Session&, const render::ToggleVideoRecording&)> toggle_recording{};
+    std::function<void(Session&, const views::ToggleVideoRecording&)> toggle_recording{};
     // Called once per frame. Returns whether a video is still being written.
     std::function<bool(Session&)> poll_recording{};
 };
 
-}  // namespace app
+}  // namespace app::session

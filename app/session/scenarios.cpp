@@ -23,7 +23,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
-namespace app {
+namespace app::session {
 
 // ---- The saved-session format ----
 
@@ -87,7 +87,7 @@ struct SessionParser {
             TakeThen(rest, number);
         } else if (Takes(line, kPage, rest)) {
             saved.homework.page = ParseExactNumber<std::size_t>(rest).value_or(0);
-        } else if (raft::sim::ParseHomeworkLine(line, saved.homework)) {
+        } else if (raft::course::ParseHomeworkLine(line, saved.homework)) {
             return;
         } else if (!line.empty() && line.front() != '#') {
             ended = false;  // "# end" counts only if no command follows it.
@@ -115,7 +115,7 @@ struct SessionParser {
 };
 
 std::optional<SessionParser> Read(std::string_view text) {
-    if (TakeLine(text) != raft::sim::kSessionFileHeader) return std::nullopt;
+    if (TakeLine(text) != raft::course::kSessionFileHeader) return std::nullopt;
     SessionParser reading;
     for (int number = 2; !text.empty(); ++number) reading.Take(TakeLine(text), number);
     return reading;
@@ -149,7 +149,7 @@ std::string WriteSession(const LoadedScript& script, bool acted,
     for (const std::string& line : lines) size += line.size() + 1;
     std::string text;
     text.reserve(size);
-    text.append(raft::sim::kSessionFileHeader).append("\n");
+    text.append(raft::course::kSessionFileHeader).append("\n");
     const std::string title = OneLine(script.title.english());
     text.append("# title: ").append(title).append("\n");
     for (std::size_t i = 1; i < raft::Languages().size(); ++i) {
@@ -169,7 +169,7 @@ std::string WriteSession(const LoadedScript& script, bool acted,
         for (const std::string& line : rest.lines) text.append(kThen).append(line).append("\n");
     }
     if (homework.number != 0) {
-        raft::sim::AppendHomework(text, homework);
+        raft::course::AppendHomework(text, homework);
     } else if (homework.page > 0) {
         text.append(kPage).append(std::to_string(homework.page)).append("\n");
     }
@@ -342,7 +342,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
         .next = head.next,
         .script = std::get<raft::sim::Script>(std::move(parsed)),
         .saved = std::move(saved.value()),
-        .homework = {.lesson = lesson ? raft::sim::NormalizeLineEndings(text) : std::string()}};
+        .homework = {.lesson = lesson ? raft::course::NormalizeLineEndings(text) : std::string()}};
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
@@ -371,7 +371,7 @@ namespace {
 // Generates the script for an id like "practice:who-can-win:7:2" (seed 7, level 2; both optional).
 std::optional<std::string> ExerciseNamed(std::string_view source) {
     if (!source.starts_with(kPracticePrefix)) return std::nullopt;
-    const raft::sim::RuleCard* const card = raft::sim::CardOfPuzzle(source);
+    const raft::course::RuleCard* const card = raft::course::CardOfPuzzle(source);
     source.remove_prefix(kPracticePrefix.size());
     const std::size_t end = std::min(source.find(':'), source.size());
     std::uint64_t seed = 1;
@@ -385,12 +385,12 @@ std::optional<std::string> ExerciseNamed(std::string_view source) {
         return read.ec == std::errc() && (rest.empty() || rest.front() == ':');
     };
     if (!take(seed) || !take(level) || !rest.empty()) return std::nullopt;
-    if (level < 1 || level > raft::sim::kLevels) return std::nullopt;
-    if (card != nullptr) return "# lesson: practice\n" + raft::sim::MakePuzzle(*card, seed);
-    for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
-        const auto exercise = static_cast<raft::sim::Exercise>(i);
-        if (source.substr(0, end) != raft::sim::RowOf(exercise).id) continue;
-        return "# lesson: practice\n" + raft::sim::MakeExercise(exercise, seed, level);
+    if (level < 1 || level > raft::course::kLevels) return std::nullopt;
+    if (card != nullptr) return "# lesson: practice\n" + raft::course::MakePuzzle(*card, seed);
+    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
+        const auto exercise = static_cast<raft::course::Exercise>(i);
+        if (source.substr(0, end) != RowOf(exercise).id) continue;
+        return "# lesson: practice\n" + raft::course::MakeExercise(exercise, seed, level);
     }
     return std::nullopt;
 }
@@ -405,7 +405,7 @@ static raft::LocalizedText NearestTo(const std::string& source) {
 }
 
 std::string ResolveGameId(const std::string& id) {
-    const std::string missing(raft::sim::kHiddenBugPrefix);
+    const std::string missing(raft::course::kHiddenBugPrefix);
     const auto now = std::chrono::system_clock::now();
     if (id == missing + "new") {
         return missing +
@@ -420,13 +420,13 @@ std::string ResolveGameId(const std::string& id) {
     return missing + text;
 }
 
-std::span<const raft::sim::SystemsGuideSection> FieldGuide() {
+std::span<const raft::course::SystemsGuideSection> FieldGuide() {
     static const auto guide = [] {
-        std::vector<raft::sim::SystemsGuideSection> read;
+        std::vector<raft::course::SystemsGuideSection> read;
         for (const std::string_view code : raft::Languages()) {
             const std::string ending = code == "en" ? "" : "." + std::string(code);
             const auto text = FindAsset("docs/in-the-field" + ending + ".md");
-            raft::sim::ReadSystemsGuide(text.value_or(""), *raft::LanguageOf(code), read);
+            raft::course::ReadSystemsGuide(text.value_or(""), *raft::LanguageOf(code), read);
         }
         return read;
     }();
@@ -436,12 +436,12 @@ std::span<const raft::sim::SystemsGuideSection> FieldGuide() {
 Result<LoadedScript> LoadBuiltin(const std::string& id) {
     if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
     if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
-    if (id.starts_with(raft::sim::kProfileScenarioPrefix)) {
-        if (const auto text = raft::sim::SystemsGuideScript(FieldGuide(), id))
+    if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
+        if (const auto text = raft::course::SystemsGuideScript(FieldGuide(), id))
             return LoadScriptText(id, *text);
     }
     const std::string game = ResolveGameId(id);
-    if (const auto text = raft::sim::GameScript(game)) return LoadScriptText(game, *text);
+    if (const auto text = raft::course::GameScript(game)) return LoadScriptText(game, *text);
     return Error{
         raft::FormatText(_("there is no scenario \"{id}\"{hint}; raftarium list names them all"),
                          {{"id", id}, {"hint", NearestTo(id)}})};
@@ -484,4 +484,4 @@ DamagedScript TruncateBeforeLine(LoadedScript script, int line,
     return {.sentence = sentence, .good = std::move(script), .how_much = how_much};
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -17,10 +17,10 @@
 #include "raft/course/systems_guide.h"
 #include "raft/sim/script/script.h"
 
-namespace app {
+namespace app::session {
 
-using raft::sim::AnswerRecord;
-using raft::sim::Homework;
+using raft::course::AnswerRecord;
+using raft::course::Homework;
 
 // ---- The saved-session format ----
 //
@@ -57,11 +57,11 @@ struct SavedSession {
 
 // ---- Scenarios and files ----
 
-using raft::sim::kChallengeId;
-using raft::sim::kPracticePrefix;
-using raft::sim::ReadScenario;
-using raft::sim::Scenario;
-using raft::sim::Topic;
+using raft::course::kChallengeId;
+using raft::course::kPracticePrefix;
+using raft::course::ReadScenario;
+using raft::course::Scenario;
+using raft::course::Topic;
 
 // The scenario that the window opens by default.
 constexpr const char* kDefaultScenario = "first-election";
@@ -148,6 +148,6 @@ using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
                                                const raft::LocalizedText& sentence);
 
 // Returns the parsed docs/in-the-field.md, in all languages. It has static lifetime.
-[[nodiscard]] std::span<const raft::sim::SystemsGuideSection> FieldGuide();
+[[nodiscard]] std::span<const raft::course::SystemsGuideSection> FieldGuide();
 
-}  // namespace app
+}  // namespace app::session

@@ -16,7 +16,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace app {
+namespace app::session {
 
 using raft::sim::Command;
 using raft::sim::GoTo;
@@ -87,7 +87,7 @@ bool Session::playing() const {
 raft::sim::Speed Session::speed() const {
     if (!lesson_->narrator().on()) return document_->speed();
     const raft::sim::Speed own = document_->default_speed();
-    return own == raft::sim::kSpeedDefault ? raft::sim::Narrator::kSpeed : own;
+    return own == raft::sim::kSpeedDefault ? raft::course::Narrator::kSpeed : own;
 }
 
 void Session::SkipToIncrementally(Micros at) {
@@ -119,13 +119,13 @@ std::size_t Session::GoToPage(std::size_t page) {
 
 // ---- Intents ----
 
-void Session::Apply(const render::Intent& intent) {
-    if (const auto* request = std::get_if<render::NarratorRequest>(&intent)) {
+void Session::Apply(const views::Intent& intent) {
+    if (const auto* request = std::get_if<views::NarratorRequest>(&intent)) {
         return lesson_->Follow(*request);
     }
-    const bool ends_session = std::holds_alternative<render::OpenScenario>(intent) ||
-                              std::holds_alternative<render::Restart>(intent) ||
-                              std::holds_alternative<render::Quit>(intent);
+    const bool ends_session = std::holds_alternative<views::OpenScenario>(intent) ||
+                              std::holds_alternative<views::Restart>(intent) ||
+                              std::holds_alternative<views::Quit>(intent);
     if (ends_session) return ApplyNow(intent);
     if (Session* const scene = lesson_->scene()) return scene->Apply(intent);
     if (lesson_->ApplyToGame(intent) || ApplyToJobs(intent)) return;
@@ -133,42 +133,42 @@ void Session::Apply(const render::Intent& intent) {
     deferred_.push_back(intent);
 }
 
-void Session::ApplyNow(const render::Intent& intent) {
+void Session::ApplyNow(const views::Intent& intent) {
     if (lesson_->ApplyToPage(intent)) return;
     if (const auto* command = std::get_if<raft::sim::Command>(&intent)) {
         Act(*command);
-    } else if (const auto* run = std::get_if<render::RunCommandText>(&intent)) {
+    } else if (const auto* run = std::get_if<views::RunCommandText>(&intent)) {
         if (const auto typed = jobs_->Parse(run->text)) Act(*typed);
-    } else if (std::holds_alternative<render::Play>(intent)) {
+    } else if (std::holds_alternative<views::Play>(intent)) {
         document_->Play();
-    } else if (std::holds_alternative<render::Pause>(intent)) {
+    } else if (std::holds_alternative<views::Pause>(intent)) {
         document_->Pause();
-    } else if (const auto* steps = std::get_if<render::StepEvents>(&intent)) {
+    } else if (const auto* steps = std::get_if<views::StepEvents>(&intent)) {
         document_->Pause();
         int done = 0;
         while (done < steps->count && document_->StepOne()) done += 1;
         if (done > 0)
             document_->SetLastCommand(done == 1 ? "step" : "step " + std::to_string(done));
-    } else if (const auto* step = std::get_if<render::StepToNext>(&intent)) {
+    } else if (const auto* step = std::get_if<views::StepToNext>(&intent)) {
         if (lesson_->InLesson()) return Act(raft::sim::StepOnce{step->unit, 1});
         document_->Pause();
         jobs_->StepTo(step->unit);
         RunInitialSlices();
-    } else if (const auto* moment = std::get_if<render::GoToTime>(&intent)) {
+    } else if (const auto* moment = std::get_if<views::GoToTime>(&intent)) {
         if (lesson_->InLesson()) return Act(GoTo{.at = std::max<Micros>(moment->at_us, 0)});
         document_->Scrub(moment->at_us);
-    } else if (const auto* event = std::get_if<render::GoToEvent>(&intent)) {
+    } else if (const auto* event = std::get_if<views::GoToEvent>(&intent)) {
         Act(GoTo{.kind = GoTo::Kind::kEvent, .event = event->event_id});
-    } else if (const auto* speed = std::get_if<render::SetSpeed>(&intent)) {
+    } else if (const auto* speed = std::get_if<views::SetSpeed>(&intent)) {
         document_->SetSpeed(raft::sim::SpeedFrom(speed->speed));
-    } else if (const auto* open = std::get_if<render::OpenScenario>(&intent)) {
+    } else if (const auto* open = std::get_if<views::OpenScenario>(&intent)) {
         if (!open->text.empty()) return Open(OpenScriptText(open->path, open->text));
         OpenChosen(open->path, open->page);
-    } else if (std::holds_alternative<render::Restart>(intent)) {
+    } else if (std::holds_alternative<views::Restart>(intent)) {
         Restart();
-    } else if (const auto* save = std::get_if<render::SaveScript>(&intent)) {
+    } else if (const auto* save = std::get_if<views::SaveScript>(&intent)) {
         document_->SaveAs(save->path);
-    } else if (const auto* answer = std::get_if<render::ResolveDamagedFile>(&intent)) {
+    } else if (const auto* answer = std::get_if<views::ResolveDamagedFile>(&intent)) {
         files_.damaged.reset();
         auto good = std::exchange(files_.good_part, std::nullopt);
         if (answer->open && good && good->saved) {
@@ -177,27 +177,27 @@ void Session::ApplyNow(const render::Intent& intent) {
             Begin(std::move(*good));
             RunInitialSlices();
         }
-    } else if (std::holds_alternative<render::Quit>(intent)) {
+    } else if (std::holds_alternative<views::Quit>(intent)) {
         quit_ = true;
     }
 }
 
-bool Session::ApplyToJobs(const render::Intent& intent) {
-    if (std::holds_alternative<render::CancelJob>(intent)) {
+bool Session::ApplyToJobs(const views::Intent& intent) {
+    if (std::holds_alternative<views::CancelJob>(intent)) {
         CancelJob();
         return true;
     }
-    if (std::holds_alternative<render::ChangeAnswer>(intent) && fuzz_job_) {
+    if (std::holds_alternative<views::ChangeAnswer>(intent) && fuzz_job_) {
         const auto blamed = fuzz_job_->runs().blamed;
         fuzz_job_.reset();
         if (!blamed.empty()) lesson_->narrator().AskAgain(lesson_->run(), blamed.front());
         return true;
     }
-    if (std::holds_alternative<render::OpenFailingRun>(intent) && fuzz_job_) {
+    if (std::holds_alternative<views::OpenFailingRun>(intent) && fuzz_job_) {
         OpenFailingRun();
         return true;
     }
-    const auto* const request = std::get_if<render::StartFuzzing>(&intent);
+    const auto* const request = std::get_if<views::StartFuzzing>(&intent);
     if (request == nullptr) return false;
     document_->Pause();
     if (cluster().options().hidden_bug != 0) {
@@ -248,7 +248,7 @@ const Session* Session::at_work() const {
 void Session::StepJobs(const raft::ShouldYield& should_yield) {
     (next_ ? next_->jobs_ : jobs_)->Step({.should_yield = should_yield});
     while (!deferred_.empty() && at_work() == nullptr) {
-        const render::Intent intent = std::move(deferred_.front());
+        const views::Intent intent = std::move(deferred_.front());
         deferred_.pop_front();
         ApplyNow(intent);
     }
@@ -382,7 +382,7 @@ void Session::OpenDropped(const std::vector<std::string>& paths) {
     std::error_code problem;
     if (!std::filesystem::is_directory(paths[0], problem) &&
         std::ranges::none_of(paths, LooksLikeLog)) {
-        return Apply(render::OpenScenario{paths[0]});
+        return Apply(views::OpenScenario{paths[0]});
     }
     Session& next = CreateNext();
     next.jobs_->Append([&next, files = std::make_shared<LogFiles>(paths)] {
@@ -411,4 +411,4 @@ void Session::AdoptLoadedSession() {
     files_.damaged->session_id = document.id();
 }
 
-}  // namespace app
+}  // namespace app::session

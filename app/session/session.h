@@ -17,7 +17,7 @@
 #include "app/session/lesson_player.h"
 #include "render/views/intent.h"
 
-namespace app {
+namespace app::session {
 
 class Analyses;
 
@@ -60,7 +60,7 @@ class Session {
     [[nodiscard]] raft::sim::History& history() { return document_->history(); }
     [[nodiscard]] const raft::sim::History& history() const { return document_->history(); }
     [[nodiscard]] const LoadedScript& script() const { return document_->script(); }
-    [[nodiscard]] render::Narration narration() const { return lesson_->narration(); }
+    [[nodiscard]] raft::course::Narration narration() const { return lesson_->narration(); }
 
     // ---- Intents and time ----
 
@@ -69,7 +69,7 @@ class Session {
     void Advance(raft::sim::Micros real);
     // Carries out a user intent, or defers it until the job queue is empty. Ignores intents for the
     // display, the analyses and the platform.
-    void Apply(const render::Intent& intent);
+    void Apply(const views::Intent& intent);
     // Executes one command immediately. If it is rejected, returns the reason and shows it as the
     // notice.
     raft::sim::Status Do(const raft::sim::Command& command);
@@ -129,9 +129,9 @@ class Session {
     void Save() const;
 
     // Applies `intent` without deferring it. REQUIRES: no job is pending, or it ends the session.
-    void ApplyNow(const render::Intent& intent);
+    void ApplyNow(const views::Intent& intent);
     // Handles cancelling and the intents about fuzzing. Returns false for others.
-    bool ApplyToJobs(const render::Intent& intent);
+    bool ApplyToJobs(const views::Intent& intent);
     // Executes a user's command, if the lesson allows it.
     void Act(const raft::sim::Command& command);
     // Opens the fuzz job's failure: as a scene if the student's own rules were fuzzed, else as a
@@ -169,12 +169,12 @@ class Session {
     std::unique_ptr<JobQueue> jobs_;
     std::unique_ptr<Analyses> analyses_;
     std::optional<FuzzJob> fuzz_job_{};
-    std::deque<render::Intent> deferred_{};  // Applied when `jobs_` is done.
-    std::unique_ptr<Session> next_{};        // Being loaded; will replace this session.
+    std::deque<views::Intent> deferred_{};  // Applied when `jobs_` is done.
+    std::unique_ptr<Session> next_{};       // Being loaded; will replace this session.
     Files files_{};
     std::function<void(const Session&)> save_{};
     raft::LocalizedText unsaved_{};
     bool quit_ = false;
 };
 
-}  // namespace app
+}  // namespace app::session

@@ -18,7 +18,7 @@
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/token_reader.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -352,10 +352,10 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
             _("{path} is what is to be read, so it stays as it is; write to another file, "
               "like {example}"));
     }
-    const bool was_kept = old.find(raft::sim::kSessionFileHeader) != std::string::npos;
+    const bool was_kept = old.find(raft::course::kSessionFileHeader) != std::string::npos;
     const auto saved = was_kept ? SavedSessionIn(path) : std::nullopt;
     const bool of_lesson = !saved || saved->homework.number != 0;
-    if (was_kept && (of_lesson || !bytes.starts_with(raft::sim::kSessionFileHeader))) {
+    if (was_kept && (of_lesson || !bytes.starts_with(raft::course::kSessionFileHeader))) {
         return stays(
             _("{path} holds what was kept or handed in, so it stays as it is; write to "
               "another file, like {example}"));
@@ -497,4 +497,4 @@ Result<Session> StartSession(const StartOptions& options, SessionFile& file) {
     return session;
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -22,7 +22,7 @@
 #include "app/session/session.h"
 #include "raft/sim/history/history.h"
 
-namespace app {
+namespace app::session {
 
 // Returns $`variable`/raftarium/`name` or, if that variable is unset, the same under
 // $HOME`in_home`. Returns "" if HOME is unset too.
@@ -150,4 +150,4 @@ struct StartOptions {
 // done so.
 bool MoveDamagedSessionAside(Session& session, SessionFile& file);
 
-}  // namespace app
+}  // namespace app::session

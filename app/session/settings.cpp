@@ -16,14 +16,14 @@
 #include "app/session/session_file.h"
 #include "render/views/screen.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
 using raft::Language;
-using render::Arrangement;
-using render::UiState;
-using render::ViewKind;
+using views::Arrangement;
+using views::UiState;
+using views::ViewKind;
 
 template <class Value>
 struct Named {
@@ -136,8 +136,8 @@ std::string SettingsText(const UiState& ui) {
     settings["theme"] = render::NameOf(ui.theme);
     settings["language"] = raft::CodeOf(ui.language);
     settings["size"] = ui.size_factor;
-    settings["stage"] = render::RowOf(ui.stage_view).id;
-    settings["view"] = render::RowOf(ui.dock_view).id;
+    settings["stage"] = views::RowOf(ui.stage_view).id;
+    settings["view"] = views::RowOf(ui.dock_view).id;
     settings["arrangement"] = NameIn(kArrangements, ui.arrangement);
     Json places = Json::array();
     for (const render::Vec2 at : ui.places) places.push_back({at.x, at.y});
@@ -175,8 +175,8 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     take("theme", ParsedBy(render::ThemeNamed), ui.theme);
     take("language", ParsedBy(&raft::LanguageOf), ui.language);
     take("size", NumberWithin(0.5F, 3), ui.size_factor);
-    take("stage", ParsedBy(&render::FindViewById), ui.stage_view);
-    take("view", ParsedBy(&render::FindViewById), ui.dock_view);
+    take("stage", ParsedBy(&views::FindViewById), ui.stage_view);
+    take("view", ParsedBy(&views::FindViewById), ui.dock_view);
     take("arrangement", NamedIn(kArrangements), ui.arrangement);
     take("places", Places, ui.places);
     ForFlags(ui, [&](const char* key, bool& value) { take(key, Flag, value); });
@@ -245,4 +245,4 @@ void SettingsFile::Begin(const UiState& ui) {
     });
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -13,15 +13,17 @@
 #include "raft/sim/cluster/time.h"
 #include "render/views/ui_state.h"
 
-namespace app {
+namespace app::session {
+
+namespace views = render::views;
 
 // Returns the path of settings.json, or "" if there is no configuration directory.
 [[nodiscard]] std::string SettingsPath();
 
 // Serializes the persistent part of `ui`.
-[[nodiscard]] std::string SettingsText(const render::UiState& ui);
+[[nodiscard]] std::string SettingsText(const views::UiState& ui);
 // Parses `text` into the persistent part of `ui`. Returns one message per invalid value.
-[[nodiscard]] std::vector<std::string> ApplySettings(const std::string& text, render::UiState& ui);
+[[nodiscard]] std::vector<std::string> ApplySettings(const std::string& text, views::UiState& ui);
 
 // Autosaves the settings to one file in the background. With an empty path, nothing is saved.
 class SettingsFile {
@@ -30,22 +32,22 @@ class SettingsFile {
 
     // Loads the settings into `ui`. Returns false if there were none, so system defaults should
     // apply.
-    bool Load(render::UiState& ui);
+    bool Load(views::UiState& ui);
     // Call once per frame; saves changes twice a second. `real` is the time since the last call.
-    void Follow(const render::UiState& ui, raft::sim::Micros real);
+    void Follow(const views::UiState& ui, raft::sim::Micros real);
     // Saves changes now and waits for the write.
-    void Flush(const render::UiState& ui);
+    void Flush(const views::UiState& ui);
     // Whether some change is not yet known to be on disk.
-    [[nodiscard]] bool has_unsaved_changes(const render::UiState& ui) const;
+    [[nodiscard]] bool has_unsaved_changes(const views::UiState& ui) const;
     // Why saving currently fails; empty if it works.
     [[nodiscard]] const raft::LocalizedText& why_not() const { return saving_.why_not(); }
 
   private:
-    void Begin(const render::UiState& ui);
+    void Begin(const views::UiState& ui);
 
     std::string path_{};
     std::string saved_{};  // The text of the last save that was started.
     BackgroundSave saving_{};
 };
 
-}  // namespace app
+}  // namespace app::session

@@ -12,7 +12,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/bands.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -29,7 +29,7 @@ struct Landmarks {
 Landmarks LandmarksOf(const raft::sim::History& history) {
     using raft::sim::StateBand;
     Landmarks marks;
-    render::BandReader().Read(history, [&](std::size_t /*server*/, const StateBand& band) {
+    views::BandReader().Read(history, [&](std::size_t /*server*/, const StateBand& band) {
         const auto keep_first = [&](Landmarks::ByTerm& events) {
             auto& first = events.try_emplace(band.term, band.event).first->second;
             first = std::min(first, band.event);
@@ -139,7 +139,7 @@ Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
         if (const auto status = session.Do(go); !status.ok()) return Error{status.error()};
         at += session.history().now();
     }
-    if (at < session.history().now()) session.Apply(render::GoToTime{at});
+    if (at < session.history().now()) session.Apply(views::GoToTime{at});
     session.document().SkipTo(at);
     return Done{};
 }
@@ -165,4 +165,4 @@ Result<ResolvedTimeRange> RangeOf(const LoadedScript& script, const std::optiona
     return range;
 }
 
-}  // namespace app
+}  // namespace app::session

@@ -9,7 +9,7 @@
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
 
-namespace app {
+namespace app::session {
 
 class Session;
 struct LoadedScript;
@@ -63,4 +63,4 @@ struct ResolvedTimeRange {
                                                 const std::optional<TimeSpec>& from,
                                                 const std::optional<TimeSpec>& to);
 
-}  // namespace app
+}  // namespace app::session

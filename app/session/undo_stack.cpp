@@ -10,7 +10,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 
-namespace app {
+namespace app::session {
 
 namespace {
 
@@ -205,4 +205,4 @@ Status UndoStack::MoveBookmark(History& history, const std::string& text,
     return status;
 }
 
-}  // namespace app
+}  // namespace app::session

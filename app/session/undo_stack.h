@@ -14,7 +14,7 @@
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/history/history.h"
 
-namespace app {
+namespace app::session {
 
 // Executes commands on a history and records the last 1,000 undoable ones.
 class UndoStack {
@@ -65,4 +65,4 @@ class UndoStack {
     std::uint64_t beginnings_ = 0;  // `History::beginnings()` for the recorded steps.
 };
 
-}  // namespace app
+}  // namespace app::session

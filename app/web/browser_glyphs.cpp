@@ -10,7 +10,7 @@
 #include "imgui.h"
 #include "imgui_internal.h"
 
-namespace app {
+namespace app::web {
 
 namespace {
 
@@ -79,4 +79,4 @@ void MergeBrowserGlyphs(float share, bool strong) {
     ImGui::GetIO().Fonts->AddFont(&config);
 }
 
-}  // namespace app
+}  // namespace app::web

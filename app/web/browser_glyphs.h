@@ -2,9 +2,9 @@
 // font needs to be downloaded.
 #pragma once
 
-namespace app {
+namespace app::web {
 
 // A `MergeGlyphs` function (app/session/frame.h) that supplies the browser's glyphs.
 void MergeBrowserGlyphs(float share, bool strong);
 
-}  // namespace app
+}  // namespace app::web

@@ -34,13 +34,13 @@ struct LaunchRequest {
     std::string looks{};    // The user's browser preferences: "dark", "still" (reduced motion).
 };
 
-app::Result<app::Session> Linked(const app::Link& link, const LaunchRequest& wish,
-                                 app::SessionFile& file) {
-    app::StartOptions options;
+app::Result<app::session::Session> Linked(const app::session::Link& link, const LaunchRequest& wish,
+                                          app::session::SessionFile& file) {
+    app::session::StartOptions options;
     if (link.src.empty()) {
         options.link = link;
         options.file = wish.link;
-        return app::StartSession(options, file);
+        return app::session::StartSession(options, file);
     }
     const auto text = app::ReadWholeFile(wish.fetched);
     if (!text.ok()) {
@@ -49,39 +49,41 @@ app::Result<app::Session> Linked(const app::Link& link, const LaunchRequest& wis
                                      "and may other pages read it?"),
                              {{"source", link.src}})};
     }
-    auto script = app::LoadScriptText(link.src, text.value());
+    auto script = app::session::LoadScriptText(link.src, text.value());
     if (!script.ok()) return app::Error{script.error()};
-    auto session = app::StartSession({.fresh = true}, file);
-    const auto opened = app::LinkNavigator::Open(session.value(), link, std::move(script.value()));
+    auto session = app::session::StartSession({.fresh = true}, file);
+    const auto opened =
+        app::session::LinkNavigator::Open(session.value(), link, std::move(script.value()));
     if (!opened.ok()) return app::Error{opened.error()};
     return session;
 }
 
 // Whether the URL names the autosaved lesson, so that reloading the page resumes it.
-bool ResumesSavedLesson(const std::string& address, const app::SessionFile& file) {
-    const auto link = app::ParseLink(address);
+bool ResumesSavedLesson(const std::string& address, const app::session::SessionFile& file) {
+    const auto link = app::session::ParseLink(address);
     const auto text = app::ReadWholeFile(file.path());
     if (!link.ok() || !text.ok()) return false;
-    const app::Link& there = link.value();
+    const app::session::Link& there = link.value();
     const bool begins = there.page == 0 && !there.at && !there.after && there.actions.empty();
-    const auto saved = app::ParsePartialSession(text.value());
+    const auto saved = app::session::ParsePartialSession(text.value());
     return begins && saved && saved->homework.number != 0 && saved->scenario == there.scenario;
 }
 
 // Opens the requested link. If that fails, shows the error and opens the last or default session.
-app::Session Opened(const LaunchRequest& wish, app::SessionFile& file, render::UiState& ui) {
+app::session::Session Opened(const LaunchRequest& wish, app::session::SessionFile& file,
+                             render::views::UiState& ui) {
     raft::LocalizedText why_not;
     if (!wish.link.empty() && !ResumesSavedLesson(wish.link, file)) {
-        const auto link = app::ParseLink(wish.link);
+        const auto link = app::session::ParseLink(wish.link);
         auto session = link.ok() ? Linked(link.value(), wish, file)
-                                 : app::Result<app::Session>(app::Error{link.error()});
+                                 : app::Result<app::session::Session>(app::Error{link.error()});
         if (session.ok()) {
-            app::ApplyLinkAppearance(link.value(), ui);
+            app::session::ApplyLinkAppearance(link.value(), ui);
             return std::move(session.value());
         }
         why_not = session.error();
     }
-    auto session = app::StartSession({}, file);
+    auto session = app::session::StartSession({}, file);
     ui.told = why_not.In(ui.language);
     session.value().Narrate();
     return std::move(session.value());
@@ -96,26 +98,26 @@ struct WebApp {
     }
     void Begin();
     // Returns the saved settings or, on the first visit, defaults that match the browser.
-    [[nodiscard]] render::UiState Remembered(const std::string& looks);
+    [[nodiscard]] render::views::UiState Remembered(const std::string& looks);
 
-    app::SessionFile file{app::SessionFilePath()};
-    app::SettingsFile settings{app::SettingsPath()};
-    render::UiState ui{};
-    app::Session session;
-    std::unique_ptr<app::Gui> gui{};
-    std::unique_ptr<app::MainLoop> loop{};
-    app::Surface surface{{1280, 720}, {1280, 720}, 1};
-    app::Stopwatch clock{};
+    app::session::SessionFile file{app::session::SessionFilePath()};
+    app::session::SettingsFile settings{app::session::SettingsPath()};
+    render::views::UiState ui{};
+    app::session::Session session;
+    std::unique_ptr<app::session::Gui> gui{};
+    std::unique_ptr<app::session::MainLoop> loop{};
+    app::session::Surface surface{{1280, 720}, {1280, 720}, 1};
+    app::session::Stopwatch clock{};
     std::string clipboard{};
     std::string answer{};  // Backs the strings returned to JavaScript.
-    app::ScreenReaderFeed spoken{};
+    app::web::ScreenReaderFeed spoken{};
 };
 
 WebApp* page = nullptr;
 
-app::Surface BeginFrame() {
+app::session::Surface BeginFrame() {
     ImGuiIO& io = ImGui::GetIO();
-    const app::Surface& surface = page->surface;
+    const app::session::Surface& surface = page->surface;
     io.DisplaySize = render::ToImgui(surface.size);
     io.DisplayFramebufferScale = {surface.pixels.x / surface.size.x,
                                   surface.pixels.y / surface.size.y};
@@ -203,8 +205,8 @@ void UseBrowsersClipboard() {
     platform.Platform_GetClipboardTextFn = [](ImGuiContext*) { return page->clipboard.c_str(); };
 }
 
-render::UiState WebApp::Remembered(const std::string& looks) {
-    render::UiState remembered;
+render::views::UiState WebApp::Remembered(const std::string& looks) {
+    render::views::UiState remembered;
     if (settings.Load(remembered)) return remembered;
     remembered.language = app::LanguageOfLocale();
     if (looks.find("dark") != std::string::npos) remembered.theme = render::ThemeKind::kDark;
@@ -213,11 +215,11 @@ render::UiState WebApp::Remembered(const std::string& looks) {
 }
 
 void WebApp::Begin() {
-    app::SetFallbackGlyphs(app::MergeBrowserGlyphs);
-    gui = std::make_unique<app::Gui>(1.0F);
+    app::session::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
+    gui = std::make_unique<app::session::Gui>(1.0F);
     UseBrowsersClipboard();
-    loop = std::make_unique<app::MainLoop>(BeginFrame, *gui, session, ui, file, settings,
-                                           app::WebPlatform());
+    loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, session, ui, file, settings,
+                                                    app::web::WebPlatform());
 }
 
 // Uses the WebGL 2 context that app/web/load.js has already requested.
@@ -305,7 +307,7 @@ EMSCRIPTEN_KEEPALIVE void zoom_by(float times) {
 
 // Returns whether ImGui wants text input, which must come from an HTML text field.
 EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int repeat, int held) {
-    app::InputSequencer& order = page->loop->order();
+    app::session::InputSequencer& order = page->loop->order();
     page->loop->Wake();
     down == 0 ? order.BeforeRelease() : repeat != 0 ? order.Repeated() : order.BeforePress();
     ImGuiIO& io = ImGui::GetIO();
@@ -320,8 +322,8 @@ EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int re
 // Whether this key combination is one of the program's shortcuts.
 EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int held) {
     const ImGuiKey which = KeyOf(key, code);
-    for (const render::ActionSpec& row : render::Actions()) {
-        for (const render::KeyChord& chord : row.chords) {
+    for (const render::views::ActionSpec& row : render::views::Actions()) {
+        for (const render::views::KeyChord& chord : row.chords) {
             if (chord.sign == 0 && chord.keys == (which | ModifiersOf(held))) return true;
         }
     }
@@ -336,13 +338,13 @@ EMSCRIPTEN_KEEPALIVE float caret(int which) {
 
 // Whether the browser's Back button has something to close in the app.
 EMSCRIPTEN_KEEPALIVE bool can_go_back() {
-    return !page->ui.start_open || render::HasOpenDialog(page->ui);
+    return !page->ui.start_open || render::views::HasOpenDialog(page->ui);
 }
 EMSCRIPTEN_KEEPALIVE void go_back() {
     if (!ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
         ImGui::ClosePopupToLevel(0, true);
-    } else if (render::HasOpenDialog(page->ui)) {
-        render::CloseDialogs(page->ui);
+    } else if (render::views::HasOpenDialog(page->ui)) {
+        render::views::CloseDialogs(page->ui);
     } else {
         page->ui.start_open = true;
     }
@@ -411,17 +413,17 @@ EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
     page->loop->Wake();
     // Finish earlier work first.
     page->session.FinishWork();
-    app::Session& session = page->session.front();
-    app::JsonDriver drive(session.history(), [&session](const raft::sim::Command& command) {
-        return session.Do(command);
-    });
+    app::session::Session& session = page->session.front();
+    app::session::JsonDriver drive(
+        session.history(),
+        [&session](const raft::sim::Command& command) { return session.Do(command); });
     page->answer = app::Line(drive.Answer(line));
     return page->answer.c_str();
 }
 
 // The page's URL has changed.
 EMSCRIPTEN_KEEPALIVE void open_link(const char* link) {
-    app::OpenLink(page->session, page->ui, link);
+    app::session::OpenLink(page->session, page->ui, link);
     page->loop->Wake();
 }
 

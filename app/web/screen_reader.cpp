@@ -9,16 +9,17 @@
 #include "render/views/course/review_page.h"
 #include "render/views/views.h"
 
-namespace app {
+namespace app::web {
 
 namespace {
 
-std::string TextOf(const render::Narration& narration, const raft::sim::Translator& translator) {
+std::string TextOf(const raft::course::Narration& narration,
+                   const raft::sim::Translator& translator) {
     std::string text;
     const auto add = [&text](const std::string& line) {
         if (!line.empty()) text += (text.empty() ? "" : "\n") + line;
     };
-    add(translator.Say(render::WordsOf(narration.judged.verdict)));
+    add(translator.Say(views::WordsOf(narration.judged.verdict)));
     add(translator.Say(narration.missing));
     if (!narration.reply.empty()) {
         add(translator.Say(narration.reply));
@@ -26,15 +27,15 @@ std::string TextOf(const render::Narration& narration, const raft::sim::Translat
     }
     add(translator.Say(narration.text));
     add(translator.Say(narration.prompt));
-    const std::vector<int> digits = render::DigitsFor(narration.choices);
+    const std::vector<int> digits = views::DigitsFor(narration.choices);
     for (std::size_t i = 0; i < narration.choices.size(); ++i) {
         const auto& choice = narration.choices[i];
         add(std::to_string(digits[i]) + ": " + translator.Say(choice.text) + " " +
             translator.Say(choice.detail));
     }
     for (const raft::LocalizedText& hint : narration.hints) add(translator.Say(hint));
-    if (narration.state == render::Narration::State::kDone) add(translator.Say(_("Done.")));
-    if (narration.state == render::Narration::State::kEnds) {
+    if (narration.state == raft::course::Narration::State::kDone) add(translator.Say(_("Done.")));
+    if (narration.state == raft::course::Narration::State::kEnds) {
         add(translator.Say(narration.learned));
         add(translator.Say(narration.next));
     }
@@ -47,7 +48,8 @@ bool HasLine(const std::string& text, const std::string& line) {
 
 }  // namespace
 
-std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::UiState& ui) {
+std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
+                                                const views::UiState& ui) {
     const raft::sim::Translator translator(ui.language, ui.class_names);
     std::string news;
     const auto add = [&](std::string& before, std::string now) {
@@ -56,9 +58,9 @@ std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::
         if (now != before && !now.empty()) news += now.substr(known) + "\n";
         before = std::move(now);
     };
-    const render::Narration narration = session.narration();
+    const raft::course::Narration narration = session.narration();
     // While a page is shown, the notice would repeat its text.
-    if (narration.state == render::Narration::State::kNothing) {
+    if (narration.state == raft::course::Narration::State::kNothing) {
         add(notice_, translator.Say(session.document().notice().text));
     }
     // Announce events only up to the current time, and not again after a seek.
@@ -66,7 +68,8 @@ std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::
     const bool on =
         session.document().id() == session_id_ && story.last() > told_ && !ui.start_open;
     // In a lesson, announce events only while the student controls the cluster.
-    const bool actions = narration.state == render::Narration::State::kTask || narration.in_sandbox;
+    const bool actions =
+        narration.state == raft::course::Narration::State::kTask || narration.in_sandbox;
     const std::string text = TextOf(narration, translator);
     if (on && (narration.lesson.empty() || actions)) {
         for (const raft::sim::StoryLine& line : story.Lines(false, translator)) {
@@ -79,8 +82,8 @@ std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::
     session_id_ = session.document().id();
     told_ = story.last();
     if (ui.review_open) {
-        std::string rules = translator.Say(render::KnowledgeSummary(ui));
-        for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
+        std::string rules = translator.Say(views::KnowledgeSummary(ui));
+        for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
             if (!ui.knowledge.ScheduleOf(card)) continue;
             for (const raft::MsgId& words : {card.name, card.rule, card.why})
                 rules.append("\n").append(translator.Say(words));
@@ -93,8 +96,8 @@ std::string ScreenReaderFeed::TakeAnnouncements(Session& session, const render::
                                     "another one.")));
         return news;
     }
-    if (narration.state != render::Narration::State::kMoves) add(text_, text);
+    if (narration.state != raft::course::Narration::State::kMoves) add(text_, text);
     return news;
 }
 
-}  // namespace app
+}  // namespace app::web

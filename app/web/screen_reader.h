@@ -6,13 +6,16 @@
 #include "app/session/session.h"
 #include "render/views/ui_state.h"
 
-namespace app {
+namespace app::web {
+
+namespace views = render::views;
 
 // Remembers what has been announced, so that nothing is announced twice.
 class ScreenReaderFeed {
   public:
     // Returns what has changed since the last call, one sentence per line; "" if nothing has.
-    [[nodiscard]] std::string TakeAnnouncements(Session& session, const render::UiState& ui);
+    [[nodiscard]] std::string TakeAnnouncements(session::Session& session,
+                                                const views::UiState& ui);
 
   private:
     std::string text_{};
@@ -21,4 +24,4 @@ class ScreenReaderFeed {
     raft::sim::EventId told_ = 0;
 };
 
-}  // namespace app
+}  // namespace app::web

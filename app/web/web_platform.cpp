@@ -14,7 +14,9 @@
 #include "app/session/assets.h"
 #include "app/session/session_file.h"
 
-namespace app {
+namespace app::web {
+
+namespace views = render::views;
 
 namespace {
 
@@ -39,21 +41,22 @@ void LendFonts() {
                   {"fonts/Inter-SemiBold.ttf", "Inter", 600},
                   {"fonts/JetBrainsMono-Regular.ttf", "JetBrains Mono", 400}};
     for (const auto& font : kFonts) {
-        const auto bytes = FindAsset(font.path);
+        const auto bytes = session::FindAsset(font.path);
         if (!bytes) continue;
         LendFont(font.family, font.weight, bytes->data(), static_cast<int>(bytes->size()));
     }
 }
 
-void DownloadFigure(Session& session, render::UiState& window, const render::SaveFigure& wish) {
+void DownloadFigure(session::Session& session, views::UiState& window,
+                    const views::SaveFigure& wish) {
     constexpr double kPixelsInMillimetre = 300 / 25.4;
-    const auto drawn = DrawFigure(session, window, wish.figure);
+    const auto drawn = exports::DrawFigure(session, window, wish.figure);
     if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
-    const Figure& figure = drawn.value();
-    const std::string svg = SvgOf(figure);
+    const exports::Figure& figure = drawn.value();
+    const std::string svg = exports::SvgOf(figure);
     std::string files;
     for (const std::string& ending : wish.endings) {
-        const std::string path = FullPath(wish.path, ending);
+        const std::string path = session::FullPath(wish.path, ending);
         if (ending == ".png") {
             LendFonts();
             SavePng(path.c_str(), svg.c_str(), figure.width * kPixelsInMillimetre);
@@ -68,10 +71,10 @@ void DownloadFigure(Session& session, render::UiState& window, const render::Sav
                     raft::sim::Tone::kGood});
 }
 
-void ToggleCanvasRecording(Session& session, bool& recording) {
+void ToggleCanvasRecording(session::Session& session, bool& recording) {
     using raft::sim::Tone;
     if (std::exchange(recording, false)) {
-        std::string path = UnusedPath(session.script().title.english(), "");
+        std::string path = session::UnusedPath(session.script().title.english(), "");
         path.replace(path.rfind('.'), std::string::npos, ".webm");
         EndCanvasRecording(path.c_str());
         return session.Notify(
@@ -90,14 +93,14 @@ void ToggleCanvasRecording(Session& session, bool& recording) {
 
 }  // namespace
 
-Platform WebPlatform() {
-    return {
-        .preview_figure = PreviewFigure,
-        .save_figure = DownloadFigure,
-        .choose_file = AskForFile,
-        .toggle_recording = [recording = false](Session& session, const auto& /*looks*/) mutable {
-            ToggleCanvasRecording(session, recording);
-        }};
+session::Platform WebPlatform() {
+    return {.preview_figure = exports::PreviewFigure,
+            .save_figure = DownloadFigure,
+            .choose_file = AskForFile,
+            .toggle_recording = [recording = false](session::Session& session,
+                                                    const auto& /*looks*/) mutable {
+                ToggleCanvasRecording(session, recording);
+            }};
 }
 
-}  // namespace app
+}  // namespace app::web

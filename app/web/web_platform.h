@@ -3,9 +3,9 @@
 
 #include "app/session/platform.h"
 
-namespace app {
+namespace app::web {
 
 // Figures and videos become downloads. There is no PDF output and no file manager.
-[[nodiscard]] Platform WebPlatform();
+[[nodiscard]] session::Platform WebPlatform();
 
-}  // namespace app
+}  // namespace app::web

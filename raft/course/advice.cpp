@@ -10,17 +10,17 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
 // Returns empty if there is no special wording; the caller then uses that of `expect`.
-MsgId UnmetFactText(const Fact& fact, const Cluster& cluster) {
-    using enum Fact::Kind;
+MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
+    using enum sim::Fact::Kind;
     constexpr MsgId kNobody = _("Nobody leads yet.");
     constexpr MsgId kNotLeader = _("{server} does not lead yet.");
     const auto running = static_cast<std::uint64_t>(std::ranges::count_if(
-        cluster.servers(), [](const Server& one) { return one.up() && !one.paused(); }));
+        cluster.servers(), [](const sim::Server& one) { return one.up() && !one.paused(); }));
     if (fact.negated) {
         return fact.kind == kAnswered ? _("A client has heard “done” too early.")
                : fact.kind == kLeader ? _("Somebody still leads.")
@@ -33,9 +33,9 @@ MsgId UnmetFactText(const Fact& fact, const Cluster& cluster) {
         case kLeaderIs:
             return kNotLeader;
         case kRole:
-            return fact.role == Fact::RoleWord::kLeader    ? kNotLeader
-                   : fact.role == Fact::RoleWord::kCrashed ? _("{server} still runs.")
-                                                           : MsgId();
+            return fact.role == sim::Fact::RoleWord::kLeader    ? kNotLeader
+                   : fact.role == sim::Fact::RoleWord::kCrashed ? _("{server} still runs.")
+                                                                : MsgId();
         case kLeaders:
             return _("There are not {n} leaders at once yet.");
         case kRunning:
@@ -82,19 +82,19 @@ MsgId UnmetFactText(const Fact& fact, const Cluster& cluster) {
 
 }  // namespace
 
-LocalizedText DescribeUnmetFact(const Fact& fact, const Cluster& cluster) {
-    if (const Status status = cluster.CheckServersExist({{fact}}); !status.ok())
+LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& cluster) {
+    if (const sim::Status status = cluster.CheckServersExist({{fact}}); !status.ok())
         return status.error();
     const MsgId words = UnmetFactText(fact, cluster);
     if (words.empty()) {
         return FormatText(_("Not yet: {found}."),
-                          {{"found", DescribeActual(cluster.simulation(), fact)}});
+                          {{"found", sim::DescribeActual(cluster.simulation(), fact)}});
     }
     LocalizedText entry;
-    if (fact.kind == Fact::Kind::kHolds) {
+    if (fact.kind == sim::Fact::Kind::kHolds) {
         const Entry& wanted = *fact.log.front().entry;
         entry = wanted.configuration() != nullptr ? LocalizedText(_("the new list"))
-                                                  : LocalizedText(PrintEntryContent(wanted));
+                                                  : LocalizedText(sim::PrintEntryContent(wanted));
     }
     return FormatText(words, {{"server", PrintServer(fact.server)},
                               {"n", fact.number},
@@ -102,11 +102,11 @@ LocalizedText DescribeUnmetFact(const Fact& fact, const Cluster& cluster) {
                               {"type", NameOf(fact.type)}});
 }
 
-SuggestedAction SuggestAction(const Cluster& cluster) {
-    const auto about = [](NodeId server, const MsgId& words, const Command& command) {
-        return SuggestedAction{About(server, words), command};
+SuggestedAction SuggestAction(const sim::Cluster& cluster) {
+    const auto about = [](NodeId server, const MsgId& words, const sim::Command& command) {
+        return SuggestedAction{sim::About(server, words), command};
     };
-    for (const Network::Slot slot : cluster.network().Matching({})) {
+    for (const sim::Network::Slot slot : cluster.network().Matching({})) {
         const Message& message = cluster.network().at(slot).message;
         const NodeId to = message.to;
         if (!cluster.Has(to) || !cluster.server(to).up() ||
@@ -116,32 +116,32 @@ SuggestedAction SuggestAction(const Cluster& cluster) {
         if (receipt != nullptr && receipt->success &&
             receipt->match_index > cluster.server(to).node().commit_index()) {
             return about(to, _("Crash {server} before the receipt arrives. Is the entry lost?"),
-                         Crash{to});
+                         sim::Crash{to});
         }
         if (TypeOf(message) == MessageType::kAppendEntries && !IsHeartbeat(message)) {
             return about(
                 to, _("Crash {server} before the entry arrives. Is it committed all the same?"),
-                Crash{to});
+                sim::Crash{to});
         }
     }
     const auto leader = cluster.leader();
-    for (const Server& server : cluster.servers()) {
+    for (const sim::Server& server : cluster.servers()) {
         const NodeId id = server.id();
         if (!server.up())
-            return about(id, _("Restart {server}. What does it still know?"), Restart{id});
+            return about(id, _("Restart {server}. What does it still know?"), sim::Restart{id});
         if (!leader && server.node().role() == Role::kCandidate) {
             return about(id, _("Crash {server} before it has its votes. Who leads then?"),
-                         Crash{id});
+                         sim::Crash{id});
         }
     }
     if (!cluster.network().cuts().empty())
-        return {_("Mend all links. Who has to give way?"), Heal{}};
-    for (const Server& server : cluster.servers()) {
+        return {_("Mend all links. Who has to give way?"), sim::Heal{}};
+    for (const sim::Server& server : cluster.servers()) {
         if (!server.node().election_timer_runs()) continue;
         return about(server.id(), _("Let the time of {server} run out. Can it win?"),
-                     FireTimeout{server.id()});
+                     sim::FireTimeout{server.id()});
     }
-    return about(NodeId{1}, _("Crash {server}. What is left?"), Crash{NodeId{1}});
+    return about(NodeId{1}, _("Crash {server}. What is left?"), sim::Crash{NodeId{1}});
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

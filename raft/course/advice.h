@@ -3,19 +3,19 @@
 
 #include "raft/sim/cluster/cluster.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // Describes why `fact` does not hold, such as "Nobody leads yet.", without saying how to achieve
 // it.
 // REQUIRES: `fact` does not hold.
-[[nodiscard]] LocalizedText DescribeUnmetFact(const Fact& fact, const Cluster& cluster);
+[[nodiscard]] LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& cluster);
 
 // An action that a student is invited to try in the sandbox.
 struct SuggestedAction {
     LocalizedText text{};  // "Crash S1 before the entry arrives. Is it committed all the same?"
-    Command command{};
+    sim::Command command{};
 };
 // Suggests an action that fits the current state of the cluster and the messages in flight.
-[[nodiscard]] SuggestedAction SuggestAction(const Cluster& cluster);
+[[nodiscard]] SuggestedAction SuggestAction(const sim::Cluster& cluster);
 
-}  // namespace raft::sim
+}  // namespace raft::course

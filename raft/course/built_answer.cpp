@@ -15,51 +15,52 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
 // Runs commands on a copy of the cluster and records the accepted ones as a scene.
 class AnswerRun {
   public:
-    explicit AnswerRun(const Cluster& cluster) : history_(cluster, GradingLimits()) {}
+    explicit AnswerRun(const sim::Cluster& cluster) : history_(cluster, GradingLimits()) {}
 
-    Status Do(const Command& command) {
-        Status status = history_.Do(command);
+    sim::Status Do(const sim::Command& command) {
+        sim::Status status = history_.Do(command);
         history_.ClearEvents();
-        if (status.ok()) scene_.lines.push_back({0, Print(command), command});
+        if (status.ok()) scene_.lines.push_back({0, sim::Print(command), command});
         return status;
     }
-    [[nodiscard]] const Cluster& cluster() const { return history_.cluster(); }
+    [[nodiscard]] const sim::Cluster& cluster() const { return history_.cluster(); }
     AnswerResult End(bool right, const LocalizedText& why) {
-        Do(Say{why});
+        Do(sim::Say{why});
         return {right, why, std::move(scene_)};
     }
 
   private:
-    History history_;
-    Script scene_{};
+    sim::History history_;
+    sim::Script scene_{};
 };
 
-AnswerResult JudgePieces(const BuiltQuestion& question, const Cluster& cluster,
+AnswerResult JudgePieces(const BuiltQuestion& question, const sim::Cluster& cluster,
                          const BuiltAnswer& answer) {
     AnswerRun trial(cluster);
     for (std::size_t step = 1; step <= answer.size(); ++step) {
-        const AnswerPiece& piece = question.pieces[answer[step - 1]];
-        for (const Command& command : piece.does) {
-            const Status status = trial.Do(command);
+        const sim::AnswerPiece& piece = question.pieces[answer[step - 1]];
+        for (const sim::Command& command : piece.does) {
+            const sim::Status status = trial.Do(command);
             if (status.ok()) continue;
             return trial.End(false, FormatText(_("Step {n} cannot happen here: “{piece}”."),
                                                {{"n", step}, {"piece", piece.text}}));
         }
-        trial.Do(Say{FormatText(_("Step {n}: {piece}."), {{"n", step}, {"piece", piece.text}})});
+        trial.Do(
+            sim::Say{FormatText(_("Step {n}: {piece}."), {{"n", step}, {"piece", piece.text}})});
     }
-    for (const Fact& fact : question.build.until.facts) {
+    for (const sim::Fact& fact : question.build.until.facts) {
         if (!trial.cluster().Holds(fact))
             return trial.End(false, DescribeUnmetFact(fact, trial.cluster()));
     }
     const std::size_t needed = question.build.answer.size();
-    if (question.build.kind == BuildAnswer::Kind::kOrder &&
+    if (question.build.kind == sim::BuildAnswer::Kind::kOrder &&
         answer.size() < question.pieces.size()) {
         return trial.End(false, _("Some steps are still left over."));
     }
@@ -77,8 +78,8 @@ AnswerResult JudgePieces(const BuiltQuestion& question, const Cluster& cluster,
 }
 
 // Returns the entry with this index and term from any log, or invents one if there is none.
-Entry EntryWith(const Cluster& cluster, EntryId id) {
-    for (const Server& server : cluster.servers()) {
+Entry EntryWith(const sim::Cluster& cluster, EntryId id) {
+    for (const sim::Server& server : cluster.servers()) {
         const Log& log = server.node().log();
         if (id.index >= log.first_index() && log.Matches(id)) return log.At(id.index);
     }
@@ -86,16 +87,16 @@ Entry EntryWith(const Cluster& cluster, EntryId id) {
     return {id.term, std::make_shared<const Payload>(raft::LogCommand{put})};
 }
 
-AnswerResult JudgeLog(NodeId server, const Cluster& cluster, const BuiltAnswer& answer) {
-    Edit edit{.server = server, .term = cluster.highest_term(), .has_log = true};
+AnswerResult JudgeLog(NodeId server, const sim::Cluster& cluster, const BuiltAnswer& answer) {
+    sim::Edit edit{.server = server, .term = cluster.highest_term(), .has_log = true};
     for (const std::size_t part : answer)
         edit.log.push_back(EntryWith(cluster, {part + 1, edit.log.size() + 1}));
     AnswerRun trial(cluster);
-    if (const Status status = trial.Do(edit); !status.ok()) {
+    if (const sim::Status status = trial.Do(edit); !status.ok()) {
         return trial.End(false,
                          FormatText(_("That is no log at all: {why}."), {{"why", status.error()}}));
     }
-    trial.Do(Restart{server});
+    trial.Do(sim::Restart{server});
     for (const Violation& violation : trial.cluster().violations()) {
         if (violation.property != Property::kLogMatching) continue;
         return trial.End(true, FormatText(_("{name} is violated: {detail}"),
@@ -108,19 +109,20 @@ AnswerResult JudgeLog(NodeId server, const Cluster& cluster, const BuiltAnswer& 
 }
 
 // Crashes the leader and elects a server that lacks `entry`. Returns nullopt if none can win.
-std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const Cluster& cluster, EntryId entry) {
-    for (const Server& heir : cluster.servers()) {
+std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const sim::Cluster& cluster,
+                                           EntryId entry) {
+    for (const sim::Server& heir : cluster.servers()) {
         if (heir.node().log().Matches(entry)) continue;
         AnswerRun trial(cluster);
-        trial.Do(
-            Show{{ScreenPart::kRing, ScreenPart::kLogs, ScreenPart::kTerms, ScreenPart::kVotes}});
-        trial.Do(Crash{leader});
-        trial.Do(Say{FormatText(_("Suppose entry {n} is “done”. Now {server} crashes."),
-                                {{"n", entry.index}, {"server", PrintServer(leader)}})});
-        trial.Do(FireTimeout{heir.id()});
+        trial.Do(sim::Show{{sim::ScreenPart::kRing, sim::ScreenPart::kLogs, sim::ScreenPart::kTerms,
+                            sim::ScreenPart::kVotes}});
+        trial.Do(sim::Crash{leader});
+        trial.Do(sim::Say{FormatText(_("Suppose entry {n} is “done”. Now {server} crashes."),
+                                     {{"n", entry.index}, {"server", PrintServer(leader)}})});
+        trial.Do(sim::FireTimeout{heir.id()});
         if (!trial
-                 .Do(RunUntilHolds{{{{.kind = Fact::Kind::kLeaderIs, .server = heir.id()}}},
-                                   kSecond})
+                 .Do(sim::RunUntilHolds{
+                     {{{.kind = sim::Fact::Kind::kLeaderIs, .server = heir.id()}}}, kSecond})
                  .ok())
             continue;
         return trial.End(false,
@@ -130,7 +132,7 @@ std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const Cluster& cluster
     return std::nullopt;
 }
 
-AnswerResult JudgeCommitLine(NodeId server, const Cluster& cluster, Index line) {
+AnswerResult JudgeCommitLine(NodeId server, const sim::Cluster& cluster, Index line) {
     const Node& node = cluster.server(server).node();
     const bool leads = node.leading() != nullptr;
     const Term term = node.log().TermAt(line).value_or(0);
@@ -147,36 +149,36 @@ AnswerResult JudgeCommitLine(NodeId server, const Cluster& cluster, Index line) 
             : _("Too far: no majority has confirmed entry {n} to {server}.");
     AnswerRun trial(cluster);
     if (line == node.commit_index()) {
-        trial.Do(Show{
-            {ScreenPart::kLogs, ScreenPart::kTerms, ScreenPart::kCommit, ScreenPart::kProgress}});
+        trial.Do(sim::Show{{sim::ScreenPart::kLogs, sim::ScreenPart::kTerms,
+                            sim::ScreenPart::kCommit, sim::ScreenPart::kProgress}});
     }
-    if (line > 0) trial.Do(Focus{{.entries = {{server, line}}}});
+    if (line > 0) trial.Do(sim::Focus{{.entries = {{server, line}}}});
     return trial.End(line == node.commit_index(),
                      FormatText(words, {{"server", PrintServer(server)}, {"n", line}}));
 }
 
 }  // namespace
 
-std::vector<LocalizedText> BuiltQuestion::Parts(const Cluster& cluster) const {
+std::vector<LocalizedText> BuiltQuestion::Parts(const sim::Cluster& cluster) const {
     std::vector<LocalizedText> parts;
-    for (const AnswerPiece& piece : pieces) parts.push_back(piece.text);
+    for (const sim::AnswerPiece& piece : pieces) parts.push_back(piece.text);
     if (build.uses_pieces() || !cluster.Has(build.server)) return parts;
-    const bool terms = build.kind == BuildAnswer::Kind::kLog;
-    const std::uint64_t last = terms ? std::min<Term>(cluster.highest_term(), kAnswerPartsMax)
+    const bool terms = build.kind == sim::BuildAnswer::Kind::kLog;
+    const std::uint64_t last = terms ? std::min<Term>(cluster.highest_term(), sim::kAnswerPartsMax)
                                      : cluster.server(build.server).node().log().last_index();
     for (std::uint64_t n = terms ? 1 : 0; n <= last; ++n) parts.emplace_back(std::to_string(n));
     return parts;
 }
 
 void BuiltQuestion::Add(BuiltAnswer& answer, std::size_t part) const {
-    if (build.kind == BuildAnswer::Kind::kCommit) answer.clear();
+    if (build.kind == sim::BuildAnswer::Kind::kCommit) answer.clear();
     const bool used =
-        build.kind == BuildAnswer::Kind::kOrder && std::ranges::count(answer, part) > 0;
-    if (!used && answer.size() < kAnswerPartsMax) answer.push_back(part);
+        build.kind == sim::BuildAnswer::Kind::kOrder && std::ranges::count(answer, part) > 0;
+    if (!used && answer.size() < sim::kAnswerPartsMax) answer.push_back(part);
 }
 
-BuiltAnswer BuiltQuestion::Solution(const Cluster& cluster) const {
-    if (build.kind == BuildAnswer::Kind::kCommit) {
+BuiltAnswer BuiltQuestion::Solution(const sim::Cluster& cluster) const {
+    if (build.kind == sim::BuildAnswer::Kind::kCommit) {
         if (!cluster.Has(build.server)) return {0};
         return {static_cast<std::size_t>(cluster.server(build.server).node().commit_index())};
     }
@@ -185,24 +187,24 @@ BuiltAnswer BuiltQuestion::Solution(const Cluster& cluster) const {
     return answer;
 }
 
-AnswerResult BuiltQuestion::Judge(const Cluster& cluster, const BuiltAnswer& answer) const {
+AnswerResult BuiltQuestion::Judge(const sim::Cluster& cluster, const BuiltAnswer& answer) const {
     if (build.uses_pieces()) return JudgePieces(*this, cluster, answer);
-    if (const Status status = cluster.simulation().servers.CheckExists(build.server);
+    if (const sim::Status status = cluster.simulation().servers.CheckExists(build.server);
         !status.ok()) {
         return AnswerRun(cluster).End(false, status.error());
     }
-    if (build.kind == BuildAnswer::Kind::kLog) return JudgeLog(build.server, cluster, answer);
+    if (build.kind == sim::BuildAnswer::Kind::kLog) return JudgeLog(build.server, cluster, answer);
     return JudgeCommitLine(build.server, cluster, answer.front());
 }
 
-std::optional<BuiltQuestion> BuiltQuestionAt(const Script& script, std::size_t line) {
+std::optional<BuiltQuestion> BuiltQuestionAt(const sim::Script& script, std::size_t line) {
     const auto& lines = script.lines;
-    if (line >= lines.size() || !lines[line].command.Is<BuildAnswer>()) return std::nullopt;
-    BuiltQuestion question{*lines[line].command.As<BuildAnswer>()};
-    while (++line < lines.size() && lines[line].command.Is<AnswerPiece>()) {
-        question.pieces.push_back(*lines[line].command.As<AnswerPiece>());
+    if (line >= lines.size() || !lines[line].command.Is<sim::BuildAnswer>()) return std::nullopt;
+    BuiltQuestion question{*lines[line].command.As<sim::BuildAnswer>()};
+    while (++line < lines.size() && lines[line].command.Is<sim::AnswerPiece>()) {
+        question.pieces.push_back(*lines[line].command.As<sim::AnswerPiece>());
     }
     return question;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -15,7 +15,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
@@ -128,4 +128,4 @@ std::size_t LevelOf(const Answers& answers, Exercise exercise) {
     return level;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -14,7 +14,7 @@
 
 #include "raft/course/practice.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 using Answers = std::vector<std::string>;
 
@@ -27,4 +27,4 @@ void RecordAnswer(Answers& answers, const std::string& about, bool right);
 // Returns a level in [1, kLevels]: from 1, up with each right answer and down with each wrong one.
 [[nodiscard]] std::size_t LevelOf(const Answers& answers, Exercise exercise);
 
-}  // namespace raft::sim
+}  // namespace raft::course

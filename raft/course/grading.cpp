@@ -11,7 +11,7 @@
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/lesson_commands.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
@@ -25,24 +25,24 @@ struct TaskReplay {
 };
 
 // Replays a student's commands from the creation of the cluster and evaluates `until`.
-TaskReplay ReplayTask(const std::vector<std::string>& way, const Condition& until,
-                      const HistoryLimits& limits) {
+TaskReplay ReplayTask(const std::vector<std::string>& way, const sim::Condition& until,
+                      const sim::HistoryLimits& limits) {
     std::string text;
     for (const std::string& line : way) text += line + "\n";
-    auto parsed = ParseScript(text);
-    auto* const script = std::get_if<Script>(&parsed);
+    auto parsed = sim::ParseScript(text);
+    auto* const script = std::get_if<sim::Script>(&parsed);
     if (script == nullptr) return {};
-    History history(Cluster(), limits);
-    ScriptRunner runner(std::move(*script));
-    std::optional<ConditionWatch> watch;
+    sim::History history(sim::Cluster(), limits);
+    sim::ScriptRunner runner(std::move(*script));
+    std::optional<sim::ConditionWatch> watch;
     Micros begun = 0;
     while (!history.full()) {
         const auto stop = runner.GoOn(history, history.now() + kSecond);
         const bool holds = watch && watch->Holds(history.cluster().simulation());
         history.ClearEvents();
-        if (stop == ScriptRunner::Stop::kFinished) return {holds, history.now() - begun};
-        if (stop == ScriptRunner::Stop::kProblem) return {};
-        if (stop != ScriptRunner::Stop::kPauseHere) continue;
+        if (stop == sim::ScriptRunner::Stop::kFinished) return {holds, history.now() - begun};
+        if (stop == sim::ScriptRunner::Stop::kProblem) return {};
+        if (stop != sim::ScriptRunner::Stop::kPauseHere) continue;
         watch.emplace(until, history.cluster().last_event());
         begun = history.now();
     }
@@ -51,7 +51,7 @@ TaskReplay ReplayTask(const std::vector<std::string>& way, const Condition& unti
 
 }  // namespace
 
-HistoryLimits GradingLimits() {
+sim::HistoryLimits GradingLimits() {
     return {.bytes = std::size_t{1} << 28U,
             .steps = std::make_shared<std::uint64_t>(kHomeworkStepsMax)};
 }
@@ -74,19 +74,19 @@ std::string ActionFingerprint(const Homework& work) {
             const bool passes = line.starts_with("run ");
             moments += own && odd && !passes && !line.starts_with("step") ? 1 : 0;
             odd = passes && line.find('.') != std::string::npos;
-            own = own || line == Print(PauseHere{});
+            own = own || line == sim::Print(sim::PauseHere{});
         }
     }
     return moments >= kEnough ? all : "";
 }
 
-void GradeHomework(const Script& lesson, const std::vector<AnswerRecord>& asked,
+void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& asked,
                    const Homework& work, GradedSubmission& graded) {
     const auto& lines = lesson.lines;
-    const HistoryLimits limits = GradingLimits();
+    const sim::HistoryLimits limits = GradingLimits();
     for (const AnswerRecord& item : asked) {
         const auto* const task = item.line > 0 && item.line <= lines.size()
-                                     ? lines[item.line - 1].command.As<Task>()
+                                     ? lines[item.line - 1].command.As<sim::Task>()
                                      : nullptr;
         graded.items.push_back({.prompt = item.prompt, .task = task != nullptr});
         GradedItem& last = graded.items.back();
@@ -141,4 +141,4 @@ std::size_t GradedSubmission::All(bool task) const {
         items.begin(), items.end(), [&](const GradedItem& item) { return item.task == task; }));
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

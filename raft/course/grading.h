@@ -12,7 +12,7 @@
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/script.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // The result of the student's first attempt at a question or task.
 enum class Mark : std::uint8_t {
@@ -54,12 +54,12 @@ struct GradedSubmission {
 };
 
 // Returns a new memory and step budget for simulating one submission.
-[[nodiscard]] HistoryLimits GradingLimits();
+[[nodiscard]] sim::HistoryLimits GradingLimits();
 // Returns the note for a submission that exceeds that budget.
 [[nodiscard]] LocalizedText LimitExceededNote();
 
 // Appends to `graded` a mark for each question and task in `asked`, replaying the tasks in `work`.
-void GradeHomework(const Script& lesson, const std::vector<AnswerRecord>& asked,
+void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& asked,
                    const Homework& work, GradedSubmission& graded);
 // Returns the task commands of `work` as a fingerprint, or "" if fewer than two actions were timed
 // by hand. Such times have microsecond precision and do not recur in independent sessions.
@@ -67,4 +67,4 @@ void GradeHomework(const Script& lesson, const std::vector<AnswerRecord>& asked,
 // Adds a note to each submission that shares its session id or fingerprint with another.
 void FlagCopiedSubmissions(std::vector<GradedSubmission>& all);
 
-}  // namespace raft::sim
+}  // namespace raft::course

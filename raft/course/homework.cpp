@@ -10,7 +10,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
@@ -41,7 +41,7 @@ std::uint64_t HomeworkChecksum(std::string_view text) {
 void TakeNumber(std::string_view text, Homework& work) {
     const std::string_view number = TakeUpTo(text, ' ');
     std::from_chars(number.data(), number.data() + number.size(), work.number, 16);
-    work.page = ParseExactNumber<std::size_t>(TakeUpTo(text, ' ')).value_or(1);
+    work.page = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' ')).value_or(1);
     work.in_sandbox = !text.empty();
 }
 
@@ -49,12 +49,12 @@ void TakeAnswered(std::string_view text, Homework& work) {
     AnswerRecord one;
     const std::string_view line = TakeUpTo(text, ' ');
     const std::size_t dot = std::min(line.find('.'), line.size());
-    one.line = ParseExactNumber<std::size_t>(line.substr(0, dot)).value_or(0);
+    one.line = sim::ParseExactNumber<std::size_t>(line.substr(0, dot)).value_or(0);
     if (dot < line.size()) {
-        one.message = ParseExactNumber<std::uint64_t>(line.substr(dot + 1)).value_or(0);
+        one.message = sim::ParseExactNumber<std::uint64_t>(line.substr(dot + 1)).value_or(0);
     }
     one.right = TakeUpTo(text, ' ') == "right";
-    one.choice = ParseExactNumber<std::size_t>(TakeUpTo(text, ' '));
+    one.choice = sim::ParseExactNumber<std::size_t>(TakeUpTo(text, ' '));
     one.prompt = LocalizedText(std::string(text));
     work.answered.push_back(std::move(one));
 }
@@ -156,4 +156,4 @@ std::string UndoMailWrapping(const std::string& text) {
     return HasValidChecksum(whole) ? whole : text;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -21,7 +21,7 @@
 
 #include "raft/base/i18n.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // The first line of a session file.
 inline constexpr std::string_view kSessionFileHeader = "# raftarium session";
@@ -70,4 +70,4 @@ bool ParseHomeworkLine(std::string_view line, Homework& work);
 // Returns `text` unchanged if its checksum is already valid or the result's is not.
 [[nodiscard]] std::string UndoMailWrapping(const std::string& text);
 
-}  // namespace raft::sim
+}  // namespace raft::course

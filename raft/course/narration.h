@@ -15,7 +15,7 @@
 #include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/goal.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // The kinds of clickable objects. A slot is a server's zero-based index (S1 is 0).
 enum class TargetKind { kNone, kServer, kLink, kMessage, kEntry, kEvent, kRing };
@@ -51,7 +51,7 @@ struct Narration {
         bool tried = false;  // The student has chosen it.
         bool right = false;  // Set only once the correct answer may be revealed.
         // During a task: the option that the button sets.
-        std::optional<Command> sets{};
+        std::optional<sim::Command> sets{};
     };
 
     // `kHalf` is partly right. `kShown` is neutral, as when the program showed the answer.
@@ -63,7 +63,7 @@ struct Narration {
     };
     // The current step of the author's solution, while "show me" plays it.
     struct Shown {
-        Command command{};
+        sim::Command command{};
         float share = 0;  // Fraction of its display time that has elapsed, 0 to 1.
     };
 
@@ -71,12 +71,12 @@ struct Narration {
     Judged judged{};
     // For a constructed answer: the `BuildAnswer` command, and the indexes of the `choices` used so
     // far.
-    std::optional<Command> build{};
+    std::optional<sim::Command> build{};
     std::vector<std::size_t> built{};
     std::optional<Shown> shown{};
     bool was_shown = false;   // The author's solution to this task has been shown.
     LocalizedText missing{};  // What the task still lacks, after some seconds without an action.
-    std::optional<Command> experiment{};  // In the sandbox: the action that `prompt` suggests.
+    std::optional<sim::Command> experiment{};  // In the sandbox: the action that `prompt` suggests.
     LocalizedText text{};
     LocalizedText prompt{};         // The question, or the task.
     std::vector<Choice> choices{};  // Empty if the answer is given by clicking objects.
@@ -88,17 +88,17 @@ struct Narration {
     LocalizedText reply{};  // Feedback on the answer.
     // In a "be the server" question: the student's server, and the arriving message.
     std::optional<NodeId> you{};
-    MessageId message = 0;
+    sim::MessageId message = 0;
     std::vector<LocalizedText> hints{};  // The hints revealed so far.
     bool more_hints = false;
     // The author's solution to the task.
-    std::vector<Command> way{};
+    std::vector<sim::Command> way{};
     // The visible parts of the screen; nullopt for all.
-    std::optional<std::vector<ScreenPart>> parts{};
-    ScreenTargets focus{};          // The objects to highlight.
-    std::optional<Command> link{};  // The LessonLink below the text.
-    std::optional<Goal> why_not{};  // The "why not" goal explained beside the text.
-    std::size_t page = 0;           // The current page number, from 1.
+    std::optional<std::vector<sim::ScreenPart>> parts{};
+    sim::ScreenTargets focus{};          // The objects to highlight.
+    std::optional<sim::Command> link{};  // The LessonLink below the text.
+    std::optional<sim::Goal> why_not{};  // The "why not" goal explained beside the text.
+    std::size_t page = 0;                // The current page number, from 1.
     std::size_t pages = 0;
     bool can_go_back = false;
     // The simulation has been run ahead to the next page, so the student has not yet seen the
@@ -140,4 +140,4 @@ struct Game {
     std::optional<Bug> found{};  // The broken rule, once it has been guessed.
 };
 
-}  // namespace raft::sim
+}  // namespace raft::course

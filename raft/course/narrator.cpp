@@ -17,42 +17,43 @@
 #include "raft/sim/script/time_commands.h"
 #include "raft/sim/script/why_not_command.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
-const Say* SaidBy(const Script::Line& line) {
-    return line.command.As<Say>();
+const sim::Say* SaidBy(const sim::Script::Line& line) {
+    return line.command.As<sim::Say>();
 }
 
 // Returns whether the line only affects the display and does not start a page.
-bool IsPresentationOnly(const Script::Line& line) {
-    return line.command.Is<Show, Focus, LessonLink, Annotation>();
+bool IsPresentationOnly(const sim::Script::Line& line) {
+    return line.command.Is<sim::Show, sim::Focus, sim::LessonLink, sim::Annotation>();
 }
 
 // Returns whether a question or task comes next. It then shares a page with the preceding text.
-bool AskedNext(const Script& script, std::size_t line) {
+bool AskedNext(const sim::Script& script, std::size_t line) {
     while (line < script.lines.size() && IsPresentationOnly(script.lines[line])) line += 1;
-    return line < script.lines.size() && (script.lines[line].command.Is<Question, Task>());
+    return line < script.lines.size() &&
+           (script.lines[line].command.Is<sim::Question, sim::Task>());
 }
 
 // Returns the text that shares a page with the question or task at `line`, or empty.
-LocalizedText SaidAbove(const Script& script, std::size_t line) {
+LocalizedText SaidAbove(const sim::Script& script, std::size_t line) {
     while (line > 0 && IsPresentationOnly(script.lines[line - 1])) line -= 1;
     const auto* const say = line > 0 ? SaidBy(script.lines[line - 1]) : nullptr;
     return say != nullptr ? say->text : LocalizedText();
 }
 
-bool StartsNewCluster(const Script& script, std::size_t line) {
-    return line < script.lines.size() && script.lines[line].command.Is<MakeCluster>();
+bool StartsNewCluster(const sim::Script& script, std::size_t line) {
+    return line < script.lines.size() && script.lines[line].command.Is<sim::MakeCluster>();
 }
 
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
 // cannot be completed after that.
-std::optional<Micros> TaskDeadline(const Script& script, std::size_t task) {
+std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task) {
     std::optional<Micros> passed;
     for (std::size_t line = task; line > 0 && !StartsNewCluster(script, line); --line) {
-        const auto* const at = script.lines[line].command.As<At>();
+        const auto* const at = script.lines[line].command.As<sim::At>();
         if (at != nullptr) passed = std::max(passed.value_or(0), at->time + 50 * kMillisecond);
     }
     return passed;
@@ -74,17 +75,17 @@ constexpr std::size_t kArrivalsMax = 10'000;
 
 class Narrator::PaceRecorder {
   public:
-    explicit PaceRecorder(const History& history)
+    explicit PaceRecorder(const sim::History& history)
         : at_(history.now()), flying_(history.cluster().network().size()) {
         pace_.points.push_back({0, at_});
     }
 
-    void Take(const std::vector<Event>& events) {
-        for (const Event& event : events) {
+    void Take(const std::vector<sim::Event>& events) {
+        for (const sim::Event& event : events) {
             PassTo(event.at);
-            const auto* const message = std::get_if<MessageEvent>(&event.body);
+            const auto* const message = std::get_if<sim::MessageEvent>(&event.body);
             if (message == nullptr) continue;
-            if (message->fate == MessageFate::kSent) {
+            if (message->fate == sim::MessageFate::kSent) {
                 flying_ += 1;
             } else if (flying_ > 0) {
                 flying_ -= 1;
@@ -116,36 +117,36 @@ class Narrator::PaceRecorder {
 
 // ---- Finding pages ----
 
-Narrator::Narrator(Script script, std::vector<AnswerRecord> known)
+Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> known)
     : script_(std::move(script)), answered_(std::move(known)) {
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
-        const Script::Line& line = script_.lines[i];
+        const sim::Script::Line& line = script_.lines[i];
         const bool says = SaidBy(line) != nullptr && !AskedNext(script_, i + 1);
-        const bool prompt = line.command.As<Question>() || line.command.As<Task>();
+        const bool prompt = line.command.As<sim::Question>() || line.command.As<sim::Task>();
         page_count_ += says || prompt ? 1 : 0;
     }
     on_ = page_count_ > 0;
 }
 
 std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
-    const Script::Line& done = script_.lines[line];
+    const sim::Script::Line& done = script_.lines[line];
     Page page{.line = line + 1};
     if (const auto* const say = SaidBy(done)) {
         if (AskedNext(script_, line + 1)) return std::nullopt;
         page.text = say->text;
-    } else if (const auto* const question = done.command.As<Question>()) {
+    } else if (const auto* const question = done.command.As<sim::Question>()) {
         page.kind = Page::Kind::kAsks;
         page.text = SaidAbove(script_, line);
         page.prompt = question->text;
         for (; page.line < script_.lines.size(); ++page.line) {
-            const auto* const choice = script_.lines[page.line].command.As<Choice>();
+            const auto* const choice = script_.lines[page.line].command.As<sim::Choice>();
             if (choice == nullptr) break;
             page.choices.push_back(*choice);
         }
         page.builds = BuiltQuestionAt(script_, page.line);
         if (page.builds) page.line += 1 + page.builds->pieces.size();
         page.tried.resize(page.choices.size());
-    } else if (const auto* const task = done.command.As<Task>()) {
+    } else if (const auto* const task = done.command.As<sim::Task>()) {
         page.kind = Page::Kind::kTask;
         page.text = SaidAbove(script_, line);
         page.prompt = task->text;
@@ -153,11 +154,12 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
         page.passed = TaskDeadline(script_, line);
         page.after = page.line;
         while (page.after < script_.lines.size()) {
-            const Script::Line& next = script_.lines[page.after++];
-            if (const auto* const hint = next.command.As<Hint>()) page.hints.push_back(hint->text);
-            if (const auto* const offer = next.command.As<OptionButton>())
+            const sim::Script::Line& next = script_.lines[page.after++];
+            if (const auto* const hint = next.command.As<sim::Hint>())
+                page.hints.push_back(hint->text);
+            if (const auto* const offer = next.command.As<sim::OptionButton>())
                 page.offers.push_back(*offer);
-            if (next.command.Is<EndOfTask>()) break;
+            if (next.command.Is<sim::EndOfTask>()) break;
             page.way.push_back(next.command);
         }
     } else {
@@ -167,37 +169,37 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
 }
 
 struct Narrator::Ahead {
-    HistoryCursor from{};
+    sim::HistoryCursor from{};
     PaceRecorder pace;
     bool jumped = false;     // The page will be reached without animation.
     std::size_t pieces = 0;  // Slices run so far.
 
     // After a `be` command: the student's server, the messages delivered to it, and the questions.
     struct Arrival {
-        EventId event = 0;
-        MessageId message = 0;
+        sim::EventId event = 0;
+        sim::MessageId message = 0;
         Micros at = 0;
     };
     std::optional<NodeId> server{};
     std::vector<Arrival> arrived{};
-    std::optional<HistoryCursor> behind{};  // Set once all messages have arrived.
+    std::optional<sim::HistoryCursor> behind{};  // Set once all messages have arrived.
     std::size_t looked_at = 0;
     std::vector<LocalizedText> known{};  // Explanations already given.
     std::vector<Page> asks{};
 
-    void Take(const std::vector<Event>& events);
+    void Take(const std::vector<sim::Event>& events);
 };
 
-void Narrator::Ahead::Take(const std::vector<Event>& events) {
+void Narrator::Ahead::Take(const std::vector<sim::Event>& events) {
     if (!server) {
         // Skip the animation if the student has already waited for the simulation.
         jumped = jumped || pieces >= kPiecesAtOnce;
         if (!jumped) pace.Take(events);
         return;
     }
-    for (const Event& event : events) {
-        const auto* const message = std::get_if<MessageEvent>(&event.body);
-        if (message != nullptr && message->fate == MessageFate::kDelivered &&
+    for (const sim::Event& event : events) {
+        const auto* const message = std::get_if<sim::MessageEvent>(&event.body);
+        if (message != nullptr && message->fate == sim::MessageFate::kDelivered &&
             message->message.to == *server && arrived.size() < kArrivalsMax) {
             arrived.push_back({event.id, message->id, event.at});
         }
@@ -205,7 +207,7 @@ void Narrator::Ahead::Take(const std::vector<Event>& events) {
 }
 
 void Narrator::RunAhead(Run run) {
-    History& history = run.history;
+    sim::History& history = run.history;
     if (ahead_ == nullptr) {
         // Before the first text there is nothing to see yet.
         ahead_ = std::make_shared<Ahead>(Ahead{
@@ -218,7 +220,7 @@ void Narrator::RunAhead(Run run) {
         if (!to && ahead_->pieces >= kPiecesAtOnce) return;
     }
     const auto ahead = std::exchange(ahead_, nullptr);
-    const HistoryCursor& there = pages_[*to].cursor;
+    const sim::HistoryCursor& there = pages_[*to].cursor;
     if (ahead->jumped || there.branch != ahead->from.branch ||
         there.position == ahead->from.position) {
         pages_[*to].jumped = true;
@@ -232,7 +234,7 @@ void Narrator::RunAhead(Run run) {
 }
 
 std::optional<std::size_t> Narrator::LookAhead(Run run) {
-    using End = ScriptRunner::Stop;
+    using End = sim::ScriptRunner::Stop;
     auto& [history, runner] = run;
     const End end = runner.RunSlice(history, true);
     ahead_->Take(history.cluster().events());
@@ -255,7 +257,7 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
         next = Page{.kind = Page::Kind::kEnd, .line = script_.lines.size()};
     } else if (end == End::kNarrated) {
         const std::size_t line = runner.next_line(history) - 1;
-        const auto* const be = script_.lines[line].command.As<PlayAsServer>();
+        const auto* const be = script_.lines[line].command.As<sim::PlayAsServer>();
         if (be != nullptr) ahead_->server = be->server;
         next = PageAt(line);
     }
@@ -298,8 +300,8 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run) {
                       .judged = quiz.reason};
             for (std::size_t k = 0; k < quiz.choices.size(); ++k) {
                 page.choices.push_back({.text = quiz.choices[k].text,
-                                        .verdict = k == quiz.right ? Choice::Verdict::kRight
-                                                                   : Choice::Verdict::kWrong});
+                                        .verdict = k == quiz.right ? sim::Choice::Verdict::kRight
+                                                                   : sim::Choice::Verdict::kWrong});
                 page.details.push_back(quiz.choices[k].detail);
             }
             page.tried.resize(page.choices.size());
@@ -332,7 +334,8 @@ void Narrator::Return(Run run, const Page& page) {
 namespace {
 
 // Returns whether the path to `to` passes through the other position.
-bool GoesThrough(const History& history, const HistoryCursor& to, const HistoryCursor& cursor) {
+bool GoesThrough(const sim::History& history, const sim::HistoryCursor& to,
+                 const sim::HistoryCursor& cursor) {
     const auto path = history.PathTo(to.branch);
     const auto owner = history.OwnerOf(cursor);
     return std::find(path.begin(), path.end(), owner) != path.end() &&
@@ -342,14 +345,14 @@ bool GoesThrough(const History& history, const HistoryCursor& to, const HistoryC
 }  // namespace
 
 void Narrator::MoveTo(Run run, std::size_t page) {
-    History& history = run.history;
+    sim::History& history = run.history;
     if (pages_[page].cluster != cluster_ || pages_[page].jumped ||
         !GoesThrough(history, pages_[page].cursor, here().cursor)) {
         Return(run, pages_[page]);
         at_ = page;
         return Arrive(run);
     }
-    const HistoryCursor& to = pages_[page].cursor;
+    const sim::HistoryCursor& to = pages_[page].cursor;
     if (to.branch != history.branch()) history.Go({to.branch, here().cursor.position});
     PaceRecorder pace(history);
     moving_ = Motion{.pace = pace.End(to.position.at), .to = page};
@@ -373,7 +376,7 @@ void Narrator::Arrive(Run run) {
 // ---- Time ----
 
 void Narrator::Advance(Run run, Micros real) {
-    History& history = run.history;
+    sim::History& history = run.history;
     if (moving_) {
         moving_->passed += real;
         const auto& points = moving_->pace.points;
@@ -392,12 +395,13 @@ void Narrator::Advance(Run run, Micros real) {
     // Delay the hint after the task starts and after each action.
     constexpr Micros kPatience = 5 * kSecond;
     if (watch_ && !here().done && read_ > kPatience) {
-        ConditionWatch look = *watch_;
+        sim::ConditionWatch look = *watch_;
         if (!look.Holds(history.cluster().simulation()))
             missing_ = DescribeUnmetFact(*look.missing(), history.cluster());
     }
     if (running_ && watch_) {
-        rest_ += real * Profiles()[history.cluster().options().like].speed / Profiles()[0].speed;
+        rest_ += real * sim::Profiles()[history.cluster().options().like].speed /
+                 sim::Profiles()[0].speed;
         const Micros slow =
             history.cluster().network().empty() ? kSlowdownWhenIdle : kSlowdownWithMessages;
         const Micros until = history.now() + rest_ / slow;
@@ -421,8 +425,8 @@ void Narrator::Advance(Run run, Micros real) {
 }
 
 void Narrator::Finish(Run run) {
-    History& history = run.history;
-    const HistoryCursor to = pages_[moving_->to].cursor;
+    sim::History& history = run.history;
+    const sim::HistoryCursor to = pages_[moving_->to].cursor;
     while (history.position() < to.position) {
         const auto due = history.NextDue();
         if (due && *due <= to.position.at) {
@@ -511,18 +515,18 @@ void Narrator::GoBack(Run run) {
 
 bool Narrator::Clicks(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(),
-                       [](const Choice& choice) { return !choice.things.empty(); });
+                       [](const sim::Choice& choice) { return !choice.things.empty(); });
 }
 
 bool Narrator::Several(const Page& page) {
-    return std::any_of(page.choices.begin(), page.choices.end(), [](const Choice& choice) {
+    return std::any_of(page.choices.begin(), page.choices.end(), [](const sim::Choice& choice) {
         return choice.things.servers.size() + choice.things.entries.size() > 1;
     });
 }
 
 bool Narrator::MakesRules(const Page& page) {
     return std::any_of(page.choices.begin(), page.choices.end(),
-                       [](const Choice& choice) { return choice.breaks.has_value(); });
+                       [](const sim::Choice& choice) { return choice.breaks.has_value(); });
 }
 
 std::optional<BugSet> Narrator::ChosenBugs() const {
@@ -540,7 +544,7 @@ std::optional<BugSet> Narrator::ChosenBugs() const {
 void Narrator::AskAgain(Run run, Bug bug) {
     const auto asked = std::find_if(pages_.begin(), pages_.end(), [&](const Page& page) {
         return std::any_of(page.choices.begin(), page.choices.end(),
-                           [&](const Choice& choice) { return choice.breaks == bug; });
+                           [&](const sim::Choice& choice) { return choice.breaks == bug; });
     });
     if (asked == pages_.end()) return;
     at_ = static_cast<std::size_t>(asked - pages_.begin());
@@ -550,8 +554,8 @@ void Narrator::AskAgain(Run run, Bug bug) {
 
 std::optional<std::size_t> Narrator::RightChoice() const {
     const auto& choices = here().choices;
-    const auto right = std::find_if(choices.begin(), choices.end(), [](const Choice& choice) {
-        return choice.verdict == Choice::Verdict::kRight;
+    const auto right = std::find_if(choices.begin(), choices.end(), [](const sim::Choice& choice) {
+        return choice.verdict == sim::Choice::Verdict::kRight;
     });
     if (right == choices.end()) return std::nullopt;
     return static_cast<std::size_t>(right - choices.begin());
@@ -568,8 +572,8 @@ void Narrator::Answer(Run run, std::size_t which) {
         page.closed = false;
         return;
     }
-    const Choice& choice = page.choices[which];
-    Note(which, choice.verdict == Choice::Verdict::kRight);
+    const sim::Choice& choice = page.choices[which];
+    Note(which, choice.verdict == sim::Choice::Verdict::kRight);
     clicked_.clear();
     if (MakesRules(page)) {
         page.tried.assign(page.choices.size(), false);
@@ -582,16 +586,17 @@ void Narrator::Answer(Run run, std::size_t which) {
     const bool scene = !choice.scene.empty();
     // A wrong answer without a scene is refuted by the rest of the lesson. A "be the server"
     // question allows only one attempt.
-    page.done = choice.verdict == Choice::Verdict::kRight || page.you ||
-                (choice.verdict == Choice::Verdict::kWrong && !scene);
+    page.done = choice.verdict == sim::Choice::Verdict::kRight || page.you ||
+                (choice.verdict == sim::Choice::Verdict::kWrong && !scene);
     back_to_question_ = !page.done;
     reply_ = page.you ? page.judged : choice.says;
     page.chosen = which;
-    page.verdict = choice.verdict == Choice::Verdict::kRight  ? Narration::Verdict::kRight
-                   : choice.verdict == Choice::Verdict::kHalf ? Narration::Verdict::kHalf
-                                                              : Narration::Verdict::kWrong;
-    const auto named = std::ranges::find(script_.scenes, choice.scene, &Script::NamedScene::name);
-    if (named != script_.scenes.end()) scene_ = Script{.lines = named->lines};
+    page.verdict = choice.verdict == sim::Choice::Verdict::kRight  ? Narration::Verdict::kRight
+                   : choice.verdict == sim::Choice::Verdict::kHalf ? Narration::Verdict::kHalf
+                                                                   : Narration::Verdict::kWrong;
+    const auto named =
+        std::ranges::find(script_.scenes, choice.scene, &sim::Script::NamedScene::name);
+    if (named != script_.scenes.end()) scene_ = sim::Script{.lines = named->lines};
     if (page.done && reply_.empty()) GoOn(run);
 }
 
@@ -599,7 +604,7 @@ namespace {
 
 using Targets = std::vector<Target>;
 
-Targets TargetsOf(const ScreenTargets& things) {
+Targets TargetsOf(const sim::ScreenTargets& things) {
     Targets targets;
     for (const NodeId server : things.servers) {
         targets.push_back({TargetKind::kServer, Number(server) - 1, 0});
@@ -618,11 +623,11 @@ bool SameTargets(const Targets& a, const Targets& b) {
 
 void Narrator::AnswerClicked(Run run) {
     const auto& choices = here().choices;
-    auto found = std::find_if(choices.begin(), choices.end(), [&](const Choice& choice) {
+    auto found = std::find_if(choices.begin(), choices.end(), [&](const sim::Choice& choice) {
         return !choice.things.empty() && SameTargets(TargetsOf(choice.things), clicked_);
     });
     if (found == choices.end()) {
-        found = std::find_if(choices.begin(), choices.end(), [](const Choice& choice) {
+        found = std::find_if(choices.begin(), choices.end(), [](const sim::Choice& choice) {
             return choice.text.empty() && choice.things.empty();
         });
     }
@@ -634,12 +639,12 @@ bool Narrator::AnswerByClick(Run run, const Target& target) {
     if (!on() || moving_ || pages_.empty()) return false;
     const Page& page = here();
     if (page.kind != Page::Kind::kAsks || page.done || !Clicks(page)) return false;
-    const InFlightMessage* const flight = target.kind == TargetKind::kMessage
-                                              ? run.history.cluster().network().Find(target.first)
-                                              : nullptr;
+    const sim::InFlightMessage* const flight =
+        target.kind == TargetKind::kMessage ? run.history.cluster().network().Find(target.first)
+                                            : nullptr;
     for (std::size_t i = 0; i < page.choices.size() && flight != nullptr; ++i) {
         const auto& wanted = page.choices[i].things.messages;
-        if (!wanted || !Matches(*wanted, flight->message)) continue;
+        if (!wanted || !sim::Matches(*wanted, flight->message)) continue;
         Answer(run, i);
         return true;
     }
@@ -658,7 +663,7 @@ void Narrator::ShowHint() {
     here().shown_hints = std::min(here().shown_hints + 1, here().hints.size());
 }
 
-std::optional<Script> Narrator::TakeScene() {
+std::optional<sim::Script> Narrator::TakeScene() {
     return std::exchange(scene_, std::nullopt);
 }
 
@@ -667,31 +672,31 @@ std::optional<Script> Narrator::TakeScene() {
 namespace {
 
 // Returns the screen parts of the last `show` command before `line`.
-std::optional<std::vector<ScreenPart>> PartsAt(const Script& script, std::size_t line) {
+std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, std::size_t line) {
     while (line > 0) {
-        const auto* const show = script.lines[--line].command.As<Show>();
+        const auto* const show = script.lines[--line].command.As<sim::Show>();
         if (show != nullptr) return show->parts;
     }
     return std::nullopt;
 }
 
 // Returns the link below the text that ends before `line`.
-std::optional<Command> PageLinkAt(const Script& script, std::size_t line) {
+std::optional<sim::Command> PageLinkAt(const sim::Script& script, std::size_t line) {
     if (line == 0 || SaidBy(script.lines[--line]) == nullptr) return std::nullopt;
     while (line > 0 && IsPresentationOnly(script.lines[--line])) {
-        if (script.lines[line].command.Is<LessonLink>()) return script.lines[line].command;
+        if (script.lines[line].command.Is<sim::LessonLink>()) return script.lines[line].command;
     }
     return std::nullopt;
 }
 
 // Returns the objects highlighted by the text that ends before `line`.
-ScreenTargets FocusAt(const Script& script, std::size_t line) {
+sim::ScreenTargets FocusAt(const sim::Script& script, std::size_t line) {
     while (line > 0) {
-        const Script::Line& before = script.lines[--line];
-        if (const auto* const focus = before.command.As<Focus>()) return focus->things;
-        const bool text =
-            SaidBy(before) != nullptr ||
-            before.command.Is<Choice, BuildAnswer, AnswerPiece, Question, Task, Show, LessonLink>();
+        const sim::Script::Line& before = script.lines[--line];
+        if (const auto* const focus = before.command.As<sim::Focus>()) return focus->things;
+        const bool text = SaidBy(before) != nullptr ||
+                          before.command.Is<sim::Choice, sim::BuildAnswer, sim::AnswerPiece,
+                                            sim::Question, sim::Task, sim::Show, sim::LessonLink>();
         if (!text) break;
     }
     return {};
@@ -699,11 +704,11 @@ ScreenTargets FocusAt(const Script& script, std::size_t line) {
 
 }  // namespace
 
-std::optional<Goal> GoalAt(const Script& script, std::size_t line) {
+std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line) {
     while (line > 0) {
-        const Script::Line& before = script.lines[--line];
-        if (const auto* const asked = before.command.As<AskWhyNot>()) return asked->goal;
-        if (!before.command.Is<Say, PauseHere>() && !IsPresentationOnly(before)) break;
+        const sim::Script::Line& before = script.lines[--line];
+        if (const auto* const asked = before.command.As<sim::AskWhyNot>()) return asked->goal;
+        if (!before.command.Is<sim::Say, sim::PauseHere>() && !IsPresentationOnly(before)) break;
     }
     return std::nullopt;
 }
@@ -712,10 +717,11 @@ Narration::Judged Narrator::JudgedAt(const Page& page) {
     Narration::Judged judged{page.verdict};
     if (page.verdict == Narration::Verdict::kNone || page.builds || Clicks(page)) return judged;
     for (std::size_t i = 0; i < page.choices.size(); ++i) {
-        const Choice& choice = page.choices[i];
-        judged.choices.push_back({.text = choice.text,
-                                  .tried = i == page.chosen,
-                                  .right = page.done && choice.verdict == Choice::Verdict::kRight});
+        const sim::Choice& choice = page.choices[i];
+        judged.choices.push_back(
+            {.text = choice.text,
+             .tried = i == page.chosen,
+             .right = page.done && choice.verdict == sim::Choice::Verdict::kRight});
     }
     return judged;
 }
@@ -728,14 +734,14 @@ void Narrator::AddPromptTo(Narration& narration) const {
     narration.chooses_rules = MakesRules(page);
     narration.clicked = clicked_;
     for (std::size_t i = 0; i < page.choices.size() && !Clicks(page); ++i) {
-        const Choice& choice = page.choices[i];
+        const sim::Choice& choice = page.choices[i];
         narration.choices.push_back(
             {.text = choice.text,
              .detail = i < page.details.size() ? page.details[i] : LocalizedText(),
              .tried = page.tried[i],
-             .right = page.done && choice.verdict == Choice::Verdict::kRight});
+             .right = page.done && choice.verdict == sim::Choice::Verdict::kRight});
     }
-    for (const OptionButton& offer : page.offers) {
+    for (const sim::OptionButton& offer : page.offers) {
         if (!page.done) narration.choices.push_back({.text = offer.text, .sets = offer.option});
     }
     narration.hints.assign(page.hints.begin(),
@@ -764,11 +770,11 @@ Narration Narrator::Present() const {
     narration.text = page.text;
     if (free_) {
         if (narration.parts) {
-            std::erase_if(*narration.parts, [](ScreenPart part) {
-                return part == ScreenPart::kFutures || part == ScreenPart::kWaiting;
+            std::erase_if(*narration.parts, [](sim::ScreenPart part) {
+                return part == sim::ScreenPart::kFutures || part == sim::ScreenPart::kWaiting;
             });
             narration.parts->insert(narration.parts->end(),
-                                    {ScreenPart::kRing, ScreenPart::kLinks});
+                                    {sim::ScreenPart::kRing, sim::ScreenPart::kLinks});
         }
         return narration;
     }
@@ -820,15 +826,15 @@ Narration Narrator::Present() const {
 namespace {
 
 // Creates a branch named `name` plus the first free number, such as "try-1".
-void BranchOff(History& history, const std::string& name) {
+void BranchOff(sim::History& history, const std::string& name) {
     for (int number = 1; number < 1000; ++number) {
-        const MakeBranch branch{name + std::to_string(number)};
+        const sim::MakeBranch branch{name + std::to_string(number)};
         if (history.Do(branch).ok()) return;
     }
 }
 
 // Switches to a new branch on which the script does not run.
-void PlayBeside(History& history, ScriptRunner& runner) {
+void PlayBeside(sim::History& history, sim::ScriptRunner& runner) {
     BranchOff(history, "try-");
     runner.Follow(history, std::nullopt);
     runner.Abandon(history.branch());
@@ -862,14 +868,14 @@ void Narrator::ShowSolution(Run run) {
     Note(std::nullopt, false);
     RestartTask(run);
     const auto stood = runner.BranchAtScript(history);
-    const EventId last = history.cluster().last_event() + kQuickCheckEvents;
-    for (const Command& command : here().way) {
-        const bool actions = KindOf(command) == CommandKind::kAction;
-        if (!actions && KindOf(command) != CommandKind::kTime) continue;
-        const HistoryCursor from = history.cursor();
+    const sim::EventId last = history.cluster().last_event() + sim::kQuickCheckEvents;
+    for (const sim::Command& command : here().way) {
+        const bool actions = sim::KindOf(command) == sim::CommandKind::kAction;
+        if (!actions && sim::KindOf(command) != sim::CommandKind::kTime) continue;
+        const sim::HistoryCursor from = history.cursor();
         if (actions && !history.Do(command).ok()) break;
         if (!actions) {
-            const History::IncrementalRun passage = history.Begin(command);
+            const sim::History::IncrementalRun passage = history.Begin(command);
             const bool over = passage.advance(history, last);
             if (!over) history.CancelRun(passage);
             if (!over || !history.TakeFailure().ok()) break;
@@ -879,7 +885,7 @@ void Narrator::ShowSolution(Run run) {
                             actions ? kRealOfAct : std::clamp(real, kSecond / 2, kLongest)});
     }
     showing_.push_back(
-        {Command(), history.cursor(), history.cursor(), 2 * kSecond});  // A final pause.
+        {sim::Command(), history.cursor(), history.cursor(), 2 * kSecond});  // A final pause.
     runner.Follow(history, stood);
     history.ClearEvents();
     history.Go(here().cursor);
@@ -928,7 +934,7 @@ void Narrator::SetSandbox(Run run, bool in_sandbox) {
     freed_at_ = run.history.cluster().last_event();
 }
 
-std::optional<SuggestedAction> Narrator::Proposal(const Cluster& cluster) const {
+std::optional<SuggestedAction> Narrator::Proposal(const sim::Cluster& cluster) const {
     if (!free_ || cluster.last_event() != freed_at_) return std::nullopt;
     return SuggestAction(cluster);
 }
@@ -947,7 +953,7 @@ bool Narrator::RanAhead() const {
 
 void Narrator::BeforeAct(Run run) {
     // An action replaces look-ahead that the student has not seen, but not history up to the page.
-    const History& history = run.history;
+    const sim::History& history = run.history;
     const bool unseen = on() && RanAhead() &&
                         history.branch() == pages_[moving_->to].cursor.branch &&
                         GoesThrough(history, history.cursor(), here().cursor);
@@ -968,7 +974,7 @@ void Narrator::AfterAct(Run run) {
     moving_.reset();
     pages_.resize(at_ + 1);
     const auto branch = run.history.branch();
-    const Branch& changed = run.history.branches()[branch];
+    const sim::Branch& changed = run.history.branches()[branch];
     // If the branch was truncated, move the pages beyond its end to the truncation point.
     for (Page& page : pages_) {
         const bool there = page.cluster == cluster_ && page.cursor.branch == branch;
@@ -998,11 +1004,11 @@ void Narrator::Step(Run run) {
     CheckTaskDone(run.history);
 }
 
-void Narrator::CheckTaskDone(const History& history) {
+void Narrator::CheckTaskDone(const sim::History& history) {
     if (!watch_ || here().done || !watch_->Holds(history.cluster().simulation())) return;
     here().done = true;
     running_ = false;
-    Note(std::nullopt, true, ScriptTo(history, history.cursor(), {here().cursor.position}));
+    Note(std::nullopt, true, sim::ScriptTo(history, history.cursor(), {here().cursor.position}));
 }
 
 bool Narrator::IsAbout(const AnswerRecord& one) const {
@@ -1022,14 +1028,15 @@ std::vector<std::string> Narrator::SavedSolution() const {
     const auto known = std::find_if(answered_.begin(), answered_.end(),
                                     [&](const AnswerRecord& one) { return IsAbout(one); });
     if (known == answered_.end()) return {};
-    const auto begins = std::find(known->way.begin(), known->way.end(), Print(PauseHere{}));
+    const auto begins =
+        std::find(known->way.begin(), known->way.end(), sim::Print(sim::PauseHere{}));
     return begins == known->way.end() ? std::vector<std::string>()
                                       : std::vector<std::string>(begins + 1, known->way.end());
 }
 
-std::vector<std::string> Narrator::TaskCommandsSoFar(const History& history) const {
+std::vector<std::string> Narrator::TaskCommandsSoFar(const sim::History& history) const {
     if (!waits_for_act()) return {};
-    return ScriptTo(history, history.cursor(), {}, here().cursor.position);
+    return sim::ScriptTo(history, history.cursor(), {}, here().cursor.position);
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -24,7 +24,7 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // The state machine of a lesson. It owns the pages; the caller owns the history and script runner.
 class Narrator {
@@ -35,7 +35,7 @@ class Narrator {
     // Creates an inactive narrator.
     Narrator() = default;
     // `known` holds the answers from an earlier visit.
-    explicit Narrator(Script script, std::vector<AnswerRecord> known = {});
+    explicit Narrator(sim::Script script, std::vector<AnswerRecord> known = {});
 
     // Returns whether the script has pages and the student is not in the sandbox. Otherwise the
     // user controls time.
@@ -44,7 +44,7 @@ class Narrator {
     [[nodiscard]] Narration Present() const;
     // Suggests an action in the sandbox. Returns nullopt outside it, or once any event has
     // occurred.
-    [[nodiscard]] std::optional<SuggestedAction> Proposal(const Cluster& cluster) const;
+    [[nodiscard]] std::optional<SuggestedAction> Proposal(const sim::Cluster& cluster) const;
     // Returns the script line (from 1) at which the current page ends, or 0 if there is no page.
     [[nodiscard]] std::size_t line() const { return pages_.empty() ? 0 : here().line; }
     // Returns whether an unfinished task is waiting for the student.
@@ -62,8 +62,8 @@ class Narrator {
 
     // The caller's history and script runner, on which the methods below operate.
     struct Run {
-        History& history;
-        ScriptRunner& runner;
+        sim::History& history;
+        sim::ScriptRunner& runner;
     };
 
     // Advances animations and running tasks by `real` microseconds of wall-clock time.
@@ -103,7 +103,7 @@ class Narrator {
     // Returns whether the cluster has been replaced by another since the last call.
     [[nodiscard]] bool TakeClusterChanged() { return std::exchange(changed_, false); }
     // Returns and clears the scene that the last answer triggered, if any.
-    [[nodiscard]] std::optional<Script> TakeScene();
+    [[nodiscard]] std::optional<sim::Script> TakeScene();
     // Returns the verdict on the last answer to the current question.
     [[nodiscard]] Narration::Judged judged() const { return JudgedAt(here()); }
     // Returns the first attempt at each question and task, in the order of answering.
@@ -118,7 +118,7 @@ class Narrator {
     // Returns the commands with which the student completed the current task earlier, if recorded.
     [[nodiscard]] std::vector<std::string> SavedSolution() const;
     // Returns the commands given so far in the current unfinished task.
-    [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const History& history) const;
+    [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
     // Returns whether the student has continued past the last page.
     [[nodiscard]] bool ended() const { return over_; }
 
@@ -129,18 +129,18 @@ class Narrator {
 
         std::size_t cluster = 0;  // Index into `clusters_`.
         bool jumped = false;      // Reached from the previous page without animation.
-        HistoryCursor cursor{};
+        sim::HistoryCursor cursor{};
         Kind kind = Kind::kSays;
         std::size_t line = 0;  // Index of the script line after the page.
         LocalizedText text{};
         LocalizedText prompt{};  // The question, or the task.
-        std::vector<Choice> choices{};
+        std::vector<sim::Choice> choices{};
         std::vector<LocalizedText> hints{};
         std::size_t shown_hints = 0;
-        std::vector<OptionButton> offers{};
-        std::size_t after = 0;       // For a task: index of the line after its `done`.
-        std::vector<Command> way{};  // The author's solution.
-        Condition until{};
+        std::vector<sim::OptionButton> offers{};
+        std::size_t after = 0;            // For a task: index of the line after its `done`.
+        std::vector<sim::Command> way{};  // The author's solution.
+        sim::Condition until{};
         // The time after which the task can no longer be completed.
         std::optional<Micros> passed{};
         std::vector<bool> tried{};  // Indexed by choice.
@@ -155,7 +155,7 @@ class Narrator {
 
         // For a "be the server" question: the server, the message, and the explanations.
         std::optional<NodeId> you{};
-        MessageId message = 0;
+        sim::MessageId message = 0;
         std::vector<LocalizedText> details{};  // Indexed by choice.
         LocalizedText judged{};
     };
@@ -177,9 +177,9 @@ class Narrator {
 
     // One command of the author's solution, and the stretch of history that it covers.
     struct ShownStep {
-        Command command{};
-        HistoryCursor from{};
-        HistoryCursor to{};
+        sim::Command command{};
+        sim::HistoryCursor from{};
+        sim::HistoryCursor to{};
         Micros real = 0;  // Display duration in real time.
     };
 
@@ -220,7 +220,7 @@ class Narrator {
     [[nodiscard]] static bool MakesRules(const Page& page);
     // Returns whether the animation leads to the newest page.
     [[nodiscard]] bool RanAhead() const;
-    void CheckTaskDone(const History& history);
+    void CheckTaskDone(const sim::History& history);
     // Records an answer for the current page, unless it already has one.
     void Note(std::optional<std::size_t> choice, bool right, std::vector<std::string> way = {});
     [[nodiscard]] bool IsAbout(const AnswerRecord& one) const;
@@ -228,7 +228,7 @@ class Narrator {
     void RestartTask(Run run);
     [[nodiscard]] std::optional<std::size_t> RightChoice() const;
 
-    Script script_{};
+    sim::Script script_{};
     std::size_t page_count_ = 0;  // How many pages the script will have.
     bool on_ = false;
     bool free_ = false;
@@ -236,8 +236,8 @@ class Narrator {
     bool over_ = false;
     // A script can create several clusters. Earlier ones are saved so that the student can go back.
     struct Kept {
-        History history{};
-        ScriptRunner runner{};
+        sim::History history{};
+        sim::ScriptRunner runner{};
     };
     std::vector<Kept> clusters_{};  // The element at `cluster_` is stale.
     std::size_t cluster_ = 0;
@@ -246,7 +246,7 @@ class Narrator {
     std::size_t at_ = 0;  // Index of the current page.
     std::shared_ptr<Ahead> ahead_{};
     std::optional<Motion> moving_{};
-    std::optional<ConditionWatch> watch_{};
+    std::optional<sim::ConditionWatch> watch_{};
     bool running_ = false;    // During a task.
     Micros rest_ = 0;         // Real time left over after rounding to simulated microseconds.
     Micros read_ = 0;         // Real time spent on the current page or solution step.
@@ -255,13 +255,13 @@ class Narrator {
     LocalizedText reply_{};             // Feedback shown until the student continues.
     std::vector<ShownStep> showing_{};  // The remaining steps of the author's solution.
     LocalizedText missing_{};
-    EventId freed_at_ = 0;  // The last event before the sandbox was entered.
+    sim::EventId freed_at_ = 0;  // The last event before the sandbox was entered.
     bool back_to_question_ = false;
-    std::optional<Script> scene_{};
+    std::optional<sim::Script> scene_{};
     std::vector<AnswerRecord> answered_{};
 };
 
 // Returns the goal of the `why not` command before the texts that end at `line`, if there is one.
-[[nodiscard]] std::optional<Goal> GoalAt(const Script& script, std::size_t line);
+[[nodiscard]] std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line);
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -12,7 +12,7 @@
 #include "raft/course/practice/exercise_generators.h"
 #include "raft/course/scenario.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
@@ -115,4 +115,4 @@ std::string MakeExercise(Exercise exercise, std::uint64_t seed, std::size_t leve
     }
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

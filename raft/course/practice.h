@@ -10,7 +10,7 @@
 
 #include "raft/base/i18n.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // The kinds of exercise.
 enum class Exercise : std::uint8_t {
@@ -46,4 +46,4 @@ struct ExerciseSpec {
 [[nodiscard]] std::string MakeExercise(Exercise exercise, std::uint64_t seed,
                                        std::size_t level = 2);
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -9,7 +9,7 @@
 #include "raft/base/random.h"
 #include "raft/sim/script/script.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // ---- What the server does ----
 
@@ -36,12 +36,12 @@ struct Handled {
 };
 
 // Runs the message through a copy of its receiver. Returns nullopt if it will not be handled.
-std::optional<Handled> HandledBy(const Cluster& cluster, const InFlightMessage& flight) {
+std::optional<Handled> HandledBy(const sim::Cluster& cluster, const sim::InFlightMessage& flight) {
     const Message& message = flight.message;
     const bool dies = flight.will_be_lost && flight.due().has_value();
     if (dies || !cluster.Has(message.to)) return std::nullopt;
     if (cluster.network().IsCut(message.from, message.to)) return std::nullopt;
-    const Server& server = cluster.server(message.to);
+    const sim::Server& server = cluster.server(message.to);
     if (!server.up() || server.paused()) return std::nullopt;
 
     // The node's clock is only updated on input, so advance it to the time of arrival. Otherwise a
@@ -408,7 +408,7 @@ std::vector<Entry> EntriesFrom(const Log& log, Index first) {
 // "[1:x=1 2:y=2]"; "[… 2:y=2]" when there are entries before.
 QuizChoice ChoiceOfLog(const std::vector<Entry>& log, bool goes_before) {
     std::string text = goes_before ? "[…" : "[";
-    for (const Entry& entry : log) text += (text == "[" ? "" : " ") + PrintEntry(entry);
+    for (const Entry& entry : log) text += (text == "[" ? "" : " ") + sim::PrintEntry(entry);
     return {LocalizedText(text + "]"), {}};
 }
 
@@ -513,8 +513,8 @@ MisconceivedLogs MisconceivedAppends(const std::vector<Entry>& own, std::size_t 
     return logs;
 }
 
-std::vector<Quiz> QuizAbout(const Cluster& before, MessageId message) {
-    const InFlightMessage* const flight = before.network().Find(message);
+std::vector<Quiz> QuizAbout(const sim::Cluster& before, sim::MessageId message) {
+    const sim::InFlightMessage* const flight = before.network().Find(message);
     if (flight == nullptr) return {};
     const auto handled = HandledBy(before, *flight);
     // Do not teach the behavior of a broken rule.
@@ -531,4 +531,4 @@ std::vector<Quiz> QuizAbout(const Cluster& before, MessageId message) {
     return asked;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -11,7 +11,7 @@
 #include "raft/protocol/entry.h"
 #include "raft/sim/cluster/cluster.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // An answer and its justification: "No vote, but term 5", "my last term, 3, beats 2".
 struct QuizChoice {
@@ -35,7 +35,7 @@ struct Quiz {
 // Returns up to two questions on how the receiver handles `message`, limited to what a student
 // could get wrong in this state. Returns none for replies, pre-votes and snapshots, or if a rule is
 // broken. `before` is the cluster just before the delivery.
-[[nodiscard]] std::vector<Quiz> QuizAbout(const Cluster& before, MessageId message);
+[[nodiscard]] std::vector<Quiz> QuizAbout(const sim::Cluster& before, sim::MessageId message);
 
 // The results of an AppendEntries according to three common misconceptions.
 struct MisconceivedLogs {
@@ -48,4 +48,4 @@ struct MisconceivedLogs {
 [[nodiscard]] MisconceivedLogs MisconceivedAppends(const std::vector<Entry>& own,
                                                    std::size_t agreed, const Entries& sent);
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -19,7 +19,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // ---- Game setup ----
 
@@ -66,10 +66,10 @@ std::optional<std::string> GameScript(std::string_view id) {
 namespace {
 
 // Returns whether the two clusters look the same to the player.
-bool Alike(const Cluster& one, const Cluster& other) {
+bool Alike(const sim::Cluster& one, const sim::Cluster& other) {
     if (one.network().size() != other.network().size()) return false;
     return std::equal(one.servers().begin(), one.servers().end(), other.servers().begin(),
-                      other.servers().end(), [](const Server& a, const Server& b) {
+                      other.servers().end(), [](const sim::Server& a, const sim::Server& b) {
                           const auto state = [](const Node& node) {
                               return std::tuple(node.current_term(), node.voted_for(), node.role(),
                                                 node.log().last(), node.commit_index());
@@ -78,14 +78,15 @@ bool Alike(const Cluster& one, const Cluster& other) {
                       });
 }
 
-bool Violated(const Cluster& cluster) {
+bool Violated(const sim::Cluster& cluster) {
     return !cluster.violations().empty();
 }
 
 // Replays the actions with `bug` injected, up to `until`. Applies no more after a violation.
-void DoWithout(Bug bug, const std::vector<TimedCommand>& actions, Micros until, Cluster& cluster) {
-    (void)cluster.Do(SetBug{bug, true});
-    for (const TimedCommand& act : actions) {
+void DoWithout(Bug bug, const std::vector<verify::TimedCommand>& actions, Micros until,
+               sim::Cluster& cluster) {
+    (void)cluster.Do(sim::SetBug{bug, true});
+    for (const verify::TimedCommand& act : actions) {
         cluster.RunUntil(act.at);
         if (Violated(cluster)) return;
         // Actions that are no longer possible are skipped.
@@ -98,7 +99,7 @@ void DoWithout(Bug bug, const std::vector<TimedCommand>& actions, Micros until, 
 
 bool WhatIf::Matters(Bug bug) {
     // A premature membership change is rejected at once with an explanation.
-    return !SpecOf(bug).liveness && bug != Bug::kLeaseWithoutDriftBound &&
+    return !sim::SpecOf(bug).liveness && bug != Bug::kLeaseWithoutDriftBound &&
            bug != Bug::kChangeBeforeCommit;
 }
 
@@ -107,12 +108,12 @@ bool WhatIf::Knows(Bug bug) const {
                        [&](const Found& found) { return found.bug == bug; });
 }
 
-bool WhatIf::CatchUp(History& history, const ShouldYield& enough) {
+bool WhatIf::CatchUp(sim::History& history, const ShouldYield& enough) {
     // After a branch switch or an edit of the history, replay at most this many recent actions.
     constexpr std::size_t kActsAgain = 60;
     if (Violated(history.cluster())) return false;
-    const HistoryCursor here = history.cursor();
-    const Acts actions = ActionsTo(history, here);
+    const sim::HistoryCursor here = history.cursor();
+    const Acts actions = sim::ActionsTo(history, here);
     if (branch_ != here.branch || changes_ != history.changes()) {
         const bool first = std::exchange(changes_, history.changes()) == 0;
         branch_ = here.branch;
@@ -120,7 +121,7 @@ bool WhatIf::CatchUp(History& history, const ShouldYield& enough) {
         done_ = first ? 0 : actions.size() - std::min(actions.size(), kActsAgain);
     }
     while (true) {
-        const HistoryAction* const next = done_ < actions.size() ? actions[done_] : nullptr;
+        const sim::HistoryAction* const next = done_ < actions.size() ? actions[done_] : nullptr;
         const bool there = PassTo(next != nullptr ? next->position.at : here.position.at, enough);
         // The latest fork gives the shortest reproduction.
         const auto violated =
@@ -139,7 +140,7 @@ bool WhatIf::CatchUp(History& history, const ShouldYield& enough) {
     }
 }
 
-void WhatIf::Begin(const Cluster& truth, std::size_t act) {
+void WhatIf::Begin(const sim::Cluster& truth, std::size_t act) {
     constexpr std::ptrdiff_t kEachMost = 4;
     for (std::size_t i = 0; i < kBugCount; ++i) {
         const auto bug = static_cast<Bug>(i);
@@ -152,7 +153,7 @@ void WhatIf::Begin(const Cluster& truth, std::size_t act) {
         }
         trials_.push_back({bug, act, truth});
         trials_.back().cluster.SetRecording(false);
-        (void)trials_.back().cluster.Do(SetBug{bug, true});
+        (void)trials_.back().cluster.Do(sim::SetBug{bug, true});
     }
 }
 
@@ -168,7 +169,7 @@ bool WhatIf::PassTo(Micros at, const ShouldYield& enough) {
     return true;
 }
 
-void WhatIf::Keep(History& history, const Acts& actions, const BuggyRun& trial) {
+void WhatIf::Keep(sim::History& history, const Acts& actions, const BuggyRun& trial) {
     constexpr std::size_t kTriesMost = 20;
     Found found{.bug = trial.bug,
                 .violation = trial.cluster.violations().front(),
@@ -181,8 +182,9 @@ void WhatIf::Keep(History& history, const Acts& actions, const BuggyRun& trial) 
         for (std::size_t act = first; act < done_; ++act) {
             found.actions.push_back({actions[act]->position.at, actions[act]->command});
         }
-        found.from = std::make_shared<Cluster>(history.At({branch_, actions[first]->position}));
-        Cluster cluster = *found.from;
+        found.from =
+            std::make_shared<sim::Cluster>(history.At({branch_, actions[first]->position}));
+        sim::Cluster cluster = *found.from;
         cluster.SetRecording(false);
         DoWithout(found.bug, found.actions, found.until, cluster);
         if (!Violated(cluster)) continue;
@@ -197,7 +199,7 @@ void WhatIf::Keep(History& history, const Acts& actions, const BuggyRun& trial) 
 namespace {
 
 // Steps one event at a time, so as to stop exactly at the violation.
-void PassBy(History& run, Micros until) {
+void PassBy(sim::History& run, Micros until) {
     while (!Violated(run.cluster()) && run.NextDue().has_value() && *run.NextDue() <= until) {
         run.StepEvent();
     }
@@ -207,46 +209,49 @@ void PassBy(History& run, Micros until) {
 // Builds a scene from texts and stretches of a history.
 class SceneWriter {
   public:
-    explicit SceneWriter(const History& run, const Position& begin) : run_(run), here_(begin) {}
+    explicit SceneWriter(const sim::History& run, const sim::Position& begin)
+        : run_(run), here_(begin) {}
 
     void Say(LocalizedText text) { Add(sim::Say{std::move(text)}); }
-    void GoTo(const Position& position) {
-        for (const std::string& line : ScriptTo(run_, {run_.branch(), position}, {}, here_)) {
-            Add(std::get<Command>(*ParseLine(line)));
+    void GoTo(const sim::Position& position) {
+        for (const std::string& line : sim::ScriptTo(run_, {run_.branch(), position}, {}, here_)) {
+            Add(std::get<sim::Command>(*sim::ParseLine(line)));
         }
         here_ = position;
     }
-    [[nodiscard]] Script Take() { return std::move(script_); }
+    [[nodiscard]] sim::Script Take() { return std::move(script_); }
 
   private:
-    void Add(const Command& command) { script_.lines.push_back({0, Print(command), command}); }
+    void Add(const sim::Command& command) {
+        script_.lines.push_back({0, sim::Print(command), command});
+    }
 
-    const History& run_;
-    Position here_;
-    Script script_{};
+    const sim::History& run_;
+    sim::Position here_;
+    sim::Script script_{};
 };
 
 }  // namespace
 
-Script SceneOf(const WhatIf::Found& found) {
-    History run(*found.from);
+sim::Script SceneOf(const WhatIf::Found& found) {
+    sim::History run(*found.from);
     SceneWriter scene(run, run.position());
-    (void)run.Do(SetBug{found.bug, true});
-    const Position begin = run.position();
-    for (const TimedCommand& act : found.actions) {
+    (void)run.Do(sim::SetBug{found.bug, true});
+    const sim::Position begin = run.position();
+    for (const verify::TimedCommand& act : found.actions) {
         PassBy(run, act.at);
         if (Violated(run.cluster())) break;
         (void)run.Do(act.command);
     }
     PassBy(run, found.until);
     scene.Say(FormatText(_("The same once more, without this rule: {rule}"),
-                         {{"rule", SpecOf(found.bug).rule}}));
-    const EventId conflicting_event = found.violation.conflicting_event;
+                         {{"rule", sim::SpecOf(found.bug).rule}}));
+    const sim::EventId conflicting_event = found.violation.conflicting_event;
     const auto promised = run.Events(run.branch(), conflicting_event, conflicting_event);
     const auto there = run.CursorOf(run.branch(), conflicting_event);
     if (!promised.empty() && there && there->position > begin) {
         scene.GoTo(there->position);
-        scene.Say(DescribeInAllLanguages(promised.front()));
+        scene.Say(sim::DescribeInAllLanguages(promised.front()));
     }
     scene.GoTo(run.position());
     scene.Say(FormatText(_("{what}."), {{"what", found.violation.detail}}));
@@ -259,7 +264,7 @@ namespace {
 
 // Faults are changes to servers, disks, clocks, messages and options. Repairs, client requests and
 // operator requests to the leader are not.
-bool IsFault(const Command& command) {
+bool IsFault(const sim::Command& command) {
     namespace sim = sim;
     return command.Is<sim::Crash, sim::Pause, sim::Wipe, sim::Cut, sim::Partition, sim::Isolate,
                       sim::SetLinkLatency, sim::SetLinkLoss, sim::SetClockRate, sim::SetServerFsync,
@@ -269,34 +274,34 @@ bool IsFault(const Command& command) {
 
 // Counts over all branches, so undone faults count until they are overwritten. The game's initial
 // settings do not count.
-std::size_t FaultsIn(const History& history) {
+std::size_t FaultsIn(const sim::History& history) {
     std::size_t faults = 0;
-    for (const Branch& branch : history.branches()) {
-        for (const HistoryAction& act : branch.actions) {
-            const bool begins = act.position.at == 0 && act.command.Is<SetOption>();
+    for (const sim::Branch& branch : history.branches()) {
+        for (const sim::HistoryAction& act : branch.actions) {
+            const bool begins = act.position.at == 0 && act.command.Is<sim::SetOption>();
             faults += IsFault(act.command) && !begins ? 1 : 0;
         }
     }
     return faults;
 }
 
-bool SetsHiddenRule(const Command& command) {
-    const auto* const set = command.As<SetOption>();
-    return set != nullptr && set->name == OptionName::kHiddenRule;
+bool SetsHiddenRule(const sim::Command& command) {
+    const auto* const set = command.As<sim::SetOption>();
+    return set != nullptr && set->name == sim::OptionName::kHiddenRule;
 }
 
 // Forbids commands that are outside Raft's fault model.
-MsgId WhyNotInChallenge(const Command& command) {
-    if (command.Is<Wipe, Edit>()) {
+MsgId WhyNotInChallenge(const sim::Command& command) {
+    if (command.Is<sim::Wipe, sim::Edit>()) {
         return _("not in the dare: Raft counts on disks that keep what was written");
     }
-    if (command.Is<SetBug>() || SetsHiddenRule(command)) {
+    if (command.Is<sim::SetBug>() || SetsHiddenRule(command)) {
         return _("not in the dare: here all rules hold");
     }
-    if (command.Is<Inject>()) {
+    if (command.Is<sim::Inject>()) {
         return _("not in the dare: Raft counts on servers that do not lie");
     }
-    const auto* const read = command.As<GetValue>();
+    const auto* const read = command.As<sim::GetValue>();
     const bool trusts_clocks = read != nullptr && (read->mode == ReadMode::kLease ||
                                                    read->mode == ReadMode::kFollowerLease);
     if (trusts_clocks) {
@@ -318,17 +323,17 @@ Referee::Referee(std::string_view id) {
     }
 }
 
-LocalizedText Referee::WhyNot(const Command& command) const {
-    if (const auto* const later = command.As<At>()) {
+LocalizedText Referee::WhyNot(const sim::Command& command) const {
+    if (const auto* const later = command.As<sim::At>()) {
         return WhyNot(later->command);
     }
     if (told_.kind == Game::Kind::kChallenge) return WhyNotInChallenge(command);
-    const bool meddles = command.Is<SetBug>() || SetsHiddenRule(command);
+    const bool meddles = command.Is<sim::SetBug>() || SetsHiddenRule(command);
     if (told_.kind == Game::Kind::kNone || !meddles) return {};
     return _("not in this game: one rule is missing, and you are to find out which");
 }
 
-void Referee::Follow(History& history, const ShouldYield& enough) {
+void Referee::Follow(sim::History& history, const ShouldYield& enough) {
     if (told_.kind == Game::Kind::kMissing && !told_.found) {
         told_.faults = FaultsIn(history) + told_.kept.size();
     }
@@ -340,11 +345,11 @@ void Referee::Follow(History& history, const ShouldYield& enough) {
     }
 }
 
-void Referee::Name(Bug bug, const Cluster& cluster) {
+void Referee::Name(Bug bug, const sim::Cluster& cluster) {
     const std::uint32_t hidden = cluster.options().hidden_bug;
     if (hidden == 0 || told_.found) return;
     const bool known = std::find(told_.kept.begin(), told_.kept.end(), bug) != told_.kept.end();
-    if (bug == HiddenBug(hidden)) {
+    if (bug == sim::HiddenBug(hidden)) {
         told_.found = bug;
     } else if (!known) {
         told_.kept.push_back(bug);
@@ -356,4 +361,4 @@ std::optional<WhatIf::Found> Referee::Stopped(std::size_t which) const {
     return what_if_.found()[which];
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -19,7 +19,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/fuzzer.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // Returns the setup script for "dare", "missing:2026-12-23" or "missing:7"; otherwise nullopt.
 [[nodiscard]] std::optional<std::string> GameScript(std::string_view id);
@@ -39,8 +39,8 @@ class WhatIf {
         Bug bug{};
         Violation violation{};
         // The real cluster before the shortest suffix of the actions found to cause the violation.
-        std::shared_ptr<const Cluster> from{};
-        std::vector<TimedCommand> actions{};
+        std::shared_ptr<const sim::Cluster> from{};
+        std::vector<verify::TimedCommand> actions{};
         Micros until = 0;  // The violation occurs by this time.
     };
 
@@ -48,31 +48,31 @@ class WhatIf {
     [[nodiscard]] static bool Matters(Bug bug);
 
     // Catches up with the history's current position. Returns true if it yielded with work left.
-    bool CatchUp(History& history, const ShouldYield& enough);
+    bool CatchUp(sim::History& history, const ShouldYield& enough);
     [[nodiscard]] const std::vector<Found>& found() const { return found_; }
 
   private:
-    using Acts = std::vector<const HistoryAction*>;
+    using Acts = std::vector<const sim::HistoryAction*>;
 
     // A copy of the cluster with `bug` injected.
     struct BuggyRun {
         Bug bug{};
         std::size_t first = 0;  // Index of the first action applied to it.
-        Cluster cluster{};
+        sim::Cluster cluster{};
     };
 
     [[nodiscard]] bool Knows(Bug bug) const;
     // Forks copies of the real cluster before the action with this index.
-    void Begin(const Cluster& truth, std::size_t act);
+    void Begin(const sim::Cluster& truth, std::size_t act);
     // Runs all copies up to `at`, or until one has a violation. Returns false if it yielded first.
     bool PassTo(Micros at, const ShouldYield& enough);
     // Shrinks the trial's actions and adds it to `found_`.
-    void Keep(History& history, const Acts& actions, const BuggyRun& trial);
+    void Keep(sim::History& history, const Acts& actions, const BuggyRun& trial);
 
     std::vector<BuggyRun> trials_{};  // Oldest first.
     std::vector<Found> found_{};
     std::size_t done_ = 0;  // Number of actions processed.
-    BranchId branch_ = 0;
+    sim::BranchId branch_ = 0;
     std::uint64_t changes_ = 0;  // The history's change count when last seen.
 };
 
@@ -88,11 +88,11 @@ class Referee {
     // Returns the state to display.
     [[nodiscard]] const Game& told() const { return told_; }
     // Returns why the game forbids `command`, or empty if it is allowed.
-    [[nodiscard]] LocalizedText WhyNot(const Command& command) const;
+    [[nodiscard]] LocalizedText WhyNot(const sim::Command& command) const;
     // Updates the state from the history. Call repeatedly while `told().checking` is true.
-    void Follow(History& history, const ShouldYield& enough);
+    void Follow(sim::History& history, const ShouldYield& enough);
     // Records the player's guess that `bug` is the hidden one.
-    void Name(Bug bug, const Cluster& cluster);
+    void Name(Bug bug, const sim::Cluster& cluster);
     // Returns the details of `told().stopped[which]` for `SceneOf`, or nullopt if out of range.
     [[nodiscard]] std::optional<WhatIf::Found> Stopped(std::size_t which) const;
 
@@ -103,6 +103,6 @@ class Referee {
 
 // Returns a scene that replays the actions without the rule. Its texts name the rule, the earlier
 // conflicting event if there is one, and the violation.
-[[nodiscard]] Script SceneOf(const WhatIf::Found& found);
+[[nodiscard]] sim::Script SceneOf(const WhatIf::Found& found);
 
-}  // namespace raft::sim
+}  // namespace raft::course

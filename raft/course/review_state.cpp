@@ -9,7 +9,7 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
@@ -31,27 +31,27 @@ LocalizedText OneAfterOther(const LocalizedText& first, const LocalizedText& sec
                : FormatText(_("{first} {second}"), {{"first", first}, {"second", second}});
 }
 
-LocalizedText ThoughtOf(const Choice& choice) {
+LocalizedText ThoughtOf(const sim::Choice& choice) {
     if (!choice.text.empty()) return choice.text;
     if (choice.things.empty()) return _("something else");
-    if (choice.things.entries.empty()) return LocalizedText(PrintScreenTargets(choice.things));
+    if (choice.things.entries.empty()) return LocalizedText(sim::PrintScreenTargets(choice.things));
     return FormatText(_("entry {n}"), {{"n", choice.things.entries.back().index}});
 }
 
 // Returns the reply to the choice at `line`, followed by its scene's texts or else the next text.
-LocalizedText RefutationOf(const Script& script, std::size_t line) {
-    const Choice& choice = *script.lines[line].command.As<Choice>();
+LocalizedText RefutationOf(const sim::Script& script, std::size_t line) {
+    const sim::Choice& choice = *script.lines[line].command.As<sim::Choice>();
     LocalizedText said = choice.says;
-    for (const Script::NamedScene& scene : script.scenes) {
+    for (const sim::Script::NamedScene& scene : script.scenes) {
         if (scene.name != choice.scene) continue;
-        for (const Script::Line& one : scene.lines) {
-            if (const auto* const say = one.command.As<Say>())
+        for (const sim::Script::Line& one : scene.lines) {
+            if (const auto* const say = one.command.As<sim::Say>())
                 said = OneAfterOther(said, say->text);
         }
         return said;
     }
     while (++line < script.lines.size()) {
-        if (const auto* const say = script.lines[line].command.As<Say>())
+        if (const auto* const say = script.lines[line].command.As<sim::Say>())
             return OneAfterOther(said, say->text);
     }
     return said;
@@ -75,8 +75,8 @@ std::optional<ReviewState::ReviewSchedule> ReviewState::ScheduleOf(const RuleCar
         if (!line.starts_with(card.id)) continue;
         const auto words = SplitWords(line);
         if (words.size() != 3 || words[0] != card.id) continue;
-        return ReviewSchedule{ParseExactNumber<Day>(words[1]).value_or(0),
-                              ParseExactNumber<std::uint32_t>(words[2]).value_or(0)};
+        return ReviewSchedule{sim::ParseExactNumber<Day>(words[1]).value_or(0),
+                              sim::ParseExactNumber<std::uint32_t>(words[2]).value_or(0)};
     }
     return std::nullopt;
 }
@@ -113,18 +113,19 @@ void ReviewState::RecordMistake(const std::string& lesson, const AnswerRecord& a
 }
 
 std::vector<RefutedBelief> ReviewState::RefutedBeliefsIn(std::string_view lesson,
-                                                         const Script& script) const {
+                                                         const sim::Script& script) const {
     std::vector<RefutedBelief> refuted;
     LocalizedText above;  // The text shown above the question.
     std::size_t asked = 0;
     for (std::size_t line = 0; line < script.lines.size(); ++line) {
-        const Command& command = script.lines[line].command;
-        if (const auto* const say = command.As<Say>()) above = say->text;
-        if (KindOf(command) != CommandKind::kLesson && !command.Is<Say>()) above = {};
-        if (command.Is<Question>()) asked = line;
-        const auto* const choice = command.As<Choice>();
-        if (choice == nullptr || choice->verdict == Choice::Verdict::kRight) continue;
-        const LocalizedText& question = script.lines[asked].command.As<Question>()->text;
+        const sim::Command& command = script.lines[line].command;
+        if (const auto* const say = command.As<sim::Say>()) above = say->text;
+        if (sim::KindOf(command) != sim::CommandKind::kLesson && !command.Is<sim::Say>())
+            above = {};
+        if (command.Is<sim::Question>()) asked = line;
+        const auto* const choice = command.As<sim::Choice>();
+        if (choice == nullptr || choice->verdict == sim::Choice::Verdict::kRight) continue;
+        const LocalizedText& question = script.lines[asked].command.As<sim::Question>()->text;
         if (std::ranges::count(mistakes, MistakeLine(lesson, line - asked - 1, question)) == 0)
             continue;
         refuted.push_back(
@@ -133,4 +134,4 @@ std::vector<RefutedBelief> ReviewState::RefutedBeliefsIn(std::string_view lesson
     return refuted;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -14,8 +14,11 @@
 #include "raft/course/homework.h"
 
 namespace raft::sim {
-
 struct Script;
+}
+
+namespace raft::course {
+
 namespace practice {
 class Puzzle;
 }
@@ -81,7 +84,7 @@ struct ReviewState {
     void RecordMistake(const std::string& lesson, const AnswerRecord& answer);
     // Returns the recorded mistakes in the lesson with this number and script, in script order.
     [[nodiscard]] std::vector<RefutedBelief> RefutedBeliefsIn(std::string_view lesson,
-                                                              const Script& script) const;
+                                                              const sim::Script& script) const;
 };
 
-}  // namespace raft::sim
+}  // namespace raft::course

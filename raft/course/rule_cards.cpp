@@ -5,7 +5,7 @@
 #include "raft/course/practice/puzzles.h"
 #include "raft/course/review_state.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 constexpr RuleCard kRuleCards[] = {
     {"election", "1", "Three: S3 leads", "ring", "§5.2", _("Leader election"),
@@ -173,4 +173,4 @@ std::span<const RuleCard> RuleCards() {
     return kRuleCards;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

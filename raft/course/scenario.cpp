@@ -9,7 +9,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
@@ -31,7 +31,7 @@ std::pair<char, int> FirstRow(const Scenario& scenario) {
     if (!scenario.source.empty()) return {'T', 0};
     if (scenario.covers.empty()) return {' ', 0};
     const std::string& row = scenario.covers.front();
-    if (const auto bug = BugNamed(row)) return {'G', static_cast<int>(*bug)};
+    if (const auto bug = sim::BugNamed(row)) return {'G', static_cast<int>(*bug)};
     int number = 0;
     std::from_chars(row.data() + 1, row.data() + row.size(), number);
     return {row.front(), number};
@@ -135,4 +135,4 @@ std::string LessonAfter(const std::vector<Scenario>& all, const std::string& les
     return passed ? std::string(kChallengeId) : "";
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

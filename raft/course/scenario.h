@@ -22,7 +22,7 @@
 
 #include "raft/base/i18n.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // A script and its parsed header comments.
 struct Scenario {
@@ -76,4 +76,4 @@ struct Topic {
 // REQUIRES: the lessons in `all` are in course order.
 [[nodiscard]] std::string LessonAfter(const std::vector<Scenario>& all, const std::string& lesson);
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -8,7 +8,7 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace {
 
@@ -51,7 +51,7 @@ void ReadSystemsGuideSection(std::string_view text, Language language,
 }
 
 std::string SayLineInAllLanguages(const LocalizedText& text) {
-    return Print(Say{InEveryLanguage(text)}) + "\n";
+    return sim::Print(sim::Say{InEveryLanguage(text)}) + "\n";
 }
 
 }  // namespace
@@ -68,9 +68,9 @@ void ReadSystemsGuide(std::string_view text, Language language,
 std::optional<std::string> SystemsGuideScript(std::span<const SystemsGuideSection> guide,
                                               std::string_view id) {
     std::string_view rest = id.substr(kProfileScenarioPrefix.size());
-    const auto position = FindProfile(CutOffUpTo(rest, ":"));
+    const auto position = sim::FindProfile(CutOffUpTo(rest, ":"));
     if (!position.has_value()) return std::nullopt;
-    const Profile& profile = Profiles()[*position];
+    const sim::Profile& profile = sim::Profiles()[*position];
     const FormatArg system{"system", profile.title};
     const std::string head = HeaderComments("title", FormatText(_("Like {system}"), {system}));
     const std::string like = std::string("\nlike ") + profile.name + "\n";
@@ -90,4 +90,4 @@ std::optional<std::string> SystemsGuideScript(std::span<const SystemsGuideSectio
     return std::nullopt;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

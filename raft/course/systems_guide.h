@@ -19,7 +19,7 @@
 
 #include "raft/base/i18n.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 // Scenario ids: "like:vault" is a new cluster configured like Vault; "like:vault:crash" is a row.
 constexpr std::string_view kProfileScenarioPrefix = "like:";
@@ -48,4 +48,4 @@ void ReadSystemsGuide(std::string_view text, Language language,
 [[nodiscard]] std::optional<std::string> SystemsGuideScript(
     std::span<const SystemsGuideSection> guide, std::string_view id);
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -15,7 +15,7 @@
 #include "render/views/screen.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -979,4 +979,4 @@ void DrawActionsMenu(const View& view, float top, Vec2 screen) {
     if (wanted != nullptr && wanted->name != Action::kMenu) Perform(view, *wanted);
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -17,7 +17,7 @@ namespace raft::sim {
 struct ClientCommand;
 }
 
-namespace render {
+namespace render::views {
 
 // A keyboard shortcut: either a key with exactly these modifiers, or the character `sign`, however
 // the keyboard layout produces it.
@@ -128,4 +128,4 @@ void HandleKeys(const View& view);
 // Handles the additional keys of the what-if page: digits, and cluster and appearance actions.
 void HandleWhatIfKeys(const View& view);
 
-}  // namespace render
+}  // namespace render::views

@@ -18,32 +18,40 @@
 #include "render/views/intent.h"
 #include "render/widgets/display_list.h"
 
-namespace raft::sim {
-class FixSearch;
-class ModelCheckJob;
-class RiskAnalysis;
-}  // namespace raft::sim
+namespace raft::sim {}  // namespace raft::sim
 
-namespace render {
+namespace raft::verify {
+class FixSearch;
+}
+
+namespace raft::verify {
+class ModelCheckJob;
+}
+
+namespace raft::verify {
+class RiskAnalysis;
+}
+
+namespace render::views {
 
 using raft::_;  // NOLINT(bugprone-reserved-identifier)
 using raft::Language;
 using raft::Micros;
 using raft::MsgId;
+using raft::course::Game;
+using raft::course::kChallengeId;
+using raft::course::kHiddenBugPrefix;
+using raft::course::kPracticePrefix;
+using raft::course::Narration;
+using raft::course::Scenario;
+using raft::course::Topic;
 using raft::sim::DurationText;
-using raft::sim::Game;
 using raft::sim::GroupDigits;
-using raft::sim::kChallengeId;
-using raft::sim::kHiddenBugPrefix;
-using raft::sim::kPracticePrefix;
-using raft::sim::Narration;
 using raft::sim::Notice;
 using raft::sim::Placeholders;
-using raft::sim::Scenario;
 using raft::sim::Story;
 using raft::sim::TimeText;
 using raft::sim::Tone;
-using raft::sim::Topic;
 using raft::sim::Translator;
 
 // One field of a JSON object. A string value has no quotes.
@@ -76,10 +84,11 @@ struct JobStatus {
 
 // The jobs whose results views display. Each is null until the frame after a view requests it.
 struct AnalysisJobs {
-    const raft::sim::ModelCheckJob* model_check = nullptr;
-    const raft::sim::FixSearch* fix_search = nullptr;
-    const raft::sim::RiskAnalysis* risk = nullptr;
-    std::shared_ptr<const raft::sim::ExperimentRunner> experiment{};  // Of `UiState::experiment`.
+    const raft::verify::ModelCheckJob* model_check = nullptr;
+    const raft::verify::FixSearch* fix_search = nullptr;
+    const raft::verify::RiskAnalysis* risk = nullptr;
+    std::shared_ptr<const raft::verify::ExperimentRunner>
+        experiment{};  // Of `UiState::experiment`.
 };
 
 // A rendered figure, or null and the reason why it cannot be rendered.
@@ -146,7 +155,7 @@ struct AppState {
     std::span<const Scenario> scenarios{};
     std::span<const Topic> course{};
     // Loads the guide to real systems on first use; null if it is unavailable.
-    std::span<const raft::sim::SystemsGuideSection> (*field_guide)() = nullptr;
+    std::span<const raft::course::SystemsGuideSection> (*field_guide)() = nullptr;
 };
 
-}  // namespace render
+}  // namespace render::views

@@ -5,7 +5,7 @@
 
 #include "raft/sim/history/history_queries.h"
 
-namespace render {
+namespace render::views {
 
 using raft::sim::EventId;
 using raft::sim::History;
@@ -57,4 +57,4 @@ EventId EventStartingBand(History& history, const StateBand& band, EventId since
     return 0;
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -10,7 +10,7 @@
 
 #include "raft/sim/history/history.h"
 
-namespace render {
+namespace render::views {
 
 // A cursor over the bands of all servers that visits each band once.
 class BandReader {
@@ -42,4 +42,4 @@ class BandReader {
                                                    raft::sim::EventId since, std::size_t server,
                                                    raft::sim::SummaryKind kind);
 
-}  // namespace render
+}  // namespace render::views

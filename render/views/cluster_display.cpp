@@ -4,7 +4,7 @@
 
 #include "raft/sim/script/script.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -156,4 +156,4 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
             .saved = index <= node.saved_index()};
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -7,7 +7,7 @@
 
 #include "render/views/view.h"
 
-namespace render {
+namespace render::views {
 
 // A server's role as displayed: "paused" and "down" replace the Raft role.
 using DisplayRole = raft::sim::StateBand::State;
@@ -59,4 +59,4 @@ struct PropertyStatement {
 // explanation in `area` and returns true.
 bool DrawNotRecorded(const View& view, const Rect& area);
 
-}  // namespace render
+}  // namespace render::views

@@ -7,7 +7,7 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "render/views/shapes.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -172,4 +172,4 @@ bool Annotate(const UiContext& ui_context, DisplayList& sketch, float width,
     return true;
 }
 
-}  // namespace render
+}  // namespace render::views

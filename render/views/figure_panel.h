@@ -15,7 +15,7 @@ namespace raft::sim {
 struct Annotation;
 }
 
-namespace render {
+namespace render::views {
 
 // The column layout shared by all logs of a figure, so that they line up. Drawing a log extends it.
 struct LogColumns {
@@ -59,4 +59,4 @@ struct FigurePanel {
                             std::span<const Anchor> anchors,
                             const raft::sim::Annotation& annotation, raft::Language language);
 
-}  // namespace render
+}  // namespace render::views

@@ -2,7 +2,7 @@
 
 #include "render/views/intent.h"
 
-namespace render {
+namespace render::views {
 
 Intent::Intent() = default;
 
@@ -17,4 +17,4 @@ Intent::Intent(Intent&& other) noexcept = default;
 Intent& Intent::operator=(Intent&& other) noexcept = default;
 Intent::~Intent() = default;
 
-}  // namespace render
+}  // namespace render::views

@@ -16,13 +16,13 @@
 #include "raft/sim/cluster/goal.h"
 #include "render/widgets/theme.h"
 
-namespace raft::sim {
+namespace raft::verify {
 class ExperimentRunner;
 struct ModelCheckQuery;
 enum class FailureKind : std::uint8_t;
-}  // namespace raft::sim
+}  // namespace raft::verify
 
-namespace render {
+namespace render::views {
 
 enum class ViewKind : std::uint8_t;  // Defined in render/views/views.h.
 
@@ -34,8 +34,8 @@ using Slot = std::size_t;
 // The slot of a sender that is not a server of the cluster: a client or an injected message.
 inline constexpr Slot kOutside = static_cast<Slot>(-1);
 
-using raft::sim::Target;
-using raft::sim::TargetKind;
+using raft::course::Target;
+using raft::course::TargetKind;
 
 // ---- Intents ----
 //
@@ -113,7 +113,7 @@ struct FigureRequest {
     // Instead of `view`: the figure of the rule with this id, or the whole review page.
     std::string rule{};
     bool knowledge = false;
-    std::shared_ptr<const raft::sim::ExperimentRunner> study{};  // Or an experiment's charts.
+    std::shared_ptr<const raft::verify::ExperimentRunner> study{};  // Or an experiment's charts.
 
     bool operator==(const FigureRequest&) const = default;
 };
@@ -217,7 +217,7 @@ struct OpenModelChecker {
 
 // Starts `AnalysisJobs::model_check`, which runs until the model checker dialog is closed.
 struct StartModelCheck {
-    std::shared_ptr<const raft::sim::ModelCheckQuery> query{};  // Not null.
+    std::shared_ptr<const raft::verify::ModelCheckQuery> query{};  // Not null.
 
     bool operator==(const StartModelCheck&) const = default;
 };
@@ -232,7 +232,7 @@ struct SearchForFixes {
 
 // Continues `AnalysisJobs::risk` for one frame, on this time range of the current branch.
 struct EstimateRisk {
-    raft::sim::FailureKind failure_kind{};
+    raft::verify::FailureKind failure_kind{};
     raft::sim::Range range{};
 
     bool operator==(const EstimateRisk&) const = default;
@@ -330,4 +330,4 @@ struct Intent : AnyIntent {
     bool operator==(const Intent& other) const;
 };
 
-}  // namespace render
+}  // namespace render::views

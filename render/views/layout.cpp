@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -194,4 +194,4 @@ StageLayout LayOutStage(const Rect& stage, bool legend, float scale) {
     return out;
 }
 
-}  // namespace render
+}  // namespace render::views

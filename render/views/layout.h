@@ -6,7 +6,7 @@
 #include "render/widgets/geometry.h"
 #include "render/widgets/theme.h"
 
-namespace render {
+namespace render::views {
 
 // The smallest window that the layout is designed for, in logical pixels.
 inline constexpr Vec2 kMinWindowSize{1024, 768};
@@ -80,4 +80,4 @@ struct StageLayout {
 // Splits `stage` into ring and legend. The legend is omitted if the stage is too low.
 [[nodiscard]] StageLayout LayOutStage(const Rect& stage, bool legend, float scale);
 
-}  // namespace render
+}  // namespace render::views

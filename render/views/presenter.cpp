@@ -13,7 +13,7 @@
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -415,4 +415,4 @@ void DrawTrail(const View& view) {
     if (!trail.empty()) view.ui.wants_frame = true;
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -9,7 +9,7 @@
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 std::optional<ViewKind> FindViewById(std::string_view id) {
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
@@ -392,4 +392,4 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     return intents;
 }
 
-}  // namespace render
+}  // namespace render::views

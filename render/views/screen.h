@@ -8,7 +8,7 @@
 #include "render/views/view.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 // Draws one frame over ImGui's whole display and returns the user's intents in order. Hover,
 // scrolling, open menus and the command line change `ui` directly; everything else, including
@@ -27,4 +27,4 @@ void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, U
 // Shows `view` on the stage. If it was in the dock, the previous stage view takes its place there.
 void PutOnStage(UiState& ui, ViewKind view);
 
-}  // namespace render
+}  // namespace render::views

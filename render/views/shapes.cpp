@@ -10,7 +10,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -859,4 +859,4 @@ void DrawUnknownInterval(Canvas& canvas, const Theme& theme, float from, float t
         canvas.Text({from + (to - from) * i / count, y}, "?", style);
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -10,7 +10,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/view.h"
 
-namespace render {
+namespace render::views {
 
 // Draws a filled rectangle with a border.
 void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fill,
@@ -172,4 +172,4 @@ struct AnimationSpec {
 // Draws question marks from x = `from` to `to`, for an interval missing from an imported trace.
 void DrawUnknownInterval(Canvas& canvas, const Theme& theme, float from, float to, float y);
 
-}  // namespace render
+}  // namespace render::views

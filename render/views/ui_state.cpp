@@ -6,7 +6,7 @@
 #include "raft/sim/script/why_not_command.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 bool Shows(const UiState& ui, ViewKind view) {
     if (ui.stage_view == view) return true;
@@ -87,4 +87,4 @@ bool ApplyToUiState(UiState& ui, const Intent& intent) {
     return false;
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -18,7 +18,7 @@
 #include "render/views/intent.h"
 #include "render/widgets/theme.h"
 
-namespace render {
+namespace render::views {
 
 // ---- The stage (the main view) ----
 
@@ -100,7 +100,7 @@ struct UiState {
     std::vector<std::string> opened{};  // Ids of finished lessons and opened scenarios.
     // Answers to exercises, and wrong answers in lessons (raft/course/exercise_scheduler.h).
     std::vector<std::string> answers{};
-    raft::sim::ReviewState knowledge{};
+    raft::course::ReviewState knowledge{};
 
     // The web app's URL, which prefixes shared links; empty if unknown.
     std::string link_base{};
@@ -135,7 +135,7 @@ struct UiState {
     // the overview.
     std::optional<std::uint8_t> real_systems_page{};
     bool sandbox = false;            // Show all panels while experimenting within a lesson.
-    raft::sim::Day today = 0;        // Set by the app.
+    raft::course::Day today = 0;     // Set by the app.
     std::array<char, 64> student{};  // The name on the exported review page; NUL-terminated.
     bool palette_open = false;       // The command palette.
     std::string palette_text{};      // Its initial text.
@@ -197,4 +197,4 @@ struct UiState {
 // Applies `intent` if it affects only `ui`. Returns false if the caller must handle it.
 bool ApplyToUiState(UiState& ui, const Intent& intent);
 
-}  // namespace render
+}  // namespace render::views

@@ -6,7 +6,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 
-namespace render {
+namespace render::views {
 
 std::size_t View::HueFor(raft::Term term) const {
     return HueOf(Shows(raft::sim::ScreenPart::kTerms) ? term : std::min<raft::Term>(term, 1));
@@ -58,4 +58,4 @@ void View::Do(const raft::sim::Command& command) const {
     PostIntent(command);
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -16,7 +16,7 @@
 #include "render/views/ui_state.h"
 #include "render/widgets/widgets.h"
 
-namespace render {
+namespace render::views {
 
 // References to everything that a view needs for one frame. `cluster` is normally the history's
 // current cluster, but comparisons substitute a copy.
@@ -78,4 +78,4 @@ struct View : UiContext {
     }
 };
 
-}  // namespace render
+}  // namespace render::views

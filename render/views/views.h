@@ -8,7 +8,7 @@
 #include "render/views/layout.h"
 #include "render/views/view.h"
 
-namespace render {
+namespace render::views {
 
 // ---- The top bar and the playback bar ----
 
@@ -213,4 +213,4 @@ struct WordSpan {
 // Does nothing if `word` is not in the glossary.
 void GlossaryTooltip(const View& view, const Rect& rect, std::string_view word);
 
-}  // namespace render
+}  // namespace render::views

@@ -34,29 +34,31 @@ TEST_CASE("assets: every file under assets/ except images and translations is em
         if (path.starts_with("gallery/")) continue;
         files += 1;
         INFO(path);
-        const auto bytes = FindAsset(path);
+        const auto bytes = session::FindAsset(path);
         REQUIRE(bytes.has_value());
         CHECK(*bytes == BytesOf(entry.path()));
     }
     CHECK(files > 0);
-    const auto assets = Assets();
-    const auto is_font = [](const Asset& asset) { return asset.path.starts_with("fonts/"); };
+    const auto assets = session::Assets();
+    const auto is_font = [](const session::Asset& asset) {
+        return asset.path.starts_with("fonts/");
+    };
     const auto fonts = static_cast<std::size_t>(std::ranges::count_if(assets, is_font));
     for (const char* guide : {"docs/in-the-field.md", "docs/in-the-field.zh.md"}) {
-        CHECK(FindAsset(guide).value_or("") == BytesOf(guide));
+        CHECK(session::FindAsset(guide).value_or("") == BytesOf(guide));
         files += 1;
     }
     CHECK(assets.size() == files + fonts);
 }
 
 TEST_CASE("assets: the table is sorted by path, and a path outside it is not found") {
-    CHECK(std::ranges::is_sorted(Assets(), {}, &Asset::path));
-    CHECK_FALSE(FindAsset("scenarios/no-such.raft").has_value());
-    CHECK_FALSE(FindAsset("").has_value());
+    CHECK(std::ranges::is_sorted(session::Assets(), {}, &session::Asset::path));
+    CHECK_FALSE(session::FindAsset("scenarios/no-such.raft").has_value());
+    CHECK_FALSE(session::FindAsset("").has_value());
 }
 
 TEST_CASE("assets: every embedded font has a valid signature") {
-    for (const Asset& asset : Assets()) {
+    for (const session::Asset& asset : session::Assets()) {
         if (!asset.path.starts_with("fonts/") || asset.path.ends_with(".txt")) continue;
         INFO(asset.path);
         const bool true_type = asset.bytes.starts_with(std::string_view("\0\1\0\0", 4));

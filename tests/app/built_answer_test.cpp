@@ -24,11 +24,11 @@ namespace {
 
 struct Asked {
     Cluster cluster{};
-    BuiltQuestion question{};
+    course::BuiltQuestion question{};
     std::vector<std::string> before{};  // The lines up to the question.
 
     Asked(std::string_view rule, std::uint64_t seed, bool rule_restored = false) {
-        const auto parsed = ParseScript(MakePuzzle(*FindCard(rule), seed));
+        const auto parsed = ParseScript(course::MakePuzzle(*course::FindCard(rule), seed));
         if (const auto* wrong = std::get_if<SyntaxError>(&parsed)) FAIL(wrong->error.english());
         const Script& script = std::get<Script>(parsed);
         std::size_t line = 0;
@@ -38,9 +38,9 @@ struct Asked {
             if (const Status status = cluster.Do(script.lines[line].command); !status.ok())
                 FAIL_CHECK(status.error().english());
         }
-        question = *BuiltQuestionAt(script, line);
+        question = *course::BuiltQuestionAt(script, line);
     }
-    [[nodiscard]] bool Right(const BuiltAnswer& answer) const {
+    [[nodiscard]] bool Right(const course::BuiltAnswer& answer) const {
         return question.Judge(cluster, answer).right;
     }
 };
@@ -161,7 +161,7 @@ struct Model {
         return true;
     }
 
-    bool CausesViolation(const Asked& asked, const BuiltAnswer& answer) {
+    bool CausesViolation(const Asked& asked, const course::BuiltAnswer& answer) {
         for (const std::size_t piece : answer) {
             for (const Command& command : asked.question.pieces[piece].does) {
                 if (!Do(Print(command))) return false;
@@ -180,7 +180,7 @@ void CheckAgainst(const std::vector<std::string>& rules, Judge judge) {
     for (std::uint64_t seed = 0; seed < 1000; ++seed) {
         const std::string& rule = rules[seed % rules.size()];
         const Asked asked(rule, seed);
-        BuiltAnswer answer = asked.question.Solution(asked.cluster);
+        course::BuiltAnswer answer = asked.question.Solution(asked.cluster);
         const bool expected = judge(asked, answer, rng);
         REQUIRE_MESSAGE(asked.Right(answer) == expected, rule << " " << seed);
         right += expected ? 1 : 0;
@@ -190,7 +190,7 @@ void CheckAgainst(const std::vector<std::string>& rules, Judge judge) {
 }
 
 // Returns whether any answer with the prefix `begun` and at most `length` steps is right.
-bool AnyRight(const Asked& asked, BuiltAnswer begun, std::size_t length) {
+bool AnyRight(const Asked& asked, course::BuiltAnswer begun, std::size_t length) {
     if (!begun.empty() && asked.Right(begun)) return true;
     if (begun.size() == length) return false;
     for (begun.push_back(0); begun.back() < asked.question.pieces.size(); ++begun.back()) {
@@ -202,21 +202,21 @@ bool AnyRight(const Asked& asked, BuiltAnswer begun, std::size_t length) {
 }  // namespace
 
 TEST_CASE("built answers: every variant of every puzzle is solvable, and has no shorter solution") {
-    for (const RuleCard& card : RuleCards()) {
+    for (const course::RuleCard& card : course::RuleCards()) {
         CAPTURE(std::string(card.id));
         std::set<std::string> variants;
         for (std::uint64_t seed = 1; seed <= 40; ++seed) {
             const Asked asked(card.id, seed);
             CHECK(asked.cluster.violations().empty());
-            const AnswerResult judged =
+            const course::AnswerResult judged =
                 asked.question.Judge(asked.cluster, asked.question.Solution(asked.cluster));
             CHECK_MESSAGE(judged.right, seed << ": " << judged.why.english());
             if (!judged.right) break;
-            variants.insert(MakePuzzle(card, seed));
+            variants.insert(course::MakePuzzle(card, seed));
         }
         CHECK(variants.size() > 20);
         const Asked asked(card.id, 1);
-        BuiltAnswer solution = asked.question.Solution(asked.cluster);
+        course::BuiltAnswer solution = asked.question.Solution(asked.cluster);
         if (!asked.question.build.uses_pieces()) continue;
         // With the rule in force, the same steps violate nothing.
         if (!Model(asked).broken.empty()) CHECK_FALSE(Asked(card.id, 1, true).Right(solution));
@@ -230,7 +230,7 @@ TEST_CASE("built answers: every variant of every puzzle is solvable, and has no 
 
 TEST_CASE("built answers: a commit index is right if and only if the model computes it") {
     CheckAgainst({"majority", "progress", "no-op", "follow"},
-                 [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
+                 [](const Asked& asked, course::BuiltAnswer& answer, raft::Rng& rng) {
                      Model model(asked);
                      const Model::One& one = model.all[PrintServer(asked.question.build.server)];
                      if (rng.Below(2) == 0) answer = {rng.Below(one.log.size() + 1)};
@@ -241,7 +241,7 @@ TEST_CASE("built answers: a commit index is right if and only if the model compu
 }
 
 TEST_CASE("built answers: a log is right if and only if it violates Log Matching") {
-    CheckAgainst({"matching"}, [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
+    CheckAgainst({"matching"}, [](const Asked& asked, course::BuiltAnswer& answer, raft::Rng& rng) {
         answer.resize(1 + rng.Below(6));
         for (std::size_t& part : answer) part = rng.Below(4);
         if (rng.Below(8) > 0) std::ranges::sort(answer);
@@ -260,7 +260,7 @@ TEST_CASE("built answers: a log is right if and only if it violates Log Matching
 }
 
 TEST_CASE("built answers: an order of steps is right if and only if it causes a violation") {
-    CheckAgainst({"own-term"}, [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
+    CheckAgainst({"own-term"}, [](const Asked& asked, course::BuiltAnswer& answer, raft::Rng& rng) {
         std::swap(answer[rng.Below(answer.size())], answer[rng.Below(answer.size())]);
         if (rng.Below(2) == 0) rng.Shuffle(answer);
         return Model(asked).CausesViolation(asked, answer);
@@ -269,7 +269,7 @@ TEST_CASE("built answers: an order of steps is right if and only if it causes a 
 
 TEST_CASE("built answers: steps are right if they cause a violation and none is superfluous") {
     CheckAgainst({"one-vote", "up-to-date", "completeness", "vote-on-disk"},
-                 [](const Asked& asked, BuiltAnswer& answer, raft::Rng& rng) {
+                 [](const Asked& asked, course::BuiltAnswer& answer, raft::Rng& rng) {
                      const bool spare = rng.Below(8) == 0;
                      if (spare) answer.push_back(0);
                      for (std::size_t& piece : answer) {
@@ -291,16 +291,16 @@ TEST_CASE("built answers: authoring errors are reported, and an expensive piece 
     const auto heavy = ParseScript(
         "ask \"a\"\nbuild steps like 1 until leader\npiece \"b\" does \"load 9000/s\" \"run "
         "3600s\"");
-    CHECK_FALSE(BuiltQuestionAt(std::get<Script>(heavy), 1)->Judge(Cluster(), {0}).right);
+    CHECK_FALSE(course::BuiltQuestionAt(std::get<Script>(heavy), 1)->Judge(Cluster(), {0}).right);
 }
 
 TEST_CASE("spaced repetition: review intervals grow, and a mistake resets them to one day") {
-    const RuleCard& card = *FindCard("majority");
-    ReviewState known{.rules = {"", "majority", "gone 1 1"}};
+    const course::RuleCard& card = *course::FindCard("majority");
+    course::ReviewState known{.rules = {"", "majority", "gone 1 1"}};
     CHECK(known.Due(100).empty());
     known.Meet(card, 100);
-    Day day = 100;
-    for (const Day rest : {2U, 5U, 12U, 30U, 75U, 75U}) {
+    course::Day day = 100;
+    for (const course::Day rest : {2U, 5U, 12U, 30U, 75U, 75U}) {
         REQUIRE(known.Due(day) == std::vector{&card});
         known.RecordPuzzleResult(card, true, day);
         known.RecordPuzzleResult(card, true, day + 1);  // Too early to count.
@@ -315,7 +315,7 @@ TEST_CASE("spaced repetition: review intervals grow, and a mistake resets them t
 
 TEST_CASE("timeout costs: the figures for Shanghai and Frankfurt match lesson 2") {
     const auto prices = [](Micros timeout) {
-        TimeoutCosts all;
+        verify::TimeoutCosts all;
         while (all.runs < 100) all.AddRun(200 * kMillisecond, timeout * kMillisecond);
         return all;
     };

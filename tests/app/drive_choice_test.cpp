@@ -16,7 +16,7 @@ namespace {
 
 // Executes `lines` on a cluster under load, and returns the response to "run 300ms".
 Json Loaded(const Lines& lines) {
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const char* line : {"run until leader S1", "load 100/s", "run 300ms"}) {
         REQUIRE(drive.Answer(line).at("ok") == true);
     }
@@ -69,7 +69,7 @@ TEST_CASE("drive events: filters select by kind, server or count, and report wha
 }
 
 TEST_CASE("drive state: some servers, some entries, or none of them") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const char* line : {"run until leader S1", "load 100/s", "run 500ms"}) {
         REQUIRE(drive.Answer(line).at("ok") == true);
     }
@@ -109,7 +109,7 @@ TEST_CASE("drive: an invalid filter is rejected with its column, and changes not
         {"state log 5..2", "syntax", 11, "100..200"},
         {"state log 1 log 2", "syntax", 13, "said twice"},
     };
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const auto& row : rows) {
         const Json answer = drive.Answer(row.line);
         INFO(Line(answer));
@@ -121,14 +121,14 @@ TEST_CASE("drive: an invalid filter is rejected with its column, and changes not
 }
 
 TEST_CASE("drive: each seed in a loop gives the same run as on a new driver") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     std::set<std::int64_t> moments;
     for (int seed = 1; seed <= 8; ++seed) {
         const std::string line = "seed " + std::to_string(seed);
         REQUIRE(drive.Answer(line).value("error", "") == "");
         REQUIRE(drive.Answer("cluster 5").at("ok") == true);
         const Json answer = drive.Answer("run until leader");
-        JsonDriver alone;
+        session::JsonDriver alone;
         REQUIRE(alone.Answer(line).at("ok") == true);
         CHECK(alone.Answer("run until leader").at("now_us") == answer.at("now_us"));
         moments.insert(answer.at("now_us").get<std::int64_t>());

@@ -10,7 +10,7 @@
 namespace app::drive_history_test {
 
 TEST_CASE("drive: seeking, branching and bookmarks report the new position") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     REQUIRE(drive.Answer("run 200ms").at("ok") == true);
     const std::string there = StateOf(drive.cluster());
     const Json back = drive.Answer("back 5");
@@ -47,7 +47,7 @@ TEST_CASE("drive: seeking, branching and bookmarks report the new position") {
 }
 
 TEST_CASE("drive: a jump within known history reports no events") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     REQUIRE(drive.Answer("run until leader").at("ok") == true);
     REQUIRE(drive.Answer("bookmark \"led\"").at("ok") == true);
     REQUIRE(drive.Answer("load 300/s").at("ok") == true);
@@ -82,7 +82,7 @@ TEST_CASE("drive: a jump within known history reports no events") {
 }
 
 TEST_CASE("drive: undo and redo") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     CHECK(drive.Answer("undo").at("code") == "refused");
     REQUIRE(drive.Answer("run 100ms").at("ok") == true);
     REQUIRE(drive.Answer("crash S1").at("ok") == true);
@@ -98,7 +98,7 @@ TEST_CASE("drive: undo and redo") {
 }
 
 TEST_CASE("drive: branches can be compared, and an event's causes traced to the root") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     REQUIRE(drive.Answer("run until leader").at("ok") == true);
     REQUIRE(drive.Answer("run 100ms").at("ok") == true);
     const Json role = drive.Answer("back role");

@@ -237,7 +237,7 @@ bool WellFormed(const Json& answer) {
 }  // namespace
 
 TEST_CASE("drive: begins with five servers, seed 1, and nothing done") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     CHECK(Line(drive.Answer("")) == R"({"ok":true,"now_us":0,"events":[]})");
     CHECK(Line(drive.Answer("  # nothing")) == R"({"ok":true,"now_us":0,"events":[]})");
     CHECK(drive.cluster().servers().size() == 5);
@@ -261,7 +261,7 @@ TEST_CASE("drive: a line that is not understood is answered with its code and co
     };
     for (const auto& row : rows) {
         INFO(row.line);
-        JsonDriver drive;
+        session::JsonDriver drive;
         const Json answer = drive.Answer(row.line);
         CHECK(answer.at("ok") == false);
         CHECK(answer.at("code") == row.code);
@@ -270,7 +270,7 @@ TEST_CASE("drive: a line that is not understood is answered with its code and co
 }
 
 TEST_CASE("drive: what is refused leaves the cluster as it was, even when time had to pass") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     REQUIRE(drive.Answer("run until leader").at("ok") == true);
     const std::string before = StateOf(drive.cluster());
     CHECK(drive.Answer("run until S1 term 99 within 2s").at("code") == "expect");
@@ -278,7 +278,7 @@ TEST_CASE("drive: what is refused leaves the cluster as it was, even when time h
 }
 
 TEST_CASE("drive: a command for later that fails is told once, and time goes on after it") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     REQUIRE(drive.Answer("at 10ms restart S1").at("ok") == true);
     CHECK(drive.Answer("run 20ms").at("code") == "refused");
     CHECK(drive.cluster().now() == 0);
@@ -288,7 +288,7 @@ TEST_CASE("drive: a command for later that fails is told once, and time goes on 
 }
 
 TEST_CASE("drive: each answer has the events of its own command, with rising ids and causes") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     const Json first = drive.Answer("timeout S1");
     const Json second = drive.Answer("run 50ms");
     REQUIRE(first.at("ok") == true);
@@ -306,7 +306,7 @@ TEST_CASE("drive: each answer has the events of its own command, with rising ids
 }
 
 TEST_CASE("drive: help explains every command and one of them") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     CHECK(drive.Answer("help").at("help").get<std::string>().find("partition") !=
           std::string::npos);
     CHECK(drive.Answer("help crash").at("help").get<std::string>().find("STAGE") !=
@@ -314,7 +314,7 @@ TEST_CASE("drive: help explains every command and one of them") {
 }
 
 TEST_CASE("drive: a follower that refuses a put is a request that is refused") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     REQUIRE(drive.Answer("run until leader S1").at("ok") == true);
     CHECK(drive.Answer("put x 1 to S2").at("ok") == true);
     REQUIRE(drive.Answer("run 100ms").at("ok") == true);
@@ -322,7 +322,7 @@ TEST_CASE("drive: a follower that refuses a put is a request that is refused") {
 }
 
 TEST_CASE("drive: a read is answered, and what it read can be expected") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const char* line :
          {"run until leader", "put x 1", "run 200ms", "get x", "run 200ms", "expect read C1 x=1",
           "get y as C2", "run 200ms", "expect read C2 y=none"}) {
@@ -337,7 +337,7 @@ TEST_CASE("drive: a read is answered, and what it read can be expected") {
 }
 
 TEST_CASE("drive: members, leaders and snapshots change when told") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const char* line : {"cluster 3 spare 1", "timeout S1", "run until leader S1", "put x 1",
                              "run 300ms", "add S4", "run 2s", "expect members S4 {S1 S2 S3 S4}",
                              "transfer S2", "run 300ms", "expect leader S2", "snapshot S2",
@@ -352,7 +352,7 @@ TEST_CASE("drive: members, leaders and snapshots change when told") {
 
 TEST_CASE("drive: ten thousand random lines are all answered, and in form") {
     raft::Rng rng(42);
-    JsonDriver drive;
+    session::JsonDriver drive;
     int done = 0;
     for (int i = 0; i < 10'000; ++i) {
         std::string line = i % 8 == 0 ? RandomBytes(rng) : RandomCommand(rng);
@@ -363,7 +363,7 @@ TEST_CASE("drive: ten thousand random lines are all answered, and in form") {
         REQUIRE(good);
         if (answer.at("ok") == true) done += 1;
         // Clusters that hardly react any more teach nothing: now and then a fresh one.
-        if (i % 200 == 199) drive = JsonDriver();
+        if (i % 200 == 199) drive = session::JsonDriver();
     }
     CHECK(done > 4'000);
 }

@@ -18,31 +18,33 @@
 
 namespace app::figure_test {
 
+namespace views = render::views;
+
 namespace {
 
-using render::ViewKind;
+using views::ViewKind;
 
 // Returns the SVG, or the error message.
-std::string TriedAs(const std::string& script, const FigureOptions& options,
+std::string TriedAs(const std::string& script, const exports::FigureOptions& options,
                     raft::Language language = raft::Language::kEnglish) {
-    Session session(ScriptOf(script));
+    session::Session session(ScriptOf(script));
     session.document().FinishScript();
-    render::UiState ui;
+    views::UiState ui;
     ui.language = language;
-    ui.selected = {render::TargetKind::kServer, 0, 0};
-    const auto figure = DrawFigure(session, ui, options);
-    return figure.ok() ? SvgOf(figure.value()) : figure.error().english();
+    ui.selected = {raft::course::TargetKind::kServer, 0, 0};
+    const auto figure = exports::DrawFigure(session, ui, options);
+    return figure.ok() ? exports::SvgOf(figure.value()) : figure.error().english();
 }
 
-std::string DrawnAs(const std::string& script, const FigureOptions& options,
+std::string DrawnAs(const std::string& script, const exports::FigureOptions& options,
                     raft::Language language = raft::Language::kEnglish) {
     std::string svg = TriedAs(script, options, language);
     REQUIRE_MESSAGE(svg.starts_with("<svg"), svg);
     return svg;
 }
 
-TimeSpec At(const std::string& text) {
-    return ParseTimeSpec(text).value();
+session::TimeSpec At(const std::string& text) {
+    return session::ParseTimeSpec(text).value();
 }
 
 std::string OfGallery(const std::string& name) {
@@ -87,26 +89,26 @@ constexpr const char* kRun = "seed 3\nrun until leader\nput x 1\nrun 100ms\ncras
 TEST_CASE("golden: the figure of each view") {
     const std::string script = "cluster 3\ntimeout S1\nrun 30ms\nput x 1\nrun 45ms\ncrash S3\n";
     const auto check = [&](const std::string& id, raft::Language language, const char* suffix) {
-        const FigureOptions options{.views = {*render::FindViewById(id)}, .width = 120};
+        const exports::FigureOptions options{.views = {*views::FindViewById(id)}, .width = 120};
         const std::string svg = DrawnAs(script, options, language);
         CHECK(svg == DrawnAs(script, options, language));
         CheckGolden("figures/" + id + suffix, svg);
     };
-    for (const render::ViewSpec& row : render::kViewSpecs) {
+    for (const views::ViewSpec& row : views::kViewSpecs) {
         check(row.id, raft::Language::kEnglish, ".svg");
     }
     check("ring", kChinese, "-zh.svg");
 }
 
 TEST_CASE("figure: has the view's text and no controls") {
-    const std::string inside = DrawnAs(kRun, {.views = {render::ViewById("inside")}});
+    const std::string inside = DrawnAs(kRun, {.views = {views::ViewById("inside")}});
     CHECK(Has(inside, ">persist<"));
     CHECK_FALSE(Has(inside, "Next stage"));
     const std::string ring = DrawnAs(kRun, {});
     CHECK(Has(ring, ">S3<"));
     CHECK(Has(ring, "width=\"180mm\""));
     CHECK_FALSE(Has(ring, "change the cluster"));
-    CHECK_FALSE(Has(DrawnAs(kRun, {.views = {render::ViewById("members")}}), "Click a server"));
+    CHECK_FALSE(Has(DrawnAs(kRun, {.views = {views::ViewById("members")}}), "Click a server"));
 }
 
 TEST_CASE("figure: serif text is measured with the metrics of Times New Roman") {
@@ -119,7 +121,7 @@ TEST_CASE("figure: serif text is measured with the metrics of Times New Roman") 
     const std::string serif = DrawnAs(kRun, {.serif = true});
     CHECK(Has(serif, "'Times New Roman'"));
     CHECK_FALSE(Has(DrawnAs(kRun, {}), "Times"));
-    if (!FindAsset("fonts/LiberationSerif-Regular.ttf")) return;
+    if (!session::FindAsset("fonts/LiberationSerif-Regular.ttf")) return;
     // The advance widths of "term 1" in Times New Roman, in em: .278 .444 .333 .778 .25 .5
     CHECK(width(serif) == doctest::Approx(2.583).epsilon(0.01));
 }
@@ -130,8 +132,8 @@ TEST_CASE("figure: a small figure still labels each server with its term") {
 }
 
 TEST_CASE("figure: each moment gets one panel letter, however many views it has") {
-    FigureOptions options{.views = {render::ViewById("ring"), render::ViewById("logs")},
-                          .moments = {At("50ms"), At("400ms")}};
+    exports::FigureOptions options{.views = {views::ViewById("ring"), views::ViewById("logs")},
+                                   .moments = {At("50ms"), At("400ms")}};
     const std::string two = Read(DrawnAs(kRun, options));
     CHECK(Has(two, "\n(a) 50.0 ms\n"));
     CHECK(Has(two, "\n(b) 400.0 ms\n"));
@@ -166,7 +168,7 @@ S5 1 S5 1 3 S5 1 3 S5 1 3 S5 1 3
 TEST_CASE("figure: Figure 8 fits a column, with one legend") {
     const std::string svg =
         DrawnAs(OfGallery("figure-8.raft"),
-                {.views = {render::ViewById("logs")}, .moments = {At("bookmarks")}, .width = 88.9});
+                {.views = {views::ViewById("logs")}, .moments = {At("bookmarks")}, .width = 88.9});
     CHECK(Has(Read(svg), "\n(a) term 2 (b) term 3\n"));
     CHECK(Times(svg, ">commitIndex<") == 1);
     CHECK(std::stof(svg.substr(svg.find("height=\"") + 8)) < 170);
@@ -179,7 +181,7 @@ TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow"
         for (std::size_t i = 0; i < entries; ++i) script += "7:x=1 ";
         for (const double width : {40.0, 88.9, 180.0}) {
             const std::string svg =
-                TriedAs(script + "]\n", {.views = {render::ViewById("logs")}, .width = width});
+                TriedAs(script + "]\n", {.views = {views::ViewById("logs")}, .width = width});
             CAPTURE(svg);
             if (Has(svg, "need " + std::to_string(entries) + " columns")) {
                 refused += 1;
@@ -201,13 +203,13 @@ TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     const auto in_column = [&](ViewKind view) {
         return DrawnAs(script, {.views = {view}, .width = 88.9});
     };
-    CHECK(Has(in_column(render::ViewById("clients")), ">C12<"));
-    CHECK(Has(Read(in_column(render::ViewById("terms"))), "\n1 2 3 4 5 "));
-    CHECK(Has(TriedAs(script, {.views = {render::ViewById("diagram")}, .from = TimeSpec()}),
+    CHECK(Has(in_column(views::ViewById("clients")), ">C12<"));
+    CHECK(Has(Read(in_column(views::ViewById("terms"))), "\n1 2 3 4 5 "));
+    CHECK(Has(TriedAs(script, {.views = {views::ViewById("diagram")}, .from = session::TimeSpec()}),
               "400 are the most"));
-    CHECK(Has(in_column(render::ViewById("story")), " earlier events<"));
+    CHECK(Has(in_column(views::ViewById("story")), " earlier events<"));
     const std::string story =
-        DrawnAs(kRun, {.views = {render::ViewById("story")}, .from = At("0s"), .width = 88.9});
+        DrawnAs(kRun, {.views = {views::ViewById("story")}, .from = At("0s"), .width = 88.9});
     CHECK(Has(story, "leader of term 1"));
     CHECK(Has(story, "S1 crashed"));
 }
@@ -215,7 +217,7 @@ TEST_CASE("figure: the other views omit nothing in a narrow figure") {
 TEST_CASE("figure: each arrow of a time diagram has its own label, also in a column") {
     for (const double width : {88.9, 180.0}) {
         const std::string svg =
-            DrawnAs("run 20ms\ntimeout S2\nrun 1s\n", {.views = {render::ViewById("diagram")},
+            DrawnAs("run 20ms\ntimeout S2\nrun 1s\n", {.views = {views::ViewById("diagram")},
                                                        .from = At("election:1"),
                                                        .to = At("election:1+10ms"),
                                                        .width = width});
@@ -228,17 +230,17 @@ TEST_CASE("figure: each arrow of a time diagram has its own label, also in a col
 
 TEST_CASE("figure: moments can be named by events, and are described in drawing order") {
     const std::string script = OfGallery("figures-4-and-5.raft");
-    const auto time = [&](const char* name, Edge edge) {
-        const auto found = TimeOf(ScriptOf(script), At(name), edge);
+    const auto time = [&](const char* name, session::Edge edge) {
+        const auto found = session::TimeOf(ScriptOf(script), At(name), edge);
         return found.ok() ? raft::sim::PrintDuration(found.value()) : found.error().english();
     };
-    CHECK(time("election:2", Edge::kBeginning) == "300ms");
-    CHECK(time("election:2-10ms", Edge::kBeginning) == "290ms");
-    CHECK(time("election:3", Edge::kEnd) == "870ms");  // Nobody wins it.
-    CHECK(time("term:3+5ms", Edge::kEnd) == "775ms");
-    CHECK(time("crash:1", Edge::kEnd) == "750ms");
-    CHECK(time("election:5", Edge::kEnd) == "there is no election 5: this run has 4");
-    CHECK(Has(time("bookmark:gone", Edge::kEnd), "gone"));
+    CHECK(time("election:2", session::Edge::kBeginning) == "300ms");
+    CHECK(time("election:2-10ms", session::Edge::kBeginning) == "290ms");
+    CHECK(time("election:3", session::Edge::kEnd) == "870ms");  // Nobody wins it.
+    CHECK(time("term:3+5ms", session::Edge::kEnd) == "775ms");
+    CHECK(time("crash:1", session::Edge::kEnd) == "750ms");
+    CHECK(time("election:5", session::Edge::kEnd) == "there is no election 5: this run has 4");
+    CHECK(Has(time("bookmark:gone", session::Edge::kEnd), "gone"));
     const std::string svg = DrawnAs(script, {.moments = {At("election:2"), At("election:1")}});
     CHECK(svg.find("S2 leads term 2") < svg.find("S1 leads term 1"));
     CHECK(Has(svg, "S1 leads term 1"));
@@ -253,20 +255,21 @@ TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark them
     CHECK(Has(svg, "(a) Raft with 3 servers"));
     CHECK(Has(svg, " leads, too, in term 1."));
     CHECK(Has(TriedAs(two, {.moments = {At("election:1")}}), "several clusters"));
-    Session session = PlayedToEnd(kRun);
-    render::UiState ui;
+    session::Session session = PlayedToEnd(kRun);
+    views::UiState ui;
     ui.theme = render::ThemeKind::kDark;
-    const auto dark = DrawFigure(session, ui, FigureOptions()).value().drawing;
+    const auto dark = exports::DrawFigure(session, ui, exports::FigureOptions()).value().drawing;
     CHECK(dark->boxes().front() == dark->area());
-    CHECK_FALSE(
-        DrawFigure(session, ui, FigureOptions{.views = {render::ViewById("inspector")}}).ok());
+    CHECK_FALSE(exports::DrawFigure(session, ui,
+                                    exports::FigureOptions{.views = {views::ViewById("inspector")}})
+                    .ok());
 }
 
 TEST_CASE("figure: an annotation appears at its own moment, in the chosen language") {
     const std::string script =
         "timeout S1\nrun 5ms\nnote RequestVote S1 -> S2 \"asks\" zh \"请求\"\nbookmark \"a\"\n"
         "run 100ms\narrow S1 to S3 \"leads\"\n";
-    for (const ViewKind view : {render::ViewById("ring"), render::ViewById("diagram")}) {
+    for (const ViewKind view : {views::ViewById("ring"), views::ViewById("diagram")}) {
         CHECK(Has(
             DrawnAs(script, {.views = {view}, .moments = {At("bookmark:a")}}, raft::Language{1}),
             ">请求<"));
@@ -274,17 +277,18 @@ TEST_CASE("figure: an annotation appears at its own moment, in the chosen langua
         CHECK(Has(end, ">leads<"));
         CHECK_FALSE(Has(end, ">asks<"));
     }
-    Session session = PlayedToEnd("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
-    render::UiState ui;
-    const auto warnings = DrawFigure(session, ui, FigureOptions()).value().warnings;
+    session::Session session = PlayedToEnd("run 1ms\nnote log S1 9 \"x\"\nrender \"a.svg\"\n");
+    views::UiState ui;
+    const auto warnings =
+        exports::DrawFigure(session, ui, exports::FigureOptions()).value().warnings;
     REQUIRE(warnings.size() == 1);
     CHECK(warnings[0].english().starts_with("line 2 points at something"));
 }
 
 TEST_CASE("figure: an SVG has no ids or styles that could clash, and names common fonts") {
-    for (const render::ViewSpec& row : render::kViewSpecs) {
+    for (const views::ViewSpec& row : views::kViewSpecs) {
         const std::string svg =
-            DrawnAs(kRun, {.views = {*render::FindViewById(row.id)}}, raft::Language{1});
+            DrawnAs(kRun, {.views = {*views::FindViewById(row.id)}}, raft::Language{1});
         for (const char* shared : {" id=", "<style", "class=", "clip"})
             CHECK_FALSE(Has(svg, shared));
     }
@@ -307,8 +311,8 @@ TEST_CASE("figure: random runs give finite numbers and escaped text") {
             if (line == 7) script += "crash S1\n";
         }
         CAPTURE(script);
-        for (const render::ViewSpec& row : render::kViewSpecs) {
-            const std::string svg = DrawnAs(script, {.views = {*render::FindViewById(row.id)}});
+        for (const views::ViewSpec& row : views::kViewSpecs) {
+            const std::string svg = DrawnAs(script, {.views = {*views::FindViewById(row.id)}});
             CHECK_FALSE(Has(svg, "nan"));
             CHECK_FALSE(Has(svg, "\"inf"));
             CHECK_FALSE(Has(svg, "<a &"));

@@ -32,7 +32,7 @@ class FontsInMemory {
         io.IniFilename = nullptr;
         io.DisplaySize = {100, 100};
         io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
-        fonts = LoadFonts(1, serif);
+        fonts = session::LoadFonts(1, serif);
         ImGui::NewFrame();
     }
     ~FontsInMemory() {
@@ -81,8 +81,8 @@ unsigned SourceOf(ImFont* font, unsigned point) {
 }  // namespace
 
 TEST_CASE("fonts: every character of our texts has a glyph in every font") {
-    const auto ours = FindAsset("fonts/characters.txt");
-    if (!ours || !FindAsset("fonts/NotoSansSC-Regular.otf")) {
+    const auto ours = session::FindAsset("fonts/characters.txt");
+    if (!ours || !session::FindAsset("fonts/NotoSansSC-Regular.otf")) {
         return Skip(kNoChinese);
     }
     std::vector<unsigned> wanted = CodePoints(*ours);
@@ -102,12 +102,12 @@ TEST_CASE("fonts: every character of our texts has a glyph in every font") {
 }
 
 TEST_CASE("fonts: what the build collected includes every embedded text") {
-    const auto ours = FindAsset("fonts/characters.txt");
+    const auto ours = session::FindAsset("fonts/characters.txt");
     if (!ours) {
         return Skip("this build has no fonttools (third_party/install)");
     }
     const std::vector<unsigned> collected = CodePoints(*ours);
-    for (const Asset& asset : Assets()) {
+    for (const session::Asset& asset : session::Assets()) {
         if (asset.path.starts_with("fonts/")) continue;
         INFO(asset.path);
         for (const unsigned point : CodePoints(asset.bytes)) {
@@ -119,7 +119,7 @@ TEST_CASE("fonts: what the build collected includes every embedded text") {
 }
 
 TEST_CASE("fonts: typed Chinese has glyphs in both weights") {
-    if (!FindAsset("fonts/NotoSansSC-Regular.otf")) {
+    if (!session::FindAsset("fonts/NotoSansSC-Regular.otf")) {
         return Skip(kNoChinese);
     }
     const FontsInMemory loaded;
@@ -140,7 +140,7 @@ TEST_CASE("fonts: typed Chinese has glyphs in both weights") {
 }
 
 TEST_CASE("fonts: Chinese is as large as the Latin beside it") {
-    if (!FindAsset("fonts/NotoSansSC-Regular.otf")) {
+    if (!session::FindAsset("fonts/NotoSansSC-Regular.otf")) {
         return Skip(kNoChinese);
     }
     const FontsInMemory loaded;
@@ -168,7 +168,7 @@ TEST_CASE("fonts: all digits are equally wide, at every size") {
 
 TEST_CASE("fonts: the embedded fonts stay within their size limits") {
     std::size_t all = 0;
-    for (const Asset& asset : Assets()) {
+    for (const session::Asset& asset : session::Assets()) {
         if (!asset.path.starts_with("fonts/")) continue;
         INFO(asset.path);
         all += asset.bytes.size();

@@ -12,26 +12,26 @@ namespace app::check_options_test {
 
 namespace {
 
-CampaignOptions ParseResult(std::vector<std::string> words) {
-    CommandLine args("fuzz", std::move(words));
-    CampaignOptions options;
+cli::CampaignOptions ParseResult(std::vector<std::string> words) {
+    cli::CommandLine args("fuzz", std::move(words));
+    cli::CampaignOptions options;
     options.AddTo(args, {}, {});
     REQUIRE_FALSE(args.Parse({.help = {}}).has_value());
     REQUIRE(options.Prepare(args, {}).ok());
     return options;
 }
 
-std::vector<std::uint64_t> SeedsOf(const CampaignOptions& options) {
+std::vector<std::uint64_t> SeedsOf(const cli::CampaignOptions& options) {
     std::vector<std::uint64_t> seeds;
     std::uint64_t seed = 0;
-    for (std::uint64_t n = 0; NthSeed(options, n, seed); ++n) seeds.push_back(seed);
+    for (std::uint64_t n = 0; cli::NthSeed(options, n, seed); ++n) seeds.push_back(seed);
     return seeds;
 }
 
 }  // namespace
 
 TEST_CASE("check options: every flag reaches its option") {
-    const CampaignOptions options =
+    const cli::CampaignOptions options =
         ParseResult({"--seeds", "3..9", "--jobs", "4", "--shard", "2/3", "--time", "60s",
                      "--servers", "5", "--json", "--failures", "0"});
     CHECK(options.first_seed == 3);
@@ -63,7 +63,7 @@ TEST_CASE("check options: shards part the seeds, and the last is also called 0")
 }
 
 TEST_CASE("check options: the highest seeds there are do not wrap around") {
-    CampaignOptions options;
+    cli::CampaignOptions options;
     options.last_seed = std::numeric_limits<std::uint64_t>::max();
     options.first_seed = options.last_seed - 4;
     options.shards = 2;

@@ -26,6 +26,8 @@
 
 namespace app::game_test {
 
+namespace views = render::views;
+
 namespace {
 
 using raft::Bug;
@@ -41,7 +43,7 @@ struct Demonstration {
 
 std::vector<Demonstration> Demonstrations() {
     std::vector<Demonstration> all;
-    for (const Scenario& one : Scenarios()) {
+    for (const raft::course::Scenario& one : session::Scenarios()) {
         const auto bug = raft::sim::BugNamed(one.covers.front());
         if (bug && one.lesson.empty()) all.push_back({*bug, one.id});
     }
@@ -49,20 +51,20 @@ std::vector<Demonstration> Demonstrations() {
     return all;
 }
 
-Session Opened(const std::string& id) {
-    auto loaded = LoadBuiltin(id);
+session::Session Opened(const std::string& id) {
+    auto loaded = session::LoadBuiltin(id);
     REQUIRE_MESSAGE(loaded.ok(), id);
-    return Session(std::move(loaded.value()));
+    return session::Session(std::move(loaded.value()));
 }
 
 // Advances until the session has analyzed every action.
-void Think(Session& session) {
+void Think(session::Session& session) {
     do {
         session.Advance(0);
     } while (session.lesson().referee().told().checking);
 }
 
-void Type(Session& session, const std::string& commands) {
+void Type(session::Session& session, const std::string& commands) {
     const auto script = std::get<raft::sim::Script>(raft::sim::ParseScript(commands));
     for (const auto& line : script.lines) {
         const auto status = session.Do(line.command);
@@ -75,17 +77,17 @@ void Type(Session& session, const std::string& commands) {
 // ---- The challenge ----
 
 TEST_CASE("games: the daily game is named after the date, and is reproducible") {
-    const Session today = Opened("missing:today");
+    const session::Session today = Opened("missing:today");
     CHECK(std::regex_match(today.script().source, std::regex("missing:\\d{4}-\\d\\d-\\d\\d")));
     CHECK(StateOf(today.cluster()) == StateOf(Opened(today.script().source).cluster()));
 }
 
 TEST_CASE("challenge: each bug's demonstration is stopped by the corresponding rule") {
     for (const auto& [bug, id] : Demonstrations()) {
-        if (!raft::sim::WhatIf::Matters(bug)) continue;
+        if (!raft::course::WhatIf::Matters(bug)) continue;
         const std::string name = raft::sim::BugName(bug);
         CAPTURE(name);
-        Session shown = Opened(id);
+        session::Session shown = Opened(id);
         shown.document().FinishScript();
         // Replay the same actions with the rule in force.
         const History& there = shown.history();
@@ -98,10 +100,10 @@ TEST_CASE("challenge: each bug's demonstration is stopped by the corresponding r
         here.RunUntil(there.now());
         REQUIRE(here.cluster().violations().empty());
 
-        raft::sim::WhatIf what_if;
+        raft::course::WhatIf what_if;
         CHECK_FALSE(what_if.CatchUp(here, [] { return false; }));
         std::string found;
-        for (const raft::sim::WhatIf::Found& one : what_if.found()) {
+        for (const raft::course::WhatIf::Found& one : what_if.found()) {
             found += std::string(" ") + raft::sim::BugName(one.bug);
         }
         CHECK_MESSAGE((found + " ").find(" " + std::string(raft::sim::BugName(bug)) + " ") !=
@@ -131,10 +133,10 @@ TEST_CASE("challenge: typical attacks show which rule stopped them, and how") {
     };
     for (const Attack& attack : attacks) {
         CAPTURE(attack.row);
-        Session session = Opened("dare");
+        session::Session session = Opened("dare");
         Type(session, attack.commands);
         Think(session);
-        const render::Game& game = session.lesson().referee().told();
+        const raft::course::Game& game = session.lesson().referee().told();
         const auto stopped = std::find_if(
             game.stopped.begin(), game.stopped.end(),
             [&](const auto& one) { return raft::sim::BugName(one.bug) == attack.row; });
@@ -146,14 +148,14 @@ TEST_CASE("challenge: typical attacks show which rule stopped them, and how") {
 
         const std::string before = StateOf(session.cluster());
         session.Apply(
-            render::ReplayWithoutRule{static_cast<std::size_t>(stopped - game.stopped.begin())});
+            views::ReplayWithoutRule{static_cast<std::size_t>(stopped - game.stopped.begin())});
         REQUIRE(&session.front() != &session);
         std::string last;
         for (int presses = 0; &session.front() != &session; ++presses) {
             REQUIRE(presses < 20);
             const std::string text = session.front().narration().text.english();
             if (!text.empty()) last = text;
-            session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kOn});
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kOn});
         }
         CHECK(last == stopped->violation_detail.english() + ".");
         CHECK(StateOf(session.cluster()) == before);
@@ -165,10 +167,10 @@ TEST_CASE("challenge: no allowed action causes a violation") {
     std::size_t done = 0;
     for (std::uint64_t seed = 1; seed <= kSessions; ++seed) {
         CAPTURE(seed);
-        Session session = Opened("dare");
-        raft::sim::FuzzOptions options;
+        session::Session session = Opened("dare");
+        raft::verify::FuzzOptions options;
         options.servers = 5;
-        const auto drawn = raft::sim::RunFuzzer(seed, options).script.commands;
+        const auto drawn = raft::verify::RunFuzzer(seed, options).script.commands;
         for (const auto& [at, command] : drawn) {
             if (KindOf(command) == raft::sim::CommandKind::kNewCluster) continue;
             session.document().SkipTo(at);
@@ -186,8 +188,8 @@ TEST_CASE("challenge: faults outside Raft's model are refused, even if scheduled
     for (const char* const line : {"wipe S1", "edit S1 term 9", "break count-old-terms",
                                    "set hidden-rule 7", "get x mode lease", "at 3s wipe S2"}) {
         CAPTURE(std::string(line));
-        Session session = Opened("dare");
-        session.Apply(render::RunCommandText{line});
+        session::Session session = Opened("dare");
+        session.Apply(views::RunCommandText{line});
         CHECK(session.document().notice().text.english().starts_with("not in the dare: "));
         CHECK_FALSE(session.document().modified());
     }
@@ -205,15 +207,16 @@ std::uint32_t NumberHiding(Bug bug) {
 }
 
 // Returns every text that the program can output about a session.
-std::string AllOutputOf(Session& session) {
-    std::string all = SessionText(session) + StateOf(session.cluster()) + Joined(EventsOf(session));
+std::string AllOutputOf(session::Session& session) {
+    std::string all =
+        session::SessionText(session) + StateOf(session.cluster()) + Joined(EventsOf(session));
     History& history = session.history();
     for (const auto& event : history.Events(history.branch(), 1, session.cluster().last_event())) {
         for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
             const auto said = Describe(event, static_cast<raft::Language>(i));
             all += said.text + " " + said.rule + "\n";
         }
-        all += Line(EventJson(event)) + "\n";
+        all += Line(session::EventJson(event)) + "\n";
     }
     return all;
 }
@@ -226,9 +229,9 @@ TEST_CASE("missing rule: each hidden bug has a visible effect, and no output nam
         if (!raft::sim::CanBeHidden(bug)) continue;
         const std::string name = raft::sim::BugName(bug);
         CAPTURE(name);
-        auto loaded = LoadBuiltin(id);
+        auto loaded = session::LoadBuiltin(id);
         REQUIRE(loaded.ok());
-        LoadedScript& script = loaded.value();
+        session::LoadedScript& script = loaded.value();
         script.source = "test.raft";
         script.title = raft::LocalizedText("A test");
         auto& lines = script.script.lines;
@@ -241,7 +244,7 @@ TEST_CASE("missing rule: each hidden bug has a visible effect, and no output nam
                                                 .count = NumberHiding(bug)};
             line.text = raft::sim::Print(line.command);
         }
-        Session session(script);
+        session::Session session(script);
         session.document().FinishScript();
         const std::string problem =
             session.document().problem() ? session.document().problem()->sentence.english() : "";
@@ -264,48 +267,48 @@ TEST_CASE("missing rule: the date determines the game") {
     std::set<Bug> bugs;
     for (int day = 10; day < 29; ++day) {
         const std::string id = "missing:2026-12-" + std::to_string(day);
-        const Session one = Opened(id);
+        const session::Session one = Opened(id);
         CHECK(StateOf(one.cluster()) == StateOf(Opened(id).cluster()));
         bugs.insert(raft::sim::HiddenBug(one.cluster().options().hidden_bug));
     }
     CHECK(bugs.size() > 5);
     for (const char* const wrong : {"missing:", "missing:x", "missing:0", "missing:123456789012"}) {
-        CHECK_FALSE(LoadBuiltin(wrong).ok());
+        CHECK_FALSE(session::LoadBuiltin(wrong).ok());
     }
-    CHECK(LoadBuiltin(ResolveGameId("missing:today")).ok());
-    CHECK(LoadBuiltin(ResolveGameId("missing:new")).ok());
+    CHECK(session::LoadBuiltin(session::ResolveGameId("missing:today")).ok());
+    CHECK(session::LoadBuiltin(session::ResolveGameId("missing:new")).ok());
 }
 
 TEST_CASE("missing rule: faults and wrong guesses are counted, and the result reproduces the run") {
-    Session session = Opened("missing:7");
+    session::Session session = Opened("missing:7");
     const Bug hidden = raft::sim::HiddenBug(session.cluster().options().hidden_bug);
     const Bug other = hidden == Bug::kForgetVote ? Bug::kRetryWithoutSession : Bug::kForgetVote;
     Type(session, "run until leader\ncrash S2\nrun 100ms\nrestart S2\ncut S1 S3\nput x 1\n");
     Think(session);
     CHECK(session.lesson().referee().told().faults == 2);
-    session.Apply(render::GuessMissingRule{other});
-    session.Apply(render::GuessMissingRule{other});
+    session.Apply(views::GuessMissingRule{other});
+    session.Apply(views::GuessMissingRule{other});
     Think(session);
     CHECK(session.lesson().referee().told().faults == 3);
     CHECK(session.lesson().referee().told().kept == std::vector<Bug>{other});
-    CHECK(render::ResultOf(session.lesson().referee().told(), {}).empty());
+    CHECK(views::ResultOf(session.lesson().referee().told(), {}).empty());
 
-    session.Apply(render::GuessMissingRule{hidden});
+    session.Apply(views::GuessMissingRule{hidden});
     CHECK(session.lesson().referee().told().found == hidden);
-    CHECK(render::ResultOf(session.lesson().referee().told(), {}) ==
+    CHECK(views::ResultOf(session.lesson().referee().told(), {}) ==
           "Raftarium 7: found with 3 faults.");
-    const auto link = LinkNavigator::LinkToCurrentState(session);
+    const auto link = session::LinkNavigator::LinkToCurrentState(session);
     REQUIRE(link.ok());
     CHECK(link.value().scenario == "missing:7");
     auto script = ScriptOf(link.value());
     REQUIRE(script.ok());
-    auto there = LinkNavigator::At(link.value(), std::move(script.value()));
+    auto there = session::LinkNavigator::At(link.value(), std::move(script.value()));
     REQUIRE(there.ok());
     CHECK(StateOf(there.value().cluster()) == StateOf(session.cluster()));
     Think(there.value());
     CHECK(there.value().lesson().referee().told().faults == 2);
 
-    session.Apply(render::RunCommandText{"mend count-old-terms"});
+    session.Apply(views::RunCommandText{"mend count-old-terms"});
     CHECK(session.document().notice().text.english().starts_with("not in this game: "));
 }
 

@@ -23,29 +23,30 @@ const std::string kQuestion =
     "ask \"Who leads?\"\nchoice \"S1\" wrong says \"No.\"\nchoice \"S2\" right\nsay \"That was "
     "all.\"\n";
 
-Session LessonOf(const std::string& text) {
-    auto loaded = LoadScriptText("x.raft", text);
+session::Session LessonOf(const std::string& text) {
+    auto loaded = session::LoadScriptText("x.raft", text);
     REQUIRE(loaded.ok());
-    Session session(std::move(loaded.value()));
+    session::Session session(std::move(loaded.value()));
     session.Narrate();
     return session;
 }
 
 // Returns the submission of a student who has only started the lesson.
 std::string WorkOf(const std::string& name, const std::string& text = kHead + kQuestion) {
-    return SessionText(LessonOf(text), name, "2026-12-23T08:18:29Z");
+    return session::SessionText(LessonOf(text), name, "2026-12-23T08:18:29Z");
 }
 
-std::string JoinedNotes(const GradedSubmission& graded) {
+std::string JoinedNotes(const raft::course::GradedSubmission& graded) {
     std::string text;
     for (const raft::LocalizedText& note : graded.notes) text += note.english() + "\n";
     return text;
 }
 
 // Returns the notes on all submissions, as "Anna: ...; Bert: ...".
-std::string Told(const std::vector<GradedSubmission>& all) {
+std::string Told(const std::vector<raft::course::GradedSubmission>& all) {
     std::string text;
-    for (const GradedSubmission& one : all) text += one.name + ": " + JoinedNotes(one) + "; ";
+    for (const raft::course::GradedSubmission& one : all)
+        text += one.name + ": " + JoinedNotes(one) + "; ";
     return text;
 }
 
@@ -85,7 +86,7 @@ TEST_CASE("grade: a folder is searched recursively, and every student's subfolde
     folder.Write(in("Dora_15_file") + "Dora.ZIP", "PK\x03\x04");
     folder.Write(in("__MACOSX/Anna_12_file") + "._lesson-1-Anna.raft", "\x05\x16");
     std::filesystem::create_directory_symlink(folder.At(""), folder.At("Anna_12_file/back"));
-    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
+    const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({folder.At("")});
     INFO(Told(all));
     REQUIRE(all.size() == 4);
     CHECK(all[0].name == "Anna");
@@ -95,7 +96,7 @@ TEST_CASE("grade: a folder is searched recursively, and every student's subfolde
     CHECK(all[2].shown == "Carl_14_file");
     CHECK(Has(JoinedNotes(all[2]), "no lesson that was handed in"));
     CHECK(Has(JoinedNotes(all[3]), "unpack it"));
-    CHECK(GradeFiles({folder.At(""), folder.At("Anna_12_file")}).size() == 4);
+    CHECK(cli::GradeFiles({folder.At(""), folder.At("Anna_12_file")}).size() == 4);
 }
 
 TEST_CASE("grade: changes made by editors and mail clients do not affect the result") {
@@ -107,7 +108,8 @@ TEST_CASE("grade: changes made by editors and mail clients do not affect the res
     const auto check = [&](const char* what, const std::string& changed) {
         INFO(std::string(what));
         folder.Write("a.raft", changed);
-        const std::vector<GradedSubmission> all = GradeFiles({folder.At("a.raft")});
+        const std::vector<raft::course::GradedSubmission> all =
+            cli::GradeFiles({folder.At("a.raft")});
         REQUIRE(all.size() == 1);
         CHECK_MESSAGE(all[0].notes.empty(), Told(all));
         CHECK(all[0].name == "Anna");
@@ -136,7 +138,7 @@ TEST_CASE("grade: a file that is too expensive to replay is flagged, and the oth
     text = WorkOf("Yan");
     text.insert(text.find("# text: ask"), "# text: load 100000/s\n# text: run 3600s\n");
     folder.Write("lesson.raft", text);
-    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
+    const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({folder.At("")});
     REQUIRE(all.size() == 3);
     CHECK_MESSAGE(all[0].notes.empty(), Told(all));
     CHECK(all[0].items.size() == 1);
@@ -149,7 +151,7 @@ TEST_CASE("grade: a lesson that has no questions or cannot continue is flagged")
     folder.Write("a.raft", WorkOf("Anna", kHead + "say \"That was all.\"\n"));
     folder.Write("b.raft",
                  WorkOf("Bert", kHead + "say \"One.\"\nrun until S1 crashed\n" + kQuestion));
-    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
+    const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({folder.At("")});
     REQUIRE(all.size() == 2);
     CHECK_MESSAGE(Has(JoinedNotes(all[0]), "asks nothing"), Told(all));
     CHECK_MESSAGE(Has(JoinedNotes(all[1]), "cannot go on: line 6"), Told(all));
@@ -160,7 +162,7 @@ TEST_CASE("grade: identical submissions are flagged with each other's names") {
     folder.Write("anna.raft", WorkOf("Anna"));
     folder.Write("bert.raft", folder.Read("anna.raft"));
     folder.Write("carl.raft", WorkOf("Carl"));
-    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
+    const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({folder.At("")});
     REQUIRE(all.size() == 3);
     CHECK(JoinedNotes(all[0]) == "the same session as bert.raft\n");
     CHECK(JoinedNotes(all[1]) == "the same session as anna.raft\n");
@@ -168,12 +170,12 @@ TEST_CASE("grade: identical submissions are flagged with each other's names") {
     // An edited copy must not put the original under suspicion.
     std::string changed = folder.Read("carl.raft");
     folder.Write("dora.raft", changed.replace(changed.find("# name: Carl"), 12, "# name: Dora"));
-    CHECK(GradeFiles({folder.At("")})[2].notes.empty());
+    CHECK(cli::GradeFiles({folder.At("")})[2].notes.empty());
 }
 
 TEST_CASE("grade: a name cannot inject a formula or a row into the CSV") {
     const auto first = [](const std::string& name) {
-        const std::string csv = GradesAsCsv({{.name = name}}, Language::kEnglish);
+        const std::string csv = cli::GradesAsCsv({{.name = name}}, Language::kEnglish);
         const std::string line = csv.substr(csv.find('\n') + 1);
         return line.substr(0, line.find(",,"));
     };
@@ -196,8 +198,8 @@ TEST_CASE("grade: the output overwrites only an earlier grade table") {
     folder.Write("hidden.csv", WorkOf("Carl"));
     std::filesystem::create_symlink("notes.txt", folder.At("link.csv"));
     const auto grade = [&](const std::string& out) {
-        CommandLine args("grade", {folder.At("bert.raft"), "-o", folder.At(out)});
-        const Result<int> status = GradeMain(args);
+        cli::CommandLine args("grade", {folder.At("bert.raft"), "-o", folder.At(out)});
+        const Result<int> status = cli::GradeMain(args);
         return status.ok() ? status.value() : 2;
     };
     for (const char* name : {"anna.raft", "bert.raft", "notes.txt", "hidden.csv", "link.csv"}) {
@@ -219,17 +221,17 @@ TEST_CASE("grade: only a submitted file has a timestamp") {
     const TempDir folder;
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder.At(""));
-    const Session session = LessonOf(kHead + kQuestion);
-    CHECK_FALSE(Has(SessionText(session), "# handed-in"));
-    const auto path = HandIn(session, "Anna");
+    const session::Session session = LessonOf(kHead + kQuestion);
+    CHECK_FALSE(Has(session::SessionText(session), "# handed-in"));
+    const auto path = session::HandIn(session, "Anna");
     REQUIRE(path.ok());
-    const std::vector<GradedSubmission> all = GradeFiles({path.value()});
+    const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({path.value()});
     std::filesystem::current_path(before);
     REQUIRE(all.size() == 1);
     CHECK_MESSAGE(all[0].notes.empty(), Told(all));
     CHECK(all[0].handed_in.size() == std::string("2026-12-23T08:18:29Z").size());
-    CHECK(Has(GradesAsCsv(all, Language::kEnglish), ",handed in,"));
-    CHECK(Has(GradesAsCsv(all, Language::kEnglish), "," + all[0].handed_in.substr(0, 3)));
+    CHECK(Has(cli::GradesAsCsv(all, Language::kEnglish), ",handed in,"));
+    CHECK(Has(cli::GradesAsCsv(all, Language::kEnglish), "," + all[0].handed_in.substr(0, 3)));
 }
 
 }  // namespace app::grade_test

@@ -20,15 +20,15 @@ namespace app {
 using Lines = std::vector<std::string>;
 
 // Parses `text` as a script. Fails the test on a syntax error.
-inline LoadedScript ScriptOf(std::string_view text) {
-    auto loaded = LoadScriptText("test.raft", text);
+inline session::LoadedScript ScriptOf(std::string_view text) {
+    auto loaded = session::LoadScriptText("test.raft", text);
     REQUIRE_MESSAGE(loaded.ok(), (loaded.ok() ? std::string() : loaded.error().english()));
     return loaded.value();
 }
 
 // Returns a session that has run `script` to its end. Fails the test if the script fails.
-inline Session PlayedToEnd(std::string_view script) {
-    Session session(ScriptOf(script));
+inline session::Session PlayedToEnd(std::string_view script) {
+    session::Session session(ScriptOf(script));
     session.document().FinishScript();
     const std::string problem =
         session.document().problem() ? session.document().problem()->sentence.english() : "";
@@ -39,7 +39,7 @@ inline Session PlayedToEnd(std::string_view script) {
 constexpr raft::sim::Micros kFrame = 16'666;
 
 // Plays the session for `length`, in frames of 1/60 s.
-inline void PlayFor(Session& session, raft::sim::Micros length) {
+inline void PlayFor(session::Session& session, raft::sim::Micros length) {
     session.document().Play();
     for (raft::sim::Micros passed = 0; passed < length; passed += kFrame) {
         session.Advance(std::min(kFrame, length - passed));
@@ -54,7 +54,7 @@ inline std::string Joined(const Lines& lines) {
 
 // Returns the cluster's state as one line of JSON, for comparing runs.
 inline std::string StateOf(const raft::sim::Cluster& cluster) {
-    return Line(StateJson(cluster));
+    return Line(session::StateJson(cluster));
 }
 
 // Returns the cluster's state at the end of each branch.
@@ -70,11 +70,11 @@ inline Lines EndsOf(raft::sim::History& history) {
 }
 
 // Returns the session's recorded events, one line of JSON each.
-inline Lines EventsOf(const Session& session) {
+inline Lines EventsOf(const session::Session& session) {
     Lines lines;
     for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
         const auto* event = session.document().story().Find(id);
-        if (event != nullptr) lines.push_back(Line(EventJson(*event)));
+        if (event != nullptr) lines.push_back(Line(session::EventJson(*event)));
     }
     return lines;
 }

@@ -19,8 +19,8 @@ namespace app::homework_test {
 namespace {
 
 using raft::sim::kSecond;
-using render::NarratorRequest;
-using State = render::Narration::State;
+using views::NarratorRequest;
+using State = raft::course::Narration::State;
 
 constexpr const char* kLesson = R"(# title: Back from a crash
 # lesson: X
@@ -46,15 +46,15 @@ done
 say "That was all."
 )";
 
-Session Told(const std::string& text = kLesson) {
-    auto loaded = LoadScriptText("hw.raft", text);
+session::Session Told(const std::string& text = kLesson) {
+    auto loaded = session::LoadScriptText("hw.raft", text);
     REQUIRE(loaded.ok());
-    Session session(std::move(loaded.value()));
+    session::Session session(std::move(loaded.value()));
     session.Narrate();
     return session;
 }
 
-void ReadOn(Session& session, State until) {
+void ReadOn(session::Session& session, State until) {
     for (int i = 0; session.narration().state != until; ++i) {
         REQUIRE(i < 100);
         session.Apply(NarratorRequest{});
@@ -63,13 +63,13 @@ void ReadOn(Session& session, State until) {
 
 // Plays the lesson with this answer, and does the task with the commands in `way`. If there are
 // none, the program shows the solution.
-Session Read(std::size_t answer, const std::vector<std::string>& way) {
-    Session session = Told();
+session::Session Read(std::size_t answer, const std::vector<std::string>& way) {
+    session::Session session = Told();
     ReadOn(session, State::kAsks);
-    session.Apply(render::GiveAnswer{answer});
+    session.Apply(views::GiveAnswer{answer});
     ReadOn(session, State::kTask);
     for (const std::string& command : way) {
-        session.Apply(render::RunCommandText{command});
+        session.Apply(views::RunCommandText{command});
         PlayFor(session, 5 * kSecond);
     }
     ReadOn(session, State::kEnds);
@@ -78,7 +78,7 @@ Session Read(std::size_t answer, const std::vector<std::string>& way) {
 
 const std::vector<std::string> kWay{"timeout S1"};
 
-std::string NotesOn(const GradedSubmission& graded) {
+std::string NotesOn(const raft::course::GradedSubmission& graded) {
     std::string text;
     for (const raft::LocalizedText& note : graded.notes) text += note.english() + "\n";
     return text;
@@ -88,21 +88,21 @@ std::string NotesOn(const GradedSubmission& graded) {
 
 TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     const TempDir folder;
-    SessionFile file(folder.last());
-    auto begun = StartSession({.fresh = true}, file);
+    session::SessionFile file(folder.last());
+    auto begun = session::StartSession({.fresh = true}, file);
     REQUIRE(begun.ok());
-    Session& session = begun.value();
+    session::Session& session = begun.value();
     session.Narrate();
     session.ReplaceWith(Told());
     ReadOn(session, State::kAsks);
-    session.Apply(render::GiveAnswer{0});
+    session.Apply(views::GiveAnswer{0});
     ReadOn(session, State::kTask);
-    session.Apply(render::RunCommandText{"pause S3"});
+    session.Apply(views::RunCommandText{"pause S3"});
     PlayFor(session, kSecond / 10);
     file.Flush(session);
 
-    SessionFile again(folder.last());
-    auto opened = StartSession({}, again);
+    session::SessionFile again(folder.last());
+    auto opened = session::StartSession({}, again);
     REQUIRE(opened.ok());
     opened.value().Narrate();
     CHECK(opened.value().narration().prompt.english() == "Make S1 the leader again.");
@@ -110,27 +110,27 @@ TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     REQUIRE(opened.value().lesson().narrator().answered().size() == 1);
     CHECK(opened.value().lesson().narrator().answered()[0].choice == 0);
     CHECK(opened.value().lesson().homework().number == session.lesson().homework().number);
-    opened.value().Apply(render::RunCommandText{"timeout S1"});
+    opened.value().Apply(views::RunCommandText{"timeout S1"});
     PlayFor(opened.value(), 5 * kSecond);
     CHECK(opened.value().narration().state == State::kDone);
     again.Flush(opened.value());
     CHECK_FALSE(std::filesystem::exists(folder.At("previous-1.raft")));
 
-    opened.value().Apply(render::Restart{});
+    opened.value().Apply(views::Restart{});
     CHECK(opened.value().lesson().narrator().answered().empty());
     CHECK(opened.value().lesson().homework().number != session.lesson().homework().number);
 }
 
 TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the answers") {
     const TempDir folder;
-    Session session = Told();
+    session::Session session = Told();
     ReadOn(session, State::kAsks);
-    session.Apply(render::GiveAnswer{1});
+    session.Apply(views::GiveAnswer{1});
     session.Apply(NarratorRequest{NarratorRequest::Wish::kFreely});
-    session.Apply(render::RunCommandText{"crash S3"});
-    folder.Write("last.raft", SessionText(session));
-    SessionFile file(folder.last());
-    auto opened = StartSession({}, file);
+    session.Apply(views::RunCommandText{"crash S3"});
+    folder.Write("last.raft", session::SessionText(session));
+    session::SessionFile file(folder.last());
+    auto opened = session::StartSession({}, file);
     REQUIRE(opened.ok());
     opened.value().Narrate();
     CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
@@ -139,25 +139,26 @@ TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the
 
 TEST_CASE("homework: first answers and own actions count, and shown solutions are marked") {
     const TempDir folder;
-    folder.Write("a.raft", SessionText(Read(1, kWay), "张伟"));
-    folder.Write("b.raft", SessionText(Read(0, {"pause S3", "timeout S1", "resume S3"}), "=B"));
-    folder.Write("c.raft", SessionText(Read(1, {}), "Li, Na"));
-    folder.Write("d.raft", SessionText(Told()));
-    const std::vector<GradedSubmission> all = GradeFiles({folder.At("")});
+    folder.Write("a.raft", session::SessionText(Read(1, kWay), "张伟"));
+    folder.Write("b.raft",
+                 session::SessionText(Read(0, {"pause S3", "timeout S1", "resume S3"}), "=B"));
+    folder.Write("c.raft", session::SessionText(Read(1, {}), "Li, Na"));
+    folder.Write("d.raft", session::SessionText(Told()));
+    const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({folder.At("")});
     REQUIRE(all.size() == 4);
     const auto marks = [&](std::size_t i) {
         REQUIRE(all[i].items.size() == 2);
         CHECK_MESSAGE(all[i].notes.empty(), NotesOn(all[i]));
         return std::pair(all[i].items[0].mark, all[i].items[1].mark);
     };
-    CHECK(marks(0) == std::pair(Mark::kRight, Mark::kRight));
-    CHECK(marks(1) == std::pair(Mark::kWrong, Mark::kRight));
-    CHECK(marks(2) == std::pair(Mark::kRight, Mark::kShown));
-    CHECK(marks(3) == std::pair(Mark::kOpen, Mark::kOpen));
+    CHECK(marks(0) == std::pair(raft::course::Mark::kRight, raft::course::Mark::kRight));
+    CHECK(marks(1) == std::pair(raft::course::Mark::kWrong, raft::course::Mark::kRight));
+    CHECK(marks(2) == std::pair(raft::course::Mark::kRight, raft::course::Mark::kShown));
+    CHECK(marks(3) == std::pair(raft::course::Mark::kOpen, raft::course::Mark::kOpen));
     CHECK(all[0].name == "张伟");
     CHECK(all[0].time > 0);
     CHECK(all[3].name == "d");
-    const std::string csv = GradesAsCsv(all, Language::kEnglish);
+    const std::string csv = cli::GradesAsCsv(all, Language::kEnglish);
     CHECK(csv.find(",S1 will be back soon. Who leads then?,Make S1 the leader again.\n") !=
           std::string::npos);
     CHECK(csv.find("\n'=B,") != std::string::npos);
@@ -169,9 +170,9 @@ TEST_CASE("homework: resubmitting overwrites the student's own file and no other
     const TempDir folder;
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder.At(""));
-    Session session = Told();
-    const auto hand_in = [](const Session& own, const std::string& name) {
-        const auto path = HandIn(own, name);
+    session::Session session = Told();
+    const auto hand_in = [](const session::Session& own, const std::string& name) {
+        const auto path = session::HandIn(own, name);
         return path.ok() ? std::filesystem::path(path.value()).filename().string() : "";
     };
     CHECK(hand_in(session, "Zhang Wei") == "hw-Zhang Wei.raft");
@@ -179,14 +180,14 @@ TEST_CASE("homework: resubmitting overwrites the student's own file and no other
     CHECK(hand_in(session, "Zhang Wei") == "hw-Zhang Wei.raft");
     CHECK(hand_in(Told(), "Zhang Wei") == "hw-Zhang Wei-2.raft");
     CHECK(hand_in(session, "../张/伟") == "hw--张-伟.raft");
-    CHECK_FALSE(HandIn(SessionWithHistory(), "A").ok());
-    CHECK(GradeFiles({"."}).size() == 3);
+    CHECK_FALSE(session::HandIn(SessionWithHistory(), "A").ok());
+    CHECK(cli::GradeFiles({"."}).size() == 3);
     std::filesystem::current_path(before);
 }
 
 TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
     const TempDir folder;
-    const std::string good = SessionText(Read(0, {"pause S3", "timeout S1"}), "A");
+    const std::string good = session::SessionText(Read(0, {"pause S3", "timeout S1"}), "A");
     const auto changed = [&](const std::string& from, const std::string& to) {
         std::string text = good;
         REQUIRE(text.find(from) != std::string::npos);
@@ -197,7 +198,7 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
         mailed.insert(at, "\r");
     }
     folder.Write("good.raft", mailed);
-    folder.Write("copy.raft", SessionText(Told(), "B"));
+    folder.Write("copy.raft", session::SessionText(Told(), "B"));
     folder.Write("copy-2.raft", folder.Read("copy.raft"));
     folder.Write("answer.raft", changed(" wrong 0 ", " right 1 "));
     folder.Write("way.raft", changed("# did: timeout S1", "# did: timeout S2"));
@@ -205,14 +206,15 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
     folder.Write("empty.raft", "");
     folder.Write("foreign.raft", "crash S1\n");
     folder.Write("lesson.raft", kLesson);
-    folder.Write("other.raft", SessionText(Told(std::string(kLesson) + "say \"More.\"\n"), "C"));
+    folder.Write("other.raft",
+                 session::SessionText(Told(std::string(kLesson) + "say \"More.\"\n"), "C"));
     const auto check = [&](const char* name, const char* says) {
         INFO(name);
-        const auto all = GradeFiles({folder.At("good.raft"), folder.At("lesson.raft"),
-                                     folder.At("copy.raft"), folder.At(name)});
+        const auto all = cli::GradeFiles({folder.At("good.raft"), folder.At("lesson.raft"),
+                                          folder.At("copy.raft"), folder.At(name)});
         REQUIRE(all.size() == 3);
         CHECK_MESSAGE(all[0].notes.empty(), NotesOn(all[0]));
-        CHECK(all[0].items[1].mark == Mark::kRight);
+        CHECK(all[0].items[1].mark == raft::course::Mark::kRight);
         CHECK_MESSAGE(NotesOn(all[2]).find(says) != std::string::npos, NotesOn(all[2]));
     };
     check("copy-2.raft", "the same session as ");
@@ -228,31 +230,31 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
 TEST_CASE("homework: identical unusual timings are flagged, identical obvious solutions are not") {
     const TempDir folder;
     const auto done = [](const char* moment) {
-        return SessionText(Read(0, {"pause S3", std::string("run ") + moment, "resume S3",
-                                    std::string("run ") + moment, "timeout S1"}));
+        return session::SessionText(Read(0, {"pause S3", std::string("run ") + moment, "resume S3",
+                                             std::string("run ") + moment, "timeout S1"}));
     };
     const auto notes = [&](const std::string& one, const std::string& other) {
         folder.Write("a.raft", one);
         folder.Write("b.raft", other);
-        return NotesOn(GradeFiles({folder.At("a.raft"), folder.At("b.raft")})[1]);
+        return NotesOn(cli::GradeFiles({folder.At("a.raft"), folder.At("b.raft")})[1]);
     };
     CHECK(notes(done("1.237ms"), done("1.237ms")).find("same moments") != std::string::npos);
     CHECK(notes(done("1.237ms"), done("1.238ms")).empty());
-    CHECK(notes(SessionText(Read(1, kWay)), SessionText(Read(1, kWay))).empty());
+    CHECK(notes(session::SessionText(Read(1, kWay)), session::SessionText(Read(1, kWay))).empty());
 }
 
 TEST_CASE("homework: an edited lesson is reloaded in place, unless the student has answered") {
-    Session session = Told();
+    session::Session session = Told();
     session.Apply(NarratorRequest{});
     ReadOn(session, State::kAsks);
     std::string text = kLesson;
     text.replace(text.find("Who leads"), 9, "Who is it");
     CHECK(session.ReloadScript(ScriptOf(text)));
     CHECK(session.narration().prompt.english() == "S1 will be back soon. Who is it then?");
-    session.Apply(render::GiveAnswer{0});
+    session.Apply(views::GiveAnswer{0});
     CHECK_FALSE(session.ReloadScript(ScriptOf(kLesson)));
     CHECK(session.lesson().narrator().answered().size() == 1);
-    session.Apply(render::Restart{});
+    session.Apply(views::Restart{});
     CHECK(session.narration().prompt.english() == "S1 will be back soon. Who leads then?");
     CHECK(session.lesson().narrator().answered().empty());
 }

@@ -19,7 +19,8 @@ constexpr NodeId S1{1};
 constexpr NodeId S3{3};
 
 Json JsonOf(EventBody body) {
-    return EventJson({.id = 7, .cause = 3, .at = 1000, .server = S1, .body = std::move(body)});
+    return session::EventJson(
+        {.id = 7, .cause = 3, .at = 1000, .server = S1, .body = std::move(body)});
 }
 
 // Returns the JSON text that follows the "server" field.

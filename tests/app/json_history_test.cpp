@@ -6,16 +6,18 @@
 
 namespace app::json_history_test {
 
+namespace views = render::views;
+
 namespace {
 
 // main: S1 crashes after 300 ms; what-if: at 300 ms S2 is paused instead.
-Session Branched() {
-    Session session(ScriptOf("run until leader\nrun 100ms\n"));
+session::Session Branched() {
+    session::Session session(ScriptOf("run until leader\nrun 100ms\n"));
     session.document().FinishScript();
     for (const char* line :
          {"goto end", "put x 1", "run 100ms", "bookmark \"before\"", "crash S1", "run 600ms",
           "goto \"before\"", "branch what-if", "pause S2", "run 200ms"}) {
-        session.Apply(render::RunCommandText{line});
+        session.Apply(views::RunCommandText{line});
         CHECK_MESSAGE(session.document().notice().tone != raft::sim::Tone::kBad,
                       session.document().notice().text.english());
     }
@@ -25,11 +27,11 @@ Session Branched() {
 }  // namespace
 
 TEST_CASE("json history: why and compare in JSON") {
-    Session session = Branched();
+    session::Session session = Branched();
     raft::sim::History& history = session.history();
     const auto main = history.Find("main");
     REQUIRE(main);
-    const Json compare = CompareJson(history, *main, history.branch());
+    const Json compare = session::CompareJson(history, *main, history.branch());
     CHECK(compare["ok"] == true);
     CHECK(compare["left"]["branch"] == "main");
     CHECK(compare["right"]["branch"] == "what-if");
@@ -40,7 +42,7 @@ TEST_CASE("json history: why and compare in JSON") {
     CHECK(compare["servers"][0]["differs"] == true);
 
     const auto last = history.branches()[history.branch()].end_event;
-    const Json why = WhyJson(history, last);
+    const Json why = session::WhyJson(history, last);
     CHECK(why["ok"] == true);
     CHECK(why["event"]["id"] == last);
     REQUIRE(!why["chain"].empty());

@@ -15,7 +15,7 @@ namespace {
 
 // Executes the lines and returns the last response.
 Json After(const std::vector<const char*>& lines) {
-    JsonDriver drive;
+    session::JsonDriver drive;
     Json answer;
     for (const char* line : lines) {
         answer = drive.Answer(line);
@@ -132,23 +132,23 @@ TEST_CASE("json: every type of message has its own fields beside the common ones
 }
 
 TEST_CASE("json: an entry says its kind and what it carries") {
-    CHECK(Line(EntryJson(3, {2, nullptr})) == R"({"index":3,"term":2,"kind":"noop"})");
+    CHECK(Line(session::EntryJson(3, {2, nullptr})) == R"({"index":3,"term":2,"kind":"noop"})");
     const auto config = std::make_shared<const raft::Payload>(
         raft::Configuration{{raft::NodeId{1}}, {}, {raft::NodeId{2}}});
-    CHECK(Line(EntryJson(4, {2, config})) ==
+    CHECK(Line(session::EntryJson(4, {2, config})) ==
           R"({"index":4,"term":2,"kind":"config",)"
           R"("config":{"voters":["S1"],"outgoing":[],"learners":["S2"]}})");
     const auto session =
         std::make_shared<const raft::Payload>(raft::OpenSession{raft::ClientId{1}});
-    CHECK(Line(EntryJson(5, {2, session})) ==
+    CHECK(Line(session::EntryJson(5, {2, session})) ==
           R"({"index":5,"term":2,"kind":"session","client":"C1"})");
     const auto later =
         std::make_shared<const raft::Payload>(raft::OpenSession{raft::ClientId{1}, 7});
-    CHECK(Line(EntryJson(5, {2, later})) ==
+    CHECK(Line(session::EntryJson(5, {2, later})) ==
           R"({"index":5,"term":2,"kind":"session","client":"C1","serial":7})");
     const auto command = std::make_shared<const raft::Payload>(
         raft::LogCommand{{raft::Operation::Kind::kIncrement, "n", "", 5}, raft::ClientId{2}, 7});
-    CHECK(Line(EntryJson(6, {2, command})) ==
+    CHECK(Line(session::EntryJson(6, {2, command})) ==
           R"({"index":6,"term":2,"kind":"command","command":"increment n 5",)"
           R"("client":"C2","serial":7})");
 }
@@ -186,9 +186,9 @@ TEST_CASE("json: injected bugs are listed until they are removed") {
     CHECK(Line(After({"break G16", "break count-old-terms", "state"}).at("broken")) ==
           R"(["G1","G16"])");
     CHECK(Line(After({"break G16", "break G1", "mend G1", "state"}).at("broken")) == R"(["G16"])");
-    CHECK(WithLegacyBugId("break forget-vote") == "break G3");
-    CHECK(WithLegacyBugId("at 1s mend forget-vote") == "at 1s mend G3");
-    CHECK(WithLegacyBugId("put break forget-vote") == "put break forget-vote");
+    CHECK(session::WithLegacyBugId("break forget-vote") == "break G3");
+    CHECK(session::WithLegacyBugId("at 1s mend forget-vote") == "at 1s mend G3");
+    CHECK(session::WithLegacyBugId("put break forget-vote") == "put break forget-vote");
 }
 
 TEST_CASE("json: a compacted log starts after its snapshot") {
@@ -212,7 +212,7 @@ TEST_CASE("json: a pre-candidate has its role and its pre-votes") {
 }
 
 TEST_CASE("json: lease_us is the remaining lease, or null after it expires") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const char* line : {"cluster 3", "set checkquorum on", "set clock-drift-bound 1.5",
                              "set latency 5ms", "timeout S1", "run until leader S1", "run 60ms"}) {
         REQUIRE(drive.Answer(line).at("ok") == true);
@@ -234,7 +234,7 @@ TEST_CASE("json: lease_us is the remaining lease, or null after it expires") {
 }
 
 TEST_CASE("json: a leadership transfer names its target until it ends") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const char* line : {"cluster 3", "timeout S1", "run until leader S1", "cut S1 S3",
                              "put x 1", "run 20ms", "transfer S3"}) {
         REQUIRE(drive.Answer(line).at("ok") == true);

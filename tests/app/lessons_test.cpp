@@ -18,33 +18,35 @@
 
 namespace app::lessons_test {
 
+namespace views = render::views;
+
 namespace {
 
+using raft::course::Narration;
 using raft::sim::kSecond;
 using raft::sim::Micros;
-using render::Narration;
-using render::NarratorRequest;
+using views::NarratorRequest;
 using State = Narration::State;
 using Wish = NarratorRequest::Wish;
 
-std::vector<Scenario> Lessons() {
-    std::vector<Scenario> lessons;
-    for (const Scenario& scenario : Scenarios()) {
+std::vector<raft::course::Scenario> Lessons() {
+    std::vector<raft::course::Scenario> lessons;
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         if (!scenario.lesson.empty()) lessons.push_back(scenario);
     }
     return lessons;
 }
 
-Session Told(const std::string& id) {
-    auto loaded = LoadScript(id);
+session::Session Told(const std::string& id) {
+    auto loaded = session::LoadScript(id);
     REQUIRE(loaded.ok());
-    Session session(std::move(loaded.value()));
+    session::Session session(std::move(loaded.value()));
     session.Narrate();
     return session;
 }
 
 // Advances until the animation ends, which must take at most three seconds.
-void Settle(Session& session) {
+void Settle(session::Session& session) {
     Micros waited = 0;
     while (session.front().narration().state == State::kMoves) {
         session.Advance(kFrame);
@@ -56,18 +58,18 @@ void Settle(Session& session) {
     CHECK_MESSAGE(sentence.empty(), sentence);
 }
 
-void Want(Session& session, Wish wish) {
+void Want(session::Session& session, Wish wish) {
     session.Apply(NarratorRequest{wish});
     Settle(session);
 }
 
 // Presses "next" until the lesson ends.
-void GoOnToEnd(Session& session) {
+void GoOnToEnd(session::Session& session) {
     for (int presses = 0; session.narration().state != State::kEnds; ++presses) {
         REQUIRE(presses < 300);
         Want(session, Wish::kOn);
         CHECK(session.narration().judged.verdict !=
-              render::Narration::Verdict::kRight);  // Nobody has answered.
+              raft::course::Narration::Verdict::kRight);  // Nobody has answered.
     }
 }
 
@@ -77,17 +79,18 @@ struct Answer {
     raft::sim::Choice choice{};
 };
 
-void Give(Session& session, const Answer& answer) {
+void Give(session::Session& session, const Answer& answer) {
     if (!answer.choice.text.empty()) {
-        session.Apply(render::GiveAnswer{answer.number});
+        session.Apply(views::GiveAnswer{answer.number});
         return Settle(session);
     }
     for (const raft::NodeId server : answer.choice.things.servers) {
-        session.lesson().AnswerByClick({render::TargetKind::kServer, raft::Number(server) - 1, 0});
+        session.lesson().AnswerByClick(
+            {raft::course::TargetKind::kServer, raft::Number(server) - 1, 0});
     }
     for (const auto& entry : answer.choice.things.entries) {
         session.lesson().AnswerByClick(
-            {render::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
+            {raft::course::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
     }
     if (session.narration().several) session.Apply(NarratorRequest{Wish::kOn});
     Settle(session);
@@ -124,9 +127,9 @@ std::vector<std::vector<std::string>> OtherWays(std::string_view text) {
 
 TEST_CASE("lessons: each can be played to the end with one key, and back again") {
     REQUIRE(Lessons().size() >= 14);
-    for (const Scenario& lesson : Lessons()) {
+    for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        Session session = Told(lesson.id);
+        session::Session session = Told(lesson.id);
         const std::string beginning = StateOf(session.cluster());
         GoOnToEnd(session);
         CHECK_FALSE(lesson.learned.english().empty());
@@ -141,9 +144,9 @@ TEST_CASE("lessons: each can be played to the end with one key, and back again")
 }
 
 TEST_CASE("lessons: each wrong answer is refuted by its own run, and the question is repeated") {
-    for (const Scenario& lesson : Lessons()) {
+    for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        Session session = Told(lesson.id);
+        session::Session session = Told(lesson.id);
         const auto questions = QuestionsOf(session.script().script);
         for (std::size_t asked = 0; session.narration().state != State::kEnds;) {
             const Narration narration = session.narration();
@@ -181,29 +184,29 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and the questio
 }
 
 TEST_CASE("lessons: an answer of several entries is graded after all are clicked") {
-    Session session = Told("lesson-08-every-heartbeat-asks");
+    session::Session session = Told("lesson-08-every-heartbeat-asks");
     while (session.narration().prompt.english() != "What will S2 remove? Click it all.") {
         REQUIRE(session.narration().state != State::kEnds);
         Want(session, Wish::kOn);
     }
-    session.lesson().AnswerByClick({render::TargetKind::kEntry, 1, 2});
-    session.lesson().AnswerByClick({render::TargetKind::kEntry, 1, 3});
+    session.lesson().AnswerByClick({raft::course::TargetKind::kEntry, 1, 2});
+    session.lesson().AnswerByClick({raft::course::TargetKind::kEntry, 1, 3});
     Want(session, Wish::kOn);
     CHECK(session.narration().text.english().starts_with("S2 takes y = 3."));
 }
 
 TEST_CASE("lessons: each task accepts its alternative solution, and does not end early") {
-    for (const Scenario& lesson : Lessons()) {
+    for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
         const auto ways = OtherWays(lesson.text);
-        Session session = Told(lesson.id);
+        session::Session session = Told(lesson.id);
         std::size_t tasks = 0;
         while (session.narration().state != State::kEnds) {
             if (session.narration().state == State::kTask && tasks < ways.size()) {
                 const std::string task = session.narration().prompt.english();
                 CAPTURE(task);
                 for (const std::string& command : ways[tasks]) {
-                    session.Apply(render::RunCommandText{command});
+                    session.Apply(views::RunCommandText{command});
                 }
                 for (int frame = 0; frame < 1800 && session.narration().state == State::kTask;
                      ++frame) {
@@ -221,7 +224,7 @@ TEST_CASE("lessons: each task accepts its alternative solution, and does not end
 namespace {
 
 // Returns a random command that a student could give during a task.
-std::string RandomAction(const Session& session, raft::Rng& random) {
+std::string RandomAction(const session::Session& session, raft::Rng& random) {
     const auto any = [&](std::int64_t last) { return random.In(0, last); };
     const auto servers = static_cast<std::int64_t>(session.cluster().servers().size());
     const std::string server = "S" + std::to_string(1 + any(servers - 1));
@@ -237,7 +240,7 @@ std::string RandomAction(const Session& session, raft::Rng& random) {
 }
 
 // Returns the author's solution of the task, with random commands inserted and some omitted.
-std::vector<std::string> RandomSolution(const Session& session, raft::Rng& random) {
+std::vector<std::string> RandomSolution(const session::Session& session, raft::Rng& random) {
     std::vector<std::string> way;
     const auto& lines = session.script().script.lines;
     for (std::size_t i = session.lesson().narrator().line(); i < lines.size(); ++i) {
@@ -276,12 +279,12 @@ std::vector<raft::sim::Command> ClaimsOf(const raft::sim::Script& script, std::s
 
 TEST_CASE("lessons: the text after a task holds for any solution") {
     std::size_t ways = 0;
-    for (const Scenario& lesson : Lessons()) {
+    for (const raft::course::Scenario& lesson : Lessons()) {
         if (lesson.text.find("\ntask ") == std::string_view::npos) continue;
         CAPTURE(lesson.id);
         raft::Rng random(7);
         for (std::uint64_t time = 0; time < Scaled(3); ++time) {
-            Session session = Told(lesson.id);
+            session::Session session = Told(lesson.id);
             bool own = false;  // Whether this run includes a random solution.
             std::size_t cluster = 0;
             while (session.narration().state != State::kEnds) {
@@ -293,7 +296,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
                     way.clear();
                     for (const std::string& text : RandomSolution(session, random)) {
                         way += text + "; ";
-                        session.Apply(render::RunCommandText{text});
+                        session.Apply(views::RunCommandText{text});
                     }
                 }
                 if (!way.empty() && session.narration().state == State::kDone) {
@@ -320,16 +323,16 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
 }
 
 TEST_CASE("lessons: first answers and shown solutions are recorded") {
-    Session session = Told("lesson-01-who-is-in-charge");
+    session::Session session = Told("lesson-01-who-is-in-charge");
     const auto go_on_to = [&](State state) {
         while (session.narration().state != state) Want(session, Wish::kOn);
     };
     go_on_to(State::kAsks);
-    session.lesson().AnswerByClick({render::TargetKind::kServer, 2, 0});
+    session.lesson().AnswerByClick({raft::course::TargetKind::kServer, 2, 0});
     Settle(session);
     go_on_to(State::kAsks);
     const std::string question = session.narration().prompt.english();
-    session.Apply(render::GiveAnswer{0});
+    session.Apply(views::GiveAnswer{0});
     Settle(session);
     while (session.lesson().narrator().answered().size() < 3) Want(session, Wish::kOn);
     const auto& answered = session.lesson().narrator().answered();
@@ -340,18 +343,18 @@ TEST_CASE("lessons: first answers and shown solutions are recorded") {
     CHECK_FALSE(answered[2].choice.has_value());
     CHECK_FALSE(answered[2].right);
     go_on_to(State::kTask);
-    session.Apply(render::RunCommandText{"timeout S5"});
+    session.Apply(views::RunCommandText{"timeout S5"});
     PlayFor(session, 5 * kSecond);
     CHECK(session.narration().state == State::kDone);
     CHECK(answered.back().right);
 }
 
 TEST_CASE("lessons: a task restarts if its opportunity has passed") {
-    Session session = Told("lesson-18-trust-with-a-deadline");
+    session::Session session = Told("lesson-18-trust-with-a-deadline");
     while (session.narration().state != State::kTask) Want(session, Wish::kOn);
     const std::string task = session.narration().prompt.english();
     const std::string before = StateOf(session.cluster());
-    session.Apply(render::Play{});
+    session.Apply(views::Play{});
     PlayFor(session, 60 * kSecond);
     CHECK_FALSE(session.narration().reply.empty());
     Want(session, Wish::kOn);
@@ -362,9 +365,9 @@ TEST_CASE("lessons: a task restarts if its opportunity has passed") {
 
 TEST_CASE("lessons: exactly one of a task's offered settings solves it") {
     std::size_t offers = 0;
-    for (const Scenario& lesson : Lessons()) {
+    for (const raft::course::Scenario& lesson : Lessons()) {
         CAPTURE(lesson.id);
-        Session session = Told(lesson.id);
+        session::Session session = Told(lesson.id);
         while (session.narration().state != State::kEnds) {
             const Narration task = session.narration();
             std::size_t ended = 0;
@@ -389,13 +392,13 @@ TEST_CASE("lessons: exactly one of a task's offered settings solves it") {
 }
 
 TEST_CASE("lessons: experimenting creates a branch, and returning restores the same text") {
-    Session session = Told("lesson-01-who-is-in-charge");
+    session::Session session = Told("lesson-01-who-is-in-charge");
     session.GoToPage(3);
     const std::string before = StateOf(session.cluster());
     const std::string text = session.narration().text.english();
     Want(session, Wish::kFreely);
     CHECK(session.narration().state == State::kNothing);
-    session.Apply(render::RunCommandText{"crash S1"});
+    session.Apply(views::RunCommandText{"crash S1"});
     PlayFor(session, kSecond);
     CHECK(StateOf(session.cluster()) != before);
     Want(session, Wish::kReturn);
@@ -405,7 +408,7 @@ TEST_CASE("lessons: experimenting creates a branch, and returning restores the s
 }
 
 TEST_CASE("lessons: texts advance on their own only with auto-advance") {
-    Session session = Told("first-election");
+    session::Session session = Told("first-election");
     const std::string text = session.narration().text.english();
     PlayFor(session, 20 * kSecond);
     CHECK(session.narration().text.english() == text);
@@ -416,7 +419,7 @@ TEST_CASE("lessons: texts advance on their own only with auto-advance") {
 }
 
 TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer") {
-    Session session = Told("lesson-01-who-is-in-charge");
+    session::Session session = Told("lesson-01-who-is-in-charge");
     session.GoToPage(4);
     REQUIRE(session.narration().state == State::kAsks);
     session.Apply(NarratorRequest{Wish::kOn});
@@ -427,7 +430,7 @@ TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer"
 }
 
 TEST_CASE("lessons: playing a server, the student is asked once about each timer outcome") {
-    Session session = Told("lesson-07-highest-term-loses");
+    session::Session session = Told("lesson-07-highest-term-loses");
     // The pages on which each question appears.
     std::map<std::string, std::set<std::size_t>> asked;
     while (session.narration().state != State::kEnds) {
@@ -441,16 +444,16 @@ TEST_CASE("lessons: playing a server, the student is asked once about each timer
 
 TEST_CASE("lessons: exercises play like lessons, and lead to another exercise") {
     for (const char* name : {"practice:who-can-win:5", "practice:old-leader-commits:2:3"}) {
-        Session session = Told(name);
+        session::Session session = Told(name);
         GoOnToEnd(session);
-        CHECK(session.narration().next_lesson == kPracticePrefix);
+        CHECK(session.narration().next_lesson == raft::course::kPracticePrefix);
     }
-    CHECK(LoadScript("practice:who-can-win").ok());
+    CHECK(session::LoadScript("practice:who-can-win").ok());
     for (const char* name :
          {"practice:no-such-kind", "practice:who-can-win:x", "practice:who-can-win:1:x",
           "practice:who-can-win:1:0", "practice:who-can-win:1:4", "practice:who-can-win:1:2:3"}) {
         CAPTURE(std::string(name));
-        CHECK_FALSE(LoadScript(name).ok());
+        CHECK_FALSE(session::LoadScript(name).ok());
     }
 }
 

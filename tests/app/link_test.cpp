@@ -16,11 +16,13 @@
 
 namespace app::link_test {
 
+namespace views = render::views;
+
 namespace {
 
 using raft::sim::kMillisecond;
 using raft::sim::Micros;
-using State = render::Narration::State;
+using State = raft::course::Narration::State;
 
 class TestRng {
   public:
@@ -55,14 +57,14 @@ std::string OrdinaryAct(TestRng& rng) {
     }
 }
 
-void Type(Session& session, const std::string& text) {
-    session.Apply(render::RunCommandText{text});
+void Type(session::Session& session, const std::string& text) {
+    session.Apply(views::RunCommandText{text});
 }
 
 // What else a person does on the way: time, texts, the past.
-void GoSomewhere(Session& session, TestRng& rng) {
-    using render::NarratorRequest;
-    const render::Narration told = session.narration();
+void GoSomewhere(session::Session& session, TestRng& rng) {
+    using views::NarratorRequest;
+    const raft::course::Narration told = session.narration();
     const bool tells = told.in_sandbox || told.state != State::kNothing;
     switch (rng.In(tells ? 0 : 2, 9)) {
         case 0:
@@ -74,41 +76,41 @@ void GoSomewhere(Session& session, TestRng& rng) {
                                                      ? NarratorRequest::Wish::kBack
                                                      : NarratorRequest::Wish::kFreely});
         case 2:
-            return session.Apply(render::StepEvents{rng.In(1, 9)});
+            return session.Apply(views::StepEvents{rng.In(1, 9)});
         case 3:
             return Type(session, "back " + std::to_string(rng.In(1, 9)));
         case 4:
             return Type(session, rng.In(0, 1) == 0 ? "undo" : "step stage");
         case 5:
-            return session.Apply(render::GoToTime{rng.In(0, 999) * kMillisecond});
+            return session.Apply(views::GoToTime{rng.In(0, 999) * kMillisecond});
         default:
             return PlayFor(session, rng.In(1, 300) * kMillisecond);
     }
 }
 
 // Through the text of the link, as somebody else would open it.
-Session Opened(const std::string& text) {
-    const auto link = ParseLink(text);
+session::Session Opened(const std::string& text) {
+    const auto link = session::ParseLink(text);
     REQUIRE_MESSAGE(link.ok(), link.error().english());
-    CHECK(FormatLink(link.value()) == text);
+    CHECK(session::FormatLink(link.value()) == text);
     auto script = ScriptOf(link.value());
     REQUIRE_MESSAGE(script.ok(), script.error().english());
-    auto there = LinkNavigator::At(link.value(), std::move(script.value()));
+    auto there = session::LinkNavigator::At(link.value(), std::move(script.value()));
     REQUIRE_MESSAGE(there.ok(), there.error().english());
     CHECK_FALSE(there.value().playing());
     return std::move(there.value());
 }
 
 // That it leads to this cluster, and to the text that waits.
-std::string CheckLinkHere(Session& session) {
-    const auto link = LinkNavigator::LinkToCurrentState(session);
+std::string CheckLinkHere(session::Session& session) {
+    const auto link = session::LinkNavigator::LinkToCurrentState(session);
     REQUIRE_MESSAGE(link.ok(), link.error().english());
-    std::string text = FormatLink(link.value());
+    std::string text = session::FormatLink(link.value());
     INFO(text);
-    const Session there = Opened(text);
+    const session::Session there = Opened(text);
     CHECK(StateOf(there.cluster()) == StateOf(session.cluster()));
-    const render::Narration here = session.narration();
-    const render::Narration told = there.narration();
+    const raft::course::Narration here = session.narration();
+    const raft::course::Narration told = there.narration();
     CHECK(told.text.english() == here.text.english());
     // An experiment that is merely proposed is no part of a link.
     if (!here.in_sandbox) CHECK(told.prompt.english() == here.prompt.english());
@@ -117,20 +119,20 @@ std::string CheckLinkHere(Session& session) {
 }
 
 std::string ToSyntaxError(const std::string& text) {
-    const auto link = ParseLink(text);
+    const auto link = session::ParseLink(text);
     if (!link.ok()) return link.error().english();
     auto script = ScriptOf(link.value());
     if (!script.ok()) return script.error().english();
-    const auto there = LinkNavigator::At(link.value(), std::move(script.value()));
+    const auto there = session::LinkNavigator::At(link.value(), std::move(script.value()));
     return there.ok() ? "" : there.error().english();
 }
 
 }  // namespace
 
 TEST_CASE("links: every text of every scenario opens by its number, with its question waiting") {
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        Session session(LoadBuiltin(scenario.id).value());
+        session::Session session(session::LoadBuiltin(scenario.id).value());
         session.Narrate();
         for (std::size_t page = 1; session.narration().state != State::kNothing; ++page) {
             const std::string text = CheckLinkHere(session);
@@ -144,9 +146,9 @@ TEST_CASE("links: every text of every scenario opens by its number, with its que
 
 TEST_CASE("links: any moment of a scenario is its name and the time") {
     TestRng rng(1);
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        Session session(LoadBuiltin(scenario.id).value());
+        session::Session session(session::LoadBuiltin(scenario.id).value());
         for (int i = 0; i < 5; ++i) {
             PlayFor(session, rng.In(1, 500) * kMillisecond);
             const std::string text = CheckLinkHere(session);
@@ -157,17 +159,17 @@ TEST_CASE("links: any moment of a scenario is its name and the time") {
 }
 
 TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
         TestRng rng(7);
-        Session session(LoadBuiltin(scenario.id).value());
+        session::Session session(session::LoadBuiltin(scenario.id).value());
         session.Narrate();
         // The texts of a lesson hold its cluster; whoever tries something has it.
         if (!scenario.lesson.empty())
-            session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
         for (int actions = 0; actions < 50;) {
             PlayFor(session, rng.In(1, 400) * kMillisecond);
-            if (rng.In(0, 4) == 0) session.Apply(render::NarratorRequest{});
+            if (rng.In(0, 4) == 0) session.Apply(views::NarratorRequest{});
             Type(session, OrdinaryAct(rng));
             actions += session.document().notice().tone == raft::sim::Tone::kBad ? 0 : 1;
         }
@@ -177,13 +179,13 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
 }
 
 TEST_CASE("links: wherever a random session has come to, its link leads to the same cluster") {
-    const auto& scenarios = Scenarios();
+    const auto& scenarios = session::Scenarios();
     for (std::uint64_t seed = 1; seed <= Scaled(1'000); ++seed) {
         TestRng rng(seed);
-        const Scenario& scenario =
+        const raft::course::Scenario& scenario =
             scenarios[static_cast<std::size_t>(rng.In(0, static_cast<int>(scenarios.size()) - 1))];
         INFO(seed, " ", scenario.id);
-        Session session(LoadBuiltin(scenario.id).value());
+        session::Session session(session::LoadBuiltin(scenario.id).value());
         if (rng.In(0, 3) > 0) session.Narrate();
         if (rng.In(0, 9) == 0) Type(session, "cluster 5");
         for (int i = rng.In(1, 25); i > 0; --i) {
@@ -197,7 +199,7 @@ TEST_CASE("links: wherever a random session has come to, its link leads to the s
 // Found by random sessions: events are numbered on from cluster to cluster, and the number of the
 // one that a violation clashes with was taken for a part of the cluster, so that no link led there.
 TEST_CASE("links: a violation is found again, whatever another cluster went through before") {
-    Session session = PlayedToEnd("run 1s\n");
+    session::Session session = PlayedToEnd("run 1s\n");
     for (const char* act :
          {"cluster 3", "break read-own-state", "timeout S1", "run 50ms", "isolate S1", "timeout S2",
           "run 50ms", "put x 1 to S2", "run 100ms", "get x from S1 as C2", "run 100ms"}) {
@@ -232,11 +234,11 @@ TEST_CASE("links: bytes of any kind are read or refused") {
             if (rng.In(0, 3) == 0) text += static_cast<char>(rng.In(0, 255));
             text += kPieces.at(static_cast<std::size_t>(rng.In(0, 15)));
         }
-        const auto link = ParseLink(text);
+        const auto link = session::ParseLink(text);
         if (!link.ok()) continue;
         read += 1;
         INFO(text);
-        CHECK(ParseLink(FormatLink(link.value())).value() == link.value());
+        CHECK(session::ParseLink(session::FormatLink(link.value())).value() == link.value());
     }
     CHECK(read > 0);
 }

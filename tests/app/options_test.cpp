@@ -11,14 +11,16 @@
 
 namespace app::options_test {
 
+namespace views = render::views;
+
 namespace {
 
 using Words = std::vector<std::string>;
 
-WindowOptions WindowOptionsOf(Words words) {
-    CommandLine args = FindSubcommand(std::move(words));
-    WindowOptions opened;
-    const auto status = RunSubcommand(args, [&](const WindowOptions& options) {
+cli::WindowOptions WindowOptionsOf(Words words) {
+    cli::CommandLine args = cli::FindSubcommand(std::move(words));
+    cli::WindowOptions opened;
+    const auto status = cli::RunSubcommand(args, [&](const cli::WindowOptions& options) {
         opened = options;
         return 7;
     });
@@ -26,17 +28,17 @@ WindowOptions WindowOptionsOf(Words words) {
     return opened;
 }
 
-RenderOptions RenderOptionsOf(Words words) {
-    CommandLine args("render", std::move(words));
-    RenderOptions options;
-    REQUIRE_FALSE(ParseRenderOptions(args, options).has_value());
+cli::RenderOptions RenderOptionsOf(Words words) {
+    cli::CommandLine args("render", std::move(words));
+    cli::RenderOptions options;
+    REQUIRE_FALSE(cli::ParseRenderOptions(args, options).has_value());
     return options;
 }
 
 // Returns the error message, or the help if it is requested.
 std::string MessageOf(Words words) {
-    CommandLine args = FindSubcommand(std::move(words));
-    const auto status = RunSubcommand(args, [](const WindowOptions&) { return 0; });
+    cli::CommandLine args = cli::FindSubcommand(std::move(words));
+    const auto status = cli::RunSubcommand(args, [](const cli::WindowOptions&) { return 0; });
     if (!status.ok()) return status.error().In(args.language());
     return args.Given("--help") ? args.Help() : "";
 }
@@ -44,7 +46,7 @@ std::string MessageOf(Words words) {
 }  // namespace
 
 TEST_CASE("options: without arguments the window opens with its defaults") {
-    const StartOptions start = WindowOptionsOf({}).start;
+    const session::StartOptions start = WindowOptionsOf({}).start;
     CHECK(start.file.empty());
     CHECK(start.at == 0);
     CHECK_FALSE(start.fresh);
@@ -60,7 +62,7 @@ TEST_CASE("options: the window takes a file, a time, a speed, a size, a theme an
     CHECK(options.start.speed.value_or(0) == doctest::Approx(0.02));
     CHECK(options.start.seed == 42);
     CHECK(options.start.fresh);
-    CHECK(options.size == PixelSize{1280, 720});
+    CHECK(options.size == exports::PixelSize{1280, 720});
     CHECK(options.theme == render::ThemeKind::kDark);
 }
 
@@ -74,29 +76,29 @@ TEST_CASE("options: --like and --set apply to every configuration of an experime
 }
 
 TEST_CASE("options: the subcommand is the first operand, and flags may precede it") {
-    CHECK(FindSubcommand({"--lang", "zh", "run", "x"}).subcommand() == "run");
-    CHECK(FindSubcommand({"run", "list"}).subcommand() == "run");
-    CHECK(FindSubcommand({"x.raft", "run"}).subcommand().empty());
-    CHECK(FindSubcommand({"check"}).subcommand() == "fuzz");
-    CHECK(FindSubcommand({"storm"}).subcommand() == "test");
+    CHECK(cli::FindSubcommand({"--lang", "zh", "run", "x"}).subcommand() == "run");
+    CHECK(cli::FindSubcommand({"run", "list"}).subcommand() == "run");
+    CHECK(cli::FindSubcommand({"x.raft", "run"}).subcommand().empty());
+    CHECK(cli::FindSubcommand({"check"}).subcommand() == "fuzz");
+    CHECK(cli::FindSubcommand({"storm"}).subcommand() == "test");
 }
 
 TEST_CASE("options: operands are kept as they are, and -- ends the flags") {
-    CommandLine args("test", {"a", "-", "[x,y]", "--lang", "en", "--", "--help", "--", "-c"});
-    CHECK_FALSE(args.Parse({.help = {}, .operands_max = Usage::kUnlimited}).has_value());
+    cli::CommandLine args("test", {"a", "-", "[x,y]", "--lang", "en", "--", "--help", "--", "-c"});
+    CHECK_FALSE(args.Parse({.help = {}, .operands_max = cli::Usage::kUnlimited}).has_value());
     CHECK(args.operands() == Words{"a", "-", "[x,y]", "--help", "--", "-c"});
 }
 
 TEST_CASE("options: a video has a time range, a speed and a frame rate") {
     const auto video =
         RenderOptionsOf({"x", "-o", "x.mp4", "--from", "100ms", "--to", "600ms", "--speed", "0.1"})
-            .video.value_or(VideoOptions());
-    CHECK(video.format == VideoFormat::kMp4);
-    CHECK(video.from == TimeSpec{100 * raft::sim::kMillisecond});
-    CHECK(video.to == TimeSpec{600 * raft::sim::kMillisecond});
+            .video.value_or(exports::VideoOptions());
+    CHECK(video.format == exports::VideoFormat::kMp4);
+    CHECK(video.from == session::TimeSpec{100 * raft::sim::kMillisecond});
+    CHECK(video.to == session::TimeSpec{600 * raft::sim::kMillisecond});
     CHECK(video.speed == 100);
     CHECK(video.fps == 30);
-    CHECK(RenderOptionsOf({"x", "-o", "x.gif"}).video.value_or(VideoOptions()).fps == 20);
+    CHECK(RenderOptionsOf({"x", "-o", "x.gif"}).video.value_or(exports::VideoOptions()).fps == 20);
     CHECK_FALSE(RenderOptionsOf({"x", "-o", "x.png"}).video.has_value());
 }
 
@@ -105,27 +107,27 @@ TEST_CASE("options: a screenshot has views, panels, a selection and server names
         RenderOptionsOf({"x", "-o", "x.png", "--view", "members", "--main-view", "terms", "--names",
                          "class", "--panel", "story=off", "--panel", "caption=on", "--alone",
                          "--lang", "zh", "--select", "S3"});
-    CHECK(options.size == PixelSize{1600, 900});
-    CHECK(options.view == render::ViewById("members"));
-    CHECK(options.stage == render::ViewById("terms"));
+    CHECK(options.size == exports::PixelSize{1600, 900});
+    CHECK(options.view == views::ViewById("members"));
+    CHECK(options.stage == views::ViewById("terms"));
     CHECK(options.class_names);
     CHECK(options.alone);
     CHECK(options.language == kChinese);
-    CHECK(options.select == render::Target{render::TargetKind::kServer, 2, 0});
+    CHECK(options.select == raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
     REQUIRE(options.panels.size() == 2);
-    CHECK(options.panels[0].panel == &render::UiState::story_open);
+    CHECK(options.panels[0].panel == &views::UiState::story_open);
     CHECK_FALSE(options.panels[0].open);
-    CHECK(options.panels[1].panel == &render::UiState::caption_open);
+    CHECK(options.panels[1].panel == &views::UiState::caption_open);
     CHECK(options.panels[1].open);
     CHECK(RenderOptionsOf({"x", "-o", "x.png", "--select", "#17"}).select ==
-          render::Target{render::TargetKind::kMessage, 17, 0});
+          raft::course::Target{raft::course::TargetKind::kMessage, 17, 0});
 }
 
 TEST_CASE("options: former names of flags are accepted") {
     const auto options =
         RenderOptionsOf({"x", "--out", "x.png", "--stage", "terms", "--good-part"});
     CHECK(options.out == "x.png");
-    CHECK(options.stage == render::ViewById("terms"));
+    CHECK(options.stage == views::ViewById("terms"));
     CHECK(options.script.partial);
     CHECK(RenderOptionsOf({"x", "--into", "figures"}).out_dir == "figures");
 }
@@ -206,11 +208,11 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
 }
 
 TEST_CASE("options: a duration is written as in a script") {
-    CHECK(ParseDuration("12.5ms") == 12'500);
-    CHECK(ParseDuration("2s") == 2 * raft::sim::kSecond);
-    CHECK_FALSE(ParseDuration("2").has_value());
-    CHECK_FALSE(ParseDuration("until leader").has_value());
-    CHECK_FALSE(ParseDuration("").has_value());
+    CHECK(session::ParseDuration("12.5ms") == 12'500);
+    CHECK(session::ParseDuration("2s") == 2 * raft::sim::kSecond);
+    CHECK_FALSE(session::ParseDuration("2").has_value());
+    CHECK_FALSE(session::ParseDuration("until leader").has_value());
+    CHECK_FALSE(session::ParseDuration("").has_value());
 }
 
 }  // namespace app::options_test

@@ -21,45 +21,45 @@ using raft::sim::kMillisecond;
 
 TEST_CASE("saved sessions: a new session shifts the previous ones, and five are kept") {
     const TempDir folder;
-    SessionFile file(folder.last());
-    Session session = SessionWithHistory();
+    session::SessionFile file(folder.last());
+    session::Session session = SessionWithHistory();
     file.Flush(session);
     const std::string first = folder.Read("last.raft");
-    session.Apply(render::OpenScenario{"leader-crash"});
+    session.Apply(views::OpenScenario{"leader-crash"});
     file.Flush(session);
     CHECK(folder.Read("last.raft") == first);  // Nothing has happened in the new one yet.
     PlayFor(session, 100 * kMillisecond);
     file.Flush(session);
     CHECK(folder.Read("previous-1.raft") == first);
-    CHECK(folder.Read("last.raft") == SessionText(session));
+    CHECK(folder.Read("last.raft") == session::SessionText(session));
     for (int i = 0; i < 6; ++i) {
-        session.Apply(render::RunCommandText{"cluster " + std::to_string(3 + i)});
-        session.Apply(render::RunCommandText{"crash S1"});
+        session.Apply(views::RunCommandText{"cluster " + std::to_string(3 + i)});
+        session.Apply(views::RunCommandText{"crash S1"});
         file.Flush(session);
     }
     CHECK(folder.Read("previous-1.raft").find("cluster 7") != std::string::npos);
     CHECK(folder.Read("previous-5.raft").find("cluster 3") != std::string::npos);
     CHECK_FALSE(files::exists(folder.At("previous-6.raft")));
 
-    SessionFile again(folder.last());
-    auto fresh = StartSession({.fresh = true}, again);
+    session::SessionFile again(folder.last());
+    auto fresh = session::StartSession({.fresh = true}, again);
     REQUIRE(fresh.ok());
-    CHECK(fresh.value().script().source == kDefaultScenario);
+    CHECK(fresh.value().script().source == session::kDefaultScenario);
 }
 
 TEST_CASE("saved sessions: unsaved changes are written when a session is replaced") {
     const TempDir folder;
-    SessionFile file(folder.last());
-    auto opened = StartSession({}, file);
+    session::SessionFile file(folder.last());
+    auto opened = session::StartSession({}, file);
     REQUIRE(opened.ok());
-    Session& session = opened.value();
-    session.Apply(render::RunCommandText{"crash S1"});
+    session::Session& session = opened.value();
+    session.Apply(views::RunCommandText{"crash S1"});
     file.Flush(session);
-    session.Apply(render::RunCommandText{"crash S2"});
-    session.Apply(render::OpenScenario{"leader-crash"});
-    session.Apply(render::RunCommandText{"crash S4"});
-    session.Apply(render::Restart{});
-    session.Apply(render::RunCommandText{"crash S5"});
+    session.Apply(views::RunCommandText{"crash S2"});
+    session.Apply(views::OpenScenario{"leader-crash"});
+    session.Apply(views::RunCommandText{"crash S4"});
+    session.Apply(views::Restart{});
+    session.Apply(views::RunCommandText{"crash S5"});
     file.Flush(session);
     CHECK(folder.Read("previous-2.raft").find("crash S2") != std::string::npos);
     CHECK(folder.Read("previous-1.raft").find("crash S4") != std::string::npos);
@@ -81,9 +81,9 @@ TEST_CASE("saved sessions: eviction needs full slots, and prefers sessions witho
         texts.push_back(write("previous-" + std::to_string(number), head));
     }
     const std::string last = write("last", "# acted: yes\n");
-    Session session = SessionWithHistory();
+    session::Session session = SessionWithHistory();
     {
-        SessionFile file(folder.last());
+        session::SessionFile file(folder.last());
         file.Flush(session);
         CHECK(previous(1) == last);
         CHECK(previous(2) == texts[0]);
@@ -91,8 +91,8 @@ TEST_CASE("saved sessions: eviction needs full slots, and prefers sessions witho
         CHECK(previous(4) == texts[2]);
         CHECK(previous(5) == texts[3]);
     }
-    SessionFile file(folder.last());
-    session.Apply(render::RunCommandText{"put x 2"});
+    session::SessionFile file(folder.last());
+    session.Apply(views::RunCommandText{"put x 2"});
     file.Flush(session);
     CHECK(previous(2) == last);
     CHECK(previous(3) == texts[0]);
@@ -106,14 +106,14 @@ TEST_CASE("saved sessions: a session file cannot make Restart open an arbitrary 
     const std::string head = "# raftarium session\n# title: Mine\n# scenario: ";
     folder.Write("path.raft", head + folder.At("other.raft") + "\nrun 1ms\n# end\n");
     folder.Write("lesson.raft", head + "leader-crash\nrun 1ms\n# end\n");
-    SessionFile file(folder.last());
-    auto opened = StartSession({.file = folder.At("path.raft")}, file);
+    session::SessionFile file(folder.last());
+    auto opened = session::StartSession({.file = folder.At("path.raft")}, file);
     REQUIRE(opened.ok());
-    opened.value().Apply(render::Restart{});
+    opened.value().Apply(views::Restart{});
     CHECK(opened.value().script().title.english() == "Mine");
     CHECK(opened.value().cluster().now() == 0);
-    opened.value().Apply(render::OpenScenario{folder.At("lesson.raft")});
-    opened.value().Apply(render::Restart{});
+    opened.value().Apply(views::OpenScenario{folder.At("lesson.raft")});
+    opened.value().Apply(views::Restart{});
     CHECK(opened.value().script().source == "leader-crash");
 }
 

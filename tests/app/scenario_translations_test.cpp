@@ -24,8 +24,8 @@ namespace {
 using raft::sim::Say;
 using Tokens = std::set<std::string>;
 
-std::vector<Say> SaidIn(const Scenario& scenario) {
-    auto loaded = LoadScript(scenario.id);
+std::vector<Say> SaidIn(const raft::course::Scenario& scenario) {
+    auto loaded = session::LoadScript(scenario.id);
     REQUIRE_MESSAGE(loaded.ok(), (loaded.ok() ? std::string() : loaded.error().english()));
     std::vector<Say> said;
     for (const auto& line : loaded.value().script.lines) {
@@ -95,7 +95,7 @@ Tokens PeersIn(const std::string& text) {
 
 TEST_CASE("scenario texts: every title and summary is translated into Chinese") {
     std::set<std::string> titles;
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
         CheckChinese(scenario.title.In(kChinese));
         CheckChinese(scenario.summary.In(kChinese));
@@ -107,7 +107,7 @@ TEST_CASE("scenario texts: every title and summary is translated into Chinese") 
 }
 
 TEST_CASE("scenario texts: narration is translated with the same names and numbers") {
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
         const std::vector<Say> said = SaidIn(scenario);
         CHECK_FALSE(said.empty());
@@ -123,7 +123,7 @@ TEST_CASE("scenario texts: narration is translated with the same names and numbe
 }
 
 TEST_CASE("scenario texts: narration fits a two-line caption") {
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
         for (const Say& say : SaidIn(scenario)) {
             INFO(say.text.english());
@@ -144,7 +144,7 @@ TEST_CASE("scenario texts: the checks of typography and names work") {
 }
 
 TEST_CASE("scenario texts: a saved session keeps its title and narration in both languages") {
-    Session session(
+    session::Session session(
         ScriptOf("# title: Waiting\n"
                  "# title-zh: 等待\n"
                  "cluster 3\n"
@@ -153,13 +153,13 @@ TEST_CASE("scenario texts: a saved session keeps its title and narration in both
                  "pause-here\n"
                  "say \"S2 waits.\" zh \"S2 在等待。\"\n"));
     session.document().FinishScript();
-    const std::string text = SessionText(session);
+    const std::string text = session::SessionText(session);
     const auto holds = [&](const char* line) { return text.find(line) != std::string::npos; };
     CHECK(holds("# title-zh: 等待\n"));
     CHECK(holds("say \"S1 waits.\" zh \"S1 在等待。\"\n"));
     CHECK(holds("say \"S2 waits.\" zh \"S2 在等待。\"\n"));
 
-    const auto again = LoadScriptText("kept.raft", text);
+    const auto again = session::LoadScriptText("kept.raft", text);
     REQUIRE(again.ok());
     CHECK(again.value().title.english() == "Waiting");
     CHECK(again.value().title.In(kChinese) == "等待");

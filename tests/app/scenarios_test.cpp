@@ -29,8 +29,8 @@ using raft::sim::Fact;
 using raft::sim::Script;
 using raft::sim::SetBug;
 
-LoadedScript Shipped(const Scenario& scenario) {
-    auto loaded = LoadScript(scenario.id);
+session::LoadedScript Shipped(const raft::course::Scenario& scenario) {
+    auto loaded = session::LoadScript(scenario.id);
     REQUIRE_MESSAGE(loaded.ok(), (loaded.ok() ? std::string() : loaded.error().english()));
     return loaded.value();
 }
@@ -53,9 +53,9 @@ bool BreaksRule(const Script::Line& line) {
 TEST_CASE("scenarios: each has a title, a summary and rows of the coverage table") {
     const std::regex row("[A-F][0-9]+|[a-z-]+");
     const std::regex row_or_belief("[A-FM][0-9]+|[a-z-]+");
-    REQUIRE_FALSE(Scenarios().empty());
-    CHECK(Scenarios().front().id == kDefaultScenario);
-    for (const Scenario& scenario : Scenarios()) {
+    REQUIRE_FALSE(session::Scenarios().empty());
+    CHECK(session::Scenarios().front().id == session::kDefaultScenario);
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
         CHECK(scenario.title.english() != scenario.id);
         CHECK_FALSE(scenario.summary.empty());
@@ -70,7 +70,7 @@ TEST_CASE("scenarios: they cover the topic table, with exactly one per injectabl
     // The last key of the first topic is left out: it is about names on the screen.
     const std::map<char, int> rows = {{'A', 10}, {'B', 11}, {'C', 3}, {'D', 3}, {'E', 7}, {'F', 7}};
     std::map<std::string, int> scenarios_of;
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         if (!scenario.lesson.empty()) continue;
         for (const std::string& row : scenario.covers) scenarios_of[row] += 1;
     }
@@ -87,16 +87,16 @@ TEST_CASE("scenarios: they cover the topic table, with exactly one per injectabl
 }
 
 TEST_CASE("scenarios: a bug's scenario is also found by its former id") {
-    REQUIRE(FindScenario("bug-forget-vote").has_value());
-    CHECK(FindScenario("g03-forget-vote") == FindScenario("bug-forget-vote"));
-    CHECK_FALSE(FindScenario("g03-figure-8").has_value());
+    REQUIRE(session::FindScenario("bug-forget-vote").has_value());
+    CHECK(session::FindScenario("g03-forget-vote") == session::FindScenario("bug-forget-vote"));
+    CHECK_FALSE(session::FindScenario("g03-figure-8").has_value());
 }
 
 TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconception") {
     constexpr int kBeliefs = 25;
     std::set<std::string> taught;
     std::set<std::string> wanted;
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         auto& rows = scenario.lesson.empty() ? wanted : taught;
         rows.insert(scenario.covers.begin(), scenario.covers.end());
     }
@@ -107,11 +107,11 @@ TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconcep
 }
 
 TEST_CASE("scenarios: each meets its expectations, and has no unexpected violation") {
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        const LoadedScript loaded = Shipped(scenario);
+        const session::LoadedScript loaded = Shipped(scenario);
         const auto& lines = loaded.script.lines;
-        Session session(loaded);
+        session::Session session(loaded);
         session.document().FinishScript();
         const std::string problem =
             session.document().problem() ? session.document().problem()->sentence.english() : "";
@@ -123,7 +123,7 @@ TEST_CASE("scenarios: each meets its expectations, and has no unexpected violati
 }
 
 TEST_CASE("scenarios: a bug's scenario injects that bug and expects a violation") {
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         for (const std::string& row : scenario.covers) {
             if (std::isupper(row.front()) != 0 || !scenario.lesson.empty()) continue;
             INFO(scenario.id);
@@ -142,16 +142,16 @@ TEST_CASE("scenarios: a bug's scenario injects that bug and expects a violation"
 
 TEST_CASE("scenarios: without its bug, a scenario has no violation and fails its expectations") {
     int tried = 0;
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        LoadedScript loaded = Shipped(scenario);
+        session::LoadedScript loaded = Shipped(scenario);
         const auto& lines = loaded.script.lines;
         const auto breaks = std::find_if(lines.begin(), lines.end(), BreaksRule);
         if (breaks == lines.end()) continue;
         const int broken = breaks->line;
         std::erase_if(loaded.script.lines, BreaksRule);
         tried += 1;
-        Session session(loaded);
+        session::Session session(loaded);
         session.document().FinishScript();
 
         CHECK(session.cluster().violations().empty());
@@ -164,42 +164,43 @@ TEST_CASE("scenarios: without its bug, a scenario has no violation and fails its
 }
 
 TEST_CASE("scenarios: a script's header comments give its title, topics and summary") {
-    const Scenario scenario = ReadScenario("x",
-                                           "# title: A title\n"
-                                           "# title-zh: 标题\n"
-                                           "# covers: A1 B2\n"
-                                           "# about: It says\n"
-                                           "#   more here.\n"
-                                           "# about-zh: 先说一句，\n"
-                                           "#   再说一句\n"
-                                           "# S1。\n"
-                                           "seed 1\n"
-                                           "# title: Not this one\n");
+    const raft::course::Scenario scenario = raft::course::ReadScenario("x",
+                                                                       "# title: A title\n"
+                                                                       "# title-zh: 标题\n"
+                                                                       "# covers: A1 B2\n"
+                                                                       "# about: It says\n"
+                                                                       "#   more here.\n"
+                                                                       "# about-zh: 先说一句，\n"
+                                                                       "#   再说一句\n"
+                                                                       "# S1。\n"
+                                                                       "seed 1\n"
+                                                                       "# title: Not this one\n");
     CHECK(scenario.title.english() == "A title");
     CHECK(scenario.title.In(kChinese) == "标题");
     CHECK(scenario.covers == std::vector<std::string>{"A1", "B2"});
     CHECK(scenario.summary.english() == "It says more here.");
     CHECK(scenario.summary.In(kChinese) == "先说一句，再说一句 S1。");
-    const Scenario plain = ReadScenario("plain", "# about: It says\nseed 1\n");
+    const raft::course::Scenario plain =
+        raft::course::ReadScenario("plain", "# about: It says\nseed 1\n");
     CHECK(plain.title.english() == "plain");
     CHECK(plain.title.In(kChinese) == "plain");
     CHECK(plain.summary.In(kChinese) == "It says");
 }
 
 TEST_CASE("scenarios: the chapters list each demonstration once, in topic order") {
-    const std::vector<Scenario>& all = Scenarios();
-    const std::vector<Topic>& course = Course();
+    const std::vector<raft::course::Scenario>& all = session::Scenarios();
+    const std::vector<raft::course::Topic>& course = session::Course();
     std::vector<std::size_t> seen;
     std::string letters;
     std::vector<std::string> ids;
-    for (const Topic& chapter : course) {
+    for (const raft::course::Topic& chapter : course) {
         INFO(chapter.title.english());
         CHECK_FALSE(chapter.scenarios.empty());
         CHECK(HasChinese(chapter.title.In(kChinese)));
         letters += chapter.letter;
         int last = 0;
         for (const std::size_t position : chapter.scenarios) {
-            const Scenario& scenario = all.at(position);
+            const raft::course::Scenario& scenario = all.at(position);
             INFO(scenario.id);
             seen.push_back(position);
             ids.push_back(scenario.id);
@@ -221,7 +222,7 @@ TEST_CASE("scenarios: the chapters list each demonstration once, in topic order"
     }
     CHECK(seen == each);
 
-    CHECK(ids.front() == kDefaultScenario);
+    CHECK(ids.front() == session::kDefaultScenario);
     const auto follows = [&](const char* first, const char* second) {
         const auto at = std::find(ids.begin(), ids.end(), first);
         return at != ids.end() && at + 1 != ids.end() && *(at + 1) == second;
@@ -232,16 +233,16 @@ TEST_CASE("scenarios: the chapters list each demonstration once, in topic order"
 }
 
 TEST_CASE("scenarios: an unknown name gives an error that suggests the closest one") {
-    const auto loaded = LoadScript("frist-election");
+    const auto loaded = session::LoadScript("frist-election");
     REQUIRE_FALSE(loaded.ok());
     CHECK(loaded.error().english() ==
           "there is no file \"frist-election\" and no scenario of that name; did you mean "
           "\"first-election\"?; raftarium list names them all");
-    CHECK_FALSE(LoadScript("assets").ok());  // A folder.
+    CHECK_FALSE(session::LoadScript("assets").ok());  // A folder.
 }
 
 TEST_CASE("scenarios: a syntax error has its line and column") {
-    const auto loaded = LoadScriptText("x.raft", "cluster 5\ncrash S9\n");
+    const auto loaded = session::LoadScriptText("x.raft", "cluster 5\ncrash S9\n");
     REQUIRE_FALSE(loaded.ok());
     CHECK(loaded.error().english() ==
           "x.raft: line 2, column 7: no server S9; this cluster has S1 to S5");
@@ -249,9 +250,9 @@ TEST_CASE("scenarios: a syntax error has its line and column") {
 
 TEST_CASE("scenarios: a seed override applies wherever the script sets its seed or cluster") {
     const auto seed_after = [](std::string_view text) {
-        LoadedScript loaded = ScriptOf(text);
-        OverrideSeed(loaded.script, 42);
-        Session session(loaded);
+        session::LoadedScript loaded = ScriptOf(text);
+        session::OverrideSeed(loaded.script, 42);
+        session::Session session(loaded);
         return session.cluster().seed();
     };
     CHECK(seed_after("seed 7\ncluster 3\n") == 42);

@@ -30,14 +30,14 @@ using raft::sim::kSecond;
 using raft::sim::Micros;
 
 std::string SentenceOf(const std::string& source) {
-    const OpenedScript opened = OpenScript(source);
+    const session::OpenedScript opened = session::OpenScript(source);
     if (const auto* error = std::get_if<Error>(&opened)) return error->sentence.english();
-    const auto* damaged = std::get_if<DamagedScript>(&opened);
+    const auto* damaged = std::get_if<session::DamagedScript>(&opened);
     return damaged == nullptr ? ""
                               : damaged->sentence.english() + " / " + damaged->how_much.english();
 }
 
-std::size_t HashOf(const Session& session) {
+std::size_t HashOf(const session::Session& session) {
     return std::hash<std::string>()(StateOf(session.cluster()));
 }
 
@@ -60,17 +60,17 @@ TEST_CASE("session file: two windows never write into one, and a killed one leav
 
 TEST_CASE("session file: it is written once a second, whole, and opens where one was") {
     const TempDir folder;
-    SessionFile file(folder.last());
-    Session session = SessionWithHistory();
+    session::SessionFile file(folder.last());
+    session::Session session = SessionWithHistory();
     CHECK(file.has_unsaved_changes(session));
     file.Follow(session, kFrame);
     file.Finish();
     CHECK_FALSE(file.has_unsaved_changes(session));
     const std::string first = folder.Read("last.raft");
-    CHECK(first == SessionText(session));
+    CHECK(first == session::SessionText(session));
 
-    session.Apply(render::RunCommandText{"run 10ms"});
-    file.Follow(session, BackgroundSave::kEvery - 1);
+    session.Apply(views::RunCommandText{"run 10ms"});
+    file.Follow(session, session::BackgroundSave::kEvery - 1);
     file.Finish();
     CHECK(folder.Read("last.raft") == first);
     CHECK(file.has_unsaved_changes(session));
@@ -79,16 +79,16 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
     CHECK(folder.Read("last.raft") != first);
     CHECK_FALSE(files::exists(folder.At("last.raft.new")));
 
-    SessionFile again(folder.last());
-    auto opened = StartSession({}, again);
+    session::SessionFile again(folder.last());
+    auto opened = session::StartSession({}, again);
     REQUIRE(opened.ok());
     CHECK(StateOf(opened.value().cluster()) == StateOf(session.cluster()));
     CHECK(EndsOf(opened.value().history()) == EndsOf(session.history()));
-    CHECK(SessionText(opened.value()) == SessionText(session));
+    CHECK(session::SessionText(opened.value()) == session::SessionText(session));
     CHECK_FALSE(opened.value().document().playback().playing());
     CHECK(opened.value().document().notice().text.english() ==
           "continued at " + raft::sim::TimeText(session.cluster().now()));
-    opened.value().Apply(render::RunCommandText{"crash S3"});
+    opened.value().Apply(views::RunCommandText{"crash S3"});
     again.Flush(opened.value());
     CHECK(folder.Read("last.raft").find("crash S3") != std::string::npos);
     CHECK_FALSE(files::exists(folder.At("previous-1.raft")));
@@ -96,13 +96,13 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
 
 TEST_CASE("session file: a session in which nothing happened is not kept") {
     const TempDir folder;
-    SessionFile file(folder.last());
-    Session session(ScriptOf("run 1s\n"));
+    session::SessionFile file(folder.last());
+    session::Session session(ScriptOf("run 1s\n"));
     file.Flush(session);
     CHECK_FALSE(files::exists(folder.last()));
-    auto opened = StartSession({}, file);
+    auto opened = session::StartSession({}, file);
     REQUIRE(opened.ok());
-    CHECK(opened.value().script().source == kDefaultScenario);
+    CHECK(opened.value().script().source == session::kDefaultScenario);
     CHECK(opened.value().document().playback().playing());
 }
 
@@ -122,12 +122,12 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
         const pid_t child = fork();
         REQUIRE(child >= 0);
         if (child == 0) {
-            Session session = SessionWithHistory();
-            SessionFile file(folder.last());
+            session::Session session = SessionWithHistory();
+            session::SessionFile file(folder.last());
             session.document().Play();
             for (std::size_t i = 0; i < kFrames; ++i) {
                 session.Advance(kFrame);
-                if (i % 40 == 0) session.Apply(render::RunCommandText{"put x 2"});
+                if (i % 40 == 0) session.Apply(views::RunCommandText{"put x 2"});
                 shared->hashes[i] = HashOf(session);  // It may die as soon as the file is written.
                 file.Follow(session, kFrame);
                 file.Finish();
@@ -141,8 +141,8 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
         kill(child, SIGKILL);
         waitpid(child, nullptr, 0);
 
-        SessionFile file(folder.last());
-        auto opened = StartSession({}, file);
+        session::SessionFile file(folder.last());
+        auto opened = session::StartSession({}, file);
         REQUIRE(opened.ok());
         CHECK_FALSE(opened.value().damaged().has_value());
         const std::size_t hash = HashOf(opened.value());
@@ -183,12 +183,12 @@ TEST_CASE("session file: what is no script gets one sentence that says what it i
 
 TEST_CASE("session file: a session that ends early is told from one that is wrong") {
     const TempDir folder;
-    Session session = SessionWithHistory();
-    const std::string whole = SessionText(session);
+    session::Session session = SessionWithHistory();
+    const std::string whole = session::SessionText(session);
     for (std::size_t size = whole.find("run"); size + 1 < whole.size(); size += 7) {
         folder.Write("cut.raft", whole.substr(0, size));
-        const OpenedScript opened = OpenScript(folder.At("cut.raft"));
-        const auto* damaged = std::get_if<DamagedScript>(&opened);
+        const session::OpenedScript opened = session::OpenScript(folder.At("cut.raft"));
+        const auto* damaged = std::get_if<session::DamagedScript>(&opened);
         const auto* error = std::get_if<Error>(&opened);
         REQUIRE((damaged != nullptr || error != nullptr));
         const std::string sentence =
@@ -196,7 +196,7 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
         CHECK_MESSAGE(sentence.find("ends early") != std::string::npos, sentence);
         if (damaged == nullptr) continue;
         // Its last line, cut off, is never taken for another.
-        Session part(damaged->good);
+        session::Session part(damaged->good);
         CHECK_MESSAGE(!part.document().problem().has_value(),
                       part.document().notice().text.english());
     }
@@ -208,16 +208,16 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
 
 TEST_CASE("session file: a damaged last session is moved aside, and its good part is offered") {
     const TempDir folder;
-    Session session = SessionWithHistory();
-    std::string text = SessionText(session);
+    session::Session session = SessionWithHistory();
+    std::string text = session::SessionText(session);
     for (const bool refused : {false, true}) {
         INFO(refused);
         std::string spoiled = text;
         // Not understood, or understood and refused: S2 runs by then.
         spoiled.replace(spoiled.find("crash S2"), 8, refused ? "restart S2" : "crash S9");
         folder.Write("last.raft", spoiled);
-        SessionFile file(folder.last());
-        auto opened = StartSession({}, file);
+        session::SessionFile file(folder.last());
+        auto opened = session::StartSession({}, file);
         REQUIRE(opened.ok());
         const auto& damaged = opened.value().damaged();
         REQUIRE(damaged.has_value());
@@ -230,7 +230,7 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
         CHECK_FALSE(files::exists(folder.last()));
         CHECK(files::exists(aside));
 
-        opened.value().Apply(render::ResolveDamagedFile{true});
+        opened.value().Apply(views::ResolveDamagedFile{true});
         CHECK_FALSE(opened.value().damaged().has_value());
         CHECK(opened.value().cluster().now() == 300 * kMillisecond);
         CHECK(opened.value().cluster().servers()[1].up());
@@ -238,8 +238,8 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
         CHECK(files::exists(folder.last()));
     }
     folder.Write("last.raft", "");
-    SessionFile file(folder.last());
-    auto opened = StartSession({}, file);
+    session::SessionFile file(folder.last());
+    auto opened = session::StartSession({}, file);
     REQUIRE(opened.ok());
     CHECK_FALSE(opened.value().damaged().has_value());
     CHECK(opened.value().document().notice().text.english().find("is empty; ") !=
@@ -250,42 +250,42 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
 TEST_CASE("session file: the good part is left alone when nobody wants it") {
     const TempDir folder;
     folder.Write("x.raft", "crash S1\ncrsh S2\n");
-    SessionFile file(folder.last());
-    auto opened = StartSession({.file = folder.At("x.raft")}, file);
+    session::SessionFile file(folder.last());
+    auto opened = session::StartSession({.file = folder.At("x.raft")}, file);
     REQUIRE(opened.ok());
     REQUIRE(opened.value().damaged().has_value());
-    opened.value().Apply(render::ResolveDamagedFile{false});
+    opened.value().Apply(views::ResolveDamagedFile{false});
     CHECK_FALSE(opened.value().damaged().has_value());
-    CHECK(opened.value().script().source == kDefaultScenario);
-    CHECK_FALSE(StartSession({.file = folder.At("none.raft")}, file).ok());
+    CHECK(opened.value().script().source == session::kDefaultScenario);
+    CHECK_FALSE(session::StartSession({.file = folder.At("none.raft")}, file).ok());
 }
 
 TEST_CASE("session file: saved as a script, a run is there again, and begins at its beginning") {
     const TempDir folder;
-    Session session = SessionWithHistory();
+    session::Session session = SessionWithHistory();
     CHECK(session.document().SuggestedPath().ends_with("-1.raft"));
-    session.Apply(render::SaveScript{folder.At("mine")});
+    session.Apply(views::SaveScript{folder.At("mine")});
     REQUIRE(session.document().notice().tone == raft::sim::Tone::kGood);
     CHECK(session.document().SuggestedPath() == folder.At("mine.raft"));
-    Session again(ScriptOf(folder.Read("mine.raft")));
+    session::Session again(ScriptOf(folder.Read("mine.raft")));
     CHECK_FALSE(again.document().continued());
     CHECK(again.history().now() == 0);
     again.document().FinishScript();
     CHECK_FALSE(again.document().problem().has_value());
     CHECK(StateOf(again.cluster()) == StateOf(session.cluster()));
     CHECK(again.history().branches().size() == 1);
-    session.Apply(render::SaveScript{folder.At("no/such/folder")});
+    session.Apply(views::SaveScript{folder.At("no/such/folder")});
     CHECK(session.document().notice().text.english().starts_with("cannot write"));
 }
 
 TEST_CASE("session file: another file is replaced only by whoever says it twice") {
     const TempDir folder;
     folder.Write("notes.raft", "cluster 3\n");
-    Session session = SessionWithHistory();
-    session.Apply(render::SaveScript{folder.At("notes.raft")});
+    session::Session session = SessionWithHistory();
+    session.Apply(views::SaveScript{folder.At("notes.raft")});
     CHECK(session.document().notice().text.english().find("is there already") != std::string::npos);
     CHECK(folder.Read("notes.raft") == "cluster 3\n");
-    session.Apply(render::SaveScript{folder.At("notes.raft")});
+    session.Apply(views::SaveScript{folder.At("notes.raft")});
     CHECK(folder.Read("notes.raft").starts_with("# title: "));
 }
 
@@ -294,9 +294,9 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
     folder.Write("lecture.raft",
                  "cluster 3\nrun until leader\nbookmark \"elected\"\npause-here\n"
                  "put x 1\nrun 1s\nbookmark \"done\"\npause-here\nput x 2\nrun 1s\n");
-    Session session(ScriptOf(folder.Read("lecture.raft")));
+    session::Session session(ScriptOf(folder.Read("lecture.raft")));
     session.document().SkipTo(session.history().now() + kSecond);
-    session.Apply(render::SaveScript{folder.At("again.raft")});
+    session.Apply(views::SaveScript{folder.At("again.raft")});
     const std::string saved = folder.Read("again.raft");
     CAPTURE(saved);
     const auto count = [&](const std::string& line) {
@@ -310,7 +310,7 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
     CHECK(count("pause-here\n") == 3);  // One more at the beginning.
     CHECK(count("bookmark \"elected\"\n") == 1);
     CHECK(count("bookmark \"done\"\n") == 1);
-    Session one(ScriptOf(saved));
+    session::Session one(ScriptOf(saved));
     one.document().FinishScript();
     session.document().FinishScript();
     CHECK(StateOf(one.cluster()) == StateOf(session.cluster()));

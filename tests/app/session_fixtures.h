@@ -13,6 +13,8 @@
 
 namespace app {
 
+namespace views = render::views;
+
 class TempDir {
   public:
     TempDir() {
@@ -41,15 +43,15 @@ class TempDir {
 };
 
 // Returns a session with user commands, a branch, a bookmark and an unfinished scenario.
-inline Session SessionWithHistory() {
-    LoadedScript script = ScriptOf("seed 3\nrun 100ms\nrun 100s\ncrash S1\n");
-    script.source = kDefaultScenario;
-    Session session(std::move(script));
+inline session::Session SessionWithHistory() {
+    session::LoadedScript script = ScriptOf("seed 3\nrun 100ms\nrun 100s\ncrash S1\n");
+    script.source = session::kDefaultScenario;
+    session::Session session(std::move(script));
     session.document().SetSpeed(1000);
     PlayFor(session, 300 * raft::sim::kMillisecond);
     for (const char* text : {"crash S2", "bookmark \"it's here\"", "run 100ms", "back 30",
                              "put x 1", "step stage 2"}) {
-        session.Apply(render::RunCommandText{text});
+        session.Apply(views::RunCommandText{text});
         CHECK_MESSAGE(session.document().notice().tone != raft::sim::Tone::kBad,
                       session.document().notice().text.english());
     }

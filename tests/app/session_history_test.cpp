@@ -11,31 +11,33 @@
 
 namespace app::session_history_test {
 
+namespace views = render::views;
+
 namespace {
 
 using raft::sim::kMillisecond;
 using raft::sim::kSecond;
 using raft::sim::Micros;
 
-Session Playing(std::string_view script) {
-    Session session(ScriptOf(script));
+session::Session Playing(std::string_view script) {
+    session::Session session(ScriptOf(script));
     session.document().Play();
     session.document().SetSpeed(1000);
     return session;
 }
 
-void Type(Session& session, const std::string& text) {
-    session.Apply(render::RunCommandText{text});
+void Type(session::Session& session, const std::string& text) {
+    session.Apply(views::RunCommandText{text});
     INFO(text);
     const bool refused = session.document().notice().tone == raft::sim::Tone::kBad;
     CHECK_MESSAGE(!refused, session.document().notice().text.english());
 }
 
-std::string BranchOf(const Session& session) {
+std::string BranchOf(const session::Session& session) {
     return session.history().branches()[session.history().branch()].name;
 }
 
-Lines Sentences(Session& session) {
+Lines Sentences(session::Session& session) {
     Lines lines;
     for (const auto& line : session.document().story().Lines(true)) lines.push_back(line.sentence);
     return lines;
@@ -44,7 +46,7 @@ Lines Sentences(Session& session) {
 }  // namespace
 
 TEST_CASE("session: in the past playing lives the known future again, then new time") {
-    Session session = Playing("seed 3\nrun 100ms\n");
+    session::Session session = Playing("seed 3\nrun 100ms\n");
     PlayFor(session, 300 * kMillisecond);
     Type(session, "crash S2");
     PlayFor(session, 300 * kMillisecond);
@@ -64,12 +66,12 @@ TEST_CASE("session: in the past playing lives the known future again, then new t
 }
 
 TEST_CASE("session: after every jump the story is the one that was told on the way there") {
-    Session session = Playing("seed 4\nload 100/s\nrun 1s\n");
+    session::Session session = Playing("seed 4\nload 100/s\nrun 1s\n");
     PlayFor(session, 2 * kSecond);
     for (const Micros at : {1'500, 300, 1'900, 700, 1, 2'000}) {
-        session.Apply(render::GoToTime{at * kMillisecond});
+        session.Apply(views::GoToTime{at * kMillisecond});
         INFO(at);
-        Session fresh = Playing("seed 4\nload 100/s\nrun 1s\n");
+        session::Session fresh = Playing("seed 4\nload 100/s\nrun 1s\n");
         fresh.document().SkipTo(at * kMillisecond);
         CHECK(StateOf(session.cluster()) == StateOf(fresh.cluster()));
         CHECK(Sentences(session) == Sentences(fresh));
@@ -79,7 +81,7 @@ TEST_CASE("session: after every jump the story is the one that was told on the w
 }
 
 TEST_CASE("session: what the story has forgotten, and what comes again, is found in history") {
-    Session session = Playing("seed 4\nload 500/s\n");
+    session::Session session = Playing("seed 4\nload 500/s\n");
     PlayFor(session, 6 * kSecond);
     const raft::sim::EventId last = session.cluster().last_event();
     REQUIRE(last > 80'000);
@@ -95,7 +97,7 @@ TEST_CASE("session: what the story has forgotten, and what comes again, is found
 
 TEST_CASE("session: acting in the past begins a branch, where the script goes on from there") {
     const char* const script = "seed 2\nrun 200ms\ncrash S5\nrun 200ms\ncut S1 S2\nrun 1s\n";
-    Session session = Playing(script);
+    session::Session session = Playing(script);
     PlayFor(session, 500 * kMillisecond);
     REQUIRE(session.cluster().network().cuts().size() == 2);
     Type(session, "goto 100ms");
@@ -113,7 +115,7 @@ TEST_CASE("session: acting in the past begins a branch, where the script goes on
     Type(session, "switch main");
     CHECK(session.cluster().now() == 100 * kMillisecond);
     PlayFor(session, 1'400 * kMillisecond);
-    Session undisturbed = Playing(script);
+    session::Session undisturbed = Playing(script);
     PlayFor(undisturbed, 1'500 * kMillisecond);
     CHECK(StateOf(session.cluster()) == StateOf(undisturbed.cluster()));
 }
@@ -122,12 +124,12 @@ TEST_CASE("session: going to the past and back in the middle of a script changes
     const char* const script =
         "seed 9\nrun until leader\nput x 1\nstep 7\nrun until S1 commit 2 within 5s\n"
         "crash S1\nstep message 3\nrun 100ms\nput x 2\nrun 10s\n";
-    Session straight = Playing(script);
+    session::Session straight = Playing(script);
     PlayFor(straight, kSecond);
-    Session session = Playing(script);
+    session::Session session = Playing(script);
     for (int i = 0; i < 20; ++i) {
         PlayFor(session, 50 * kMillisecond);
-        session.Apply(render::GoToTime{i * 13 * kMillisecond});
+        session.Apply(views::GoToTime{i * 13 * kMillisecond});
         // Back to the end, on foot or at once.
         if (i % 2 == 0) {
             PlayFor(session, session.history().branches().front().end.at - session.cluster().now());
@@ -135,11 +137,11 @@ TEST_CASE("session: going to the past and back in the middle of a script changes
         Type(session, "goto end");
     }
     CHECK(StateOf(session.cluster()) == StateOf(straight.cluster()));
-    CHECK(SessionText(session) == SessionText(straight));
+    CHECK(session::SessionText(session) == session::SessionText(straight));
 }
 
 TEST_CASE("session: what was done is taken back and done again, and nothing is lost") {
-    Session session = Playing("seed 3\nrun 100ms\n");
+    session::Session session = Playing("seed 3\nrun 100ms\n");
     PlayFor(session, 200 * kMillisecond);
     CHECK_FALSE(session.document().undo_stack().can_undo());
     Type(session, "crash S1");
@@ -175,14 +177,14 @@ TEST_CASE("session: what was done is taken back and done again, and nothing is l
     CHECK(session.history().branches().size() == 1);
     CHECK_FALSE(session.cluster().servers()[1].up());
     CHECK(session.cluster().servers()[2].up());
-    session.Apply(render::RunCommandText{"redo"});
+    session.Apply(views::RunCommandText{"redo"});
     CHECK(session.document().notice().text.english() == "there is nothing to do again");
 }
 
 TEST_CASE("session: names, bookmarks and branches are taken back by their opposite") {
-    Session session = Playing("seed 3\nrun 100ms\n");
+    session::Session session = Playing("seed 3\nrun 100ms\n");
     PlayFor(session, 200 * kMillisecond);
-    const auto shape = [&] { return Line(BranchesJson(session.history())); };
+    const auto shape = [&] { return Line(session::BranchesJson(session.history())); };
     std::vector<std::string> shapes = {shape()};
     for (const char* text : {"bookmark \"here\"", "branch what-if", "rename other", "crash S1",
                              "switch main", "prune other", "unmark \"here\""}) {
@@ -206,7 +208,7 @@ TEST_CASE("session: names, bookmarks and branches are taken back by their opposi
 }
 
 TEST_CASE("session: what was undone leaves no branch behind") {
-    Session session = Playing("seed 3\nrun 100ms\n");
+    session::Session session = Playing("seed 3\nrun 100ms\n");
     PlayFor(session, 300 * kMillisecond);
     const auto names = [&] {
         Lines lines;
@@ -234,7 +236,7 @@ TEST_CASE("session: what was undone leaves no branch behind") {
 }
 
 TEST_CASE("session: what was undone stays where a bookmark leads to it") {
-    Session session = Playing("seed 3\nrun 350ms\nbookmark \"look\"\nrun 1s\n");
+    session::Session session = Playing("seed 3\nrun 350ms\nbookmark \"look\"\nrun 1s\n");
     PlayFor(session, 300 * kMillisecond);
     Type(session, "crash S1");
     PlayFor(session, 100 * kMillisecond);
@@ -247,7 +249,7 @@ TEST_CASE("session: what was undone stays where a bookmark leads to it") {
 
 TEST_CASE("session: where an act takes the place of an undone one, the script goes on from there") {
     const char* const script = "seed 2\nrun 200ms\ncrash S5\nrun 200ms\ncut S1 S2\nrun 1s\n";
-    Session session = Playing(script);
+    session::Session session = Playing(script);
     PlayFor(session, 100 * kMillisecond);
     Type(session, "pause S4");
     PlayFor(session, 400 * kMillisecond);
@@ -264,7 +266,7 @@ TEST_CASE("session: where an act takes the place of an undone one, the script go
 }
 
 TEST_CASE("session: a branch that was begun and left empty goes when that is taken back") {
-    Session session = Playing("seed 3\nrun 100ms\n");
+    session::Session session = Playing("seed 3\nrun 100ms\n");
     PlayFor(session, 200 * kMillisecond);
     Type(session, "branch what-if");
     Type(session, "undo");
@@ -275,12 +277,12 @@ TEST_CASE("session: a branch that was begun and left empty goes when that is tak
 }
 
 TEST_CASE("session: undo takes back acts, not the clock") {
-    Session session = Playing("seed 3\nrun 100ms\n");
+    session::Session session = Playing("seed 3\nrun 100ms\n");
     PlayFor(session, 300 * kMillisecond);
     Type(session, "crash S1");
     PlayFor(session, 100 * kMillisecond);
-    session.Apply(render::StepEvents{3});
-    session.Apply(render::GoToTime{50 * kMillisecond});
+    session.Apply(views::StepEvents{3});
+    session.Apply(views::GoToTime{50 * kMillisecond});
     CHECK_FALSE(session.document().playback().playing());
     Type(session, "step");
     CHECK(session.document().undo_stack().undo_text() == "crash S1");
@@ -290,29 +292,29 @@ TEST_CASE("session: undo takes back acts, not the clock") {
     CHECK_FALSE(session.document().undo_stack().can_undo());
     Type(session, "redo");
     CHECK_FALSE(session.cluster().servers()[0].up());
-    session.Apply(render::GoToTime{-5});
+    session.Apply(views::GoToTime{-5});
     CHECK(session.cluster().now() == 0);
 }
 
 TEST_CASE("session: an event is gone to, and steps lead to bookmarks and roles in the past") {
-    Session session = Playing("seed 3\nrun 100ms\n");
+    session::Session session = Playing("seed 3\nrun 100ms\n");
     PlayFor(session, 100 * kMillisecond);
     Type(session, "bookmark \"early\"");
     PlayFor(session, 400 * kMillisecond);
     REQUIRE(session.cluster().leader().has_value());
     const std::string end = StateOf(session.cluster());
-    session.Apply(render::GoToEvent{40});
+    session.Apply(views::GoToEvent{40});
     CHECK(session.cluster().last_event() >= 40);
     CHECK(session.document().last_command() == "goto event 40");
-    session.Apply(render::GoToEvent{999'999});
+    session.Apply(views::GoToEvent{999'999});
     CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
 
     Type(session, "goto start");
-    session.Apply(render::StepToNext{render::StepUnit::kBookmark});
+    session.Apply(views::StepToNext{raft::sim::StepUnit::kBookmark});
     CHECK(session.cluster().now() == 100 * kMillisecond);
-    session.Apply(render::StepToNext{render::StepUnit::kBookmark});
+    session.Apply(views::StepToNext{raft::sim::StepUnit::kBookmark});
     CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
-    session.Apply(render::StepToNext{render::StepUnit::kRole});
+    session.Apply(views::StepToNext{raft::sim::StepUnit::kRole});
     CHECK(session.document().last_command() == "step role");
     CHECK(session.cluster().now() < 500 * kMillisecond);
     Type(session, "back role");
@@ -322,9 +324,9 @@ TEST_CASE("session: an event is gone to, and steps lead to bookmarks and roles i
 }
 
 TEST_CASE("session: a step to a bookmark plays on to one that the script has prepared") {
-    Session session(
+    session::Session session(
         ScriptOf("seed 3\nrun 200ms\nbookmark \"one\"\nrun 300ms\nbookmark \"two\"\nrun 100ms\n"));
-    const auto step = [&] { session.Apply(render::StepToNext{render::StepUnit::kBookmark}); };
+    const auto step = [&] { session.Apply(views::StepToNext{raft::sim::StepUnit::kBookmark}); };
     step();
     CHECK(session.cluster().now() == 200 * kMillisecond);
     CHECK(session.document().notice().text.empty());
@@ -341,7 +343,7 @@ TEST_CASE("session: a step to a bookmark plays on to one that the script has pre
 }
 
 TEST_CASE("session: a script goes back by itself, and goes on from there on a new branch") {
-    Session session(
+    session::Session session(
         ScriptOf("seed 3\nrun 300ms\nbookmark \"here\"\nrun 200ms\ngoto \"here\"\n"
                  "crash S1\nrun 100ms\nswitch main\ngoto end\nput x 1\nrun 10ms\n"));
     session.document().FinishScript();
@@ -360,11 +362,11 @@ TEST_CASE("session: what is left of a script goes on after the session was opene
         "within 60s\nput x 1\n";
     for (const Micros at : {40, 250, 900}) {
         INFO(at);
-        Session straight = Playing(script);
+        session::Session straight = Playing(script);
         PlayFor(straight, 3 * kSecond);
-        Session first = Playing(script);
+        session::Session first = Playing(script);
         PlayFor(first, at * kMillisecond);
-        Session second(ScriptOf(SessionText(first)));
+        session::Session second(ScriptOf(session::SessionText(first)));
         CHECK_FALSE(second.document().problem().has_value());
         CHECK(second.document().continued());
         CHECK_FALSE(second.document().playback().playing());
@@ -375,25 +377,25 @@ TEST_CASE("session: what is left of a script goes on after the session was opene
 }
 
 TEST_CASE("session: what was done to a cluster cannot be taken back once there is another") {
-    Session session = Playing("run 100ms\ncluster 3\nrun 100ms\n");
+    session::Session session = Playing("run 100ms\ncluster 3\nrun 100ms\n");
     PlayFor(session, 50 * kMillisecond);
     Type(session, "crash S4");
     PlayFor(session, 100 * kMillisecond);
     REQUIRE(session.cluster().servers().size() == 3);
-    session.Apply(render::RunCommandText{"undo"});
+    session.Apply(views::RunCommandText{"undo"});
     CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
 }
 
 TEST_CASE("session: who plays freely from a text and acts before it finds the text again") {
-    Session session(ScriptOf("run 100ms\nsay \"one\"\ncluster 3\nsay \"two\"\n"));
+    session::Session session(ScriptOf("run 100ms\nsay \"one\"\ncluster 3\nsay \"two\"\n"));
     session.Narrate();
     session.GoToPage(1);
-    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
     Type(session, "goto 50ms");
     Type(session, "crash S4");
     PlayFor(session, 300 * kMillisecond);
     CHECK(session.cluster().servers().size() == 5);
-    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kReturn});
     CHECK(session.narration().text.english() == "one");
     CHECK(session.cluster().now() == 100 * kMillisecond);
 }
@@ -401,33 +403,34 @@ TEST_CASE("session: who plays freely from a text and acts before it finds the te
 TEST_CASE("session: undo during free play does not end the lesson") {
     for (const std::string back : {"undo", "switch main"}) {
         INFO(back);
-        Session session(ScriptOf("run 100ms\nsay \"one\"\nrun 100ms\nsay \"two\"\n"));
+        session::Session session(ScriptOf("run 100ms\nsay \"one\"\nrun 100ms\nsay \"two\"\n"));
         session.Narrate();
         Type(session, "crash S4");
-        session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
+        session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
         Type(session, back);
         PlayFor(session, 300 * kMillisecond);
-        session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
+        session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kReturn});
         CHECK(session.narration().text.english() == "one");
-        while (session.narration().page == 1) session.Apply(render::NarratorRequest{});
+        while (session.narration().page == 1) session.Apply(views::NarratorRequest{});
         CHECK(session.narration().text.english() == "two");
     }
 }
 
 TEST_CASE("session: a question that comes again, since somebody went back, has its text again") {
-    Session session(ScriptOf("say \"one\"\nask \"why?\"\nchoice \"so\" right\nsay \"two\"\n"));
+    session::Session session(
+        ScriptOf("say \"one\"\nask \"why?\"\nchoice \"so\" right\nsay \"two\"\n"));
     session.Narrate();
     Type(session, "back 1");  // To between the text and its question.
     Type(session, "crash S4");
-    while (session.narration().page == 1) session.Apply(render::NarratorRequest{});
+    while (session.narration().page == 1) session.Apply(views::NarratorRequest{});
     CHECK(session.narration().prompt.english() == "why?");
     CHECK(session.narration().text.english() == "one");
 }
 
 TEST_CASE("session: who reads on where nothing is told changes nothing") {
-    Session session(ScriptOf("run 100ms\nsay \"one\"\n"));
-    session.Apply(render::NarratorRequest{});
-    CHECK(session.narration().state == render::Narration::State::kNothing);
+    session::Session session(ScriptOf("run 100ms\nsay \"one\"\n"));
+    session.Apply(views::NarratorRequest{});
+    CHECK(session.narration().state == raft::course::Narration::State::kNothing);
     CHECK(session.cluster().now() == 0);
 }
 

@@ -13,17 +13,19 @@
 
 namespace app::session_jobs_test {
 
+namespace views = render::views;
+
 namespace {
 
 // How much happens that nobody simulates it between two pictures.
 constexpr const char* kHeavy = "seed 2\ncluster 5\nload 1000/s\n";
 
-void Type(Session& session, const std::string& text) {
-    session.Apply(render::RunCommandText{text});
+void Type(session::Session& session, const std::string& text) {
+    session.Apply(views::RunCommandText{text});
 }
 
 // Returns how many pictures came meanwhile.
-int LookOn(Session& session) {
+int LookOn(session::Session& session) {
     int pictures = 0;
     while (session.at_work() != nullptr && pictures < 100'000) {
         session.Advance(16'000);
@@ -35,17 +37,17 @@ int LookOn(Session& session) {
 // What was begun is at work, is ended by Cancel, and leaves no trace; begun again, it comes to its
 // end.
 template <class Begin>
-void CheckWork(Session& session, Begin begin) {
+void CheckWork(session::Session& session, Begin begin) {
     const std::string before = StateOf(session.cluster());
-    const std::string text = SessionText(session);
+    const std::string text = session::SessionText(session);
     begin();
     REQUIRE(session.at_work() != nullptr);
     session.Advance(16'000);
     REQUIRE(session.at_work() != nullptr);
-    session.Apply(render::CancelJob{});
+    session.Apply(views::CancelJob{});
     CHECK(session.at_work() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
-    CHECK(SessionText(session) == text);
+    CHECK(session::SessionText(session) == text);
     CHECK(session.document().notice().tone == raft::sim::Tone::kPlain);
     begin();
     REQUIRE(session.at_work() != nullptr);
@@ -56,7 +58,7 @@ void CheckWork(Session& session, Begin begin) {
 }  // namespace
 
 TEST_CASE("long work: what is typed meanwhile is done after it, in its order") {
-    Session session(LoadScriptText("heavy.raft", kHeavy).value());
+    session::Session session(session::LoadScriptText("heavy.raft", kHeavy).value());
     Type(session, "run 20s");
     REQUIRE(session.at_work() != nullptr);
     Type(session, "run 20s");
@@ -67,7 +69,7 @@ TEST_CASE("long work: what is typed meanwhile is done after it, in its order") {
 }
 
 TEST_CASE("random check: each slice does at least one run, and it ends with the last one") {
-    FuzzJob check(3, {}, 5);
+    session::FuzzJob check(3, {}, 5);
     for (std::uint32_t i = 1; i <= 5; ++i) {
         CHECK_FALSE(check.runs().over());
         check.Step();
@@ -81,34 +83,34 @@ TEST_CASE("random check: each slice does at least one run, and it ends with the 
 TEST_CASE("random check: with a rule broken it finds a script that shows the violation") {
     raft::BugSet bugs;
     bugs.Set(raft::Bug::kVoteWithoutLogCheck, true);
-    FuzzJob check(5, bugs, 3000);
+    session::FuzzJob check(5, bugs, 3000);
     check.Finish();
     REQUIRE_FALSE(check.runs().failure.empty());
 
-    auto loaded = LoadScriptText("found.raft", check.script());
+    auto loaded = session::LoadScriptText("found.raft", check.script());
     REQUIRE(loaded.ok());
-    Session session(std::move(loaded.value()));
+    session::Session session(std::move(loaded.value()));
     session.document().FinishScript();
     CHECK_FALSE(session.document().problem().has_value());
 }
 
 TEST_CASE("session: a check is told while it goes on, can be cancelled, and changes nothing") {
-    Session session(ScriptOf("cluster 3\nrun 300ms\n"));
+    session::Session session(ScriptOf("cluster 3\nrun 300ms\n"));
     session.document().FinishScript();
     const std::string before = StateOf(session.cluster());
     CHECK(session.fuzz_job() == nullptr);
 
-    session.Apply(render::StartFuzzing{100'000});
+    session.Apply(views::StartFuzzing{100'000});
     session.Advance(16'000);
     REQUIRE(session.fuzz_job() != nullptr);
     CHECK_FALSE(session.fuzz_job()->runs().over());
     CHECK(session.fuzz_job()->runs().done > 0);
 
-    session.Apply(render::CancelJob{});
+    session.Apply(views::CancelJob{});
     REQUIRE(session.fuzz_job() != nullptr);
     CHECK(session.fuzz_job()->runs().over());
 
-    session.Apply(render::CancelJob{});
+    session.Apply(views::CancelJob{});
     CHECK(session.fuzz_job() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
 }
@@ -117,24 +119,24 @@ TEST_CASE(
     "session: a long session is lived again while one looks on, or not at all when cancelled") {
     const auto path = std::filesystem::temp_directory_path() / "raftarium-long-work-test.raft";
     {
-        Session long_one(ScriptOf("cluster 7\nload 200/s\n"));
+        session::Session long_one(ScriptOf("cluster 7\nload 200/s\n"));
         long_one.document().SkipTo(120 * raft::sim::kSecond);
-        std::ofstream(path, std::ios::binary) << SessionText(long_one);
+        std::ofstream(path, std::ios::binary) << session::SessionText(long_one);
     }
-    Session session(ScriptOf("cluster 3\nrun 300ms\n"));
+    session::Session session(ScriptOf("cluster 3\nrun 300ms\n"));
     session.document().FinishScript();
     const std::string before = StateOf(session.cluster());
     const std::size_t session_id = session.document().id();
 
-    session.Apply(render::OpenScenario{path.string()});
+    session.Apply(views::OpenScenario{path.string()});
     REQUIRE(session.at_work() != nullptr);
     REQUIRE(session.at_work() != nullptr);
     CHECK(StateOf(session.cluster()) == before);
-    session.Apply(render::CancelJob{});
+    session.Apply(views::CancelJob{});
     CHECK(session.at_work() == nullptr);
     CHECK(StateOf(session.cluster()) == before);
 
-    session.Apply(render::OpenScenario{path.string()});
+    session.Apply(views::OpenScenario{path.string()});
     int pictures = 0;
     while (session.at_work() != nullptr && pictures < 100'000) {
         session.Advance(16'000);
@@ -151,17 +153,17 @@ TEST_CASE("session: what is typed and takes long is done while one looks on") {
     for (const std::string line :
          {"run 5s", "goto 5s", "run until S1 commit 3000 within 60s", "step 90000"}) {
         INFO(line);
-        Session session(ScriptOf(kHeavy));
+        session::Session session(ScriptOf(kHeavy));
         CheckWork(session, [&] { Type(session, line); });
-        Session at_once(ScriptOf(kHeavy));
+        session::Session at_once(ScriptOf(kHeavy));
         REQUIRE(at_once.Do(std::get<raft::sim::Command>(*raft::sim::ParseLine(line))).ok());
         CHECK(StateOf(session.cluster()) == StateOf(at_once.cluster()));
-        CHECK(SessionText(session) == SessionText(at_once));
+        CHECK(session::SessionText(session) == session::SessionText(at_once));
     }
 }
 
 TEST_CASE("session: waiting in vain for long leaves all as it was, and says why") {
-    Session session(ScriptOf(kHeavy));
+    session::Session session(ScriptOf(kHeavy));
     const std::string before = StateOf(session.cluster());
     Type(session, "run until S1 term 99 within 5s");
     REQUIRE(session.at_work() != nullptr);
@@ -169,21 +171,21 @@ TEST_CASE("session: waiting in vain for long leaves all as it was, and says why"
     CHECK(StateOf(session.cluster()) == before);
     CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
     CHECK(session.document().story().Lines(true).size() ==
-          Session(ScriptOf(kHeavy)).document().story().Lines(true).size());
+          session::Session(ScriptOf(kHeavy)).document().story().Lines(true).size());
     Type(session, "crash S1");
     CHECK_FALSE(session.cluster().servers()[0].up());
 }
 
 TEST_CASE("session: a link to far away is followed while one looks on") {
-    Session session(ScriptOf("cluster 3\nrun 300ms\n"));
-    render::UiState ui;
+    session::Session session(ScriptOf("cluster 3\nrun 300ms\n"));
+    views::UiState ui;
     const std::string far = "#&do=seed+2;cluster+5;load+1000/s;5s";
-    CheckWork(session, [&] { OpenLink(session, ui, far); });
+    CheckWork(session, [&] { session::OpenLink(session, ui, far); });
     CHECK(ui.told.empty());
     CHECK(session.cluster().now() == 5 * raft::sim::kSecond);
-    const auto link = ParseLink(far);
-    const auto there =
-        LinkNavigator::At(link.value(), std::move(app::ScriptOf(link.value()).value()));
+    const auto link = session::ParseLink(far);
+    const auto there = session::LinkNavigator::At(
+        link.value(), std::move(session::ScriptOf(link.value()).value()));
     REQUIRE(there.ok());
     CHECK(StateOf(there.value().cluster()) == StateOf(session.cluster()));
 }
@@ -194,18 +196,18 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
         INFO(way);
         std::ofstream(path) << kHeavy << way << "say \"At last.\"\n"
                             << way << "say \"Once more.\"\n";
-        Session session(ScriptOf("cluster 3\nrun 300ms\n"));
+        session::Session session(ScriptOf("cluster 3\nrun 300ms\n"));
         session.Narrate();
-        CheckWork(session, [&] { session.Apply(render::OpenScenario{path.string()}); });
+        CheckWork(session, [&] { session.Apply(views::OpenScenario{path.string()}); });
         CHECK(session.narration().text.english() == "At last.");
         const raft::sim::EventId there = session.cluster().last_event();
         if (std::string(way).starts_with("run")) {
-            session.Apply(render::NarratorRequest{});
+            session.Apply(views::NarratorRequest{});
             REQUIRE(session.at_work() != nullptr);
-            session.Apply(render::CancelJob{});
+            session.Apply(views::CancelJob{});
             CHECK(session.narration().text.english() == "At last.");
             CHECK(session.cluster().last_event() == there);
-            session.Apply(render::NarratorRequest{});
+            session.Apply(views::NarratorRequest{});
             CHECK(LookOn(session) > 1);
             CHECK(session.narration().text.english() == "Once more.");
             CHECK(session.cluster().now() == 10 * raft::sim::kSecond);
@@ -215,21 +217,21 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
 }
 
 TEST_CASE("session: no text of ours lets anybody wait") {
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        Session session(LoadBuiltin(scenario.id).value());
+        session::Session session(session::LoadBuiltin(scenario.id).value());
         session.Narrate();
-        using State = render::Narration::State;
+        using State = raft::course::Narration::State;
         for (State now = session.narration().state; now != State::kNothing && now != State::kEnds;
              now = session.narration().state) {
             REQUIRE(session.at_work() == nullptr);
-            session.Apply(render::NarratorRequest{});
+            session.Apply(views::NarratorRequest{});
         }
     }
 }
 
 TEST_CASE("session: under a heavy load a picture brings only so much, and time waits") {
-    Session session(ScriptOf("cluster 9\nload 100000/s\n"));
+    session::Session session(ScriptOf("cluster 9\nload 100000/s\n"));
     session.document().SetSpeed(raft::sim::kSpeedMax);
     session.document().Play();
     for (int i = 0; i < 5; ++i) {
@@ -241,7 +243,7 @@ TEST_CASE("session: under a heavy load a picture brings only so much, and time w
 }
 
 TEST_CASE("long work: dropped logs become a recording, and what is no log changes nothing") {
-    Session session = PlayedToEnd("cluster 2\n");
+    session::Session session = PlayedToEnd("cluster 2\n");
     session.OpenDropped({"docs/nothing.log"});
     LookOn(session);
     CHECK(session.cluster().servers().size() == 2);

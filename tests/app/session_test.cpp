@@ -12,6 +12,8 @@
 
 namespace app::session_test {
 
+namespace views = render::views;
+
 namespace {
 
 using raft::sim::kMillisecond;
@@ -21,35 +23,36 @@ using raft::sim::Micros;
 // Something that the user does after so many tenths of a real second.
 struct Deed {
     int tenth = 0;
-    render::Intent intent{};
+    views::Intent intent{};
 };
 
 const std::vector<Deed>& Deeds() {
-    static const std::vector<Deed> deeds = {{30, render::RunCommandText{"put x 1"}},
-                                            {40, render::RunCommandText{"crash S1"}},
-                                            {55, render::SetSpeed{0.4}},
-                                            {60, render::RunCommandText{"cut S2 S3"}},
-                                            {64, render::Pause{}},
-                                            {66, render::StepEvents{7}},
-                                            {67, render::StepToNext{}},
-                                            {70, render::Play{}},
-                                            {75, render::RunCommandText{"restart S1"}},
-                                            {80, render::RunCommandText{"back 400"}},
-                                            {82, render::Play{}},
-                                            {84, render::RunCommandText{"crash S4"}},
-                                            {88, render::GoToTime{150'000}},
-                                            {90, render::StepToNext{render::StepUnit::kRole}},
-                                            {91, render::RunCommandText{"undo"}},
-                                            {92, render::Play{}},
-                                            {95, render::RunCommandText{"switch main"}},
-                                            {96, render::Play{}},
-                                            {97, render::RunCommandText{"cut S1 S2"}}};
+    static const std::vector<Deed> deeds = {{30, views::RunCommandText{"put x 1"}},
+                                            {40, views::RunCommandText{"crash S1"}},
+                                            {55, views::SetSpeed{0.4}},
+                                            {60, views::RunCommandText{"cut S2 S3"}},
+                                            {64, views::Pause{}},
+                                            {66, views::StepEvents{7}},
+                                            {67, views::StepToNext{}},
+                                            {70, views::Play{}},
+                                            {75, views::RunCommandText{"restart S1"}},
+                                            {80, views::RunCommandText{"back 400"}},
+                                            {82, views::Play{}},
+                                            {84, views::RunCommandText{"crash S4"}},
+                                            {88, views::GoToTime{150'000}},
+                                            {90, views::StepToNext{raft::sim::StepUnit::kRole}},
+                                            {91, views::RunCommandText{"undo"}},
+                                            {92, views::Play{}},
+                                            {95, views::RunCommandText{"switch main"}},
+                                            {96, views::Play{}},
+                                            {97, views::RunCommandText{"cut S1 S2"}}};
     return deeds;
 }
 
 // Ten real seconds of a session, with the user's deeds at the same real moments.
-Session PlayAt(int frames_per_second) {
-    Session session(ScriptOf("seed 5\nset loss 5%\nload 40/s\nrun until leader\nrun 100ms\n"));
+session::Session PlayAt(int frames_per_second) {
+    session::Session session(
+        ScriptOf("seed 5\nset loss 5%\nload 40/s\nrun until leader\nrun 100ms\n"));
     session.document().SetSpeed(raft::sim::SpeedFrom(0.1));
     session.document().Play();
     Micros before = 0;
@@ -67,8 +70,8 @@ Session PlayAt(int frames_per_second) {
     return session;
 }
 
-Session Started(std::string_view script) {
-    Session session(ScriptOf(script));
+session::Session Started(std::string_view script) {
+    session::Session session(ScriptOf(script));
     session.document().Play();
     session.document().SetSpeed(1000);
     return session;
@@ -77,64 +80,64 @@ Session Started(std::string_view script) {
 }  // namespace
 
 TEST_CASE("session: 10, 60 and 240 frames a second give the same events, byte for byte") {
-    const Session slow = PlayAt(10);
+    const session::Session slow = PlayAt(10);
     const Lines events = EventsOf(slow);
     CHECK(events.size() > 500);
     for (const int frames : {60, 240}) {
         INFO(frames);
-        const Session other = PlayAt(frames);
+        const session::Session other = PlayAt(frames);
         CHECK(EventsOf(other) == events);
         CHECK(StateOf(other.cluster()) == StateOf(slow.cluster()));
-        CHECK(SessionText(other) == SessionText(slow));
+        CHECK(session::SessionText(other) == session::SessionText(slow));
     }
     CHECK(slow.history().branches().size() == 3);
 }
 
 TEST_CASE("session: the file that it leaves rebuilds the cluster, even between two events") {
-    Session session = PlayAt(60);
-    Session again(ScriptOf(SessionText(session)));
+    session::Session session = PlayAt(60);
+    session::Session again(ScriptOf(session::SessionText(session)));
     CHECK_FALSE(again.document().problem().has_value());
     CHECK(StateOf(again.cluster()) == StateOf(session.cluster()));
     CHECK(EndsOf(again.history()) == EndsOf(session.history()));
-    CHECK(SessionText(again) == SessionText(session));
+    CHECK(session::SessionText(again) == session::SessionText(session));
 }
 
 TEST_CASE("session: a command that is refused changes nothing and says why") {
-    Session session = Started("run 1s\n");
+    session::Session session = Started("run 1s\n");
     session.Advance(10 * kMillisecond);
     const std::string before = StateOf(session.cluster());
-    session.Apply(render::RunCommandText{"restart S1"});
+    session.Apply(views::RunCommandText{"restart S1"});
     CHECK(StateOf(session.cluster()) == before);
     CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
     CHECK_FALSE(session.document().modified());
-    session.Apply(render::RunCommandText{"crsh S1"});
+    session.Apply(views::RunCommandText{"crsh S1"});
     CHECK(session.document().notice().text.english().find("crsh") != std::string::npos);
-    session.Apply(render::RunCommandText{"run until S1 term 9 within 1s"});
+    session.Apply(views::RunCommandText{"run until S1 term 9 within 1s"});
     CHECK(StateOf(session.cluster()) == before);
     CHECK(session.document().last_command().empty());
 }
 
 TEST_CASE("session: what the user did is echoed as its command") {
-    Session session = Started("run 1s\n");
-    session.Apply(render::RunCommandText{"CRASH s2"});
+    session::Session session = Started("run 1s\n");
+    session.Apply(views::RunCommandText{"CRASH s2"});
     CHECK(session.document().last_command() == "crash S2");
     CHECK(session.document().modified());
     CHECK(session.document().notice().text.empty());
 }
 
 TEST_CASE("session: pause-here pauses play, and playing on goes behind it") {
-    Session session = Started("run 20ms\npause-here\nrun 20ms\ncrash S1\n");
+    session::Session session = Started("run 20ms\npause-here\nrun 20ms\ncrash S1\n");
     session.Advance(kSecond);
     CHECK_FALSE(session.document().playback().playing());
     CHECK(session.cluster().now() == 20 * kMillisecond);
-    session.Apply(render::Play{});
+    session.Apply(views::Play{});
     session.Advance(kSecond);
     CHECK_FALSE(session.cluster().servers()[0].up());
     CHECK(session.cluster().now() == 20 * kMillisecond + kSecond);
 }
 
 TEST_CASE("session: an expectation that fails is shown, and time is the user's") {
-    Session session = Started("run 5ms\nexpect leader\nrun 1s\n");
+    session::Session session = Started("run 5ms\nexpect leader\nrun 1s\n");
     session.Advance(10 * kMillisecond);
     CHECK_FALSE(session.document().playback().playing());
     REQUIRE(session.document().problem().has_value());
@@ -144,44 +147,44 @@ TEST_CASE("session: an expectation that fails is shown, and time is the user's")
 }
 
 TEST_CASE("session: once the user has acted, the script expects nothing any more") {
-    Session session = Started("run until leader\nrun 1s\nexpect leader S1\nrun 10ms\n");
-    session.Apply(render::RunCommandText{"crash S1"});
+    session::Session session = Started("run until leader\nrun 1s\nexpect leader S1\nrun 10ms\n");
+    session.Apply(views::RunCommandText{"crash S1"});
     session.Advance(5 * kSecond);
     CHECK_FALSE(session.document().problem().has_value());
     CHECK(session.document().playback().playing());
 }
 
 TEST_CASE("session: stepping to the next message, role, commit or term stops right behind it") {
-    Session session = Started("seed 2\nrun 1s\n");
-    const auto step_to = [&](render::StepUnit goal) {
-        session.Apply(render::StepToNext{goal});
+    session::Session session = Started("seed 2\nrun 1s\n");
+    const auto step_to = [&](raft::sim::StepUnit goal) {
+        session.Apply(views::StepToNext{goal});
         CHECK(session.document().notice().text.empty());
         const auto* last = session.document().story().Find(session.cluster().last_event());
         return last != nullptr;
     };
-    CHECK(step_to(render::StepUnit::kTerm));
+    CHECK(step_to(raft::sim::StepUnit::kTerm));
     CHECK(session.cluster().highest_term() == 1);
     CHECK(session.cluster().delivered() == 0);
-    CHECK(step_to(render::StepUnit::kMessage));
+    CHECK(step_to(raft::sim::StepUnit::kMessage));
     CHECK(session.cluster().delivered() == 1);
-    CHECK(step_to(render::StepUnit::kCommit));
+    CHECK(step_to(raft::sim::StepUnit::kCommit));
     REQUIRE(session.cluster().leader().has_value());
     CHECK(session.cluster().server(*session.cluster().leader()).node().commit_index() > 0);
 }
 
 TEST_CASE("session: stepping towards what never comes ends with a notice") {
-    Session session = Started("set clock manual\n");
-    session.Apply(render::StepToNext{render::StepUnit::kCommit});
+    session::Session session = Started("set clock manual\n");
+    session.Apply(views::StepToNext{raft::sim::StepUnit::kCommit});
     CHECK(session.document().at_end());
     CHECK(session.document().notice().text.english() == "no further commit came");
 }
 
 TEST_CASE("session: starting over with `cluster` forgets all that was") {
-    Session session = Started("run 1s\n");
+    session::Session session = Started("run 1s\n");
     session.Advance(100 * kMillisecond);
     const std::size_t session_id = session.document().id();
-    session.Apply(render::RunCommandText{"crash S1"});
-    session.Apply(render::RunCommandText{"cluster 3"});
+    session.Apply(views::RunCommandText{"crash S1"});
+    session.Apply(views::RunCommandText{"cluster 3"});
     CHECK(session.cluster().servers().size() == 3);
     CHECK(session.cluster().now() == 0);
     CHECK(session.document().id() != session_id);
@@ -191,18 +194,18 @@ TEST_CASE("session: starting over with `cluster` forgets all that was") {
 }
 
 TEST_CASE("session: starting over and opening another scenario start from nothing") {
-    Session session = Started("run 1s\n");
+    session::Session session = Started("run 1s\n");
     session.Advance(500 * kMillisecond);
-    session.Apply(render::RunCommandText{"crash S1"});
+    session.Apply(views::RunCommandText{"crash S1"});
     const std::size_t session_id = session.document().id();
-    session.Apply(render::Restart{});
+    session.Apply(views::Restart{});
     CHECK(session.cluster().now() == 0);
     CHECK(session.cluster().servers()[0].up());
     CHECK_FALSE(session.document().modified());
     CHECK(session.document().id() != session_id);
-    session.Apply(render::OpenScenario{"leader-crash"});
+    session.Apply(views::OpenScenario{"leader-crash"});
     CHECK(session.script().source == "leader-crash");
-    session.Apply(render::OpenScenario{"no-such-scenario"});
+    session.Apply(views::OpenScenario{"no-such-scenario"});
     CHECK(session.script().source == "leader-crash");
     CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
 }

@@ -14,16 +14,16 @@ namespace app::settings_test {
 
 namespace {
 
-using render::UiState;
+using views::UiState;
 
 UiState Unusual() {
     UiState ui;
     ui.theme = render::ThemeKind::kProjector;
     ui.language = kChinese;
     ui.size_factor = 1.5F;
-    ui.stage_view = render::ViewById("inside");
-    ui.dock_view = render::ViewById("ring");
-    ui.arrangement = render::Arrangement::kCustom;
+    ui.stage_view = views::ViewById("inside");
+    ui.dock_view = views::ViewById("ring");
+    ui.arrangement = views::Arrangement::kCustom;
     ui.places = {{0.25F, 0.5F}, {1, 0}};
     ui.class_names = ui.reduced_motion = ui.caption_open = ui.trail_open = true;
     ui.story_open = ui.dock_open = ui.inspector_open = false;
@@ -43,13 +43,13 @@ UiState Unusual() {
 
 TEST_CASE("settings: every value round-trips through text") {
     const UiState unusual = Unusual();
-    const std::string text = SettingsText(unusual);
-    CHECK(text != SettingsText(UiState()));
+    const std::string text = session::SettingsText(unusual);
+    CHECK(text != session::SettingsText(UiState()));
 
     UiState ui;
-    CHECK(ApplySettings(text, ui).empty());
+    CHECK(session::ApplySettings(text, ui).empty());
 
-    CHECK(SettingsText(ui) == text);
+    CHECK(session::SettingsText(ui) == text);
     CHECK(ui.places == unusual.places);
     CHECK(ui.hints_seen == unusual.hints_seen);
     CHECK_FALSE(ui.story_open);
@@ -57,7 +57,7 @@ TEST_CASE("settings: every value round-trips through text") {
 
 TEST_CASE("settings: an invalid value is reported and ignored, and the others are applied") {
     UiState ui;
-    const auto complaints = ApplySettings(
+    const auto complaints = session::ApplySettings(
         R"({"theme": "neon", "size": 900, "story": "yes", "places": [[2, 0]], "language": "zh",
             "hints-seen": [1], "from-a-later-version": true})",
         ui);
@@ -65,11 +65,11 @@ TEST_CASE("settings: an invalid value is reported and ignored, and the others ar
     CHECK(complaints.front().find("theme") != std::string::npos);
     CHECK(ui.language == kChinese);
     ui.language = raft::Language::kEnglish;
-    CHECK(SettingsText(ui) == SettingsText(UiState()));
+    CHECK(session::SettingsText(ui) == session::SettingsText(UiState()));
 }
 
 TEST_CASE("settings: a corrupt file affects only the values that it names") {
-    const std::string good = SettingsText(Unusual());
+    const std::string good = session::SettingsText(Unusual());
     std::mt19937 random(1);  // Fixed seed.
     for (int i = 0; i < 2000; ++i) {
         std::string text = good;
@@ -78,7 +78,7 @@ TEST_CASE("settings: a corrupt file affects only the values that it names") {
             text[random() % text.size()] = static_cast<char>(random());
         if (i % 3 == 0) text.resize(random() % text.size());
         UiState ui;
-        (void)ApplySettings(text, ui);
+        (void)session::ApplySettings(text, ui);
         CHECK(ui.size_factor >= 0.5F);
         CHECK(ui.size_factor <= 3);
         CHECK(ui.left_width >= 0);
@@ -88,7 +88,7 @@ TEST_CASE("settings: a corrupt file affects only the values that it names") {
 TEST_CASE("settings file: it is saved after a change, reloaded, and renamed if corrupt") {
     const TempDir folder;
     UiState ui;
-    SettingsFile file(folder.At("raftarium/settings.json"));
+    session::SettingsFile file(folder.At("raftarium/settings.json"));
     CHECK_FALSE(file.Load(ui));
     file.Flush(ui);
     CHECK_FALSE(std::filesystem::exists(folder.At("raftarium/settings.json")));
@@ -99,13 +99,13 @@ TEST_CASE("settings file: it is saved after a change, reloaded, and renamed if c
     CHECK_FALSE(file.has_unsaved_changes(ui));
 
     UiState again;
-    CHECK(SettingsFile(folder.At("raftarium/settings.json")).Load(again));
-    CHECK(SettingsText(again) == SettingsText(ui));
+    CHECK(session::SettingsFile(folder.At("raftarium/settings.json")).Load(again));
+    CHECK(session::SettingsText(again) == session::SettingsText(ui));
 
     folder.Write("broken.json", "{\"theme\": \"da");
     UiState fresh;
-    CHECK_FALSE(SettingsFile(folder.At("broken.json")).Load(fresh));
-    CHECK(SettingsText(fresh) == SettingsText(UiState()));
+    CHECK_FALSE(session::SettingsFile(folder.At("broken.json")).Load(fresh));
+    CHECK(session::SettingsText(fresh) == session::SettingsText(UiState()));
     CHECK(std::filesystem::exists(folder.At("settings-damaged.json")));
 }
 

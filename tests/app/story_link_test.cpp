@@ -16,6 +16,8 @@
 
 namespace app::story_link_test {
 
+namespace views = render::views;
+
 TEST_CASE("story link: a question from the trackers arrives with its texts and its answer") {
     using enum raft::sim::Obstacle::Kind;
     const std::map<std::string, raft::sim::Obstacle::Kind> reasons{
@@ -34,15 +36,15 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
         {"vote-rejected", kOutside},
         {"slow-disks", kSlow},
         {"done-and-gone", kNoEntry}};
-    CHECK(Course().back().scenarios.size() == reasons.size());
+    CHECK(session::Course().back().scenarios.size() == reasons.size());
     for (const auto& reason : reasons) {
         const std::string id = "symptom-" + reason.first;
         INFO(id);
-        const auto text = EmbeddedScriptLink(id, "https://example.org/raft/");
+        const auto text = session::EmbeddedScriptLink(id, "https://example.org/raft/");
         REQUIRE(text.ok());
-        CHECK(ParseLink(text.value()).value().story == FindScenario(id));
-        Session session(LoadScript(text.value()).value());
-        CHECK(session.script().title == LoadScript(id).value().title);
+        CHECK(session::ParseLink(text.value()).value().story == session::FindScenario(id));
+        session::Session session(session::LoadScript(text.value()).value());
+        CHECK(session.script().title == session::LoadScript(id).value().title);
         session.Narrate();
         CHECK_FALSE(session.narration().why_not);
         session.GoToPage(session.narration().pages);
@@ -53,7 +55,8 @@ TEST_CASE("story link: a question from the trackers arrives with its texts and i
             named += std::ranges::count(need.obstacles, reason.second, &raft::sim::Obstacle::kind);
         }
         CHECK(named > 0);
-        CHECK(LinkNavigator::LinkToCurrentState(session).value().story == FindScenario(id));
+        CHECK(session::LinkNavigator::LinkToCurrentState(session).value().story ==
+              session::FindScenario(id));
     }
 }
 
@@ -63,32 +66,33 @@ TEST_CASE("story link: any bytes come back, and a link that was cut or changed i
         std::string text;
         for (int i = 0; i < 3 * length; ++i)
             text += static_cast<char>(random.In(0, length % 2 == 0 ? 255 : 2));
-        CHECK(UnpackText(PackText(text)) == text);
+        CHECK(session::UnpackText(session::PackText(text)) == text);
     }
     // Encoded independently, with Python's zlib and base64 modules.
     const std::string sent =
         "#story=2.eNpTVijJLMlJtVIIKc_"
         "nSs4pLS5JLVIw4kouSizOUAg25CoqzVMwLOYqz6hUyMsvUchJTUxJLeICAOMwEaQ.54";
-    CHECK(ParseLink(sent).value().story ==
+    CHECK(session::ParseLink(sent).value().story ==
           "# title: Two\ncluster 2\ncrash S1\nrun 1s\nwhy not leader\n");
     for (std::size_t size = 7; size < sent.size(); ++size)
-        CHECK_FALSE(ParseLink(sent.substr(0, size)).ok());
-    CHECK_FALSE(ParseLink(std::string(sent).replace(15, 2, "xx")).ok());
-    const auto old = ParseLink("#story=1.54.1MmhJUeoy8AjSNy25HacO.960369");
+        CHECK_FALSE(session::ParseLink(sent.substr(0, size)).ok());
+    CHECK_FALSE(session::ParseLink(std::string(sent).replace(15, 2, "xx")).ok());
+    const auto old = session::ParseLink("#story=1.54.1MmhJUeoy8AjSNy25HacO.960369");
     CHECK(old.error().english().find("older encoding") != std::string::npos);
     // The inflated size is bounded, whatever the link claims.
-    const std::string largest = PackText(std::string(kPackedTextMax, 'a'));
+    const std::string largest = session::PackText(std::string(session::kPackedTextMax, 'a'));
     const std::string data = largest.substr(0, largest.rfind('.') + 1);
-    CHECK(UnpackText(largest).has_value());
+    CHECK(session::UnpackText(largest).has_value());
     for (const char* length : {"0", "10", "64001", "99999999999"})
-        CHECK_FALSE(UnpackText(data + length));
-    CHECK_FALSE(
-        EmbeddedScriptLink("split-vote", "https://" + std::string(kLinkLengthMax, 'a')).ok());
-    CHECK_FALSE(EmbeddedScriptLink("split-vote", "example.org").ok());
+        CHECK_FALSE(session::UnpackText(data + length));
+    CHECK_FALSE(session::EmbeddedScriptLink("split-vote",
+                                            "https://" + std::string(session::kLinkLengthMax, 'a'))
+                    .ok());
+    CHECK_FALSE(session::EmbeddedScriptLink("split-vote", "example.org").ok());
 }
 
 TEST_CASE("story link: without a window, a link to a moment is the way there") {
-    Session session(LoadScript("#do=cluster+3;400ms;crash+S2;5ms").value());
+    session::Session session(session::LoadScript("#do=cluster+3;400ms;crash+S2;5ms").value());
     session.document().FinishScript();
     CHECK(StateOf(session.cluster()) ==
           StateOf(PlayedToEnd("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").cluster()));
@@ -96,19 +100,19 @@ TEST_CASE("story link: without a window, a link to a moment is the way there") {
 
 TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can be run") {
     const NullBackend screen(1280, 720);
-    render::UiState ui;
+    views::UiState ui;
     ui.still = ui.hints_off = true;
-    const auto click = [&](Session& session, float x, float y) {
+    const auto click = [&](session::Session& session, float x, float y) {
         for (int i = 0; i < 10; ++i) {
             ImGui::GetIO().AddMousePosEvent(x, y);
             ImGui::GetIO().AddMouseButtonEvent(0, i == 4);
             ImGui::NewFrame();
-            RunFrame(session, ui, {}, {}, 0);
+            session::RunFrame(session, ui, {}, {}, 0);
             ImGui::Render();
             NullBackend::AcknowledgeTextures();
         }
     };
-    Session two(LoadScript("symptom-one-of-two").value());
+    session::Session two(session::LoadScript("symptom-one-of-two").value());
     two.GoToPage(3);
     click(two, 100, 528);  // The foot of the card.
     CHECK(two.history().Find("helped") == two.history().branch());
@@ -116,7 +120,7 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
 
     for (const bool told : {true, false}) {
         INFO(told);
-        Session gone(LoadScript("symptom-done-and-gone").value());
+        session::Session gone(session::LoadScript("symptom-done-and-gone").value());
         told ? void(gone.GoToPage(4)) : gone.document().FinishScript();
         ui.risk_open = true;
         click(gone, 653, 660);   // The second jump,
@@ -135,7 +139,7 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
 }
 
 TEST_CASE("drive: why not answers with needs and with what helps") {
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const char* line : {"cluster 2", "crash S1"}) CHECK(drive.Answer(line).at("ok") == true);
     const Json answer = drive.Answer("why not leader");
     CHECK(answer.at("needs").at(1).at("dissertation") == "§3.4");

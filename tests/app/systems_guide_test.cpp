@@ -13,6 +13,8 @@
 
 namespace app::systems_guide_test {
 
+namespace views = render::views;
+
 namespace {
 
 std::set<std::string> FiguresIn(const std::string& text) {
@@ -24,15 +26,15 @@ std::set<std::string> FiguresIn(const std::string& text) {
 
 TEST_CASE("systems guide: each row is translated, and its link runs") {
     int played = 0;
-    for (const raft::sim::SystemsGuideSection& section : FieldGuide()) {
-        for (const raft::sim::SystemsGuideRow& row : section.rows) {
+    for (const raft::course::SystemsGuideSection& section : session::FieldGuide()) {
+        for (const raft::course::SystemsGuideRow& row : section.rows) {
             INFO(row.plays, ": ", row.seen.english());
             CHECK(HasChinese(row.seen.In(kChinese)));
             CHECK(FiguresIn(row.seen.english()) == FiguresIn(row.seen.In(kChinese)));
             if (row.plays.empty()) continue;
-            const auto script = LoadScript("#" + row.plays);
+            const auto script = session::LoadScript("#" + row.plays);
             REQUIRE(script.ok());
-            Session session(script.value());
+            session::Session session(script.value());
             session.document().FinishScript();
             CHECK_FALSE(session.document().problem().has_value());
             CHECK(session.cluster().violations().empty() !=
@@ -41,18 +43,18 @@ TEST_CASE("systems guide: each row is translated, and its link runs") {
         }
     }
     CHECK(played > 160);
-    CHECK_FALSE(LoadScript("like:vault:nothing").ok());
-    CHECK_FALSE(LoadScript("like:").ok());
+    CHECK_FALSE(session::LoadScript("like:vault:nothing").ok());
+    CHECK_FALSE(session::LoadScript("like:").ok());
 }
 
 TEST_CASE("systems guide: a system's preset sets the speed until the user chooses one") {
-    Session session(ScriptOf("cluster 3\nlike vault\n"));
+    session::Session session(ScriptOf("cluster 3\nlike vault\n"));
     PlayFor(session, raft::kSecond);
     CHECK(session.cluster().now() == 2 * raft::kSecond);
-    session.Apply(render::SetSpeed{1});
+    session.Apply(views::SetSpeed{1});
     PlayFor(session, raft::kSecond);
     CHECK(session.cluster().now() == 3 * raft::kSecond);
-    session.Apply(render::RunCommandText{"like paper"});
+    session.Apply(views::RunCommandText{"like paper"});
     CHECK(session.speed() == raft::sim::kSpeedDefault);
 }
 

@@ -20,7 +20,7 @@ namespace {
 using raft::Language;
 
 template <class Visit>
-void ForEachEvent(Session& session, const Visit& visit) {
+void ForEachEvent(session::Session& session, const Visit& visit) {
     for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
         if (const auto* const event = session.document().Find(id)) visit(*event);
     }
@@ -29,7 +29,7 @@ void ForEachEvent(Session& session, const Visit& visit) {
 // The event as JSON and in each language, followed by the rule that it cites.
 std::string Example(const raft::sim::Event& event) {
     const auto english = raft::sim::Describe(event, Language::kEnglish);
-    std::string text = Line(EventJson(event)) + "\n" + english.text + "\n" +
+    std::string text = Line(session::EventJson(event)) + "\n" + english.text + "\n" +
                        raft::sim::Describe(event, kChinese).text + "\n";
     if (english.rule.empty()) return text;
     return text + "Rule: " + english.rule + " (paper " + english.paper + "; dissertation " +
@@ -38,7 +38,7 @@ std::string Example(const raft::sim::Event& event) {
 
 // "leader-crash: 312 events, 900.0 ms; 2/3/4 2/3/3 ...": the current term, commit index and last
 // log index of each server.
-std::string Summary(const Scenario& scenario, const raft::sim::Cluster& cluster) {
+std::string Summary(const raft::course::Scenario& scenario, const raft::sim::Cluster& cluster) {
     std::string text = scenario.id + ": " + std::to_string(cluster.last_event()) + " events, " +
                        raft::sim::TimeText(cluster.now()) + ";";
     for (const auto& server : cluster.servers()) {
@@ -54,11 +54,11 @@ std::string Summary(const Scenario& scenario, const raft::sim::Cluster& cluster)
 TEST_CASE("golden: the outcome of every scenario, and one example of every kind of event") {
     std::string outcomes = "# Scenario: events, duration; term/commitIndex/last index per server\n";
     std::map<std::string, std::string> examples;
-    for (const Scenario& scenario : Scenarios()) {
-        Session session = PlayedToEnd(scenario.text);
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        session::Session session = PlayedToEnd(scenario.text);
         outcomes += Summary(scenario, session.cluster());
         ForEachEvent(session, [&](const raft::sim::Event& event) {
-            const std::string kind = EventJson(event).at("kind");
+            const std::string kind = session::EventJson(event).at("kind");
             if (!examples.contains(kind)) examples[kind] = scenario.id + "\n" + Example(event);
         });
     }
@@ -69,7 +69,7 @@ TEST_CASE("golden: the outcome of every scenario, and one example of every kind 
 }
 
 TEST_CASE("golden: the transcript of Figure 8") {
-    Session session = PlayedToEnd(*FindScenario("figure-8"));
+    session::Session session = PlayedToEnd(*session::FindScenario("figure-8"));
     std::string transcript;
     ForEachEvent(session, [&](const raft::sim::Event& event) {
         if (!raft::sim::IsMajorEvent(event)) return;
@@ -80,10 +80,11 @@ TEST_CASE("golden: the transcript of Figure 8") {
 }
 
 TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an event") {
-    Session session = PlayedToEnd("cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
-    const Json all{{"state", StateJson(session.history())},
-                   {"branches", BranchesJson(session.history())},
-                   {"why", WhyJson(session.history(), session.cluster().last_event())}};
+    session::Session session =
+        PlayedToEnd("cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
+    const Json all{{"state", session::StateJson(session.history())},
+                   {"branches", session::BranchesJson(session.history())},
+                   {"why", session::WhyJson(session.history(), session.cluster().last_event())}};
     CheckGolden("text/state.json", all.dump(1) + "\n");
 }
 
@@ -91,8 +92,8 @@ TEST_CASE("golden: the help of the subcommands") {
     std::string text;
     for (const char* word : {"", "run", "drive", "list", "render", "export", "experiment", "link",
                              "explain", "explore", "fuzz", "test", "grade"}) {
-        CommandLine args(word, {"--help", "--lang", "en"});
-        REQUIRE(RunSubcommand(args, nullptr).ok());
+        cli::CommandLine args(word, {"--help", "--lang", "en"});
+        REQUIRE(cli::RunSubcommand(args, nullptr).ok());
         text += std::string("== raftarium ") + word + "\n" + args.Help() + "\n";
     }
     CheckGolden("text/help.txt", text);

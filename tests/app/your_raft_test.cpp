@@ -14,14 +14,16 @@
 
 namespace app::your_raft_test {
 
+namespace views = render::views;
+
 namespace {
 
 using raft::sim::Choice;
-using State = render::Narration::State;
+using State = raft::course::Narration::State;
 constexpr std::chrono::milliseconds kLong{2000};
 
 std::vector<std::vector<Choice>> Questions() {
-    auto loaded = LoadScript("your-raft");
+    auto loaded = session::LoadScript("your-raft");
     REQUIRE(loaded.ok());
     std::vector<std::vector<Choice>> questions;
     for (const auto& line : loaded.value().script.lines) {
@@ -32,17 +34,18 @@ std::vector<std::vector<Choice>> Questions() {
     return questions;
 }
 
-void GoOn(Session& session, const render::Intent& intent) {
+void GoOn(session::Session& session, const views::Intent& intent) {
     session.Apply(intent);
     while (session.narration().state == State::kMoves) session.Advance(kFrame);
 }
 
 // Plays the lesson to its end with Raft's answers, except for the answer that injects `bug`.
-Session AnswerRecord(std::optional<raft::Bug> bug) {
-    Session session = Session(std::move(LoadScript("your-raft").value()));
+session::Session AnswerRecord(std::optional<raft::Bug> bug) {
+    session::Session session =
+        session::Session(std::move(session::LoadScript("your-raft").value()));
     session.Narrate();
     for (const auto& choices : Questions()) {
-        while (session.narration().state == State::kWaits) GoOn(session, render::NarratorRequest{});
+        while (session.narration().state == State::kWaits) GoOn(session, views::NarratorRequest{});
         REQUIRE(session.narration().state == State::kAsks);
         const auto answer = std::find_if(choices.begin(), choices.end(), [&](const Choice& choice) {
             return choice.breaks && choice.breaks == bug;
@@ -51,14 +54,14 @@ Session AnswerRecord(std::optional<raft::Bug> bug) {
                                         [](const Choice& choice) { return !choice.breaks; });
         const auto given = answer != choices.end() ? answer : right;
         REQUIRE(given != choices.end());
-        GoOn(session, render::GiveAnswer{static_cast<std::size_t>(given - choices.begin())});
+        GoOn(session, views::GiveAnswer{static_cast<std::size_t>(given - choices.begin())});
     }
     REQUIRE(session.narration().state == State::kEnds);
     return session;
 }
 
-const render::FuzzProgress& RunOwnRulesFuzzer(Session& session) {
-    session.Apply(render::StartFuzzing{10'000, session.narration().yours});
+const views::FuzzProgress& RunOwnRulesFuzzer(session::Session& session) {
+    session.Apply(views::StartFuzzing{10'000, session.narration().yours});
     while (!session.fuzz_job()->runs().over()) session.Advance(kFrame);
     return session.fuzz_job()->runs();
 }
@@ -66,7 +69,7 @@ const render::FuzzProgress& RunOwnRulesFuzzer(Session& session) {
 }  // namespace
 
 TEST_CASE("your raft: Raft's own answers pass the fuzzer") {
-    Session session = AnswerRecord(std::nullopt);
+    session::Session session = AnswerRecord(std::nullopt);
     REQUIRE(session.narration().yours);
     CHECK(session.narration().yours->empty());
     CHECK(RunOwnRulesFuzzer(session).failure.empty());
@@ -78,23 +81,23 @@ TEST_CASE("your raft: every other answer fails the fuzzer, and can be corrected"
             if (!choice.breaks) continue;
             const std::string text = choice.text.english();
             CAPTURE(text);
-            Session session = AnswerRecord(choice.breaks);
-            const render::FuzzProgress& fuzz_progress = RunOwnRulesFuzzer(session);
+            session::Session session = AnswerRecord(choice.breaks);
+            const views::FuzzProgress& fuzz_progress = RunOwnRulesFuzzer(session);
             CHECK_FALSE(fuzz_progress.failure.empty());
             CHECK(fuzz_progress.blamed == std::vector{*choice.breaks});
 
-            session.Apply(render::OpenFailingRun{});
+            session.Apply(views::OpenFailingRun{});
             REQUIRE(&session.front() != &session);
             session.front().document().FinishScript();
             CHECK_FALSE(session.front().document().problem().has_value());
-            session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kReturn});
             REQUIRE(&session.front() == &session);
 
-            session.Apply(render::ChangeAnswer{});
+            session.Apply(views::ChangeAnswer{});
             CHECK(session.narration().state == State::kAsks);
             const auto right = std::find_if(choices.begin(), choices.end(),
                                             [](const Choice& one) { return !one.breaks; });
-            GoOn(session, render::GiveAnswer{static_cast<std::size_t>(right - choices.begin())});
+            GoOn(session, views::GiveAnswer{static_cast<std::size_t>(right - choices.begin())});
             REQUIRE(session.narration().state == State::kEnds);
             CHECK(session.narration().yours->empty());
         }

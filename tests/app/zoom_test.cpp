@@ -19,7 +19,7 @@ TEST_CASE("zoom: what is under the pointer stays under it, so clicks stay right"
     constexpr std::array<float, 4> kFactors{1, 1.5F, 2, 3};
     for (const float zoom : kFactors) {
         for (const render::Vec2 pointer : kPointers) {
-            const render::Rect part = ZoomedRegion(size, pointer, zoom);
+            const render::Rect part = session::ZoomedRegion(size, pointer, zoom);
             CHECK(part.min.x >= 0);
             CHECK(part.max.x <= size.x + 0.01F);
             CHECK(part.max.y <= size.y + 0.01F);
@@ -30,11 +30,11 @@ TEST_CASE("zoom: what is under the pointer stays under it, so clicks stay right"
         }
     }
     // ImGui reports a missing pointer as a position far off screen.
-    CHECK(ZoomedRegion(size, {-1e9F, -1e9F}, 2).min.x == 0);
+    CHECK(session::ZoomedRegion(size, {-1e9F, -1e9F}, 2).min.x == 0);
 }
 
 TEST_CASE("zoom: it animates and converges, or jumps with reduced motion") {
-    Zoom zoom;
+    session::Zoom zoom;
     CHECK(zoom.density() == 1);
     zoom.Follow(2, 0.016F, false);
     CHECK(zoom.now() > 1);
@@ -51,17 +51,17 @@ TEST_CASE("zoom: it animates and converges, or jumps with reduced motion") {
 
 TEST_CASE("zoom: an enlarged frame fills the same framebuffer") {
     ImDrawData data;
-    ApplyZoom(data, ZoomedRegion({1280, 720}, {900, 20}, 3), {2560, 1440});
+    session::ApplyZoom(data, session::ZoomedRegion({1280, 720}, {900, 20}, 3), {2560, 1440});
     CHECK(static_cast<int>(data.DisplaySize.x * data.FramebufferScale.x) == 2560);
     CHECK(static_cast<int>(data.DisplaySize.y * data.FramebufferScale.y) == 1440);
     CHECK(data.DisplayPos.x == doctest::Approx(600));
 }
 
 TEST_CASE("full screen: the monitor is the one that shows most of the window") {
-    const Area window{1800, 100, 400, 300};
-    CHECK(Overlap(window, {0, 0, 1920, 1080}) == 120L * 300);
-    CHECK(Overlap(window, {1920, 0, 1920, 1080}) == 280L * 300);
-    CHECK(Overlap(window, {0, 2000, 100, 100}) == 0);
+    const desktop::Area window{1800, 100, 400, 300};
+    CHECK(desktop::Overlap(window, {0, 0, 1920, 1080}) == 120L * 300);
+    CHECK(desktop::Overlap(window, {1920, 0, 1920, 1080}) == 280L * 300);
+    CHECK(desktop::Overlap(window, {0, 2000, 100, 100}) == 0);
 }
 
 }  // namespace app::zoom_test

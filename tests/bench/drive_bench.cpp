@@ -12,7 +12,7 @@ namespace app::drive_bench {
 namespace {
 
 void JumpForward(benchmark::State& state) {
-    JsonDriver drive;
+    session::JsonDriver drive;
     for (const char* const line : {"run until leader", "load 300/s", "run 10s", "run 10s"}) {
         (void)drive.Answer(line);
     }

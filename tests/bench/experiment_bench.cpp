@@ -9,12 +9,12 @@ namespace {
 
 void ThousandElections(benchmark::State& state) {
     for (auto _ : state)
-        raft::sim::ExperimentRunner(raft::sim::ParseValidPlan("failover runs 1000")).Finish();
+        raft::verify::ExperimentRunner(raft::verify::ParseValidPlan("failover runs 1000")).Finish();
 }
 BENCHMARK(ThousandElections)->Unit(benchmark::kMillisecond);
 
 void FaultFreeLikeEtcd(benchmark::State& state) {
-    const auto plan = raft::sim::ParseValidPlan("advice like etcd servers 3 loss 1%");
+    const auto plan = raft::verify::ParseValidPlan("advice like etcd servers 3 loss 1%");
     const auto setup = TrialSetupOf(plan.settings.front());
     std::uint32_t seed = 0;
     raft::Micros crash_free_time = 0;

@@ -9,13 +9,13 @@ namespace {
 
 // Three servers with a command and a crash in three terms, up to this many steps.
 void ExploreStates(benchmark::State& state) {
-    using raft::sim::Explorer;
-    const raft::sim::Bounds bounds{.terms = 3,
-                                   .commands = 1,
-                                   .crashes = 1,
-                                   .steps = static_cast<std::uint32_t>(state.range(0))};
+    using raft::verify::Explorer;
+    const raft::verify::Bounds bounds{.terms = 3,
+                                      .commands = 1,
+                                      .crashes = 1,
+                                      .steps = static_cast<std::uint32_t>(state.range(0))};
     const auto hand =
-        std::get<raft::sim::PreparedCluster>(PrepareForSearch(raft::sim::Cluster({3}), bounds));
+        std::get<raft::verify::PreparedCluster>(PrepareForSearch(raft::sim::Cluster({3}), bounds));
     double states = 0;
     for (auto _ : state) {
         Explorer explorer(hand.cluster, bounds, {}, 1U << 31U, {.symmetry = state.range(1) != 0});

@@ -23,18 +23,18 @@ const char* const kCrowd =
     "cluster 51\nset latency 50ms..70ms\nset election-timeout 2s..3s\n"
     "run until leader\nload 150/s\nrun 1s\n";
 
-void Frames(benchmark::State& state, const char* script, render::UiState ui) {
-    auto loaded = app::LoadScriptText("bench.raft", script);
+void Frames(benchmark::State& state, const char* script, render::views::UiState ui) {
+    auto loaded = app::session::LoadScriptText("bench.raft", script);
     if (!loaded.ok()) return state.SkipWithError(loaded.error().english().c_str());
-    app::Session session(loaded.value());
+    app::session::Session session(loaded.value());
     session.document().FinishScript();
     session.document().Play();
     const NullBackend screen(1920, 1080);
-    ui.selected = {render::TargetKind::kServer, 0, 0};
+    ui.selected = {raft::course::TargetKind::kServer, 0, 0};
     std::uint64_t messages = 0;
     for (auto _ : state) {
         ImGui::NewFrame();
-        app::RunFrame(session, ui, {}, {}, 16'667);
+        app::session::RunFrame(session, ui, {}, {}, 16'667);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
         messages += session.cluster().network().size();
@@ -54,20 +54,21 @@ void FrameWith51ServersAnd1000Messages(benchmark::State& state) {
 // All panels are open, with caption and trail; the argument is the view in the dock, or, from
 // std::size(kViewSpecs) on, on the stage.
 void WithAllPanels(benchmark::State& state, const char* script) {
-    const auto kinds = static_cast<std::int64_t>(std::size(render::kViewSpecs));
-    render::UiState ui;
+    const auto kinds = static_cast<std::int64_t>(std::size(render::views::kViewSpecs));
+    render::views::UiState ui;
     ui.caption_open = ui.trail_open = true;
-    const auto view = static_cast<render::ViewKind>(state.range(0) % kinds);
+    const auto view = static_cast<render::views::ViewKind>(state.range(0) % kinds);
     if (state.range(0) < kinds) {
         ui.dock_view = view;
         // The ring cannot be in both panels.
-        if (view == render::ViewById("ring")) ui.stage_view = render::ViewById("logs");
+        if (view == render::views::ViewById("ring"))
+            ui.stage_view = render::views::ViewById("logs");
     } else {
         ui.stage_view = view;
-        ui.dock_view =
-            view == render::ViewById("logs") ? render::ViewById("ring") : render::ViewById("logs");
+        ui.dock_view = view == render::views::ViewById("logs") ? render::views::ViewById("ring")
+                                                               : render::views::ViewById("logs");
     }
-    state.SetLabel(std::string(render::RowOf(view).id) +
+    state.SetLabel(std::string(render::views::RowOf(view).id) +
                    (state.range(0) < kinds ? " in the dock" : " on the stage"));
     Frames(state, script, ui);
 }
@@ -85,8 +86,8 @@ void FrameWithAllPanelsOf51(benchmark::State& state) {
 BENCHMARK(FrameWith5Servers)->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWith51ServersAnd1000Messages)->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWithAllPanelsOf5)
-    ->DenseRange(0, 2 * std::size(render::kViewSpecs) - 1)
+    ->DenseRange(0, 2 * std::size(render::views::kViewSpecs) - 1)
     ->Unit(benchmark::kMicrosecond);
 BENCHMARK(FrameWithAllPanelsOf51)
-    ->DenseRange(0, 2 * std::size(render::kViewSpecs) - 1)
+    ->DenseRange(0, 2 * std::size(render::views::kViewSpecs) - 1)
     ->Unit(benchmark::kMicrosecond);

@@ -10,12 +10,12 @@
 
 namespace {
 
-void Runs(benchmark::State& state, const raft::sim::FuzzOptions& options) {
+void Runs(benchmark::State& state, const raft::verify::FuzzOptions& options) {
     std::uint64_t seed = 0;
     std::uint64_t events = 0;
     for (auto _ : state) {
         seed += 1;
-        const auto result = raft::sim::RunFuzzer(seed, options);
+        const auto result = raft::verify::RunFuzzer(seed, options);
         if (result.failure.has_value()) return state.SkipWithError(result.failure->name.c_str());
         events += result.events;
     }
@@ -31,7 +31,7 @@ void CheckMixedRuns(benchmark::State& state) {
 BENCHMARK(CheckMixedRuns)->Unit(benchmark::kMicrosecond);
 
 void CheckRunsOf(benchmark::State& state) {
-    raft::sim::FuzzOptions options{.record_script = false};
+    raft::verify::FuzzOptions options{.record_script = false};
     options.servers = static_cast<std::uint32_t>(state.range(0));
     Runs(state, options);
 }

@@ -16,20 +16,20 @@
 namespace {
 
 void LostStrip(benchmark::State& state, const char* source) {
-    app::Session session(app::LoadScript(source).value());
+    app::session::Session session(app::session::LoadScript(source).value());
     session.document().FinishScript();
     const NullBackend screen(1920, 1080);
-    const auto picture = [&](render::UiState& ui) {
+    const auto picture = [&](render::views::UiState& ui) {
         const std::clock_t before = std::clock();
         ImGui::NewFrame();
-        app::RunFrame(session, ui, {}, {}, 0);
+        app::session::RunFrame(session, ui, {}, {}, 0);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
         return 1000.0 * static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
     };
     std::vector<double> costs;
     for (auto _ : state) {
-        render::UiState ui;
+        render::views::UiState ui;
         for (int i = 0; i < 3; ++i) picture(ui);
         ui.risk_open = true;
         costs = {picture(ui)};

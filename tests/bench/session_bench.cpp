@@ -14,17 +14,19 @@
 
 namespace app::session_bench {
 
+namespace views = render::views;
+
 namespace {
 
 void SessionTextOf(benchmark::State& state) {
-    auto loaded = LoadScriptText("bench.raft", "seed 3\nrun 1ms\n");
-    Session session(std::move(loaded.value()));
+    auto loaded = session::LoadScriptText("bench.raft", "seed 3\nrun 1ms\n");
+    session::Session session(std::move(loaded.value()));
     for (std::int64_t i = 0; i < state.range(0); ++i) {
-        session.Apply(render::RunCommandText{i % 2 == 0 ? "cut S1 S2" : "heal"});
-        session.Apply(render::RunCommandText{"run 1ms"});
+        session.Apply(views::RunCommandText{i % 2 == 0 ? "cut S1 S2" : "heal"});
+        session.Apply(views::RunCommandText{"run 1ms"});
     }
     for (auto _ : state) {
-        const std::string text = SessionText(session);
+        const std::string text = session::SessionText(session);
         benchmark::DoNotOptimize(text.data());
     }
 }
@@ -40,8 +42,8 @@ void OpenForHours(benchmark::State& state) {
     const int hours = asked == nullptr ? 1 : std::atoi(asked);
     const double before = Megabytes();
     for (auto _ : state) {
-        auto loaded = LoadScriptText("bench.raft", "load 20/s\n");
-        Session session(std::move(loaded.value()));
+        auto loaded = session::LoadScriptText("bench.raft", "load 20/s\n");
+        session::Session session(std::move(loaded.value()));
         session.document().SkipTo(hours * 3600 * raft::sim::kSecond);
         state.counters["events"] = static_cast<double>(session.cluster().last_event());
         state.counters["MB"] = Megabytes() - before;

@@ -48,7 +48,7 @@ History& TenMinutes() {
 
 void Look(benchmark::State& state, double length, bool with_cone) {
     History& history = TenMinutes();
-    render::TimelineBuilder maker;
+    render::views::TimelineBuilder maker;
     const auto end = static_cast<double>(history.now());
     const bool whole = length == 0;
     if (whole) length = end;
@@ -99,7 +99,7 @@ void TimelineWhileTimePasses(benchmark::State& state) {
     for (const char* line : {"cluster 7", "run until leader", "load 200/s", "run 5s"}) {
         Do(history, line);
     }
-    render::TimelineBuilder maker;
+    render::views::TimelineBuilder maker;
     for (auto _ : state) {
         state.PauseTiming();
         history.RunUntil(history.now() + 1'667);
@@ -120,27 +120,27 @@ void Draw(benchmark::State& state, const char* cluster, const char* load, const 
     for (const char* line : {cluster, "run until leader", load, run}) Do(history, line);
     const NullBackend screen(1920, 1080);
     ImGui::GetIO().MousePos = {900, 950};
-    render::UiState ui;
+    render::views::UiState ui;
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight, 1.25F);
     render::ApplyStyle(theme);
     const render::UiFonts fonts;
     raft::sim::Story story;
-    const render::AppState program{
+    const render::views::AppState program{
         .history = history, .story = story, .find = [](raft::sim::EventId) { return nullptr; }};
-    std::vector<render::Intent> intents;
-    const render::View view{{theme, fonts},
-                            history.cluster(),
-                            program,
-                            raft::sim::Translator(ui.language, ui.class_names),
-                            ui,
-                            intents};
-    render::ShowWholeRun(view);
+    std::vector<render::views::Intent> intents;
+    const render::views::View view{{theme, fonts},
+                                   history.cluster(),
+                                   program,
+                                   raft::sim::Translator(ui.language, ui.class_names),
+                                   ui,
+                                   intents};
+    render::views::ShowWholeRun(view);
     for (auto _ : state) {
         ImGui::NewFrame();
         ImGui::SetNextWindowPos({0, 0});
         ImGui::SetNextWindowSize({1920, 1080});
         ImGui::Begin("###screen", nullptr, ImGuiWindowFlags_NoDecoration);
-        render::DrawTimeline(view, {{0, 760}, {1920, 1080}});
+        render::views::DrawTimeline(view, {{0, 760}, {1920, 1080}});
         ImGui::End();
         ImGui::Render();
         NullBackend::AcknowledgeTextures();

@@ -63,7 +63,7 @@ bool PrintScriptRuns(const char* path) {
 
 void PrintRandomRun(std::uint64_t seed) {
     std::printf("== random run %" PRIu64 "\n", seed);
-    const raft::sim::FuzzResult result = raft::sim::RunFuzzer(seed);
+    const raft::verify::FuzzResult result = raft::verify::RunFuzzer(seed);
     Cluster cluster;
     for (const Command& command : ToScriptCommands(result.script, result.failure)) {
         std::printf("> %s\n", Print(command).c_str());
@@ -74,7 +74,7 @@ void PrintRandomRun(std::uint64_t seed) {
 }
 
 void PrintRunSummary(std::uint64_t seed) {
-    const raft::sim::FuzzResult result = raft::sim::RunFuzzer(seed);
+    const raft::verify::FuzzResult result = raft::verify::RunFuzzer(seed);
     std::printf("%" PRIu64 ": %" PRIu64 " events, %" PRIu64 " messages, term %" PRIu64 ", %" PRIu64
                 " committed\n",
                 seed, result.events, result.delivered, result.highest_term, result.committed);

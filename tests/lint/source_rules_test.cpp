@@ -57,7 +57,12 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
 }
 
 // The folders from the bottom up: each includes only itself and those before it.
-constexpr std::string_view kLayers[] = {"raft/base/", "raft/protocol/", "raft/sim/cluster/", "raft/sim/script/", "raft/sim/history/", "raft/sim/events/", "raft/logs/", "raft/verify/", "raft/course/", "render/widgets/", "render/views/", "app/os/", "app/session/", "app/export/", "app/blackbox/", "app/cli/", "app/desktop/", "app/web/"};
+constexpr std::string_view kLayers[] = {
+    "raft/base/",        "raft/protocol/",   "raft/sim/cluster/", "raft/sim/script/",
+    "raft/sim/history/", "raft/sim/events/", "raft/logs/",        "raft/verify/",
+    "raft/course/",      "render/widgets/",  "render/views/",     "app/os/",
+    "app/session/",      "app/export/",      "app/blackbox/",     "app/cli/",
+    "app/desktop/",      "app/web/"};
 
 std::size_t LayerOf(std::string_view path) {
     std::size_t layer = std::size(kLayers) - 1;
@@ -91,8 +96,7 @@ int CountErrors(const std::string& path) {
         if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
             report(number, "Chinese belongs in assets/translations, where translators find it");
         }
-        if (ReachesUp(path, line))
-            report(number, "includes a folder of a higher layer");
+        if (ReachesUp(path, line)) report(number, "includes a folder of a higher layer");
         for (const Ban& ban : kBans) {
             if (path.starts_with(ban.folder) && line.find(ban.text) != std::string::npos) {
                 report(number, std::string(ban.text) + ": " + std::string(ban.because));

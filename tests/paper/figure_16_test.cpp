@@ -6,10 +6,10 @@
 namespace raft::sim::figure_16_test {
 
 TEST_CASE("figure 16: the simulated distributions match the paper's") {
-    ExperimentRunner study(ParseValidPlan("figure-16"));
+    verify::ExperimentRunner study(verify::ParseValidPlan("figure-16"));
     study.Finish();
     REQUIRE(study.series().size() == 11);
-    for (const Series& series : study.series()) {
+    for (const verify::Series& series : study.series()) {
         CAPTURE(series.value);
         REQUIRE(series.paper.size() == 100);
         // Without randomness the paper has only 100 trials, whose sampling error alone is 0.13.
@@ -19,21 +19,21 @@ TEST_CASE("figure 16: the simulated distributions match the paper's") {
     CHECK(study.series()[2].paper[50].time == doctest::Approx(287'000).epsilon(0.01));
     CHECK(study.series()[2].Median() == doctest::Approx(287'000).epsilon(0.02));
     CHECK(study.series()[0].runs.size() == study.plan().runs / 10);
-    CHECK(GroupLabel(study, 1).english() == "election-timeout 12–24ms … 150–300ms");
+    CHECK(verify::GroupLabel(study, 1).english() == "election-timeout 12–24ms … 150–300ms");
 }
 
 TEST_CASE("figure 16: the distributions differ from the paper's if all logs are equal") {
-    ExperimentRunner study(
-        ParseValidPlan("figure-16 logs equal election-timeout 150ms..300ms runs 500"));
+    verify::ExperimentRunner study(
+        verify::ParseValidPlan("figure-16 logs equal election-timeout 150ms..300ms runs 500"));
     study.Finish();
     CHECK(study.series().front().DistanceFromPaper() > 0.1);
 }
 
 TEST_CASE("figure 16: without clock drift, equal timeouts never elect a leader") {
-    ExperimentRunner study(
-        ParseValidPlan("figure-16 clock-drift 0% election-timeout 150ms..150ms"));
+    verify::ExperimentRunner study(
+        verify::ParseValidPlan("figure-16 clock-drift 0% election-timeout 150ms..150ms"));
     study.Finish();
-    CHECK(study.series().front().runs.front().value == kTimedOutValue);
+    CHECK(study.series().front().runs.front().value == verify::kTimedOutValue);
 }
 
 }  // namespace raft::sim::figure_16_test

@@ -14,7 +14,7 @@
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
 
-namespace render::actions_test {
+namespace render::views::actions_test {
 
 namespace {
 
@@ -39,10 +39,10 @@ struct ActionFixture : HeadlessScreen {
         ui.places = {{0.5F, 0.5F}};
         ui.hints_seen = {"play"};
         ui.size_factor = 1.25F;
-        ui.selected = {TargetKind::kServer, 2, 0};
+        ui.selected = {raft::course::TargetKind::kServer, 2, 0};
         if (action != nullptr && action->title == _("Drop the selected message")) {
-            ui.selected = {TargetKind::kMessage, history.cluster().network().InFlight().front()->id,
-                           0};
+            ui.selected = {raft::course::TargetKind::kMessage,
+                           history.cluster().network().InFlight().front()->id, 0};
         }
         Frame();
         Frame();
@@ -182,7 +182,7 @@ TEST_CASE("actions: a disabled action shows its reason until the next action") {
     fixture.ui.selected = {};
     CHECK(fixture.Press(ImGuiKey_C).empty());
     CHECK(fixture.ShowsText("Select a server first"));
-    CHECK(fixture.Press(ImGuiKey_1) == Intents{Select{{TargetKind::kServer, 0, 0}}});
+    CHECK(fixture.Press(ImGuiKey_1) == Intents{Select{{raft::course::TargetKind::kServer, 0, 0}}});
     CHECK_FALSE(fixture.ShowsText("Select a server first"));
     CHECK(fixture.Press(ImGuiKey_T).empty());
     CHECK(fixture.ShowsText("It leads already."));
@@ -247,7 +247,7 @@ TEST_CASE("keys: none of them acts while a name is being typed") {
     for (const ImGuiKey key : {ImGuiKey_Z, ImGuiKey_R})
         CHECK(fixture.Press(key, false, true).empty());
     CHECK(fixture.Type("[").empty());
-    const std::string name = "[" + TimeText(fixture.history.cluster().now());
+    const std::string name = "[" + raft::sim::TimeText(fixture.history.cluster().now());
     CHECK(fixture.Press(ImGuiKey_Enter) ==
           Intents{raft::sim::Command{raft::sim::SetBookmark{name}}});
 }
@@ -312,4 +312,4 @@ TEST_CASE("settings: they are chosen by arrows and Enter, and by the pointer") {
     CHECK(fixture.ui.theme == ThemeKind::kProjector);
 }
 
-}  // namespace render::actions_test
+}  // namespace render::views::actions_test

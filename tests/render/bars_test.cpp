@@ -10,7 +10,7 @@
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
 
-namespace render::bars_test {
+namespace render::views::bars_test {
 
 namespace {
 
@@ -55,7 +55,7 @@ TEST_CASE("bars: the top bar lists every property if it is wide, and one badge i
 
 TEST_CASE("bars: the bug and unsaved indicators are shown at any width") {
     for (const float width : {853.0F, 1024.0F, 1920.0F}) {
-        for (const Language language : {Language::kEnglish, kChinese}) {
+        for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
             HeadlessScreen screen({width, 768});
             screen.ui.language = language;
             screen.Play("break count-old-terms\nbreak vote-without-log-check\n");
@@ -150,4 +150,4 @@ TEST_CASE("bars: a narrow window hides step buttons to keep the command line's w
     }
 }
 
-}  // namespace render::bars_test
+}  // namespace render::views::bars_test

@@ -9,7 +9,7 @@
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
 
-namespace render::branches_test {
+namespace render::views::branches_test {
 
 namespace {
 
@@ -61,7 +61,7 @@ TEST_CASE("branches: the bar fits into any window, with any name, in either lang
     for (const float width : {1024.0F, 1280.0F, 1920.0F}) {
         for (const char* name : {"main", "what would have happened without the second crash"}) {
             HeadlessScreen screen({width, 768});
-            screen.ui.language = width > 1100 ? kChinese : Language::kEnglish;
+            screen.ui.language = width > 1100 ? kChinese : raft::Language::kEnglish;
             screen.Play("run 300ms\nrename \"" + std::string(name) + "\"\nback\n");
             screen.Frame();
             float last = 0;
@@ -286,4 +286,4 @@ TEST_CASE("branches: the dialog for a damaged file is modal") {
     CHECK_FALSE(FindItem(screen, WindowRect("###damaged-sheet"), {"###open-good"}));
 }
 
-}  // namespace render::branches_test
+}  // namespace render::views::branches_test

@@ -5,7 +5,7 @@
 
 #include "tests/render/headless.h"
 
-namespace render::clients_test {
+namespace render::views::clients_test {
 
 namespace {
 
@@ -98,4 +98,4 @@ TEST_CASE("clients: dragging scrolls back to the start") {
     CHECK(screen.ShowsText("put x 1"));
 }
 
-}  // namespace render::clients_test
+}  // namespace render::views::clients_test

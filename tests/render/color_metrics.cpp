@@ -6,7 +6,7 @@
 #include <numbers>
 #include "render/views/cluster_display.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -124,4 +124,4 @@ double Distance(Color a, Color b, const VisionModel& vision) {
                        LabOf(Seen(LinearOf(b), vision.matrix)));
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -7,7 +7,7 @@
 
 #include "render/widgets/geometry.h"
 
-namespace render {
+namespace render::views {
 
 // Returns the WCAG 2 contrast ratio, from 1 to 21.
 [[nodiscard]] double Contrast(Color a, Color b);
@@ -31,4 +31,4 @@ struct VisionModel {
 // Returns the CIEDE2000 distance: 2 is just noticeable side by side, 10 is obvious at a glance.
 [[nodiscard]] double Distance(Color a, Color b, const VisionModel& vision = NormalVision());
 
-}  // namespace render
+}  // namespace render::views

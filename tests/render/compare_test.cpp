@@ -9,7 +9,7 @@
 #include "tests/render/recording_canvas.h"
 #include "tests/translation_checks.h"
 
-namespace render::compare_test {
+namespace render::views::compare_test {
 
 namespace {
 
@@ -146,4 +146,4 @@ TEST_CASE("compare: stays inside the window, with 51 servers too, which scroll")
     }
 }
 
-}  // namespace render::compare_test
+}  // namespace render::views::compare_test

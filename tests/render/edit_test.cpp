@@ -9,7 +9,7 @@
 #include "render/views/cluster_display.h"
 #include "tests/render/find_item.h"
 
-namespace render::edit_test {
+namespace render::views::edit_test {
 
 namespace {
 
@@ -109,4 +109,4 @@ TEST_CASE("edit: Enter applies, Escape and Cancel leave") {
     CHECK_FALSE(screen.ui.editing.has_value());
 }
 
-}  // namespace render::edit_test
+}  // namespace render::views::edit_test

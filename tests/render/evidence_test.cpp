@@ -7,7 +7,7 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "tests/render/find_item.h"
 
-namespace render::evidence_test {
+namespace render::views::evidence_test {
 
 namespace {
 
@@ -54,4 +54,4 @@ TEST_CASE("evidence: a violation shows its events, the conflicting logs and the 
     CHECK(screen.ui.evidence_of.empty());
 }
 
-}  // namespace render::evidence_test
+}  // namespace render::views::evidence_test

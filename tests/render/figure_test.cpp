@@ -13,7 +13,7 @@
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"
 
-namespace render::figure_test {
+namespace render::views::figure_test {
 
 namespace {
 
@@ -93,4 +93,4 @@ TEST_CASE("figures: a display list replays identically, also at twice the size")
     }
 }
 
-}  // namespace render::figure_test
+}  // namespace render::views::figure_test

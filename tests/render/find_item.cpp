@@ -8,7 +8,7 @@
 #include "imgui_internal.h"
 #include "render/widgets/imgui_canvas.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -68,4 +68,4 @@ Rect WindowRect(const char* name) {
     return {corner, corner + FromImgui(window->Size)};
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -8,7 +8,7 @@
 
 #include "tests/render/headless.h"
 
-namespace render {
+namespace render::views {
 
 // Returns a point inside the item with the given id path, outermost part first, such as
 // {"branches", "what-if", "###switch"}. The item may be in any window. Returns nullopt if the item
@@ -23,4 +23,4 @@ std::vector<Intent> ClickItem(HeadlessScreen& screen, const Rect& area,
 // Returns the named window's rectangle, or an empty one if there is no such window.
 [[nodiscard]] Rect WindowRect(const char* name);
 
-}  // namespace render
+}  // namespace render::views

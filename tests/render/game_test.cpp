@@ -5,7 +5,7 @@
 #include "render/views/views.h"
 #include "tests/render/find_item.h"
 
-namespace render::game_test {
+namespace render::views::game_test {
 
 namespace {
 
@@ -15,7 +15,7 @@ using raft::Bug;
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
 struct GameScreen : HeadlessScreen {
-    explicit GameScreen(Game::Kind kind) {
+    explicit GameScreen(raft::course::Game::Kind kind) {
         app_state.game.kind = kind;
         app_state.game.rules = 12;
         app_state.game.name = "7";
@@ -28,7 +28,7 @@ struct GameScreen : HeadlessScreen {
 }  // namespace
 
 TEST_CASE("challenge: the strip counts blocking rules, and the dialog replays each") {
-    GameScreen screen(Game::Kind::kChallenge);
+    GameScreen screen(raft::course::Game::Kind::kChallenge);
     CHECK(screen.ShowsText("a lie."));  // ImGui's own font has no such quotes.
     CHECK(screen.ShowsText("What stopped you: 0 of 12"));
 
@@ -42,7 +42,7 @@ TEST_CASE("challenge: the strip counts blocking rules, and the dialog replays ea
 }
 
 TEST_CASE("missing rule: a click guesses a rule, and a wrong guess cannot be repeated") {
-    GameScreen screen(Game::Kind::kMissing);
+    GameScreen screen(raft::course::Game::Kind::kMissing);
     CHECK(screen.ShowsText("One rule is missing. Which one?"));
     screen.Click({"###open-game"});
     CHECK(screen.Click({"###name-forget-vote"}) == Intents{GuessMissingRule{Bug::kForgetVote}});
@@ -59,4 +59,4 @@ TEST_CASE("missing rule: a click guesses a rule, and a wrong guess cannot be rep
     CHECK(screen.Click({"###copy-result"}) == Intents{CopyLink{}});
 }
 
-}  // namespace render::game_test
+}  // namespace render::views::game_test

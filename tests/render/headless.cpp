@@ -11,7 +11,7 @@
 #include "tests/screen/digest.h"
 #include "tests/screen/frame_text.h"
 
-namespace render {
+namespace render::views {
 
 HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), backend_(size.x, size.y) {
     // The tests of hints enable them.
@@ -50,7 +50,7 @@ void HeadlessScreen::Draw(const std::function<void(const View&)>& draw) {
     draw({{MakeTheme(ui.theme, ui.scale), {}},
           history.cluster(),
           app_state,
-          Translator(ui.language, ui.class_names),
+          raft::sim::Translator(ui.language, ui.class_names),
           ui,
           intents});
 }
@@ -179,4 +179,4 @@ int HeadlessScreen::Vertices() const {
     return ImGui::GetDrawData()->TotalVtxCount;
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -16,7 +16,7 @@
 #include "render/widgets/theme.h"
 #include "tests/null_backend.h"
 
-namespace render {
+namespace render::views {
 
 // Owns one ImGui context for its lifetime. Intents that change the UI state or start an analysis
 // are applied as in the application.
@@ -25,11 +25,11 @@ class HeadlessScreen {
     explicit HeadlessScreen(Vec2 size = {1280, 720});
 
     raft::sim::History history{};
-    Story story{};
+    raft::sim::Story story{};
     AppState app_state{
         .history = history, .story = story, .find = [this](auto id) { return story.Find(id); }};
     UiState ui{};
-    app::Analyses analyses{};
+    app::session::Analyses analyses{};
 
     // Runs the commands in `script`, one per line, and adds their events to `story`.
     void Play(std::string_view script);
@@ -68,4 +68,4 @@ class HeadlessScreen {
     NullBackend backend_;
 };
 
-}  // namespace render
+}  // namespace render::views

@@ -9,7 +9,7 @@
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
 
-namespace render::hints_test {
+namespace render::views::hints_test {
 
 namespace {
 
@@ -46,7 +46,7 @@ TEST_CASE("hints: after one is dismissed, the next appears only when it is relev
     HintFixture screen;
     screen.Click("###hint-got");
     CHECK(WindowRect("###hint-once").width() <= 0);
-    screen.ui.selected = {TargetKind::kServer, 1, 0};
+    screen.ui.selected = {raft::course::TargetKind::kServer, 1, 0};
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsText("A right click shows all"));
@@ -100,7 +100,8 @@ TEST_CASE("hints: none covers a server, an entry, a field or its own subject") {
 
 TEST_CASE("glossary: a term in the legend has a tooltip, in both languages") {
     for (const auto& [language, meaning] :
-         {std::pair{Language::kEnglish, "AppendEntries without entries"}, {kChinese, "§3.4"}}) {
+         {std::pair{raft::Language::kEnglish, "AppendEntries without entries"},
+          {kChinese, "§3.4"}}) {
         HintFixture screen;
         screen.ui.hints_off = true;
         screen.ui.language = language;
@@ -117,4 +118,4 @@ TEST_CASE("glossary: a term in the legend has a tooltip, in both languages") {
     }
 }
 
-}  // namespace render::hints_test
+}  // namespace render::views::hints_test

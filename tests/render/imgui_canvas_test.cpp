@@ -7,7 +7,7 @@
 
 #include "tests/render/headless.h"
 
-namespace render::imgui_canvas_test {
+namespace render::views::imgui_canvas_test {
 
 namespace {
 
@@ -124,4 +124,4 @@ TEST_CASE("canvas: a dash pattern continues across the corners of a polyline") {
     CHECK(drawn.Bounds().max.x > 17);
 }
 
-}  // namespace render::imgui_canvas_test
+}  // namespace render::views::imgui_canvas_test

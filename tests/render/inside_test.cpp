@@ -12,7 +12,7 @@
 #include "tests/render/find_item.h"
 #include "tests/screen/frame_text.h"
 
-namespace render::inside_test {
+namespace render::views::inside_test {
 
 namespace {
 
@@ -32,7 +32,7 @@ struct Screen : HeadlessScreen {
         : HeadlessScreen({1920, 1080}) {
         ui.stage_view = ViewById("inside");
         ui.story_open = ui.dock_open = ui.inspector_open = false;
-        if (selected) ui.selected = {TargetKind::kServer, *selected, 0};
+        if (selected) ui.selected = {raft::course::TargetKind::kServer, *selected, 0};
         Show(script);
     }
     void Show(const std::string& script) {
@@ -149,4 +149,4 @@ TEST_CASE("inside: no text overlaps and the buttons are visible, at any size") {
     }
 }
 
-}  // namespace render::inside_test
+}  // namespace render::views::inside_test

@@ -3,7 +3,7 @@
 
 #include "tests/render/find_item.h"
 
-namespace render::inspector_test {
+namespace render::views::inspector_test {
 
 namespace {
 
@@ -13,7 +13,7 @@ constexpr const char* kCustom =
     "given S1 term 4 vote S1 log [1:x=1 1:y=2 4:z=3] commit 3 snapshot 2 role leader\n"
     "given S2 term 4 vote S1 log [1:x=1] commit 1\ngiven S3 term 4 log []\n";
 
-void Look(HeadlessScreen& screen, const char* script, const Target& target) {
+void Look(HeadlessScreen& screen, const char* script, const raft::course::Target& target) {
     screen.Play(script);
     screen.ui.stage_view = ViewById("inspector");
     screen.ui.selected = target;
@@ -25,7 +25,7 @@ void Look(HeadlessScreen& screen, const char* script, const Target& target) {
 
 TEST_CASE("inspector: a server shows its fields, its log and what its disk holds") {
     HeadlessScreen screen;
-    Look(screen, kCustom, {TargetKind::kServer, 0, 0});
+    Look(screen, kCustom, {raft::course::TargetKind::kServer, 0, 0});
     for (const char* said :
          {"S1 · leader", "currentTerm", "1 entry behind index 2, last (3, t4)", "up to (2, t1), ",
           "next / match", "z = 3", "term 4, vote S1, log to 3"}) {
@@ -37,31 +37,31 @@ TEST_CASE("inspector: a server shows its fields, its log and what its disk holds
 TEST_CASE("inspector: a pre-candidate shows who would vote for it") {
     HeadlessScreen screen;
     Look(screen, "seed 1\nset prevote on\nset latency 10ms\ntimeout S1\nrun 5ms\n",
-         {TargetKind::kServer, 0, 0});
+         {raft::course::TargetKind::kServer, 0, 0});
     CHECK(screen.ShowsText("S1 · pre-candidate"));
     CHECK(screen.ShowsText("pre-votes"));
 }
 
 TEST_CASE("inspector: links, entries, events and messages have their titles") {
     HeadlessScreen screen;
-    Look(screen, kCustom, {TargetKind::kLink, 0, 1});
+    Look(screen, kCustom, {raft::course::TargetKind::kLink, 0, 1});
     CHECK(screen.ShowsText("link S1"));
     CHECK(screen.ShowsText("whole, 0 messages"));
-    screen.ui.selected = {TargetKind::kEntry, 0, 3};
+    screen.ui.selected = {raft::course::TargetKind::kEntry, 0, 3};
     screen.Frame();
     CHECK(screen.ShowsText("entry 3 of S1"));
     CHECK(screen.ShowsText("held by"));
-    screen.ui.selected = {TargetKind::kMessage, 999, 0};
+    screen.ui.selected = {raft::course::TargetKind::kMessage, 999, 0};
     screen.Frame();
     CHECK(screen.ShowsText("#999 · no longer on its way"));
-    screen.ui.selected = {TargetKind::kServer, 7, 0};
+    screen.ui.selected = {raft::course::TargetKind::kServer, 7, 0};
     screen.Frame();
     CHECK(screen.ShowsText("to look inside."));
 }
 
 TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     HeadlessScreen screen;
-    Look(screen, "cluster 3\nset latency 10ms\n", {TargetKind::kServer, 0, 0});
+    Look(screen, "cluster 3\nset latency 10ms\n", {raft::course::TargetKind::kServer, 0, 0});
     CHECK_FALSE(screen.ShowsText("was 0"));
     screen.Play("timeout S1\n");
     screen.Frame();
@@ -73,14 +73,14 @@ TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     screen.Play("put x 1 to S2\n");
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("was nobody"));
-    screen.ui.selected = {TargetKind::kServer, 1, 0};
+    screen.ui.selected = {raft::course::TargetKind::kServer, 1, 0};
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("was 0"));
 }
 
 TEST_CASE("inspector: the disk of a paused server can be edited from here") {
     HeadlessScreen screen;
-    Look(screen, "cluster 3\npause S3\n", {TargetKind::kServer, 2, 0});
+    Look(screen, "cluster 3\npause S3\n", {raft::course::TargetKind::kServer, 2, 0});
     ClickItem(screen, screen.Layout().inspector, {"###edit-disk"});
     CHECK(screen.ui.editing == std::optional<Slot>(2));
 }
@@ -91,7 +91,7 @@ TEST_CASE("tooltip: appears when the pointer rests on an object") {
     screen.Frame();
     screen.MoveTo(screen.Ring().nodes[3]);
     screen.Frame();
-    CHECK(screen.ui.hovered == Target{TargetKind::kServer, 3, 0});
+    CHECK(screen.ui.hovered == raft::course::Target{raft::course::TargetKind::kServer, 3, 0});
     CHECK_FALSE(screen.ShowsText("only its disk is left"));
     screen.Frame();
     CHECK(screen.ShowsText("only its disk is left"));
@@ -119,4 +119,4 @@ TEST_CASE("tooltip: closes after a timeout, on a click, and when a dialog opens"
     CHECK_FALSE(says(3));
 }
 
-}  // namespace render::inspector_test
+}  // namespace render::views::inspector_test

@@ -7,7 +7,7 @@
 
 #include "tests/render/find_item.h"
 
-namespace render::job_dialog_test {
+namespace render::views::job_dialog_test {
 
 namespace {
 
@@ -51,4 +51,4 @@ TEST_CASE("job dialog: Escape cancels the job, and other shortcuts are blocked")
     CHECK(screen.Press(ImGuiKey_Escape) == Intents{CancelJob{}});
 }
 
-}  // namespace render::job_dialog_test
+}  // namespace render::views::job_dialog_test

@@ -10,7 +10,7 @@
 #include "render/views/stage/ring_layout.h"
 #include "render/widgets/theme.h"
 
-namespace render::layout_test {
+namespace render::views::layout_test {
 
 namespace {
 
@@ -125,4 +125,4 @@ TEST_CASE("layout: the suggested scale is 1 on a small window and grows with it"
     CHECK(SuggestedScale({3840, 2160}) > 1.5F);
 }
 
-}  // namespace render::layout_test
+}  // namespace render::views::layout_test

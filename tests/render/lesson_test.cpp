@@ -15,13 +15,13 @@
 #include "tests/screen/frame_text.h"
 #include "tests/translation_checks.h"
 
-namespace render::lesson_test {
+namespace render::views::lesson_test {
 
 namespace {
 
 using Intents = std::vector<Intent>;
 using Part = raft::sim::ScreenPart;
-using State = Narration::State;
+using State = raft::course::Narration::State;
 using Wish = NarratorRequest::Wish;
 
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
@@ -79,7 +79,7 @@ TEST_CASE("lesson: an answer is a digit, a click on it, or a click on a server")
     for (float y = stage.min.y; y < stage.center().y && clicked.empty(); y += 20) {
         clicked = lesson.Click({stage.center().x, y});
     }
-    CHECK(clicked == Intents{Select{{TargetKind::kServer, 0, 0}}});
+    CHECK(clicked == Intents{Select{{raft::course::TargetKind::kServer, 0, 0}}});
 }
 
 TEST_CASE("lesson: a digit selects the answer that contains it") {
@@ -105,7 +105,7 @@ TEST_CASE("lesson: a digit selects the answer that contains it") {
 
 TEST_CASE("lesson: on a phone the answers leave the button below them free") {
     Lesson phone(State::kAsks, {390, 844});
-    Narration& narration = phone.app_state.narration;
+    raft::course::Narration& narration = phone.app_state.narration;
     narration.text = raft::LocalizedText("Each has one vote. S3 has its own, and S2's.");
     narration.prompt = raft::LocalizedText("How many of the five votes make a leader?");
     narration.choices = {{.text = raft::LocalizedText("2")},
@@ -164,7 +164,7 @@ TEST_CASE("lesson: a read of an absent key shows \"none\"") {
 
 TEST_CASE("lesson: in a task, a server's context menu is reduced") {
     Lesson lesson(State::kTask);
-    lesson.ui.menu_target = {TargetKind::kServer, 0, 0};
+    lesson.ui.menu_target = {raft::course::TargetKind::kServer, 0, 0};
     lesson.ui.menu_at = {300, 60};
     lesson.Show();
     CHECK(lesson.ShowsText("Crash"));
@@ -209,4 +209,4 @@ TEST_CASE("lesson: glossary terms are found in its texts, in both languages") {
     CHECK(words("S1 当选领导者，任期 2。") == Found{"领导者", "任期"});
 }
 
-}  // namespace render::lesson_test
+}  // namespace render::views::lesson_test

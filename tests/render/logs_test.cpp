@@ -4,7 +4,7 @@
 
 #include "tests/render/find_item.h"
 
-namespace render::logs_test {
+namespace render::views::logs_test {
 
 namespace {
 
@@ -38,9 +38,9 @@ TEST_CASE("logs: a click selects an entry, or left of them its server") {
     // Below the panel's head and the indices.
     const Vec2 row = screen.Layout().stage.min + Vec2{0, 46 + 22 + 20};
     screen.Click(row + Vec2{68 + 30, 0});
-    CHECK(screen.ui.selected == Target{TargetKind::kEntry, 0, 1});
+    CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kEntry, 0, 1});
     screen.Click(row + Vec2{30, 0});
-    CHECK(screen.ui.selected == Target{TargetKind::kServer, 0, 0});
+    CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kServer, 0, 0});
 }
 
 TEST_CASE("logs: more rows than fit keep a readable height") {
@@ -50,4 +50,4 @@ TEST_CASE("logs: more rows than fit keep a readable height") {
     CHECK_FALSE(screen.ShowsTextOnStage("S50"));
 }
 
-}  // namespace render::logs_test
+}  // namespace render::views::logs_test

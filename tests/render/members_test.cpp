@@ -4,7 +4,7 @@
 
 #include "tests/render/find_item.h"
 
-namespace render::members_test {
+namespace render::views::members_test {
 
 namespace {
 
@@ -87,8 +87,8 @@ TEST_CASE("members: a click on a server selects it and opens its context menu") 
     HeadlessScreen screen;
     Show(screen, kLed);
     ClickItem(screen, screen.Layout().stage, {"###token-S2"});
-    CHECK(screen.ui.selected == Target{TargetKind::kServer, 1, 0});
-    CHECK(screen.ui.menu_target == Target{TargetKind::kServer, 1, 0});
+    CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kServer, 1, 0});
+    CHECK(screen.ui.menu_target == raft::course::Target{raft::course::TargetKind::kServer, 1, 0});
 }
 
-}  // namespace render::members_test
+}  // namespace render::views::members_test

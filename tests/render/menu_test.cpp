@@ -10,11 +10,11 @@
 #include "render/views/cluster_display.h"
 #include "tests/render/find_item.h"
 
-namespace render::menu_test {
+namespace render::views::menu_test {
 
 namespace {
 
-void Open(HeadlessScreen& screen, const Target& target) {
+void Open(HeadlessScreen& screen, const raft::course::Target& target) {
     screen.ui.menu_target = target;
     screen.ui.menu_at = {300, 60};
     screen.ui.menu_shown = false;
@@ -24,7 +24,8 @@ void Open(HeadlessScreen& screen, const Target& target) {
 }
 
 // Returns the intents of the item that `row` presses of the down arrow select.
-std::vector<Intent> Choose(HeadlessScreen& screen, const Target& target, std::size_t row) {
+std::vector<Intent> Choose(HeadlessScreen& screen, const raft::course::Target& target,
+                           std::size_t row) {
     Open(screen, target);
     REQUIRE(screen.ui.menu_shown);
     for (std::size_t i = 0; i < row; ++i) screen.Press(ImGuiKey_DownArrow);
@@ -34,7 +35,7 @@ std::vector<Intent> Choose(HeadlessScreen& screen, const Target& target, std::si
 }
 
 // Returns the intent of every enabled item.
-std::vector<Intent> AllOf(HeadlessScreen& screen, const Target& target) {
+std::vector<Intent> AllOf(HeadlessScreen& screen, const raft::course::Target& target) {
     std::vector<Intent> all;
     for (std::size_t row = 1;; ++row) {
         const auto intents = Choose(screen, target, row);
@@ -49,8 +50,8 @@ bool Offers(const std::vector<Intent>& all, raft::sim::Command command) {
     return std::find(all.begin(), all.end(), Intent{std::move(command)}) != all.end();
 }
 
-constexpr Target Server(std::uint64_t slot) {
-    return {TargetKind::kServer, slot, 0};
+constexpr raft::course::Target Server(std::uint64_t slot) {
+    return {raft::course::TargetKind::kServer, slot, 0};
 }
 
 }  // namespace
@@ -62,9 +63,11 @@ TEST_CASE("menu: every item's command succeeds") {
     REQUIRE_FALSE(cluster.network().empty());
     const auto message = cluster.network().InFlight().front()->id;
     std::size_t commands = 0;
-    for (const Target& target :
-         {Server(0), Server(3), Server(4), Target{TargetKind::kLink, 0, 1},
-          Target{TargetKind::kMessage, message, 0}, Target{TargetKind::kRing, 0, 0}}) {
+    for (const raft::course::Target& target :
+         {Server(0), Server(3), Server(4),
+          raft::course::Target{raft::course::TargetKind::kLink, 0, 1},
+          raft::course::Target{raft::course::TargetKind::kMessage, message, 0},
+          raft::course::Target{raft::course::TargetKind::kRing, 0, 0}}) {
         for (const Intent& intent : AllOf(screen, target)) {
             // Some items open a dialog instead.
             const auto* command = std::get_if<raft::sim::Command>(&intent);
@@ -88,9 +91,10 @@ TEST_CASE("menu: in every state it offers only what can be done") {
         HeadlessScreen screen;
         screen.Play(led + state);
         const raft::sim::Cluster& cluster = screen.history.cluster();
-        for (const Target& target :
-             {Server(0), Server(1), Server(3), Target{TargetKind::kLink, 0, 1},
-              Target{TargetKind::kRing, 0, 0}}) {
+        for (const raft::course::Target& target :
+             {Server(0), Server(1), Server(3),
+              raft::course::Target{raft::course::TargetKind::kLink, 0, 1},
+              raft::course::Target{raft::course::TargetKind::kRing, 0, 0}}) {
             for (const Intent& intent : AllOf(screen, target)) {
                 const auto* command = std::get_if<raft::sim::Command>(&intent);
                 if (command == nullptr) continue;
@@ -155,7 +159,7 @@ TEST_CASE("menu: a disabled item shows its reason and ignores clicks") {
 TEST_CASE("menu: the cluster menu adds a server and has sliders for the network") {
     HeadlessScreen screen;
     screen.Play("cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\n");
-    const Target ring{TargetKind::kRing, 0, 0};
+    const raft::course::Target ring{raft::course::TargetKind::kRing, 0, 0};
     CHECK(Offers(AllOf(screen, ring),
                  raft::sim::ChangeMembers{{raft::ChangeKind::kAdd, NodeAt(3), {}}}));
     Open(screen, ring);
@@ -176,7 +180,7 @@ TEST_CASE("menu: the cluster menu adds a server and has sliders for the network"
 TEST_CASE("menu: an event can be asked about and gone to") {
     HeadlessScreen screen;
     screen.Play("run until leader\n");
-    const Target event{TargetKind::kEvent, 5, 0};
+    const raft::course::Target event{raft::course::TargetKind::kEvent, 5, 0};
     CHECK(AllOf(screen, event) == std::vector<Intent>{AskWhy{5}, GoToEvent{5}, Select{event}});
 }
 
@@ -188,8 +192,8 @@ TEST_CASE("menu: Escape closes it and does nothing else") {
     CHECK(screen.Press(ImGuiKey_Escape).empty());
     screen.Frame();
     CHECK_FALSE(screen.ui.menu_shown);
-    CHECK(screen.ui.menu_target == Target{});
+    CHECK(screen.ui.menu_target == raft::course::Target{});
     CHECK(screen.ui.selected == Server(0));
 }
 
-}  // namespace render::menu_test
+}  // namespace render::views::menu_test

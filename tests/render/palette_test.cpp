@@ -9,14 +9,15 @@
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
 
-namespace render::palette_test {
+namespace render::views::palette_test {
 
 namespace {
 
 using Intents = std::vector<Intent>;
 
-const std::vector<Scenario> kScenarios{{"figure-8", raft::LocalizedText("Figure 8"),
-                                        raft::LocalizedText("Old entries are not counted.")}};
+const std::vector<raft::course::Scenario> kScenarios{
+    {"figure-8", raft::LocalizedText("Figure 8"),
+     raft::LocalizedText("Old entries are not counted.")}};
 
 struct OpenPalette : HeadlessScreen {
     explicit OpenPalette(const char* text, Vec2 size = {1280, 720}) : HeadlessScreen(size) {
@@ -78,7 +79,7 @@ TEST_CASE("palette: the arrow keys move the selection and wrap around") {
 }
 
 TEST_CASE("palette: servers, bookmarks, branches and scenarios are places to go to") {
-    CHECK(OpenPalette("S4").Enter() == Intents{Select{{TargetKind::kServer, 3, 0}}});
+    CHECK(OpenPalette("S4").Enter() == Intents{Select{{raft::course::TargetKind::kServer, 3, 0}}});
     CHECK(OpenPalette("split vote").Enter() == Command("goto \"the split vote\""));
     CHECK(OpenPalette("main").Enter() == Command("switch main"));
 }
@@ -158,12 +159,12 @@ TEST_CASE("command line: questions are answered there, too") {
 
 TEST_CASE("palette: Escape closes it and does nothing else; no key acts through it") {
     OpenPalette palette("");
-    palette.ui.selected = {TargetKind::kServer, 2, 0};
+    palette.ui.selected = {raft::course::TargetKind::kServer, 2, 0};
     CHECK(palette.Type("c").empty());
     CHECK(palette.Press(ImGuiKey_C).empty());
     CHECK(palette.Press(ImGuiKey_Escape).empty());
     CHECK_FALSE(palette.ui.palette_open);
-    CHECK(palette.ui.selected.kind == TargetKind::kServer);
+    CHECK(palette.ui.selected.kind == raft::course::TargetKind::kServer);
 }
 
 TEST_CASE("palette: a click runs an item, and the dialog fits the smallest window") {
@@ -192,4 +193,4 @@ TEST_CASE("match: word prefixes score highest and subsequences lowest; all words
     CHECK(IsBlank("  \t"));
 }
 
-}  // namespace render::palette_test
+}  // namespace render::views::palette_test

@@ -6,7 +6,7 @@
 
 #include "tests/render/headless.h"
 
-namespace render::presenter_test {
+namespace render::views::presenter_test {
 
 namespace {
 
@@ -20,7 +20,7 @@ TEST_CASE("caption: shows the last major event, without requesting more frames")
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");
     screen.ui.story_open = false;
-    const std::string last = Translator().Tell(*screen.story.last_major_event()).text;
+    const std::string last = raft::sim::Translator().Tell(*screen.story.last_major_event()).text;
     Frames(screen, 3);
     CHECK_FALSE(screen.ShowsText(last));
     screen.ui.caption_open = true;
@@ -61,4 +61,4 @@ TEST_CASE("stage only: the hint about leaving the mode stays for a few seconds")
     CHECK_FALSE(screen.ui.wants_frame);
 }
 
-}  // namespace render::presenter_test
+}  // namespace render::views::presenter_test

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -113,4 +113,4 @@ Shape RecordingCanvas::First(ShapeKind kind, Color color) const {
     return *found;
 }
 
-}  // namespace render
+}  // namespace render::views

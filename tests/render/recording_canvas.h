@@ -7,7 +7,7 @@
 
 #include "render/widgets/canvas.h"
 
-namespace render {
+namespace render::views {
 
 enum class ShapeKind { kDisc, kArc, kLine, kPolyline, kFill, kStroke, kPolygon, kText };
 
@@ -52,4 +52,4 @@ class RecordingCanvas final : public Canvas {
     std::vector<Shape> shapes_{};
 };
 
-}  // namespace render
+}  // namespace render::views

@@ -12,7 +12,7 @@
 
 #include "render/views/layout.h"
 
-namespace render::ring_layout_test {
+namespace render::views::ring_layout_test {
 
 namespace {
 
@@ -263,4 +263,4 @@ TEST_CASE("caption: the stage shrinks to make room for it") {
     CHECK(LayOutScreen({1280, 720}, options).caption.max.y == doctest::Approx(720));
 }
 
-}  // namespace render::ring_layout_test
+}  // namespace render::views::ring_layout_test

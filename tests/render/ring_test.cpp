@@ -9,7 +9,7 @@
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
 
-namespace render::ring_test {
+namespace render::views::ring_test {
 
 namespace {
 
@@ -57,10 +57,10 @@ TEST_CASE("ring: a click selects a server, a message or a link, and on nothing d
     const RingLayout ring = screen.Ring();
     const raft::sim::MessageId first = screen.history.cluster().network().InFlight().front()->id;
     const Vec2 nothing = screen.Layout().ring.min + Vec2{30, 60};
-    const std::vector<std::pair<Vec2, Target>> rows{
-        {ring.nodes[2], {TargetKind::kServer, 2, 0}},
-        {QuestionTo(screen, 1), {TargetKind::kMessage, first, 0}},
-        {Lerp(ring.nodes[2], ring.nodes[3], 0.5F), {TargetKind::kLink, 2, 3}}};
+    const std::vector<std::pair<Vec2, raft::course::Target>> rows{
+        {ring.nodes[2], {raft::course::TargetKind::kServer, 2, 0}},
+        {QuestionTo(screen, 1), {raft::course::TargetKind::kMessage, first, 0}},
+        {Lerp(ring.nodes[2], ring.nodes[3], 0.5F), {raft::course::TargetKind::kLink, 2, 3}}};
     for (const auto& [at, target] : rows) {
         screen.Click(at);
         CHECK(screen.ui.selected == target);
@@ -69,9 +69,9 @@ TEST_CASE("ring: a click selects a server, a message or a link, and on nothing d
         screen.ui.menu_target = {};
     }
     screen.Click(nothing);
-    CHECK(screen.ui.selected == Target{});
+    CHECK(screen.ui.selected == raft::course::Target{});
     screen.Click(nothing, 1);
-    CHECK(screen.ui.menu_target.kind == TargetKind::kRing);
+    CHECK(screen.ui.menu_target.kind == raft::course::TargetKind::kRing);
 }
 
 TEST_CASE("ring: a line dragged across links cuts them, but not those already cut") {
@@ -175,7 +175,8 @@ TEST_CASE("ring: shows the messages in flight, the last command and notices") {
     CHECK(screen.ShowsText("4 messages in flight"));
     CHECK(screen.ShowsText("you did: crash S3"));
     CHECK(screen.ShowsText("vote request"));
-    screen.app_state.notice = {raft::LocalizedText(std::string("no such server")), Tone::kBad};
+    screen.app_state.notice = {raft::LocalizedText(std::string("no such server")),
+                               raft::sim::Tone::kBad};
     screen.Frame();
     CHECK(screen.ShowsText("no such server"));
 }
@@ -271,4 +272,4 @@ TEST_CASE("ring: no link is drawn over a latency label") {
     CHECK(notes.size() == 3);
 }
 
-}  // namespace render::ring_test
+}  // namespace render::views::ring_test

@@ -8,7 +8,7 @@
 #include "tests/render/find_item.h"
 #include "tests/screen/frame_text.h"
 
-namespace render::roles_test {
+namespace render::views::roles_test {
 
 namespace {
 
@@ -174,12 +174,12 @@ TEST_CASE("roles: a click on a token selects its server, a right click opens its
     Show(screen, "cluster 5\ntimeout S2\nrun until leader S2\ncrash S5\npause S4\n");
     const Rect stage = screen.Layout().stage;
     ClickItem(screen, stage, {"###token-S3"});
-    CHECK(screen.ui.selected == Target{TargetKind::kServer, 2, 0});
+    CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
     const auto crashed = FindItem(screen, stage, {"###token-S5"});
     REQUIRE(crashed);
-    CHECK(screen.ui.hovered == Target{TargetKind::kServer, 4, 0});
+    CHECK(screen.ui.hovered == raft::course::Target{raft::course::TargetKind::kServer, 4, 0});
     screen.Click(*crashed, 1);
-    CHECK(screen.ui.menu_target == Target{TargetKind::kServer, 4, 0});
+    CHECK(screen.ui.menu_target == raft::course::Target{raft::course::TargetKind::kServer, 4, 0});
 }
 
 TEST_CASE("roles: a token moves to its new state, instantly with reduced motion") {
@@ -199,4 +199,4 @@ TEST_CASE("roles: a token moves to its new state, instantly with reduced motion"
     }
 }
 
-}  // namespace render::roles_test
+}  // namespace render::views::roles_test

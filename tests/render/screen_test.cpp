@@ -11,7 +11,7 @@
 #include "render/views/actions.h"
 #include "tests/render/headless.h"
 
-namespace render::screen_test {
+namespace render::views::screen_test {
 
 namespace {
 
@@ -85,8 +85,9 @@ TEST_CASE("screen: the transport row has restart, play, step, speed and goals") 
     CHECK(Has(all, Play{}));
     CHECK(Has(all, StepEvents{1}));
     CHECK(CountOf<SetSpeed>(all) > 3);
-    for (const StepUnit goal :
-         {StepUnit::kMessage, StepUnit::kRole, StepUnit::kCommit, StepUnit::kTerm}) {
+    for (const raft::sim::StepUnit goal :
+         {raft::sim::StepUnit::kMessage, raft::sim::StepUnit::kRole, raft::sim::StepUnit::kCommit,
+          raft::sim::StepUnit::kTerm}) {
         CHECK(Has(all, StepToNext{goal}));
     }
     CHECK_FALSE(Has(all, Pause{}));
@@ -96,7 +97,7 @@ TEST_CASE("screen: the transport row has restart, play, step, speed and goals") 
 
 TEST_CASE("screen: the object under the pointer is hovered, and a click selects it") {
     Busy screen;
-    const Target server{TargetKind::kServer, 3, 0};
+    const raft::course::Target server{raft::course::TargetKind::kServer, 3, 0};
     const Vec2 at = screen.Ring().nodes[3];
     screen.MoveTo(at);
     CHECK(screen.Frame().empty());
@@ -107,7 +108,7 @@ TEST_CASE("screen: the object under the pointer is hovered, and a click selects 
     screen.Press(ImGuiKey_Escape);
     screen.MoveTo(screen.Layout().top.center());
     screen.Frame();
-    CHECK(screen.ui.hovered == Target{});
+    CHECK(screen.ui.hovered == raft::course::Target{});
 }
 
 TEST_CASE("screen: the event list works on the stage and in its own panel at once") {
@@ -148,4 +149,4 @@ TEST_CASE("screen: any number of servers can be drawn at any size") {
     }
 }
 
-}  // namespace render::screen_test
+}  // namespace render::views::screen_test

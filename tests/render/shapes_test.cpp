@@ -13,7 +13,7 @@
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"
 
-namespace render::shapes_test {
+namespace render::views::shapes_test {
 
 namespace {
 
@@ -79,7 +79,7 @@ struct DrawnLog {
     RecordingCanvas canvas{};
 
     explicit DrawnLog(const std::string& script, LogRowLayout position = {}, std::size_t slot = 0,
-                      const Narration& narration = {}) {
+                      const raft::course::Narration& narration = {}) {
         HeadlessScreen screen;
         screen.Play(script);
         screen.app_state.narration = narration;
@@ -291,7 +291,7 @@ TEST_CASE("motion: an election animates for 0.8 s of real time, at any speed") {
             });
             return found;
         };
-        const auto run = [&](Micros real_ms) {
+        const auto run = [&](raft::Micros real_ms) {
             screen.Play("run " + std::to_string(real_ms * speed) + "us\n");
         };
         CHECK(share() == 0.0F);
@@ -335,7 +335,7 @@ TEST_CASE("server: in a lesson, a crashed server's state is not drawn in the ala
     screen.Play(
         "cluster 3\ngiven S1 term 1 vote S1 role leader log [1:x=1] commit 1 snapshot 1\n"
         "crash S1\n");
-    screen.app_state.narration = {.state = Narration::State::kWaits, .lesson = "1"};
+    screen.app_state.narration = {.state = raft::course::Narration::State::kWaits, .lesson = "1"};
     RecordingCanvas canvas;
     screen.Draw([&](const View& view) {
         DrawServer(view, canvas, view.cluster.servers()[0], {.radius = 40, .caption_width = 1e6F});
@@ -344,4 +344,4 @@ TEST_CASE("server: in a lesson, a crashed server's state is not drawn in the ala
     CHECK(canvas.Count(ShapeKind::kText, kTheme.alarm) == 0);
 }
 
-}  // namespace render::shapes_test
+}  // namespace render::views::shapes_test

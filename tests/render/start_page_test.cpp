@@ -10,7 +10,7 @@
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"
 
-namespace render::start_page_test {
+namespace render::views::start_page_test {
 
 namespace {
 
@@ -18,17 +18,18 @@ using Intents = std::vector<Intent>;
 
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
-const std::vector<Scenario> kScenarios{{.id = "first-election",
-                                        .title = raft::LocalizedText("A first election"),
-                                        .summary = raft::LocalizedText("Five servers."),
-                                        .covers = {"A1"},
-                                        .lesson = "1"},
-                                       {.id = "split-vote",
-                                        .title = raft::LocalizedText("A split vote"),
-                                        .summary = raft::LocalizedText("Equal timeouts."),
-                                        .covers = {"A4", "B2"},
-                                        .lesson = "2"}};
-const std::vector<Topic> kCourse{{'A', _("Roles, terms, elections"), {0, 1}}};
+const std::vector<raft::course::Scenario> kScenarios{
+    {.id = "first-election",
+     .title = raft::LocalizedText("A first election"),
+     .summary = raft::LocalizedText("Five servers."),
+     .covers = {"A1"},
+     .lesson = "1"},
+    {.id = "split-vote",
+     .title = raft::LocalizedText("A split vote"),
+     .summary = raft::LocalizedText("Equal timeouts."),
+     .covers = {"A4", "B2"},
+     .lesson = "2"}};
+const std::vector<raft::course::Topic> kCourse{{'A', _("Roles, terms, elections"), {0, 1}}};
 
 struct StartScreen : HeadlessScreen {
     StartScreen() {
@@ -162,4 +163,4 @@ TEST_CASE("start page: a real system has a page, which starts a cluster like it"
     CHECK_FALSE(start.ui.start_open);
 }
 
-}  // namespace render::start_page_test
+}  // namespace render::views::start_page_test

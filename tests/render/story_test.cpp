@@ -5,7 +5,7 @@
 
 #include "tests/render/find_item.h"
 
-namespace render::story_test {
+namespace render::views::story_test {
 
 namespace {
 
@@ -135,4 +135,4 @@ TEST_CASE("why: the middle of a long chain is collapsed into a count") {
     CHECK(screen.ShowsText("root"));
 }
 
-}  // namespace render::story_test
+}  // namespace render::views::story_test

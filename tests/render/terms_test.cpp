@@ -9,7 +9,7 @@
 #include "tests/render/find_item.h"
 #include "tests/screen/frame_text.h"
 
-namespace render::terms_test {
+namespace render::views::terms_test {
 
 namespace {
 
@@ -162,4 +162,4 @@ TEST_CASE("terms: thousands of terms are merged to the available pixels") {
     CHECK(screen.ShowsText("1500"));
 }
 
-}  // namespace render::terms_test
+}  // namespace render::views::terms_test

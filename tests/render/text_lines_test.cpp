@@ -8,7 +8,7 @@
 
 #include "tests/render/headless.h"
 
-namespace render::text_lines_test {
+namespace render::views::text_lines_test {
 
 namespace {
 
@@ -69,4 +69,4 @@ TEST_CASE("lines: wrapping loses no text and exceeds no width") {
     }
 }
 
-}  // namespace render::text_lines_test
+}  // namespace render::views::text_lines_test

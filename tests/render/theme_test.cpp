@@ -14,7 +14,7 @@
 
 #include "tests/render/color_metrics.h"
 
-namespace render::theme_test {
+namespace render::views::theme_test {
 
 namespace {
 
@@ -327,4 +327,4 @@ TEST_CASE("theme: a hue beyond the palette wraps, and every size grows with the 
     for (const auto line : kLines) check([line](const Theme& t) { return t.*line; });
 }
 
-}  // namespace render::theme_test
+}  // namespace render::views::theme_test

@@ -15,7 +15,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 
-namespace render::timeline_data_test {
+namespace render::views::timeline_data_test {
 
 namespace {
 
@@ -407,4 +407,4 @@ TEST_CASE("timeline range: panning keeps the length and never leaves the run beh
     }
 }
 
-}  // namespace render::timeline_data_test
+}  // namespace render::views::timeline_data_test

@@ -12,7 +12,7 @@
 #include "tests/render/find_item.h"
 #include "tests/screen/frame_text.h"
 
-namespace render::timeline_test {
+namespace render::views::timeline_test {
 
 namespace {
 
@@ -270,4 +270,4 @@ TEST_CASE("timeline: the names of 51 lanes stand apart") {
     CHECK(names > 3);
 }
 
-}  // namespace render::timeline_test
+}  // namespace render::views::timeline_test

@@ -3,12 +3,12 @@
 
 #include <doctest/doctest.h>
 
-namespace render::ui_state_test {
+namespace render::views::ui_state_test {
 
 TEST_CASE("UI state: handles select, ask and toggle, and leaves other intents alone") {
     UiState ui;
-    CHECK(ApplyToUiState(ui, Select{{TargetKind::kServer, 2, 0}}));
-    CHECK(ui.selected == Target{TargetKind::kServer, 2, 0});
+    CHECK(ApplyToUiState(ui, Select{{raft::course::TargetKind::kServer, 2, 0}}));
+    CHECK(ui.selected == raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
     CHECK_FALSE(ui.asked_event.has_value());
     CHECK(ApplyToUiState(ui, AskWhy{42}));
     CHECK(ui.asked_event == 42);
@@ -30,8 +30,8 @@ TEST_CASE("UI state: handles select, ask and toggle, and leaves other intents al
 
 TEST_CASE("UI state: selecting an event asks why") {
     UiState ui;
-    CHECK(ApplyToUiState(ui, Select{{TargetKind::kEvent, 7, 0}}));
+    CHECK(ApplyToUiState(ui, Select{{raft::course::TargetKind::kEvent, 7, 0}}));
     CHECK(ui.asked_event == 7);
 }
 
-}  // namespace render::ui_state_test
+}  // namespace render::views::ui_state_test

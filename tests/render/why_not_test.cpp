@@ -4,7 +4,7 @@
 #include "render/views/actions.h"
 #include "tests/render/find_item.h"
 
-namespace render::why_not_test {
+namespace render::views::why_not_test {
 
 namespace {
 
@@ -86,4 +86,4 @@ TEST_CASE("risk strip: fills incrementally, stops when closed, and explains a ju
     CHECK(intents.back() == Intent(Play{}));
 }
 
-}  // namespace render::why_not_test
+}  // namespace render::views::why_not_test

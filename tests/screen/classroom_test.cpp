@@ -16,12 +16,13 @@ namespace app::classroom_test {
 namespace {
 
 struct Classroom {
-    Session session;
-    render::UiState ui{.theme = render::ThemeKind::kProjector};
+    session::Session session;
+    views::UiState ui{.theme = render::ThemeKind::kProjector};
     InputDriver driver{session, ui};
 
     // With `page` 0, the narration is not started.
-    Classroom(const char* scenario, std::size_t page) : session(LoadScript(scenario).value()) {
+    Classroom(const char* scenario, std::size_t page)
+        : session(session::LoadScript(scenario).value()) {
         if (page > 0) session.GoToPage(page);
         Wait(3);
     }
@@ -77,7 +78,8 @@ TEST_CASE("classroom: a large text leaves room for all five logs and their terms
 TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
     const auto height = [](const std::string& head, ImGuiKey theme) {
         Classroom room("leader-crash", 1);
-        room.session.Open(OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
+        room.session.Open(
+            session::OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
         room.Press(theme);
         float tallest = 0;
         for (const DrawnWord& word : ReadFrameText().words) {
@@ -113,11 +115,11 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
             Classroom room(id, page);
             room.session.document().Play();
             room.Press(ImGuiKey_Q);
-            const std::string before = SessionText(room.session);
+            const std::string before = session::SessionText(room.session);
             for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_1, ImGuiKey_C, ImGuiKey_PageDown})
                 room.Press(key);
             CHECK(Reads("What if: "));
-            CHECK(SessionText(room.session) == before);
+            CHECK(session::SessionText(room.session) == before);
             room.Press(ImGuiKey_Escape);
             CHECK_FALSE(Reads("Unchanged"));
         }
@@ -125,9 +127,9 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
 }
 
 TEST_CASE("classroom: after an action without effect, both what-if runs are the same") {
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
-        Session session{LoadScript(scenario.id).value()};
+        session::Session session{session::LoadScript(scenario.id).value()};
         session.document().FinishScript();
         raft::sim::WhatIfRun two(session.history());
         two.first().GoUntil(0);

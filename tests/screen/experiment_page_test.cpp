@@ -16,8 +16,8 @@ namespace app::experiment_page_test {
 namespace {
 
 struct ExperimentFixture {
-    Session session{LoadScript("split-vote").value()};
-    render::UiState ui{.hints_off = true};
+    session::Session session{session::LoadScript("split-vote").value()};
+    views::UiState ui{.hints_off = true};
     InputDriver driver;
 
     explicit ExperimentFixture(render::Vec2 size = {1280, 720}) : driver(session, ui, size) {
@@ -30,12 +30,12 @@ struct ExperimentFixture {
         }
     }
     void Open(const std::string& line) {
-        ApplyToUiState(ui, render::ShowExperiment{line});
+        ApplyToUiState(ui, views::ShowExperiment{line});
         Settle();
     }
     void ReadUpToLink() {
         for (int i = 0; i < 20 && !session.narration().link; ++i)
-            session.Apply(render::NarratorRequest{});
+            session.Apply(views::NarratorRequest{});
         Settle();
     }
     // Returns the start of the last occurrence of `text`, which must be given without spaces.
@@ -68,14 +68,14 @@ TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhil
 
 TEST_CASE("experiment page: every experiment link in a scenario parses") {
     int links = 0;
-    for (const auto& scenario : Scenarios()) {
-        const LoadedScript loaded = LoadScript(scenario.id).value();
+    for (const auto& scenario : session::Scenarios()) {
+        const session::LoadedScript loaded = session::LoadScript(scenario.id).value();
         for (const auto& line : loaded.script.lines) {
             const auto* const link = line.command.As<raft::sim::LessonLink>();
             if (link == nullptr) continue;
             raft::sim::TokenReader reader(link->line, {});
             if (!reader.TakeWord("experiment")) continue;
-            (void)raft::sim::ReadPlan(reader);
+            (void)raft::verify::ReadPlan(reader);
             CHECK_MESSAGE(!reader.failed(), link->line);
             links += 1;
         }
@@ -93,9 +93,10 @@ TEST_CASE("experiment page: a slider does not change a pinned series, and a link
     CHECK(fixture.ui.experiment.starts_with("failover down 0,1,2,3,4 loss 5% vs"));
     fixture.Click({1010, ExperimentFixture::PlaceOf("servers").y + 18});
     CHECK(fixture.ui.told.starts_with("fewer servers must be down"));
-    render::UiState other;
-    ApplyLinkAppearance(ParseLink(FormatLink({.experiment = fixture.ui.experiment})).value(),
-                        other);
+    views::UiState other;
+    session::ApplyLinkAppearance(
+        session::ParseLink(session::FormatLink({.experiment = fixture.ui.experiment})).value(),
+        other);
     CHECK(other.experiment_open);
     CHECK(other.experiment == fixture.ui.experiment);
 }

@@ -12,11 +12,13 @@
 
 namespace app {
 
+namespace views = render::views;
+
 struct GalleryPage {
     std::string name{};        // "dock-terms"; also names its screenshot.
     std::string scenario{};    // Played to its end,
     raft::sim::Micros at = 0;  // or to this time if it is not 0.
-    std::function<void(Session& session, render::UiState& ui)> open{};
+    std::function<void(session::Session& session, views::UiState& ui)> open{};
 };
 
 [[nodiscard]] std::vector<GalleryPage> Gallery();

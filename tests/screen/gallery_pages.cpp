@@ -8,14 +8,14 @@ namespace app {
 
 namespace {
 
+using raft::course::Target;
+using raft::course::TargetKind;
 using raft::sim::kMillisecond;
-using render::Target;
-using render::TargetKind;
-using render::UiState;
-using render::ViewKind;
+using views::UiState;
+using views::ViewKind;
 
-void Do(Session& session, const char* command) {
-    session.Apply(render::RunCommandText{command});
+void Do(session::Session& session, const char* command) {
+    session.Apply(views::RunCommandText{command});
 }
 
 void AddViews(std::vector<GalleryPage>& pages) {
@@ -25,29 +25,29 @@ void AddViews(std::vector<GalleryPage>& pages) {
         const char* scenario;
         raft::sim::Micros at;
     };
-    const Shown shown[] = {{"logs", render::ViewById("logs"), "figure-8", 0},
-                           {"inside", render::ViewById("inside"), "inside-a-server", 0},
-                           {"roles", render::ViewById("roles"), "split-vote", 0},
-                           {"terms", render::ViewById("terms"), "split-vote", 0},
-                           {"members", render::ViewById("members"), "joint-consensus", 0},
-                           {"clients", render::ViewById("clients"), "stale-read", 0},
-                           {"story", render::ViewById("story"), "leader-crash", 0},
-                           {"inspector", render::ViewById("inspector"), "leader-crash", 0},
-                           {"diagram", render::ViewById("diagram"), "leader-crash", 0}};
+    const Shown shown[] = {{"logs", views::ViewById("logs"), "figure-8", 0},
+                           {"inside", views::ViewById("inside"), "inside-a-server", 0},
+                           {"roles", views::ViewById("roles"), "split-vote", 0},
+                           {"terms", views::ViewById("terms"), "split-vote", 0},
+                           {"members", views::ViewById("members"), "joint-consensus", 0},
+                           {"clients", views::ViewById("clients"), "stale-read", 0},
+                           {"story", views::ViewById("story"), "leader-crash", 0},
+                           {"inspector", views::ViewById("inspector"), "leader-crash", 0},
+                           {"diagram", views::ViewById("diagram"), "leader-crash", 0}};
     for (const Shown& one : shown) {
         const ViewKind view = one.view;
         const auto select = [](UiState& ui) { ui.selected = {TargetKind::kServer, 0, 0}; };
-        pages.push_back(
-            {std::string("dock-") + one.name, one.scenario, one.at, [=](Session&, UiState& ui) {
-                 select(ui);
-                 ui.dock_view = view;
-             }});
-        pages.push_back(
-            {std::string("stage-") + one.name, one.scenario, one.at, [=](Session&, UiState& ui) {
-                 select(ui);
-                 ui.dock_view = render::ViewById("ring");
-                 ui.stage_view = view;
-             }});
+        pages.push_back({std::string("dock-") + one.name, one.scenario, one.at,
+                         [=](session::Session&, UiState& ui) {
+                             select(ui);
+                             ui.dock_view = view;
+                         }});
+        pages.push_back({std::string("stage-") + one.name, one.scenario, one.at,
+                         [=](session::Session&, UiState& ui) {
+                             select(ui);
+                             ui.dock_view = views::ViewById("ring");
+                             ui.stage_view = view;
+                         }});
     }
 }
 
@@ -55,38 +55,43 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, const char* scenario, auto open) {
         pages.push_back({name, scenario, 0, open});
     };
-    add("start", "first-election", [](Session&, UiState& ui) { ui.start_open = true; });
-    add("like-vault", "first-election", [](Session&, UiState& ui) {
+    add("start", "first-election", [](session::Session&, UiState& ui) { ui.start_open = true; });
+    add("like-vault", "first-election", [](session::Session&, UiState& ui) {
         ui.start_open = true;
         ui.real_systems_page = 1;
     });
-    add("palette", "first-election", [](Session&, UiState& ui) { ui.palette_open = true; });
-    add("actions", "first-election", [](Session&, UiState& ui) { ui.actions_open = true; });
-    add("settings", "first-election", [](Session&, UiState& ui) { ui.settings_open = true; });
-    add("help", "first-election", [](Session&, UiState& ui) { ui.help_open = true; });
-    add("scenarios", "first-election", [](Session&, UiState& ui) { ui.scenarios_open = true; });
-    add("branches", "leader-crash", [](Session& session, UiState& ui) {
+    add("palette", "first-election",
+        [](session::Session&, UiState& ui) { ui.palette_open = true; });
+    add("actions", "first-election",
+        [](session::Session&, UiState& ui) { ui.actions_open = true; });
+    add("settings", "first-election",
+        [](session::Session&, UiState& ui) { ui.settings_open = true; });
+    add("help", "first-election", [](session::Session&, UiState& ui) { ui.help_open = true; });
+    add("scenarios", "first-election",
+        [](session::Session&, UiState& ui) { ui.scenarios_open = true; });
+    add("branches", "leader-crash", [](session::Session& session, UiState& ui) {
         Do(session, "bookmark \"the crash\"");
         Do(session, "goto start");
         Do(session, "crash S2");
         ui.branches_open = true;
     });
-    add("save", "leader-crash", [](Session&, UiState& ui) { ui.save_open = true; });
-    add("figure", "leader-crash", [](Session&, UiState& ui) { ui.figure_open = true; });
-    add("bookmark", "leader-crash", [](Session&, UiState& ui) { ui.bookmark_open = true; });
-    add("compare", "leader-crash", [](Session& session, UiState& ui) {
+    add("save", "leader-crash", [](session::Session&, UiState& ui) { ui.save_open = true; });
+    add("figure", "leader-crash", [](session::Session&, UiState& ui) { ui.figure_open = true; });
+    add("bookmark", "leader-crash",
+        [](session::Session&, UiState& ui) { ui.bookmark_open = true; });
+    add("compare", "leader-crash", [](session::Session& session, UiState& ui) {
         Do(session, "goto 100ms");
         Do(session, "crash S2");
         Do(session, "run 300ms");
         ui.compare_with = "main";
     });
     add("evidence", "first-election",
-        [](Session&, UiState& ui) { ui.evidence_of = "Election Safety"; });
+        [](session::Session&, UiState& ui) { ui.evidence_of = "Election Safety"; });
     add("evidence-violated", "bug-count-old-terms",
-        [](Session&, UiState& ui) { ui.evidence_of = "State Machine Safety"; });
+        [](session::Session&, UiState& ui) { ui.evidence_of = "State Machine Safety"; });
     add("evidence-clash", "bug-read-own-state",
-        [](Session&, UiState& ui) { ui.evidence_of = "Linearizability"; });
-    add("edit", "leader-crash", [](Session& session, UiState& ui) {
+        [](session::Session&, UiState& ui) { ui.evidence_of = "Linearizability"; });
+    add("edit", "leader-crash", [](session::Session& session, UiState& ui) {
         Do(session, "pause S2");
         ui.selected = {TargetKind::kServer, 1, 0};
         ui.editing = 1;
@@ -95,7 +100,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
 
 void AddMenus(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, Target target, render::Vec2 at) {
-        pages.push_back({name, "leader-crash", 0, [=](Session&, UiState& ui) {
+        pages.push_back({name, "leader-crash", 0, [=](session::Session&, UiState& ui) {
                              ui.menu_target = target;
                              ui.menu_at = at;
                          }});
@@ -110,46 +115,48 @@ void AddStage(std::vector<GalleryPage>& pages) {
     const auto add = [&](const char* name, const char* scenario, raft::sim::Micros at, auto open) {
         pages.push_back({name, scenario, at, open});
     };
-    const auto nothing = [](Session&, UiState&) {};
-    add("main", "figure-8", 0, [](Session&, UiState& ui) {
+    const auto nothing = [](session::Session&, UiState&) {};
+    add("main", "figure-8", 0, [](session::Session&, UiState& ui) {
         ui.selected = {TargetKind::kServer, 0, 0};
     });
     add("lesson", "lesson-13-the-old-leaders-last-commit", 1,
-        [](Session& session, UiState&) { session.GoToPage(3); });
+        [](session::Session& session, UiState&) { session.GoToPage(3); });
     add("broken-rule", "bug-count-old-terms", 0, nothing);
-    add("unsaved", "bug-count-old-terms", 0, [](Session& session, UiState&) {
+    add("unsaved", "bug-count-old-terms", 0, [](session::Session& session, UiState&) {
         session.SetSaveError(Bilingual("cannot write /home/me/last.raft: No space left on device",
                                        "无法写入 /home/me/last.raft：No space left on device"));
     });
     add("partition", "minority-partition", 0, nothing);
     add("joint", "joint-consensus", 0, nothing);
     add("election", "first-election", 216 * kMillisecond, nothing);
-    add("why", "split-vote", 0, [](Session& session, UiState& ui) {
+    add("why", "split-vote", 0, [](session::Session& session, UiState& ui) {
         const auto* event = session.document().story().last_major_event();
         if (event != nullptr) ui.asked_event = event->id;
         ui.selected = {TargetKind::kServer, 1, 0};
     });
-    add("json", "leader-crash", 0, [](Session&, UiState& ui) {
+    add("json", "leader-crash", 0, [](session::Session&, UiState& ui) {
         ui.selected = {TargetKind::kServer, 1, 0};
         ui.inspector_json = true;
     });
     add("line", "leader-crash", 0,
-        [](Session&, UiState& ui) { ui.arrangement = render::Arrangement::kLine; });
+        [](session::Session&, UiState& ui) { ui.arrangement = views::Arrangement::kLine; });
     add("sites", "minority-partition", 0,
-        [](Session&, UiState& ui) { ui.arrangement = render::Arrangement::kSites; });
-    add("alone", "leader-crash", 0, [](Session&, UiState& ui) {
+        [](session::Session&, UiState& ui) { ui.arrangement = views::Arrangement::kSites; });
+    add("alone", "leader-crash", 0, [](session::Session&, UiState& ui) {
         ui.alone = true;
         ui.caption_open = true;
     });
-    add("caption", "leader-crash", 0, [](Session&, UiState& ui) { ui.caption_open = true; });
-    add("class-names", "leader-crash", 0, [](Session&, UiState& ui) { ui.class_names = true; });
-    add("bare", "leader-crash", 0, [](Session&, UiState& ui) {
+    add("caption", "leader-crash", 0,
+        [](session::Session&, UiState& ui) { ui.caption_open = true; });
+    add("class-names", "leader-crash", 0,
+        [](session::Session&, UiState& ui) { ui.class_names = true; });
+    add("bare", "leader-crash", 0, [](session::Session&, UiState& ui) {
         ui.story_open = ui.dock_open = ui.inspector_open = false;
         ui.timeline_open = ui.legend_open = false;
     });
     for (const char* servers : {"cluster 9", "cluster 15", "cluster 51"}) {
         pages.push_back({std::string("many-") + (servers + 8), "first-election", 0,
-                         [=](Session& session, UiState&) {
+                         [=](session::Session& session, UiState&) {
                              Do(session, servers);
                              Do(session, "run 400ms");
                              Do(session, "load 100/s");

@@ -24,7 +24,7 @@ namespace app::gallery_test {
 namespace {
 
 struct Look {
-    PixelSize size{};
+    exports::PixelSize size{};
     render::ThemeKind theme{};
     raft::Language language{};
 };
@@ -36,16 +36,16 @@ std::string NameOf(const Look& look) {
 }
 
 // Draws the page after its layout has settled.
-void Draw(OffscreenRenderer& screen, const GalleryPage& page, const Look& look) {
-    auto script = LoadScript(page.scenario);
+void Draw(exports::OffscreenRenderer& screen, const GalleryPage& page, const Look& look) {
+    auto script = session::LoadScript(page.scenario);
     REQUIRE(script.ok());
-    Session session(std::move(script.value()));
+    session::Session session(std::move(script.value()));
     if (page.at > 0) {
         session.document().SkipTo(page.at);
     } else {
         session.document().FinishScript();
     }
-    render::UiState ui;
+    views::UiState ui;
     ui.theme = look.theme;
     ui.language = look.language;
     ui.hints_off = true;
@@ -54,7 +54,7 @@ void Draw(OffscreenRenderer& screen, const GalleryPage& page, const Look& look) 
     for (int i = 0; i < kFrames; ++i) screen.Frame(session, ui);
 }
 
-void DrawAll(OffscreenRenderer& screen, const Look& look) {
+void DrawAll(exports::OffscreenRenderer& screen, const Look& look) {
     const char* folder = std::getenv("RAFTARIUM_PICTURES");
     for (const GalleryPage& page : Gallery()) {
         const std::string name = page.name + "-" + NameOf(look);
@@ -65,7 +65,8 @@ void DrawAll(OffscreenRenderer& screen, const Look& look) {
         for (const std::string& pair : OverlappingWords(picture)) FAIL_CHECK(name << ": " << pair);
         if (folder == nullptr) continue;
         std::filesystem::create_directories(folder);
-        const auto written = WritePng(screen.Picture(), std::string(folder) + "/" + name + ".png");
+        const auto written =
+            exports::WritePng(screen.Picture(), std::string(folder) + "/" + name + ".png");
         CHECK(written.ok());
     }
 }
@@ -73,8 +74,9 @@ void DrawAll(OffscreenRenderer& screen, const Look& look) {
 }  // namespace
 
 TEST_CASE("gallery: no text is clipped or overlaps, in any page, theme, language or size") {
-    for (const PixelSize size : {PixelSize{1280, 720}, PixelSize{1920, 1080}}) {
-        auto screen = OffscreenRenderer::Make(size);
+    for (const exports::PixelSize size :
+         {exports::PixelSize{1280, 720}, exports::PixelSize{1920, 1080}}) {
+        auto screen = exports::OffscreenRenderer::Make(size);
         if (!screen.ok()) return Skip(screen.error().english());
         for (const auto theme :
              {render::ThemeKind::kLight, render::ThemeKind::kDark, render::ThemeKind::kProjector}) {
@@ -96,7 +98,7 @@ TEST_CASE("golden: the display lists of the main screens") {
         {"menu-server", {{1920, 1080}, ThemeKind::kDark, kChinese}}};
     const std::vector<GalleryPage> pages = Gallery();
     for (const auto& [name, look] : screens) {
-        auto screen = OffscreenRenderer::Make(look.size);
+        auto screen = exports::OffscreenRenderer::Make(look.size);
         if (!screen.ok()) return Skip(screen.error().english());
         const auto page = std::ranges::find(pages, name, &GalleryPage::name);
         REQUIRE(page != pages.end());
@@ -111,18 +113,18 @@ TEST_CASE("gallery: no text of any lesson is clipped, even in the projector them
                           {{1024, 768}, render::ThemeKind::kProjector, kChinese},
                           {{1920, 1080}, render::ThemeKind::kDark, raft::Language::kEnglish}};
     for (const Look& look : looks) {
-        auto screen = OffscreenRenderer::Make(look.size);
+        auto screen = exports::OffscreenRenderer::Make(look.size);
         if (!screen.ok()) return Skip(screen.error().english());
-        render::UiState ui;
+        views::UiState ui;
         ui.theme = look.theme;
         ui.language = look.language;
-        for (const Scenario& lesson : Scenarios()) {
+        for (const raft::course::Scenario& lesson : session::Scenarios()) {
             if (lesson.lesson.empty()) continue;
-            auto script = LoadScript(lesson.id);
+            auto script = session::LoadScript(lesson.id);
             REQUIRE(script.ok());
-            Session session(std::move(script.value()));
-            for (std::size_t page = 1; session.narration().state != render::Narration::State::kEnds;
-                 ++page) {
+            session::Session session(std::move(script.value()));
+            for (std::size_t page = 1;
+                 session.narration().state != raft::course::Narration::State::kEnds; ++page) {
                 session.GoToPage(page);
                 for (int i = 0; i < 3; ++i) screen.value()->Frame(session, ui);
                 const FrameText picture = ReadFrameText();
@@ -140,22 +142,23 @@ TEST_CASE("gallery: no text of any lesson is clipped, even in the projector them
 }
 
 TEST_CASE("gallery: every scenario can be drawn in every view, wherever the pointer is") {
-    constexpr PixelSize kSize{1440, 900};
-    auto screen = OffscreenRenderer::Make(kSize);
+    constexpr exports::PixelSize kSize{1440, 900};
+    auto screen = exports::OffscreenRenderer::Make(kSize);
     if (!screen.ok()) return Skip(screen.error().english());
-    for (const Scenario& scenario : Scenarios()) {
-        auto script = LoadScript(scenario.id);
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        auto script = session::LoadScript(scenario.id);
         REQUIRE(script.ok());
-        Session session(std::move(script.value()));
+        session::Session session(std::move(script.value()));
         for (const bool end : {false, true}) {
             end ? session.document().FinishScript()
                 : session.document().SkipTo(200 * raft::sim::kMillisecond);
-            for (int view = 0; view <= static_cast<int>(render::ViewById("inspector")); ++view) {
-                render::UiState ui;
+            for (int view = 0; view <= static_cast<int>(views::ViewById("inspector")); ++view) {
+                views::UiState ui;
                 ui.hints_off = true;
-                ui.stage_view = static_cast<render::ViewKind>(view);
+                ui.stage_view = static_cast<views::ViewKind>(view);
                 ui.language = view % 2 == 0 ? raft::Language::kEnglish : kChinese;
-                ui.selected = {render::TargetKind::kServer, static_cast<std::size_t>(view) % 3, 0};
+                ui.selected = {raft::course::TargetKind::kServer,
+                               static_cast<std::size_t>(view) % 3, 0};
                 for (int picture = 0; picture < 16; ++picture) {
                     ImGui::GetIO().AddMousePosEvent(
                         static_cast<float>(kSize.width * (picture % 5 + 1)) / 8,

@@ -28,7 +28,7 @@ ImGuiKey ModOf(ImGuiKey modifier) {
 
 }  // namespace
 
-InputDriver::InputDriver(Session& session, render::UiState& ui, render::Vec2 size)
+InputDriver::InputDriver(session::Session& session, views::UiState& ui, render::Vec2 size)
     : session_(session),
       ui_(ui),
       screen_(size.x, size.y),
@@ -39,10 +39,10 @@ InputDriver::InputDriver(Session& session, render::UiState& ui, render::Vec2 siz
 void InputDriver::Frame(raft::sim::Micros real, float seconds) {
     if (session_.quit()) return;
     ImGuiIO& io = ImGui::GetIO();
-    ui_.scale = render::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.size_factor;
+    ui_.scale = views::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.size_factor;
     io.DeltaTime = std::max({seconds, static_cast<float>(real) / 1e6F, 1e-5F});
     ImGui::NewFrame();
-    RunFrame(session_, ui_, {}, platform_, real);
+    session::RunFrame(session_, ui_, {}, platform_, real);
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
 }

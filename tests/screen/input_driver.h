@@ -16,9 +16,11 @@
 
 namespace app {
 
+namespace views = render::views;
+
 class InputDriver {
   public:
-    InputDriver(Session& session, render::UiState& ui, render::Vec2 size = {1280, 720});
+    InputDriver(session::Session& session, views::UiState& ui, render::Vec2 size = {1280, 720});
 
     // Draws the next frame, `real` microseconds of wall-clock time after the previous one.
     void DrawFrame(raft::sim::Micros real = raft::sim::kSecond / 60);
@@ -39,11 +41,11 @@ class InputDriver {
   private:
     void Frame(raft::sim::Micros real, float seconds);
 
-    Session& session_;
-    render::UiState& ui_;
-    Platform platform_ = DesktopPlatform();
+    session::Session& session_;
+    views::UiState& ui_;
+    session::Platform platform_ = exports::DesktopPlatform();
     NullBackend screen_;
-    InputSequencer order_;
+    session::InputSequencer order_;
 };
 
 }  // namespace app

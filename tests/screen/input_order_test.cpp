@@ -18,8 +18,8 @@ namespace {
 
 // The default scenario at its end, where S3 leads, and S1 is selected.
 struct InputFixture {
-    Session session{LoadScript(kDefaultScenario).value()};
-    render::UiState ui{};
+    session::Session session{session::LoadScript(session::kDefaultScenario).value()};
+    views::UiState ui{};
     InputDriver driver{session, ui};
     std::size_t before = 0;
 
@@ -38,7 +38,7 @@ struct InputFixture {
     // Returns the commands in the session's script, one per line.
     std::string Kept() const {
         std::string lines;
-        std::istringstream text(SessionText(session));
+        std::istringstream text(session::SessionText(session));
         for (std::string line; std::getline(text, line);) {
             if (!line.empty() && line[0] != '#') lines += line + "\n";
         }

@@ -22,12 +22,14 @@
 
 namespace app::language_test {
 
+namespace views = render::views;
+
 namespace {
 
 using raft::Language;
-using render::TargetKind;
-using render::UiState;
-using render::ViewKind;
+using raft::course::TargetKind;
+using views::UiState;
+using views::ViewKind;
 
 // Runs of Latin letters, with what joins them in names.
 std::vector<std::string> LatinWords(const std::string& text) {
@@ -92,21 +94,21 @@ bool IsName(const std::string& word) {
     return digit || word.size() < 3 || word.find_first_not_of(word.front()) == std::string::npos;
 }
 
-Session AtEnd(const std::string& scenario) {
-    auto loaded = LoadScript(scenario);
+session::Session AtEnd(const std::string& scenario) {
+    auto loaded = session::LoadScript(scenario);
     REQUIRE(loaded.ok());
-    Session session(std::move(loaded.value()));
+    session::Session session(std::move(loaded.value()));
     session.document().FinishScript();
     return session;
 }
 
 // Returns all text below the top bar, with each view on the stage in turn and S1 selected.
-std::string VisibleText(OffscreenRenderer& screen, Session& session, UiState ui) {
+std::string VisibleText(exports::OffscreenRenderer& screen, session::Session& session, UiState ui) {
     constexpr float kTopBar = 48;
     std::string all;
     ui.hints_off = true;
     ui.selected = {TargetKind::kServer, 0, 0};
-    for (int view = 0; view < static_cast<int>(render::ViewById("story")); ++view) {
+    for (int view = 0; view < static_cast<int>(views::ViewById("story")); ++view) {
         ui.stage_view = static_cast<ViewKind>(view);
         for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
         for (const DrawnWord& word : ReadFrameText().words) {
@@ -119,11 +121,11 @@ std::string VisibleText(OffscreenRenderer& screen, Session& session, UiState ui)
 }  // namespace
 
 TEST_CASE("language: in Chinese no English word is left, and in English no Chinese one") {
-    auto screen = OffscreenRenderer::Make({1440, 900});
+    auto screen = exports::OffscreenRenderer::Make({1440, 900});
     if (!screen.ok()) return Skip(screen.error().english());
     std::set<std::string> left;
-    for (const Scenario& scenario : Scenarios()) {
-        Session session = AtEnd(scenario.id);
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        session::Session session = AtEnd(scenario.id);
         UiState ui;
         CHECK(VisibleText(*screen.value(), session, ui).find("任期") == std::string::npos);
         ui.language = kChinese;
@@ -137,12 +139,12 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
 }
 
 TEST_CASE("language: class names replace all server names and role terms") {
-    auto screen = OffscreenRenderer::Make({1440, 900});
+    auto screen = exports::OffscreenRenderer::Make({1440, 900});
     if (!screen.ok()) return Skip(screen.error().english());
     const std::set<std::string> gone = {"S1",       "S3",       "leader",   "Leader",
                                         "follower", "Follower", "followers"};
     for (const char* scenario : {"class-names", "leader-crash", "joint-consensus"}) {
-        Session session = AtEnd(scenario);
+        session::Session session = AtEnd(scenario);
         UiState ui;
         ui.class_names = true;
         // The timeline and the inspector show commands, with their usual server names.

@@ -15,21 +15,21 @@ namespace app::learning_test {
 
 namespace {
 
-using State = render::Narration::State;
-using Verdict = render::Narration::Verdict;
-using Wish = render::NarratorRequest::Wish;
+using State = raft::course::Narration::State;
+using Verdict = raft::course::Narration::Verdict;
+using Wish = views::NarratorRequest::Wish;
 
 struct Student {
-    Session session;
-    render::UiState ui{.hints_off = true, .today = 20'000};
+    session::Session session;
+    views::UiState ui{.hints_off = true, .today = 20'000};
     InputDriver driver;
 
     explicit Student(const std::string& id, render::Vec2 size = {1280, 720})
-        : session(LoadScript(id).value()), driver(session, ui, size) {
+        : session(session::LoadScript(id).value()), driver(session, ui, size) {
         session.Narrate();
         Wait(0);
     }
-    [[nodiscard]] render::Narration now() { return session.front().narration(); }
+    [[nodiscard]] raft::course::Narration now() { return session.front().narration(); }
     void Wait(int tenths) {
         for (int i = 0; i < tenths; ++i) driver.DrawFrame(raft::kSecond / 10);
         driver.DrawFrame(0);
@@ -40,7 +40,7 @@ struct Student {
                         !now().text.english().starts_with(begins);
              ++i) {
             REQUIRE(i < 200);
-            session.Apply(render::NarratorRequest{});
+            session.Apply(views::NarratorRequest{});
             driver.DrawFrame(0);
         }
         Wait(0);
@@ -98,18 +98,18 @@ TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembe
 
 TEST_CASE("learning: every rule card is reached in its lesson, and can be exported") {
     Student student("lesson-01-who-is-in-charge");
-    for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
-        const Session there = SessionAt(card);
+    for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
+        const session::Session there = session::SessionAt(card);
         student.ui.answers_recorded = there.lesson().narrator().answered().size();
-        NoteLearning(there, student.ui);
+        session::NoteLearning(there, student.ui);
         CHECK_MESSAGE(student.ui.knowledge.ScheduleOf(card).has_value(), std::string(card.id));
     }
     student.ui.student = {"Li Wei"};
     const auto figure =
-        DrawFigure(student.session, student.ui, render::FigureRequest{.knowledge = true});
+        exports::DrawFigure(student.session, student.ui, views::FigureRequest{.knowledge = true});
     REQUIRE(figure.ok());
     CHECK(figure.value().page_count > 3);
-    const std::string svg = SvgOf(figure.value());
+    const std::string svg = exports::SvgOf(figure.value());
     for (const char* text :
          {"Li Wei · 2024-10-04", "Leader Completeness", "§5.4.2", ">y=3<", "{1, 2, 3, 4, 5}"}) {
         CHECK_MESSAGE(svg.find(text) != std::string::npos, std::string(text));
@@ -119,7 +119,7 @@ TEST_CASE("learning: every rule card is reached in its lesson, and can be export
 TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     Student student("lesson-01-who-is-in-charge");
     while (student.now().state != State::kEnds) {
-        student.session.Apply(render::NarratorRequest{});
+        student.session.Apply(views::NarratorRequest{});
         student.Wait(0);
     }
     student.ui.start_open = true;
@@ -148,16 +148,16 @@ TEST_CASE("learning: the commit line can be dragged, and the first try schedules
 }
 
 TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and shown") {
-    for (const raft::sim::RuleCard& card : raft::sim::RuleCards()) {
+    for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
         CAPTURE(std::string(card.id));
-        Student student(std::string(raft::sim::kRulePuzzlePrefix).append(card.id), {390, 844});
+        Student student(std::string(raft::course::kRulePuzzlePrefix).append(card.id), {390, 844});
         CHECK(ClippedWords(ReadFrameText()).empty());
         student.driver.Type("12");
         student.driver.Press(ImGuiKey_Backspace);
         student.Wait(0);
         CHECK(student.now().built.size() < 2);
         for (int i = 0; i < 60 && student.session.narration().state != State::kEnds; ++i) {
-            student.session.Apply(render::NarratorRequest{});
+            student.session.Apply(views::NarratorRequest{});
             CHECK_FALSE(student.session.front().document().problem().has_value());
         }
         CHECK(student.now().state == State::kEnds);
@@ -178,7 +178,7 @@ TEST_CASE("learning: on a phone, the things that a text mentions are visible") {
 TEST_CASE("learning: a task says what is missing, after a while") {
     Student student("lesson-10-on-a-majority-and-gone");
     student.ReadUpTo("Crash S1");
-    student.session.Apply(render::RunCommandText{"crash S1"});
+    student.session.Apply(views::RunCommandText{"crash S1"});
     student.Wait(10);
     CHECK(student.now().missing.empty());
     student.Wait(50);
@@ -186,15 +186,15 @@ TEST_CASE("learning: a task says what is missing, after a while") {
 }
 
 TEST_CASE("learning: \"show me\" finds every action in a menu, and then restores the task") {
-    for (const Scenario& lesson : Scenarios()) {
+    for (const raft::course::Scenario& lesson : session::Scenarios()) {
         if (!lesson.InCourse()) continue;
         CAPTURE(lesson.id);
         Student student(lesson.id);
         for (; student.now().state != State::kEnds;
-             student.session.Apply(render::NarratorRequest{})) {
+             student.session.Apply(views::NarratorRequest{})) {
             if (student.now().state != State::kTask) continue;
             const raft::sim::EventId before = student.session.cluster().last_event();
-            student.session.Apply(render::NarratorRequest{Wish::kShow});
+            student.session.Apply(views::NarratorRequest{Wish::kShow});
             REQUIRE(student.now().shown.has_value());
             while (const auto shown = student.now().shown) {
                 student.driver.DrawFrame(raft::kSecond * 3 / 2);
@@ -213,7 +213,7 @@ TEST_CASE("learning: \"show me\" finds every action in a menu, and then restores
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
     Student student("lesson-01-who-is-in-charge");
     student.ReadUpTo("Now switch");
-    const auto places = student.ui.own.Of<render::LessonLayout>();
+    const auto places = student.ui.own.Of<views::LessonLayout>();
     student.driver.Click(places.servers.at(3) + render::Vec2{0, 30});
     student.Wait(1);
     CHECK(Student::Sees("Crash it: switch it off Let its time run out"));

@@ -16,14 +16,16 @@
 
 namespace app {
 
+namespace views = render::views;
+
 namespace {
 
-render::Rect PanelOf(const std::string& name, PixelSize size, std::size_t servers) {
+render::Rect PanelOf(const std::string& name, exports::PixelSize size, std::size_t servers) {
     const render::Vec2 screen{static_cast<float>(size.width), static_cast<float>(size.height)};
-    render::LayoutOptions wishes;
-    wishes.scale = render::SuggestedScale(screen);
+    views::LayoutOptions wishes;
+    wishes.scale = views::SuggestedScale(screen);
     wishes.servers = servers;
-    const render::ScreenLayout layout = render::LayOutScreen(screen, wishes);
+    const views::ScreenLayout layout = views::LayOutScreen(screen, wishes);
     if (name == "story") return layout.story;
     if (name == "stage") return layout.stage;
     if (name == "dock") return layout.dock;
@@ -31,28 +33,28 @@ render::Rect PanelOf(const std::string& name, PixelSize size, std::size_t server
     return {{0, 0}, screen};
 }
 
-int Find(const std::string& file, PixelSize size, const std::string& panel, const std::string& word,
-         const std::string& why) {
+int Find(const std::string& file, exports::PixelSize size, const std::string& panel,
+         const std::string& word, const std::string& why) {
     const bool start = file == "start";
-    auto script = LoadScript(start ? kDefaultScenario : file);
+    auto script = session::LoadScript(start ? session::kDefaultScenario : file);
     if (!script.ok()) return 2;
-    Session session(std::move(script.value()));
-    render::UiState ui;
+    session::Session session(std::move(script.value()));
+    views::UiState ui;
     ui.hints_off = true;
     ui.start_open = start;
     const bool menu = panel == "menu";
     unsigned server = 0;
     if (menu && std::sscanf(why.c_str(), "S%u@%f,%f", &server, &ui.menu_at.x, &ui.menu_at.y) == 3) {
-        ui.menu_target = {render::TargetKind::kServer, server - 1, 0};
+        ui.menu_target = {raft::course::TargetKind::kServer, server - 1, 0};
     } else if (!why.empty()) {
         for (const raft::sim::StoryLine& line :
              session.document().story().Lines(false, raft::sim::Translator())) {
             if (line.sentence.find(why) == std::string::npos) continue;
             ui.asked_event = line.event_id;
-            ui.selected = {render::TargetKind::kEvent, line.event_id, 0};
+            ui.selected = {raft::course::TargetKind::kEvent, line.event_id, 0};
         }
     }
-    auto screen = OffscreenRenderer::Make(size);
+    auto screen = exports::OffscreenRenderer::Make(size);
     if (!screen.ok()) return 77;
     for (int i = 0; i < 5; ++i) screen.value()->Frame(session, ui);
     const render::Rect area = PanelOf(panel, size, session.cluster().servers().size());

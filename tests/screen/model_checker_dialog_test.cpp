@@ -15,12 +15,12 @@ namespace app::model_checker_dialog_test {
 namespace {
 
 struct ModelCheckerFixture {
-    Session session;
-    render::UiState ui{.hints_off = true};
+    session::Session session;
+    views::UiState ui{.hints_off = true};
     InputDriver driver{session, ui, {1280, 720}};
 
     explicit ModelCheckerFixture(const std::string& scenario)
-        : session(LoadScript(scenario).value()) {
+        : session(session::LoadScript(scenario).value()) {
         session.Narrate();
     }
     void Settle() {
@@ -41,9 +41,9 @@ struct ModelCheckerFixture {
 
 TEST_CASE("model checker: a link leads to the shortest run, and its last page leads back") {
     ModelCheckerFixture fixture("bug-vote-for-all");
-    Session& session = fixture.session;
+    session::Session& session = fixture.session;
     for (int i = 0; i < 30 && !session.narration().link; ++i)
-        session.Apply(render::NarratorRequest{});
+        session.Apply(views::NarratorRequest{});
     const std::size_t page = session.narration().page;
     fixture.Click("shortest");
     fixture.Click("Yes,in6steps");
@@ -51,7 +51,7 @@ TEST_CASE("model checker: a link leads to the shortest run, and its last page le
     std::string told;
     for (int i = 0; i < 40 && session.front().narration().scene; ++i) {
         told += session.front().narration().text.english();
-        session.Apply(render::NarratorRequest{});
+        session.Apply(views::NarratorRequest{});
     }
     CHECK(told.find("With the right rule, instead") != told.npos);
     CHECK(told.find("Election Safety was violated") != told.npos);
@@ -77,10 +77,10 @@ TEST_CASE("model checker: an answer names what the search leaves out") {
 
 TEST_CASE("model checker: every explore link in a scenario is a valid query at its position") {
     int links = 0;
-    for (const Scenario& scenario : Scenarios()) {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
         if (scenario.text.find("types \"explore ") == std::string_view::npos) continue;
         CAPTURE(scenario.id);
-        Session session(LoadScript(scenario.id).value());
+        session::Session session(session::LoadScript(scenario.id).value());
         std::string line;
         for (std::size_t page = 1; !line.starts_with("explore "); ++page) {
             REQUIRE(page < 60);
@@ -88,9 +88,9 @@ TEST_CASE("model checker: every explore link in a scenario is a valid query at i
             if (const auto link = session.narration().link)
                 line = link->As<raft::sim::LessonLink>()->line;
         }
-        const raft::sim::ModelCheckJob inquiry(
-            QueryOfText(line.substr(line.find(' ')), session.cluster()));
-        CHECK(inquiry.answer() == raft::sim::ModelCheckJob::Answer::kSearching);
+        const raft::verify::ModelCheckJob inquiry(
+            raft::verify::QueryOfText(line.substr(line.find(' ')), session.cluster()));
+        CHECK(inquiry.answer() == raft::verify::ModelCheckJob::Answer::kSearching);
         links += 1;
     }
     CHECK(links >= 36);

@@ -107,7 +107,7 @@ std::string Words(Draw& draw) {
 }
 
 // Returns the chord's key if it is a letter, a digit or a function key, otherwise ImGuiKey_None.
-ImGuiKey KeyOf(const render::KeyChord& chord) {
+ImGuiKey KeyOf(const views::KeyChord& chord) {
     const int key = chord.keys & ~ImGuiMod_Mask_;
     const bool any =
         (key >= ImGuiKey_0 && key <= ImGuiKey_Z) || (key >= ImGuiKey_F1 && key <= ImGuiKey_F12);
@@ -122,7 +122,7 @@ Input AnyKey(Draw& draw) {
         ImGuiKey_Equal, ImGuiKey_PageDown, ImGuiKey_Minus,     ImGuiKey_RightArrow};
     const ImGuiKey modifiers[] = {ImGuiKey_LeftCtrl, ImGuiKey_LeftShift, ImGuiKey_LeftAlt};
     Input input{.kind = Kind::kPress};
-    const render::KeyChord& chord = draw.OneOf(render::Actions()).chords.front();
+    const views::KeyChord& chord = draw.OneOf(views::Actions()).chords.front();
     input.number = KeyOf(chord);
     if ((chord.keys & ImGuiMod_Ctrl) != 0) input.modifier = ImGuiKey_LeftCtrl;
     if ((chord.keys & ImGuiMod_Shift) != 0) input.modifier = ImGuiKey_LeftShift;
@@ -163,7 +163,7 @@ Input Any(Draw& draw) {
 
 Inputs AnyRun(std::uint64_t seed) {
     Draw draw(seed);
-    const auto& scenarios = Scenarios();
+    const auto& scenarios = session::Scenarios();
     Inputs inputs{{.kind = Kind::kOpen, .number = draw.In(0, 1), .text = draw.OneOf(scenarios).id}};
     for (int round = 0; round < kRounds; ++round) {
         for (int i = 0; i < kInputsOfRound; ++i) inputs.push_back(Any(draw));
@@ -174,22 +174,22 @@ Inputs AnyRun(std::uint64_t seed) {
 
 // Returns a random scenario, game or exercise to open.
 std::string AnyReading(Draw& draw) {
-    std::vector<std::string> all{std::string(render::kChallengeId)};
-    for (const render::Scenario& one : Scenarios()) all.push_back(one.id);
+    std::vector<std::string> all{std::string(raft::course::kChallengeId)};
+    for (const raft::course::Scenario& one : session::Scenarios()) all.push_back(one.id);
     const std::string number = std::to_string(draw.In(1, 999));
-    all.push_back(std::string(render::kHiddenBugPrefix) + number);
-    for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
-        const auto exercise = static_cast<raft::sim::Exercise>(i);
-        all.push_back(std::string(render::kPracticePrefix) + std::string(RowOf(exercise).id) + ":" +
-                      number + ":" + std::to_string(draw.In(1, 3)));
+    all.push_back(std::string(raft::course::kHiddenBugPrefix) + number);
+    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
+        const auto exercise = static_cast<raft::course::Exercise>(i);
+        all.push_back(std::string(raft::course::kPracticePrefix) + std::string(RowOf(exercise).id) +
+                      ":" + number + ":" + std::to_string(draw.In(1, 3)));
     }
-    for (const raft::sim::RuleCard& card : raft::sim::RuleCards())
-        all.push_back(std::string(raft::sim::kRulePuzzlePrefix).append(card.id) + ":" + number);
+    for (const raft::course::RuleCard& card : raft::course::RuleCards())
+        all.push_back(std::string(raft::course::kRulePuzzlePrefix).append(card.id) + ":" + number);
     return draw.OneOf(all);
 }
 
 Input AnyOfReader(Draw& draw) {
-    using Wish = render::NarratorRequest::Wish;
+    using Wish = views::NarratorRequest::Wish;
     Input input{.kind = Kind::kTell};
     const int what = draw.In(0, 99);
     for (float& share : input.position) share = static_cast<float>(draw.In(0, 1000)) / 1000;
@@ -288,8 +288,8 @@ class Trial {
 
     Report& report_;
     bool reads_;
-    Session session_{LoadScript(kDefaultScenario).value()};
-    render::UiState ui_{};
+    session::Session session_{session::LoadScript(session::kDefaultScenario).value()};
+    views::UiState ui_{};
     InputDriver driver_{session_, ui_};
 };
 
@@ -300,7 +300,7 @@ void Trial::Do(const Input& input) {
     switch (input.kind) {
         case Kind::kOpen:
             ui_.hints_off = input.number == 0;
-            session_.Apply(render::OpenScenario{input.text});
+            session_.Apply(views::OpenScenario{input.text});
             break;
         case Kind::kSize:
             // From the smallest window to a large screen.
@@ -337,10 +337,10 @@ void Trial::Do(const Input& input) {
             break;
         case Kind::kTell:
             session_.Apply(
-                render::NarratorRequest{static_cast<render::NarratorRequest::Wish>(input.number)});
+                views::NarratorRequest{static_cast<views::NarratorRequest::Wish>(input.number)});
             break;
         case Kind::kDo:
-            session_.Apply(render::RunCommandText{input.text});
+            session_.Apply(views::RunCommandText{input.text});
             break;
         case Kind::kGoOn:
             GoOnAfterClosing();
@@ -355,15 +355,15 @@ void Trial::Do(const Input& input) {
 // As at the next start of the program.
 void Trial::OpenAgain() {
     if (reads_) {
-        auto kept = OpenScriptText("last.raft", SessionText(session_));
+        auto kept = session::OpenScriptText("last.raft", session::SessionText(session_));
         if (std::holds_alternative<Error>(kept)) Fail(std::get<Error>(kept).sentence.english());
-        session_ = Session(LoadScript(kDefaultScenario).value());
+        session_ = session::Session(session::LoadScript(session::kDefaultScenario).value());
         session_.Open(std::move(kept));
         return session_.Narrate();
     }
-    auto kept = LoadScriptText("last.raft", SessionText(session_));
+    auto kept = session::LoadScriptText("last.raft", session::SessionText(session_));
     if (!kept.ok()) Fail("the session cannot be opened again: " + kept.error().english());
-    session_ = Session(std::move(kept.value()));
+    session_ = session::Session(std::move(kept.value()));
     if (session_.document().problem())
         Fail("the session cannot be played again: " +
              session_.document().problem()->sentence.english());
@@ -371,9 +371,9 @@ void Trial::OpenAgain() {
 
 namespace {
 
-std::string AnswersOf(const Session& session) {
+std::string AnswersOf(const session::Session& session) {
     std::string all;
-    for (const AnswerRecord& one : session.lesson().homework().answered) {
+    for (const raft::course::AnswerRecord& one : session.lesson().homework().answered) {
         all += std::to_string(one.line) + "." + std::to_string(one.message) +
                (one.right ? " right " : " wrong ") +
                (one.choice ? std::to_string(*one.choice) : "-") + "; ";
@@ -384,10 +384,10 @@ std::string AnswersOf(const Session& session) {
 }  // namespace
 
 void Trial::GoOnAfterClosing() {
-    using State = render::Narration::State;
+    using State = raft::course::Narration::State;
     DrawFrames(6);  // Let pending input take effect first.
     if (!session_.document().worth_saving() || session_.at_work() != nullptr) return;
-    const render::Narration told = session_.narration();
+    const raft::course::Narration told = session_.narration();
     const std::string answers = AnswersOf(session_);
     // A scene, an animation or a verdict resumes at the preceding text. A demonstration in which
     // the user has acted resumes in the sandbox.
@@ -399,7 +399,7 @@ void Trial::GoOnAfterClosing() {
     if (session_.damaged()) Fail("damaged: " + session_.damaged()->sentence.english());
     const std::string now = AnswersOf(session_);
     if (now != answers) Fail("answers were " + answers + "and are " + now);
-    const render::Narration again = session_.narration();
+    const raft::course::Narration again = session_.narration();
     if (same && (again.page != told.page || again.state != told.state)) {
         Fail("text " + std::to_string(told.page) + ", state " +
              std::to_string(static_cast<int>(told.state)) + " became " +
@@ -408,20 +408,20 @@ void Trial::GoOnAfterClosing() {
 }
 
 void Trial::ReadToEnd() {
-    using State = render::Narration::State;
+    using State = raft::course::Narration::State;
     constexpr int kEscapes = 12;
     for (int i = 0; i < kEscapes && !InTheWay().empty(); ++i) {
         driver_.Press(ImGuiKey_Escape);
         DrawFrames(6);
     }
     if (session_.narration().in_sandbox)
-        session_.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kReturn});
+        session_.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kReturn});
     constexpr int kTextsMost = 400;
     for (int i = 0; session_.narration().pages > 0; ++i) {
         const State state = session_.narration().state;
         if (state == State::kEnds || state == State::kNothing) break;
         if (i == kTextsMost) Fail("the lesson has no end");
-        session_.Apply(render::NarratorRequest{});
+        session_.Apply(views::NarratorRequest{});
         DrawFrames(1, raft::sim::kSecond / 2);
     }
     if (session_.document().problem()) Fail(session_.document().problem()->sentence.english());
@@ -445,7 +445,7 @@ std::string Trial::InTheWay() const {
         {ui_.start_open, "the start page"},
         {ui_.alone, "the stage alone"},
         {ui_.zoom > 1, "the zoom"},
-        {ui_.menu_target.kind != render::TargetKind::kNone, "a menu"},
+        {ui_.menu_target.kind != raft::course::TargetKind::kNone, "a menu"},
         {ui_.command_open, "the command line"},
         {session_.damaged().has_value(), "the offer for a damaged file"},
         {session_.at_work() != nullptr, "a session that is being opened"},
@@ -473,7 +473,7 @@ void Trial::Rest() {
     constexpr int kPictures = 20;
     DrawFrames(kPictures);
     const double each = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC / kPictures;
-    if (SessionText(session_).find("put monkey 1") == std::string::npos) {
+    if (session::SessionText(session_).find("put monkey 1") == std::string::npos) {
         Fail("a command after Restart is not kept");
     }
     if (each > 0.1) Fail("a picture takes " + std::to_string(each) + " s");

@@ -15,10 +15,10 @@ namespace app::practice_test {
 
 namespace {
 
-using State = render::Narration::State;
+using State = raft::course::Narration::State;
 
 // The key of the first choice that is right, or wrong.
-char KeyOf(const Session& session, bool right) {
+char KeyOf(const session::Session& session, bool right) {
     char key = '1';
     for (const auto& line : session.script().script.lines) {
         const auto* const choice = line.command.As<raft::sim::Choice>();
@@ -32,9 +32,9 @@ char KeyOf(const Session& session, bool right) {
 }  // namespace
 
 TEST_CASE("practice: the first answer counts, once, and the next exercise follows from it") {
-    Session session{LoadScript("practice:is-it-done:3:2").value()};
+    session::Session session{session::LoadScript("practice:is-it-done:3:2").value()};
     session.Narrate();
-    render::UiState ui;
+    views::UiState ui;
     ui.hints_off = true;
     ui.answers = {"+is-it-done", "+is-it-done"};
     InputDriver driver{session, ui};
@@ -53,9 +53,9 @@ TEST_CASE("practice: the first answer counts, once, and the next exercise follow
     driver.Type(std::string(1, KeyOf(session, true)));
     driver.DrawFrame();
     go_on_until(State::kEnds);
-    CHECK(ui.answers == raft::sim::Answers{"+is-it-done", "+is-it-done", "-is-it-done"});
+    CHECK(ui.answers == raft::course::Answers{"+is-it-done", "+is-it-done", "-is-it-done"});
 
-    const auto next = raft::sim::NextExercise(ui.answers);
+    const auto next = raft::course::NextExercise(ui.answers);
     driver.Press(ImGuiKey_Space);
     driver.DrawFrame();
     CHECK(session.script().source.starts_with("practice:" + std::string(RowOf(next).id) + ":"));

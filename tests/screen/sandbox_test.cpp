@@ -8,19 +8,19 @@
 namespace app::sandbox_test {
 
 TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
-    Session session{LoadScript("first-election").value()};
-    render::UiState ui;
+    session::Session session{session::LoadScript("first-election").value()};
+    views::UiState ui;
     InputDriver driver{session, ui};
-    REQUIRE(ui.dock_view == render::ViewById("terms"));
-    session.Apply(render::OpenScenario{"lesson-04-when-is-it-done"});
+    REQUIRE(ui.dock_view == views::ViewById("terms"));
+    session.Apply(views::OpenScenario{"lesson-04-when-is-it-done"});
     driver.DrawFrame();
-    session.Apply(render::NarratorRequest{render::NarratorRequest::Wish::kFreely});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
     driver.DrawFrame();
-    CHECK(ui.dock_view == render::ViewById("logs"));
+    CHECK(ui.dock_view == views::ViewById("logs"));
     // A later choice by the user is kept.
-    ui.dock_view = render::ViewById("terms");
+    ui.dock_view = views::ViewById("terms");
     driver.DrawFrame();
-    CHECK(ui.dock_view == render::ViewById("terms"));
+    CHECK(ui.dock_view == views::ViewById("terms"));
 }
 
 }  // namespace app::sandbox_test

@@ -13,20 +13,22 @@
 
 namespace app::slide_test {
 
+namespace views = render::views;
+
 namespace {
 
-std::vector<DrawnWord> WordsOf(Session& session, std::vector<const char*> call) {
+std::vector<DrawnWord> WordsOf(session::Session& session, std::vector<const char*> call) {
     call.insert(call.begin(), {"x", "--size", "1280x720", "-o"});
-    CommandLine args("render", {call.begin(), call.end()});
-    RenderOptions options;
-    REQUIRE_FALSE(ParseRenderOptions(args, options).has_value());
-    render::UiState ui = UiStateFor(options, session.script());
+    cli::CommandLine args("render", {call.begin(), call.end()});
+    cli::RenderOptions options;
+    REQUIRE_FALSE(cli::ParseRenderOptions(args, options).has_value());
+    views::UiState ui = cli::UiStateFor(options, session.script());
     ui.scale = ui.size_factor;
     const NullBackend screen(1280, 720);
-    const render::UiFonts fonts = LoadFonts(1);
+    const render::UiFonts fonts = session::LoadFonts(1);
     for (int i = 0; i < 3; ++i) {
         ImGui::NewFrame();
-        RunFrame(session, ui, fonts, {}, 0);
+        session::RunFrame(session, ui, fonts, {}, 0);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
     }
@@ -56,28 +58,28 @@ std::string WordOfWindowIn(std::string text) {
 
 TEST_CASE("render: no view contains interactive-only text, at the start or in mid-run") {
     for (const raft::sim::Micros at : {0, 600'000}) {
-        Session session{LoadScript("leader-crash").value()};
+        session::Session session{session::LoadScript("leader-crash").value()};
         session.document().SkipTo(at);
         CHECK(WordOfWindowIn(TextOf(WordsOf(session, {"a.png"}))) != "");
-        for (const render::ViewSpec& row : render::kViewSpecs) {
+        for (const views::ViewSpec& row : views::kViewSpecs) {
             CAPTURE(row.id);
             CHECK(WordOfWindowIn(
                       TextOf(WordsOf(session, {"a.png", "--alone", "--stage", row.id}))) == "");
             CHECK(WordOfWindowIn(TextOf(WordsOf(session, {"a.gif", "--view", row.id}))) == "");
-            render::UiState ui;
-            ui.selected = {render::TargetKind::kServer, 1, 0};
-            const auto figure =
-                DrawFigure(session, ui, FigureOptions{.views = {*render::FindViewById(row.id)}});
-            CHECK(WordOfWindowIn(SvgOf(figure.value())) == "");
+            views::UiState ui;
+            ui.selected = {raft::course::TargetKind::kServer, 1, 0};
+            const auto figure = exports::DrawFigure(
+                session, ui, exports::FigureOptions{.views = {*views::FindViewById(row.id)}});
+            CHECK(WordOfWindowIn(exports::SvgOf(figure.value())) == "");
         }
     }
-    Session lesson{LoadScript("lesson-04-when-is-it-done").value()};
+    session::Session lesson{session::LoadScript("lesson-04-when-is-it-done").value()};
     lesson.GoToPage(2);
     CHECK(WordOfWindowIn(TextOf(WordsOf(lesson, {"a.gif"}))) == "");
 }
 
 TEST_CASE("render: the letters of a video's title and caption are a thirtieth of its height") {
-    Session session{LoadScript("leader-crash").value()};
+    session::Session session{session::LoadScript("leader-crash").value()};
     int large = 0;
     for (const DrawnWord& word : WordsOf(session, {"a.mp4", "--title", "Takeover"})) {
         if ((word.text.starts_with("Takeover") || word.text.starts_with("Five")) &&

@@ -18,17 +18,18 @@ namespace raft::sim::exercise_scheduler_test {
 
 namespace {
 
-bool Tests(Exercise exercise, std::string_view belief) {
+bool Tests(course::Exercise exercise, std::string_view belief) {
     const auto beliefs = SplitWords(RowOf(exercise).beliefs);
     return std::find(beliefs.begin(), beliefs.end(), belief) != beliefs.end();
 }
 
 // Returns the exercises given in `turns` turns to a student who holds the misconception `belief`.
-std::vector<Exercise> Practise(Answers& answers, std::size_t turns, std::string_view belief = "") {
-    std::vector<Exercise> given;
+std::vector<course::Exercise> Practise(course::Answers& answers, std::size_t turns,
+                                       std::string_view belief = "") {
+    std::vector<course::Exercise> given;
     for (std::size_t i = 0; i < turns; ++i) {
-        given.push_back(NextExercise(answers));
-        RecordAnswer(answers, RowOf(given.back()).id, !Tests(given.back(), belief));
+        given.push_back(course::NextExercise(answers));
+        course::RecordAnswer(answers, RowOf(given.back()).id, !Tests(given.back(), belief));
     }
     return given;
 }
@@ -41,11 +42,11 @@ TEST_CASE("scheduler: a misconception recurs after two other exercises, in anoth
         const std::string belief = each.first;
         const int turns = each.second;
         CAPTURE(belief);
-        Answers answers;
+        course::Answers answers;
         const auto given = Practise(answers, 60, belief);
         const auto again = [&](auto from) {
             return std::find_if(from, given.end(),
-                                [&](Exercise one) { return Tests(one, belief); });
+                                [&](course::Exercise one) { return Tests(one, belief); });
         };
         std::size_t refuted = 0;
         for (auto one = again(given.begin()); one + turns < given.end(); refuted += 1) {
@@ -61,27 +62,28 @@ TEST_CASE("scheduler: a misconception recurs after two other exercises, in anoth
 }
 
 TEST_CASE("scheduler: mastered exercises get harder and do not recur soon") {
-    Answers answers;
-    const auto given = Practise(answers, 4 * kExercises);
-    for (std::size_t i = 0; i + kExercises <= given.size(); ++i) {
+    course::Answers answers;
+    const auto given = Practise(answers, 4 * course::kExercises);
+    for (std::size_t i = 0; i + course::kExercises <= given.size(); ++i) {
         const auto first = given.begin() + static_cast<std::ptrdiff_t>(i);
-        CHECK(std::set(first, first + kExercises).size() == kExercises);
+        CHECK(std::set(first, first + course::kExercises).size() == course::kExercises);
     }
-    for (const Exercise exercise : given) CHECK(LevelOf(answers, exercise) == kLevels);
-    RecordAnswer(answers, RowOf(Exercise::kIsItDone).id, false);
-    CHECK(LevelOf(answers, Exercise::kIsItDone) == kLevels - 1);
+    for (const course::Exercise exercise : given)
+        CHECK(course::LevelOf(answers, exercise) == course::kLevels);
+    course::RecordAnswer(answers, RowOf(course::Exercise::kIsItDone).id, false);
+    CHECK(course::LevelOf(answers, course::Exercise::kIsItDone) == course::kLevels - 1);
 }
 
 TEST_CASE("scheduler: a mistake in a lesson is practiced next, until it is answered right") {
-    Answers answers;
+    course::Answers answers;
     Practise(answers, 25);
-    RecordAnswer(answers, "M25 E1", false);
-    CHECK(Practise(answers, 1).front() == Exercise::kWhoMustAgree);
-    CHECK(NextExercise(answers) != Exercise::kWhoMustAgree);
+    course::RecordAnswer(answers, "M25 E1", false);
+    CHECK(Practise(answers, 1).front() == course::Exercise::kWhoMustAgree);
+    CHECK(course::NextExercise(answers) != course::Exercise::kWhoMustAgree);
 }
 
 TEST_CASE("scheduler: saved answers are bounded, and invalid ones are tolerated") {
-    Answers answers = {"", "-", "+M8 nonsense", "who-can-win"};
+    course::Answers answers = {"", "-", "+M8 nonsense", "who-can-win"};
     Practise(answers, 1'000, "M8");
     CHECK(answers.size() == 100);
 }

@@ -11,8 +11,8 @@ namespace raft::sim::experiment_test {
 
 namespace {
 
-ExperimentRunner Finished(const std::string& line) {
-    ExperimentRunner study(ParseValidPlan(line));
+verify::ExperimentRunner Finished(const std::string& line) {
+    verify::ExperimentRunner study(verify::ParseValidPlan(line));
     study.Finish();
     return study;
 }
@@ -24,22 +24,22 @@ double Median(const std::string& line) {
 }  // namespace
 
 TEST_CASE("experiment: the results do not depend on the order in which trials run") {
-    const ExperimentPlan plan = ParseValidPlan("failover runs 130");
-    ExperimentRunner forward(plan);
+    const verify::ExperimentPlan plan = verify::ParseValidPlan("failover runs 130");
+    verify::ExperimentRunner forward(plan);
     forward.Finish();
-    ExperimentRunner backward(plan);
+    verify::ExperimentRunner backward(plan);
     backward.FinishWith([](std::size_t count, const auto& task) {
         while (count > 0) task(--count);
     });
 
-    CHECK(CsvOf(backward) == CsvOf(forward));
+    CHECK(verify::CsvOf(backward) == verify::CsvOf(forward));
 }
 
 TEST_CASE("experiment: with a fixed latency, results match values computed by hand") {
     const std::string fixed = " latency 10ms fsync 3ms runs 3";
     CHECK(Median("commit-latency" + fixed) == 43'000);
     CHECK(Median("commit-latency servers 1" + fixed) == 23'000);
-    CHECK(Median("commit-latency down 3" + fixed) == kTimedOutValue);
+    CHECK(Median("commit-latency down 3" + fixed) == verify::kTimedOutValue);
     CHECK(Median("commit-latency stall 100ms every 10ms" + fixed) >= 140'000);
     CHECK(Median("read-latency read readindex" + fixed) == 40'000);
     for (const char* const mode : {"lease", "follower-lease", "validated", "snapshot", "local"}) {
@@ -52,9 +52,9 @@ TEST_CASE("experiment: with a fixed latency, results match values computed by ha
 }
 
 TEST_CASE("experiment: a failover is the earliest of four timeouts, less half a heartbeat") {
-    const ExperimentRunner study = Finished("failover latency 0ms fsync 0ms runs 400");
+    const verify::ExperimentRunner study = Finished("failover latency 0ms fsync 0ms runs 400");
     double sum = 0;
-    for (const TrialResult& run : study.series().front().runs) sum += run.value;
+    for (const verify::TrialResult& run : study.series().front().runs) sum += run.value;
     CHECK(sum / 400 == doctest::Approx(150'000 + 150'000 / 5.0 - 25'000).epsilon(0.025));
     CHECK(study.series().front().FractionWithSplitVote() == 0);
     CHECK(Median("split-votes election-timeout 150ms..152ms latency 5ms runs 9") > 1);
@@ -70,10 +70,11 @@ TEST_CASE("experiment: the script of a run reproduces that run") {
           "read-latency read follower-lease loss 20%", "throughput load 100/s",
           "advice servers 3 loss 0%,20%"}) {
         CAPTURE(line);
-        const ExperimentRunner study = Finished(std::string(line) + " runs 2");
-        const Series& series = study.series().back();
-        const TrialResult& run = WorstRun(study.plan().measure, series);
-        const Script script = std::get<Script>(ParseScript(ScriptOfRun(study, series, run)));
+        const verify::ExperimentRunner study = Finished(std::string(line) + " runs 2");
+        const verify::Series& series = study.series().back();
+        const verify::TrialResult& run = verify::WorstRun(study.plan().measure, series);
+        const Script script =
+            std::get<Script>(ParseScript(verify::ScriptOfRun(study, series, run)));
         Cluster cluster;
         std::vector<Micros> said_at;
         // Events of the default cluster, before the script's `cluster` command.
@@ -91,19 +92,21 @@ TEST_CASE("experiment: the script of a run reproduces that run") {
 
 TEST_CASE("experiment: slicing does not change results, and earlier runs are reused") {
     const std::string line = "failover loss 0%,10% runs 30";
-    ExperimentRunner pieces(ParseValidPlan(line));
+    verify::ExperimentRunner pieces(verify::ParseValidPlan(line));
     while (!pieces.Step({.events = 1000})) continue;
-    CHECK(CsvOf(pieces) == CsvOf(Finished(line)));
-    CHECK(ExperimentRunner(ParseValidPlan(line + " vs servers 3"), &pieces).missing() == 2 * 29);
+    CHECK(verify::CsvOf(pieces) == verify::CsvOf(Finished(line)));
+    CHECK(verify::ExperimentRunner(verify::ParseValidPlan(line + " vs servers 3"), &pieces)
+              .missing() == 2 * 29);
 }
 
 TEST_CASE("experiment: advice is the shortest timeout that outlasts the pauses") {
-    const ExperimentRunner study = Finished("advice servers 3 pause 500ms every 10s runs 2");
+    const verify::ExperimentRunner study =
+        Finished("advice servers 3 pause 500ms every 10s runs 2");
     REQUIRE(study.Recommended(0) != nullptr);
     CHECK(study.Recommended(0)->value == "600ms..1.2s");
-    CHECK(ForecastOf(study.series().front()).elections_per_day > 8640 / 2);
+    CHECK(verify::ForecastOf(study.series().front()).elections_per_day > 8640 / 2);
     // A stable leader is paused for a twentieth of the time.
-    CHECK(ForecastOf(*study.Recommended(0)).leaderless_seconds_per_month ==
+    CHECK(verify::ForecastOf(*study.Recommended(0)).leaderless_seconds_per_month ==
           doctest::Approx(30 * 86'400 / 20.0).epsilon(0.1));
     CHECK(Finished("advice servers 2 runs 1").Recommended(0) == nullptr);
 }
@@ -114,7 +117,9 @@ TEST_CASE("experiment: a plan round-trips through text, and an invalid one gives
           "messages load default vs",
           "failover loss 1%,2% prevote on vs servers 3,5 prevote default medians",
           "failover down 6 servers 9"}) {
-        CHECK_MESSAGE(ParseValidPlan(ParseValidPlan(line).Text()) == ParseValidPlan(line), line);
+        CHECK_MESSAGE(verify::ParseValidPlan(verify::ParseValidPlan(line).Text()) ==
+                          verify::ParseValidPlan(line),
+                      line);
     }
     for (const auto& [line, says] : {std::pair{"failure", "figure-16"},
                                      {"failover losss 1%", "did you mean \"loss\""},
@@ -127,7 +132,7 @@ TEST_CASE("experiment: a plan round-trips through text, and an invalid one gives
                                      {"failover vs vs vs", "at most 3"},
                                      {"failover heartbeat 1/0", "heartbeat 1/0"}}) {
         TokenReader reader(line, {});
-        (void)ReadPlan(reader);
+        (void)verify::ReadPlan(reader);
         REQUIRE_MESSAGE(reader.failed(), std::string(reader.line()));
         CHECK_MESSAGE(reader.error()->text.english().find(says) != std::string::npos,
                       reader.error()->text.english());
@@ -135,9 +140,9 @@ TEST_CASE("experiment: a plan round-trips through text, and an invalid one gives
 }
 
 TEST_CASE("experiment: a run terminates even with extreme options") {
-    const ExperimentRunner study =
+    const verify::ExperimentRunner study =
         Finished("advice heartbeat 100us election-timeout 3600s load 100000/s servers 1,2 runs 1");
-    for (const Series& series : study.series()) {
+    for (const verify::Series& series : study.series()) {
         CHECK(series.runs.front().events < 1'300'000);
         CHECK(series.runs.front().waited < 10 * kSecond);
     }

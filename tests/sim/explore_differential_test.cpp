@@ -19,88 +19,88 @@ namespace raft::sim::explore_differential_test {
 
 namespace {
 
-using Answer = ModelCheckJob::Answer;
+using Answer = verify::ModelCheckJob::Answer;
 using ParseContext = std::set<std::string>;
 
 // Lines of a script; "S?" is a random server, and " / " separates lines that belong together.
-const ScriptLines kShapes{"cluster 3", "cluster 3", "cluster 3", "cluster 3",
-                          "cluster 3", "cluster 1", "cluster 2", "cluster 2 spare 1"};
-const ScriptLines kSettings{"set prevote log-only",
-                            "set prevote on",
-                            "set checkquorum on",
-                            "set checkquorum on / set lease 100ms",
-                            "set noop off",
-                            "set max-entries 1",
-                            "set inflight 1",
-                            "set duplicate 20%",
-                            "set loss 20%",
-                            "set reorder on",
-                            "set fsync 5ms..30ms",
-                            "set leader-disk first",
-                            "set leader-disk blocks",
-                            "set forward on",
-                            "set forward on",
-                            "set snapshot-every 2",
-                            "set chunk 8",
-                            "set sessions 1",
-                            "set error-at-step-down on",
-                            "set restart-fresh on",
-                            "set auto-join on",
-                            "set evict-after 200ms",
-                            "set suspect-after 100ms",
-                            "set membership single",
-                            "set default-read leader",
-                            "set latency 5ms..60ms",
-                            "break read-own-state",
-                            "break apply-when-appended",
-                            "break retry-without-session"};
-const ScriptLines kActions{"put x 1",
-                           "put x 2 no-session",
-                           "put y 1 as C2",
-                           "put x 3 / put y 2",
-                           "increment n 1",
-                           "put x 4 to S?",
-                           "put y 3 to S? no-session",
-                           "put x 5 / run 30ms",
-                           "register C2",
-                           "retry C1",
-                           "retry C1 to S?",
-                           "get x",
-                           "get x from S?",
-                           "get x mode lease as C2",
-                           "get x mode local",
-                           "crash S1 / put x 6 no-session / run 290ms",
-                           "isolate S1 / put x 7 / run 290ms",
-                           "load 50/s",
-                           "load 100/s for 15ms",
-                           "at 150ms crash S?",
-                           "at 140ms put z 1",
-                           "crash S? at send",
-                           "crash S?",
-                           "pause S?",
-                           "pause S? / put x 8 / run 60ms",
-                           "isolate S?",
-                           "timeout S?",
-                           "hold AppendEntries",
-                           "delay 20ms",
-                           "heartbeat S1 / duplicate",
-                           "snapshot S?",
-                           "crash S3 / put x 9 / run 80ms / snapshot S1 / restart S3",
-                           "transfer S2",
-                           "remove S?",
-                           "add S3",
-                           "set hand-over on / stop S1",
-                           "set persist manual / put y 4 no-session",
-                           "set apply manual",
-                           "set delivery manual",
-                           "set clock manual",
-                           "set requests manual",
-                           "step stage 3",
-                           "clock S? 2",
-                           "timer S? 20ms",
-                           "wipe S?"};
+const verify::ScriptLines kShapes{"cluster 3", "cluster 3", "cluster 3", "cluster 3",
+                                  "cluster 3", "cluster 1", "cluster 2", "cluster 2 spare 1"};
+const verify::ScriptLines kSettings{"set prevote log-only",
+                                    "set prevote on",
+                                    "set checkquorum on",
+                                    "set checkquorum on / set lease 100ms",
+                                    "set noop off",
+                                    "set max-entries 1",
+                                    "set inflight 1",
+                                    "set duplicate 20%",
+                                    "set loss 20%",
+                                    "set reorder on",
+                                    "set fsync 5ms..30ms",
+                                    "set leader-disk first",
+                                    "set leader-disk blocks",
+                                    "set forward on",
+                                    "set forward on",
+                                    "set snapshot-every 2",
+                                    "set chunk 8",
+                                    "set sessions 1",
+                                    "set error-at-step-down on",
+                                    "set restart-fresh on",
+                                    "set auto-join on",
+                                    "set evict-after 200ms",
+                                    "set suspect-after 100ms",
+                                    "set membership single",
+                                    "set default-read leader",
+                                    "set latency 5ms..60ms",
+                                    "break read-own-state",
+                                    "break apply-when-appended",
+                                    "break retry-without-session"};
+const verify::ScriptLines kActions{"put x 1",
+                                   "put x 2 no-session",
+                                   "put y 1 as C2",
+                                   "put x 3 / put y 2",
+                                   "increment n 1",
+                                   "put x 4 to S?",
+                                   "put y 3 to S? no-session",
+                                   "put x 5 / run 30ms",
+                                   "register C2",
+                                   "retry C1",
+                                   "retry C1 to S?",
+                                   "get x",
+                                   "get x from S?",
+                                   "get x mode lease as C2",
+                                   "get x mode local",
+                                   "crash S1 / put x 6 no-session / run 290ms",
+                                   "isolate S1 / put x 7 / run 290ms",
+                                   "load 50/s",
+                                   "load 100/s for 15ms",
+                                   "at 150ms crash S?",
+                                   "at 140ms put z 1",
+                                   "crash S? at send",
+                                   "crash S?",
+                                   "pause S?",
+                                   "pause S? / put x 8 / run 60ms",
+                                   "isolate S?",
+                                   "timeout S?",
+                                   "hold AppendEntries",
+                                   "delay 20ms",
+                                   "heartbeat S1 / duplicate",
+                                   "snapshot S?",
+                                   "crash S3 / put x 9 / run 80ms / snapshot S1 / restart S3",
+                                   "transfer S2",
+                                   "remove S?",
+                                   "add S3",
+                                   "set hand-over on / stop S1",
+                                   "set persist manual / put y 4 no-session",
+                                   "set apply manual",
+                                   "set delivery manual",
+                                   "set clock manual",
+                                   "set requests manual",
+                                   "step stage 3",
+                                   "clock S? 2",
+                                   "timer S? 20ms",
+                                   "wipe S?"};
 // User actions during the continuation, all of which the search claims to cover.
-const ScriptLines kInterventions{
+const verify::ScriptLines kInterventions{
     "heal",    "resume S?",  "restart S?", "release",  "drop",
     "deliver", "timeout S?", "persist S?", "apply S?", "crash S1 / restart S1"};
 
@@ -118,10 +118,10 @@ struct Run {
             lines[at + 1] = static_cast<char>('1' + Below(std::ssize(cluster.servers())));
         for (lines += " / "; !lines.empty(); lines.erase(0, lines.find(" / ") + 3)) {
             const std::string line = lines.substr(0, lines.find(" / "));
-            if (ExecuteLines(cluster, {line}).ok()) script += line + "\n";
+            if (verify::ExecuteLines(cluster, {line}).ok()) script += line + "\n";
         }
     }
-    void DoOneOf(const ScriptLines& choices) {
+    void DoOneOf(const verify::ScriptLines& choices) {
         Do(choices[static_cast<std::size_t>(Below(std::ssize(choices)))]);
     }
 };
@@ -215,8 +215,8 @@ std::vector<Fact> FactsOf(const Cluster& cluster) {
 }
 
 // Bounds that the run from `start` to `later` meets, counted from the events of `later`.
-Bounds BoundsOf(const Cluster& start, const Cluster& later) {
-    Bounds used{.terms = 0, .timeouts = 0, .steps = 0};
+verify::Bounds BoundsOf(const Cluster& start, const Cluster& later) {
+    verify::Bounds used{.terms = 0, .timeouts = 0, .steps = 0};
     std::set<RequestId> accepted;
     for (const Event& event : later.events()) {
         bool step = false;
@@ -276,12 +276,14 @@ struct Tally {
 
 // False if the search did not find the goal, which holds in `later`.
 bool Compare(const Cluster& start, const Cluster& later, const std::string& goal, Tally& tally) {
-    const Bounds bounds = BoundsOf(start, later);
-    const SearchTarget sought = std::get<SearchTarget>(ParseSearchTarget(goal, start));
+    const verify::Bounds bounds = BoundsOf(start, later);
+    const verify::SearchTarget sought =
+        std::get<verify::SearchTarget>(verify::ParseSearchTarget(goal, start));
     if (sought.HoldsIn(start)) return true;
-    ModelCheckJob check_job({.cluster = start, .sought = goal, .bounds = bounds}, 8);
+    verify::ModelCheckJob check_job({.cluster = start, .sought = goal, .bounds = bounds}, 8);
     check_job.Finish();
-    INFO(goal, "\n", BoundsText(bounds, Language::kEnglish), "\n", check_job.Headline().english());
+    INFO(goal, "\n", verify::BoundsText(bounds, Language::kEnglish), "\n",
+         check_job.Headline().english());
     const ParseContext kinds = KindsOf(start);
     if (check_job.answer() == Answer::kRefused) {
         CHECK((kinds.contains("armed crash") || start.network().size() > 40));
@@ -290,18 +292,18 @@ bool Compare(const Cluster& start, const Cluster& later, const std::string& goal
     }
     if (check_job.answer() == Answer::kYes) {
         Cluster replay = start;
-        CHECK(ExecuteLines(replay, check_job.found().value().before).ok());
+        CHECK(verify::ExecuteLines(replay, check_job.found().value().before).ok());
         for (const auto& step : check_job.found()->steps)
-            CHECK(ExecuteLines(replay, step.lines).ok());
+            CHECK(verify::ExecuteLines(replay, step.lines).ok());
         CHECK(sought.HoldsIn(replay));
-        CHECK(ExecuteLines(replay, check_job.found()->after).ok());
+        CHECK(verify::ExecuteLines(replay, check_job.found()->after).ok());
         tally.found += 1;
         for (const std::string& kind : kinds) tally.found_with[kind] += 1;
         return true;
     }
     CHECK(check_job.answer() == Answer::kUndecided);
     bool excused = false;
-    for (const Omission& omission : check_job.omissions()) {
+    for (const verify::Omission& omission : check_job.omissions()) {
         if (!ExcusesOf(start, later).contains(omission.name)) continue;
         excused = true;
         tally.omitted_for[omission.name] += 1;
@@ -323,7 +325,7 @@ void CompareContinuation(std::uint64_t seed, Tally& tally) {
         run.Below(8) == 0 ? run.DoOneOf(kInterventions) : run.Do("step");
         // Outside of all bounds: a crash that loses the writes of several steps.
         if (writes > 1 && run.script.ends_with("crash S1\nrestart S1\n")) return;
-        const Bounds bounds = BoundsOf(start, run.cluster);
+        const verify::Bounds bounds = BoundsOf(start, run.cluster);
         if (bounds.steps > kStepsMax || bounds.timeouts + bounds.heartbeats + bounds.crashes > 3)
             return;
         INFO(run.script);
@@ -333,7 +335,7 @@ void CompareContinuation(std::uint64_t seed, Tally& tally) {
         std::ranges::copy_if(all, std::back_inserter(few), [&](const Fact& fact) {
             return run.Below(start.Holds(fact) ? 12 : 2) == 0;
         });
-        ScriptLines goals{PrintCondition({all})};
+        verify::ScriptLines goals{PrintCondition({all})};
         if (!few.empty() && !reached.contains(goals.front()))
             goals.insert(goals.begin(), PrintCondition({few}));
         if (!run.cluster.violations().empty()) goals.emplace_back("violation");

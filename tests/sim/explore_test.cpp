@@ -20,28 +20,30 @@ namespace raft::sim::explore_test {
 
 namespace {
 
-using Answer = ModelCheckJob::Answer;
-constexpr Reductions kNoReductions{false, false, false};
+using Answer = verify::ModelCheckJob::Answer;
+constexpr verify::Reductions kNoReductions{false, false, false};
 
-Cluster After(const ScriptLines& lines) {
+Cluster After(const verify::ScriptLines& lines) {
     Cluster cluster;
-    const Status status = ExecuteLines(cluster, lines);
+    const Status status = verify::ExecuteLines(cluster, lines);
     REQUIRE_MESSAGE(status.ok(), status.error().english());
     return cluster;
 }
 
-Cluster Held(const ScriptLines& lines, const Bounds& bounds) {
-    return std::get<PreparedCluster>(PrepareForSearch(After(lines), bounds)).cluster;
+Cluster Held(const verify::ScriptLines& lines, const verify::Bounds& bounds) {
+    return std::get<verify::PreparedCluster>(verify::PrepareForSearch(After(lines), bounds))
+        .cluster;
 }
 
-Explorer Explored(const Cluster& start, const Bounds& bounds, Reductions reductions = {}) {
-    Explorer explorer(start, bounds, {}, 1U << 30U, reductions);
-    while (explorer.Work(8) == Explorer::Status::kSearching) continue;
+verify::Explorer Explored(const Cluster& start, const verify::Bounds& bounds,
+                          verify::Reductions reductions = {}) {
+    verify::Explorer explorer(start, bounds, {}, 1U << 30U, reductions);
+    while (explorer.Work(8) == verify::Explorer::Status::kSearching) continue;
     return explorer;
 }
 
-ModelCheckJob Asked(const ModelCheckQuery& query) {
-    ModelCheckJob check_job(query, 8);
+verify::ModelCheckJob Asked(const verify::ModelCheckQuery& query) {
+    verify::ModelCheckJob check_job(query, 8);
     check_job.Finish();
     return check_job;
 }
@@ -63,10 +65,11 @@ std::string AbstractStateOf(const Cluster& cluster, const std::string& names) {
 // Returns each abstract state that was reached, with the fewest steps that lead to it.
 using AbstractStates = std::map<std::string, std::size_t>;
 
-AbstractStates AbstractStatesOf(const Cluster& start, const Explorer& explorer) {
+AbstractStates AbstractStatesOf(const Cluster& start, const verify::Explorer& explorer) {
     AbstractStates looks;
     for (std::uint32_t state = 0; state < explorer.states(); ++state) {
-        const auto run = ReplayMoves(start, explorer.space(), explorer.TraceTo(state), false);
+        const auto run =
+            verify::ReplayMoves(start, explorer.space(), explorer.TraceTo(state), false);
         REQUIRE(run);
         std::string names = "abc";
         do {
@@ -77,17 +80,18 @@ AbstractStates AbstractStatesOf(const Cluster& start, const Explorer& explorer) 
 }
 
 // Tries every order of commands on copies of the whole cluster, without any reduction.
-void BruteForce(const Cluster& cluster, const Bounds& left, std::size_t steps,
+void BruteForce(const Cluster& cluster, const verify::Bounds& left, std::size_t steps,
                 AbstractStates& looks) {
     std::size_t& fewest = looks.emplace(AbstractStateOf(cluster, "abc"), steps).first->second;
     fewest = std::min(fewest, steps);
     if (steps == left.steps) return;
-    const auto attempt = [&](const ScriptLines& lines, std::uint32_t Bounds::*spent = nullptr) {
-        Bounds rest = left;
+    const auto attempt = [&](const verify::ScriptLines& lines,
+                             std::uint32_t verify::Bounds::*spent = nullptr) {
+        verify::Bounds rest = left;
         if (spent != nullptr && (rest.*spent)-- == 0) return;
         Cluster next = cluster;
         next.SetRecording(false);
-        if (ExecuteLines(next, lines).ok() && next.highest_term() <= left.terms)
+        if (verify::ExecuteLines(next, lines).ok() && next.highest_term() <= left.terms)
             BruteForce(next, rest, steps + 1, looks);
     };
     for (const InFlightMessage* flight : cluster.network().InFlight())
@@ -96,8 +100,8 @@ void BruteForce(const Cluster& cluster, const Bounds& left, std::size_t steps,
         const std::string name = PrintServer(server.id());
         attempt({"timeout " + name});
         if (server.node().leading() == nullptr) continue;
-        attempt({"heartbeat " + name}, &Bounds::heartbeats);
-        attempt({"put x 1 to " + name + " no-session"}, &Bounds::commands);
+        attempt({"heartbeat " + name}, &verify::Bounds::heartbeats);
+        attempt({"put x 1 to " + name + " no-session"}, &verify::Bounds::commands);
     }
 }
 
@@ -108,7 +112,7 @@ bool IsQuickRun() {
 }  // namespace
 
 TEST_CASE("explore: it reaches what brute force reaches, and in as few steps") {
-    const Bounds bounds{.commands = 1, .heartbeats = 1, .steps = IsQuickRun() ? 5U : 6U};
+    const verify::Bounds bounds{.commands = 1, .heartbeats = 1, .steps = IsQuickRun() ? 5U : 6U};
     const Cluster start = Held({"cluster 3"}, bounds);
     AbstractStates tried;
     BruteForce(start, bounds, 0, tried);
@@ -125,13 +129,13 @@ TEST_CASE("explore: three servers in two terms reach as many states as in TLC") 
 
 TEST_CASE("explore: each shard is incomplete, and together they are complete") {
     if (IsQuickRun()) return;
-    const Bounds bounds{.commands = 1, .crashes = 1, .steps = 8};
+    const verify::Bounds bounds{.commands = 1, .crashes = 1, .steps = 8};
     const Cluster start = Held({"cluster 3"}, bounds);
     const AbstractStates whole = AbstractStatesOf(start, Explored(start, bounds));
     AbstractStates joined;
     for (const std::uint64_t number : {0U, 1U}) {
-        Explorer shard(start, bounds, {}, 1U << 30U, {}, {number, 2});
-        while (shard.Work(8) == Explorer::Status::kSearching) continue;
+        verify::Explorer shard(start, bounds, {}, 1U << 30U, {}, {number, 2});
+        while (shard.Work(8) == verify::Explorer::Status::kSearching) continue;
         const AbstractStates own = AbstractStatesOf(start, shard);
         CHECK(own != whole);
         for (const auto& [look, steps] : own) {
@@ -142,25 +146,25 @@ TEST_CASE("explore: each shard is incomplete, and together they are complete") {
 }
 
 TEST_CASE("explore: symmetry and dead-message reduction lose no abstract state") {
-    const Bounds bounds{.crashes = 1, .duplicates = 1, .steps = IsQuickRun() ? 4U : 5U};
+    const verify::Bounds bounds{.crashes = 1, .duplicates = 1, .steps = IsQuickRun() ? 4U : 5U};
     const Cluster start = Held({"cluster 3"}, bounds);
-    const Explorer all = Explored(start, bounds, kNoReductions);
-    const Explorer few = Explored(start, bounds);
+    const verify::Explorer all = Explored(start, bounds, kNoReductions);
+    const verify::Explorer few = Explored(start, bounds);
     CHECK(all.states() > 6 * few.states());
     CHECK(AbstractStatesOf(start, all) == AbstractStatesOf(start, few));
 }
 
 TEST_CASE("explore: partial-order reduction loses no state, and traces replay in the simulator") {
-    const Bounds all{.commands = 1,
-                     .crashes = 1,
-                     .duplicates = 1,
-                     .heartbeats = 1,
-                     .reads = 1,
-                     .retries = 1,
-                     .changes = 1,
-                     .steps = IsQuickRun() ? 5U : 6U};
-    const Bounds timed{.commands = 1, .reads = 1, .waits = 2, .steps = all.steps};
-    const std::pair<ScriptLines, Bounds> cases[] = {
+    const verify::Bounds all{.commands = 1,
+                             .crashes = 1,
+                             .duplicates = 1,
+                             .heartbeats = 1,
+                             .reads = 1,
+                             .retries = 1,
+                             .changes = 1,
+                             .steps = IsQuickRun() ? 5U : 6U};
+    const verify::Bounds timed{.commands = 1, .reads = 1, .waits = 2, .steps = all.steps};
+    const std::pair<verify::ScriptLines, verify::Bounds> cases[] = {
         {{"cluster 3"}, all},
         {{"cluster 3"}, {.crashes = 1}},
         {{"cluster 3", "set prevote on"}, timed},
@@ -177,12 +181,12 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
          {.terms = 1, .heartbeats = 2, .steps = all.steps + 3}}};
     for (const auto& [lines, bounds] : cases) {
         const Cluster start = Held(lines, bounds);
-        const Explorer explorer = Explored(start, bounds);
-        CHECK(explorer.status() == Explorer::Status::kNone);
+        const verify::Explorer explorer = Explored(start, bounds);
+        CHECK(explorer.status() == verify::Explorer::Status::kNone);
         CHECK(explorer.states() == Explored(start, bounds, {.prune_commuting = false}).states());
         for (std::uint32_t state = 0; state < explorer.states();
              state += explorer.states() / 200 + 1) {
-            REQUIRE(ReplayMoves(start, explorer.space(), explorer.TraceTo(state), false));
+            REQUIRE(verify::ReplayMoves(start, explorer.space(), explorer.TraceTo(state), false));
         }
     }
 }
@@ -211,43 +215,44 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
         // change-before-commit alone takes as long as all others: RAFTARIUM_SEEDS=2000 has it, too.
         if (row.second > std::max<std::uint64_t>(9, Scaled(20))) continue;
         CAPTURE(row.first);
-        const ModelCheckQuery query = QueryOfText("break " + row.first, Cluster());
-        const PreparedCluster hand =
-            std::get<PreparedCluster>(PrepareForSearch(After(query.set_up), query.bounds));
-        const Explorer explorer = Explored(hand.cluster, query.bounds);
-        REQUIRE(explorer.status() == Explorer::Status::kFound);
-        const Witness run = WitnessOf(hand.cluster, explorer, {}).value();
+        const verify::ModelCheckQuery query = verify::QueryOfText("break " + row.first, Cluster());
+        const verify::PreparedCluster hand = std::get<verify::PreparedCluster>(
+            verify::PrepareForSearch(After(query.set_up), query.bounds));
+        const verify::Explorer explorer = Explored(hand.cluster, query.bounds);
+        REQUIRE(explorer.status() == verify::Explorer::Status::kFound);
+        const verify::Witness run = verify::WitnessOf(hand.cluster, explorer, {}).value();
         CHECK(run.moves.size() == row.second);
 
-        const auto violated = [&](const Cluster& start, const std::vector<Move>& moves) {
-            const auto other = ReplayMoves(start, explorer.space(), moves, false);
+        const auto violated = [&](const Cluster& start, const std::vector<verify::Move>& moves) {
+            const auto other = verify::ReplayMoves(start, explorer.space(), moves, false);
             return other && !other->end.violations().empty();
         };
         CHECK(violated(hand.cluster, run.moves));
-        CHECK_FALSE(violated(WithoutBugs(hand.cluster), run.moves));
+        CHECK_FALSE(violated(verify::WithoutBugs(hand.cluster), run.moves));
         for (std::ptrdiff_t i = 0; i < std::ssize(run.moves); ++i) {
-            std::vector<Move> fewer = run.moves;
+            std::vector<verify::Move> fewer = run.moves;
             fewer.erase(fewer.begin() + i);
             CHECK_FALSE(violated(hand.cluster, fewer));
         }
-        const Counterexample told = CounterexampleOf(hand, run);
-        CHECK(std::ranges::count_if(told.steps, &Counterexample::Step::diverges) ==
+        const verify::Counterexample told = verify::CounterexampleOf(hand, run);
+        CHECK(std::ranges::count_if(told.steps, &verify::Counterexample::Step::diverges) ==
               (row.first == "forget-vote" ? 2 : 1));
-        const auto marked = std::ranges::find_if(told.steps, &Counterexample::Step::diverges);
+        const auto marked =
+            std::ranges::find_if(told.steps, &verify::Counterexample::Step::diverges);
         CHECK(marked->wrong.english().find("timer") == std::string::npos);
         Cluster again = After(query.set_up);
-        CHECK(ExecuteLines(again, told.Lines(false)).ok());
+        CHECK(verify::ExecuteLines(again, told.Lines(false)).ok());
         CHECK(again.violations().size() == told.outcome.size());
     }
 }
 
 TEST_CASE("explore: the result does not depend on the slice size or the task order") {
-    const ModelCheckQuery query = QueryOfText("break always-truncate", Cluster());
+    const verify::ModelCheckQuery query = verify::QueryOfText("break always-truncate", Cluster());
     const Cluster start = Held(query.set_up, query.bounds);
     const auto found = [&](std::size_t blocks, const ForEachTask& for_each) {
-        Explorer explorer(start, query.bounds, {}, 1U << 30U);
-        while (explorer.Work(blocks, for_each) == Explorer::Status::kSearching) continue;
-        const Witness run = WitnessOf(start, explorer, {}).value();
+        verify::Explorer explorer(start, query.bounds, {}, 1U << 30U);
+        while (explorer.Work(blocks, for_each) == verify::Explorer::Status::kSearching) continue;
+        const verify::Witness run = verify::WitnessOf(start, explorer, {}).value();
         return std::pair(explorer.states(), run.end.last_event());
     };
     const auto backwards = [](std::size_t count, const auto& task) {
@@ -258,8 +263,9 @@ TEST_CASE("explore: the result does not depend on the slice size or the task ord
 }
 
 TEST_CASE("explore: the step where the bug matters is described with and without it") {
-    const Counterexample told = Asked(QueryOfText("break vote-for-all", Cluster())).found().value();
-    const auto step = std::ranges::find_if(told.steps, &Counterexample::Step::diverges);
+    const verify::Counterexample told =
+        Asked(verify::QueryOfText("break vote-for-all", Cluster())).found().value();
+    const auto step = std::ranges::find_if(told.steps, &verify::Counterexample::Step::diverges);
     REQUIRE(step != told.steps.end());
     CHECK(step->wrong.english().find("refused") == std::string::npos);
     CHECK(step->right.english().find("refused") != std::string::npos);
@@ -270,9 +276,10 @@ TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has 
                                    "leave-at-once", "refusal-restarts-timer"}) {
         if (IsQuickRun() && rule != "equal-timeouts") continue;
         CAPTURE(rule);
-        const Counterexample told = Asked(QueryOfText("break " + rule, Cluster())).found().value();
+        const verify::Counterexample told =
+            Asked(verify::QueryOfText("break " + rule, Cluster())).found().value();
         CHECK_FALSE(After(told.Lines(false)).stalls().empty());
-        CHECK(std::ranges::count_if(told.steps, &Counterexample::Step::diverges) == 1);
+        CHECK(std::ranges::count_if(told.steps, &verify::Counterexample::Step::diverges) == 1);
     }
     CHECK(Asked({.set_up = {"cluster 3"}, .bounds = {.steps = 2}, .cycles = true}).answer() ==
           Answer::kNo);
@@ -283,7 +290,7 @@ TEST_CASE("explore: a correct lease survives the clock drift that breaks an over
         const Cluster led = After({"cluster 3", "set checkquorum on",
                                    broken ? "break lease-without-drift-bound" : "",
                                    "set clock manual", "timeout S1", "deliver all"});
-        const ModelCheckJob check_job =
+        const verify::ModelCheckJob check_job =
             Asked({.cluster = led,
                    .bounds = {.terms = 1, .commands = 1, .reads = 1, .waits = 1, .in_flight = 1}});
         CHECK(check_job.answer() == (broken ? Answer::kYes : Answer::kNo));
@@ -302,26 +309,28 @@ TEST_CASE("explore: searches from the middle of a run, with a cut, a pause and a
         {"pigs fly", Answer::kRefused}};
     for (const auto& row : answers) {
         CAPTURE(row.first);
-        const ModelCheckJob check_job =
+        const verify::ModelCheckJob check_job =
             Asked({.cluster = here, .sought = row.first, .bounds = {.terms = 1}});
         REQUIRE(check_job.answer() == row.second);
         if (row.second != Answer::kYes) continue;
         Cluster later = here;
-        CHECK(ExecuteLines(later, check_job.found()->Lines(false)).ok());
-        CHECK(std::get<SearchTarget>(ParseSearchTarget(row.first, here)).HoldsIn(later));
+        CHECK(verify::ExecuteLines(later, check_job.found()->Lines(false)).ok());
+        CHECK(std::get<verify::SearchTarget>(verify::ParseSearchTarget(row.first, here))
+                  .HoldsIn(later));
         CHECK(later.options() == here.options());
     }
-    CHECK(Asked(QueryOfText("", After({"cluster 8"}))).answer() == Answer::kRefused);
-    CHECK(Asked(QueryOfText("", After({"set hidden-rule 3"}))).answer() == Answer::kRefused);
+    CHECK(Asked(verify::QueryOfText("", After({"cluster 8"}))).answer() == Answer::kRefused);
+    CHECK(Asked(verify::QueryOfText("", After({"set hidden-rule 3"}))).answer() ==
+          Answer::kRefused);
 }
 
 TEST_CASE(
     "explore: a waiting request is a step, and the run replays without other client actions") {
     struct Case {
-        ScriptLines lines;
+        verify::ScriptLines lines;
         std::string goal;
         Answer answer;
-        Bounds bounds{.terms = 1};
+        verify::Bounds bounds{.terms = 1};
     };
     const std::string twice = "log S1 [1 1:x=1@C1 1:x=1@C1]";
     const Case cases[] = {
@@ -345,14 +354,15 @@ TEST_CASE(
     for (const Case& one : cases) {
         CAPTURE(one.goal);
         Cluster here = After({"cluster 3", "timeout S1", "run 100ms"});
-        REQUIRE(ExecuteLines(here, one.lines).ok());
-        const ModelCheckJob check_job =
+        REQUIRE(verify::ExecuteLines(here, one.lines).ok());
+        const verify::ModelCheckJob check_job =
             Asked({.cluster = here, .sought = one.goal, .bounds = one.bounds});
         CHECK_MESSAGE(check_job.answer() == one.answer, check_job.Headline().english());
         if (!check_job.found()) continue;
         Cluster later = here;
-        CHECK(ExecuteLines(later, check_job.found()->Lines(false)).ok());
-        CHECK(std::get<SearchTarget>(ParseSearchTarget(one.goal, here)).HoldsIn(later));
+        CHECK(verify::ExecuteLines(later, check_job.found()->Lines(false)).ok());
+        CHECK(std::get<verify::SearchTarget>(verify::ParseSearchTarget(one.goal, here))
+                  .HoldsIn(later));
         CHECK(later.options() == here.options());
         later.RunUntil(later.now() + 5 * kSecond);
         const bool crashed = !later.servers().front().up();
@@ -361,7 +371,7 @@ TEST_CASE(
 }
 
 TEST_CASE("explore: what the search does not model is named, and the answer is then undecided") {
-    const std::pair<std::string, ScriptLines> cases[] = {
+    const std::pair<std::string, verify::ScriptLines> cases[] = {
         {"scheduled", {"at 1s crash S2"}},
         {"load", {"load 10/s"}},
         {"requests", {"set latency 1s", "load 1000/s for 9ms", "run 10ms"}},
@@ -374,18 +384,18 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
         {"stop", {"set hand-over on", "stop S1"}},
         {"timers", {"set checkquorum on"}},
         {"timers", {"transfer S2"}}};
-    const auto ask = [](const ScriptLines& lines) {
+    const auto ask = [](const verify::ScriptLines& lines) {
         Cluster here = After({"cluster 2", "timeout S1", "run 100ms"});
-        REQUIRE(ExecuteLines(here, lines).ok());
+        REQUIRE(verify::ExecuteLines(here, lines).ok());
         const std::uint32_t steps = lines.front() == "set sessions 1" ? 9 : 2;
         return Asked({.cluster = here, .sought = "term 9", .bounds = {.terms = 0, .steps = steps}});
     };
     for (const auto& row : cases) {
         CAPTURE(row.first);
-        const ModelCheckJob check_job = ask(row.second);
+        const verify::ModelCheckJob check_job = ask(row.second);
         CHECK(check_job.answer() == Answer::kUndecided);
         REQUIRE_FALSE(check_job.omissions().empty());
-        const Omission& first = check_job.omissions().front();
+        const verify::Omission& first = check_job.omissions().front();
         CHECK(first.name == row.first);
         CHECK(check_job.Headline().english().find(first.text.english()) != std::string::npos);
     }
@@ -405,14 +415,16 @@ TEST_CASE(
     "explore: as in the simulator, a restart applies nothing even with bug apply-when-appended") {
     const Cluster here =
         After({"cluster 3", "break apply-when-appended", "timeout S1", "run 100ms", "drop all"});
-    const Bounds bounds{.terms = 0, .crashes = 1};
+    const verify::Bounds bounds{.terms = 0, .crashes = 1};
     CHECK(Asked({.cluster = here, .sought = "not S1 applied 1", .bounds = bounds}).answer() ==
           Answer::kYes);
 }
 
 TEST_CASE("explore: symmetry reduction does not merge a server that the goal names") {
     for (const std::string server : {"S1", "S3", "S5"}) {
-        CHECK(Asked(QueryOfText(server + " leads", Cluster())).found().value().steps.size() == 5);
+        CHECK(
+            Asked(verify::QueryOfText(server + " leads", Cluster())).found().value().steps.size() ==
+            5);
     }
 }
 
@@ -424,20 +436,21 @@ TEST_CASE("explore: the answer is undecided if memory runs out") {
 TEST_CASE("risk marks: the search finds both marks earlier than the rollouts do") {
     Cluster cluster =
         After({"cluster 3", "isolate S3", "timeout S1", "run 50ms", "put y 1", "run 100ms"});
-    std::map<Micros, RiskSample> moments;
+    std::map<Micros, verify::RiskSample> moments;
     for (const char* line : {"crash S1", "wipe S2", "drop all", "wipe S1", "heal"}) {
-        REQUIRE(ExecuteLines(cluster, {"drop all", line}).ok());
-        moments.emplace(std::ssize(moments), RiskSample{cluster});
+        REQUIRE(verify::ExecuteLines(cluster, {"drop all", line}).ok());
+        moments.emplace(std::ssize(moments), verify::RiskSample{cluster});
     }
     moments.at(4).failures = 1;
-    RiskMarks marks;
+    verify::RiskMarks marks;
     while (!marks.Work(moments)) continue;
     CHECK(marks.can_be_lost() == 1);
     CHECK(marks.cannot_be_saved() == 3);
 
     // The search knows nothing of a scheduled command, so it cannot rule out progress.
-    for (auto& [at, moment] : moments) REQUIRE(ExecuteLines(moment.cluster, {"at 9s heal"}).ok());
-    RiskMarks unsure;
+    for (auto& [at, moment] : moments)
+        REQUIRE(verify::ExecuteLines(moment.cluster, {"at 9s heal"}).ok());
+    verify::RiskMarks unsure;
     while (!unsure.Work(moments)) continue;
     CHECK(unsure.cannot_be_saved() == std::nullopt);
 }

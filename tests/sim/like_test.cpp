@@ -83,9 +83,9 @@ TEST_CASE("like: the fuzzer finds only the known bugs of the real system") {
         for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(30), 10); ++seed) {
             CAPTURE(position);
             CAPTURE(seed);
-            const FuzzResult result = RunFuzzer(seed, {.like = position});
+            const verify::FuzzResult result = verify::RunFuzzer(seed, {.like = position});
             failed = failed || result.failure.has_value();
-            if (result.failure) CHECK_FALSE(KnownDeviationBehind(result.script).empty());
+            if (result.failure) CHECK_FALSE(verify::KnownDeviationBehind(result.script).empty());
         }
         if (OptionsLike(position).restart_fresh) CHECK(failed);
     }

@@ -197,8 +197,8 @@ TEST_CASE("position: in random runs, the fast path matches stepping by stages") 
             static_cast<std::uint8_t>(seed % 2 == 0 ? seed / 2 % Profiles().size() : 0);
         Cluster whole;
         Cluster parts;
-        for (const TimedCommand& one :
-             RunFuzzer(seed, {.fault_duration = kSecond, .like = like}).script.commands) {
+        for (const verify::TimedCommand& one :
+             verify::RunFuzzer(seed, {.fault_duration = kSecond, .like = like}).script.commands) {
             whole.RunUntil(one.at);
             while (parts.NextDue().value_or(one.at + 1) <= one.at) parts.StepStage();
             parts.RunUntil(one.at);

@@ -46,8 +46,8 @@ void Play(Cluster& cluster, const std::vector<Script::Line>& lines, std::size_t 
 }
 
 // Consecutive seeds have different levels.
-std::string ExerciseText(Exercise exercise, std::uint64_t seed) {
-    return MakeExercise(exercise, seed, 1 + seed % kLevels);
+std::string ExerciseText(course::Exercise exercise, std::uint64_t seed) {
+    return course::MakeExercise(exercise, seed, 1 + seed % course::kLevels);
 }
 
 struct Played {
@@ -89,7 +89,7 @@ void CheckScene(const Script::NamedScene& scene) {
 }
 
 // Parses it, and plays its main line and every scene.
-Played PlayAll(Exercise exercise, std::uint64_t seed) {
+Played PlayAll(course::Exercise exercise, std::uint64_t seed) {
     Played played{.text = ExerciseText(exercise, seed)};
     auto parsed = ParseScript(played.text);
     const auto* const error = std::get_if<SyntaxError>(&parsed);
@@ -229,7 +229,7 @@ TEST_CASE("who can win: the answer is exactly the servers that a majority would 
     std::uint64_t astray = 0;  // Exercises in which a server with a longer log cannot win.
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kWhoCanWin, seed);
+        const Played played = PlayAll(course::Exercise::kWhoCanWin, seed);
         const auto& servers = played.asked.servers();
         std::vector<NodeId> right;
         for (const Server& server : servers) {
@@ -302,7 +302,7 @@ TEST_CASE("what may be applied: the answer is the last current-term entry on a m
     Tally ends;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kWhatMayBeApplied, seed);
+        const Played played = PlayAll(course::Exercise::kWhatMayBeApplied, seed);
         CheckChoices(played);
         const NodeId leader = played.right().things.entries.at(0).server;
         const std::uint64_t right = played.right().things.entries.at(0).index;
@@ -356,7 +356,7 @@ TEST_CASE("can this log exist: only the correct choice satisfies Log Matching") 
     Tally places;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kCanThisLogExist, seed);
+        const Played played = PlayAll(course::Exercise::kCanThisLogExist, seed);
         CheckChoices(played);
         for (std::size_t i = 0; i < played.choices.size(); ++i) {
             const Choice& choice = played.choices[i];
@@ -399,7 +399,7 @@ TEST_CASE("what does it answer: the answer follows the AppendEntries receiver ru
     Tally outcomes;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kWhatDoesItAnswer, seed);
+        const Played played = PlayAll(course::Exercise::kWhatDoesItAnswer, seed);
         CheckChoices(played);
         CHECK(played.choices.size() >= 3);
         const MessageFilter filter = PointedAt(played).messages.value();
@@ -442,7 +442,7 @@ TEST_CASE("the old leader's commit: exactly the servers that can win solve the t
     Tally ways;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kOldLeaderCommits, seed);
+        const Played played = PlayAll(course::Exercise::kOldLeaderCommits, seed);
         const Task& task = *played.script.lines[played.question].command.As<Task>();
         Cluster begun = played.asked;
         CHECK(!begun.Do(ExpectCondition{task.until}).ok());
@@ -480,7 +480,7 @@ TEST_CASE("whose timer: exactly the servers that grant their vote reset their ti
     Tally waiting;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kWhoseTimer, seed);
+        const Played played = PlayAll(course::Exercise::kWhoseTimer, seed);
         const auto requests = played.asked.network().InFlight();
         REQUIRE(requests.size() + 1 == played.asked.servers().size());
         std::vector<NodeId> right;
@@ -507,7 +507,7 @@ TEST_CASE("what a crash loses: the vote and the durable log survive, and choices
     Tally logs;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kWhatACrashLoses, seed);
+        const Played played = PlayAll(course::Exercise::kWhatACrashLoses, seed);
         CheckChoices(played);
         const NodeId server = PointedAt(played).servers.at(0);
         const NodeId leader = played.asked.leader().value();
@@ -534,7 +534,7 @@ TEST_CASE("is it done: the answer depends on the logs of the possible winners") 
     Tally fates;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kIsItDone, seed);
+        const Played played = PlayAll(course::Exercise::kIsItDone, seed);
         CheckChoices(played);
         const PlainLog crashed = PlainOf(played.asked, PointedAt(played).servers.at(0));
         bool with = false;
@@ -558,7 +558,7 @@ TEST_CASE(
     Tally traps;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kWhatSurvives, seed);
+        const Played played = PlayAll(course::Exercise::kWhatSurvives, seed);
         CheckChoices(played);
         const NodeId leader = PointedAt(played).servers.at(0);
         const PlainLog own = PlainOf(played.asked, leader);
@@ -583,7 +583,7 @@ TEST_CASE("who answers old: the servers that have not committed the newest value
     Tally counts;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kWhoAnswersOld, seed);
+        const Played played = PlayAll(course::Exercise::kWhoAnswersOld, seed);
         std::map<NodeId, std::pair<std::uint64_t, PlainEntry>> known;  // The last one committed.
         for (const Server& server : played.asked.servers()) {
             const std::uint64_t commit = server.node().commit_index();
@@ -614,7 +614,7 @@ TEST_CASE("who must agree: a majority of C_old and a majority of C_new") {
     Tally counts;
     for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
         CAPTURE(seed);
-        const Played played = PlayAll(Exercise::kWhoMustAgree, seed);
+        const Played played = PlayAll(course::Exercise::kWhoMustAgree, seed);
         const NodeId leader = PointedAt(played).servers.at(0);
         const Configuration& lists = played.asked.server(leader).node().configuration();
         REQUIRE(lists.joint());
@@ -639,8 +639,8 @@ TEST_CASE("who must agree: a majority of C_old and a majority of C_new") {
 // ---- All kinds ----
 
 TEST_CASE("exercises: the same seed gives the same text, ten seeds give ten") {
-    for (std::size_t kind = 0; kind < kExercises; ++kind) {
-        const auto exercise = static_cast<Exercise>(kind);
+    for (std::size_t kind = 0; kind < course::kExercises; ++kind) {
+        const auto exercise = static_cast<course::Exercise>(kind);
         CAPTURE(RowOf(exercise).id);
         std::set<std::string> texts;
         for (std::uint64_t seed = 1; seed <= 10; ++seed) texts.insert(ExerciseText(exercise, seed));
@@ -650,9 +650,10 @@ TEST_CASE("exercises: the same seed gives the same text, ten seeds give ten") {
 }
 
 TEST_CASE("exercises: every text exists in both languages") {
-    for (std::size_t kind = 0; kind < kExercises; ++kind) {
+    for (std::size_t kind = 0; kind < course::kExercises; ++kind) {
         for (std::uint64_t seed = 0; seed < Scaled(40); ++seed) {
-            const auto parsed = ParseScript(ExerciseText(static_cast<Exercise>(kind), seed));
+            const auto parsed =
+                ParseScript(ExerciseText(static_cast<course::Exercise>(kind), seed));
             const auto& script = std::get<Script>(parsed);
             std::vector<Script::Line> lines = script.lines;
             for (const auto& scene : script.scenes) {

@@ -25,18 +25,19 @@ constexpr const char* kTimer = "What does your election timer do?";
 constexpr const char* kLog = "What is in your log afterwards?";
 constexpr const char* kCommit = "How far may you commit?";
 
-std::string ChoiceText(const QuizChoice& choice) {
+std::string ChoiceText(const course::QuizChoice& choice) {
     const std::string detail = choice.detail.english();
     return choice.text.english() + (detail.empty() ? "" : " / " + detail);
 }
 
-std::string RightOf(const Quiz& quiz) {
+std::string RightOf(const course::Quiz& quiz) {
     return ChoiceText(quiz.choices.at(quiz.right));
 }
 
 // Returns the correct answer to `question`, or nullopt if it is not asked.
-std::optional<std::string> Answer(const std::vector<Quiz>& asked, std::string_view question) {
-    for (const Quiz& quiz : asked) {
+std::optional<std::string> Answer(const std::vector<course::Quiz>& asked,
+                                  std::string_view question) {
+    for (const course::Quiz& quiz : asked) {
         if (quiz.question.english() == question) return RightOf(quiz);
     }
     return std::nullopt;
@@ -66,7 +67,7 @@ std::string WhyForLeader(VoteVerdict verdict) {
 
 // "RequestVote RPC".
 void JudgeVote(const Node& voter, const Message& message, const std::string& for_leader,
-               const std::vector<Quiz>& asked) {
+               const std::vector<course::Quiz>& asked) {
     const EntryId theirs = std::get<RequestVote>(message.body).last_log;
     const EntryId own = voter.log().last();
     const Term term = voter.current_term();
@@ -110,7 +111,7 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
     CHECK(Answer(asked, kWhy).value_or("") == right);
 
     // No wrong choice may give a reason that is true.
-    for (const QuizChoice& choice : asked.front().choices) {
+    for (const course::QuizChoice& choice : asked.front().choices) {
         if (choice.text.english() != text) continue;
         const std::string why = choice.detail.english();
         if (why == "my log is better") CHECK(good);
@@ -150,7 +151,8 @@ std::string WhyRefused(const Node& follower, const Message& message) {
            Text(prev.term);
 }
 
-void JudgeRefused(const Node& follower, const Message& message, const std::vector<Quiz>& asked) {
+void JudgeRefused(const Node& follower, const Message& message,
+                  const std::vector<course::Quiz>& asked) {
     const bool stale = message.term < follower.current_term();
     const Index leaders = std::get<AppendEntries>(message.body).leader_commit;
     const bool tempts = !stale && leaders > follower.commit_index();
@@ -159,7 +161,7 @@ void JudgeRefused(const Node& follower, const Message& message, const std::vecto
     CHECK(Answer(asked, kCommit).value_or("") == (tempts ? "No further than now" : ""));
     // No wrong choice may give a reason that is true.
     const EntryId prev = std::get<AppendEntries>(message.body).prev_log;
-    for (const QuizChoice& choice : asked.front().choices) {
+    for (const course::QuizChoice& choice : asked.front().choices) {
         const std::string why = choice.detail.english();
         if (why == "our logs agree") CHECK(follower.log().TermAt(prev.index) == prev.term);
         if (!why.starts_with("my log ends before") || why == WhyRefused(follower, message))
@@ -170,7 +172,8 @@ void JudgeRefused(const Node& follower, const Message& message, const std::vecto
     CHECK(Answer(asked, kTimer).value_or("") == (timer ? "It runs on" : ""));
 }
 
-void JudgeAccepted(const Node& follower, const Message& message, const std::vector<Quiz>& asked) {
+void JudgeAccepted(const Node& follower, const Message& message,
+                   const std::vector<course::Quiz>& asked) {
     const auto& request = std::get<AppendEntries>(message.body);
     const Log& log = follower.log();
     const Index prev = request.prev_log.index;
@@ -214,9 +217,9 @@ void JudgeAccepted(const Node& follower, const Message& message, const std::vect
 
 // ---- Checks for every question ----
 
-void CheckForm(const std::vector<Quiz>& asked) {
+void CheckForm(const std::vector<course::Quiz>& asked) {
     CHECK(asked.size() <= 2);
-    for (const Quiz& quiz : asked) {
+    for (const course::Quiz& quiz : asked) {
         const std::string question = quiz.question.english();
         CAPTURE(question);
         REQUIRE(quiz.right < quiz.choices.size());
@@ -224,7 +227,7 @@ void CheckForm(const std::vector<Quiz>& asked) {
         CHECK(quiz.choices.size() <= 4);
         CHECK(quiz.source.starts_with("§"));
         std::vector<std::string> texts = {question, quiz.reason.english()};
-        for (const QuizChoice& choice : quiz.choices) texts.push_back(ChoiceText(choice));
+        for (const course::QuizChoice& choice : quiz.choices) texts.push_back(ChoiceText(choice));
         for (const std::string& text : texts) {
             CHECK_FALSE(text.empty());
             CHECK_FALSE(HasPlaceholder(text));
@@ -290,12 +293,12 @@ class Run {
     void Judge(const Cluster& next, const MessageEvent& arriving, Seen& seen) {
         const Message& message = arriving.message;
         const Node& node = cluster_.server(message.to).node();
-        const std::vector<Quiz> asked = QuizAbout(cluster_, arriving.id);
+        const std::vector<course::Quiz> asked = course::QuizAbout(cluster_, arriving.id);
         const std::string type = NameOf(TypeOf(message));
         CAPTURE(type);
         CAPTURE(arriving.id);
         CheckForm(asked);
-        for (const Quiz& quiz : asked) {
+        for (const course::Quiz& quiz : asked) {
             if (quiz.choices.size() == 4) seen.places.at(quiz.right) += 1;
         }
         if (TypeOf(message) == MessageType::kRequestVote) {
@@ -340,11 +343,11 @@ class Played {
             next.StepEvent();
             const auto arriving = Arriving(next);
             if (arriving.has_value() && arriving->message.to == self_) {
-                const std::vector<Quiz> asked = QuizAbout(cluster_, arriving->id);
+                const std::vector<course::Quiz> asked = course::QuizAbout(cluster_, arriving->id);
                 CheckForm(asked);
                 last_ = asked;
                 answers.emplace_back();
-                for (const Quiz& quiz : asked) answers.back().push_back(RightOf(quiz));
+                for (const course::Quiz& quiz : asked) answers.back().push_back(RightOf(quiz));
             }
             cluster_ = std::move(next);
         }
@@ -354,7 +357,7 @@ class Played {
     // Returns the wrong choices of a question about the last message, sorted.
     [[nodiscard]] std::vector<std::string> Wrong(std::size_t question) const {
         std::vector<std::string> wrong;
-        const Quiz& quiz = last_.at(question);
+        const course::Quiz& quiz = last_.at(question);
         for (std::size_t i = 0; i < quiz.choices.size(); ++i) {
             if (i != quiz.right) wrong.push_back(ChoiceText(quiz.choices[i]));
         }
@@ -369,7 +372,7 @@ class Played {
   private:
     NodeId self_;
     Cluster cluster_{};
-    std::vector<Quiz> last_{};
+    std::vector<course::Quiz> last_{};
 };
 
 using Answers = std::vector<std::vector<std::string>>;
@@ -503,12 +506,12 @@ TEST_CASE("quiz: a long log is abbreviated, and a deferred append is not asked a
     const std::vector<const InFlightMessage*> flights = cluster.network().InFlight();
     REQUIRE(flights.size() == 4);
     const auto answer = [&](std::size_t i) {
-        return Answer(QuizAbout(cluster, flights[i]->id), kLog).value_or("");
+        return Answer(course::QuizAbout(cluster, flights[i]->id), kLog).value_or("");
     };
     CHECK(answer(0) == "[… 1:e=1 2:x=1]");
     CHECK(answer(1) == "[… 1:c=1 1:d=1 1:e=1 1:f=1 1:g=1]");
     CHECK(answer(2) == "");  // Too long to be compared.
-    CHECK(QuizAbout(cluster, flights[3]->id).empty());
+    CHECK(course::QuizAbout(cluster, flights[3]->id).empty());
 }
 
 TEST_CASE("quiz: there is none if the message does not arrive or a bug is injected") {
@@ -516,26 +519,26 @@ TEST_CASE("quiz: there is none if the message does not arrive or a bug is inject
     Do(cluster, {"timeout S1"});
     const MessageId id = cluster.network().InFlight().front()->id;
     const NodeId to = cluster.network().InFlight().front()->message.to;
-    CHECK(QuizAbout(cluster, id).size() == 2);
-    CHECK(QuizAbout(cluster, id + 100).empty());
+    CHECK(course::QuizAbout(cluster, id).size() == 2);
+    CHECK(course::QuizAbout(cluster, id + 100).empty());
     for (const std::string line : {"pause ", "isolate "}) {
         Cluster stopped = cluster;
         CHECK(Try(stopped, line + PrintServer(to)).ok());
-        CHECK(QuizAbout(stopped, id).empty());
+        CHECK(course::QuizAbout(stopped, id).empty());
     }
     Do(cluster, {"break vote-without-log-check"});
-    CHECK(QuizAbout(cluster, id).empty());
+    CHECK(course::QuizAbout(cluster, id).empty());
 
     // The message is in flight, but will be lost.
     Cluster lossy;
     Do(lossy, {"set loss 100%", "timeout S1", "run 2ms"});
     REQUIRE_FALSE(lossy.network().empty());
-    CHECK(QuizAbout(lossy, lossy.network().InFlight().front()->id).empty());
+    CHECK(course::QuizAbout(lossy, lossy.network().InFlight().front()->id).empty());
 
     // A learner has no vote to give.
     Cluster learners;
     Do(learners, {"cluster 3 learners 1", "inject RequestVote S1 -> S4 term=5"});
-    CHECK(QuizAbout(learners, learners.network().InFlight().front()->id).empty());
+    CHECK(course::QuizAbout(learners, learners.network().InFlight().front()->id).empty());
 }
 
 }  // namespace raft::sim::quiz_test

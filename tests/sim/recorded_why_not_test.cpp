@@ -21,7 +21,8 @@ Cluster RecordingOf(std::initializer_list<std::string> lines) {
 
 bool AnswerHas(const Cluster& cluster, const Goal& goal, const char* part) {
     const WhyNotResult absence = ExplainWhyNot(cluster, goal);
-    return FormatWhyNotResult(absence, FixSearch(cluster, goal, absence), Language::kEnglish)
+    return verify::FormatWhyNotResult(absence, verify::FixSearch(cluster, goal, absence),
+                                      Language::kEnglish)
                .find(part) != std::string::npos;
 }
 

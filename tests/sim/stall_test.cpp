@@ -281,10 +281,10 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
         CAPTURE(seed);
         const auto like =
             static_cast<std::uint8_t>(seed % 2 == 0 ? 0 : seed / 2 % Profiles().size());
-        const FuzzScript script = RunFuzzer(seed, {.like = like}).script;
+        const verify::FuzzScript script = verify::RunFuzzer(seed, {.like = like}).script;
         if (!script.recovery_start) continue;
         Cluster cluster;
-        for (const TimedCommand& one : script.commands) {
+        for (const verify::TimedCommand& one : script.commands) {
             cluster.SetRecording(false);
             cluster.RunUntil(one.at);
             cluster.Do(one.command);

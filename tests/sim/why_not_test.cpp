@@ -31,9 +31,9 @@ Goal GoalOf(const std::string& text) {
 
 std::string AnswerText(const Cluster& cluster, const Goal& goal) {
     const WhyNotResult absence = ExplainWhyNot(cluster, goal);
-    FixSearch search(cluster, goal, absence);
+    verify::FixSearch search(cluster, goal, absence);
     search.Finish();
-    return FormatWhyNotResult(absence, search, Language::kEnglish);
+    return verify::FormatWhyNotResult(absence, search, Language::kEnglish);
 }
 
 Cluster WithLeader(const std::vector<std::string_view>& lines) {
@@ -212,9 +212,9 @@ struct EventOracle {
 
 // Types each suggested fix into a copy, as a user would. Returns how many there were.
 std::size_t FollowFixes(const Cluster& cluster, const Goal& goal, const WhyNotResult& absence) {
-    FixSearch search(cluster, goal, absence);
+    verify::FixSearch search(cluster, goal, absence);
     search.Finish();
-    for (const SuggestedFix& suggested_fix : search.found()) {
+    for (const verify::SuggestedFix& suggested_fix : search.found()) {
         INFO(suggested_fix.Text());
         Cluster copy = cluster;
         if (!suggested_fix.actions.empty()) DoAll(copy, suggested_fix.Text());
@@ -261,11 +261,11 @@ TEST_CASE("why not: in random states, the obstacles are real and repairing them 
     for (std::uint64_t seed = 1; proofs.states < std::max<std::uint64_t>(Scaled(10'000), 500);
          ++seed) {
         INFO("seed " << seed);
-        const FuzzScript script = RunFuzzer(seed).script;
+        const verify::FuzzScript script = verify::RunFuzzer(seed).script;
         Rng random(seed);
         Cluster cluster;
         Micros next = random.In(1, 300 * kMillisecond);
-        for (const TimedCommand& one : script.commands) {
+        for (const verify::TimedCommand& one : script.commands) {
             for (; next < one.at && next < script.recovery_start;
                  next += random.In(1, 300 * kMillisecond)) {
                 cluster.SetRecording(false);

@@ -13,7 +13,7 @@
 #include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::fuzzer_test {
+namespace raft::verify::fuzzer_test {
 
 namespace {
 
@@ -26,8 +26,8 @@ std::string Text(const FuzzResult& result) {
     if (result.failure.has_value()) {
         text = "# " + result.failure->name + ": " + result.failure->detail + "\n";
     }
-    for (const Command& command : ToScriptCommands(result.script, result.failure)) {
-        text.append(Print(command)).append("\n");
+    for (const sim::Command& command : ToScriptCommands(result.script, result.failure)) {
+        text.append(sim::Print(command)).append("\n");
     }
     return text;
 }
@@ -84,11 +84,11 @@ TEST_CASE("fuzzer: record_script does not change the run, and a failure always h
 TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         const FuzzResult result = RunFuzzer(seed);
-        Cluster again;
+        sim::Cluster again;
         again.SetRecording(false);
 
-        for (const Command& command : ToScriptCommands(result.script, result.failure)) {
-            CAPTURE(Print(command));
+        for (const sim::Command& command : ToScriptCommands(result.script, result.failure)) {
+            CAPTURE(sim::Print(command));
             REQUIRE(again.Do(command).ok());
         }
 
@@ -97,4 +97,4 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     }
 }
 
-}  // namespace raft::sim::fuzzer_test
+}  // namespace raft::verify::fuzzer_test

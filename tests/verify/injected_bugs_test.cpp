@@ -16,7 +16,7 @@
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 
-namespace raft::sim::injected_bugs_test {
+namespace raft::verify::injected_bugs_test {
 
 namespace {
 
@@ -29,7 +29,7 @@ std::vector<FuzzResult> FirstFailures(Bug bug) {
     FuzzOptions options;
     options.bugs.Set(bug, true);
     const auto kind =
-        SpecOf(bug).liveness ? FuzzFailure::Kind::kLiveness : FuzzFailure::Kind::kSafety;
+        sim::SpecOf(bug).liveness ? FuzzFailure::Kind::kLiveness : FuzzFailure::Kind::kSafety;
     std::vector<FuzzResult> failures;
     for (std::uint64_t seed = 1; seed <= kSeedsMax && failures.size() < kFailures; ++seed) {
         FuzzResult result = RunFuzzer(seed, options);
@@ -41,16 +41,16 @@ std::vector<FuzzResult> FirstFailures(Bug bug) {
 }
 
 // Returns true if every command succeeds, including the final `expect` of the failure.
-bool ScriptFails(const std::vector<Command>& commands) {
-    Cluster cluster;
+bool ScriptFails(const std::vector<sim::Command>& commands) {
+    sim::Cluster cluster;
     return std::none_of(commands.begin(), commands.end(),
-                        [&](const Command& command) { return !cluster.Do(command).ok(); });
+                        [&](const sim::Command& command) { return !cluster.Do(command).ok(); });
 }
 
 // Returns true if the script still fails without the injected bug.
 bool FailsWithRuleRestored(FuzzScript script) {
     std::erase_if(script.commands,
-                  [](const TimedCommand& timed) { return timed.command.Is<SetBug>(); });
+                  [](const TimedCommand& timed) { return timed.command.Is<sim::SetBug>(); });
     return ReplayFuzzScript(script).has_value();
 }
 
@@ -61,7 +61,7 @@ TEST_CASE("broken rules: the fuzzer finds each and shrinks it to a script that n
           doctest::skip(SeedsFromEnvironment().has_value())) {
     for (std::size_t i = 0; i < kBugCount; ++i) {
         const Bug bug = static_cast<Bug>(i);
-        CAPTURE(std::string(LegacyBugId(bug)));
+        CAPTURE(std::string(sim::LegacyBugId(bug)));
         const std::vector<FuzzResult> failures = FirstFailures(bug);
         REQUIRE(failures.size() == kFailures);
 
@@ -69,7 +69,7 @@ TEST_CASE("broken rules: the fuzzer finds each and shrinks it to a script that n
         for (const FuzzResult& result : failures) {
             const ShrinkResult shrunk = Shrink(result.script, *result.failure);
             std::string text;
-            for (const Command& command : shrunk.commands) text += Print(command) + "\n";
+            for (const sim::Command& command : shrunk.commands) text += sim::Print(command) + "\n";
             CAPTURE(text);
             CHECK(shrunk.failure.name == result.failure->name);
             CHECK(ScriptFails(shrunk.commands));
@@ -83,4 +83,4 @@ TEST_CASE("broken rules: the fuzzer finds each and shrinks it to a script that n
     }
 }
 
-}  // namespace raft::sim::injected_bugs_test
+}  // namespace raft::verify::injected_bugs_test

@@ -10,8 +10,8 @@
 
 int main() {
     using Stop = raft::sim::ScriptRunner::Stop;
-    for (const auto& scenario : app::Scenarios()) {
-        const auto loaded = app::LoadScript(scenario.id);
+    for (const auto& scenario : app::session::Scenarios()) {
+        const auto loaded = app::session::LoadScript(scenario.id);
         if (!loaded.ok()) return 1;
         std::printf("== %s\n", scenario.id.c_str());
         raft::sim::History history;
@@ -19,7 +19,7 @@ int main() {
         for (auto stop = Stop::kWaits; stop != Stop::kFinished && stop != Stop::kProblem;) {
             stop = runner.GoOn(history, history.now() + raft::sim::kSecond);
             for (const raft::sim::Event& event : history.cluster().events()) {
-                std::puts(app::Line(app::EventJson(event)).c_str());
+                std::puts(app::Line(app::session::EventJson(event)).c_str());
             }
             history.ClearEvents();
         }

@@ -14,7 +14,7 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 
-namespace raft::sim::practice {
+namespace raft::course::practice {
 
 // ---- How far may it commit? ----
 
@@ -319,9 +319,12 @@ void ElectHeir(ScriptDraft& scene, const Survival& survival, const char* expect,
     const Entry safe = log.At(survival.safe);
     const Entry lost = log.At(survival.safe + 1);
     CampaignAndWin(scene, survival.heir);
-    const DraftArgs args = {{"H", survival.heir},       {"i", survival.safe},
-                            {"safe", PrintEntry(safe)}, {"lost", PrintEntry(lost)},
-                            {"e", EntryAsProse(safe)},  {"f", EntryAsProse(lost)}};
+    const DraftArgs args = {{"H", survival.heir},
+                            {"i", survival.safe},
+                            {"safe", sim::PrintEntry(safe)},
+                            {"lost", sim::PrintEntry(lost)},
+                            {"e", EntryAsProse(safe)},
+                            {"f", EntryAsProse(lost)}};
     scene.Do(expect, args).Do("focus log {H} {i}", args).Do(say, args);
 }
 
@@ -348,7 +351,7 @@ std::optional<ScriptDraft> AskWhatSurvives(Rng& rng, ExerciseParams params) {
     if (!returned) return std::nullopt;
     auto& [draft, leader] = *returned;
     const Term term = draft.Of(leader).current_term();
-    draft.Run(5 + 5 * static_cast<Micros>(rng.Below(15))).Do(Crash{leader}).Do("heal").Run(60);
+    draft.Run(5 + 5 * static_cast<Micros>(rng.Below(15))).Do(sim::Crash{leader}).Do("heal").Run(60);
     const Survival survival(draft, leader);
     const Index last = draft.LogOf(leader).last_index();
     if (survival.safe == 0 || survival.safe == last || last < 3) return std::nullopt;
@@ -413,10 +416,11 @@ std::optional<ScriptDraft> AskForOldLeadersCommit(Rng& rng, ExerciseParams param
                             {"H", others.front()},
                             {"N", others.back()},
                             {"k", draft.LogOf(leader).last_index()},
-                            {"entry", PrintEntry(entry)},
+                            {"entry", sim::PrintEntry(entry)},
                             {"e", EntryAsProse(entry)}};
     for (std::size_t i = 0; i < copies; ++i) {
-        draft.Do("run until {S} holds {entry}", {{"S", others[i]}, {"entry", PrintEntry(entry)}});
+        draft.Do("run until {S} holds {entry}",
+                 {{"S", others[i]}, {"entry", sim::PrintEntry(entry)}});
     }
     for (const NodeId id : others) {
         draft.Do("latency {L} {S} 200ms", {{"L", leader}, {"S", id}});
@@ -496,9 +500,9 @@ ScriptDraft BeginChange(const Change& change) {
                   {"log", Contains(change.holders, id) ? before + joint : before}});
     }
     for (const NodeId id : draft.Ids()) {
-        if (!Contains(change.holders, id)) draft.Do(Cut{change.leader, id});
+        if (!Contains(change.holders, id)) draft.Do(sim::Cut{change.leader, id});
     }
-    return draft.Do(SendHeartbeats{change.leader}).Run(100);
+    return draft.Do(sim::SendHeartbeats{change.leader}).Run(100);
 }
 
 // "S123", as logs show it.
@@ -518,7 +522,7 @@ bool Reach(ScriptDraft& scene, const Change& change, NodeId server) {
             .Do(SayScriptLine(_("{S} has x = 2 already.")), args);
         return false;
     }
-    scene.Do("heal {L} {S}", args).Do(SendHeartbeats{change.leader}).Run(100);
+    scene.Do("heal {L} {S}", args).Do(sim::SendHeartbeats{change.leader}).Run(100);
     const bool done = scene.Succeeds("expect {L} commit {k}", args);
     std::vector<NodeId> holders = change.holders;
     holders.push_back(server);
@@ -578,4 +582,4 @@ std::optional<ScriptDraft> AskWhoMustAgree(Rng& rng, ExerciseParams params) {
         .Do(SayScriptLine(_("{L} is not on the new list. There, it does not count itself.")), args);
     return draft;
 }
-}  // namespace raft::sim::practice
+}  // namespace raft::course::practice

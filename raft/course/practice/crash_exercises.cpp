@@ -15,7 +15,7 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 
-namespace raft::sim::practice {
+namespace raft::course::practice {
 
 // ---- What does a crash lose? ----
 
@@ -33,10 +33,10 @@ Remembered MemoryOf(const ScriptDraft& draft, NodeId id) {
 }
 
 void CrashAndReturn(ScriptDraft& draft, NodeId server) {
-    draft.Do(Crash{server})
+    draft.Do(sim::Crash{server})
         .Run(20)
-        .Do(SetServerFsync{server, {kMillisecond, kMillisecond}})
-        .Do(Restart{server});
+        .Do(sim::SetServerFsync{server, {kMillisecond, kMillisecond}})
+        .Do(sim::Restart{server});
 }
 
 // Scene: the server forgets its vote and a rival wins the same term. nullopt if no rival can.
@@ -45,13 +45,13 @@ std::optional<ScriptDraft> PlayVoteForgotten(const ScriptDraft& asked, NodeId se
     const Term term = asked.Of(leader).current_term();
     ScriptDraft scene = asked.Fork();
     CrashAndReturn(scene, server);
-    scene.Do(Pause{server}).Do("edit {F} vote none", {{"F", server}}).Do(Resume{server});
+    scene.Do(sim::Pause{server}).Do("edit {F} vote none", {{"F", server}}).Do(sim::Resume{server});
     std::vector<NodeId> side = far;
     side.push_back(server);
     PartitionOff(scene, side);
     for (const NodeId rival : far) {
         ScriptDraft next = scene;
-        while (next.Of(rival).current_term() < term) next.Do(FireTimeout{rival}).Run(30);
+        while (next.Of(rival).current_term() < term) next.Do(sim::FireTimeout{rival}).Run(30);
         if (!next.Leads(rival) || next.Of(rival).current_term() != term) continue;
         next.Do("expect violation \"Election Safety\"")
             .Do("focus {L} {C}", {{"L", leader}, {"C", rival}})
@@ -133,7 +133,7 @@ std::optional<ScriptDraft> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
     draft.Run(150);
     const bool slow = params.outcome % 2 == 0;  // The entry has not reached the disk yet.
     if (slow) {
-        draft.Do(SetServerFsync{server, {60 * kSecond, 60 * kSecond}});
+        draft.Do(sim::SetServerFsync{server, {60 * kSecond, 60 * kSecond}});
         ProposeWrites(draft, leader, 1);
         draft.Run(40);
     }
@@ -212,7 +212,7 @@ void Elect(ScriptDraft& draft, NodeId heir, const Order& order) {
     const bool has_it = HasOrder(draft, heir, order);
     const DraftArgs args = {{"H", heir},
                             {"k", order.index},
-                            {"entry", PrintEntry(order.entry)},
+                            {"entry", sim::PrintEntry(order.entry)},
                             {"e", EntryAsProse(order.entry)}};
     CampaignAndWin(draft, heir);
     draft.Run(60).Do("expect {H} leader", args).Do("focus {H}", args);
@@ -251,7 +251,7 @@ Order LoseTheAnswer(ScriptDraft& draft, Rng& rng, NodeId leader) {
     }
     const Index last = draft.LogOf(leader).last_index();
     Order order{draft.LogOf(leader).At(last), last};
-    draft.Run(14).Do(Crash{leader}).Run(60);
+    draft.Run(14).Do(sim::Crash{leader}).Run(60);
     return order;
 }
 
@@ -296,7 +296,7 @@ std::optional<ScriptDraft> AskWhetherItIsDone(Rng& rng, ExerciseParams params) {
     if (params.level == 3 && params.outcome % 3 < 2) {
         std::vector<NodeId> others = draft.Ids();
         std::erase(others, leader);
-        draft.Do(Crash{rng.Pick(others)});
+        draft.Do(sim::Crash{rng.Pick(others)});
     }
     const Order order = LoseTheAnswer(draft, rng, leader);
     const Heirs heirs = HeirsIn(draft, order);
@@ -326,13 +326,14 @@ namespace {
 // Returns the value of x, the only key used here, in the server's state machine.
 std::string ValueIn(const ScriptDraft& draft, NodeId id) {
     const Index commit = draft.Of(id).commit_index();
-    const std::string content = commit == 0 ? "=" : PrintEntryContent(draft.LogOf(id).At(commit));
+    const std::string content =
+        commit == 0 ? "=" : sim::PrintEntryContent(draft.LogOf(id).At(commit));
     return content.substr(content.find('=') + 1);
 }
 
 // Sends the leader's commitIndex to a random subset of the followers.
 void TellSome(ScriptDraft& draft, Rng& rng, NodeId leader) {
-    draft.Do(SendHeartbeats{leader});
+    draft.Do(sim::SendHeartbeats{leader});
     for (const NodeId id : draft.Ids()) {
         const bool heard = id == leader || draft.cluster().network().IsCut(leader, id);
         if (heard || rng.Below(2) == 0) continue;
@@ -420,9 +421,9 @@ std::optional<ScriptDraft> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
             _("Each one is asked for x, and answers at once. Who says an old value? Click all.")));
     WriteChoicesOfSets(draft, rng, parts);
     Ask(draft, MostTempting(draft, old), done);
-    draft.Do("focus {all}", {{"all", PrintScreenTargets({.servers = old})}})
+    draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = old})}})
         .Do(SayScriptLine(_("Whoever has not heard of the commit is behind: {old}.")), args);
     return draft;
 }
 
-}  // namespace raft::sim::practice
+}  // namespace raft::course::practice

@@ -13,7 +13,7 @@
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 
-namespace raft::sim::practice {
+namespace raft::course::practice {
 
 // ---- Who can win? ----
 
@@ -97,7 +97,7 @@ void SayWhoWins(ScriptDraft& draft, const std::vector<ServerChoice>& attempts, N
                             {"L", loser},
                             {"w", last.index},
                             {"l", draft.LogOf(loser).last_index()},
-                            {"all", PrintScreenTargets({.servers = others})},
+                            {"all", sim::PrintScreenTargets({.servers = others})},
                             {"others", others}};
     AskForVotes(draft, winner, true);
     draft.Do("expect {W} leader", args)
@@ -128,7 +128,7 @@ std::optional<ScriptDraft> AskWhoCanWin(Rng& rng, ExerciseParams params) {
     std::vector<NodeId> order = draft.Ids();
     rng.Shuffle(order);
     const std::size_t off = rng.Below(servers - MajorityOf(draft.servers().size()) + 1);
-    for (std::size_t i = 0; i < off; ++i) draft.Do(Crash{order[i]});
+    for (std::size_t i = 0; i < off; ++i) draft.Do(sim::Crash{order[i]});
 
     std::vector<ServerChoice> attempts;
     for (const NodeId id : draft.Ids()) attempts.push_back(AttemptOf(draft, id));
@@ -197,7 +197,7 @@ void SayReaction(ScriptDraft& scene, const VoteCampaign& appeal, NodeId voter) {
 // Lets an earlier candidate collect the votes of a minority.
 void SpendVotes(ScriptDraft& draft, const std::vector<NodeId>& near) {
     PartitionOff(draft, near);
-    draft.Do(FireTimeout{near.front()}).Run(30).Do("heal");
+    draft.Do(sim::FireTimeout{near.front()}).Run(30).Do("heal");
 }
 
 // Returns the servers other than the candidate that have already voted in its term.
@@ -232,13 +232,13 @@ std::optional<ScriptDraft> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     ScriptDraft draft = BeginAfter(SimulatePast(rng, params.servers(), 1 + params.level));
     if (AnyLogEmpty(draft)) return std::nullopt;
     std::vector<NodeId> order = draft.Ids();
-    for (const NodeId id : order) draft.Do(SetFixedTimeout{id, kSecond});
+    for (const NodeId id : order) draft.Do(sim::SetFixedTimeout{id, kSecond});
     rng.Shuffle(order);
     const NodeId candidate = order.back();
     order.pop_back();
     order.resize(MajorityOf(draft.servers().size()) - 1);
     if (params.outcome % 3 > 0) SpendVotes(draft, order);
-    draft.Run(500).Do(FireTimeout{candidate}).Run(6);
+    draft.Run(500).Do(sim::FireTimeout{candidate}).Run(6);
     const VoteCampaign appeal{candidate, draft.Of(candidate).current_term()};
 
     std::vector<ServerChoice> parts;
@@ -271,7 +271,7 @@ std::optional<ScriptDraft> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     draft.Run(15);
     for (const NodeId id : waiting) draft.Do("expect {V} timer 900ms", {{"V", id}});
     const bool one = waiting.size() == 1;
-    draft.Do("focus {all}", {{"all", PrintScreenTargets({.servers = waiting})}})
+    draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = waiting})}})
         .Do(SayScriptLine(one ? _("{names} votes for {C}, and waits afresh.")
                               : _("{names} vote for {C}, and wait afresh.")),
             {{"names", waiting}, {"C", candidate}});
@@ -279,4 +279,4 @@ std::optional<ScriptDraft> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     return draft;
 }
 
-}  // namespace raft::sim::practice
+}  // namespace raft::course::practice

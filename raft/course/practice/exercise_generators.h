@@ -7,7 +7,7 @@
 
 #include "raft/course/practice/script_draft.h"
 
-namespace raft::sim::practice {
+namespace raft::course::practice {
 
 // ---- election_exercises.cpp ----
 std::optional<ScriptDraft> AskWhoCanWin(Rng& rng, ExerciseParams params);
@@ -32,4 +32,4 @@ std::optional<ScriptDraft> AskWhetherItIsDone(Rng& rng, ExerciseParams params);
 // Which servers would serve a stale read.
 std::optional<ScriptDraft> AskWhoAnswersOld(Rng& rng, ExerciseParams params);
 
-}  // namespace raft::sim::practice
+}  // namespace raft::course::practice

@@ -14,7 +14,7 @@
 #include "raft/course/quiz.h"
 #include "raft/sim/script/manual_commands.h"
 
-namespace raft::sim::practice {
+namespace raft::course::practice {
 
 // ---- Which log can it have held? ----
 
@@ -214,7 +214,7 @@ struct Response {
 std::optional<InFlightAppend> PostBetween(const ScriptDraft& draft, NodeId leader,
                                           NodeId follower) {
     std::optional<InFlightAppend> post;
-    for (const InFlightMessage* const flight : draft.cluster().network().InFlight()) {
+    for (const sim::InFlightMessage* const flight : draft.cluster().network().InFlight()) {
         const Message& message = flight->message;
         const bool there = message.from == leader && message.to == follower;
         if (!there && (message.from != follower || message.to != leader)) continue;
@@ -234,7 +234,7 @@ void LetArrive(ScriptDraft& draft, const InFlightAppend& post) {
 std::optional<Response> ResponseTo(const ScriptDraft& draft, const InFlightAppend& post) {
     ScriptDraft later = draft.Fork();
     LetArrive(later, post);
-    for (const InFlightMessage* const flight : later.cluster().network().InFlight()) {
+    for (const sim::InFlightMessage* const flight : later.cluster().network().InFlight()) {
         const auto* const reply = std::get_if<AppendEntriesReply>(&flight->message.body);
         if (reply == nullptr || flight->message.from != post.to) continue;
         return Response{reply->success, EntriesOf(later.LogOf(post.to))};
@@ -279,7 +279,7 @@ std::optional<ScriptDraft> PlayYes(const ScriptDraft& asked, const InFlightAppen
     reply.match_index = reply.prev_log_index + post.append.entries.size();
     reply.last_log_index = belief.log.size();
     reply.round = post.append.round;
-    scene.Do(Print(Inject{Message{post.to, post.from, post.term, reply}}))
+    scene.Do(sim::Print(sim::Inject{Message{post.to, post.from, post.term, reply}}))
         .Do("focus {F}", args)
         .Do(SayScriptLine(_("Suppose {F} says yes, and its log is {terms}.")), args)
         .Do("deliver AppendEntriesReply {F} -> {L}", args);
@@ -392,7 +392,7 @@ std::optional<ScriptDraft> WriteResponses(ScriptDraft draft, Rng& rng, const InF
         const std::string name =
             (belief.yes ? "suppose yes: " : "suppose no: ") + TermsOf(belief.log);
         texts.push_back(text);
-        lines.push_back(text + " wrong shows " + PrintText(name));
+        lines.push_back(text + " wrong shows " + sim::PrintText(name));
         draft.Scene(name, *scene);
     }
     if (lines.size() < 3) return std::nullopt;
@@ -458,4 +458,4 @@ std::optional<ScriptDraft> AskWhatItAnswers(Rng& rng, ExerciseParams params) {
     return std::nullopt;
 }
 
-}  // namespace raft::sim::practice
+}  // namespace raft::course::practice

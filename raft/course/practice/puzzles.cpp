@@ -15,7 +15,7 @@
 #include "raft/course/scenario.h"
 #include "raft/sim/script/bug_table.h"
 
-namespace raft::sim {
+namespace raft::course {
 
 namespace practice {
 
@@ -53,14 +53,15 @@ class Puzzle {
         text_ += Cast(FormatLine(line, args)) + "\n";
     }
     void Break(Bug bug, const MsgId& suppose) {
-        Do("break {bug}", {{"bug", BugName(bug)}});
+        Do("break {bug}", {{"bug", sim::BugName(bug)}});
         Do(SayScriptLine(suppose));
     }
 
     // Adds a piece: a step that the student can choose, which runs `commands`.
     void Offer(const MsgId& text, std::string_view commands, DraftArgs args = {}) {
         std::string line = Cast(FormatLine(LocalizedLine("piece {text} does", text), args));
-        for (const std::string& command : Lines(commands, args)) line += " " + PrintText(command);
+        for (const std::string& command : Lines(commands, args))
+            line += " " + sim::PrintText(command);
         pieces_.push_back(line);
     }
     // The pieces below connect only the named servers and then let the cluster settle.
@@ -517,4 +518,4 @@ std::string MakePuzzle(const RuleCard& card, std::uint64_t seed) {
            puzzle.text();
 }
 
-}  // namespace raft::sim
+}  // namespace raft::course

@@ -1,7 +1,7 @@
 // The puzzle generators, one per `RuleCard`. Each writes a lesson with one constructed answer.
 #pragma once
 
-namespace raft::sim::practice {
+namespace raft::course::practice {
 
 class Puzzle;
 
@@ -31,4 +31,4 @@ void OneChangePuzzle(Puzzle& p);
 void LeavingPuzzle(Puzzle& p);
 void DisruptionPuzzle(Puzzle& p);
 
-}  // namespace raft::sim::practice
+}  // namespace raft::course::practice

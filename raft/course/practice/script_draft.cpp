@@ -13,7 +13,7 @@
 #include "raft/protocol/configuration.h"
 #include "raft/sim/script/protocol_commands.h"
 
-namespace raft::sim::practice {
+namespace raft::course::practice {
 
 // ---- Building a script ----
 
@@ -52,7 +52,7 @@ std::string FormatLine(const LocalizedLine& line, DraftArgs args) {
         const Language language = *LanguageOf(code);
         text.Write(language, FormatLine(line.words.In(language), args, language));
     }
-    return FormatLine(FormatLine(line.pattern, args), {{"text", PrintPhrase(text)}});
+    return FormatLine(FormatLine(line.pattern, args), {{"text", sim::PrintPhrase(text)}});
 }
 
 ScriptDraft ScriptDraft::Fork() const {
@@ -69,18 +69,18 @@ ScriptDraft& ScriptDraft::Do(std::string_view pattern, DraftArgs args) {
     return *this;
 }
 
-ScriptDraft& ScriptDraft::Do(const Command& command) {
+ScriptDraft& ScriptDraft::Do(const sim::Command& command) {
     valid_ = cluster_.Do(command).ok() && valid_;
-    text_ += Print(command);
+    text_ += sim::Print(command);
     text_ += '\n';
     return *this;
 }
 
 bool ScriptDraft::Succeeds(std::string_view line) {
-    const auto parsed = ParseLine(line, {static_cast<std::uint32_t>(servers().size())});
+    const auto parsed = sim::ParseLine(line, {static_cast<std::uint32_t>(servers().size())});
     if (!parsed) return true;
-    RAFT_CHECK(std::holds_alternative<Command>(*parsed));
-    return cluster_.Do(std::get<Command>(*parsed)).ok();
+    RAFT_CHECK(std::holds_alternative<sim::Command>(*parsed));
+    return cluster_.Do(std::get<sim::Command>(*parsed)).ok();
 }
 
 void ScriptDraft::Scene(std::string_view name, const ScriptDraft& scene) {
@@ -90,7 +90,7 @@ void ScriptDraft::Scene(std::string_view name, const ScriptDraft& scene) {
 
 std::vector<NodeId> ScriptDraft::Ids() const {
     std::vector<NodeId> ids;
-    for (const Server& server : servers()) ids.push_back(server.id());
+    for (const sim::Server& server : servers()) ids.push_back(server.id());
     return ids;
 }
 
@@ -112,12 +112,12 @@ std::string TermsOf(const std::vector<Entry>& entries) {
 
 std::string LogAsScript(const std::vector<Entry>& entries) {
     std::string text;
-    for (const Entry& entry : entries) text += (text.empty() ? "" : " ") + PrintEntry(entry);
+    for (const Entry& entry : entries) text += (text.empty() ? "" : " ") + sim::PrintEntry(entry);
     return "[" + text + "]";
 }
 
 std::string EntryAsProse(const Entry& entry) {
-    std::string text = PrintEntryContent(entry);
+    std::string text = sim::PrintEntryContent(entry);
     if (const std::size_t sign = text.find('='); sign != std::string::npos) {
         text.replace(sign, 1, " = ");
     }
@@ -146,7 +146,7 @@ void BeginWith(ScriptDraft& draft, std::size_t servers) {
 
 bool CampaignAndWin(ScriptDraft& draft, NodeId candidate) {
     for (int i = 0; i < 2 && !draft.Leads(candidate); ++i) {
-        draft.Do(FireTimeout{candidate}).Run(30);
+        draft.Do(sim::FireTimeout{candidate}).Run(30);
     }
     return draft.Leads(candidate);
 }
@@ -213,7 +213,7 @@ void WriteGiven(ScriptDraft& draft, const ScriptDraft& past, NodeId id,
     Term term = std::max(node.current_term(), log.empty() ? 0 : log.back().term);
     std::string vote = node.voted_for() ? PrintServer(*node.voted_for()) : "none";
     if (leads) {
-        for (const Server& server : past.servers()) {
+        for (const sim::Server& server : past.servers()) {
             term = std::max(term, server.node().current_term() + 1);
         }
         vote = PrintServer(id) + " role leader";
@@ -293,4 +293,4 @@ void WriteChoicesOfSets(ScriptDraft& draft, Rng& rng, const std::vector<ServerCh
     }
 }
 
-}  // namespace raft::sim::practice
+}  // namespace raft::course::practice

@@ -16,7 +16,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace raft::sim::practice {
+namespace raft::course::practice {
 
 // The requirements for an exercise. They stay fixed while the generator is retried.
 struct ExerciseParams {
@@ -78,8 +78,8 @@ class ScriptDraft {
         return Do(FormatLine(line, args));
     }
     // Likewise for a parsed command.
-    ScriptDraft& Do(const Command& command);
-    ScriptDraft& Run(Micros milliseconds) { return Do(RunFor{milliseconds * kMillisecond}); }
+    ScriptDraft& Do(const sim::Command& command);
+    ScriptDraft& Run(Micros milliseconds) { return Do(sim::RunFor{milliseconds * kMillisecond}); }
     // Executes a line, such as an `expect`, without appending it. Returns false if it is rejected.
     bool Succeeds(std::string_view line);
     bool Succeeds(std::string_view pattern, DraftArgs args) {
@@ -94,8 +94,8 @@ class ScriptDraft {
 
     // ---- The current state of its cluster ----
 
-    [[nodiscard]] const Cluster& cluster() const { return cluster_; }
-    [[nodiscard]] const std::vector<Server>& servers() const { return cluster_.servers(); }
+    [[nodiscard]] const sim::Cluster& cluster() const { return cluster_; }
+    [[nodiscard]] const std::vector<sim::Server>& servers() const { return cluster_.servers(); }
     [[nodiscard]] const Node& Of(NodeId id) const { return cluster_.server(id).node(); }
     [[nodiscard]] const Log& LogOf(NodeId id) const { return Of(id).log(); }
     [[nodiscard]] bool Up(NodeId id) const { return cluster_.server(id).up(); }
@@ -107,7 +107,7 @@ class ScriptDraft {
     void TakeValuesOf(const ScriptDraft& other) { last_value_ = other.last_value_; }
 
   private:
-    Cluster cluster_{};
+    sim::Cluster cluster_{};
     std::string text_{};
     std::string scenes_{};
     bool valid_ = true;
@@ -167,4 +167,4 @@ struct ServerChoice {
 // REQUIRES: `parts` has one element per server, and at least one belongs.
 void WriteChoicesOfSets(ScriptDraft& draft, Rng& rng, const std::vector<ServerChoice>& parts);
 
-}  // namespace raft::sim::practice
+}  // namespace raft::course::practice

@@ -13,7 +13,7 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/verify/experiment/figure_16.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -38,37 +38,39 @@ constexpr MetricSpec kMetricSpecs[] = {
 
 struct TrialParam {
     const char* name;
-    void (*read)(TokenReader& value, TrialSetup& setup);
+    void (*read)(sim::TokenReader& value, TrialSetup& setup);
 };
 
 constexpr TrialParam kTrialParams[] = {
     {"servers",
-     [](TokenReader& value, TrialSetup& setup) {
+     [](sim::TokenReader& value, TrialSetup& setup) {
          constexpr std::uint32_t kMost = 25;
-         setup.servers = ReadCount(value, kANumber);
+         setup.servers = sim::ReadCount(value, sim::kANumber);
          if (setup.servers > kMost)
              value.Fail(0, FormatText(_("{servers} servers are too many; {most} are the most"),
                                       {{"servers", setup.servers}, {"most", kMost}}));
      }},
-    {"down",
-     [](TokenReader& value, TrialSetup& setup) { setup.down = ReadCount(value, kANumber, 0); }},
+    {"down", [](sim::TokenReader& value,
+                TrialSetup& setup) { setup.down = sim::ReadCount(value, sim::kANumber, 0); }},
     {"logs",
-     [](TokenReader& value, TrialSetup& setup) {
+     [](sim::TokenReader& value, TrialSetup& setup) {
          constexpr const char* kWords[] = {"equal", "unequal"};
          setup.unequal_logs = value.TakeOneOf(kWords) == 1;
      }},
-    {"leader-latency",
-     [](TokenReader& value, TrialSetup& setup) { setup.leader_latency = ReadRange(value); }},
-    {"clock-drift",
-     [](TokenReader& value, TrialSetup& setup) { setup.clock_drift = ReadPercentage(value); }},
+    {"leader-latency", [](sim::TokenReader& value,
+                          TrialSetup& setup) { setup.leader_latency = sim::ReadRange(value); }},
+    {"clock-drift", [](sim::TokenReader& value,
+                       TrialSetup& setup) { setup.clock_drift = sim::ReadPercentage(value); }},
     {"read",
-     [](TokenReader& value, TrialSetup& setup) { setup.read = value.TakeEnum<ReadMode>(); }},
-    {"stall", [](TokenReader& value, TrialSetup& setup) { setup.stall = ReadDuration(value); }},
-    {"pause", [](TokenReader& value, TrialSetup& setup) { setup.pause = ReadDuration(value); }},
-    {"every", [](TokenReader& value,
-                 TrialSetup& setup) { setup.every = ReadDuration(value, 10 * kMillisecond); }},
-    {"crashes",
-     [](TokenReader& value, TrialSetup& setup) { setup.crashes = ReadCount(value, kANumber, 0); }},
+     [](sim::TokenReader& value, TrialSetup& setup) { setup.read = value.TakeEnum<ReadMode>(); }},
+    {"stall",
+     [](sim::TokenReader& value, TrialSetup& setup) { setup.stall = sim::ReadDuration(value); }},
+    {"pause",
+     [](sim::TokenReader& value, TrialSetup& setup) { setup.pause = sim::ReadDuration(value); }},
+    {"every", [](sim::TokenReader& value,
+                 TrialSetup& setup) { setup.every = sim::ReadDuration(value, 10 * kMillisecond); }},
+    {"crashes", [](sim::TokenReader& value,
+                   TrialSetup& setup) { setup.crashes = sim::ReadCount(value, sim::kANumber, 0); }},
 };
 
 // Returns all parameter names in the order in which they are applied, so options override `like`.
@@ -76,8 +78,8 @@ std::vector<const char*> ParamNames() {
     std::vector<const char*> names;
     for (const TrialParam& param : kTrialParams) names.push_back(param.name);
     names.push_back("like");
-    for (const OptionSpec& option : kOptions) {
-        if (option.kind != OptionKind::kAutoManual) names.push_back(option.name);
+    for (const sim::OptionSpec& option : sim::kOptions) {
+        if (option.kind != sim::OptionKind::kAutoManual) names.push_back(option.name);
     }
     names.insert(names.end(), {"break", "load"});
     return names;
@@ -87,13 +89,13 @@ std::vector<const char*> ParamNames() {
 
 // Returns the command line for a parameter that is not in `kTrialParams`.
 std::string CommandForParam(const std::string& name, std::string value,
-                            const ClusterOptions& so_far) {
+                            const sim::ClusterOptions& so_far) {
     if (name == "heartbeat" && value.starts_with("1/")) {
         const Micros parts =
-            ParseExactNumber<Micros>(std::string_view(value).substr(2)).value_or(0);
-        if (parts > 0) value = PrintDuration(so_far.node.election_timeout_min / parts);
+            sim::ParseExactNumber<Micros>(std::string_view(value).substr(2)).value_or(0);
+        if (parts > 0) value = sim::PrintDuration(so_far.node.election_timeout_min / parts);
     }
-    return (FindOption(name) != nullptr ? "set " : "") + name + " " + value;
+    return (sim::FindOption(name) != nullptr ? "set " : "") + name + " " + value;
 }
 
 // Fills in `setup`. Returns why the configuration is invalid, or an empty text on success.
@@ -105,25 +107,25 @@ LocalizedText FillSetup(const ExperimentConfig& setting, TrialSetup& setup) {
     for (const TrialParam& row : kTrialParams) {
         const ExperimentParam* const param = setting.Find(row.name);
         if (param == nullptr) continue;
-        TokenReader value(param->values.front(), {});
+        sim::TokenReader value(param->values.front(), {});
         row.read(value, setup);
         if (value.failed()) return about(*param, value.error()->text);
     }
     if (setup.down >= setup.servers)
         return _("fewer servers must be down than there are: one has to lead");
-    Cluster cluster({setup.servers});
+    sim::Cluster cluster({setup.servers});
     const std::vector<const char*> names = ParamNames();
     for (std::size_t i = std::size(kTrialParams); i < names.size(); ++i) {
         const ExperimentParam* const param = setting.Find(names[i]);
         if (param == nullptr) continue;
         const std::string line =
             CommandForParam(param->name, param->values.front(), cluster.options());
-        TokenReader reader(line, {setup.servers});
-        const Command command = ParseCommand(reader);
+        sim::TokenReader reader(line, {setup.servers});
+        const sim::Command command = sim::ParseCommand(reader);
         if (reader.failed()) return about(*param, reader.error()->text);
-        if (const Status status = cluster.Do(command); !status.ok())
+        if (const sim::Status status = cluster.Do(command); !status.ok())
             return about(*param, status.error());
-        if (const auto* const load = command.As<Load>()) {
+        if (const auto* const load = command.As<sim::Load>()) {
             setup.load = load->per_second;
         } else {
             setup.commands.push_back(command);
@@ -135,7 +137,7 @@ LocalizedText FillSetup(const ExperimentConfig& setting, TrialSetup& setup) {
 
 // ---- Parsing ----
 
-void CheckSetting(TokenReader& reader, std::size_t at, const ExperimentConfig& setting) {
+void CheckSetting(sim::TokenReader& reader, std::size_t at, const ExperimentConfig& setting) {
     const ExperimentParam* const varied = setting.varied();
     for (std::size_t i = 0; i < (varied != nullptr ? varied->values.size() : 1); ++i) {
         ExperimentConfig one = setting;
@@ -146,14 +148,14 @@ void CheckSetting(TokenReader& reader, std::size_t at, const ExperimentConfig& s
     }
 }
 
-ExperimentParam ReadParam(TokenReader& reader) {
+ExperimentParam ReadParam(sim::TokenReader& reader) {
     constexpr std::size_t kValuesMax = 10;
     const std::vector<const char*> names = ParamNames();
     const auto name =
         std::ranges::find_if(names, [&](const char* one) { return reader.TakeWord(one); });
     if (name == names.end()) {
         reader.FailExpected(_("what to set, like servers or loss"),
-                            DidYouMean(ClosestMatch(names, reader.PeekWord())));
+                            sim::DidYouMean(sim::ClosestMatch(names, reader.PeekWord())));
         return {};
     }
     ExperimentParam param{*name};
@@ -162,20 +164,20 @@ ExperimentParam ReadParam(TokenReader& reader) {
         if (param.values.size() == kValuesMax)
             reader.Fail(reader.Offset(),
                         FormatText(_("at most {most} can be compared"), {{"most", kValuesMax}}));
-        if (reader.PeekWord().empty()) reader.FailExpected(kAValue);
+        if (reader.PeekWord().empty()) reader.FailExpected(sim::kAValue);
         param.values.emplace_back(reader.TakeAnyWord());
     } while (reader.TakeSymbol(","));
     return param;
 }
 
 // Reads parameters up to the next `vs` and applies them to the configurations from `first` on.
-void ReadParams(TokenReader& reader, ExperimentPlan& plan, std::size_t first) {
+void ReadParams(sim::TokenReader& reader, ExperimentPlan& plan, std::size_t first) {
     const std::size_t begin = reader.Offset();
     bool varies = false;
     while (!reader.AtEnd() && !EqualsIgnoreCase(reader.PeekWord(), "vs")) {
         const std::size_t at = reader.Offset();
         if (reader.TakeWord("runs")) {
-            plan.runs = ReadCount(reader, kANumber);
+            plan.runs = sim::ReadCount(reader, sim::kANumber);
         } else if (reader.TakeWord("medians")) {
             plan.medians = true;
         } else if (reader.TakeWord("linear")) {
@@ -201,7 +203,7 @@ void ReadParams(TokenReader& reader, ExperimentPlan& plan, std::size_t first) {
 
 ExperimentPlan DefaultPlan(Metric measure) {
     ExperimentPlan plan{measure, {ExperimentConfig{}}, RowOf(measure).runs};
-    TokenReader params(RowOf(measure).params, {});
+    sim::TokenReader params(RowOf(measure).params, {});
     while (!params.AtEnd()) plan.settings.front().Set(ReadParam(params));
     return plan;
 }
@@ -275,7 +277,7 @@ std::string ExperimentPlan::Text() const {
     return text + runs_after(plain) + looks + (paper ? " paper" : "");
 }
 
-ExperimentPlan ReadPlan(TokenReader& reader) {
+ExperimentPlan ReadPlan(sim::TokenReader& reader) {
     std::vector<const char*> words;
     for (const MetricSpec& row : kMetricSpecs) words.push_back(row.word);
     words.push_back("figure-16");
@@ -294,10 +296,10 @@ ExperimentPlan ReadPlan(TokenReader& reader) {
 }
 
 ExperimentPlan ParseValidPlan(std::string_view line) {
-    TokenReader reader(line, {});
+    sim::TokenReader reader(line, {});
     ExperimentPlan plan = ReadPlan(reader);
     RAFT_CHECK(!reader.failed());
     return plan;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

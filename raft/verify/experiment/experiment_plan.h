@@ -13,7 +13,7 @@
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/experiment/trial.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // A metric's keyword, display name, axis label and defaults.
 struct MetricSpec {
@@ -77,8 +77,8 @@ struct ExperimentPlan {
 };
 
 // Parses the arguments of `experiment`. The result is valid only if the reader has not failed.
-[[nodiscard]] ExperimentPlan ReadPlan(TokenReader& reader);
+[[nodiscard]] ExperimentPlan ReadPlan(sim::TokenReader& reader);
 // Parses a plan that is known to be valid. Aborts on a syntax error.
 [[nodiscard]] ExperimentPlan ParseValidPlan(std::string_view line);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

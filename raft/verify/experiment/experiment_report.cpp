@@ -9,13 +9,13 @@
 
 #include "raft/sim/script/lesson_commands.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
 // Formats `number` rounded to a multiple of `step` millionths. REQUIRES: number >= 0.
 std::string DecimalText(double number, PartsPerMillion step) {
-    return PrintRate(std::llround(number * kRatioOne / static_cast<double>(step)) * step);
+    return sim::PrintRate(std::llround(number * kRatioOne / static_cast<double>(step)) * step);
 }
 
 std::string PercentText(double share) {
@@ -187,7 +187,9 @@ std::string CsvOf(const ExperimentRunner& study) {
     const bool advice = measure == Metric::kAdvice;
     const MetricSpec& row = RowOf(advice ? Metric::kFailover : measure);
     const bool crashes = advice || measure == Metric::kFailover;
-    const auto ms = [](Micros length) { return PrintRate(length * (kRatioOne / kMillisecond)); };
+    const auto ms = [](Micros length) {
+        return sim::PrintRate(length * (kRatioOne / kMillisecond));
+    };
     std::string text = std::string("setting,varied,seed,") + row.word + (row.is_time ? "_ms" : "");
     std::ranges::replace(text, '-', '_');
     text += crashes ? ",split_votes" : "";
@@ -233,20 +235,21 @@ LocalizedText SummaryOfRun(Metric measure, const TrialResult& run) {
 std::string ScriptOfRun(const ExperimentRunner& study, const Series& series,
                         const TrialResult& run) {
     const Metric measure = study.plan().measure;
-    std::vector<Command> commands;
+    std::vector<sim::Command> commands;
     const TrialResult again = RunTrial(measure, series.setup, run.seed, &commands);
-    commands.emplace_back(LessonLink{InEveryLanguage(_("Back to the experiment")), study.line()});
-    commands.emplace_back(Say{SummaryOfRun(measure, again)});
+    commands.emplace_back(
+        sim::LessonLink{InEveryLanguage(_("Back to the experiment")), study.line()});
+    commands.emplace_back(sim::Say{SummaryOfRun(measure, again)});
     const LocalizedText title = FormatText(_("Run {n} of an experiment"), {{"n", run.seed}});
     std::string text = "# title: " + title.english() + "\n";
     for (std::size_t i = 1; i < Languages().size(); ++i)
         text += "# title-" + std::string(Languages()[i]) + ": " +
                 title.In(static_cast<Language>(i)) + "\n";
-    for (const Command& command : commands) {
-        const auto* const say = command.As<Say>();
-        text += Print(say != nullptr ? Say{InEveryLanguage(say->text)} : command) + "\n";
+    for (const sim::Command& command : commands) {
+        const auto* const say = command.As<sim::Say>();
+        text += sim::Print(say != nullptr ? sim::Say{InEveryLanguage(say->text)} : command) + "\n";
     }
     return text;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

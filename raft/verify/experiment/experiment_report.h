@@ -7,7 +7,7 @@
 
 #include "raft/verify/experiment/experiment_runner.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // Formats a number with up to three decimals, fewer as it grows: "0.042", "12.5", "4800". Returns a
 // dash for `kTimedOutValue`.
@@ -45,4 +45,4 @@ struct Statistic {
 [[nodiscard]] std::string ScriptOfRun(const ExperimentRunner& study, const Series& series,
                                       const TrialResult& run);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

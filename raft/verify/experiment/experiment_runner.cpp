@@ -8,7 +8,7 @@
 
 #include "raft/base/median.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -21,13 +21,13 @@ ExperimentParam TimeoutsToTry(const ExperimentConfig& setting) {
     const NodeOptions node = TrialSetupOf(setting).options.node;
     ExperimentParam param{"election-timeout"};
     for (Micros quarters = 1; quarters <= 64; quarters *= 2) {
-        const Range range{node.election_timeout_min * quarters / 4,
-                          node.election_timeout_max * quarters / 4};
+        const sim::Range range{node.election_timeout_min * quarters / 4,
+                               node.election_timeout_max * quarters / 4};
         // A heartbeat given as a fraction of the timeout shrinks with it.
         const bool possible =
-            range.high <= kMaxDuration && node.heartbeat * quarters / 4 >= kTimerMin;
+            range.high <= sim::kMaxDuration && node.heartbeat * quarters / 4 >= sim::kTimerMin;
         if (quarters == 4 || (possible && range.low > node.heartbeat))
-            param.values.push_back(PrintRange(range));
+            param.values.push_back(sim::PrintRange(range));
     }
     return param;
 }
@@ -178,4 +178,4 @@ const Series* ExperimentRunner::Recommended(std::size_t group) const {
     return best;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -12,7 +12,7 @@
 #include "raft/verify/experiment/experiment_plan.h"
 #include "raft/verify/experiment/figure_16.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // The trials of one configuration with one value of its varied parameter: one curve in a chart. All
 // member functions require at least one trial.
@@ -91,4 +91,4 @@ class ExperimentRunner : public Job {
     std::vector<Series> series_{};
 };
 
-}  // namespace raft::sim
+}  // namespace raft::verify

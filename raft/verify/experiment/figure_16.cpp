@@ -8,7 +8,7 @@
 
 #include <cstdint>
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -108,10 +108,10 @@ constexpr PaperRow kPaperRows[] = {
 
 }  // namespace
 
-std::vector<PaperPoint> PaperCurve(Range timeout) {
+std::vector<PaperPoint> PaperCurve(sim::Range timeout) {
     std::vector<PaperPoint> curve;
     for (const PaperRow& row : kPaperRows) {
-        if (timeout != Range{row.shortest_ms * kMillisecond, row.longest_ms * kMillisecond})
+        if (timeout != sim::Range{row.shortest_ms * kMillisecond, row.longest_ms * kMillisecond})
             continue;
         for (const double time : row.times)
             curve.push_back({time * row.unit_us, (static_cast<double>(curve.size()) + 0.5) / 100});
@@ -119,4 +119,4 @@ std::vector<PaperPoint> PaperCurve(Range timeout) {
     return curve;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -6,7 +6,7 @@
 
 #include "raft/sim/cluster/time.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // Servers, logs, heartbeats and timeouts follow §9.3 of the paper. The paper does not give network
 // latency, disk latency or clock drift separately, so these were fitted, once for all curves.
@@ -24,6 +24,6 @@ struct PaperPoint {
 
 // Returns the paper's curve for this election timeout range as 100 points in ascending order, or an
 // empty vector if the paper has no such curve.
-[[nodiscard]] std::vector<PaperPoint> PaperCurve(Range timeout);
+[[nodiscard]] std::vector<PaperPoint> PaperCurve(sim::Range timeout);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

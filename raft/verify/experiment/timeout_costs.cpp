@@ -9,24 +9,24 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 std::uint64_t TimeoutCosts::AddRun(Micros round_trip, Micros timeout) {
-    ClusterOptions options;
+    sim::ClusterOptions options;
     options.latency = {round_trip * 3 / 8, round_trip * 5 / 8};
     options.loss = kRatioOne / 50;
     options.node.election_timeout_min = timeout;
     options.node.election_timeout_max = 2 * timeout;
-    Cluster cluster({}, ++runs, options);
+    sim::Cluster cluster({}, ++runs, options);
     cluster.SetRecording(false);
     const NodeId first{1};
-    cluster.Do(SetInitialState{{.server = first, .term = 1, .role = Role::kLeader}});
-    cluster.Do(SendHeartbeats{first});
+    cluster.Do(sim::SetInitialState{{.server = first, .term = 1, .role = Role::kLeader}});
+    cluster.Do(sim::SendHeartbeats{first});
     cluster.RunUntil(kTimeBeforeCrash);
     // A deposed server that still believes it is leader does not count as the next leader.
     const NodeId leader = cluster.leader().value_or(first);
     const Term term = cluster.server(leader).node().current_term();
-    cluster.Do(Crash{leader});
+    cluster.Do(sim::Crash{leader});
     const auto led = [&] {
         const auto next = cluster.leader();
         return next && cluster.server(*next).node().current_term() >= term;
@@ -39,4 +39,4 @@ std::uint64_t TimeoutCosts::AddRun(Micros round_trip, Micros timeout) {
     return cluster.last_event();
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

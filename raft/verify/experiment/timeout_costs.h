@@ -7,7 +7,7 @@
 
 #include "raft/protocol/types.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // Each run starts with a leader, and the leader crashes after this time.
 constexpr Micros kTimeBeforeCrash = 5 * kSecond;
@@ -25,4 +25,4 @@ struct TimeoutCosts {
     std::uint64_t AddRun(Micros round_trip, Micros timeout);
 };
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -14,13 +14,13 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
 class MeasuredRun {
   public:
-    MeasuredRun(const TrialSetup& setup, std::uint32_t seed, std::vector<Command>* script)
+    MeasuredRun(const TrialSetup& setup, std::uint32_t seed, std::vector<sim::Command>* script)
         : setup_(setup),
           node_(setup.options.node),
           script_(script),
@@ -28,8 +28,8 @@ class MeasuredRun {
           random_(seed),
           result_{.seed = seed} {
         cluster_.SetRecording(false);
-        if (script_ != nullptr) *script_ = {SetSeed{seed}, MakeCluster{cluster_.shape()}};
-        for (const Command& command : setup.commands) Do(command);
+        if (script_ != nullptr) *script_ = {sim::SetSeed{seed}, sim::MakeCluster{cluster_.shape()}};
+        for (const sim::Command& command : setup.commands) Do(command);
     }
 
     TrialResult Take(Metric measure) {
@@ -75,46 +75,47 @@ class MeasuredRun {
     };
 
     // Executes and records `command`. A rejected one, such as pausing a crashed server, is ignored.
-    void Do(const Command& command) {
+    void Do(const sim::Command& command) {
         if (cluster_.Do(command).ok() && script_ != nullptr) script_->push_back(command);
     }
 
     void Tell(const MsgId& words) {
-        if (script_ != nullptr) script_->push_back(Say{words});
+        if (script_ != nullptr) script_->push_back(sim::Say{words});
     }
 
     // ---- Setup ----
 
     void AllowLeases() {
         if (setup_.read != ReadMode::kLease && setup_.read != ReadMode::kFollowerLease) return;
-        Do(SetOption{.name = OptionName::kCheckQuorum, .on = true});
+        Do(sim::SetOption{.name = sim::OptionName::kCheckQuorum, .on = true});
         if (setup_.read == ReadMode::kLease || node_.lease > 0) return;
         const Micros lease = node_.election_timeout_min * 2 / 3;
-        Do(SetOption{.name = OptionName::kLease, .range = {lease, lease}});
+        Do(sim::SetOption{.name = sim::OptionName::kLease, .range = {lease, lease}});
     }
 
     void Begin() {
         const std::uint32_t running = setup_.servers - setup_.down;
         for (std::uint32_t n = 1; n <= setup_.servers; ++n) {
-            SetInitialState given{{.server = NodeId{n}, .term = 1, .vote = kFirst, .commit = 1}};
+            sim::SetInitialState given{
+                {.server = NodeId{n}, .term = 1, .vote = kFirst, .commit = 1}};
             given.log.resize(setup_.unequal_logs ? setup_.servers + 1 - n : 1, {.term = 1});
             if (n == 1) given.role = Role::kLeader;
             Do(given);
         }
         for (std::uint32_t n = 1; n <= setup_.servers; ++n) {
             const NodeId id{n};
-            if (n > running) Do(Crash{id});
+            if (n > running) Do(sim::Crash{id});
             if (n > 1 && setup_.leader_latency)
-                Do(SetLinkLatency{kFirst, id, *setup_.leader_latency});
+                Do(sim::SetLinkLatency{kFirst, id, *setup_.leader_latency});
             if (const PartsPerMillion most = setup_.clock_drift; most > 0)
-                Do(SetClockRate{id, kRatioOne + random_.In(-most, most)});
+                Do(sim::SetClockRate{id, kRatioOne + random_.In(-most, most)});
             if (setup_.stall > 0)
                 recurring_stalls_.push_back({id, true, random_.In(0, setup_.every)});
             if (setup_.pause > 0)
                 recurring_stalls_.push_back({id, false, random_.In(0, setup_.every)});
         }
-        Do(SendHeartbeats{kFirst});
-        if (setup_.load > 0) Do(Load{setup_.load});
+        Do(sim::SendHeartbeats{kFirst});
+        if (setup_.load > 0) Do(sim::Load{setup_.load});
     }
 
     // ---- Time ----
@@ -123,15 +124,15 @@ class MeasuredRun {
     // the event budget runs out. Returns whether `done` returned true.
     template <class Done>
     bool PassUntil(Micros length, Done done) {
-        constexpr EventId kEventsMax = 300'000;
-        const EventId last_event = cluster_.last_event() + kEventsMax;
+        constexpr sim::EventId kEventsMax = 300'000;
+        const sim::EventId last_event = cluster_.last_event() + kEventsMax;
         // Limit steps too: unanswered load takes steps without producing events.
         const std::uint64_t& steps = cluster_.simulation().position.steps;
         const std::uint64_t last_step = steps + kEventsMax;
         const auto spent = [&] {
             return cluster_.last_event() >= last_event || steps >= last_step;
         };
-        const Micros end = cluster_.now() + std::min(length, kMaxDuration);
+        const Micros end = cluster_.now() + std::min(length, sim::kMaxDuration);
         for (;;) {
             const auto stall_state =
                 std::ranges::min_element(recurring_stalls_, {}, &RecurringStall::at);
@@ -145,7 +146,7 @@ class MeasuredRun {
             }
             const bool early = reached || spent();
             cluster_.RunUntil(early ? cluster_.now() : to);
-            if (script_ != nullptr) script_->push_back(RunFor{cluster_.now() - from});
+            if (script_ != nullptr) script_->push_back(sim::RunFor{cluster_.now() - from});
             if (early || to == end) return reached;
             Toggle(*stall_state);
         }
@@ -158,10 +159,12 @@ class MeasuredRun {
     void Toggle(RecurringStall& stall_state) {
         stall_state.on = !stall_state.on;
         if (stall_state.of_disk) {
-            Do(SetServerFsync{stall_state.server, stall_state.on ? Range{setup_.stall, setup_.stall}
-                                                                 : setup_.options.fsync});
+            Do(sim::SetServerFsync{stall_state.server, stall_state.on
+                                                           ? sim::Range{setup_.stall, setup_.stall}
+                                                           : setup_.options.fsync});
         } else {
-            Do(stall_state.on ? Command(Pause{stall_state.server}) : Resume{stall_state.server});
+            Do(stall_state.on ? sim::Command(sim::Pause{stall_state.server})
+                              : sim::Resume{stall_state.server});
         }
         if (stall_state.on) {
             stall_state.at += stall_state.of_disk ? setup_.stall : setup_.pause;
@@ -198,7 +201,8 @@ class MeasuredRun {
                                   setup_.load > 0 || !recurring_stalls_.empty();
         if (setup_.unequal_logs) {
             // Block the followers' replies, or the leader would repair their logs.
-            for (std::uint32_t n = 2; n <= setup_.servers; ++n) Do(Cut{NodeId{n}, kFirst, true});
+            for (std::uint32_t n = 2; n <= setup_.servers; ++n)
+                Do(sim::Cut{NodeId{n}, kFirst, true});
         } else if (past_matters) {
             Pass(WarmUp() + random_.In(node_.election_timeout_max, 3 * node_.election_timeout_max));
         }
@@ -215,7 +219,7 @@ class MeasuredRun {
         };
         const Term term = term_led();
         const Micros crashed_at = cluster_.now();
-        Do(Crash{*cluster_.leader()});
+        Do(sim::Crash{*cluster_.leader()});
         Tell(_("The leader has crashed. From here on the time counts."));
         const bool led = PassUntil(WaitLimit(), [&] { return term_led() > term; });
         result_.split_votes =
@@ -227,35 +231,36 @@ class MeasuredRun {
     void Ask(bool reads) {
         Pass(WarmUp() + Phase());
         if (reads) {
-            GetValue get{.key = "x",
-                         .as = kClient,
-                         .mode = setup_.read,
-                         .mode_is_explicit = setup_.read == ReadMode::kReadIndex};
+            sim::GetValue get{.key = "x",
+                              .as = kClient,
+                              .mode = setup_.read,
+                              .mode_is_explicit = setup_.read == ReadMode::kReadIndex};
             if (setup_.read == ReadMode::kFollowerLease && setup_.servers > 1) get.from = NodeId{2};
             Do(get);
         } else {
-            Do(ClientCommand{
+            Do(sim::ClientCommand{
                 .operation = {.key = "x", .value = "1"}, .as = kClient, .no_session = true});
         }
         Tell(_("C2 asks. From here on the time counts."));
         const Micros asked_at = cluster_.now();
-        RequestStatus status = AwaitAnswer();
-        if (status == RequestStatus::kRefused) {
+        sim::RequestStatus status = AwaitAnswer();
+        if (status == sim::RequestStatus::kRefused) {
             // A follower without a lease redirects the client to the leader.
-            Do(GetValue{.key = "x", .as = kClient, .mode = ReadMode::kLease});
+            Do(sim::GetValue{.key = "x", .as = kClient, .mode = ReadMode::kLease});
             status = AwaitAnswer();
         }
         result_.waited = cluster_.now() - asked_at;
-        if (status == RequestStatus::kDone) result_.value = static_cast<double>(result_.waited);
+        if (status == sim::RequestStatus::kDone)
+            result_.value = static_cast<double>(result_.waited);
     }
 
-    RequestStatus AwaitAnswer() {
-        const Request* const asked = CurrentRequestOf(cluster_, kClient);
+    sim::RequestStatus AwaitAnswer() {
+        const sim::Request* const asked = sim::CurrentRequestOf(cluster_, kClient);
         const auto status = [&, id = asked != nullptr ? asked->id : 0] {
-            const Request* const request = cluster_.simulation().clients.RequestOf(id);
-            return request != nullptr ? request->status : RequestStatus::kFailed;
+            const sim::Request* const request = cluster_.simulation().clients.RequestOf(id);
+            return request != nullptr ? request->status : sim::RequestStatus::kFailed;
         };
-        PassUntil(WaitLimit(), [&] { return status() != RequestStatus::kWaiting; });
+        PassUntil(WaitLimit(), [&] { return status() != sim::RequestStatus::kWaiting; });
         return status();
     }
 
@@ -285,7 +290,7 @@ class MeasuredRun {
         const auto look = [&] {
             if (!led) result_.leaderless += cluster_.now() - looked_at;
             looked_at = cluster_.now();
-            led = RunningLeader(cluster_).has_value();
+            led = sim::RunningLeader(cluster_).has_value();
             return false;
         };
         PassUntil(1000 * node_.heartbeat, look);
@@ -296,8 +301,8 @@ class MeasuredRun {
 
     const TrialSetup& setup_;
     const NodeOptions& node_;
-    std::vector<Command>* script_;
-    Cluster cluster_;
+    std::vector<sim::Command>* script_;
+    sim::Cluster cluster_;
     Rng random_;
     std::vector<RecurringStall> recurring_stalls_{};
     TrialResult result_;
@@ -306,8 +311,8 @@ class MeasuredRun {
 }  // namespace
 
 TrialResult RunTrial(Metric measure, const TrialSetup& setup, std::uint32_t seed,
-                     std::vector<Command>* script) {
+                     std::vector<sim::Command>* script) {
     return MeasuredRun(setup, seed, script).Take(measure);
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -10,7 +10,7 @@
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/options.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // The metric that a trial measures. Failover and latencies are in microseconds. `kSplitVotes`
 // counts terms without a winner, `kThroughput` commits per second, `kMessages` delivered messages
@@ -29,11 +29,11 @@ enum class Metric : std::uint8_t {
 // The conditions of a trial. S1 is the leader when a trial begins.
 struct TrialSetup {
     std::uint32_t servers = 5;
-    std::vector<Command> commands{};  // Executed first.
-    ClusterOptions options{};         // The options that result from `commands`.
-    std::uint32_t down = 0;           // Number of followers that are down from the start.
-    bool unequal_logs = false;        // Each follower's log is shorter than the previous server's.
-    std::optional<Range> leader_latency{};
+    std::vector<sim::Command> commands{};  // Executed first.
+    sim::ClusterOptions options{};         // The options that result from `commands`.
+    std::uint32_t down = 0;                // Number of followers that are down from the start.
+    bool unequal_logs = false;  // Each follower's log is shorter than the previous server's.
+    std::optional<sim::Range> leader_latency{};
     PartsPerMillion clock_drift = 0;  // Each clock is fast or slow by up to this fraction.
     std::uint32_t load = 0;           // Client commands per second.
     ReadMode read = ReadMode::kReadIndex;
@@ -74,6 +74,6 @@ struct TrialResult {
 // Runs one deterministic trial. If `script` is not null, it receives the commands that reproduce
 // the trial, including a `say` where the measurement begins.
 [[nodiscard]] TrialResult RunTrial(Metric measure, const TrialSetup& setup, std::uint32_t seed,
-                                   std::vector<Command>* script = nullptr);
+                                   std::vector<sim::Command>* script = nullptr);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

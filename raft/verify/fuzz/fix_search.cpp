@@ -9,40 +9,40 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
-bool HasObstacle(const WhyNotResult& analysis, Obstacle::Kind kind) {
-    return std::ranges::any_of(analysis.needs, [&](const Precondition& need) {
-        return std::ranges::count(need.obstacles, kind, &Obstacle::kind) > 0;
+bool HasObstacle(const sim::WhyNotResult& analysis, sim::Obstacle::Kind kind) {
+    return std::ranges::any_of(analysis.needs, [&](const sim::Precondition& need) {
+        return std::ranges::count(need.obstacles, kind, &sim::Obstacle::kind) > 0;
     });
 }
 
 // Returns trials that crash or restart the leader and the servers named by obstacles, and that
 // transfer leadership to each voter.
-std::vector<std::vector<Command>> OperatorActions(const Cluster& cluster,
-                                                  const WhyNotResult& analysis) {
+std::vector<std::vector<sim::Command>> OperatorActions(const sim::Cluster& cluster,
+                                                       const sim::WhyNotResult& analysis) {
     // A new leader's no-op would fill a missing index, which is not what was asked for.
-    if (HasObstacle(analysis, Obstacle::Kind::kNoEntry)) return {};
-    const auto leader = RunningLeader(cluster);
+    if (HasObstacle(analysis, sim::Obstacle::Kind::kNoEntry)) return {};
+    const auto leader = sim::RunningLeader(cluster);
     std::vector<NodeId> suspects;
     if (leader) suspects.push_back(*leader);
-    for (const Precondition& need : analysis.needs) {
-        for (const Obstacle& obstacle : need.obstacles) {
+    for (const sim::Precondition& need : analysis.needs) {
+        for (const sim::Obstacle& obstacle : need.obstacles) {
             if (cluster.Has(obstacle.server) && std::ranges::count(suspects, obstacle.server) == 0)
                 suspects.push_back(obstacle.server);
         }
     }
-    std::vector<std::vector<Command>> actions;
+    std::vector<std::vector<sim::Command>> actions;
     if (leader) {
         for (const NodeId id : cluster.server(*leader).node().configuration().voters) {
-            if (id != *leader) actions.push_back({TransferLeadershipCommand{id}});
+            if (id != *leader) actions.push_back({sim::TransferLeadershipCommand{id}});
         }
     }
     for (const NodeId id : suspects) {
-        actions.push_back({Crash{id}});
-        actions.push_back({Crash{id}, Restart{id}});
+        actions.push_back({sim::Crash{id}});
+        actions.push_back({sim::Crash{id}, sim::Restart{id}});
     }
     return actions;
 }
@@ -51,24 +51,26 @@ std::vector<std::vector<Command>> OperatorActions(const Cluster& cluster,
 
 std::string SuggestedFix::Text() const {
     std::string text;
-    for (const Command& act : actions) text += (text.empty() ? "" : "; ") + Print(act);
-    return actions.empty() ? "run " + PrintDuration(after) : text;
+    for (const sim::Command& act : actions) text += (text.empty() ? "" : "; ") + sim::Print(act);
+    return actions.empty() ? "run " + sim::PrintDuration(after) : text;
 }
 
-FixSearch::FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& analysis)
+FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
+                     const sim::WhyNotResult& analysis)
     : start_(cluster),
       goal_(goal),
-      within_(std::clamp(2 * (StableLeaderDuration(cluster) + cluster.options().node.suspect_after),
-                         10 * kSecond, kMaxDuration)),
+      within_(std::clamp(
+          2 * (sim::StableLeaderDuration(cluster) + cluster.options().node.suspect_after),
+          10 * kSecond, sim::kMaxDuration)),
       operations_(OperatorActions(cluster, analysis)),
-      slow_disk_(HasObstacle(analysis, Obstacle::Kind::kSlowDisk)),
+      slow_disk_(HasObstacle(analysis, sim::Obstacle::Kind::kSlowDisk)),
       trial_({.voters = 1}),
       watch_(cluster, goal) {
     start_.ClearEvents();
     start_.SetRecording(false);
-    for (const Precondition& need : analysis.needs) {
-        for (const Obstacle& obstacle : need.obstacles) {
-            for (const Command& repair : obstacle.repairs) {
+    for (const sim::Precondition& need : analysis.needs) {
+        for (const sim::Obstacle& obstacle : need.obstacles) {
+            for (const sim::Command& repair : obstacle.repairs) {
                 // Three entries that are missing need the same write three times.
                 if (std::ranges::count(repairs_, repair) <
                     std::ranges::count(obstacle.repairs, repair))
@@ -77,30 +79,32 @@ FixSearch::FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResul
         }
     }
     named_ = repairs_.size();
-    if (!cluster.network().cuts().empty()) repairs_.emplace_back(Heal{});
-    const NodeId wanted = goal.kind == Goal::Kind::kLeader ? goal.server
-                          : goal.kind == Goal::Kind::kVote ? goal.candidate
-                                                           : NodeId{};
+    if (!cluster.network().cuts().empty()) repairs_.emplace_back(sim::Heal{});
+    const NodeId wanted = goal.kind == sim::Goal::Kind::kLeader ? goal.server
+                          : goal.kind == sim::Goal::Kind::kVote ? goal.candidate
+                                                                : NodeId{};
     // Leadership can be transferred only once there is a leader and the target is back.
     const Micros later = cluster.now() + 4 * cluster.options().node.LongestWait();
     if (wanted != NodeId{})
-        repairs_.emplace_back(At{later - later % kMillisecond, TransferLeadershipCommand{wanted}});
+        repairs_.emplace_back(
+            sim::At{later - later % kMillisecond, sim::TransferLeadershipCommand{wanted}});
     if (analysis.needs.empty() || cluster.recorded()) phase_ = Phase::kOver;
     Try({});
 }
 
-void FixSearch::Try(const std::vector<Command>& actions) {
+void FixSearch::Try(const std::vector<sim::Command>& actions) {
     trial_ = start_;
     tried_.clear();
-    for (const Command& act : actions) {
+    for (const sim::Command& act : actions) {
         if (trial_.Do(act).ok()) tried_.push_back(act);
     }
-    watch_ = GoalWatch(trial_, goal_);
+    watch_ = sim::GoalWatch(trial_, goal_);
     spent_ += 20 * start_.servers().size() + start_.requests().size();  // What a copy costs.
 }
 
 void FixSearch::RunSlice(std::int64_t events) {
-    for (const EventId last = spent_ + static_cast<EventId>(events); !done() && spent_ < last;) {
+    for (const sim::EventId last = spent_ + static_cast<sim::EventId>(events);
+         !done() && spent_ < last;) {
         const auto due = trial_.NextDue();
         // `run` does everything that is due at its last instant, so the goal must outlast that.
         const bool reached = due != trial_.now() && watch_.Reached(trial_);
@@ -108,7 +112,7 @@ void FixSearch::RunSlice(std::int64_t events) {
             const bool unsafe = trial_.violations().size() > start_.violations().size();
             AfterTrial(reached && (tried_.empty() || !unsafe));
         } else {
-            const EventId before = trial_.last_event();
+            const sim::EventId before = trial_.last_event();
             trial_.StepEvent();
             spent_ += 1 + trial_.last_event() - before;
         }
@@ -132,10 +136,10 @@ void FixSearch::Keep(SuggestedFix fix) {
     // fix.
     const bool known = std::ranges::any_of(found_, [&](const SuggestedFix& other) {
         if (other.actions.empty() || fix.actions.empty()) return other.actions == fix.actions;
-        if (other.actions.back().Is<TransferLeadershipCommand>() &&
-            fix.actions.back().Is<TransferLeadershipCommand>())
+        if (other.actions.back().Is<sim::TransferLeadershipCommand>() &&
+            fix.actions.back().Is<sim::TransferLeadershipCommand>())
             return true;
-        return std::ranges::all_of(other.actions, [&](const Command& act) {
+        return std::ranges::all_of(other.actions, [&](const sim::Command& act) {
             return std::ranges::count(fix.actions, act) > 0;
         });
     });
@@ -162,7 +166,7 @@ bool FixSearch::TryNext(bool reached) {
         next_ = tried_.size();
     }
     if (phase_ == Phase::kFewer && next_ > 0 && found_.back().actions.size() > 1) {
-        std::vector<Command> fewer = found_.back().actions;
+        std::vector<sim::Command> fewer = found_.back().actions;
         next_ = std::min(next_, fewer.size()) - 1;
         fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(next_));
         Try(fewer);
@@ -176,7 +180,7 @@ bool FixSearch::TryNext(bool reached) {
 }
 
 LocalizedText FixSearch::Summary() const {
-    const FormatArg time{"time", PrintDuration(within_)};
+    const FormatArg time{"time", sim::PrintDuration(within_)};
     if (start_.recorded()) return _("Nothing can be tried on a recording.");
     if (!done()) return kSearchingForFixesText;
     if (found_.empty() && spent_ >= kEventsMax)
@@ -191,26 +195,27 @@ LocalizedText FixSearch::Summary() const {
         _("No single action that was tried worked within {time}, but these did together:"), {time});
 }
 
-std::string FormatWhyNotResult(const WhyNotResult& analysis, const FixSearch& search,
+std::string FormatWhyNotResult(const sim::WhyNotResult& analysis, const FixSearch& search,
                                Language language) {
     std::string text = analysis.question.In(language) + "\n";
     if (!analysis.status.ok()) return text + "  " + analysis.status.error().In(language) + "\n";
-    if (analysis.reached) return text + "  " + kGoalReachedText.In(language) + "\n";
-    for (const Precondition& need : analysis.needs) {
+    if (analysis.reached) return text + "  " + sim::kGoalReachedText.In(language) + "\n";
+    for (const sim::Precondition& need : analysis.needs) {
         text += (need.obstacles.empty() ? "  [x] " : "  [ ] ") + need.text.In(language) + "\n";
-        for (const Obstacle& obstacle : need.obstacles)
+        for (const sim::Obstacle& obstacle : need.obstacles)
             text += "      - " + obstacle.text.In(language) + "\n";
         if (need.obstacles.empty() || need.source.rule.empty()) continue;
         text += std::string("      ") +
-                AppendCitation(need.source.rule.In(language), need.source, language) + "\n";
+                sim::AppendCitation(need.source.rule.In(language), need.source, language) + "\n";
     }
     text +=
         std::string(kSuggestedFixesTitle.In(language)) + " " + search.Summary().In(language) + "\n";
     for (const SuggestedFix& fix : search.found()) {
         text += "  " + fix.Text() + "  # " +
-                FormatText(kFixDelayText, {{"time", PrintDuration(fix.after)}}).In(language) + "\n";
+                FormatText(kFixDelayText, {{"time", sim::PrintDuration(fix.after)}}).In(language) +
+                "\n";
     }
     return text;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -8,11 +8,11 @@
 #include "raft/base/job.h"
 #include "raft/sim/events/why_not.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 struct SuggestedFix {
-    std::vector<Command> actions{};  // Executed together; empty if waiting is enough.
-    Micros after = 0;                // The time from then until the goal is reached.
+    std::vector<sim::Command> actions{};  // Executed together; empty if waiting is enough.
+    Micros after = 0;                     // The time from then until the goal is reached.
 
     // Formats the fix as commands: "heal S1 S4; restart S2", or "run 20ms".
     [[nodiscard]] std::string Text() const;
@@ -25,7 +25,8 @@ struct SuggestedFix {
 class FixSearch : public Job {
   public:
     // REQUIRES: `analysis` is the result of `ExplainWhyNot` for this cluster and goal.
-    FixSearch(const Cluster& cluster, const Goal& goal, const WhyNotResult& analysis);
+    FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
+              const sim::WhyNotResult& analysis);
 
     [[nodiscard]] const std::vector<SuggestedFix>& found() const { return found_; }
     // Returns the sentence shown above the list of fixes.
@@ -33,40 +34,41 @@ class FixSearch : public Job {
 
   private:
     enum class Phase : std::uint8_t { kWaiting, kAlone, kTogether, kFewer, kOperator, kOver };
-    static constexpr EventId kEventsMax = 20'000'000;  // Over all trials; takes a second or two.
+    static constexpr sim::EventId kEventsMax =
+        20'000'000;  // Over all trials; takes a second or two.
 
     [[nodiscard]] bool has_work() const override { return phase_ != Phase::kOver; }
     void RunSlice(std::int64_t events) override;
-    void Try(const std::vector<Command>& actions);
+    void Try(const std::vector<sim::Command>& actions);
     void AfterTrial(bool reached);
     void Keep(SuggestedFix fix);
     // Starts the next trial, in this phase or a later one; false if there is none left.
     bool TryNext(bool reached);
 
-    Cluster start_;
-    Goal goal_;
+    sim::Cluster start_;
+    sim::Goal goal_;
     Micros within_;
-    std::vector<Command> repairs_{};
+    std::vector<sim::Command> repairs_{};
     // How many of `repairs_` come from the analysis. The rest are drastic or slow fallbacks.
     std::size_t named_ = 0;
-    std::vector<std::vector<Command>> operations_{};  // The trials of kOperator.
+    std::vector<std::vector<sim::Command>> operations_{};  // The trials of kOperator.
     bool slow_disk_ = false;  // Waiting may work, but only once a slow disk has answered.
     Phase phase_ = Phase::kWaiting;
     std::size_t next_ = 0;  // Index of the next repair to try alone, or of the action to remove.
-    EventId spent_ = 0;
+    sim::EventId spent_ = 0;
     std::vector<SuggestedFix> found_{};
 
-    Cluster trial_;
-    GoalWatch watch_;
-    std::vector<Command> tried_{};
+    sim::Cluster trial_;
+    sim::GoalWatch watch_;
+    std::vector<sim::Command> tried_{};
 };
 
 // Formats the analysis and the fixes for a terminal. REQUIRES: `search.done()`.
-[[nodiscard]] std::string FormatWhyNotResult(const WhyNotResult& analysis, const FixSearch& search,
-                                             Language language);
+[[nodiscard]] std::string FormatWhyNotResult(const sim::WhyNotResult& analysis,
+                                             const FixSearch& search, Language language);
 
 inline constexpr MsgId kSuggestedFixesTitle = _("What would help?");
 inline constexpr MsgId kSearchingForFixesText = _("Trying it on copies of the cluster…");
 inline constexpr MsgId kFixDelayText = _("works in {time}");
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -19,7 +19,7 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -35,32 +35,33 @@ constexpr Term kTermsTooMany = 4;
 
 // Returns the factor by which a system profile is slower than the paper's timing, which the
 // constants in this file assume.
-Micros TimeScaleOf(const ClusterOptions& options) {
+Micros TimeScaleOf(const sim::ClusterOptions& options) {
     if (options.like == 0) return 1;
     const Micros elections = options.node.LongestWait() / NodeOptions{}.election_timeout_max;
     return std::max({Micros{1}, elections, 2 * options.evict_after / kSecond});
 }
 
-FuzzFailure LivenessFailure(const char* name, std::string detail, std::vector<Fact> shown) {
-    return {FuzzFailure::Kind::kLiveness, name, std::move(detail), Condition{std::move(shown)}};
+FuzzFailure LivenessFailure(const char* name, std::string detail, std::vector<sim::Fact> shown) {
+    return {FuzzFailure::Kind::kLiveness, name, std::move(detail),
+            sim::Condition{std::move(shown)}};
 }
 
-Fact FactOf(Fact::Kind kind, NodeId server = {}, std::uint64_t number = 0) {
-    Fact fact;
+sim::Fact FactOf(sim::Fact::Kind kind, NodeId server = {}, std::uint64_t number = 0) {
+    sim::Fact fact;
     fact.kind = kind;
     fact.server = server;
     fact.number = number;
     return fact;
 }
 
-Fact Not(Fact fact) {
+sim::Fact Not(sim::Fact fact) {
     fact.negated = true;
     return fact;
 }
 
 FuzzFailure NoLeader() {
     return LivenessFailure("No Leader", "all is calm, and still no server leads",
-                           {Not(FactOf(Fact::Kind::kLeader))});
+                           {Not(FactOf(sim::Fact::Kind::kLeader))});
 }
 
 FuzzFailure NoCommit(const Node& leader, Index index) {
@@ -68,40 +69,40 @@ FuzzFailure NoCommit(const Node& leader, Index index) {
                            "all is calm, but " + PrintServer(leader.id()) +
                                ", which leads in term " + std::to_string(leader.current_term()) +
                                ", does not commit index " + std::to_string(index),
-                           {FactOf(Fact::Kind::kLeaderIs, leader.id()),
-                            Not(FactOf(Fact::Kind::kServerCommit, leader.id(), index))});
+                           {FactOf(sim::Fact::Kind::kLeaderIs, leader.id()),
+                            Not(FactOf(sim::Fact::Kind::kServerCommit, leader.id(), index))});
 }
 
 // The key that a client writes during recovery. It must reach every member.
 constexpr const char* kProbeKey = "calm";
 
-bool HasProbeKey(const Server& server) {
+bool HasProbeKey(const sim::Server& server) {
     return server.machine().values().contains(kProbeKey);
 }
 
 // Returns true if removed servers might disrupt leaders forever. Only CheckQuorum and pre-vote stop
 // a server that does not know of its removal (dissertation §4.2.3).
-bool CanDisrupt(const Cluster& cluster) {
+bool CanDisrupt(const sim::Cluster& cluster) {
     const NodeOptions& options = cluster.options().node;
     if (options.check_quorum || options.prevote != PreVote::kOff) return false;
-    const std::vector<Server>& servers = cluster.servers();
-    return std::any_of(servers.begin(), servers.end(), [&](const Server& server) {
+    const std::vector<sim::Server>& servers = cluster.servers();
+    return std::any_of(servers.begin(), servers.end(), [&](const sim::Server& server) {
         return server.node().configuration() != servers.front().node().configuration();
     });
 }
 
 // Returns the first safety violation, if any.
-std::optional<FuzzFailure> JudgeSafety(const Cluster& cluster) {
+std::optional<FuzzFailure> JudgeSafety(const sim::Cluster& cluster) {
     if (cluster.violations().empty()) return std::nullopt;
     const Violation& violation = cluster.violations().front();
-    Fact shown = FactOf(Fact::Kind::kViolation);
+    sim::Fact shown = FactOf(sim::Fact::Kind::kViolation);
     shown.name = NameOf(violation.property);
     return FuzzFailure{FuzzFailure::Kind::kSafety, shown.name, violation.detail.english(),
-                       Condition{{shown}}};
+                       sim::Condition{{shown}}};
 }
 
 // Returns true if the server's clock is exact, or fast but with heartbeats still arriving in time.
-bool HasTolerableClock(const Server& server, const NodeOptions& options) {
+bool HasTolerableClock(const sim::Server& server, const NodeOptions& options) {
     const PartsPerMillion rate = server.clock().rate();
     const Micros between = options.heartbeat + 2 * kRecoveryLatencyMax;
     return rate == kRatioOne ||
@@ -109,22 +110,22 @@ bool HasTolerableClock(const Server& server, const NodeOptions& options) {
 }
 
 // Returns true if the liveness check applies: no fault is active and no removed server can disrupt.
-bool IsFaultFree(const Cluster& cluster) {
-    const ClusterOptions& options = cluster.options();
+bool IsFaultFree(const sim::Cluster& cluster) {
+    const sim::ClusterOptions& options = cluster.options();
     if (options.loss != 0 || options.duplicate != 0 || !options.node.noop) return false;
     if (options.latency.high > kRecoveryLatencyMax || options.fsync.high > kRecoveryFsyncMax)
         return false;
-    const Network& network = cluster.network();
+    const sim::Network& network = cluster.network();
     if (!network.cuts().empty() || !network.holds().empty() || CanDisrupt(cluster)) return false;
-    for (const LinkSettings& link : network.settings()) {
+    for (const sim::LinkSettings& link : network.settings()) {
         if (link.loss.value_or(0) != 0) return false;
         if (link.latency.has_value() && link.latency->high > kRecoveryLatencyMax) return false;
     }
     return std::all_of(
-        cluster.servers().begin(), cluster.servers().end(), [&](const Server& server) {
+        cluster.servers().begin(), cluster.servers().end(), [&](const sim::Server& server) {
             return server.up() && !server.paused() && !server.stopping() &&
                    !server.crash_at().has_value() && HasTolerableClock(server, options.node) &&
-                   server.fsync().value_or(Range{}).high <= kRecoveryFsyncMax;
+                   server.fsync().value_or(sim::Range{}).high <= kRecoveryFsyncMax;
         });
 }
 
@@ -133,7 +134,7 @@ class LivenessChecker {
   public:
     // A client writes the probe key at `asked_at`. Until then, or to the end if it is nullopt, the
     // idle leader is checked periodically. REQUIRES: IsFaultFree(cluster).
-    LivenessChecker(const Cluster& cluster, std::optional<Micros> asked_at)
+    LivenessChecker(const sim::Cluster& cluster, std::optional<Micros> asked_at)
         : asked_at_(asked_at),
           next_(cluster.now() + kFirstCheckDelay * TimeScaleOf(cluster.options())) {}
 
@@ -143,7 +144,7 @@ class LivenessChecker {
         return next_;
     }
 
-    void CheckLeader(const Cluster& cluster) {
+    void CheckLeader(const sim::Cluster& cluster) {
         next_ = cluster.now() + kCheckInterval * TimeScaleOf(cluster.options());
         const auto leads = cluster.leader();
         if (!leads.has_value() || found_.has_value()) return;
@@ -152,11 +153,11 @@ class LivenessChecker {
         const Term term = leader.current_term();
         const Index last = leader.log().last_index();
         if (term_ != 0 && term - term_ >= kTermsTooMany) {
-            found_ =
-                LivenessFailure("Leaders Change",
-                                "all is calm, but " + std::to_string(term - term_) +
-                                    " terms began within " + PrintDuration(next_ - cluster.now()),
-                                {FactOf(Fact::Kind::kTerm, {}, term)});
+            found_ = LivenessFailure("Leaders Change",
+                                     "all is calm, but " + std::to_string(term - term_) +
+                                         " terms began within " +
+                                         sim::PrintDuration(next_ - cluster.now()),
+                                     {FactOf(sim::Fact::Kind::kTerm, {}, term)});
         } else if (term == term_ && leader.commit_index() < last) {
             found_ = NoCommit(leader, last);
         }
@@ -164,11 +165,11 @@ class LivenessChecker {
     }
 
     // Returns the liveness failure, if any, at the end of the recovery phase.
-    std::optional<FuzzFailure> FinalCheck(const Cluster& cluster) const {
+    std::optional<FuzzFailure> FinalCheck(const sim::Cluster& cluster) const {
         if (found_.has_value()) return found_;
         if (!cluster.leader().has_value()) return NoLeader();
         if (!asked_at_.has_value()) return std::nullopt;
-        const Server& leader = cluster.server(*cluster.leader());
+        const sim::Server& leader = cluster.server(*cluster.leader());
         if (!HasProbeKey(leader)) return NoCommit(leader.node(), leader.node().commit_index() + 1);
         for (const NodeId id : leader.node().configuration().Members()) {
             // A forged configuration can name servers that do not exist.
@@ -177,8 +178,8 @@ class LivenessChecker {
             return LivenessFailure("Not Caught Up",
                                    "all is calm, but " + PrintServer(id) +
                                        " has not applied what " + PrintServer(leader.id()) + " has",
-                                   {FactOf(Fact::Kind::kLeader),
-                                    Not(FactOf(Fact::Kind::kServerApplied, id, applied))});
+                                   {FactOf(sim::Fact::Kind::kLeader),
+                                    Not(FactOf(sim::Fact::Kind::kServerApplied, id, applied))});
         }
         return std::nullopt;
     }
@@ -196,7 +197,7 @@ constexpr Micros kGrace = 5 * kSecond;
 constexpr Micros kQuiet = 4 * kSecond;
 
 // Runs the recovery phase up to `until` with periodic checks. Returns a safety violation, if any.
-std::optional<FuzzFailure> RunRecoveryUntil(Cluster& cluster, LivenessChecker& judge,
+std::optional<FuzzFailure> RunRecoveryUntil(sim::Cluster& cluster, LivenessChecker& judge,
                                             Micros until) {
     while (judge.NextCheckTime().has_value() && *judge.NextCheckTime() <= until) {
         cluster.RunUntil(*judge.NextCheckTime());
@@ -250,21 +251,21 @@ class FuzzRun {
   public:
     FuzzRun(std::uint64_t seed, const FuzzOptions& options)
         : rng_(seed * 2 + 1), options_(options), cluster_(ChooseCluster(seed)) {
-        RecordCommand(MakeCluster{cluster_.shape()});
-        RecordCommand(SetSeed{seed});
-        for (const Bug bug : options_.bugs.List()) Do(SetBug{bug, true});
+        RecordCommand(sim::MakeCluster{cluster_.shape()});
+        RecordCommand(sim::SetSeed{seed});
+        for (const Bug bug : options_.bugs.List()) Do(sim::SetBug{bug, true});
         if (options_.like != 0) {
-            Do(UseProfile{options_.like});
+            Do(sim::UseProfile{options_.like});
             traits_.noop_off = 0;
             time_scale_ = TimeScaleOf(cluster_.options());
         }
         ChooseOptions();
         if (options_.like == 0) ChooseProtocolOptions();
         if (traits_.leases) ChooseLeaseOptions();
-        for (const Command& setting : options_.settings) {
-            if (const auto* const option = setting.As<SetOption>()) Do(*option);
+        for (const sim::Command& setting : options_.settings) {
+            if (const auto* const option = setting.As<sim::SetOption>()) Do(*option);
         }
-        if (traits_.one_fast_clock) Do(SetClockRate{NodeId{1}, LastingRate(NodeId{1})});
+        if (traits_.one_fast_clock) Do(sim::SetClockRate{NodeId{1}, LastingRate(NodeId{1})});
     }
 
     FuzzResult Run() {
@@ -283,7 +284,7 @@ class FuzzRun {
         result_.events = cluster_.last_event();
         result_.delivered = cluster_.delivered();
         result_.highest_term = cluster_.highest_term();
-        for (const Server& server : cluster_.servers()) {
+        for (const sim::Server& server : cluster_.servers()) {
             result_.committed = std::max(result_.committed, server.node().commit_index());
         }
         return std::move(result_);
@@ -293,7 +294,7 @@ class FuzzRun {
     // Executes and records `command`. Returns false, recording nothing, if it is rejected.
     template <class One>
     bool Do(const One& command) {
-        if (!cluster_.Do(Command::Borrowed(command)).ok()) return false;
+        if (!cluster_.Do(sim::Command::Borrowed(command)).ok()) return false;
         RecordCommand(command);
         return true;
     }
@@ -445,13 +446,13 @@ class FuzzRun {
         for (const Bug bug : options_.bugs.List()) {
             BiasToward(bug);
             // Skip the liveness check: a safety bug can stall the cluster as a side effect.
-            if (!SpecOf(bug).liveness) traits_.liveness = false;
+            if (!sim::SpecOf(bug).liveness) traits_.liveness = false;
         }
     }
 
-    Cluster ChooseCluster(std::uint64_t seed) {
+    sim::Cluster ChooseCluster(std::uint64_t seed) {
         ChooseTraits();
-        ClusterShape shape;
+        sim::ClusterShape shape;
         shape.voters = static_cast<std::uint32_t>(
             rng_.Pick(std::array<std::int64_t, 10>{1, 2, 3, 3, 3, 4, 5, 5, 5, 7}));
         if (rng_.OneIn(4)) shape.learners = 1;
@@ -461,50 +462,50 @@ class FuzzRun {
         if (options_.servers.has_value()) shape = {*options_.servers, 0, 0};
         // Number the events as a replay does. There, `cluster` replaces a default cluster whose
         // servers have each emitted a start event.
-        return Cluster(Simulation(shape, seed, {}, ClusterShape{}.servers(), false));
+        return sim::Cluster(sim::Simulation(shape, seed, {}, sim::ClusterShape{}.servers(), false));
     }
 
     void ChooseOptions() {
         const Micros latency = rng_.In(1, traits_.quick ? 4 : 20) * kMillisecond;
-        SetLengths(OptionName::kLatency,
+        SetLengths(sim::OptionName::kLatency,
                    {latency / 2, latency * rng_.In(1, traits_.quick ? 2 : 4)});
         const Micros fsync =
             rng_.In(0, traits_.slow_disks ? 60 : (traits_.quick ? 2 : 10)) * kMillisecond;
-        SetLengths(OptionName::kFsync, {fsync, fsync});
+        SetLengths(sim::OptionName::kFsync, {fsync, fsync});
         const bool lossy = !traits_.quick;
-        if (rng_.OneIn(2) && lossy) SetShare(OptionName::kLoss, rng_.In(1, 200) * 1000);
-        if (rng_.OneIn(2) && lossy) SetShare(OptionName::kDuplicate, rng_.In(1, 200) * 1000);
-        if (!rng_.OneIn(4)) SetSwitch(OptionName::kReorder, true);
-        if (rng_.OneIn(2)) SetSwitch(OptionName::kBackoff, false);
-        if (rng_.Percent(traits_.noop_off)) SetSwitch(OptionName::kNoop, false);
+        if (rng_.OneIn(2) && lossy) SetShare(sim::OptionName::kLoss, rng_.In(1, 200) * 1000);
+        if (rng_.OneIn(2) && lossy) SetShare(sim::OptionName::kDuplicate, rng_.In(1, 200) * 1000);
+        if (!rng_.OneIn(4)) SetSwitch(sim::OptionName::kReorder, true);
+        if (rng_.OneIn(2)) SetSwitch(sim::OptionName::kBackoff, false);
+        if (rng_.Percent(traits_.noop_off)) SetSwitch(sim::OptionName::kNoop, false);
         const std::array<std::int64_t, 4> counts{0, 0, 1, 4};
-        if (const auto n = rng_.Pick(counts); n != 0) SetCount(OptionName::kMaxEntries, n);
-        if (const auto n = rng_.Pick(counts); n != 0) SetCount(OptionName::kInflight, n);
-        if (rng_.OneIn(8)) SetCount(OptionName::kSessions, rng_.In(1, 3));
-        if (rng_.OneIn(3)) SetCount(OptionName::kSnapshotEvery, rng_.In(2, 12));
-        if (rng_.OneIn(3)) SetCount(OptionName::kChunk, rng_.In(8, 64));
+        if (const auto n = rng_.Pick(counts); n != 0) SetCount(sim::OptionName::kMaxEntries, n);
+        if (const auto n = rng_.Pick(counts); n != 0) SetCount(sim::OptionName::kInflight, n);
+        if (rng_.OneIn(8)) SetCount(sim::OptionName::kSessions, rng_.In(1, 3));
+        if (rng_.OneIn(3)) SetCount(sim::OptionName::kSnapshotEvery, rng_.In(2, 12));
+        if (rng_.OneIn(3)) SetCount(sim::OptionName::kChunk, rng_.In(8, 64));
     }
 
     void ChooseProtocolOptions() {
         Micros timeout = rng_.Pick(std::array<Micros, 3>{150, 150, 250}) * kMillisecond;
         if (traits_.timeout != 0) timeout = traits_.timeout;
-        Range range{timeout, 2 * timeout};
+        sim::Range range{timeout, 2 * timeout};
         if (traits_.even_timeouts) range.high = timeout + 10 * kMillisecond;
-        if (range != Range{150 * kMillisecond, 300 * kMillisecond}) {
-            SetLengths(OptionName::kElectionTimeout, range);
+        if (range != sim::Range{150 * kMillisecond, 300 * kMillisecond}) {
+            SetLengths(sim::OptionName::kElectionTimeout, range);
         }
         // Short leases and fast clocks both need frequent heartbeats.
         const bool frequent = traits_.leases || traits_.one_fast_clock;
         const Micros heartbeat = timeout / (frequent ? rng_.In(4, 6) : rng_.In(2, 3));
         if (heartbeat != 50 * kMillisecond) {
-            SetLengths(OptionName::kHeartbeat, {heartbeat, heartbeat});
+            SetLengths(sim::OptionName::kHeartbeat, {heartbeat, heartbeat});
         }
         const auto prevote = rng_.In(0, 3);  // off, off, on, log-only
-        if (prevote >= 2) SetCount(OptionName::kPreVote, prevote - 1);
+        if (prevote >= 2) SetCount(sim::OptionName::kPreVote, prevote - 1);
         const bool check_quorum = traits_.leases || rng_.OneIn(2);
-        if (check_quorum) SetSwitch(OptionName::kCheckQuorum, true);
+        if (check_quorum) SetSwitch(sim::OptionName::kCheckQuorum, true);
         if (traits_.single_server_changes || rng_.OneIn(2))
-            SetSwitch(OptionName::kMembership, false);
+            SetSwitch(sim::OptionName::kMembership, false);
         // A server that does not know of its removal campaigns repeatedly. Only CheckQuorum or
         // pre-vote keeps it from deposing the leader each time (dissertation §4.2.3).
         if (traits_.weights.members > 0 && !check_quorum && prevote < 2) traits_.liveness = false;
@@ -513,24 +514,26 @@ class FuzzRun {
     void ChooseLeaseOptions() {
         if (!traits_.drift && rng_.OneIn(2)) {
             const Micros lease = rng_.In(50, 400) * kMillisecond;
-            SetLengths(OptionName::kLease, {lease, lease});
+            SetLengths(sim::OptionName::kLease, {lease, lease});
         }
         const PartsPerMillion bound =
             rng_.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'250'000, 1'500'000, 2'000'000});
-        SetShare(OptionName::kClockDriftBound, traits_.drift ? 2 * kRatioOne : bound);
+        SetShare(sim::OptionName::kClockDriftBound, traits_.drift ? 2 * kRatioOne : bound);
     }
 
-    void SetLengths(OptionName name, Range range) { Do(SetOption{.name = name, .range = range}); }
-
-    void SetShare(OptionName name, PartsPerMillion share) {
-        Do(SetOption{.name = name, .share = share});
+    void SetLengths(sim::OptionName name, sim::Range range) {
+        Do(sim::SetOption{.name = name, .range = range});
     }
 
-    void SetCount(OptionName name, std::int64_t count) {
-        Do(SetOption{.name = name, .count = static_cast<std::uint32_t>(count)});
+    void SetShare(sim::OptionName name, PartsPerMillion share) {
+        Do(sim::SetOption{.name = name, .share = share});
     }
 
-    void SetSwitch(OptionName name, bool on) { Do(SetOption{.name = name, .on = on}); }
+    void SetCount(sim::OptionName name, std::int64_t count) {
+        Do(sim::SetOption{.name = name, .count = static_cast<std::uint32_t>(count)});
+    }
+
+    void SetSwitch(sim::OptionName name, bool on) { Do(sim::SetOption{.name = name, .on = on}); }
 
     // ---- Faults, repairs, message tampering and membership changes ----
 
@@ -569,11 +572,11 @@ class FuzzRun {
         if (rng_.Percent(traits_.crash)) return InjectServerFault();
         switch (rng_.In(1, 6)) {
             case 1:
-                return (void)Do(Pause{Victim()});
+                return (void)Do(sim::Pause{Victim()});
             case 2: {
                 const Micros length =
                     rng_.In(0, traits_.slow_disks ? 200 : 40) * kMillisecond * time_scale_;
-                return (void)Do(SetServerFsync{Victim(), {length, length}});
+                return (void)Do(sim::SetServerFsync{Victim(), {length, length}});
             }
             case 3: {
                 // With leases, keep clock rates within the drift bound (dissertation §6.4.1).
@@ -581,7 +584,7 @@ class FuzzRun {
                 const PartsPerMillion rate = traits_.leases
                                                  ? rng_.In(kRatioOne, bound - kRatioOne / 100)
                                                  : rng_.In(kRatioOne / 2, 2 * kRatioOne);
-                return (void)Do(SetClockRate{AnyServer(), rate / 10'000 * 10'000});
+                return (void)Do(sim::SetClockRate{AnyServer(), rate / 10'000 * 10'000});
             }
             default:
                 return InjectLinkFault();
@@ -591,20 +594,21 @@ class FuzzRun {
     // Makes the leader's clock slower than the others by nearly the bound, and may isolate it.
     void DriftApart(NodeId leader) {
         const PartsPerMillion fast = cluster_.options().node.clock_drift_bound - kRatioOne / 20;
-        for (const Server& server : cluster_.servers()) {
+        for (const sim::Server& server : cluster_.servers()) {
             const PartsPerMillion rate = server.id() == leader ? kRatioOne : fast;
-            if (server.clock().rate() != rate) Do(SetClockRate{server.id(), rate});
+            if (server.clock().rate() != rate) Do(sim::SetClockRate{server.id(), rate});
         }
-        if (rng_.OneIn(2)) Do(Isolate{leader});
+        if (rng_.OneIn(2)) Do(sim::Isolate{leader});
     }
 
     void InjectServerFault() {
         const NodeId server = Victim();
-        if (options_.like != 0 && rng_.OneIn(4)) return (void)Do(StopServer{server});
+        if (options_.like != 0 && rng_.OneIn(4)) return (void)Do(sim::StopServer{server});
         if (rng_.OneIn(2))
-            return (void)Do(Crash{server, static_cast<Stage>(rng_.In(0, kStages - 1))});
+            return (void)Do(
+                sim::Crash{server, static_cast<sim::Stage>(rng_.In(0, sim::kStages - 1))});
         // Often restart it before any other server notices.
-        if (Do(Crash{server, std::nullopt}) && rng_.OneIn(3)) Do(Restart{server});
+        if (Do(sim::Crash{server, std::nullopt}) && rng_.OneIn(3)) Do(sim::Restart{server});
     }
 
     void InjectLinkFault() {
@@ -613,22 +617,22 @@ class FuzzRun {
         switch (rng_.In(1, 7)) {
             case 1:
             case 2:
-                return (void)Do(Isolate{from});
+                return (void)Do(sim::Isolate{from});
             case 3:
-                return (void)Do(Cut{from, to, rng_.OneIn(2)});
+                return (void)Do(sim::Cut{from, to, rng_.OneIn(2)});
             case 4: {
                 const Micros latency = rng_.In(1, 150) * kMillisecond * time_scale_;
-                return (void)Do(SetLinkLatency{from, to, {latency, 2 * latency}});
+                return (void)Do(sim::SetLinkLatency{from, to, {latency, 2 * latency}});
             }
             case 5:
-                return (void)Do(SetLinkLoss{from, to, rng_.In(1, 10) * 100'000});
+                return (void)Do(sim::SetLinkLoss{from, to, rng_.In(1, 10) * 100'000});
             default:
                 return Split();
         }
     }
 
     void Split() {
-        Partition partition;
+        sim::Partition partition;
         partition.sides.resize(2);
         for (std::uint32_t n = 1; n <= Servers(); ++n) {
             EnsureCapacity(partition.sides[rng_.OneIn(2) ? 0 : 1]).push_back(NodeId{n});
@@ -639,20 +643,20 @@ class FuzzRun {
 
     void RepairOneFault() {
         const bool holds = !cluster_.network().holds().empty();
-        if (holds && rng_.OneIn(3)) return (void)Do(Release{});
-        if (rng_.OneIn(3)) return (void)Do(Heal{});
+        if (holds && rng_.OneIn(3)) return (void)Do(sim::Release{});
+        if (rng_.OneIn(3)) return (void)Do(sim::Heal{});
         // Restart or resume one server that is down or paused, if there is one.
         const std::int64_t offset = rng_.In(0, Servers() - 1);
         for (std::int64_t i = 0; i < Servers(); ++i) {
-            const Server& server =
+            const sim::Server& server =
                 cluster_.servers()[static_cast<std::size_t>((offset + i) % Servers())];
-            if (!server.up()) return (void)Do(Restart{server.id()});
-            if (server.paused()) return (void)Do(Resume{server.id()});
+            if (!server.up()) return (void)Do(sim::Restart{server.id()});
+            if (server.paused()) return (void)Do(sim::Resume{server.id()});
         }
     }
 
-    MessageFilter AnyMessages() {
-        MessageFilter filter;
+    sim::MessageFilter AnyMessages() {
+        sim::MessageFilter filter;
         if (rng_.OneIn(3)) {
             filter.type = static_cast<MessageType>(
                 rng_.In(0, static_cast<std::int64_t>(MessageType::kAppendEntriesReply)));
@@ -663,23 +667,23 @@ class FuzzRun {
     }
 
     void TamperWithMessage() {
-        MessageSelector selector;
+        sim::MessageSelector selector;
         selector.filter = AnyMessages();
-        selector.which =
-            rng_.OneIn(2) ? MessageSelector::Which::kFirst : MessageSelector::Which::kLast;
+        selector.which = rng_.OneIn(2) ? sim::MessageSelector::Which::kFirst
+                                       : sim::MessageSelector::Which::kLast;
         const std::int64_t how = rng_.In(1, 6);
-        if (how == 4) return (void)Do(Hold{selector.filter});
+        if (how == 4) return (void)Do(sim::Hold{selector.filter});
         const Micros delay = how > 4 ? rng_.In(1, 400) * kMillisecond * time_scale_ : 0;
         // Often none is in flight, and formatting the error would cost as much as ten events.
         if (!cluster_.network().Oldest(selector.filter, true).has_value()) return;
-        if (how == 1) return (void)Do(Duplicate{selector});
-        if (how == 2) return (void)Do(Drop{selector});
-        if (how == 3) return (void)Do(Deliver{selector});
-        Do(Delay{selector, delay});
+        if (how == 1) return (void)Do(sim::Duplicate{selector});
+        if (how == 2) return (void)Do(sim::Drop{selector});
+        if (how == 3) return (void)Do(sim::Deliver{selector});
+        Do(sim::Delay{selector, delay});
     }
 
     void ChangeTheMembers() {
-        ChangeMembers command;
+        sim::ChangeMembers command;
         MembershipChange& change = command.change;
         change.kind = rng_.Pick(std::array<ChangeKind, 8>{
             ChangeKind::kAdd, ChangeKind::kAddNow, ChangeKind::kAddLearner, ChangeKind::kPromote,
@@ -709,11 +713,11 @@ class FuzzRun {
     void TriggerProtocolAction() {
         switch (rng_.In(1, 3)) {
             case 1:
-                return (void)Do(TransferLeadershipCommand{AnyServer(), std::nullopt});
+                return (void)Do(sim::TransferLeadershipCommand{AnyServer(), std::nullopt});
             case 2:
-                return (void)Do(TakeSnapshot{AnyServer(), std::nullopt});
+                return (void)Do(sim::TakeSnapshot{AnyServer(), std::nullopt});
             default:
-                return (void)Do(SendHeartbeats{AnyServer()});
+                return (void)Do(sim::SendHeartbeats{AnyServer()});
         }
     }
 
@@ -722,16 +726,16 @@ class FuzzRun {
     // Returns true if the client awaits the reply to a write. If `beside`, counts only writes that
     // bypass its queue: one-shot requests and retries.
     bool Waits(ClientId id, bool beside) const {
-        const std::vector<Client>& clients = cluster_.clients();
+        const std::vector<sim::Client>& clients = cluster_.clients();
         const auto client = std::find_if(clients.begin(), clients.end(),
-                                         [id](const Client& c) { return c.id == id; });
+                                         [id](const sim::Client& c) { return c.id == id; });
         if (client == clients.end()) return false;
-        const auto queued = [&](RequestId request) {
+        const auto queued = [&](sim::RequestId request) {
             return std::find(client->queue.begin(), client->queue.end(), request) !=
                    client->queue.end();
         };
-        const std::vector<Request>& requests = cluster_.requests();
-        return std::any_of(requests.begin(), requests.end(), [&](const Request& request) {
+        const std::vector<sim::Request>& requests = cluster_.requests();
+        return std::any_of(requests.begin(), requests.end(), [&](const sim::Request& request) {
             return request.waiting() && request.client == id && !request.read.has_value() &&
                    !(beside && queued(request.id));
         });
@@ -743,11 +747,11 @@ class FuzzRun {
         // queue.
         if (Waits(client, true)) return;
         if (rng_.OneIn(10) && !Waits(client, false)) {
-            Retry retry{client, std::nullopt};
+            sim::Retry retry{client, std::nullopt};
             if (rng_.OneIn(2)) retry.to = Victim();
             return (void)Do(retry);
         }
-        ClientCommand ask;
+        sim::ClientCommand ask;
         Operation& operation = ask.operation;
         if (rng_.Percent(traits_.increments)) {
             operation.kind = Operation::Kind::kIncrement;
@@ -776,7 +780,7 @@ class FuzzRun {
     // Returns a server that still considers itself leader although another leads a later term.
     std::optional<NodeId> OldLeader() const {
         const auto leader = cluster_.leader();
-        for (const Server& server : cluster_.servers()) {
+        for (const sim::Server& server : cluster_.servers()) {
             if (server.up() && server.node().leading() != nullptr && server.id() != leader) {
                 return server.id();
             }
@@ -785,7 +789,7 @@ class FuzzRun {
     }
 
     void SubmitRead() {
-        GetValue get;
+        sim::GetValue get;
         get.key = rng_.Pick(std::array<const char*, 3>{"x", "y", "n"});
         get.as = ClientId{static_cast<std::uint32_t>(rng_.In(1, kClients))};
         if (!rng_.OneIn(3)) get.from = rng_.OneIn(2) ? OldLeader().value_or(Victim()) : Victim();
@@ -800,7 +804,7 @@ class FuzzRun {
     }
 
     void WriteProbeKey() {
-        ClientCommand ask;
+        sim::ClientCommand ask;
         ask.operation = {Operation::Kind::kPut, kProbeKey, "yes"};
         ask.as = kProbeClient;
         ask.no_session = true;  // The put is idempotent.
@@ -810,38 +814,38 @@ class FuzzRun {
     // ---- Recovery phase ----
 
     void Repair() {
-        Do(Heal{});
-        if (!cluster_.network().holds().empty()) Do(Release{});
-        const ClusterOptions& now = cluster_.options();
-        if (now.loss != 0) SetShare(OptionName::kLoss, 0);
-        if (now.duplicate != 0) SetShare(OptionName::kDuplicate, 0);
+        Do(sim::Heal{});
+        if (!cluster_.network().holds().empty()) Do(sim::Release{});
+        const sim::ClusterOptions& now = cluster_.options();
+        if (now.loss != 0) SetShare(sim::OptionName::kLoss, 0);
+        if (now.duplicate != 0) SetShare(sim::OptionName::kDuplicate, 0);
         // Without a no-op, entries of earlier terms stay uncommitted until the next command
         // (dissertation §3.6.2).
-        if (!now.node.noop) SetSwitch(OptionName::kNoop, true);
-        if (now.reorder) SetSwitch(OptionName::kReorder, false);
-        const std::vector<LinkSettings> links = cluster_.network().settings();
-        for (const LinkSettings& link : links) {
+        if (!now.node.noop) SetSwitch(sim::OptionName::kNoop, true);
+        if (now.reorder) SetSwitch(sim::OptionName::kReorder, false);
+        const std::vector<sim::LinkSettings> links = cluster_.network().settings();
+        for (const sim::LinkSettings& link : links) {
             // Each command sets both directions, so skip the reverse entry.
             if (link.to < link.from) continue;
             if (link.latency.has_value()) {
-                Do(SetLinkLatency{link.from, link.to, {kMillisecond, 5 * kMillisecond}});
+                Do(sim::SetLinkLatency{link.from, link.to, {kMillisecond, 5 * kMillisecond}});
             }
-            if (link.loss.value_or(0) != 0) Do(SetLinkLoss{link.from, link.to, 0});
+            if (link.loss.value_or(0) != 0) Do(sim::SetLinkLoss{link.from, link.to, 0});
         }
         const Micros latency = traits_.even_timeouts ? 5 * kMillisecond : kMillisecond;
-        SetLengths(OptionName::kLatency, {latency, 5 * kMillisecond});
+        SetLengths(sim::OptionName::kLatency, {latency, 5 * kMillisecond});
         if (now.fsync.high > kMillisecond)
-            SetLengths(OptionName::kFsync, {kMillisecond, kMillisecond});
-        for (const Server& server : cluster_.servers()) {
+            SetLengths(sim::OptionName::kFsync, {kMillisecond, kMillisecond});
+        for (const sim::Server& server : cluster_.servers()) {
             const PartsPerMillion rate = LastingRate(server.id());
-            if (server.clock().rate() != rate) Do(SetClockRate{server.id(), rate});
+            if (server.clock().rate() != rate) Do(sim::SetClockRate{server.id(), rate});
             if (server.fsync().has_value())
-                Do(SetServerFsync{server.id(), {kMillisecond, kMillisecond}});
+                Do(sim::SetServerFsync{server.id(), {kMillisecond, kMillisecond}});
             // Trigger a pending crash or shutdown now, so that it cannot happen during recovery.
             const bool will_be_lost = server.crash_at().has_value() || server.stopping();
-            if (server.up() && will_be_lost) Do(Crash{server.id(), std::nullopt});
-            if (!server.up()) Do(Restart{server.id()});
-            if (server.paused()) Do(Resume{server.id()});
+            if (server.up() && will_be_lost) Do(sim::Crash{server.id(), std::nullopt});
+            if (!server.up()) Do(sim::Restart{server.id()});
+            if (server.paused()) Do(sim::Resume{server.id()});
         }
     }
 
@@ -870,7 +874,7 @@ class FuzzRun {
     Micros time_scale_ = 1;
     std::uint64_t values_ = 0;  // Gives every put a unique value.
     Micros asked_at_ = 0;       // When the probe key is written.
-    Cluster cluster_;           // Its initializer uses the members above.
+    sim::Cluster cluster_;      // Its initializer uses the members above.
     FuzzResult result_{};
 };
 
@@ -890,7 +894,7 @@ namespace {
 
 // Replays the script from `next` up to time `until`, removing rejected commands. On a safety
 // violation, truncates the script and returns true.
-bool ReplayCommands(Cluster& cluster, FuzzScript& script, std::size_t& next, Micros until) {
+bool ReplayCommands(sim::Cluster& cluster, FuzzScript& script, std::size_t& next, Micros until) {
     std::vector<TimedCommand>& commands = script.commands;
     while (next < commands.size() && commands[next].at <= until) {
         cluster.RunUntil(commands[next].at);
@@ -911,11 +915,12 @@ bool ReplayCommands(Cluster& cluster, FuzzScript& script, std::size_t& next, Mic
 }
 
 bool WritesProbeKey(const TimedCommand& timed) {
-    const auto* ask = timed.command.As<ClientCommand>();
+    const auto* ask = timed.command.As<sim::ClientCommand>();
     return ask != nullptr && ask->operation.key == kProbeKey;
 }
 
-std::optional<FuzzFailure> ReplayRecovery(Cluster& cluster, FuzzScript& script, std::size_t next) {
+std::optional<FuzzFailure> ReplayRecovery(sim::Cluster& cluster, FuzzScript& script,
+                                          std::size_t next) {
     if (!IsFaultFree(cluster)) return std::nullopt;
     std::vector<TimedCommand>& commands = script.commands;
     const auto ask = std::find_if(commands.begin(), commands.end(), WritesProbeKey);
@@ -931,7 +936,7 @@ std::optional<FuzzFailure> ReplayRecovery(Cluster& cluster, FuzzScript& script, 
 }  // namespace
 
 std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
-    Cluster cluster;
+    sim::Cluster cluster;
     cluster.SetRecording(false);
     std::size_t next = 0;
     const Micros until = script.recovery_start.value_or(script.ends_at);
@@ -943,35 +948,36 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
 std::string KnownDeviationBehind(const FuzzScript& script) {
     const auto like =
         std::find_if(script.commands.begin(), script.commands.end(),
-                     [](const TimedCommand& timed) { return timed.command.Is<UseProfile>(); });
+                     [](const TimedCommand& timed) { return timed.command.Is<sim::UseProfile>(); });
     if (like == script.commands.end()) return {};
-    const std::uint8_t profile = like->command.As<UseProfile>()->profile;
-    using enum OptionName;
-    const std::vector<OptionName> suspects[] = {{kRestartFresh}, {kVote}, {kRestartFresh, kVote}};
-    for (const std::vector<OptionName>& names : suspects) {
+    const std::uint8_t profile = like->command.As<sim::UseProfile>()->profile;
+    using enum sim::OptionName;
+    const std::vector<sim::OptionName> suspects[] = {
+        {kRestartFresh}, {kVote}, {kRestartFresh, kVote}};
+    for (const std::vector<sim::OptionName>& names : suspects) {
         FuzzScript patched = script;
         std::string faults;
-        for (const OptionName name : names) {
-            const SetOption fault = ValueOf(OptionsLike(profile), name);
+        for (const sim::OptionName name : names) {
+            const sim::SetOption fault = sim::ValueOf(sim::OptionsLike(profile), name);
             if (!fault.on) continue;
-            faults += (faults.empty() ? "\"" : " and \"") + Print(fault) + "\"";
+            faults += (faults.empty() ? "\"" : " and \"") + sim::Print(fault) + "\"";
             patched.commands.insert(patched.commands.begin() + (like - script.commands.begin()) + 1,
-                                    {like->at, SetOption{name}});
+                                    {like->at, sim::SetOption{name}});
         }
         if (faults.empty() || ReplayFuzzScript(patched).has_value()) continue;
-        const Profile& real = Profiles()[profile];
+        const sim::Profile& real = sim::Profiles()[profile];
         return std::string(real.title) + " " + real.version +
                " itself departs from Raft: this run goes well without its " + faults;
     }
     return {};
 }
 
-std::vector<Command> ToScriptCommands(const FuzzScript& script,
-                                      const std::optional<FuzzFailure>& failure) {
-    std::vector<Command> commands;
+std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,
+                                           const std::optional<FuzzFailure>& failure) {
+    std::vector<sim::Command> commands;
     Micros now = 0;
     const auto pass = [&](Micros until) {
-        if (until > now) commands.emplace_back(RunFor{until - now});
+        if (until > now) commands.emplace_back(sim::RunFor{until - now});
         now = std::max(now, until);
     };
     for (const TimedCommand& timed : script.commands) {
@@ -982,10 +988,10 @@ std::vector<Command> ToScriptCommands(const FuzzScript& script,
         pass(script.ends_at);
     } else if (script.ends_at > now) {
         // Stop at the event that causes the violation.
-        commands.emplace_back(RunUntilHolds{failure->shown, script.ends_at - now});
+        commands.emplace_back(sim::RunUntilHolds{failure->shown, script.ends_at - now});
     }
-    if (failure.has_value()) commands.emplace_back(ExpectCondition{failure->shown});
+    if (failure.has_value()) commands.emplace_back(sim::ExpectCondition{failure->shown});
     return commands;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -13,7 +13,7 @@
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/time.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // ---- Fuzzing ----
 //
@@ -35,14 +35,14 @@ struct FuzzOptions {
     // all durations are scaled to its timeouts.
     std::uint8_t like = 0;
     // `set` commands that override the random options. A run skips one that its cluster rejects.
-    std::vector<Command> settings{};
+    std::vector<sim::Command> settings{};
     bool record_script = true;  // If false (faster), only a failing run records its script.
 };
 
 // A command and the virtual time at which it runs.
 struct TimedCommand {
     Micros at = 0;
-    Command command{};
+    sim::Command command{};
 };
 
 // The commands that reproduce one run, in nondecreasing order of time.
@@ -62,7 +62,7 @@ struct FuzzFailure {
     std::string name{};
     std::string detail{};  // One sentence.
     // A condition that demonstrates the failure, for the script's final `expect`.
-    Condition shown{};
+    sim::Condition shown{};
 };
 
 // The outcome of one run, with counts of events and delivered messages and the highest term and
@@ -91,8 +91,8 @@ struct FuzzResult {
 
 // Converts `script` to ordinary commands, with `run` for the time between them. If there is a
 // `failure`, the last command is an `expect` that demonstrates it.
-[[nodiscard]] std::vector<Command> ToScriptCommands(const FuzzScript& script,
-                                                    const std::optional<FuzzFailure>& failure);
+[[nodiscard]] std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,
+                                                         const std::optional<FuzzFailure>& failure);
 
 // ---- Shrinking ----
 //
@@ -111,7 +111,7 @@ struct ShrinkResult {
     FuzzScript script{};
     FuzzFailure failure{};
     // `script` in its final written form. The last command expects the failure.
-    std::vector<Command> commands{};
+    std::vector<sim::Command> commands{};
     std::size_t replays = 0;
 };
 
@@ -120,4 +120,4 @@ struct ShrinkResult {
 [[nodiscard]] ShrinkResult Shrink(FuzzScript script, FuzzFailure failure,
                                   const ShrinkOptions& options = {});
 
-}  // namespace raft::sim
+}  // namespace raft::verify

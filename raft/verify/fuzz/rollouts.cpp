@@ -15,14 +15,14 @@
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
 // Nominal cost, in events, of reconstructing a past state.
 constexpr std::int64_t kCostOfVisit = 8192;
 
-RiskSample RiskSampleAt(History& history, const HistoryCursor& cursor) {
+RiskSample RiskSampleAt(sim::History& history, const sim::HistoryCursor& cursor) {
     RiskSample sample{history.At(cursor)};
     sample.cluster.SetRecording(false);
     return sample;
@@ -32,34 +32,36 @@ RiskSample RiskSampleAt(History& history, const HistoryCursor& cursor) {
 
 // ---- Rollouts ----
 
-Micros Rollout::DurationFor(const Cluster& cluster) {
+Micros Rollout::DurationFor(const sim::Cluster& cluster) {
     // Also bound by the heartbeat: scripts that fire timers manually set huge election timeouts.
     const NodeOptions& options = cluster.options().node;
-    return std::min({5 * options.election_timeout_max, 100 * options.heartbeat, kMaxDuration});
+    return std::min({5 * options.election_timeout_max, 100 * options.heartbeat, sim::kMaxDuration});
 }
 
-Rollout::Rollout(const Cluster& start, FailureKind failure_kind, std::uint32_t number)
+Rollout::Rollout(const sim::Cluster& start, FailureKind failure_kind, std::uint32_t number)
     : cluster_(start),
       failure_kind_(failure_kind),
-      random_(SeedOf(number, RngStream::kNetwork)),
+      random_(sim::SeedOf(number, sim::RngStream::kNetwork)),
       acted_at_(start.now()),
       next_fault_at_(start.now() + random_.In(0, DurationFor(start) / 20)),
       ends_at_(start.now() + DurationFor(start)) {
-    const Request* const request =
-        failure_kind == FailureKind::kWaiting ? LongestWaiting(start) : nullptr;
-    if (failure_kind == FailureKind::kNoLeader) watch_.emplace(start, Goal{});
+    const sim::Request* const request =
+        failure_kind == FailureKind::kWaiting ? sim::LongestWaiting(start) : nullptr;
+    if (failure_kind == FailureKind::kNoLeader) watch_.emplace(start, sim::Goal{});
     if (request != nullptr)
-        watch_.emplace(start, Goal{.kind = Goal::Kind::kAnswered, .client = request->client});
+        watch_.emplace(start,
+                       sim::Goal{.kind = sim::Goal::Kind::kAnswered, .client = request->client});
     // Nobody drives a rollout, so switch all manual controls to automatic.
-    for (const OptionName name : {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist,
-                                  OptionName::kApply, OptionName::kRequests}) {
-        if (!ValueOf(start.options(), name).on) Do(SetOption{.name = name, .on = true});
+    for (const sim::OptionName name :
+         {sim::OptionName::kClock, sim::OptionName::kDelivery, sim::OptionName::kPersist,
+          sim::OptionName::kApply, sim::OptionName::kRequests}) {
+        if (!sim::ValueOf(start.options(), name).on) Do(sim::SetOption{.name = name, .on = true});
     }
 }
 
-void Rollout::Do(const Command& act) {
+void Rollout::Do(const sim::Command& act) {
     if (!cluster_.Do(act).ok()) return;
-    if (cluster_.now() > acted_at_) commands_.emplace_back(RunFor{cluster_.now() - acted_at_});
+    if (cluster_.now() > acted_at_) commands_.emplace_back(sim::RunFor{cluster_.now() - acted_at_});
     acted_at_ = cluster_.now();
     commands_.push_back(act);
 }
@@ -69,29 +71,29 @@ void Rollout::InjectRandomFault() {
     const NodeId id{static_cast<std::uint32_t>(random_.In(1, std::ssize(cluster_.servers())))};
     const auto what = random_.In(0, 7);
     next_fault_at_ += random_.In(1, DurationFor(cluster_) / 4);
-    if (!cluster_.server(id).up()) return Do(Restart{id});
-    if (cluster_.server(id).paused()) return Do(Resume{id});
+    if (!cluster_.server(id).up()) return Do(sim::Restart{id});
+    if (cluster_.server(id).paused()) return Do(sim::Resume{id});
     switch (what) {
         case 0:
-            return Do(Crash{cluster_.leader().value_or(id)});
+            return Do(sim::Crash{cluster_.leader().value_or(id)});
         case 1:
-            Do(Crash{id});
-            return Do(Restart{id});
+            Do(sim::Crash{id});
+            return Do(sim::Restart{id});
         case 2:
-            return Do(Isolate{id});
+            return Do(sim::Isolate{id});
         case 3:
             // Leases assume that timers never fire early.
-            if (!cluster_.options().node.check_quorum) Do(FireTimeout{id});
+            if (!cluster_.options().node.check_quorum) Do(sim::FireTimeout{id});
             return;
         case 4:
-            return Do(ClientCommand{
+            return Do(sim::ClientCommand{
                 .operation = {.key = "x", .value = std::to_string(100 + commands_.size())},
                 .as = ClientId{8}});
         case 5:
-            return Do(GetValue{.key = "x", .from = id, .as = ClientId{9}});
+            return Do(sim::GetValue{.key = "x", .from = id, .as = ClientId{9}});
         default:
-            if (!cluster_.network().holds().empty()) Do(Release{});
-            if (!cluster_.network().cuts().empty()) Do(Heal{});
+            if (!cluster_.network().holds().empty()) Do(sim::Release{});
+            if (!cluster_.network().cuts().empty()) Do(sim::Heal{});
     }
 }
 
@@ -101,7 +103,7 @@ std::optional<bool> Rollout::Simulate(std::int64_t& events) {
         if (safety && !cluster_.violations().empty()) return true;
         if (!safety && (!watch_ || watch_->Reached(cluster_))) return false;
         if (cluster_.now() >= ends_at_) return !safety;
-        const EventId before = cluster_.last_event();
+        const sim::EventId before = cluster_.last_event();
         cluster_.RunUntil(
             std::min({cluster_.NextDue().value_or(ends_at_), next_fault_at_, ends_at_}));
         if (cluster_.now() == next_fault_at_) InjectRandomFault();
@@ -110,9 +112,9 @@ std::optional<bool> Rollout::Simulate(std::int64_t& events) {
     return std::nullopt;
 }
 
-std::vector<Command> Rollout::Commands() const {
-    std::vector<Command> way = commands_;
-    way.emplace_back(RunFor{cluster_.now() - acted_at_});
+std::vector<sim::Command> Rollout::Commands() const {
+    std::vector<sim::Command> way = commands_;
+    way.emplace_back(sim::RunFor{cluster_.now() - acted_at_});
     return way;
 }
 
@@ -142,8 +144,9 @@ bool IsSignificantChange(const RiskSample& before, const RiskSample& after) {
     return apart * apart * n > 9 * failures * (n - failures) * before.completed * after.completed;
 }
 
-bool RiskCurve::Work(History& history, FailureKind failure_kind, Range range, std::int64_t events) {
-    const Branch& branch = history.branches()[history.branch()];
+bool RiskCurve::Work(sim::History& history, FailureKind failure_kind, sim::Range range,
+                     std::int64_t events) {
+    const sim::Branch& branch = history.branches()[history.branch()];
     const std::vector<std::uint64_t> of{history.beginnings(), history.branch(), branch.cuts,
                                         static_cast<std::uint64_t>(failure_kind)};
     if (std::exchange(made_of_, of) != of) moments_.clear();
@@ -186,11 +189,11 @@ TurningPointSearch::TurningPointSearch(const RiskSample& before, const RiskSampl
       failure_kind_(failure_kind),
       top_(after.cluster.last_event()) {}
 
-bool TurningPointSearch::Work(History& history, std::int64_t events) {
+bool TurningPointSearch::Work(sim::History& history, std::int64_t events) {
     before_.Simulate(failure_kind_, kRolloutsPerSample, events);
     after_.Simulate(failure_kind_, kRolloutsPerSample, events);
     while (events > 0 && before_.cluster.last_event() + 1 < top_) {
-        const EventId half = (before_.cluster.last_event() + top_) / 2;
+        const sim::EventId half = (before_.cluster.last_event() + top_) / 2;
         if (!middle_) {
             const auto cursor = history.CursorOf(history.branch(), half);
             if (!cursor) return true;
@@ -214,10 +217,11 @@ bool TurningPointSearch::Work(History& history, std::int64_t events) {
     }
     if (events <= 0) return false;
     if (event_ || before_.cluster.last_event() >= top_) return true;
-    for (const Event& event : history.Events(history.branch(), top_, after_.cluster.last_event())) {
-        if (!event_ || ImportanceOf(event) <= ImportanceOf(*event_)) event_ = event;
+    for (const sim::Event& event :
+         history.Events(history.branch(), top_, after_.cluster.last_event())) {
+        if (!event_ || sim::ImportanceOf(event) <= sim::ImportanceOf(*event_)) event_ = event;
     }
     return true;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -13,7 +13,7 @@
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/history/history.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // What counts as a failed rollout.
 enum class FailureKind : std::uint8_t {
@@ -29,38 +29,38 @@ inline constexpr std::uint32_t kRolloutsPerSample = 100;
 // only faults that Raft tolerates. Deterministic for a given `start` and `number`.
 class Rollout {
   public:
-    Rollout(const Cluster& start, FailureKind failure_kind, std::uint32_t number);
+    Rollout(const sim::Cluster& start, FailureKind failure_kind, std::uint32_t number);
 
     // Continues the rollout and subtracts its cost from `events`. Returns true if it failed, false
     // if it succeeded, or nullopt if the budget ran out first.
     std::optional<bool> Simulate(std::int64_t& events);
     // Returns the commands that lead from the start to the current state.
-    [[nodiscard]] std::vector<Command> Commands() const;
+    [[nodiscard]] std::vector<sim::Command> Commands() const;
     // Returns the maximum duration of a rollout, which depends on the cluster's timeouts.
-    [[nodiscard]] static Micros DurationFor(const Cluster& cluster);
+    [[nodiscard]] static Micros DurationFor(const sim::Cluster& cluster);
 
   private:
-    void Do(const Command& act);
+    void Do(const sim::Command& act);
     void InjectRandomFault();
 
-    Cluster cluster_;
+    sim::Cluster cluster_;
     FailureKind failure_kind_;
-    std::optional<GoalWatch> watch_{};
+    std::optional<sim::GoalWatch> watch_{};
     Rng random_;
     Micros acted_at_;
     Micros next_fault_at_;
     Micros ends_at_;
-    std::vector<Command> commands_{};
+    std::vector<sim::Command> commands_{};
 };
 
 // One point of a run and the results of its rollouts so far: the number completed, how many of
 // those failed, and the one in progress.
 struct RiskSample {
-    Cluster cluster;
+    sim::Cluster cluster;
     std::uint32_t completed = 0;
     std::uint32_t failures = 0;
     // Commands of the first successful rollout; empty if there is none.
-    std::vector<Command> passing_commands{};
+    std::vector<sim::Command> passing_commands{};
     std::optional<Rollout> in_progress{};
 
     // Runs rollouts until `rollouts` of them are complete or the budget `events` is used up.
@@ -76,7 +76,8 @@ class RiskCurve {
     // Samples some forty points in `range` on the current branch, adding a few rollouts to each in
     // turn, for about `events` events. Discards samples that are stale or out of range. Returns
     // true when all samples are complete.
-    bool Work(History& history, FailureKind failure_kind, Range range, std::int64_t events);
+    bool Work(sim::History& history, FailureKind failure_kind, sim::Range range,
+              std::int64_t events);
 
     [[nodiscard]] const std::map<Micros, RiskSample>& moments() const { return moments_; }
 
@@ -92,21 +93,21 @@ class TurningPointSearch {
 
     // Works for about `events` events. Returns true when the search is finished. REQUIRES: both
     // points are on the history's current branch.
-    bool Work(History& history, std::int64_t events);
+    bool Work(sim::History& history, std::int64_t events);
 
     // The current bounds. When finished, the samples just before and just after the step.
     [[nodiscard]] const RiskSample& before() const { return before_; }
     [[nodiscard]] const RiskSample& after() const { return after_; }
     // The step's most important event; nullopt while searching, or if only time passed.
-    [[nodiscard]] const std::optional<Event>& event() const { return event_; }
+    [[nodiscard]] const std::optional<sim::Event>& event() const { return event_; }
 
   private:
     RiskSample before_;
     RiskSample after_;
     FailureKind failure_kind_;
-    EventId top_;  // The earliest event known to belong to the step that led to `after_`.
+    sim::EventId top_;  // The earliest event known to belong to the step that led to `after_`.
     std::optional<RiskSample> middle_{};
-    std::optional<Event> event_{};
+    std::optional<sim::Event> event_{};
 };
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -15,7 +15,7 @@
 #include "raft/sim/script/time_commands.h"
 #include "raft/verify/fuzz/fuzzer.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -24,9 +24,9 @@ namespace {
 std::size_t CountRequiredCommands(const FuzzScript& script) {
     return static_cast<std::size_t>(std::count_if(
         script.commands.begin(), script.commands.end(), [](const TimedCommand& timed) {
-            if (timed.command.Is<UseProfile>()) return true;
-            const auto* set = timed.command.As<SetOption>();
-            return set != nullptr && set->name == OptionName::kClockDriftBound;
+            if (timed.command.Is<sim::UseProfile>()) return true;
+            const auto* set = timed.command.As<sim::SetOption>();
+            return set != nullptr && set->name == sim::OptionName::kClockDriftBound;
         }));
 }
 
@@ -91,9 +91,9 @@ class Shrinker {
         while (!OutOfBudget()) {
             FuzzScript script = best_.script;
             if (script.commands.empty()) return;
-            const auto* make = script.commands.front().command.As<MakeCluster>();
+            const auto* make = script.commands.front().command.As<sim::MakeCluster>();
             if (make == nullptr) return;
-            ClusterShape shape = make->shape;
+            sim::ClusterShape shape = make->shape;
             if (shape.spare > 0) {
                 shape.spare -= 1;
             } else if (shape.learners > 0) {
@@ -103,7 +103,7 @@ class Shrinker {
             } else {
                 return;
             }
-            script.commands.front().command = MakeCluster{shape};
+            script.commands.front().command = sim::MakeCluster{shape};
             if (!Try(std::move(script))) return;
         }
     }
@@ -156,7 +156,7 @@ class Shrinker {
         }
     }
 
-    void TryCommand(std::size_t i, const Command& command) {
+    void TryCommand(std::size_t i, const sim::Command& command) {
         if (i >= commands().size()) return;
         FuzzScript script = best_.script;
         script.commands[i].command = command;
@@ -165,32 +165,32 @@ class Shrinker {
 
     void SimplerCommands() {
         for (std::size_t i = 0; i < commands().size() && !OutOfBudget(); ++i) {
-            const Command command = commands()[i].command;
-            if (const auto* crash = command.As<Crash>(); crash && crash->at.has_value()) {
-                TryCommand(i, Crash{crash->server, std::nullopt});
-            } else if (const auto* set = command.As<SetOption>()) {
+            const sim::Command command = commands()[i].command;
+            if (const auto* crash = command.As<sim::Crash>(); crash && crash->at.has_value()) {
+                TryCommand(i, sim::Crash{crash->server, std::nullopt});
+            } else if (const auto* set = command.As<sim::SetOption>()) {
                 SimplerOption(i, *set);
-            } else if (const auto* ask = command.As<ClientCommand>()) {
-                ClientCommand simpler = *ask;
+            } else if (const auto* ask = command.As<sim::ClientCommand>()) {
+                sim::ClientCommand simpler = *ask;
                 simpler.no_session = false;
                 simpler.as = std::nullopt;
                 if (simpler != *ask) TryCommand(i, simpler);
-            } else if (const auto* hold = command.As<Hold>()) {
+            } else if (const auto* hold = command.As<sim::Hold>()) {
                 if (hold->filter.type.has_value()) {
-                    TryCommand(i, Hold{{std::nullopt, hold->filter.from, hold->filter.to}});
+                    TryCommand(i, sim::Hold{{std::nullopt, hold->filter.from, hold->filter.to}});
                 }
             }
         }
     }
 
-    void SimplerOption(std::size_t i, SetOption set) {
+    void SimplerOption(std::size_t i, sim::SetOption set) {
         // Replace a range with a single round duration.
         if (set.range.low == set.range.high && set.range.low % (10 * kMillisecond) == 0) return;
-        if (set.name == OptionName::kElectionTimeout) return;
+        if (set.name == sim::OptionName::kElectionTimeout) return;
         const Micros middle = (set.range.low + set.range.high) / 2;
         const Micros unit = middle < 10 * kMillisecond ? kMillisecond : 10 * kMillisecond;
         const Micros round = (middle + unit / 2) / unit * unit;
-        if (set.range == Range{round, round}) return;
+        if (set.range == sim::Range{round, round}) return;
         set.range = {round, round};
         TryCommand(i, set);
     }
@@ -215,27 +215,27 @@ class Shrinker {
 
     bool TryWithSeed(FuzzScript script, std::uint64_t seed) {
         for (TimedCommand& timed : script.commands) {
-            if (timed.command.Is<SetSeed>()) timed.command = SetSeed{seed};
+            if (timed.command.Is<sim::SetSeed>()) timed.command = sim::SetSeed{seed};
         }
         return Try(std::move(script));
     }
 
     // Writes `at 250ms crash S1` instead of a `run` line and a command line.
-    [[nodiscard]] std::vector<Command> WithAtCommands() const {
-        std::vector<Command> commands;
+    [[nodiscard]] std::vector<sim::Command> WithAtCommands() const {
+        std::vector<sim::Command> commands;
         for (const TimedCommand& timed : best_.script.commands) {
             if (timed.at == 0) {
                 commands.push_back(timed.command);
             } else {
-                commands.emplace_back(At{timed.at, timed.command});
+                commands.emplace_back(sim::At{timed.at, timed.command});
             }
         }
         if (Safety()) {
-            commands.emplace_back(RunUntilHolds{best_.failure.shown, best_.script.ends_at});
+            commands.emplace_back(sim::RunUntilHolds{best_.failure.shown, best_.script.ends_at});
         } else {
-            commands.emplace_back(RunFor{best_.script.ends_at});
+            commands.emplace_back(sim::RunFor{best_.script.ends_at});
         }
-        commands.emplace_back(ExpectCondition{best_.failure.shown});
+        commands.emplace_back(sim::ExpectCondition{best_.failure.shown});
         return commands;
     }
 
@@ -244,11 +244,11 @@ class Shrinker {
         if (best_.commands.size() <= options_.lines_max) return;
         // `at` can reorder things that happen at the same time, so verify that the script still
         // fails.
-        std::vector<Command> shorter = WithAtCommands();
-        Cluster cluster;
+        std::vector<sim::Command> shorter = WithAtCommands();
+        sim::Cluster cluster;
         cluster.SetRecording(false);
         const bool fails = std::none_of(shorter.begin(), shorter.end(),
-                                        [&](const Command& c) { return !cluster.Do(c).ok(); });
+                                        [&](const sim::Command& c) { return !cluster.Do(c).ok(); });
         if (fails) best_.commands = std::move(shorter);
     }
 
@@ -264,4 +264,4 @@ ShrinkResult Shrink(FuzzScript script, FuzzFailure failure, const ShrinkOptions&
     return Shrinker(std::move(script), std::move(failure), options).Run();
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

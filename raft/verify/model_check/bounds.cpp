@@ -5,7 +5,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/verify/model_check/fingerprint.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 std::span<const BoundSpec> BoundSpecs() {
     static constexpr BoundSpec kRows[] = {
@@ -114,9 +114,9 @@ Bounds DefaultBoundsFor(const NodeOptions& options) {
 
 std::vector<std::string> SetUpLines(const SearchCase& one, const BugSet& bugs) {
     std::vector<std::string> lines{"cluster " + std::to_string(one.servers)};
-    for (const Bug bug : bugs.List()) lines.push_back(std::string("break ") + BugName(bug));
+    for (const Bug bug : bugs.List()) lines.push_back(std::string("break ") + sim::BugName(bug));
     for (const std::string& setting : one.settings) lines.push_back("set " + setting);
     return lines;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -10,7 +10,7 @@
 #include "raft/protocol/bugs.h"
 #include "raft/protocol/node_options.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 inline constexpr std::uint32_t kNoBound = 999;
 inline constexpr std::uint32_t kExploredServersMax = 7;
@@ -65,4 +65,4 @@ struct SearchCase {
 // Returns the script lines that create the model's cluster and inject `bugs`.
 [[nodiscard]] std::vector<std::string> SetUpLines(const SearchCase& one, const BugSet& bugs);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -7,7 +7,7 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/bug_table.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -22,28 +22,29 @@ LocalizedText RightOfStep(const Counterexample::Step& step) {
 }
 
 template <class One>
-const One* InsideEvent(const Event& event) {
+const One* InsideEvent(const sim::Event& event) {
     const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
     return inside == nullptr ? nullptr : std::get_if<One>(inside);
 }
 
 // Ranks how well `event` summarizes its step; 0 means that it is omitted.
-int RankInStep(const Event& event) {
-    if (std::holds_alternative<CommandEvent>(event.body) ||
-        std::holds_alternative<StallEvent>(event.body) ||
-        std::holds_alternative<ViolationEvent>(event.body))
+int RankInStep(const sim::Event& event) {
+    if (std::holds_alternative<sim::CommandEvent>(event.body) ||
+        std::holds_alternative<sim::StallEvent>(event.body) ||
+        std::holds_alternative<sim::ViolationEvent>(event.body))
         return 0;
-    if (const auto* message = std::get_if<MessageEvent>(&event.body)) {
-        return message->fate == MessageFate::kDelivered || message->fate == MessageFate::kDuplicated
+    if (const auto* message = std::get_if<sim::MessageEvent>(&event.body)) {
+        return message->fate == sim::MessageFate::kDelivered ||
+                       message->fate == sim::MessageFate::kDuplicated
                    ? 1
                    : 0;
     }
-    if (const auto* life = std::get_if<LifecycleEvent>(&event.body))
-        return life->change == LifecycleChange::kCrashed ? 8 : 5;
-    if (const auto* request = std::get_if<RequestEvent>(&event.body))
-        return request->step == RequestStep::kAnswered   ? 7
-               : request->step == RequestStep::kAppended ? 0
-                                                         : 5;
+    if (const auto* life = std::get_if<sim::LifecycleEvent>(&event.body))
+        return life->change == sim::LifecycleChange::kCrashed ? 8 : 5;
+    if (const auto* request = std::get_if<sim::RequestEvent>(&event.body))
+        return request->step == sim::RequestStep::kAnswered   ? 7
+               : request->step == sim::RequestStep::kAppended ? 0
+                                                              : 5;
     if (const auto* role = InsideEvent<RoleChanged>(event))
         return role->reason == RoleReason::kStarted ? 0 : role->to == Role::kFollower ? 3 : 6;
     if (InsideEvent<CommitAdvanced>(event) != nullptr) return 6;
@@ -59,24 +60,25 @@ int RankInStep(const Event& event) {
     if (const auto* term = InsideEvent<TermChanged>(event); term != nullptr && !term->source)
         return 0;
     if (InsideEvent<LeaderChanged>(event) != nullptr) return 0;
-    return ImportanceOf(event) == EventImportance::kDetail ? 0 : 2;
+    return sim::ImportanceOf(event) == sim::EventImportance::kDetail ? 0 : 2;
 }
 
 // Describes the part of a move that no event reports; empty if there is none.
-LocalizedText PrefaceOf(const Move& move, const Cluster& cluster) {
+LocalizedText PrefaceOf(const Move& move, const sim::Cluster& cluster) {
     const NodeId server{move.server + 1U};
     if (move.torn)
-        return About(server, _("{server} crashed at the end of this step: what it sent had left, "
-                               "but what it wrote in this step had not reached the disk."));
+        return sim::About(server,
+                          _("{server} crashed at the end of this step: what it sent had left, "
+                            "but what it wrote in this step had not reached the disk."));
     if (move.kind == Move::Kind::kHeartbeat)
-        return About(server, _("{server} sent a round of heartbeats."));
+        return sim::About(server, _("{server} sent a round of heartbeats."));
     if (move.kind == Move::Kind::kRequest)
-        return About(server, _("The request of a waiting client reached {server}."));
+        return sim::About(server, _("The request of a waiting client reached {server}."));
     if (move.kind != Move::Kind::kWait) return {};
     std::string leaps;
     for (std::uint32_t i = 0; i < cluster.servers().size(); ++i) {
         leaps += (i == 0 ? "" : ", ") + PrintServer(NodeId{i + 1}) + " " +
-                 PrintDuration(ClockJumpOf(cluster.options().node, move.number >> (2 * i)));
+                 sim::PrintDuration(ClockJumpOf(cluster.options().node, move.number >> (2 * i)));
     }
     return FormatText(_("Time passed, on clocks that differ no more than is allowed: {leaps}."),
                       {{"leaps", LocalizedText(leaps)}});
@@ -105,11 +107,11 @@ class SideBySide {
         (void)ExecuteLines(buggy_, lines);
         if (!preface.empty()) step.descriptions.push_back(preface);
         int best = 0;
-        for (const Event& event : buggy_.events()) {
+        for (const sim::Event& event : buggy_.events()) {
             const int rank = RankInStep(event);
-            if (rank >= least_rank) step.descriptions.push_back(DescribeInAllLanguages(event));
+            if (rank >= least_rank) step.descriptions.push_back(sim::DescribeInAllLanguages(event));
             if (rank > std::exchange(best, std::max(best, rank)))
-                step.summary = DescribeInAllLanguages(event);
+                step.summary = sim::DescribeInAllLanguages(event);
         }
         if (!preface.empty()) step.summary = preface;
         if (!diverged_) Compare(step);
@@ -118,32 +120,33 @@ class SideBySide {
     Counterexample Finish() {
         for (std::size_t i = known_; i < buggy_.violations().size(); ++i) {
             const Violation& violation = buggy_.violations()[i];
-            const Event event{
+            const sim::Event event{
                 .server = violation.server,
-                .body = ViolationEvent{raft::NameOf(violation.property), violation.detail}};
+                .body = sim::ViolationEvent{raft::NameOf(violation.property), violation.detail}};
             example_.outcome.push_back(
                 violation.detail.english().ends_with('.')
-                    ? DescribeInAllLanguages(event)
-                    : FormatText(_("{what}."), {{"what", DescribeInAllLanguages(event)}}));
+                    ? sim::DescribeInAllLanguages(event)
+                    : FormatText(_("{what}."), {{"what", sim::DescribeInAllLanguages(event)}}));
             example_.expected.push_back("expect violation " +
-                                        PrintText(raft::NameOf(violation.property)));
+                                        sim::PrintText(raft::NameOf(violation.property)));
         }
         return std::move(example_);
     }
 
   private:
     // Returns the first event of `one` that `other` did not have, or null.
-    [[nodiscard]] const Event* FirstOnlyIn(const Cluster& one, const Cluster& other,
-                                           bool timers) const {
-        for (const Event& event : one.events()) {
+    [[nodiscard]] const sim::Event* FirstOnlyIn(const sim::Cluster& one, const sim::Cluster& other,
+                                                bool timers) const {
+        for (const sim::Event& event : one.events()) {
             if (!timers && InsideEvent<TimerRestarted>(event) != nullptr) continue;
-            const bool decides = !std::holds_alternative<CommandEvent>(event.body) &&
-                                 !std::holds_alternative<ViolationEvent>(event.body) &&
+            const bool decides = !std::holds_alternative<sim::CommandEvent>(event.body) &&
+                                 !std::holds_alternative<sim::ViolationEvent>(event.body) &&
                                  InsideEvent<LeaderChanged>(event) == nullptr;
-            if (!decides || (disks_differ_ && std::holds_alternative<PersistEvent>(event.body)))
+            if (!decides ||
+                (disks_differ_ && std::holds_alternative<sim::PersistEvent>(event.body)))
                 continue;
-            const auto same = [&](const Event& its) {
-                return its.at == event.at && Describe(its).text == Describe(event).text;
+            const auto same = [&](const sim::Event& its) {
+                return its.at == event.at && sim::Describe(its).text == sim::Describe(event).text;
             };
             if (std::ranges::none_of(other.events(), same)) return &event;
         }
@@ -152,30 +155,31 @@ class SideBySide {
 
     void Compare(Counterexample::Step& step) {
         bug_free_.ClearEvents();
-        const Status status = ExecuteLines(bug_free_, step.lines);
-        const Event* const right = FirstOnlyIn(bug_free_, buggy_, true);
+        const sim::Status status = ExecuteLines(bug_free_, step.lines);
+        const sim::Event* const right = FirstOnlyIn(bug_free_, buggy_, true);
         // Compare a verdict with a verdict, not with the timer reset that accompanied it.
         const bool verdict = right != nullptr && InsideEvent<AppendJudged>(*right) != nullptr;
-        const Event* const wrong = FirstOnlyIn(buggy_, bug_free_, !verdict);
+        const sim::Event* const wrong = FirstOnlyIn(buggy_, bug_free_, !verdict);
         if (wrong != nullptr && (right == nullptr || wrong->at <= right->at))
-            step.wrong = DescribeInAllLanguages(*wrong);
+            step.wrong = sim::DescribeInAllLanguages(*wrong);
         if (right != nullptr && (wrong == nullptr || right->at <= wrong->at))
-            step.right = DescribeInAllLanguages(*right);
+            step.right = sim::DescribeInAllLanguages(*right);
         if (!status.ok()) step.right = FormatText(_("{what}."), {{"what", status.error()}});
         // No event speaks of serial numbers.
-        if (!std::ranges::equal(buggy_.clients(), bug_free_.clients(), {}, &Client::serial,
-                                &Client::serial)) {
+        if (!std::ranges::equal(buggy_.clients(), bug_free_.clients(), {}, &sim::Client::serial,
+                                &sim::Client::serial)) {
             step.wrong = _("The command went into the log without a serial number.");
             step.right = _("It had one, in a session, by which a repetition is known.");
         }
         // A difference on disk takes effect only later, so keep comparing and mark that step too.
-        const bool on_disk = wrong != nullptr && std::holds_alternative<PersistEvent>(wrong->body);
+        const bool on_disk =
+            wrong != nullptr && std::holds_alternative<sim::PersistEvent>(wrong->body);
         disks_differ_ = disks_differ_ || on_disk;
         diverged_ = step.diverges() && !on_disk;
     }
 
-    Cluster buggy_;
-    Cluster bug_free_;
+    sim::Cluster buggy_;
+    sim::Cluster bug_free_;
     std::size_t known_;  // Violations from before the run.
     bool disks_differ_ = false;
     bool diverged_ = false;
@@ -183,7 +187,7 @@ class SideBySide {
 };
 
 std::string SayLine(const LocalizedText& text) {
-    return "say " + PrintPhrase(InEveryLanguage(text));
+    return "say " + sim::PrintPhrase(InEveryLanguage(text));
 }
 
 std::vector<LocalizedText> MoralOf(const Counterexample& example) {
@@ -192,7 +196,7 @@ std::vector<LocalizedText> MoralOf(const Counterexample& example) {
         return moral;
     for (const Bug bug : example.bugs.List()) {
         moral.push_back(FormatText(_("The rule that bug {name} breaks: {rule}"),
-                                   {{"name", BugName(bug)}, {"rule", SpecOf(bug).rule}}));
+                                   {{"name", sim::BugName(bug)}, {"rule", sim::SpecOf(bug).rule}}));
     }
     return moral;
 }
@@ -251,18 +255,18 @@ Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& la
     SideBySide both(prepared);
     both.Follow(lasso.stem);
     ScriptLines fair_schedule = lasso.fair_schedule;
-    fair_schedule.push_back("run " + PrintDuration(lasso.lead_in));
+    fair_schedule.push_back("run " + sim::PrintDuration(lasso.lead_in));
     both.Add(fair_schedule,
              _("What was in flight is lost. From now on the cluster is left alone, and loses no "
                "message."),
              kTurningPoints);
-    const FormatArg period("period", PrintDuration(lasso.period));
-    both.Add({"run " + PrintDuration(lasso.period)},
+    const FormatArg period("period", sim::PrintDuration(lasso.period));
+    both.Add({"run " + sim::PrintDuration(lasso.period)},
              FormatText(_("One round of the cycle, which takes {period}."), {period}),
              lasso.terms > 0 ? kTurningPoints : 3);
     Counterexample example = both.Finish();
-    example.expected = {"run " + PrintDuration(LivenessTimeout(prepared.cluster)),
-                        "expect violation " + PrintText(kLivenessName)};
+    example.expected = {"run " + sim::PrintDuration(LivenessTimeout(prepared.cluster)),
+                        "expect violation " + sim::PrintText(sim::kLivenessName)};
     example.outcome = {FormatText(
         lasso.terms > 0
             ? _("The same comes round every {period}, in ever higher terms: no leader stays.")
@@ -271,4 +275,4 @@ Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& la
     return example;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

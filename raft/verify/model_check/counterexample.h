@@ -9,7 +9,7 @@
 
 #include "raft/verify/model_check/lasso.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 struct Counterexample {
     struct Step {
@@ -40,4 +40,4 @@ struct Counterexample {
 // Describes a lasso: the steps of its stem, one step into the cycle, and one step around it.
 [[nodiscard]] Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& lasso);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -6,7 +6,7 @@
 
 #include "raft/verify/model_check/state_space.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 std::uint64_t StateSpace::StateFingerprint(const std::uint32_t* row) const {
     const std::size_t permutation_count = permutations_.size();
@@ -328,4 +328,4 @@ bool StateSpace::Expand(const std::uint32_t* row, const Arrival& arrival, Succes
     return false;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace raft::sim {
+namespace raft::verify {
 
 // Sharding disables move pruning: the other order may pass through a state of another shard.
 static Reductions ReductionsFor(SearchShard part, Reductions reductions) {
@@ -12,7 +12,7 @@ static Reductions ReductionsFor(SearchShard part, Reductions reductions) {
     return reductions;
 }
 
-Explorer::Explorer(const Cluster& start, const Bounds& bounds, const SearchTarget& sought,
+Explorer::Explorer(const sim::Cluster& start, const Bounds& bounds, const SearchTarget& sought,
                    std::uint64_t memory, Reductions reductions, SearchShard part)
     : space_(start, bounds, sought, ReductionsFor(part, reductions)),
       steps_max_(bounds.steps),
@@ -202,4 +202,4 @@ std::vector<Move> Explorer::TraceTo(std::uint32_t state) const {
     return way;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

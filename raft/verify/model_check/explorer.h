@@ -15,7 +15,7 @@
 #include "raft/base/for_each_task.h"
 #include "raft/verify/model_check/state_space.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // One of several independent searches. All explore the same states up to the first depth with a
 // large enough frontier, and then each continues with its part of it. Traces converge, so many
@@ -36,7 +36,7 @@ class Explorer {
 
     // `memory` is a limit in bytes, checked after each call of `Work`. REQUIRES: as for
     // `StateSpace`, and no bound exceeds the maximum in `BoundSpecs()`.
-    Explorer(const Cluster& start, const Bounds& bounds, const SearchTarget& sought,
+    Explorer(const sim::Cluster& start, const Bounds& bounds, const SearchTarget& sought,
              std::uint64_t memory, Reductions reductions = {}, SearchShard part = {});
 
     // Expands up to `blocks` blocks of 256 frontier states, and returns the new status.
@@ -117,4 +117,4 @@ class Explorer {
     std::size_t most_blocks_ = 0;  // The most blocks expanded by one call of `Work`.
 };
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-namespace raft::sim {
+namespace raft::verify {
 
 template <class Value>
 class FingerprintTable {
@@ -62,4 +62,4 @@ class FingerprintTable {
     std::size_t size_ = 0;
 };
 
-}  // namespace raft::sim
+}  // namespace raft::verify

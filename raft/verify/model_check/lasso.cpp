@@ -8,38 +8,39 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/bug_table.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
 // `order` ranks the servers' election timeouts, which are spread evenly over their range.
-ScriptLines FairScheduleLines(const Cluster& cluster, std::uint32_t down,
+ScriptLines FairScheduleLines(const sim::Cluster& cluster, std::uint32_t down,
                               const std::vector<Micros>& order) {
     const NodeOptions& options = cluster.options().node;
-    const Range latency = cluster.options().latency;
-    ScriptLines lines{"drop all", "set latency " + PrintDuration((latency.low + latency.high) / 2)};
-    if (const Range fsync = cluster.options().fsync; fsync.low < fsync.high)
-        lines.push_back("set fsync " + PrintDuration((fsync.low + fsync.high) / 2));
+    const sim::Range latency = cluster.options().latency;
+    ScriptLines lines{"drop all",
+                      "set latency " + sim::PrintDuration((latency.low + latency.high) / 2)};
+    if (const sim::Range fsync = cluster.options().fsync; fsync.low < fsync.high)
+        lines.push_back("set fsync " + sim::PrintDuration((fsync.low + fsync.high) / 2));
     if (down != 0) lines.push_back("crash " + PrintServer(NodeId{down}));
     const Micros apart =
         (options.election_timeout_max - options.election_timeout_min) / std::ssize(order);
     for (std::uint32_t i = 0; i < order.size() && !options.bugs.Has(Bug::kEqualTimeouts); ++i) {
         lines.push_back("timer " + PrintServer(NodeId{i + 1}) + " " +
-                        PrintDuration(options.election_timeout_min + order[i] * apart));
+                        sim::PrintDuration(options.election_timeout_min + order[i] * apart));
     }
     lines.insert(lines.end(), {"set delivery auto", "set clock auto"});
     return lines;
 }
 
-bool StallsWhenUndisturbed(Cluster cluster) {
+bool StallsWhenUndisturbed(sim::Cluster cluster) {
     cluster.SetRecording(false);
     cluster.RunUntil(cluster.now() + LivenessTimeout(cluster));
     return !cluster.stalls().empty();
 }
 
-std::uint64_t PhaseOfCycle(const Cluster& cluster) {
+std::uint64_t PhaseOfCycle(const sim::Cluster& cluster) {
     Fingerprint fingerprint;
-    for (const Server& server : cluster.servers()) {
+    for (const sim::Server& server : cluster.servers()) {
         if (!server.up()) continue;
         const Node& node = server.node();
         fingerprint.Add(static_cast<int>(node.role()), node.voted_for(),
@@ -47,7 +48,7 @@ std::uint64_t PhaseOfCycle(const Cluster& cluster) {
                         server.UntilTimer(cluster.now()).value_or(-1),
                         node.commit_index() < node.log().last_index());
     }
-    for (const InFlightMessage* flight : cluster.network().InFlight()) {
+    for (const sim::InFlightMessage* flight : cluster.network().InFlight()) {
         const Message& message = flight->message;
         fingerprint.Add(message.from, message.to, message.body.index(),
                         flight->due_at - cluster.now());
@@ -56,7 +57,7 @@ std::uint64_t PhaseOfCycle(const Cluster& cluster) {
 }
 
 // Fills in the cycle of `lasso`. Returns false if there is none or the cluster is healthy.
-bool FindPeriod(Cluster cluster, Lasso& lasso) {
+bool FindPeriod(sim::Cluster cluster, Lasso& lasso) {
     constexpr std::size_t kMoments = 6000;
     std::vector<std::uint64_t> phases;
     std::vector<std::pair<Micros, Term>> moments;
@@ -85,15 +86,16 @@ bool FindPeriod(Cluster cluster, Lasso& lasso) {
 
 }  // namespace
 
-Cluster WithoutBugs(Cluster cluster) {
+sim::Cluster WithoutBugs(sim::Cluster cluster) {
     for (const Bug bug : cluster.options().node.bugs.List()) {
-        (void)ExecuteLines(cluster, {std::string("mend ") + BugName(bug)});
+        (void)ExecuteLines(cluster, {std::string("mend ") + sim::BugName(bug)});
     }
     cluster.ClearEvents();
     return cluster;
 }
 
-std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer, std::uint32_t state) {
+std::optional<Lasso> LassoAt(const sim::Cluster& start, const Explorer& explorer,
+                             std::uint32_t state) {
     auto stem = ReplayMoves(start, explorer.space(), explorer.TraceTo(state), true);
     if (!stem) return std::nullopt;
     Lasso lasso{*std::move(stem)};
@@ -102,7 +104,7 @@ std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer, std
     std::iota(order.begin(), order.end(), 0);
     for (std::uint32_t down = 0; down <= order.size(); ++down) {
         for (std::size_t turn = 0; turn < order.size(); ++turn) {
-            Cluster alone = lasso.stem.end;
+            sim::Cluster alone = lasso.stem.end;
             lasso.fair_schedule = FairScheduleLines(alone, down, order);
             std::rotate(order.begin(), order.begin() + 1, order.end());
             if (!ExecuteLines(alone, lasso.fair_schedule).ok() || !StallsWhenUndisturbed(alone))
@@ -114,4 +116,4 @@ std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer, std
     return std::nullopt;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -10,14 +10,14 @@
 
 #include "raft/verify/model_check/witness.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // How many repetitions establish a cycle. Roles, votes, timers and messages must repeat; terms and
 // logs may grow.
 inline constexpr std::size_t kLassoRounds = 10;
 
 // Returns how long a cluster is run to see whether it makes progress.
-[[nodiscard]] inline Micros LivenessTimeout(const Cluster& cluster) {
+[[nodiscard]] inline Micros LivenessTimeout(const sim::Cluster& cluster) {
     return 20 * cluster.options().node.election_timeout_max;
 }
 
@@ -30,10 +30,10 @@ struct Lasso {
 };
 
 // Returns a lasso whose stem ends in `state`, or nullopt if none is found.
-[[nodiscard]] std::optional<Lasso> LassoAt(const Cluster& start, const Explorer& explorer,
+[[nodiscard]] std::optional<Lasso> LassoAt(const sim::Cluster& start, const Explorer& explorer,
                                            std::uint32_t state);
 
 // Returns `cluster` with all injected bugs removed.
-[[nodiscard]] Cluster WithoutBugs(Cluster cluster);
+[[nodiscard]] sim::Cluster WithoutBugs(sim::Cluster cluster);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -8,7 +8,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/token_reader.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 static std::string WithThousands(std::uint32_t number) {
     std::string digits = std::to_string(number);
@@ -26,15 +26,15 @@ static LocalizedText ListOfOmissions(const std::vector<Omission>& omissions) {
 }
 
 ModelCheckQuery QueryOfCase(const SearchCase& one, const BugSet& bugs) {
-    return {
-        .set_up = SetUpLines(one, bugs),
-        .bounds = one.bounds,
-        .cycles = std::ranges::any_of(bugs.List(), [](Bug bug) { return SpecOf(bug).liveness; })};
+    return {.set_up = SetUpLines(one, bugs),
+            .bounds = one.bounds,
+            .cycles = std::ranges::any_of(bugs.List(),
+                                          [](Bug bug) { return sim::SpecOf(bug).liveness; })};
 }
 
-ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here) {
+ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& here) {
     const std::vector<std::string_view> words = SplitWords(text);
-    const auto bug = words.size() == 2 ? BugNamed(words[1]) : std::nullopt;
+    const auto bug = words.size() == 2 ? sim::BugNamed(words[1]) : std::nullopt;
     if (bug && (EqualsIgnoreCase(words[0], "break") || EqualsIgnoreCase(words[0], "mend"))) {
         BugSet bugs;
         bugs.Set(*bug, true);
@@ -59,7 +59,7 @@ ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here) {
 
 ModelCheckJob::ModelCheckJob(ModelCheckQuery query, std::size_t blocks, ForEachTask for_each)
     : query_(std::move(query)), blocks_(blocks), for_each_(std::move(for_each)) {
-    if (const Status status = ExecuteLines(query_.cluster, query_.set_up); !status.ok()) {
+    if (const sim::Status status = ExecuteLines(query_.cluster, query_.set_up); !status.ok()) {
         Conclude(Answer::kRefused, status.error());
         return;
     }
@@ -214,4 +214,4 @@ const char* ModelCheckAnswerName(ModelCheckJob::Answer answer) {
                                                   : "undecided";
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -12,10 +12,10 @@
 #include "raft/verify/model_check/counterexample.h"
 #include "raft/verify/model_check/omissions.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 struct ModelCheckQuery {
-    Cluster cluster{};
+    sim::Cluster cluster{};
     ScriptLines set_up{};              // Executed on `cluster` before the search.
     std::string sought = "violation";  // The target, in the syntax of `ParseSearchTarget`.
     Bounds bounds{};
@@ -31,7 +31,7 @@ struct ModelCheckQuery {
 // Builds a query from the argument of `explore`: either a condition to be reached from `here`, or
 // "break vote-without-log-check" or "mend vote-without-log-check", which check that rule's small
 // model with or without the bug.
-[[nodiscard]] ModelCheckQuery QueryOfText(std::string_view text, const Cluster& here);
+[[nodiscard]] ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& here);
 
 // Runs one query incrementally, and confirms a trace by replaying it in the simulator.
 class ModelCheckJob : public Job {
@@ -77,7 +77,7 @@ class ModelCheckJob : public Job {
     ModelCheckQuery query_;
     std::size_t blocks_;
     ForEachTask for_each_;
-    PreparedCluster prepared_{Cluster()};
+    PreparedCluster prepared_{sim::Cluster()};
     SearchTarget search_target_{};
     std::optional<Explorer> explorer_{};
     Answer answer_ = Answer::kSearching;
@@ -95,4 +95,4 @@ class ModelCheckJob : public Job {
 // Returns "yes", "no" or "undecided", for machine-readable output.
 [[nodiscard]] const char* ModelCheckAnswerName(ModelCheckJob::Answer answer);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -4,21 +4,22 @@
 #include <algorithm>
 #include <utility>
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
-bool HasScheduledAction(const Cluster& cluster) {
-    return std::ranges::any_of(cluster.simulation().scheduled,
-                               [](const ScheduledCommand& one) { return IsAction(one.command); });
+bool HasScheduledAction(const sim::Cluster& cluster) {
+    return std::ranges::any_of(
+        cluster.simulation().scheduled,
+        [](const sim::ScheduledCommand& one) { return sim::IsAction(one.command); });
 }
 
-bool HasRunningLoad(const Cluster& cluster) {
+bool HasRunningLoad(const sim::Cluster& cluster) {
     return cluster.load().per_second != 0;
 }
 
 // A request that is retried may reach any server anyway.
-bool MayForwardRequest(const Cluster& start, const Workload& workload) {
+bool MayForwardRequest(const sim::Cluster& start, const Workload& workload) {
     return start.options().forward &&
            std::ranges::any_of(workload.waiting(), [](const WaitingRequest& one) {
                return one.request.once && one.request.waiting() && !one.request.read;
@@ -26,11 +27,11 @@ bool MayForwardRequest(const Cluster& start, const Workload& workload) {
 }
 
 // The answer to a request outside of the client's queue can open or close the queue's session.
-bool MayChangeSession(const Cluster& start) {
-    return std::ranges::any_of(start.requests(), [&](const Request& request) {
+bool MayChangeSession(const sim::Cluster& start) {
+    return std::ranges::any_of(start.requests(), [&](const sim::Request& request) {
         const bool in_session =
             request.serial != 0 || std::get_if<OpenSession>(request.payload.get()) != nullptr;
-        const auto is_queued = [&](const Request& other) {
+        const auto is_queued = [&](const sim::Request& other) {
             return other.client == request.client && !other.asked;
         };
         return request.once && request.waiting() && in_session &&
@@ -41,24 +42,25 @@ bool MayChangeSession(const Cluster& start) {
 // The search does not compare the values in these answers. They are right if every server applies
 // the same committed log and executes each command once, so a wrong one only goes unnoticed if
 // that is not checked as well, or does not hold.
-bool HasUncheckedAnswer(const Cluster& start, const SearchTarget& sought) {
+bool HasUncheckedAnswer(const sim::Cluster& start, const SearchTarget& sought) {
     if (sought.kind != SearchTarget::Kind::kViolation ||
         (sought.violated & ViolationBit(Property::kLinearizability)) == 0)
         return false;
     const BugSet& bugs = start.options().node.bugs;
     const bool implied = sought.violated == kAnyViolation && !bugs.Has(Bug::kApplyWhenAppended) &&
                          !bugs.Has(Bug::kRetryWithoutSession);
-    return !implied && std::ranges::any_of(start.requests(), &Request::waiting);
+    return !implied && std::ranges::any_of(start.requests(), &sim::Request::waiting);
 }
 
 // PrepareForSearch lets every server finish its work. A run in which a server does not is covered
 // by one in which its messages are lost, unless a crash discards the work or the goal can see the
 // result.
-bool NeedsUnfinishedWork(const Cluster& cluster, const Cluster& start, const StateSpace& space) {
-    const auto share = [&](const Server& one) {
+bool NeedsUnfinishedWork(const sim::Cluster& cluster, const sim::Cluster& start,
+                         const StateSpace& space) {
+    const auto share = [&](const sim::Server& one) {
         return space.sought().ContributionOf(one.node(), one.up());
     };
-    return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+    return std::ranges::any_of(cluster.servers(), [&](const sim::Server& server) {
         const bool unfinished = server.disk().outstanding() || server.stage().has_value();
         return (unfinished && space.bounds().crashes > 0) ||
                share(server) != share(start.server(server.id()));
@@ -66,9 +68,9 @@ bool NeedsUnfinishedWork(const Cluster& cluster, const Cluster& start, const Sta
 }
 
 // At time 0 all timers start together, and clock jumps are an ordinary bound.
-bool HasRunningTimer(const Cluster& cluster) {
+bool HasRunningTimer(const sim::Cluster& cluster) {
     const NodeOptions& options = cluster.options().node;
-    return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+    return std::ranges::any_of(cluster.servers(), [&](const sim::Server& server) {
         const Leader* const leader = server.node().leading();
         if (leader != nullptr && (leader->transfer || leader->change)) return true;
         return DependsOnClocks(options) &&
@@ -77,16 +79,16 @@ bool HasRunningTimer(const Cluster& cluster) {
     });
 }
 
-bool HasAutopilot(const ClusterOptions& options) {
+bool HasAutopilot(const sim::ClusterOptions& options) {
     return options.evict_after != 0 || options.rejoin_after != 0 || options.admit_after != 0 ||
            options.auto_join;
 }
 
 }  // namespace
 
-std::vector<Omission> OmissionsOf(const Cluster& cluster, const Cluster& start,
+std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluster& start,
                                   const StateSpace& space) {
-    const ClusterOptions& options = cluster.options();
+    const sim::ClusterOptions& options = cluster.options();
     const StateSpace::Observed& observed = space.observed();
     const std::pair<bool, Omission> all[] = {
         {HasScheduledAction(cluster), {"scheduled", _("the commands scheduled with at")}},
@@ -104,12 +106,12 @@ std::vector<Omission> OmissionsOf(const Cluster& cluster, const Cluster& start,
           _("runs in which a server does not first finish its queued inputs and disk writes")}},
         {observed.changed_by_write && space.sought().kind == SearchTarget::Kind::kFacts,
          {"disk", _("the state of a sole voter while it writes to its disk")}},
-        {options.apply == DriveMode::kManual,
+        {options.apply == sim::DriveMode::kManual,
          {"apply", _("runs in which committed entries are applied late")}},
         {options.snapshot_every != 0 && observed.uncompacted >= options.snapshot_every,
          {"compaction", _("automatic log compaction")}},
         {HasAutopilot(options), {"autopilot", _("automatic membership changes")}},
-        {std::ranges::any_of(cluster.servers(), &Server::stopping),
+        {std::ranges::any_of(cluster.servers(), &sim::Server::stopping),
          {"stop", _("the shutdown of a leader that is transferring leadership")}},
         {HasRunningTimer(cluster),
          {"timers", _("the exact times at which timers and leases expire")}},
@@ -122,4 +124,4 @@ std::vector<Omission> OmissionsOf(const Cluster& cluster, const Cluster& start,
     return omissions;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

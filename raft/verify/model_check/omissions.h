@@ -8,7 +8,7 @@
 
 #include "raft/verify/model_check/state_space.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 struct Omission {
     const char* name;  // Machine-readable, such as "load".
@@ -18,7 +18,7 @@ struct Omission {
 // Returns, in a fixed order, what can lead `cluster` to states outside `space`. `start` is
 // `cluster` after `PrepareForSearch`, and is the initial state of `space`. The list can grow during
 // the search.
-[[nodiscard]] std::vector<Omission> OmissionsOf(const Cluster& cluster, const Cluster& start,
-                                                const StateSpace& space);
+[[nodiscard]] std::vector<Omission> OmissionsOf(const sim::Cluster& cluster,
+                                                const sim::Cluster& start, const StateSpace& space);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -7,7 +7,7 @@
 #include <memory>
 #include <utility>
 
-namespace raft::sim {
+namespace raft::verify {
 
 // Above the numbers of the reads that were there before the search.
 constexpr std::uint64_t kFirstExploredRead = std::uint64_t{1} << 40U;
@@ -49,10 +49,10 @@ ReadMode ReadModeUnder(const NodeOptions& options) {
 
 // The index of the last write to `key` that any client can know to be done. It is an upper bound
 // for a read that waits, since the client may have learned of the write after the read began.
-static Index LastKnownWrite(const Cluster& cluster, const std::string& key) {
+static Index LastKnownWrite(const sim::Cluster& cluster, const std::string& key) {
     const Log& log = cluster.simulation().safety.committed();
     Index index = 0;
-    for (const Client& client : cluster.clients()) index = std::max(index, client.seen.index);
+    for (const sim::Client& client : cluster.clients()) index = std::max(index, client.seen.index);
     for (index = std::min(index, log.last_index()); index > log.base().index; --index) {
         const raft::LogCommand* const command = log.At(index).command();
         if (command != nullptr && command->operation.key == key) break;
@@ -60,17 +60,17 @@ static Index LastKnownWrite(const Cluster& cluster, const std::string& key) {
     return index;
 }
 
-Workload::Workload(const Cluster& start, const Bounds& bounds)
+Workload::Workload(const sim::Cluster& start, const Bounds& bounds)
     : bounds_(bounds), sessions_(!start.options().node.bugs.Has(Bug::kRetryWithoutSession)) {
     if (!start.clients().empty()) clients_ = Number(start.clients().back().id);
     if (start.highest_term() > 0 || clients_ > 0) key_ = "key" + std::to_string(clients_ + 1);
-    for (const Request& request : start.requests()) {
+    for (const sim::Request& request : start.requests()) {
         last_request_ = request.id;
         const bool of_load = request.load && start.load().per_second != 0;
-        const bool local = request.read && !NeedsConfirmation(*request.read);
+        const bool local = request.read && !sim::NeedsConfirmation(*request.read);
         if (request.asked && !of_load && !local) AddSent(start, request);
     }
-    for (const Client& client : start.clients()) AddQueued(start, client);
+    for (const sim::Client& client : start.clients()) AddQueued(start, client);
 }
 
 void Workload::Add(WaitingRequest request) {
@@ -78,11 +78,11 @@ void Workload::Add(WaitingRequest request) {
     if (!truncated_) waiting_.push_back(std::move(request));
 }
 
-void Workload::AddSent(const Cluster& start, const Request& request) {
+void Workload::AddSent(const sim::Cluster& start, const sim::Request& request) {
     WaitingRequest one{request};
     if (request.read && request.waiting()) one.oldest_state = LastKnownWrite(start, request.key);
     std::vector<NodeId> copies;
-    for (const HeldRequest& held : start.simulation().clients.held()) {
+    for (const sim::HeldRequest& held : start.simulation().clients.held()) {
         if (held.request == request.id) copies.push_back(held.server);
     }
     if (request.waiting() && !request.once) {
@@ -102,8 +102,8 @@ void Workload::AddSent(const Cluster& start, const Request& request) {
 }
 
 // A session has one command under way at a time, and the first waits for the session to open.
-void Workload::AddQueued(const Cluster& start, const Client& client) {
-    const auto bit_of = [&](RequestId id) {
+void Workload::AddQueued(const sim::Cluster& start, const sim::Client& client) {
+    const auto bit_of = [&](sim::RequestId id) {
         const auto position = PositionOf(id);
         return static_cast<std::uint8_t>(position ? 1U << *position : 0U);
     };
@@ -113,22 +113,22 @@ void Workload::AddQueued(const Cluster& start, const Client& client) {
                            std::get_if<OpenSession>(one.request.payload.get()) != nullptr;
         if (opens) after |= bit_of(one.request.id);
     }
-    for (const RequestId id : client.queue) {
-        const Request* const request = start.simulation().clients.RequestOf(id);
+    for (const sim::RequestId id : client.queue) {
+        const sim::Request* const request = start.simulation().clients.RequestOf(id);
         if (request != nullptr && !request->asked && after != 0)
             Add({.request = *request, .after = after});
         after = bit_of(id);
     }
 }
 
-std::optional<std::uint8_t> Workload::PositionOf(RequestId id) const {
+std::optional<std::uint8_t> Workload::PositionOf(sim::RequestId id) const {
     for (std::size_t i = 0; i < waiting_.size(); ++i) {
         if (waiting_[i].request.id == id) return static_cast<std::uint8_t>(i);
     }
     return std::nullopt;
 }
 
-std::optional<std::uint8_t> Workload::BlockingPositionOf(RequestId id) const {
+std::optional<std::uint8_t> Workload::BlockingPositionOf(sim::RequestId id) const {
     const auto position = PositionOf(id);
     const auto follows = [&](const WaitingRequest& one) {
         return (one.after >> *position & 1) != 0;
@@ -150,7 +150,7 @@ ClientId Workload::ReaderAt(std::uint32_t number) const {
     return ClientId{clients_ + 1 + bounds_.commands + number};
 }
 
-Replica::Replica(const Server& server, const Cluster& cluster, const Workload& workload)
+Replica::Replica(const sim::Server& server, const sim::Cluster& cluster, const Workload& workload)
     : node_(server.node()),
       disk_(server.disk()),
       machine_(server.machine()),
@@ -161,11 +161,11 @@ Replica::Replica(const Server& server, const Cluster& cluster, const Workload& w
       apply_until_(server.apply_until()) {
     if (up_ && server.TimeSinceLastTick(cluster.now()) > 0)
         node_.Tick(server.TimeSinceLastTick(cluster.now()));
-    for (const UnansweredRequest& pending : server.pending()) {
+    for (const sim::UnansweredRequest& pending : server.pending()) {
         if (const auto position = workload.BlockingPositionOf(pending.request))
             blocking_.push_back({pending.entry, *position});
     }
-    for (const WaitingRead& read : server.reads()) {
+    for (const sim::WaitingRead& read : server.reads()) {
         if (const auto position = workload.PositionOf(read.request))
             reads_.push_back(
                 {read.request, read.index, workload.waiting()[*position].oldest_state});
@@ -182,7 +182,7 @@ void Replica::Restart() {
     node_.Restart(disk_.durable());
     node_.DiscardReady();  // As in Servers::RestartNow: a restart applies nothing, even with
                            // apply-when-appended.
-    machine_ = MachineFromSnapshot(disk_.durable().snapshot.get());
+    machine_ = sim::MachineFromSnapshot(disk_.durable().snapshot.get());
     up_ = true;
     apply_until_ = machine_.last_applied();
     last_put_ = 0;
@@ -199,7 +199,7 @@ void Replica::Propose(raft::LogCommand command) {
 
 // As Clients::Propose and Clients::StartRead.
 void Replica::Receive(const WaitingRequest& waiting, const Workload& workload) {
-    const Request& request = waiting.request;
+    const sim::Request& request = waiting.request;
     if (request.read) {
         std::erase_if(reads_, [&](const OpenRead& read) { return read.id == request.id; });
         reads_.push_back({request.id, std::nullopt, waiting.oldest_state});
@@ -281,7 +281,7 @@ void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& ou
     std::erase_if(pending_, [&](EntryId entry) { return !log.Matches(entry); });
     std::erase_if(blocking_, [&](const BlockingEntry& one) { return !log.Matches(one.entry); });
     if (ready.restore) {
-        machine_ = MachineFromSnapshot(ready.snapshot.get());
+        machine_ = sim::MachineFromSnapshot(ready.snapshot.get());
         apply_until_ = machine_.last_applied();
     }
     if (ready.apply_last != 0) apply_until_ = ready.apply_last;
@@ -335,4 +335,4 @@ void Replica::AddTo(Fingerprint& fingerprint) const {
     for (const OpenRead& read : reads_) fingerprint.Add(read.id, read.index.value_or(kNumberMax));
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -12,7 +12,7 @@
 #include "raft/verify/model_check/bounds.h"
 #include "raft/verify/model_check/fingerprint.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // One transition of the model, that is, one step of a trace.
 struct Move {
@@ -52,7 +52,7 @@ struct Move {
 
 // A client request that is unanswered or in flight when the search begins.
 struct WaitingRequest {
-    Request request{};
+    sim::Request request{};
     // Set if it only arrives at this server. Otherwise its client retries, at any server.
     std::optional<NodeId> only_to{};
     std::uint8_t arrivals = 1;  // How often it may be accepted without counting as a retry.
@@ -69,7 +69,7 @@ inline constexpr std::size_t kWaitingRequestsMax = 8;
 class Workload {
   public:
     // REQUIRES: `start` comes from `PrepareForSearch`.
-    Workload(const Cluster& start, const Bounds& bounds);
+    Workload(const sim::Cluster& start, const Bounds& bounds);
 
     // Returns a put. If retries are allowed, command 0 is an increment instead, which reveals
     // duplicate execution.
@@ -84,15 +84,15 @@ class Workload {
     // Whether pending requests were left out because of that limit.
     [[nodiscard]] bool truncated() const { return truncated_; }
     // Returns the first position of request `id` in `waiting()`, or nullopt.
-    [[nodiscard]] std::optional<std::uint8_t> PositionOf(RequestId id) const;
+    [[nodiscard]] std::optional<std::uint8_t> PositionOf(sim::RequestId id) const;
     // Like `PositionOf`, but nullopt unless another request of the client waits for this one.
-    [[nodiscard]] std::optional<std::uint8_t> BlockingPositionOf(RequestId id) const;
+    [[nodiscard]] std::optional<std::uint8_t> BlockingPositionOf(sim::RequestId id) const;
     // The highest request id from before the search, or 0 if there is none.
-    [[nodiscard]] RequestId last_request() const { return last_request_; }
+    [[nodiscard]] sim::RequestId last_request() const { return last_request_; }
 
   private:
-    void AddSent(const Cluster& start, const Request& request);
-    void AddQueued(const Cluster& start, const Client& client);
+    void AddSent(const sim::Cluster& start, const sim::Request& request);
+    void AddQueued(const sim::Cluster& start, const sim::Client& client);
     void Add(WaitingRequest request);
 
     Bounds bounds_;
@@ -101,7 +101,7 @@ class Workload {
     std::string key_ = "x";
     std::vector<WaitingRequest> waiting_{};
     bool truncated_ = false;
-    RequestId last_request_ = 0;
+    sim::RequestId last_request_ = 0;
 };
 
 // The externally visible output of one server in one move.
@@ -127,7 +127,7 @@ struct MoveOutput {
 class Replica {
   public:
     // REQUIRES: `server` is idle, and none of its timers is due.
-    Replica(const Server& server, const Cluster& cluster, const Workload& workload);
+    Replica(const sim::Server& server, const sim::Cluster& cluster, const Workload& workload);
 
     // Executes `move`; `message` is used only by `kDeliver`. A torn move stops just before its
     // crash. A move that is not enabled changes nothing.
@@ -159,7 +159,7 @@ class Replica {
     void AnswerReads(MoveOutput& output);
 
     Node node_;
-    Disk disk_;
+    sim::Disk disk_;
     StateMachine machine_;
     bool up_;
     bool restarts_fresh_;
@@ -172,4 +172,4 @@ class Replica {
     std::vector<OpenRead> reads_{};
 };
 
-}  // namespace raft::sim
+}  // namespace raft::verify

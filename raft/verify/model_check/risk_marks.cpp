@@ -8,16 +8,16 @@
 #include "raft/verify/model_check/omissions.h"
 #include "raft/verify/model_check/witness.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // Heartbeats are omitted: a new leader also sends whatever they would resend.
-Bounds RiskMarks::SavingBounds(const Cluster& cluster) {
+Bounds RiskMarks::SavingBounds(const sim::Cluster& cluster) {
     return {.commands = 1, .waits = DependsOnClocks(cluster.options().node) ? 2U : 0U};
 }
 
 std::optional<bool> RiskMarks::MarkHolds(const RiskSample& moment) {
     constexpr std::uint64_t kMemory = 24U << 20U;
-    const Cluster& cluster = moment.cluster;
+    const sim::Cluster& cluster = moment.cluster;
     const bool saving = walk_ == Walk::kSaved;
     if (!cluster.violations().empty()) return true;
     if (explorer_ == nullptr) {
@@ -36,7 +36,7 @@ std::optional<bool> RiskMarks::MarkHolds(const RiskSample& moment) {
     if (status == Explorer::Status::kSearching) return std::nullopt;
     const std::shared_ptr<Explorer> done = std::exchange(explorer_, nullptr);
     const auto prepared = PrepareForSearch(cluster, done->space().bounds());
-    const Cluster& start = std::get<PreparedCluster>(prepared).cluster;
+    const sim::Cluster& start = std::get<PreparedCluster>(prepared).cluster;
     if (saving)
         return status == Explorer::Status::kNone &&
                OmissionsOf(cluster, start, done->space()).empty();
@@ -63,7 +63,7 @@ bool RiskMarks::Work(const std::map<Micros, RiskSample>& moments) {
     return walk_ == Walk::kOver;
 }
 
-void RiskAnalysis::Follow(History& history, FailureKind failure_kind, Range range) {
+void RiskAnalysis::Follow(sim::History& history, FailureKind failure_kind, sim::Range range) {
     const std::vector<std::uint64_t> branch{history.beginnings(), history.branch(),
                                             history.branches()[history.branch()].cuts};
     if (std::exchange(branch_, branch) != branch) search_.reset();
@@ -73,7 +73,7 @@ void RiskAnalysis::Follow(History& history, FailureKind failure_kind, Range rang
     stage_ = Stage::kCurve;
 }
 
-void RiskAnalysis::FindTurningPoint(std::optional<Range> between) {
+void RiskAnalysis::FindTurningPoint(std::optional<sim::Range> between) {
     search_.reset();
     const auto& samples = curve_.moments();
     if (!between || !samples.contains(between->low) || !samples.contains(between->high)) return;
@@ -90,4 +90,4 @@ void RiskAnalysis::RunSlice(std::int64_t events) {
     stage_ = Stage::kDone;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -10,7 +10,7 @@
 #include "raft/verify/fuzz/rollouts.h"
 #include "raft/verify/model_check/explorer.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // Model-checks two points on the curve that random rollouts cannot establish.
 class RiskMarks {
@@ -28,7 +28,7 @@ class RiskMarks {
     [[nodiscard]] std::optional<Micros> can_be_lost() const { return can_be_lost_; }
     // From this time on, no trace within `SavingBounds` commits another entry without a violation.
     [[nodiscard]] std::optional<Micros> cannot_be_saved() const { return cannot_be_saved_; }
-    [[nodiscard]] static Bounds SavingBounds(const Cluster& cluster);
+    [[nodiscard]] static Bounds SavingBounds(const sim::Cluster& cluster);
 
   private:
     // The mark being computed. Each mark moves back in time for as long as a search confirms it.
@@ -49,9 +49,9 @@ class RiskAnalysis : public Job {
   public:
     // Sets what to compute, and keeps the results that are still valid. REQUIRES: it is called
     // before the first `Step` and after each change of `history`, which outlives those steps.
-    void Follow(History& history, FailureKind failure_kind, Range range);
+    void Follow(sim::History& history, FailureKind failure_kind, sim::Range range);
     // Starts a search between the samples at these two times. Nullopt discards the search.
-    void FindTurningPoint(std::optional<Range> between);
+    void FindTurningPoint(std::optional<sim::Range> between);
 
     [[nodiscard]] const RiskCurve& curve() const { return curve_; }
     // Whether the turning point search is still running.
@@ -66,9 +66,9 @@ class RiskAnalysis : public Job {
     [[nodiscard]] bool has_work() const override { return stage_ != Stage::kDone; }
     void RunSlice(std::int64_t events) override;
 
-    History* history_ = nullptr;
+    sim::History* history_ = nullptr;
     FailureKind failure_kind_ = FailureKind::kViolation;
-    Range range_{};
+    sim::Range range_{};
     std::vector<std::uint64_t> branch_{};  // Identifies the branch that `search_` belongs to.
     Stage stage_ = Stage::kCurve;
     RiskCurve curve_{};
@@ -76,4 +76,4 @@ class RiskAnalysis : public Job {
     std::optional<TurningPointSearch> search_{};
 };
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -8,7 +8,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/script/token_reader.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -16,13 +16,14 @@ constexpr std::uint32_t kHoldsEntry = 1;
 constexpr std::uint32_t kCommitsOther = 2;
 constexpr std::size_t kTargetFactsMax = 32;
 
-bool IsLogItem(const Entry& entry, const LogItem& item) {
-    return entry.term == item.term && (!item.entry || PrintEntry(entry) == PrintEntry(*item.entry));
+bool IsLogItem(const Entry& entry, const sim::LogItem& item) {
+    return entry.term == item.term &&
+           (!item.entry || sim::PrintEntry(entry) == sim::PrintEntry(*item.entry));
 }
 
 // Returns whether this server makes `fact` true, or nullopt if no single server's state decides it.
-std::optional<bool> SatisfiesFact(const Fact& fact, const Node& node, bool up) {
-    using enum Fact::Kind;
+std::optional<bool> SatisfiesFact(const sim::Fact& fact, const Node& node, bool up) {
+    using enum sim::Fact::Kind;
     const bool meant = fact.server == node.id();
     const bool leads = up && node.leading() != nullptr;
     const Log& log = node.log();
@@ -36,8 +37,8 @@ std::optional<bool> SatisfiesFact(const Fact& fact, const Node& node, bool up) {
         case kLeaderIs:
             return meant && leads;
         case kRole:
-            if (fact.role == Fact::RoleWord::kCrashed) return std::nullopt;
-            return meant && up && RoleWordOf(node) == fact.role;
+            if (fact.role == sim::Fact::RoleWord::kCrashed) return std::nullopt;
+            return meant && up && sim::RoleWordOf(node) == fact.role;
         case kTerm:
             return node.current_term() >= fact.number;
         case kServerTerm:
@@ -61,9 +62,9 @@ std::optional<bool> SatisfiesFact(const Fact& fact, const Node& node, bool up) {
 }
 
 // Targets the committed entry at `index`, or else that of the most up-to-date log that has one.
-std::variant<SearchTarget, LocalizedText> LossOfEntry(Index index, const Cluster& cluster) {
+std::variant<SearchTarget, LocalizedText> LossOfEntry(Index index, const sim::Cluster& cluster) {
     const Log* best = nullptr;
-    for (const Server& server : cluster.servers()) {
+    for (const sim::Server& server : cluster.servers()) {
         const Log& log = server.node().log();
         if (log.TermAt(index) && (best == nullptr || log.last() > best->last())) best = &log;
     }
@@ -74,10 +75,11 @@ std::variant<SearchTarget, LocalizedText> LossOfEntry(Index index, const Cluster
     return SearchTarget{.kind = SearchTarget::Kind::kLost, .entry = {*best->TermAt(index), index}};
 }
 
-std::variant<SearchTarget, LocalizedText> SearchTargetOf(const Condition& condition,
-                                                         const Cluster& cluster) {
-    const Fact& first = condition.facts.front();
-    if (condition.facts.size() == 1 && first.kind == Fact::Kind::kViolation && !first.negated) {
+std::variant<SearchTarget, LocalizedText> SearchTargetOf(const sim::Condition& condition,
+                                                         const sim::Cluster& cluster) {
+    const sim::Fact& first = condition.facts.front();
+    if (condition.facts.size() == 1 && first.kind == sim::Fact::Kind::kViolation &&
+        !first.negated) {
         if (first.name.empty()) return SearchTarget{};
         for (std::size_t i = 0; i < kProperties; ++i) {
             const auto property = static_cast<Property>(i);
@@ -86,14 +88,14 @@ std::variant<SearchTarget, LocalizedText> SearchTargetOf(const Condition& condit
         }
     }
     for (std::size_t i = 0; i < condition.facts.size(); ++i) {
-        const Fact& fact = condition.facts[i];
+        const sim::Fact& fact = condition.facts[i];
         if (i < kTargetFactsMax &&
             SatisfiesFact(fact, cluster.servers().front().node(), true).has_value())
             continue;
         return FormatText(
             _("a search cannot look for \"{fact}\" here; ask for a server's role, term, "
               "vote, log or commit, or for a violation alone"),
-            {{"fact", PrintCondition({{fact}})}});
+            {{"fact", sim::PrintCondition({{fact}})}});
     }
     return SearchTarget{.kind = SearchTarget::Kind::kFacts, .facts = condition.facts};
 }
@@ -132,34 +134,35 @@ bool SearchTarget::Holds(std::span<const std::uint32_t> shares, ViolationMask do
     for (std::size_t i = 0; i < facts.size(); ++i) {
         const std::uint64_t servers = count(1U << i);
         const bool so =
-            facts[i].kind == Fact::Kind::kLeaders ? servers == facts[i].number : servers > 0;
+            facts[i].kind == sim::Fact::Kind::kLeaders ? servers == facts[i].number : servers > 0;
         if (so == facts[i].negated) return false;
     }
     return true;
 }
 
-bool SearchTarget::HoldsIn(const Cluster& cluster) const {
+bool SearchTarget::HoldsIn(const sim::Cluster& cluster) const {
     if (kind == Kind::kFacts)
-        return std::ranges::all_of(facts, [&](const Fact& fact) { return cluster.Holds(fact); });
+        return std::ranges::all_of(facts,
+                                   [&](const sim::Fact& fact) { return cluster.Holds(fact); });
     std::vector<std::uint32_t> shares;
-    for (const Server& server : cluster.servers())
+    for (const sim::Server& server : cluster.servers())
         shares.push_back(ContributionOf(server.node(), server.up()));
     return Holds(shares, ViolationMaskOf(cluster.simulation().safety));
 }
 
 bool SearchTarget::Mentions(NodeId server) const {
     // A configuration in a log can name anybody.
-    const auto names_members = [](const LogItem& item) {
+    const auto names_members = [](const sim::LogItem& item) {
         return item.entry && item.entry->configuration() != nullptr;
     };
-    return std::ranges::any_of(facts, [&](const Fact& fact) {
+    return std::ranges::any_of(facts, [&](const sim::Fact& fact) {
         return fact.server == server || fact.to == server ||
                std::ranges::any_of(fact.log, names_members);
     });
 }
 
 std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view text,
-                                                            const Cluster& cluster) {
+                                                            const sim::Cluster& cluster) {
     const std::vector<std::string_view> words = SplitWords(text);
     const auto is = [&](std::string_view form) {
         return std::ranges::equal(words, SplitWords(form),
@@ -170,14 +173,14 @@ std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view tex
     if (is("two leaders in one term"))
         return SearchTarget{.violated = ViolationBit(Property::kElectionSafety)};
     if (is("entry * lost")) {
-        if (const auto index = ParseExactNumber<Index>(words[1]))
+        if (const auto index = sim::ParseExactNumber<Index>(words[1]))
             return LossOfEntry(*index, cluster);
     }
     const std::string plain = is("two leaders") ? "leaders 2"
                               : is("* leads")   ? "leader " + std::string(words[0])
                                                 : std::string(text);
-    TokenReader reader(plain, ParseContext{});
-    const Condition condition = ReadCondition(reader);
+    sim::TokenReader reader(plain, sim::ParseContext{});
+    const sim::Condition condition = sim::ReadCondition(reader);
     reader.TakeEnd();
     if (reader.failed()) {
         return FormatText(
@@ -185,9 +188,9 @@ std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view tex
               "commit 2, or violation"),
             {{"text", text}});
     }
-    if (const Status status = cluster.CheckServersExist(condition); !status.ok())
+    if (const sim::Status status = cluster.CheckServersExist(condition); !status.ok())
         return status.error();
     return SearchTargetOf(condition, cluster);
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

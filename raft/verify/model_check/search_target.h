@@ -10,7 +10,7 @@
 
 #include "raft/sim/cluster/cluster.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // A bit mask with one bit per `Property`.
 using ViolationMask = std::uint8_t;
@@ -29,7 +29,7 @@ struct SearchTarget {
     };
     Kind kind = Kind::kViolation;
     ViolationMask violated = kAnyViolation;
-    std::vector<Fact> facts{};
+    std::vector<sim::Fact> facts{};
     EntryId entry{};
 
     // Returns one server's contribution to the predicate as a bit mask, which can be cached per
@@ -37,13 +37,13 @@ struct SearchTarget {
     [[nodiscard]] std::uint32_t ContributionOf(const Node& node, bool up) const;
     [[nodiscard]] bool Holds(std::span<const std::uint32_t> shares, ViolationMask done) const;
     // Evaluates the predicate on a simulated cluster, using its own monitors and conditions.
-    [[nodiscard]] bool HoldsIn(const Cluster& cluster) const;
+    [[nodiscard]] bool HoldsIn(const sim::Cluster& cluster) const;
     [[nodiscard]] bool Mentions(NodeId server) const;
 };
 
 // Parses `text` as a target for `cluster`. Returns an error message if it is invalid or
 // unsupported.
-[[nodiscard]] std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view text,
-                                                                          const Cluster& cluster);
+[[nodiscard]] std::variant<SearchTarget, LocalizedText> ParseSearchTarget(
+    std::string_view text, const sim::Cluster& cluster);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
@@ -23,7 +23,7 @@ void ShowMonitor(SafetyMonitor& monitor, const raft::NodeEvent& event, const Nod
 
 }  // namespace
 
-StateSpace::StateSpace(const Cluster& start, const Bounds& bounds, SearchTarget sought,
+StateSpace::StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTarget sought,
                        Reductions reductions)
     : bounds_(bounds),
       search_target_(std::move(sought)),
@@ -37,9 +37,9 @@ StateSpace::StateSpace(const Cluster& start, const Bounds& bounds, SearchTarget 
     FindSymmetries(start);
     const SafetyMonitor& monitor = start.simulation().safety;
     first_ = {0, 0, NumberOf(Record{monitor, ViolationMaskOf(monitor)})};
-    for (const Server& server : start.servers())
+    for (const sim::Server& server : start.servers())
         first_.push_back(NumberOf(Replica(server, start, workload_)));
-    for (const InFlightMessage* flight : start.network().InFlight()) {
+    for (const sim::InFlightMessage* flight : start.network().InFlight()) {
         const std::size_t known = messages_.size();
         if (!IsInside(flight->message)) continue;
         if (NumberOf(flight->message) == known) {
@@ -53,11 +53,11 @@ StateSpace::StateSpace(const Cluster& start, const Bounds& bounds, SearchTarget 
 
 // Any permutation group under which the target is invariant is sound. The useful permutations are
 // those that leave the initial server states unchanged.
-void StateSpace::FindSymmetries(const Cluster& start) {
+void StateSpace::FindSymmetries(const sim::Cluster& start) {
     constexpr std::uint8_t kRenamedMax = 5;
     const auto print_under = [&](const Fingerprint::IdPermutation& names) {
         std::uint64_t sum = 0;
-        for (const Server& server : start.servers()) {
+        for (const sim::Server& server : start.servers()) {
             const bool named =
                 search_target_.Mentions(server.id()) ||
                 std::ranges::count(workload_.waiting(), server.id(), &WaitingRequest::only_to) > 0;
@@ -265,4 +265,4 @@ std::uint64_t StateSpace::bytes() const {
            effects_.bytes() + verdicts_.bytes();
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -19,7 +19,7 @@
 #include "raft/verify/model_check/replica.h"
 #include "raft/verify/model_check/search_target.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 // State-space reductions. None changes the result; tests disable them to verify that.
 struct Reductions {
@@ -77,7 +77,7 @@ class StateSpace {
     };
 
     // REQUIRES: `start` comes from `PrepareForSearch`.
-    StateSpace(const Cluster& start, const Bounds& bounds, SearchTarget sought,
+    StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTarget sought,
                Reductions reductions);
 
     [[nodiscard]] const Rows& first() const { return first_; }
@@ -152,7 +152,7 @@ class StateSpace {
         ViolationMask violated = 0;
     };
 
-    void FindSymmetries(const Cluster& start);
+    void FindSymmetries(const sim::Cluster& start);
     template <class AddTo>
     std::uint32_t NumberIn(Numbering& numbering, const AddTo& add_to);
     std::uint32_t NumberOf(const Replica& replica);
@@ -205,4 +205,4 @@ inline std::uint64_t StateSpace::KeyOf(const CacheMiss& unknown) const {
     return std::rotl((std::uint64_t{unknown.first} << 32U | rest) * 0x9E3779B97F4A7C15U, 24);
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

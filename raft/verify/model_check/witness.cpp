@@ -9,24 +9,24 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 namespace {
 
-LocalizedText WhyNoSearch(const Cluster& cluster) {
+LocalizedText WhyNoSearch(const sim::Cluster& cluster) {
     constexpr std::size_t kFlightsMax = 40;
     constexpr Index kEntriesMax = 500;
-    if (cluster.options().hidden_bug != 0) return kHiddenBugText;
+    if (cluster.options().hidden_bug != 0) return sim::kHiddenBugText;
     if (cluster.recorded())
         return _(
             "this is a recording, and stays as it was; raftarium explain --as-script makes a "
             "cluster to play with");
     bool large =
         cluster.servers().size() > kExploredServersMax || cluster.network().size() > kFlightsMax;
-    for (const Server& server : cluster.servers()) {
+    for (const sim::Server& server : cluster.servers()) {
         large = large || server.node().log().last_index() > kEntriesMax;
         if (server.crash_at())
-            return About(server.id(), _("{server} is about to crash; let that happen first"));
+            return sim::About(server.id(), _("{server} is about to crash; let that happen first"));
     }
     if (!large) return {};
     return FormatText(
@@ -36,7 +36,8 @@ LocalizedText WhyNoSearch(const Cluster& cluster) {
 }
 
 // Returns the oldest message in flight that equals the model's message `number`, or 0.
-MessageId FlightLike(const Cluster& cluster, const StateSpace& space, std::uint32_t number) {
+sim::MessageId FlightLike(const sim::Cluster& cluster, const StateSpace& space,
+                          std::uint32_t number) {
     const auto print = [&](Message message) {
         // The simulation has its own numbers for the reads that the search adds.
         const auto unify = [&](std::uint64_t& read) {
@@ -47,25 +48,25 @@ MessageId FlightLike(const Cluster& cluster, const StateSpace& space, std::uint3
         return Fingerprint().Add(space.Canonicalize(std::move(message))).value();
     };
     const std::uint64_t wanted = print(space.message(number));
-    for (const InFlightMessage* flight : cluster.network().InFlight()) {
+    for (const sim::InFlightMessage* flight : cluster.network().InFlight()) {
         if (print(flight->message) == wanted) return flight->id;
     }
     return 0;
 }
 
-ScriptLines LinesOfWait(const Cluster& cluster, std::uint32_t leaps) {
+ScriptLines LinesOfWait(const sim::Cluster& cluster, std::uint32_t leaps) {
     ScriptLines lines;
-    for (const Server& server : cluster.servers()) {
+    for (const sim::Server& server : cluster.servers()) {
         const Micros leap = ClockJumpOf(cluster.options().node, std::exchange(leaps, leaps >> 2U));
         if (!server.up()) continue;
-        lines.push_back("set tick " + PrintDuration(leap));
+        lines.push_back("set tick " + sim::PrintDuration(leap));
         lines.push_back("tick " + PrintServer(server.id()));
     }
     return lines;
 }
 
-ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const Move& move,
-                         MessageId message) {
+ScriptLines LinesOfInput(const sim::Cluster& cluster, const Workload& workload, const Move& move,
+                         sim::MessageId message) {
     const NodeId id{move.server + 1U};
     const std::string server = PrintServer(id);
     switch (move.kind) {
@@ -79,7 +80,7 @@ ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const
         case Move::Kind::kCommand: {
             const raft::LogCommand command = workload.CommandAt(move.number);
             const bool put = command.operation.kind == Operation::Kind::kPut;
-            return {PrintOperation(command.operation) + " to " + server + " as " +
+            return {sim::PrintOperation(command.operation) + " to " + server + " as " +
                     PrintClient(command.client) + (put ? " no-session" : "")};
         }
         case Move::Kind::kRetry:
@@ -89,10 +90,10 @@ ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const
                     PrintClient(workload.ReaderAt(move.number)) + " mode " +
                     NameOf(ReadModeUnder(cluster.options().node))};
         case Move::Kind::kRequest:
-            return {DeliverRequest{workload.waiting()[move.number].request.id, id}.Text()};
+            return {sim::DeliverRequest{workload.waiting()[move.number].request.id, id}.Text()};
         case Move::Kind::kChange:
             if (const auto change = ChangeTo(cluster.server(id).node(), move.number))
-                return {ChangeMembers{*change, id}.Text()};
+                return {sim::ChangeMembers{*change, id}.Text()};
             return {};
         case Move::Kind::kCrash:
             return {"crash " + server, "restart " + server};
@@ -105,12 +106,12 @@ ScriptLines LinesOfInput(const Cluster& cluster, const Workload& workload, const
 }
 
 // Drops undelivered messages and adds pauses. Messages sent by the last step stay in flight.
-std::optional<Witness> Tidied(const Cluster& start, Witness run,
-                              const std::vector<MessageId>& delivered) {
+std::optional<Witness> Tidied(const sim::Cluster& start, Witness run,
+                              const std::vector<sim::MessageId>& delivered) {
     run.end = start;
     for (ScriptLines& step : run.steps) {
         ScriptLines before;
-        for (const InFlightMessage* flight : run.end.network().InFlight()) {
+        for (const sim::InFlightMessage* flight : run.end.network().InFlight()) {
             if (std::ranges::count(delivered, flight->id) == 0)
                 before.push_back("drop #" + std::to_string(flight->id));
         }
@@ -123,43 +124,44 @@ std::optional<Witness> Tidied(const Cluster& start, Witness run,
 
 }  // namespace
 
-Status ExecuteLines(Cluster& cluster, const ScriptLines& lines) {
+sim::Status ExecuteLines(sim::Cluster& cluster, const ScriptLines& lines) {
     for (const std::string& line : lines) {
-        const std::optional<ParseResult> parsed = ParseLine(line);
+        const std::optional<sim::ParseResult> parsed = sim::ParseLine(line);
         if (!parsed) continue;
-        if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return Refused(error->error);
-        RAFT_RETURN_IF_ERROR(cluster.Do(std::get<Command>(*parsed)));
+        if (const auto* error = std::get_if<sim::SyntaxError>(&*parsed))
+            return sim::Refused(error->error);
+        RAFT_RETURN_IF_ERROR(cluster.Do(std::get<sim::Command>(*parsed)));
     }
-    return Status::Ok();
+    return sim::Status::Ok();
 }
 
-std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const Cluster& cluster,
+std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster& cluster,
                                                               const Bounds& bounds) {
     if (LocalizedText why = WhyNoSearch(cluster); !why.empty()) return why;
     PreparedCluster prepared{cluster};
     prepared.cluster.SetRecording(true);
-    Status status;
+    sim::Status status;
     const auto take = [&](bool needed, const std::string& line, const std::string& back = "") {
         if (!needed || !status.ok()) return;
         status = ExecuteLines(prepared.cluster, {line});
         prepared.taken.push_back(line);
         if (!back.empty()) prepared.restore_lines.insert(prepared.restore_lines.begin(), back);
     };
-    const ClusterOptions& options = cluster.options();
+    const sim::ClusterOptions& options = cluster.options();
     // First, so that no client reacts to what the following lines let the servers finish.
     const bool clients_active = cluster.simulation().clients.in_transit() > 0 ||
-                                std::ranges::any_of(cluster.requests(), &Request::waiting);
-    take(clients_active && options.requests == DriveMode::kAuto, "set requests manual",
+                                std::ranges::any_of(cluster.requests(), &sim::Request::waiting);
+    take(clients_active && options.requests == sim::DriveMode::kAuto, "set requests manual",
          "set requests auto");
-    take(options.delivery == DriveMode::kAuto, "set delivery manual", "set delivery auto");
-    take(options.clock == DriveMode::kAuto, "set clock manual", "set clock auto");
-    take(options.persist == DriveMode::kManual, "set persist auto", "set persist manual");
-    take(options.apply == DriveMode::kManual, "set apply auto", "set apply manual");
+    take(options.delivery == sim::DriveMode::kAuto, "set delivery manual", "set delivery auto");
+    take(options.clock == sim::DriveMode::kAuto, "set clock manual", "set clock auto");
+    take(options.persist == sim::DriveMode::kManual, "set persist auto", "set persist manual");
+    take(options.apply == sim::DriveMode::kManual, "set apply auto", "set apply manual");
     take(options.snapshot_every != 0, "set snapshot-every 0",
          "set snapshot-every " + std::to_string(options.snapshot_every));
     take(!cluster.network().cuts().empty(), "heal");
     take(cluster.simulation().stepping_by_stages, "run 0ms");
-    for (const Server& server : prepared.cluster.servers()) {
+    for (const sim::Server& server : prepared.cluster.servers()) {
         const std::string name = PrintServer(server.id());
         // A write that began before `set persist manual` is still under way.
         take(server.disk().outstanding(), "persist " + name);
@@ -174,10 +176,10 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const Cluster& clu
     return prepared;
 }
 
-std::optional<Witness> ReplayMoves(const Cluster& start, const StateSpace& space,
+std::optional<Witness> ReplayMoves(const sim::Cluster& start, const StateSpace& space,
                                    const std::vector<Move>& moves, bool tidy) {
     Witness run{moves, {}, start};
-    std::vector<MessageId> delivered;
+    std::vector<sim::MessageId> delivered;
     for (const Move& move : moves) {
         if (move.kind == Move::Kind::kTimeout &&
             !TimerCanFire(run.end.servers()[move.server].node()))
@@ -187,10 +189,10 @@ std::optional<Witness> ReplayMoves(const Cluster& start, const StateSpace& space
         ScriptLines lines = LinesOfInput(run.end, space.workload(), move, delivered.back());
         const bool new_request = move.kind == Move::Kind::kCommand ||
                                  move.kind == Move::Kind::kRetry || move.kind == Move::Kind::kRead;
-        if (new_request && run.end.options().requests == DriveMode::kManual) {
-            const RequestId next =
+        if (new_request && run.end.options().requests == sim::DriveMode::kManual) {
+            const sim::RequestId next =
                 run.end.requests().empty() ? 1 : run.end.requests().back().id + 1;
-            lines.push_back(DeliverRequest{next, NodeId{move.server + 1U}}.Text());
+            lines.push_back(sim::DeliverRequest{next, NodeId{move.server + 1U}}.Text());
         }
         if (move.torn) {
             const std::string server = PrintServer(NodeId{move.server + 1U});
@@ -204,7 +206,7 @@ std::optional<Witness> ReplayMoves(const Cluster& start, const StateSpace& space
     return run;
 }
 
-std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
+std::optional<Witness> WitnessOf(const sim::Cluster& start, const Explorer& explorer,
                                  const SearchTarget& sought) {
     const std::vector<Move> moves = explorer.TraceTo(explorer.states() - 1);
     // While time passes, scheduled commands are executed, which can spoil the tidy run.
@@ -215,4 +217,4 @@ std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
     return std::nullopt;
 }
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -10,37 +10,37 @@
 
 #include "raft/verify/model_check/explorer.h"
 
-namespace raft::sim {
+namespace raft::verify {
 
 using ScriptLines = std::vector<std::string>;
 
 // Executes `lines`, and stops with an error at the first one that is rejected or does not parse.
-Status ExecuteLines(Cluster& cluster, const ScriptLines& lines);
+sim::Status ExecuteLines(sim::Cluster& cluster, const ScriptLines& lines);
 
 // A cluster prepared for model checking: all links are healed, and nothing happens automatically.
 struct PreparedCluster {
-    Cluster cluster;
+    sim::Cluster cluster;
     ScriptLines taken{};          // The script lines that prepared it.
     ScriptLines restore_lines{};  // The script lines that resume automatic operation.
 };
 // Prepares a copy of `cluster` for a search, or returns why no search can start from it.
-[[nodiscard]] std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const Cluster& cluster,
-                                                                            const Bounds& bounds);
+[[nodiscard]] std::variant<PreparedCluster, LocalizedText> PrepareForSearch(
+    const sim::Cluster& cluster, const Bounds& bounds);
 
 // A trace replayed in the simulator, with the resulting cluster.
 struct Witness {
     std::vector<Move> moves{};
     std::vector<ScriptLines> steps{};  // The script lines of each move.
-    Cluster end;
+    sim::Cluster end;
 };
 // Replays `moves` from `start`; returns nullopt if the cluster cannot execute them. For
 // readability, `tidy` drops undelivered messages at once and lets 10 ms pass before each step (the
 // servers' clocks do not advance).
-[[nodiscard]] std::optional<Witness> ReplayMoves(const Cluster& start, const StateSpace& space,
+[[nodiscard]] std::optional<Witness> ReplayMoves(const sim::Cluster& start, const StateSpace& space,
                                                  const std::vector<Move>& moves, bool tidy);
 // Replays the trace that `explorer` found. Returns nullopt if the simulator diverges because of an
 // omission (see `OmissionsOf`), or if a read that the search considered stale is linearizable.
-[[nodiscard]] std::optional<Witness> WitnessOf(const Cluster& start, const Explorer& explorer,
+[[nodiscard]] std::optional<Witness> WitnessOf(const sim::Cluster& start, const Explorer& explorer,
                                                const SearchTarget& sought);
 
-}  // namespace raft::sim
+}  // namespace raft::verify

@@ -12,7 +12,7 @@
 #include "render/views/actions.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -302,4 +302,4 @@ void DrawGameDialog(const View& view, Vec2 screen) {
     EndDialog();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -18,7 +18,7 @@
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -378,7 +378,8 @@ class NarrationStrip {
     }
 
     [[nodiscard]] const char* BackWord() const {
-        if (narration_.lesson == raft::sim::kFoundId) return view_.Say(_("Back to where you were"));
+        if (narration_.lesson == raft::course::kFoundId)
+            return view_.Say(_("Back to where you were"));
         return view_.Say(narration_.lesson == kChallengeId ? _("Back to the dare")
                                                            : _("Back to the question"));
     }
@@ -875,4 +876,4 @@ MsgId WordsOf(Narration::Verdict verdict) {
     return {};
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -5,7 +5,7 @@
 
 #include "render/views/view.h"
 
-namespace render {
+namespace render::views {
 
 // Screen positions from the last frame, used to place menus and the "show me" pointer.
 struct LessonLayout {
@@ -28,4 +28,4 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area);
 // Animates the pointer and the menu for "show me". REQUIRES: `Narration::shown` is set.
 void DrawShownStep(const View& view);
 
-}  // namespace render
+}  // namespace render::views

@@ -12,7 +12,7 @@
 #include "render/views/actions.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -91,29 +91,29 @@ class FieldWriter {
             raft::FormatText(_("Start a cluster like {system}"), {{"system", profile.title}});
         if (TextButton(view_, "###start-like", text.In(view_.ui.language), {at_, at_ + size},
                        {.primary = true})) {
-            Open(std::string(raft::sim::kProfileScenarioPrefix) + profile.name);
+            Open(std::string(raft::course::kProfileScenarioPrefix) + profile.name);
         }
         at_.y += size.y + theme_.space.small;
     }
 
     // Draws the rows of the system `position` (0: all) and of the paper. Skips a section without
     // any.
-    void Section(const raft::sim::SystemsGuideSection& section, std::uint8_t position) {
+    void Section(const raft::course::SystemsGuideSection& section, std::uint8_t position) {
         const auto profiles = raft::sim::Profiles();
-        const auto meant = [&](const raft::sim::SystemsGuideRow& row) {
+        const auto meant = [&](const raft::course::SystemsGuideRow& row) {
             return position == 0 || row.system == profiles[position].title;
         };
         if (position != 0 && std::ranges::none_of(section.rows, meant)) return;
         Head(section.title);
         for (const raft::LocalizedText& paragraph : section.paragraphs)
             Text(paragraph, theme_.ink_soft);
-        for (const raft::sim::SystemsGuideRow& row : section.rows) {
+        for (const raft::course::SystemsGuideRow& row : section.rows) {
             const bool paper = row.system == profiles[0].title;
             if (paper || meant(row)) Row(row, paper);
         }
     }
 
-    void Row(const raft::sim::SystemsGuideRow& row, bool paper) {
+    void Row(const raft::course::SystemsGuideRow& row, bool paper) {
         const float size = theme_.type.body;
         const float link = 2.4F * size;
         const Color ink = paper ? theme_.ink_soft : theme_.ink;
@@ -273,4 +273,4 @@ void DrawRealSystemsPage(const View& view, Vec2 screen) {
     }
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -12,7 +12,7 @@
 #include "render/views/course/lesson.h"
 #include "render/views/shapes.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -59,12 +59,12 @@ void DrawCardLinks(const View& view, const ReviewCard& card, Vec2 at) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.accent, theme.type.body, FontKind::kSemiBold};
     const LinkResult run = TextLink(view, "###see", view.Say(_("See the run")), at, style);
-    if (run.clicked) LeaveFor(view, raft::sim::kRuleLessonPrefix, card.rule->id);
+    if (run.clicked) LeaveFor(view, raft::course::kRuleLessonPrefix, card.rule->id);
     at.x += run.width + theme.space.large;
     const LinkResult build = TextLink(view, "###build", view.Say(_("Build an answer")), at, style);
-    if (build.clicked) LeaveFor(view, raft::sim::kRulePuzzlePrefix, card.rule->id);
+    if (build.clicked) LeaveFor(view, raft::course::kRulePuzzlePrefix, card.rule->id);
     at.x += build.width + theme.space.medium;
-    const raft::sim::Day days = card.standing.due - std::min(card.standing.due, view.ui.today);
+    const raft::course::Day days = card.standing.due - std::min(card.standing.due, view.ui.today);
     const MsgId due = days == 0   ? _("due now")
                       : days == 1 ? _("due tomorrow")
                                   : _("due in {n} days");
@@ -118,7 +118,7 @@ float DrawKnowledgeTools(const View& view, KnowledgePage& page, Vec2 at, float w
                    view.Say(due.empty() ? _("Nothing is due today") : _("Practise what is due")),
                    {at, at + Vec2{first, tall}},
                    {.primary = !due.empty(), .enabled = !due.empty()})) {
-        LeaveFor(view, raft::sim::kRulePuzzlePrefix, due.front()->id);
+        LeaveFor(view, raft::course::kRulePuzzlePrefix, due.front()->id);
     }
     float right = at.x + width;
     at = at + (narrow ? Vec2{0, tall + gap} : Vec2{width * 0.45F, 0});
@@ -141,11 +141,11 @@ float DrawKnowledgeTools(const View& view, KnowledgePage& page, Vec2 at, float w
 
 }  // namespace
 
-std::vector<ReviewCard> ReviewCards(const raft::sim::ReviewState& knowledge,
+std::vector<ReviewCard> ReviewCards(const raft::course::ReviewState& knowledge,
                                     std::span<const Scenario> scenarios) {
     std::vector<ReviewCard> cards;
     for (const Scenario& lesson : scenarios) {
-        for (const raft::sim::RuleCard& rule : raft::sim::RuleCards()) {
+        for (const raft::course::RuleCard& rule : raft::course::RuleCards()) {
             if (rule.lesson != lesson.lesson) continue;
             if (const auto standing = knowledge.ScheduleOf(rule))
                 cards.push_back({&rule, *standing});
@@ -180,7 +180,7 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
             canvas->FillRect({corner, {corner.x + 2 * theme.line, text.at.y}}, 0, theme.alarm);
         return text.at.y - corner.y + gap;
     }
-    const raft::sim::RuleCard& rule = *card.rule;
+    const raft::course::RuleCard& rule = *card.rule;
     const bool below = width < 560 * theme.scale;
     const float wide = below ? width : width * 0.36F;
     CardText text{ui_context, canvas, corner + Vec2{0, gap}, below ? width : width - wide - gap};
@@ -209,7 +209,7 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
 }
 
 raft::LocalizedText KnowledgeSummary(const UiState& ui) {
-    const auto all = raft::sim::RuleCards();
+    const auto all = raft::course::RuleCards();
     const auto met = std::ranges::count_if(
         all, [&](const auto& card) { return ui.knowledge.ScheduleOf(card).has_value(); });
     if (met == 0) return _("Each rule that you meet in a lesson will stand here.");
@@ -251,4 +251,4 @@ void DrawReviewPage(const View& view, Vec2 screen) {
     if (text.at.y < screen.y) DrawReviewCards(view, page, {text.at, {text.at.x + width, screen.y}});
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -7,18 +7,18 @@
 
 #include "render/views/view.h"
 
-namespace render {
+namespace render::views {
 
 // A card that shows either a rule with its figure, or a misconception that a lesson refuted.
 struct ReviewCard {
-    const raft::sim::RuleCard* rule = nullptr;  // Null for a misconception.
-    raft::sim::ReviewState::ReviewSchedule standing{};
-    raft::sim::RefutedBelief refuted{};
+    const raft::course::RuleCard* rule = nullptr;  // Null for a misconception.
+    raft::course::ReviewState::ReviewSchedule standing{};
+    raft::course::RefutedBelief refuted{};
     std::shared_ptr<const DisplayList> picture{};  // Null until rendered.
 };
 
 // Returns the cards for everything that the student has met, in course order, without figures.
-[[nodiscard]] std::vector<ReviewCard> ReviewCards(const raft::sim::ReviewState& knowledge,
+[[nodiscard]] std::vector<ReviewCard> ReviewCards(const raft::course::ReviewState& knowledge,
                                                   std::span<const Scenario> scenarios);
 // Draws `card` with its top left at `corner` and returns its height. Only measures if `canvas` is
 // null.
@@ -30,4 +30,4 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
 // Draws the review page into the start page's window.
 void DrawReviewPage(const View& view, Vec2 screen);
 
-}  // namespace render
+}  // namespace render::views

@@ -16,7 +16,7 @@
 #include "render/views/views.h"
 #include "render/widgets/fuzzy_match.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -56,7 +56,7 @@ constexpr const char* kExperimentsId = "experiments:";
 
 void OpenAndClose(const View& view, const std::string& path) {
     if (path == kExperimentsId) return view.PostIntent(ShowExperiment{"figure-16"});
-    if (path == raft::sim::kProfileScenarioPrefix) {
+    if (path == raft::course::kProfileScenarioPrefix) {
         view.ui.real_systems_page = 0;
         return;
     }
@@ -221,8 +221,8 @@ void DrawPractice(const View& view, OpenList& list) {
     const std::size_t columns = width < 440 * theme.scale ? 1 : 2;
     const Vec2 size{width / static_cast<float>(columns), theme.type.small * 1.9F};
     const float left = theme.space.medium + 26 * theme.scale;
-    for (std::size_t i = 0; i < raft::sim::kExercises; ++i) {
-        const auto& row = raft::sim::RowOf(static_cast<raft::sim::Exercise>(i));
+    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
+        const auto& row = RowOf(static_cast<raft::course::Exercise>(i));
         const std::string id = std::string(kPracticePrefix) + row.id;
         if (i % columns > 0) ImGui::SameLine(0, 0);
         Rect rect;
@@ -289,7 +289,7 @@ void DrawCourse(const View& view, OpenList& list) {
     }
     if (view.app_state.field_guide != nullptr) {
         DrawStartScenario(view, list,
-                          {.id = std::string(raft::sim::kProfileScenarioPrefix),
+                          {.id = std::string(raft::course::kProfileScenarioPrefix),
                            .title = _("Nine real systems, measured"),
                            .summary = _("What Vault, etcd and others do, beside the paper.")},
                           false, false);
@@ -758,4 +758,4 @@ void DrawScenarioPicker(const View& view, float top, Vec2 screen) {
     EndDialog();
 }
 
-}  // namespace render
+}  // namespace render::views

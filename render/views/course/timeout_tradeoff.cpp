@@ -10,11 +10,11 @@
 #include "raft/verify/experiment/timeout_costs.h"
 #include "render/views/course/lesson.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
-using raft::sim::TimeoutCosts;
+using raft::verify::TimeoutCosts;
 
 // Choices for the minimum election timeout in milliseconds; the maximum is twice that.
 constexpr std::array<raft::Micros, 8> kWaits{60, 100, 150, 300, 500, 1000, 2000, 5000};
@@ -159,4 +159,4 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -12,7 +12,7 @@
 #include "render/views/views.h"
 #include "render/widgets/fuzzy_match.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -625,4 +625,4 @@ bool CloseHistoryDialog(const View& view) {
            std::exchange(ui.compare_with, std::nullopt).has_value();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -10,7 +10,7 @@
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -450,4 +450,4 @@ void DrawFutures(const View& view, const Rect& area) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -20,7 +20,7 @@
 #include "render/views/course/lesson.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -735,4 +735,4 @@ void DrawShownStep(const View& view) {
     DrawPointer(view, moved(menu.at, row, (share - kOpen) / (kOnRow - kOpen)), share > kClick);
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -16,7 +16,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -296,4 +296,4 @@ void DrawEditDiskDialog(const View& view, Vec2 screen) {
     EndDialog();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -11,7 +11,7 @@
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -309,4 +309,4 @@ void DrawEvidence(const View& view, Vec2 screen) {
     EndDialog();
 }
 
-}  // namespace render
+}  // namespace render::views

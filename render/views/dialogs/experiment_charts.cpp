@@ -11,10 +11,11 @@
 #include "raft/verify/experiment/experiment_report.h"
 #include "render/views/app_state.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
+namespace verify = raft::verify;
 namespace sim = raft::sim;
 
 // ---- Axes ----
@@ -43,10 +44,10 @@ double RoundNumber(int step) {
 
 // Returns an axis with round limits that contains `values`.
 ChartAxis AxisAround(const std::vector<double>& values, bool log) {
-    double least = sim::kTimedOutValue;
+    double least = verify::kTimedOutValue;
     double most = 0;
     for (const double value : values) {
-        if (value <= 0 || value == sim::kTimedOutValue) continue;
+        if (value <= 0 || value == verify::kTimedOutValue) continue;
         least = std::min(least, value);
         most = std::max(most, value);
     }
@@ -81,9 +82,9 @@ struct ChartContent {
     std::optional<std::size_t> group{};  // Nullopt for all groups.
 };
 
-std::vector<ChartContent> ChartsOf(const sim::ExperimentRunner& study) {
-    const sim::ExperimentPlan& plan = study.plan();
-    if (plan.measure == sim::Metric::kAdvice)
+std::vector<ChartContent> ChartsOf(const verify::ExperimentRunner& study) {
+    const verify::ExperimentPlan& plan = study.plan();
+    if (plan.measure == verify::Metric::kAdvice)
         return {{ChartKind::kElections}, {ChartKind::kDowntime}};
     if (plan.medians) return {{ChartKind::kMedians}};
     if (study.series().size() == plan.settings.size()) return {{ChartKind::kDistribution}};
@@ -95,7 +96,7 @@ std::vector<ChartContent> ChartsOf(const sim::ExperimentRunner& study) {
 
 class StudyChart {
   public:
-    StudyChart(const Theme& theme, Canvas& canvas, const sim::ExperimentRunner& study,
+    StudyChart(const Theme& theme, Canvas& canvas, const verify::ExperimentRunner& study,
                Language language, ChartContent content, std::vector<PlottedRun>& plotted)
         : theme_(theme),
           canvas_(canvas),
@@ -106,7 +107,7 @@ class StudyChart {
           plotted_(plotted),
           soft_{theme.ink_soft, theme.type.small},
           line_(soft_.size * 1.4F) {
-        for (const sim::Series& series : study.series()) {
+        for (const verify::Series& series : study.series()) {
             if (content.group.value_or(series.group) == series.group) series_.push_back(&series);
         }
     }
@@ -181,10 +182,10 @@ class StudyChart {
     [[nodiscard]] ChartAxis DistributionAxis() const {
         std::vector<double> values;
         // Compared settings share one axis; the two halves of the paper's figure do not.
-        for (const sim::Series& series : study_.series()) {
+        for (const verify::Series& series : study_.series()) {
             if (study_.plan().paper && std::ranges::count(series_, &series) == 0) continue;
-            const auto end = std::ranges::lower_bound(series.runs, sim::kTimedOutValue, {},
-                                                      &sim::TrialResult::value);
+            const auto end = std::ranges::lower_bound(series.runs, verify::kTimedOutValue, {},
+                                                      &verify::TrialResult::value);
             if (end != series.runs.begin())
                 values.insert(values.end(), {series.runs.front().value, (end - 1)->value});
             if (end != series.runs.end() && RowOf(measure_).is_time)
@@ -199,10 +200,10 @@ class StudyChart {
         const Stroke of_paper{theme_.ink_soft.WithAlpha(0.3F), theme_.thick * 1.8F};
         AddToLegend(series_.front()->varied);
         for (std::size_t n = 0; n < series_.size(); ++n) {
-            const sim::Series& series = *series_[n];
-            std::string label = content_.group ? sim::ShortValue(series.value)
+            const verify::Series& series = *series_[n];
+            std::string label = content_.group ? verify::ShortValue(series.value)
                                                : GroupLabel(study_, series.group).In(language_);
-            if (series.runs.front().value == sim::kTimedOutValue)
+            if (series.runs.front().value == verify::kTimedOutValue)
                 label += std::string(" (") + _("given up").In(language_) + ")";
             AddToLegend(label, StrokeOf(n));
         }
@@ -224,7 +225,7 @@ class StudyChart {
             if (tick == axis.ticks[0] && axis.cut_short) continue;
             DrawLabelBelow(right, MeasuredText(measure_, tick), 0, taken);
         }
-        for (const sim::Series* series : series_) {
+        for (const verify::Series* series : series_) {
             std::vector<Vec2> points;
             for (const auto& [time, share] : series->paper) {
                 if (time <= axis.ticks.back()) points.push_back(At(axis.ShareOf(time), share));
@@ -234,14 +235,14 @@ class StudyChart {
         for (std::size_t n = 0; n < series_.size(); ++n) DrawCurve(*series_[n], axis, StrokeOf(n));
     }
 
-    void DrawCurve(const sim::Series& series, const ChartAxis& axis, const Stroke& stroke) {
+    void DrawCurve(const verify::Series& series, const ChartAxis& axis, const Stroke& stroke) {
         const auto all = static_cast<double>(series.runs.size());
         const float fine = 2 * theme_.scale;  // Runs closer than this share one point.
         std::vector<Vec2> points{At(axis.ShareOf(series.runs.front().value), 0)};
-        if (series.runs.front().value == sim::kTimedOutValue) points = {At(0, 0)};
+        if (series.runs.front().value == verify::kTimedOutValue) points = {At(0, 0)};
         for (std::size_t i = 0; i < series.runs.size(); ++i) {
-            const sim::TrialResult& run = series.runs[i];
-            const bool given_up = run.value == sim::kTimedOutValue;
+            const verify::TrialResult& run = series.runs[i];
+            const bool given_up = run.value == verify::kTimedOutValue;
             const bool last = given_up || i + 1 == series.runs.size();
             // For a run that was cut off, only the time waited is known.
             const double value =
@@ -262,8 +263,8 @@ class StudyChart {
     // ---- A column for each value ----
 
     // Returns the central value, followed by the 5% and 95% quantiles in a chart of medians.
-    [[nodiscard]] std::vector<std::pair<double, const sim::TrialResult*>> MarksOf(
-        const sim::Series& series) const {
+    [[nodiscard]] std::vector<std::pair<double, const verify::TrialResult*>> MarksOf(
+        const verify::Series& series) const {
         if (content_.kind == ChartKind::kMedians) {
             const auto at = [&](double share) {
                 return std::pair(series.Quantile(share).value, &series.Quantile(share));
@@ -271,7 +272,7 @@ class StudyChart {
             // A click on the median opens the lower of the two middle runs.
             return {{series.Median(), &series.Quantile(0.5)}, at(0.05), at(0.95)};
         }
-        const sim::AvailabilityForecast forecast = ForecastOf(series);
+        const verify::AvailabilityForecast forecast = ForecastOf(series);
         return {{content_.kind == ChartKind::kElections ? forecast.elections_per_day
                                                         : forecast.leaderless_seconds_per_month,
                  &WorstRun(measure_, series)}};
@@ -279,14 +280,14 @@ class StudyChart {
 
     void DrawColumns() {
         const std::size_t groups = study_.plan().settings.size();
-        const bool advice = measure_ == sim::Metric::kAdvice;
+        const bool advice = measure_ == verify::Metric::kAdvice;
         for (std::size_t n = 0; n < groups; ++n)
             AddToLegend(GroupLabel(study_, n).In(language_), StrokeOf(n));
         if (!advice) AddToLegend(_("medians, with bars from 5% to 95% of the runs").In(language_));
         std::vector<std::string> columns;
         std::vector<double> values;
         std::string varied;
-        for (const sim::Series* series : series_) {
+        for (const verify::Series* series : series_) {
             if (std::ranges::count(columns, series->value) == 0) columns.push_back(series->value);
             if (varied.find(series->varied) == std::string::npos)
                 varied += (varied.empty() ? "" : ", ") + series->varied;
@@ -294,7 +295,7 @@ class StudyChart {
         }
         const float pitch = 1 / static_cast<float>(columns.size());
         const bool staggered = std::ranges::any_of(columns, [&](const std::string& value) {
-            return canvas_.MeasureText(sim::ShortValue(value), soft_).x >
+            return canvas_.MeasureText(verify::ShortValue(value), soft_).x >
                    (area_.width() - 6 * line_) * pitch;
         });
         if (!PlacePlot(varied, staggered ? 2 : 1)) return;
@@ -308,15 +309,15 @@ class StudyChart {
         float taken[] = {area_.min.x, area_.min.x};
         for (std::size_t i = 0; i < columns.size(); ++i) {
             const std::size_t row = staggered ? i % 2 : 0;
-            DrawLabelBelow((static_cast<float>(i) + 0.5F) * pitch, sim::ShortValue(columns[i]),
+            DrawLabelBelow((static_cast<float>(i) + 0.5F) * pitch, verify::ShortValue(columns[i]),
                            static_cast<float>(row), taken[row]);
         }
         for (std::size_t group = 0; group < groups; ++group) {
             const float aside =
                 0.5F + 0.06F * (2 * static_cast<float>(group) + 1 - static_cast<float>(groups));
-            const sim::Series* const advised = advice ? study_.Recommended(group) : nullptr;
+            const verify::Series* const advised = advice ? study_.Recommended(group) : nullptr;
             std::optional<Vec2> before;
-            for (const sim::Series* series : series_) {
+            for (const verify::Series* series : series_) {
                 if (series->group != group) continue;
                 const auto column =
                     static_cast<float>(std::ranges::find(columns, series->value) - columns.begin());
@@ -334,34 +335,35 @@ class StudyChart {
 
     // Returns the position of the central mark, or nullopt if it is a cut-off run, which is drawn
     // as an arrow at the top.
-    std::optional<Vec2> DrawMarks(const sim::Series& series, float right, const ChartAxis& axis) {
+    std::optional<Vec2> DrawMarks(const verify::Series& series, float right,
+                                  const ChartAxis& axis) {
         const Stroke stroke = StrokeOf(series.group);
         const auto marks = MarksOf(series);
         const Vec2 middle = At(right, axis.ShareOf(marks.front().first));
         const float half = theme_.space.tight;
         for (const auto& [value, run] : marks) {
             const Vec2 at = At(right, axis.ShareOf(value));
-            const float drop = value == sim::kTimedOutValue ? 2 * half : 0;
+            const float drop = value == verify::kTimedOutValue ? 2 * half : 0;
             const Vec2 cap[] = {at + Vec2{-half, drop}, at, at + Vec2{half, drop}};
             canvas_.Polyline(cap, stroke);
             if (at != middle) canvas_.Line(middle, at, stroke);
             plotted_.push_back({at, &series, run});
         }
-        if (marks.front().first == sim::kTimedOutValue) return std::nullopt;
+        if (marks.front().first == verify::kTimedOutValue) return std::nullopt;
         canvas_.Disc(middle, half * 1.1F, stroke.color);
         return middle;
     }
 
     const Theme& theme_;
     Canvas& canvas_;
-    const sim::ExperimentRunner& study_;
-    const sim::Metric measure_;
+    const verify::ExperimentRunner& study_;
+    const verify::Metric measure_;
     const Language language_;
     const ChartContent content_;
     std::vector<PlottedRun>& plotted_;
     const TextStyle soft_;
     const float line_;
-    std::vector<const sim::Series*> series_{};
+    std::vector<const verify::Series*> series_{};
     Rect area_{};
     Rect plot_{};
     Vec2 pen_{};  // The position of the next legend item.
@@ -400,7 +402,7 @@ bool ChartsFitAbreast(const Theme& theme, float charts, float width) {
 
 }  // namespace
 
-float StudyHeight(const UiContext& ui_context, const sim::ExperimentRunner& study,
+float StudyHeight(const UiContext& ui_context, const verify::ExperimentRunner& study,
                   Language language, float width) {
     const Theme& theme = ui_context.theme;
     const Rect area{{}, {width, 0}};
@@ -413,7 +415,7 @@ float StudyHeight(const UiContext& ui_context, const sim::ExperimentRunner& stud
 }
 
 std::vector<PlottedRun> DrawStudy(const UiContext& ui_context, Canvas& canvas,
-                                  const sim::ExperimentRunner& study, Language language,
+                                  const verify::ExperimentRunner& study, Language language,
                                   Rect area) {
     const Theme& theme = ui_context.theme;
     const float gap = theme.space.medium;
@@ -442,4 +444,4 @@ std::vector<PlottedRun> DrawStudy(const UiContext& ui_context, Canvas& canvas,
     return plotted;
 }
 
-}  // namespace render
+}  // namespace render::views

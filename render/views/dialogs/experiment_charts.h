@@ -6,23 +6,23 @@
 #include "raft/verify/experiment/experiment_runner.h"
 #include "render/widgets/widgets.h"
 
-namespace render {
+namespace render::views {
 
 // The position of one run in a chart. The pointers are valid until the study adds runs.
 struct PlottedRun {
     Vec2 at{};
-    const raft::sim::Series* series = nullptr;
-    const raft::sim::TrialResult* run = nullptr;
+    const raft::verify::Series* series = nullptr;
+    const raft::verify::TrialResult* run = nullptr;
 };
 
 // Returns the preferred height of `DrawStudy` at this width.
 [[nodiscard]] float StudyHeight(const UiContext& ui_context,
-                                const raft::sim::ExperimentRunner& study, raft::Language language,
-                                float width);
+                                const raft::verify::ExperimentRunner& study,
+                                raft::Language language, float width);
 
 // Draws the charts, with advice above and caveats below. Returns the plotted runs for hit testing.
 std::vector<PlottedRun> DrawStudy(const UiContext& ui_context, Canvas& canvas,
-                                  const raft::sim::ExperimentRunner& study, raft::Language language,
-                                  Rect area);
+                                  const raft::verify::ExperimentRunner& study,
+                                  raft::Language language, Rect area);
 
-}  // namespace render
+}  // namespace render::views

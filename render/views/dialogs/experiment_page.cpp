@@ -17,12 +17,13 @@
 #include "render/views/dialogs/experiment_charts.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
+namespace verify = raft::verify;
 namespace sim = raft::sim;
-using sim::Metric;
+using verify::Metric;
 
 // The initial experiment of each tab, in the order of `Metric`.
 constexpr const char* kFirstExperiments[] = {
@@ -107,13 +108,13 @@ double MagnitudeOf(const std::string& value) {
     return number * (*unit == 's' ? 1e6 : *unit == 'm' ? 1e3 : 1);
 }
 
-sim::Range RangeOfKnob(const KnobSlider& slider, const sim::TrialSetup& setup) {
+sim::Range RangeOfKnob(const KnobSlider& slider, const verify::TrialSetup& setup) {
     return sim::ValueOf(setup.options, sim::FindOption(slider.knob)->which).range;
 }
 
 // Returns the slider's current value in the notation of its steps.
-std::string SliderValue(const KnobSlider& slider, const sim::ExperimentConfig& setting,
-                        const sim::TrialSetup& setup) {
+std::string SliderValue(const KnobSlider& slider, const verify::ExperimentConfig& setting,
+                        const verify::TrialSetup& setup) {
     if (slider.part == KnobSlider::Part::kSpread) {
         const auto [low, high] = RangeOfKnob(slider, setup);
         return std::to_string(low > 0 ? (100 * (high - low) + low / 2) / low : 0) + "%";
@@ -121,7 +122,7 @@ std::string SliderValue(const KnobSlider& slider, const sim::ExperimentConfig& s
     const std::string_view name = slider.knob;
     if (const auto* const option = sim::FindOption(name))
         return PrintOptionValue(sim::ValueOf(setup.options, option->which));
-    if (const sim::ExperimentParam* const knob = setting.Find(name)) return knob->values.front();
+    if (const verify::ExperimentParam* const knob = setting.Find(name)) return knob->values.front();
     if (name == "servers") return std::to_string(setup.servers);
     if (name == "crashes") return std::to_string(setup.crashes);
     if (name == "every") return sim::PrintDuration(setup.every);
@@ -137,7 +138,7 @@ std::size_t NearestStep(const std::vector<std::string>& steps, const std::string
 
 // Returns the parameter value that results from moving the slider to `step`.
 std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
-                        const sim::TrialSetup& setup) {
+                        const verify::TrialSetup& setup) {
     if (slider.part == KnobSlider::Part::kRatioOne) return step;
     const auto [low, high] = RangeOfKnob(slider, setup);
     const raft::Micros number = std::llround(MagnitudeOf(step));
@@ -149,11 +150,11 @@ std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
 // ---- The page ----
 
 struct ExperimentState {
-    std::shared_ptr<const sim::ExperimentRunner> study{};  // The other fields refer to it.
-    sim::TrialSetup setup{};  // For the setting that the sliders change.
-    std::size_t told = 0;     // The series whose statistics are shown.
-    std::string saving{};     // Extension of a file to save once all runs are done.
-    bool saved = false;       // The current notice is about that file.
+    std::shared_ptr<const verify::ExperimentRunner> study{};  // The other fields refer to it.
+    verify::TrialSetup setup{};  // For the setting that the sliders change.
+    std::size_t told = 0;        // The series whose statistics are shown.
+    std::string saving{};        // Extension of a file to save once all runs are done.
+    bool saved = false;          // The current notice is about that file.
 };
 
 class ExperimentPage {
@@ -197,7 +198,7 @@ class ExperimentPage {
     }
 
   private:
-    [[nodiscard]] const sim::ExperimentRunner& study() const { return *state_.study; }
+    [[nodiscard]] const verify::ExperimentRunner& study() const { return *state_.study; }
 
     // Resets the page for a new experiment, and saves a requested file once all runs are done.
     void Follow() {
@@ -268,13 +269,13 @@ class ExperimentPage {
     }
 
     void DrawTabs() {
-        const sim::ExperimentPlan& shown = study().plan();
+        const verify::ExperimentPlan& shown = study().plan();
         if (NextButton(_("Figure 16"), {.on = shown.paper}))
-            plan_ = sim::ParseValidPlan("figure-16");
+            plan_ = verify::ParseValidPlan("figure-16");
         for (std::size_t i = 0; i < std::size(kFirstExperiments); ++i) {
             const auto measure = static_cast<Metric>(i);
             if (NextButton(RowOf(measure).name, {.on = !shown.paper && shown.measure == measure}))
-                plan_ = sim::ParseValidPlan(kFirstExperiments[i]);
+                plan_ = verify::ParseValidPlan(kFirstExperiments[i]);
         }
         NextRow(theme_.space.small);
     }
@@ -303,8 +304,8 @@ class ExperimentPage {
 
     void DrawButtons() {
         NextRow(theme_.space.small);
-        std::vector<sim::ExperimentConfig>& settings = plan_.settings;
-        if (NextButton(_("Pin this setting"), {.enabled = settings.size() < sim::kSettingsMax}))
+        std::vector<verify::ExperimentConfig>& settings = plan_.settings;
+        if (NextButton(_("Pin this setting"), {.enabled = settings.size() < verify::kSettingsMax}))
             settings.push_back(settings.front());
         if (NextButton(_("Unpin"), {.enabled = settings.size() > 1})) settings.pop_back();
         const bool advice = plan_.measure == Metric::kAdvice;
@@ -345,11 +346,11 @@ class ExperimentPage {
     }
 
     void DrawNumbers() {
-        const sim::Series& series = study().series()[state_.told];
+        const verify::Series& series = study().series()[state_.told];
         ImguiCanvas canvas = WindowCanvas(view_);
         std::string title = series.varied.empty()
                                 ? GroupLabel(study(), series.group).In(view_.ui.language)
-                                : series.varied + " " + sim::ShortValue(series.value);
+                                : series.varied + " " + verify::ShortValue(series.value);
         if (title.empty()) title = view_.Say(RowOf(study().plan().measure).name);
         DrawEllipsized(canvas, {left_, NextRow(row_).center().y}, title,
                        {theme_.ink, theme_.type.body, FontKind::kSemiBold}, width_);
@@ -365,13 +366,13 @@ class ExperimentPage {
     }
 
     void DrawSlider(const KnobSlider& slider) {
-        const sim::ExperimentConfig& shown = study().plan().settings.front();
+        const verify::ExperimentConfig& shown = study().plan().settings.front();
         const std::vector<std::string> steps = SliderSteps(slider);
         const std::string value = SliderValue(slider, shown, state_.setup);
         const bool varied = shown.varied() != nullptr && shown.varied()->name == slider.knob;
         DrawPair(slider.name, varied               ? view_.Say(_("several"))
                               : value == "default" ? "–"
-                                                   : sim::ShortValue(value));
+                                                   : verify::ShortValue(value));
         const Rect row = NextRow(row_ * 0.6F);
         const float end = row.max.x - 2 * row_;
         const std::string id = std::string("###") + slider.knob +
@@ -399,7 +400,7 @@ class ExperimentPage {
 
     // Sets the slider's parameter to `steps`. No steps restores its default.
     void Turn(const KnobSlider& slider, const std::vector<std::string>& steps) {
-        sim::ExperimentParam knob{slider.knob};
+        verify::ExperimentParam knob{slider.knob};
         for (const std::string& step : steps) {
             const bool too_many = knob.name == "down" && MagnitudeOf(step) >= state_.setup.servers;
             if (too_many && knob.values.empty()) return;
@@ -413,7 +414,7 @@ class ExperimentPage {
     const Theme& theme_;
     ExperimentState& state_;
     const float row_;
-    sim::ExperimentPlan plan_{};  // The plan as modified by this frame's controls.
+    verify::ExperimentPlan plan_{};  // The plan as modified by this frame's controls.
     Vec2 pen_{};
     float left_ = 0;
     float width_ = 0;
@@ -429,4 +430,4 @@ bool DrawExperimentPage(const View& view, Vec2 screen) {
     return true;
 }
 
-}  // namespace render
+}  // namespace render::views

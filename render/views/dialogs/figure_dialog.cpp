@@ -9,7 +9,7 @@
 #include "render/views/panels/timeline_data.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -220,4 +220,4 @@ void DrawFigureDialog(const View& view, Vec2 screen) {
     if (!open) view.ui.figure_open = false;
 }
 
-}  // namespace render
+}  // namespace render::views

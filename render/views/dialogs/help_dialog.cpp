@@ -11,7 +11,7 @@
 #include "render/views/views.h"
 #include "render/widgets/fuzzy_match.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -270,4 +270,4 @@ void DrawHelpDialog(const View& view, Vec2 screen) {
     EndDialog();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -8,7 +8,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -171,4 +171,4 @@ void DrawJobDialog(const View& view, Vec2 screen) {
     EndDialog();
 }
 
-}  // namespace render
+}  // namespace render::views

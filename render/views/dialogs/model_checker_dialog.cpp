@@ -15,17 +15,17 @@
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
-using raft::sim::ModelCheckJob;
+using raft::verify::ModelCheckJob;
 
 struct SearchState {
     std::array<char, 200> typed{};
     std::string asked{};
-    raft::sim::Bounds bounds{};
-    std::shared_ptr<const raft::sim::ModelCheckQuery> query{};  // Null until one is asked.
+    raft::verify::Bounds bounds{};
+    std::shared_ptr<const raft::verify::ModelCheckQuery> query{};  // Null until one is asked.
     raft::sim::EventId asked_after = 0;
     bool shows_bounds = false;
     float height = 0;  // Content height in the previous frame.
@@ -57,13 +57,13 @@ class ModelCheckerDialog {
     }
 
     void Ask(const std::string& text, bool same_bounds = false) {
-        raft::sim::ModelCheckQuery query = QueryOfText(text, view_.cluster);
+        raft::verify::ModelCheckQuery query = raft::verify::QueryOfText(text, view_.cluster);
         if (same_bounds) query.bounds = state_.bounds;
         state_.bounds = query.bounds;
         state_.asked = text;
         state_.asked_after = view_.cluster.last_event();
         SetFieldText(state_.typed, text);
-        state_.query = std::make_shared<raft::sim::ModelCheckQuery>(std::move(query));
+        state_.query = std::make_shared<raft::verify::ModelCheckQuery>(std::move(query));
         view_.ui.wants_frame = true;
         view_.PostIntent(Pause{});
         view_.PostIntent(StartModelCheck{state_.query});
@@ -125,7 +125,7 @@ class ModelCheckerDialog {
         EndRow();
         for (const raft::sim::Server& server : servers) {
             if (server.node().leading() != nullptr ||
-                servers.size() > raft::sim::kExploredServersMax)
+                servers.size() > raft::verify::kExploredServersMax)
                 continue;
             Offer(raft::PrintServer(server.id()) + " leads",
                   raft::sim::About(server.id(), _("{server} is elected")));
@@ -155,7 +155,7 @@ class ModelCheckerDialog {
         if (state_.shows_bounds) DrawBounds();
     }
 
-    void DrawWaysOn(const raft::sim::Counterexample& found) {
+    void DrawWaysOn(const raft::verify::Counterexample& found) {
         const auto commands = [&](bool with_texts) {
             std::vector<raft::sim::Command> all;
             for (const std::string& line : found.Lines(with_texts))
@@ -177,9 +177,9 @@ class ModelCheckerDialog {
 
     void DrawBounds() {
         const float columns = width_ > 440 * theme_.scale ? 2 : 1;
-        for (const raft::sim::BoundSpec& row : raft::sim::BoundSpecs()) {
+        for (const raft::verify::BoundSpec& row : raft::verify::BoundSpecs()) {
             std::uint32_t& most = state_.bounds.*row.bound;
-            if (most == raft::sim::kNoBound) continue;
+            if (most == raft::verify::kNoBound) continue;
             const Rect cell = Position(width_ / columns - theme_.space.small);
             const auto button = [&](const char* sign, float position, bool enabled) {
                 const Vec2 corner = cell.min + Vec2{position * tall_, 0};
@@ -235,4 +235,4 @@ void DrawModelCheckerDialog(const View& view, Vec2 screen) {
     if (!open) view.ui.search_open = false;
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -16,7 +16,7 @@
 #include "render/views/views.h"
 #include "render/widgets/fuzzy_match.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -482,4 +482,4 @@ void DrawPalette(const View& view, Vec2 screen) {
     if (chosen && count > 0) DoPaletteRow(view, palette, rows[palette.row]);
 }
 
-}  // namespace render
+}  // namespace render::views

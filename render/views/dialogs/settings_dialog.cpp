@@ -7,7 +7,7 @@
 
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -164,4 +164,4 @@ void DrawSettingsDialog(const View& view, Vec2 screen) {
     if (!open) view.ui.settings_open = false;
 }
 
-}  // namespace render
+}  // namespace render::views

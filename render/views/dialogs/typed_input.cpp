@@ -10,8 +10,9 @@
 #include "raft/verify/experiment/experiment_plan.h"
 #include "render/views/actions.h"
 
-namespace render {
+namespace render::views {
 
+namespace verify = raft::verify;
 namespace sim = raft::sim;
 
 NamesInScope::NamesInScope(const View& view) {
@@ -42,7 +43,7 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
         return CompareBranches{left == history.branch() ? "" : branches[left].name,
                                branches[right].name};
     }
-    if (word == "experiment") return ShowExperiment{sim::ReadPlan(reader).Text()};
+    if (word == "experiment") return ShowExperiment{verify::ReadPlan(reader).Text()};
     if (word == "branches") {
         reader.TakeEnd();
         return ShowBranches{};
@@ -86,4 +87,4 @@ TypedInput ParseTypedInput(const View& view, std::string_view text) {
     return typed;
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -15,7 +15,7 @@
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -337,4 +337,4 @@ bool DrawWhatIf(const View& view, Vec2 screen) {
     return true;
 }
 
-}  // namespace render
+}  // namespace render::views

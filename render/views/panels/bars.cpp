@@ -14,7 +14,7 @@
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -623,4 +623,4 @@ void DrawTransportBar(const View& view, const Rect& rect) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

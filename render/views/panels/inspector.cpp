@@ -11,7 +11,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -365,7 +365,7 @@ void AddTroubles(const Server& server, const Translator& translator, Fields& fie
     }
     if (server.crash_at()) {
         fields.Add(_("will crash"),
-                   translator.Say(_("at {stage}"), {{"stage", sim::NameOf(*server.crash_at())}}));
+                   translator.Say(_("at {stage}"), {{"stage", NameOf(*server.crash_at())}}));
     }
 }
 
@@ -735,4 +735,4 @@ void DrawHoverTooltip(const View& view, const Target& hovered_before) {
     }
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -12,12 +12,12 @@
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
-using raft::sim::FailureKind;
-using raft::sim::RiskSample;
+using raft::verify::FailureKind;
+using raft::verify::RiskSample;
 
 struct RiskStripState {
     FailureKind failure_kind = FailureKind::kViolation;
@@ -54,7 +54,7 @@ class RiskStrip {
         if (view_.app_state.narration.ran_ahead) range.high = std::min(range.high, history_.now());
         const EstimateRisk request{state_.failure_kind, range};
         view_.PostIntent(request);
-        const raft::sim::RiskAnalysis* const risk = view_.app_state.analyses.risk;
+        const raft::verify::RiskAnalysis* const risk = view_.app_state.analyses.risk;
         const bool changed = std::exchange(state_.request, request) != request;
         if (changed || risk == nullptr || !risk->done()) view_.ui.wants_frame = true;
         if (risk == nullptr) return;
@@ -115,8 +115,8 @@ class RiskStrip {
              view_.translator.Say(
                  _("From each moment, {n} futures of {time} with random faults and repairs; the "
                    "height is the share in which {hazard}."),
-                 {{"n", std::to_string(raft::sim::kRolloutsPerSample)},
-                  {"time", DurationText(raft::sim::Rollout::DurationFor(view_.cluster))},
+                 {{"n", std::to_string(raft::verify::kRolloutsPerSample)},
+                  {"time", DurationText(raft::verify::Rollout::DurationFor(view_.cluster))},
                   {"hazard", view_.translator.Say(HazardName(state_.failure_kind))}}),
              theme_.ink_soft);
         Line(1,
@@ -125,7 +125,7 @@ class RiskStrip {
              theme_.ink_soft);
     }
 
-    void DrawTurn(const raft::sim::TurningPointSearch& turn) {
+    void DrawTurn(const raft::verify::TurningPointSearch& turn) {
         const RiskSample& before = turn.before();
         float taken = 0;
         const auto link = [&](const char* id, const MsgId& words) {
@@ -138,7 +138,7 @@ class RiskStrip {
         if (turn.after().failures > before.failures && !before.passing_commands.empty() &&
             link("###saved", _("play a future that goes well")))
             PlaySaved(before);
-        static_assert(raft::sim::kRolloutsPerSample == 100, "counts are told as percent");
+        static_assert(raft::verify::kRolloutsPerSample == 100, "counts are told as percent");
         const std::string head =
             std::to_string(before.failures) + "% → " + std::to_string(turn.after().failures) +
             "% · " + TimeText(turn.event() ? turn.event()->at : turn.after().cluster.now()) + " · ";
@@ -188,7 +188,8 @@ class RiskStrip {
             const float y = plot_.max.y - plot_.height() * static_cast<float>(here.failures) /
                                               static_cast<float>(here.completed);
             // Paler while few rollouts have finished.
-            const float sure = static_cast<float>(here.completed) / raft::sim::kRolloutsPerSample;
+            const float sure =
+                static_cast<float>(here.completed) / raft::verify::kRolloutsPerSample;
             canvas_.FillRect({{x, y}, {right, plot_.max.y}}, 0,
                              theme_.alarm.WithAlpha(0.12F + 0.25F * sure));
             canvas_.Line({x, y}, {right, y},
@@ -211,8 +212,8 @@ class RiskStrip {
         canvas_.Line({now, plot_.min.y}, {now, plot_.max.y}, {theme_.accent, theme_.line});
     }
 
-    void DrawMarks(const raft::sim::RiskMarks& marks) {
-        using raft::sim::RiskMarks;
+    void DrawMarks(const raft::verify::RiskMarks& marks) {
+        using raft::verify::RiskMarks;
         if (const auto at = marks.can_be_lost()) {
             DrawMark(
                 *at, 0, _("from here it can be lost"),
@@ -221,7 +222,7 @@ class RiskStrip {
                                  {{"steps", RiskMarks::kSteps}}));
         }
         if (const auto at = marks.cannot_be_saved()) {
-            const raft::sim::Bounds bounds = RiskMarks::SavingBounds(view_.cluster);
+            const raft::verify::Bounds bounds = RiskMarks::SavingBounds(view_.cluster);
             DrawMark(*at, 1, _("from here it cannot be saved"),
                      raft::FormatText(
                          _("No run of up to {terms} new terms commits anything more without "
@@ -295,4 +296,4 @@ void DrawRiskStrip(const View& view, const Rect& area) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -11,7 +11,7 @@
 #include "render/views/cluster_display.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -527,4 +527,4 @@ void DrawWhy(const View& view, const Rect& box) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -14,7 +14,7 @@
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -952,4 +952,4 @@ bool& TimelineFollows(const View& view) {
     return view.ViewState<TimelineState>().follows;
 }
 
-}  // namespace render
+}  // namespace render::views

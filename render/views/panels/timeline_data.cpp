@@ -14,7 +14,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 
-namespace render {
+namespace render::views {
 
 // State cached between frames.
 struct TimelineCache {
@@ -855,4 +855,4 @@ std::string TickLabel(double moment, double step) {
     return WithPoint(count, digits) + (seconds ? " s" : " ms");
 }
 
-}  // namespace render
+}  // namespace render::views

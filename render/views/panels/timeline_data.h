@@ -15,7 +15,7 @@
 #include "render/views/shapes.h"
 #include "render/views/view.h"
 
-namespace render {
+namespace render::views {
 
 // An interval of virtual time in microseconds.
 struct TimelineRange {
@@ -124,4 +124,4 @@ class TimelineBuilder {
     std::shared_ptr<TimelineCache> cache_{};
 };
 
-}  // namespace render
+}  // namespace render::views

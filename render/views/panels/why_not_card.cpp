@@ -10,7 +10,7 @@
 #include "raft/verify/fuzz/fix_search.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -74,13 +74,13 @@ void DrawNeed(TextColumn& column, const raft::sim::Precondition& need) {
     column.at.y += theme.space.small;
 }
 
-void DrawFix(TextColumn& column, const raft::sim::SuggestedFix& fix) {
+void DrawFix(TextColumn& column, const raft::verify::SuggestedFix& fix) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const std::string text = fix.Text();
     const std::string after =
-        view.translator.Say(raft::sim::kFixDelayText, {{"time", DurationText(fix.after)}});
+        view.translator.Say(raft::verify::kFixDelayText, {{"time", DurationText(fix.after)}});
     const TextStyle aside{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight};
     const Vec2 pad{theme.space.small, theme.space.tight};
     const float room =
@@ -103,21 +103,21 @@ void DrawFix(TextColumn& column, const raft::sim::SuggestedFix& fix) {
 
 void DrawFixes(TextColumn& column, WhyNotState& state) {
     const View& view = column.view;
-    column.Say(view.Say(raft::sim::kSuggestedFixesTitle), FontKind::kSemiBold, view.theme.type.body,
-               view.theme.ink);
+    column.Say(view.Say(raft::verify::kSuggestedFixesTitle), FontKind::kSemiBold,
+               view.theme.type.body, view.theme.ink);
     // Fixes become outdated while the simulation runs.
     if (view.app_state.playing)
         return column.SaySoftly(view.Say(_("Hold the clock to have it tried.")));
-    const raft::sim::FixSearch* const search = view.app_state.analyses.fix_search;
+    const raft::verify::FixSearch* const search = view.app_state.analyses.fix_search;
     const bool starts = std::exchange(state.fixes_outdated, false) || search == nullptr;
     if (starts) view.PostIntent(SearchForFixes{state.card.goal});
     if (starts || !search->done()) {
         view.ui.wants_frame = true;
-        return column.SaySoftly(view.translator.Say(raft::sim::kSearchingForFixesText));
+        return column.SaySoftly(view.translator.Say(raft::verify::kSearchingForFixesText));
     }
     column.SaySoftly(view.translator.Say(search->Summary()));
     column.at.y += view.theme.space.tight;
-    for (const raft::sim::SuggestedFix& fix : search->found()) DrawFix(column, fix);
+    for (const raft::verify::SuggestedFix& fix : search->found()) DrawFix(column, fix);
 }
 
 // Draws a separately scrolling part of the card. Returns the height of its content.
@@ -222,4 +222,4 @@ void DoInBranch(const View& view, const std::string& name,
     for (const raft::sim::Command& command : way) view.Do(command);
 }
 
-}  // namespace render
+}  // namespace render::views

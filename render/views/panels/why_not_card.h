@@ -8,7 +8,7 @@
 #include "raft/sim/cluster/goal.h"
 #include "render/views/view.h"
 
-namespace render {
+namespace render::views {
 
 // Opens the card for `goal`. Does nothing in a lesson, where it would give away the answers.
 void OpenWhyNot(const View& view, const raft::sim::Goal& goal);
@@ -35,4 +35,4 @@ void DoInBranch(const View& view, const std::string& name, std::span<const raft:
 [[nodiscard]] float RiskStripHeight(const View& view, Vec2 screen);
 void DrawRiskStrip(const View& view, const Rect& area);
 
-}  // namespace render
+}  // namespace render::views

@@ -16,7 +16,7 @@
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -700,4 +700,4 @@ void DrawClients(const View& view, const Rect& area) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

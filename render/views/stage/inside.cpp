@@ -13,7 +13,7 @@
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -1082,4 +1082,4 @@ void DrawInside(const View& view, const Rect& area) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -11,7 +11,7 @@
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -463,4 +463,4 @@ void DrawLogsLegend(const View& view, const Rect& area) {
     DrawMeanings(view, *view.paper, start, area.max.x, view.panel->logs);
 }
 
-}  // namespace render
+}  // namespace render::views

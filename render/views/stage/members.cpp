@@ -6,7 +6,7 @@
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -519,4 +519,4 @@ void DrawMembers(const View& view, const Rect& area) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -17,7 +17,7 @@
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -814,8 +814,8 @@ class Ring {
     }
 
     [[nodiscard]] Lane LaneOf(const ShownMessage& one) const {
-        return render::LaneOf(ring_, SlotOf(view_.cluster, one.message->from),
-                              SlotOf(view_.cluster, one.message->to));
+        return views::LaneOf(ring_, SlotOf(view_.cluster, one.message->from),
+                             SlotOf(view_.cluster, one.message->to));
     }
 
     [[nodiscard]] MessagePlacement PlaceOf(const ShownMessage& one) const {
@@ -1033,4 +1033,4 @@ void DrawRing(const View& view, const Rect& area) {
     EndPanel();
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <functional>
 
-namespace render {
+namespace render::views {
 
 namespace {
 
@@ -661,4 +661,4 @@ std::size_t PartAt(const RingLayout& ring, std::span<const std::size_t> parts, V
     return LargestPart(parts);
 }
 
-}  // namespace render
+}  // namespace render::views

@@ -10,7 +10,7 @@
 #include "render/views/shapes.h"
 #include "render/widgets/geometry.h"
 
-namespace render {
+namespace render::views {
 
 // The positions and common size of all servers in the ring view, in screen coordinates.
 struct RingLayout {
@@ -96,4 +96,4 @@ struct PartitionLine {
 [[nodiscard]] std::size_t PartAt(const RingLayout& ring, std::span<const std::size_t> parts,
                                  Vec2 p);
 
-}  // namespace render
+}  // namespace render::views
