@@ -412,7 +412,7 @@ History::Mark History::SaveState() {
     return {{here_.cluster.SaveState(), here_.actions, here_.branch}, branch.end, branch.end_event};
 }
 
-void History::RollBackTo(course::Mark mark) {
+void History::RollBackTo(Mark mark) {
     // An observer that has already consumed some of the discarded events must resynchronize.
     const EventId last = mark.here.cluster.last_event();
     const std::vector<Event>& events = here_.cluster.events();
@@ -431,7 +431,7 @@ void History::RollBackTo(course::Mark mark) {
     event_bytes_ = counted_ = 0;
 }
 
-Status History::RollBackOnFailure(const course::Mark& mark) {
+Status History::RollBackOnFailure(const Mark& mark) {
     Status status = TakeFailure();
     if (status.ok()) return status;
     const std::uint64_t number = failed_;
