@@ -20,8 +20,11 @@ constexpr std::size_t kStderrBytesMax = 4000;
 
 class ServerProcesses {
   public:
-    ServerProcesses(std::vector<std::string> program, std::function<bool()> canceled)
-        : program_(std::move(program)), canceled_(std::move(canceled)) {}
+    ServerProcesses(std::vector<std::string> program, std::function<bool()> canceled,
+                    StartFailed start_failed)
+        : program_(std::move(program)),
+          canceled_(std::move(canceled)),
+          start_failed_(std::move(start_failed)) {}
 
     // Starts the server unless it is running. Returns an error message, empty on success.
     LocalizedText Start(std::uint32_t id) {
@@ -36,9 +39,17 @@ class ServerProcesses {
         const std::error_code error = server.start_error();
         if (!error) return {};
         End(id);
-        return FormatText(_("cannot start {program}: {why}; name it as a shell would take it, like "
-                            "./my-raft or python3 server.py"),
-                          {{"program", program_[0]}, {"why", error.message()}});
+        const bool exhausted = error == std::errc::too_many_files_open ||
+                               error == std::errc::too_many_files_open_in_system ||
+                               error == std::errc::resource_unavailable_try_again ||
+                               error == std::errc::not_enough_memory;
+        LocalizedText problem = FormatText(
+            exhausted ? _("cannot start {program}: {why}; try fewer --jobs")
+                      : _("cannot start {program}: {why}; name it as a shell would take it, like "
+                          "./my-raft or python3 server.py"),
+            {{"program", program_[0]}, {"why", error.message()}});
+        if (start_failed_) start_failed_(problem);
+        return problem;
     }
 
     void End(std::uint32_t id) { servers_[id].reset(); }
@@ -86,14 +97,16 @@ class ServerProcesses {
 
     std::vector<std::string> program_;
     std::function<bool()> canceled_;
+    StartFailed start_failed_;
     std::array<std::optional<Subprocess>, kTestServersMax + 1> servers_{};  // Indexed by server id.
 };
 
 }  // namespace
 
 Result<ServerPool> ProcessPool(const std::vector<std::string>& program,
-                               std::function<bool()> canceled) {
-    const auto all = std::make_shared<ServerProcesses>(program, std::move(canceled));
+                               std::function<bool()> canceled, StartFailed start_failed) {
+    const auto all =
+        std::make_shared<ServerProcesses>(program, std::move(canceled), std::move(start_failed));
     if (LocalizedText problem = all->Start(1); !problem.empty()) return Error{std::move(problem)};
     return ServerPool{
         [all](NodeId id, const std::string& input) { return all->Ask(Number(id), input); },

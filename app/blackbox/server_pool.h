@@ -27,11 +27,16 @@ struct ServerPool {
     std::function<void(NodeId)> end{};
 };
 
+// Called whenever a server's process cannot be started. That says nothing about the server's Raft,
+// so the caller should discard the run.
+using StartFailed = std::function<void(const LocalizedText& why)>;
+
 // Returns a pool that runs each server as `program` (executable and arguments), or an error if that
 // cannot be started. The processes are killed when the last copy of the pool is destroyed. Once
 // `canceled` returns true, every request fails within 50 ms as if it had timed out. A pool must be
 // used by one thread at a time.
 [[nodiscard]] Result<ServerPool> ProcessPool(
-    const std::vector<std::string>& program, std::function<bool()> canceled = [] { return false; });
+    const std::vector<std::string>& program, std::function<bool()> canceled = [] { return false; },
+    StartFailed start_failed = nullptr);
 
 }  // namespace app::blackbox

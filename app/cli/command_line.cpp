@@ -100,9 +100,20 @@ raft::LocalizedText CommandLine::Tokenize() {
     parser.allow_extras();
     for (const Flag& flag : flags_) AddToParser(parser, flag, true);
 
+    // CLI11 ignores the empty value of "--name=" and would take the next word instead.
+    std::vector<std::string> words;
+    for (const std::string& word : words_) {
+        const auto is_named = [&](const Flag& flag) {
+            return !flag.placeholder.empty() && word == flag.name + "=";
+        };
+        const bool split =
+            std::ranges::any_of(flags_, is_named) && std::ranges::count(words, "--") == 0;
+        words.push_back(split ? word.substr(0, word.size() - 1) : word);
+        if (split) words.emplace_back();
+    }
     std::vector<raft::LocalizedText> errors;
     try {
-        parser.parse(std::vector<std::string>(words_.rbegin(), words_.rend()));
+        parser.parse(std::vector<std::string>(words.rbegin(), words.rend()));
     } catch (const CLI::ParseError&) {
         // Without validators and limits, parsing fails only if the last flag lacks its value.
         errors.push_back(raft::FormatText(_("{flag} needs a value"), {{"flag", words_.back()}}));

@@ -316,8 +316,11 @@ std::optional<Error> CompleteImageOptions(const RenderFlags& flags, bool is_figu
     exports::FigureOptions& figure = options.figure.emplace(flags.figure);
     figure.from = flags.from;
     figure.to = flags.to;
-    if (auto times = ParseCommaList<session::TimeSpec, session::ParseTimeSpec>(flags.at))
+    if (auto times = ParseCommaList<session::TimeSpec, session::ParseTimeSpec>(flags.at)) {
         figure.moments = *times;
+    } else if (const auto time = session::ParseTimeSpec(flags.at)) {
+        figure.moments = {*time};  // A bookmark with a comma in its name.
+    }
     // By default, the views and the alt text show the end of the range.
     if (figure.moments.empty() && figure.to) figure.moments = {*figure.to};
     return std::nullopt;

@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstdio>
 #include <map>
+#include <system_error>
 #include <thread>
 #include <vector>
 
@@ -42,7 +43,11 @@ void ParallelFor(std::size_t jobs, std::size_t count,
     };
     std::vector<std::thread> helpers;
     const std::size_t threads = std::min(ThreadCount(jobs), count);
-    while (helpers.size() + 1 < threads) helpers.emplace_back(work);
+    try {
+        while (helpers.size() + 1 < threads) helpers.emplace_back(work);
+    } catch (const std::system_error&) {
+        // The system allows no more threads. Those that have started do all the work.
+    }
     work();
     for (std::thread& helper : helpers) helper.join();
 }

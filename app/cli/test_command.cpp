@@ -102,13 +102,14 @@ class LevelRunner {
 
   private:
     std::optional<blackbox::ServerPool> StartPool() {
-        const auto pool =
-            blackbox::ProcessPool(options_.program, [this] { return runner_.stopped(); });
-        if (pool.ok()) return pool.value();
-        const std::scoped_lock lock(mutex_);
-        problem_ = pool.error();
-        runner_.Stop();
-        return std::nullopt;
+        const auto start_failed = [this](const raft::LocalizedText& why) {
+            const std::scoped_lock lock(mutex_);
+            problem_ = why;
+            runner_.Stop();
+        };
+        const auto pool = blackbox::ProcessPool(
+            options_.program, [this] { return runner_.stopped(); }, start_failed);
+        return pool.ok() ? std::optional(pool.value()) : std::nullopt;
     }
 
     // Counts a run and reports its failure, if any. Once the runner has stopped, the pool fails
@@ -251,7 +252,8 @@ Result<int> TestMain(CommandLine& args) {
     if (const auto ready = options.runs.Prepare(args, {options.replay}); !ready.ok())
         return Error{ready.error()};
 
-    const TerminationSignals signals;
+    // Dying of SIGPIPE would leave the servers running.
+    const TerminationSignals signals(nullptr, {SIGINT, SIGTERM, SIGHUP, SIGPIPE});
     if (!options.replay.empty()) {
         const auto text = ReadWholeFile(options.replay);
         if (!text.ok()) return Error{text.error()};

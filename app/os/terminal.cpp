@@ -155,8 +155,10 @@ void OnTerminationSignal(int signal) {
     const std::int64_t now_ms =
         std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
     // timeout(1) signals a process and then its group. That counts as one signal.
+    // SIGPIPE repeats with every write, so it never asks for an immediate exit.
     std::int64_t first_ms = 0;
-    if (!first_signal_ms.compare_exchange_strong(first_ms, now_ms) && now_ms - first_ms > 100)
+    if (signal != SIGPIPE && !first_signal_ms.compare_exchange_strong(first_ms, now_ms) &&
+        now_ms - first_ms > 100)
         std::_Exit(128 + signal);
     SettleSignalState(kSignalReceived);
 }

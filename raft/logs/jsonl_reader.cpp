@@ -35,6 +35,19 @@ bool NestsDeeperThan(const JsonValue& value, int levels) {
     return levels == 0 || std::any_of(value.begin(), value.end(), deeper);
 }
 
+// Returns the JSON object that starts at the first brace, or null. A test framework or logger may
+// add text before and after it. The text after it may contain a few closing braces.
+JsonValue FirstObjectIn(std::string_view text) {
+    text.remove_prefix(std::min(text.find('{'), text.size()));
+    for (int attempts = 16; attempts > 0 && !text.empty(); --attempts) {
+        text = text.substr(0, text.rfind('}') + 1);
+        JsonValue object = JsonValue::parse(text, nullptr, /*allow_exceptions=*/false);
+        if (object.is_object()) return object;
+        if (!text.empty()) text.remove_suffix(1);
+    }
+    return nullptr;
+}
+
 // Sanitizes a value for display and for scripts. An altered value gets a hash of the original as a
 // suffix, so that different values stay different.
 std::string PlainValue(const JsonValue& value) {
@@ -165,10 +178,7 @@ bool JsonlReader::LooksLikeJsonl(std::string_view line) {
 }
 
 JsonlLine JsonlReader::Read(std::string_view text) {
-    // A test framework or logger may add text before and after the object.
-    text.remove_prefix(std::min(text.find('{'), text.size()));
-    const JsonValue object =
-        JsonValue::parse(text.substr(0, text.rfind('}') + 1), nullptr, /*allow_exceptions=*/false);
+    const JsonValue object = FirstObjectIn(text);
     if (!object.is_object())
         return {.problem =
                     _("this is not a complete, valid JSON object; print each with one call")};

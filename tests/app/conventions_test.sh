@@ -90,5 +90,9 @@ r export a.raft --set prevote=on; sed '2a set prevote on' a.raft | r export -
 echo state | r drive --seed 5 --like etcd; printf 'seed 5\nlike etcd\nstate\n' | r drive | tail -n 1
 r explore --like etcd --set noop=off --for 'S1 leads' -o - | grep -c '^like etcd\|^set noop off'; echo 2
 r fuzz --seeds 1..50 --set restart-fresh=on | grep -c '^set restart-fresh on'; echo 1
+r link --base= a.raft; r link --base '' a.raft
+(ulimit -s 1000000 -v 1500000 && r fuzz --seeds 1..9 --jobs 9 --json); r fuzz --seeds 1..9 --json
+sed 's/$/ peers={2 3}/' a.log | r explain - -o - | grep -c .; r explain a.log -o - | grep -c .
 END
+"$program" render a.raft -o a.svg --at bookmark:a,typo >/dev/null 2>&1 && fail "a figure ignored --at"
 exit $((failures > 0))

@@ -21,6 +21,9 @@ ends 2 "longer than 0" --time 0s false
 ends 1 "exit code 1" --time 1us false
 "$program" test --shard 600/700 false 2>&1 | grep -q passed && fail "a shard beyond the default seeds passed"
 ends 2 "cannot start ./nothing" ./nothing
+# A server that cannot start for lack of file descriptors is not to blame.
+(ulimit -n 22 && ends 2 "try fewer --jobs" -- sh -c 'while read -r line; do echo "$0"; done' "{$follower}" &&
+    exit "$failures") || fail "too few file descriptors"
 ends 2 "elections, log, disk or snapshots" --stage votes cat
 printf '# test-plan: log 1 3\n# step: 1 wait 4\n' >damaged.raft
 ends 2 "line 2 of the storm" --replay damaged.raft cat
@@ -50,6 +53,10 @@ ends 1 "by signal 11" -- sh -c 'kill -SEGV $$'
 timeout --preserve-status -k 5 -s INT 1 \
     "$program" test --jobs 2 -- sh -c 'sleep 100 & echo $! >>pids; wait' >said 2>&1
 [ $? = 130 ] && grep -q interrupted said || fail "Ctrl+C: $(cat said)"
+sleep 0.2
+# So does a reader that closes the pipe.
+"$program" test --jobs 2 --failures 0 --seeds 1..200 --out-dir piped -- \
+    sh -c 'sleep 100 & echo $! >>pids; sleep 0.0$(($$ % 3)); echo no' 2>/dev/null | true
 sleep 0.2
 while read -r pid; do
     ! grep -qs '^State:.S' "/proc/$pid/status" || fail "process $pid is left"

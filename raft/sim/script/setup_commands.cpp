@@ -234,7 +234,7 @@ std::span<const char* const> ValueWords(OptionKind kind) {
     static constexpr std::array<const char*, 2> kBackoffs = {"naive", "fast"};
     static constexpr std::array<const char*, 2> kDrives = {"manual", "auto"};
     static constexpr std::array<const char*, 2> kMemberships = {"single", "joint"};
-    static constexpr std::array<const char*, 3> kPreVotes = {"off", "on", "log-only"};
+    static constexpr std::array<const char*, 3> kPreVoteWords = {"off", "on", "log-only"};
     static constexpr std::array kTrusts = {"minimum", "own-timer", "never"};
     static constexpr std::array kElectionTimers = {"restarts", "runs-on"};
     static constexpr std::array kQuorumChecks = {"always", "periodic"};
@@ -246,7 +246,7 @@ std::span<const char* const> ValueWords(OptionKind kind) {
     if (kind == kBackoff) return kBackoffs;
     if (kind == kAutoManual) return kDrives;
     if (kind == kMembership) return kMemberships;
-    if (kind == kPreVote) return kPreVotes;
+    if (kind == kPreVote) return kPreVoteWords;
     if (kind == kTrust) return kTrusts;
     if (kind == kElectionTimer) return kElectionTimers;
     if (kind == kQuorumCheck) return kQuorumChecks;
