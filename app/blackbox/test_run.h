@@ -123,23 +123,29 @@ class TestRun {
 
     // Returns the index in `posted_` of the step's message, or `posted_.size()` if there is none.
     [[nodiscard]] std::size_t MessageFor(const TestStep& step) const;
-    void Start(NodeId id);
+    void Start(NodeId id);  // Sends "start" with the server's disk and a new seed.
     void Tick(NodeId id);
     void Deliver(std::size_t message);
-    void Command(NodeId id);
-    void Snapshot(NodeId id);
-    void RunRecovery(NodeId absent);
+    void Command(NodeId id);          // Submits "x=N" with the next unused N.
+    void Snapshot(NodeId id);         // At the applied index; fails the run if it is not persisted.
+    void RunRecovery(NodeId absent);  // Runs without faults or `absent`, and checks liveness.
+    // Returns the leader if all other servers except `absent` are followers in its term.
     [[nodiscard]] std::optional<NodeId> AgreedLeader(NodeId absent) const;
+    // Fails the run with a reason chosen by the highest role reached since `first_turn`.
     void FailWithoutLeader(std::size_t first_turn);
 
-    void Ask(ServerTurn begun);
+    void Ask(ServerTurn begun);  // Runs, records and checks one turn, unless the run has failed.
+    // Sends the input, and stores and parses the response in `turn`. Returns the error, if any.
     [[nodiscard]] LocalizedText Read(ServerTurn& turn);
-    void TakeState(ServerTurn& turn) const;
-    void TakeApplied(ServerTurn& turn);
+    void TakeState(ServerTurn& turn) const;  // Infers `turn.after` from the response.
+    void TakeApplied(ServerTurn& turn);      // Advances `turn.after.applied`, or fails the run.
+    // Fails the run unless `index` is committed and `data` equals `MachineAt(index)`.
     void CheckSnapshot(NodeId id, Index index, const std::string& data);
+    // Updates the server's `node` and reports the turn to `monitor_`. A violation fails the run.
     void Monitor(const ServerTurn& turn);
     // The state machine's value after applying `index`: the last command, since each overwrites x.
     [[nodiscard]] std::string MachineAt(Index index) const;
+    // Records the failure, unless there already is one.
     void Fail(TestFailure::Kind kind, const MsgId& name, LocalizedText detail);
 
     const ServerPool* pool_;
@@ -154,8 +160,8 @@ class TestRun {
     raft::SafetyMonitor monitor_{};
     std::optional<TestFailure> failure_{};
     std::optional<int> recovery_ms_{};
-    std::uint32_t commands_ = 0;
-    std::size_t answer_bytes_ = 0;
+    std::uint32_t commands_ = 0;    // The number of commands submitted.
+    std::size_t answer_bytes_ = 0;  // Total size of all responses; too many bytes fail the run.
 };
 
 // Checks the run's last turn against the paper's rules. Call it before the safety monitor has seen

@@ -17,8 +17,7 @@ namespace app::blackbox {
 // A failing run, ready to be reported.
 struct TestFinding {
     TestRun test_run;
-    // The number of steps before shrinking.
-    std::size_t original_steps = 0;
+    std::size_t original_steps = 0;  // Before shrinking.
     // Not empty if the servers were nondeterministic: the first response that differed on a rerun.
     // The run is then reported as it happened.
     LocalizedText unrepeatable{};

@@ -17,7 +17,6 @@
 
 namespace app::cli {
 
-// The syntax of a flag's value.
 template <class T>
 struct ValueSyntax {
     std::string placeholder;  // Stands for the value in --help: "TIME", "serif|sans".
@@ -132,6 +131,7 @@ class CommandLine {
     // Sorts the words into `Flag::values` and `operands_`. Returns the first error, or an empty
     // text.
     [[nodiscard]] raft::LocalizedText Tokenize();
+    // Returns the error message, which suggests a similar flag if there is one.
     [[nodiscard]] raft::LocalizedText UnknownFlag(const std::string& word) const;
     // Adds a pointer to --help to `message`.
     [[nodiscard]] Error UsageError(const raft::LocalizedText& message) const;

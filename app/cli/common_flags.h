@@ -42,7 +42,7 @@ ValueSyntax<T> ChoiceSyntax(std::vector<std::pair<std::string, T>> choices) {
 [[nodiscard]] ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example);
 // Simulated seconds per second: "1/50", "0.02", "10".
 [[nodiscard]] ValueSyntax<double> SpeedSyntax();
-[[nodiscard]] ValueSyntax<exports::PixelSize> SizeSyntax();
+[[nodiscard]] ValueSyntax<exports::PixelSize> SizeSyntax();  // "WxH", from 320x240 to 7680x4320.
 [[nodiscard]] ValueSyntax<std::uint64_t> SeedSyntax();
 [[nodiscard]] ValueSyntax<render::ThemeKind> ThemeSyntax();
 
@@ -87,8 +87,8 @@ struct ClusterFlags {
 struct ScriptFlags {
     std::optional<std::uint64_t> seed{};
     ClusterFlags cluster{};
-    bool partial = false;  // Use the part of a damaged file that precedes the damage.
-    bool offers_partial = false;
+    bool partial = false;         // Use the part of a damaged file that precedes the damage.
+    bool offers_partial = false;  // Whether the subcommand accepts --partial.
 
     void AddTo(CommandLine& args);
     // Also adds --partial.

@@ -32,7 +32,6 @@ struct Image {
 
 // ---- Offscreen rendering ----
 
-// The size of an image or a window, in pixels.
 struct PixelSize {
     int width = 0;
     int height = 0;

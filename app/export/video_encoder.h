@@ -32,7 +32,6 @@ using Colour = std::uint32_t;  // 0xRRGGBB.
 
 // A histogram: the number of pixels of each colour.
 using ColourCounts = std::map<Colour, std::uint64_t>;
-// Adds the pixels of `image` to `counts`.
 void CountColours(const Image& image, ColourCounts& counts);
 
 // A palette chosen from a histogram, and the mapping of any colour to it.
@@ -46,7 +45,7 @@ class VideoPalette {
     [[nodiscard]] std::vector<std::uint8_t> Quantize(const Image& image);
 
   private:
-    [[nodiscard]] std::uint8_t Nearest(Colour colour);
+    [[nodiscard]] std::uint8_t Nearest(Colour colour);  // Returns a palette index, and caches it.
 
     std::vector<Colour> palette_{};
     // Cache by colour: palette index + 1; 0: not computed yet.

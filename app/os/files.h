@@ -89,9 +89,9 @@ class FileWatcher {
     [[nodiscard]] static FileVersion FileVersionOf(const std::string& path);
 
     std::string path_{};
-    raft::Micros since_ = 0;
-    FileVersion known_{};
-    FileVersion last_{};
+    raft::Micros since_ = 0;  // Time since the last poll.
+    FileVersion known_{};     // Last reported, or found when the watch began.
+    FileVersion last_{};      // Seen by the last poll.
 };
 
 // ---- Locking a file ----

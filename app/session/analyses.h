@@ -33,6 +33,7 @@ class Analyses {
     [[nodiscard]] views::AnalysisJobs jobs() const;
 
   private:
+    // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets `ui.told`.
     void RestartExperiment(views::UiState& ui);
 
     std::unique_ptr<raft::verify::ModelCheckJob> model_check_{};

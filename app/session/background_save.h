@@ -18,13 +18,14 @@ class BackgroundSave {
     static constexpr raft::Micros kEvery = 500 * raft::kMillisecond;
 
     // Returns true when the next save may start: `kEvery` has passed and none is in progress.
-    // `real` is the wall-clock time since the last call.
+    // `real` is the wall-clock time since the last call. On true, it has also collected the
+    // previous save's result, as `Finish` does, and restarted the interval.
     [[nodiscard]] bool Due(raft::Micros real);
     // Starts `save`. REQUIRES: `Due` returned true, or `Finish` was called.
     void Begin(Save save);
     // Retries the last save. REQUIRES: as for `Begin`, and that save failed.
     void Repeat();
-    // Waits for the save in progress, if any.
+    // Waits for the save in progress, if any, records its result and logs a new error.
     void Finish();
 
     // Whether the most recently started save is known to have succeeded.

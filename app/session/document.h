@@ -36,6 +36,7 @@ class Document {
     // Sets the playback speed. It lasts until `like` selects a system with another default speed.
     void SetSpeed(raft::sim::Speed speed);
     void CopySpeedFrom(const Document& other);
+    // The speed last set, or `default_speed()` if that changed since and not `plays_through()`.
     [[nodiscard]] raft::sim::Speed speed() const;
     // The default speed. Real systems take seconds for what the paper does in milliseconds.
     [[nodiscard]] raft::sim::Speed default_speed() const;
@@ -79,7 +80,7 @@ class Document {
     // The status message to show; its text is empty if there is none.
     [[nodiscard]] const raft::sim::Notice& notice() const { return notice_; }
     void SetNotice(raft::sim::Notice notice) { notice_ = std::move(notice); }
-    void ReportError(raft::LocalizedText sentence);
+    void ReportError(raft::LocalizedText sentence);  // Shows `sentence` as an error notice.
     // The user's last action, as a command: "crash S3".
     [[nodiscard]] const std::string& last_command() const { return last_command_; }
     void SetLastCommand(std::string text) { last_command_ = std::move(text); }
@@ -128,6 +129,7 @@ class Document {
   private:
     // Runs the cluster and the script for `length` of simulated time, or up to a pause.
     void Run(raft::sim::Micros length);
+    // Pauses at `pause-here` unless `plays_through()`, or reports the script's problem.
     void OnStop(raft::sim::ScriptRunner::Stop stop);
     void ClearEventsAndUndo();
 

@@ -55,10 +55,12 @@ class JsonDriver {
     // other lines. If `reader` has failed afterwards, its error is the response.
     [[nodiscard]] std::optional<Json> AnswerQuery(TokenReader& reader);
     [[nodiscard]] Json Compare(TokenReader& reader);
-    [[nodiscard]] Json Why(TokenReader& reader);
+    [[nodiscard]] Json Why(TokenReader& reader);  // Answers both `why` and `why not`.
     [[nodiscard]] Json State(TokenReader& reader) const;
+    // Handles `events`: replaces `filter_` and discards the events not yet reported.
     [[nodiscard]] Json ChooseEvents(TokenReader& reader);
     [[nodiscard]] Json Do(const raft::sim::Command& command);
+    // Builds an "ok" response, and appends the events that pass `filter_` to `reported_`.
     [[nodiscard]] Json Success(bool with_branch);
 
     std::shared_ptr<raft::sim::History> own_{};

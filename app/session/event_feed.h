@@ -60,7 +60,7 @@ class EventFeed {
     }
 
   private:
-    void Load(raft::sim::History& history);
+    void Load(raft::sim::History& history);  // Refills the list with up to 24,000 recent events.
 
     raft::sim::Story story_{};
     EventPageCache pages_{};

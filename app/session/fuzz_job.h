@@ -32,6 +32,7 @@ class FuzzJob : public raft::Job {
   private:
     [[nodiscard]] bool has_work() const override { return !runs_.over(); }
     void RunSlice(std::int64_t events) override;
+    // Records the failure, shrinks its run into `script_`, and blames the bugs that remain in it.
     void Keep(std::uint64_t seed, const raft::verify::FuzzResult& result);
 
     raft::verify::FuzzOptions options_{};

@@ -43,6 +43,7 @@ class JobQueue : public raft::Job {
     // Describes the work for the progress display.
     [[nodiscard]] views::JobStatus status() const;
     void SetStatus(views::JobStatus status) { status_ = std::move(status); }
+    // The fraction of simulated time covered towards `status().until`; nullopt if that is unknown.
     [[nodiscard]] std::optional<float> progress() const override;
 
     // ---- Kinds of tasks. A `...Slice` method can be called from a task. ----

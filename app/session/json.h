@@ -20,7 +20,6 @@ namespace app::session {
 // Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name.
 [[nodiscard]] std::string WithLegacyBugId(const std::string& line);
 
-// Encodes the log entry at `index`.
 [[nodiscard]] Json EntryJson(raft::Index index, const raft::Entry& entry);
 // Encodes a message in flight.
 [[nodiscard]] Json FlightJson(const raft::sim::InFlightMessage& flight);

@@ -84,6 +84,7 @@ class LessonPlayer {
   private:
     // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
     void WithNarrator(const std::function<void()>& action);
+    // Starts `scene` on a copy of the current cluster, as the response to the judged answer.
     void PlayScene(raft::sim::Script scene);
 
     Document& document_;

@@ -85,10 +85,15 @@ class LinkNavigator {
   private:
     // Queues the tasks that carry out the link. REQUIRES: `self` is not moved until they are done.
     static void Follow(Session& self, const Link& link);
+    // Seeks to just after action `count` and branches, unless at the end. Fails if there is none.
     static void SeekAfterAction(Session& self, std::size_t count);
+    // Queues one item of "do=": a duration, a command, or a range of the scenario's `lines`.
     static void ReplayLinkAction(Session& self, const std::string& act,
                                  const std::vector<raft::sim::Script::Line>& lines);
+    // Pauses and clears the undo stack. `behind_acts` ("after=") also re-anchors the narrator or,
+    // without narration, abandons the rest of the script.
     static void PauseAtTarget(Session& self, bool behind_acts);
+    // Whether `there` loaded and its cluster has the same `StateJson` as that of `self`.
     static bool ReachesSameState(const Session& self, const Result<Session>& there);
     // The number that the current page has for a reader who takes no actions; 0: no page is shown.
     static std::size_t PageIn(const Session& self, const LoadedScript& script);

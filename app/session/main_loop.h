@@ -129,6 +129,7 @@ class MainLoop {
     void Drop(std::string path);
 
   private:
+    // Opens dropped files and builds one frame without drawing it. Does nothing after a quit.
     void Frame(raft::sim::Micros real, float seconds);
 
     BeginFrame begin_frame_;
@@ -140,7 +141,7 @@ class MainLoop {
     Platform platform_;
     bool writes_video_ = false;
     Stopwatch stopwatch_{};
-    Stopwatch unsaved_{};
+    Stopwatch unsaved_{};  // Time since the last call of `Save`.
     InputSequencer order_;
     int settling_;                        // Frames still to draw after the last input.
     std::vector<std::string> dropped_{};  // Opened together in the next frame.

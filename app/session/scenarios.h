@@ -80,9 +80,9 @@ constexpr const char* kDefaultScenario = "first-election";
 struct LoadedScript {
     std::string source{};  // The path, scenario id or link from which it can be loaded again.
     raft::LocalizedText title{};
-    bool class_names = false;
-    std::string view{};
-    std::string lesson{};  // This and the next two are as in `Scenario`.
+    bool class_names = false;  // As in `Scenario`.
+    std::string view{};        // The view to open in the dock; empty for no change.
+    std::string lesson{};      // This and the next two are as in `Scenario`.
     raft::LocalizedText learned{};
     raft::LocalizedText next{};
     raft::sim::Script script{};

@@ -91,7 +91,6 @@ class Session {
     void Notify(const raft::sim::Notice& notice) {
         front().document_->SetNotice({notice.text, notice.tone, true});
     }
-    // Whether the user has asked to quit.
     [[nodiscard]] bool quit() const { return quit_; }
 
     // ---- Opening and saving ----
@@ -126,7 +125,7 @@ class Session {
     Session(raft::sim::HistoryLimits limits, std::shared_ptr<const raft::sim::Cluster> from);
     // Saves this session and starts `script` in it. See `Document::Reset`.
     void Begin(LoadedScript script, bool same_id = false);
-    void Save() const;
+    void Save() const;  // Calls the save callback, if there is one.
 
     // Applies `intent` without deferring it. REQUIRES: no job is pending, or it ends the session.
     void ApplyNow(const views::Intent& intent);
@@ -142,17 +141,23 @@ class Session {
     void StepJobs(const raft::ShouldYield& should_yield);
     // Does a fixed number of slices, so that short work ends without a progress display.
     void RunInitialSlices();
+    // Cancels the first that is active: loading, the job queue with the deferred intents, or
+    // fuzzing. If none is, discards the finished fuzz job.
     void CancelJob();
 
     // Replaces `next_` with an empty session and returns it.
     Session& CreateNext();
+    // Loads `script` into `next_` in slices. It starts playing unless it is a saved session.
     void LoadInBackground(LoadedScript script, std::size_t page = 0);
     // Replaces this session with the finished `next_`, or reports why loading failed.
     void AdoptLoadedSession();
     // Opens a built-in scenario by id, in preference to a file of that name; otherwise a file. If
     // `page` is above 1, restores the saved progress.
     void OpenChosen(const std::string& chosen, std::size_t page = 0);
+    // Pauses, and keeps the prefix until the user decides.
     void OfferValidPrefix(DamagedScript damaged);
+    // Reloads the script, or its deferred new contents at the current page. For a saved session,
+    // reopens its scenario or, if that is unknown, seeks to the start.
     void Restart();
 
     // Scripts that wait to be opened. `Begin` discards them.

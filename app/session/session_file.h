@@ -74,7 +74,9 @@ class SessionFile {
         bool operator==(const State&) const = default;
     };
     [[nodiscard]] static State StateOf(const Session& session);
+    // Starts saving `session`, unless another session's save failed: that is retried instead.
     void Begin(const Session& session);
+    // Runs on the saving thread. First rotates the file if it belongs to another session.
     [[nodiscard]] Result<Done> Write(std::size_t session_id, const std::string& text);
 
     std::string path_{};

@@ -43,7 +43,7 @@ class SettingsFile {
     [[nodiscard]] const raft::LocalizedText& why_not() const { return saving_.why_not(); }
 
   private:
-    void Begin(const views::UiState& ui);
+    void Begin(const views::UiState& ui);  // Starts a save, even if nothing has changed.
 
     std::string path_{};
     std::string saved_{};  // The text of the last save that was started.

@@ -51,6 +51,7 @@ class UndoStack {
     // Captures what is needed to undo `command`, before it runs; nullopt if it is not undoable.
     [[nodiscard]] static std::optional<UndoStep> Prepare(const History& history,
                                                          const raft::sim::Command& command);
+    // Redo will return to the current position, if that is later on the undone step's branch.
     raft::sim::Status Undo(History& history);
     raft::sim::Status Redo(History& history);
     // If the next redo is an action at the current position, tells the history that it is undone.

@@ -21,7 +21,7 @@ class ScreenReaderFeed {
     std::string text_{};
     std::string notice_{};
     std::size_t session_id_ = 0;
-    raft::sim::EventId told_ = 0;
+    raft::sim::EventId told_ = 0;  // Events up to this id are not announced.
 };
 
 }  // namespace app::web

@@ -77,6 +77,7 @@ struct ActionSpec {
 
 // Returns why the action is disabled, including by a lesson; empty if it is enabled.
 [[nodiscard]] MsgId DisabledReason(const View& view, const ActionSpec& row);
+// Return the state of a toggle; false for an action that is not a toggle.
 [[nodiscard]] bool IsOn(const UiState& ui, const ActionSpec& row);
 [[nodiscard]] bool IsOn(const UiState& ui, Action action);
 // Runs the action, or sets `UiState::told` to the reason why it is disabled.

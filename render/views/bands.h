@@ -25,7 +25,7 @@ class BandReader {
 
   private:
     struct Mark {
-        std::size_t stretch = 0;
+        std::size_t stretch = 0;  // Index into `IndexedPath::stretches()`.
         std::size_t band = 0;
     };
 

@@ -304,7 +304,7 @@ struct EditDisk {
     bool operator==(const EditDisk&) const = default;
 };
 
-struct ToggleTheme {};
+struct ToggleTheme {};  // Cycles through light, dark and projector.
 
 // `Command` is a parsed command; `RunCommandText` is one that the user typed.
 using AnyIntent =

@@ -156,10 +156,10 @@ struct UiState {
     Target hovered{};      // The item under the pointer.
     Target menu_target{};  // The target of the open or requested context menu.
     Vec2 menu_at{};
-    bool menu_shown = false;  // False until that menu has been opened.
-    std::optional<std::uint64_t> asked_event{};
-    std::optional<raft::sim::Goal> why_not{};  // Its card replaces the story panel.
-    bool risk_open = false;                    // The risk strip.
+    bool menu_shown = false;                     // False until that menu has been opened.
+    std::optional<std::uint64_t> asked_event{};  // The event that the "why?" card explains.
+    std::optional<raft::sim::Goal> why_not{};    // Its card replaces the story panel.
+    bool risk_open = false;                      // The risk strip.
     bool still = false;  // Taking a screenshot: finish incremental work within the frame.
     std::optional<CutDrag> cut{};
 

@@ -13,20 +13,20 @@ namespace render::views {
 // ---- The top bar and the playback bar ----
 
 void DrawTopBar(const View& view, const Rect& rect);
-void DrawTransportBar(const View& view, const Rect& rect);
+void DrawTransportBar(const View& view, const Rect& rect);  // Includes the command line.
 
 // ---- Views that can be shown in the dock or on the stage (the main view) ----
 
 void DrawRing(const View& view, const Rect& area);
 void DrawLogs(const View& view, const Rect& area);
-void DrawInside(const View& view, const Rect& area);
-void DrawRoles(const View& view, const Rect& area);
+void DrawInside(const View& view, const Rect& area);  // How one server processes an input.
+void DrawRoles(const View& view, const Rect& area);   // Figure 4 of the Raft paper.
 void DrawTerms(const View& view, const Rect& area);
 void DrawMembers(const View& view, const Rect& area);
 void DrawClients(const View& view, const Rect& area);
 void DrawStory(const View& view, const Rect& area);
 void DrawInspector(const View& view, const Rect& area);
-void DrawDiagram(const View& view, const Rect& area);
+void DrawDiagram(const View& view, const Rect& area);  // The sequence diagram.
 
 // Draws the legend for the logs of a figure. REQUIRES: `view.panel` is set.
 void DrawLogsLegend(const View& view, const Rect& area);
@@ -90,7 +90,7 @@ void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
 // ---- The timeline and its range controls ----
 
 void DrawTimeline(const View& view, const Rect& area);
-void ShowWholeRun(const View& view);
+void ShowWholeRun(const View& view);  // Also stops following the playhead.
 // Multiplies the visible duration by `factor`, around the playhead if it is visible.
 void ZoomTimeline(const View& view, double factor);
 // Returns the flag that makes the visible range follow the playhead.
@@ -133,6 +133,7 @@ void DrawJobDialog(const View& view, Vec2 screen);
 // ---- Branches and bookmarks ----
 // Returns whether the position is before the branch's end, so that a command starts a new branch.
 [[nodiscard]] bool InThePast(const View& view);
+// Draws the bar above the timeline, with the branch, undo, redo and the range controls.
 void DrawHistoryBar(const View& view, const Rect& rect);
 // Draws whichever is open: the branch list, the comparison, a text prompt or the damaged-file
 // dialog.
@@ -145,6 +146,7 @@ void OpenBookmarkDialog(const View& view);
 void OpenSaveDialog(const View& view);
 // In a lesson, draws the logs at the end of the first branch beside the current logs.
 void DrawFutures(const View& view, const Rect& area);
+// Draws the dialog that compares two branches, if `UiState::compare_with` names a branch.
 void DrawComparison(const View& view, Vec2 screen);
 // Draws the full-screen what-if page. Returns false, drawing nothing, if it is closed.
 bool DrawWhatIf(const View& view, Vec2 screen);

@@ -72,7 +72,7 @@ class DisplayList final : public Canvas {
 
     // Records `shape` unless the center of `box` is outside the clip.
     void Add(const Rect& box, Shape shape);
-    void Cover(Rect box);
+    void Cover(Rect box);  // Appends the bounds of `box`, after the current rotation, to `boxes_`.
 
     Canvas& metrics_;
     std::vector<Shape> shapes_{};
