@@ -29,7 +29,6 @@ struct GradedItem {
     Mark mark = Mark::kOpen;
 };
 
-// The grading result for one submitted file.
 struct GradedSubmission {
     std::string file{};
     std::string shown{};      // The path to display, relative to the folder being graded.

@@ -190,6 +190,7 @@ class Narrator {
 
     [[nodiscard]] Page& here() { return pages_[at_]; }
     [[nodiscard]] const Page& here() const { return pages_[at_]; }
+    // Simulates towards the next page, over several calls if needed, then starts moving to it.
     void RunAhead(Run run);
     // Runs one slice of the look-ahead. Returns the index of the page, if one was reached.
     std::optional<std::size_t> LookAhead(Run run);
@@ -198,10 +199,10 @@ class Narrator {
     // After a `be` command, adds a page for each question about the delivered messages. Returns the
     // first one's index, or nullopt if there are none or more slices are needed.
     std::optional<std::size_t> AskAsServer(Run run);
-    void MoveTo(Run run, std::size_t page);
+    void MoveTo(Run run, std::size_t page);  // Starts the animation, or jumps.
     // Skips to the end of the animation.
     void Finish(Run run);
-    void Arrive(Run run);
+    void Arrive(Run run);  // Resets the per-page state; starts watching an unfinished task.
     // Restores the cluster and the history position of `page`.
     void Return(Run run, const Page& page);
     void AnswerClicked(Run run);
@@ -209,7 +210,7 @@ class Narrator {
     // Reveals the answer to the current question.
     void ShowAnswer(Run run);
     void AdvanceShowing(Run run);
-    void EndShowing(Run run);
+    void EndShowing(Run run);  // Also restarts the task.
     [[nodiscard]] static Narration::Judged JudgedAt(const Page& page);
     // Adds the current question or task, with its choices and hints.
     void AddPromptTo(Narration& narration) const;
@@ -220,9 +221,11 @@ class Narrator {
     [[nodiscard]] static bool MakesRules(const Page& page);
     // Returns whether the animation leads to the newest page.
     [[nodiscard]] bool RanAhead() const;
+    // If the task's condition holds, marks it done, pauses and records the student's commands.
     void CheckTaskDone(const sim::History& history);
     // Records an answer for the current page, unless it already has one.
     void Note(std::optional<std::size_t> choice, bool right, std::vector<std::string> way = {});
+    // Whether `one` records the current page's question or task.
     [[nodiscard]] bool IsAbout(const AnswerRecord& one) const;
     // Returns to the start of the task, on a new branch if anything has happened since.
     void RestartTask(Run run);
@@ -231,7 +234,7 @@ class Narrator {
     sim::Script script_{};
     std::size_t page_count_ = 0;  // How many pages the script will have.
     bool on_ = false;
-    bool free_ = false;
+    bool free_ = false;  // The student is in the sandbox.
     bool auto_advance_ = false;
     bool over_ = false;
     // A script can create several clusters. Earlier ones are saved so that the student can go back.

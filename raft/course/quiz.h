@@ -21,7 +21,6 @@ struct QuizChoice {
     bool operator==(const QuizChoice&) const = default;
 };
 
-// A multiple-choice question.
 struct Quiz {
     LocalizedText question{};
     std::vector<QuizChoice> choices{};  // 2 to 4, in an order determined by the message id.

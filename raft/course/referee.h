@@ -61,7 +61,7 @@ class WhatIf {
         sim::Cluster cluster{};
     };
 
-    [[nodiscard]] bool Knows(Bug bug) const;
+    [[nodiscard]] bool Knows(Bug bug) const;  // Whether it is in `found_`.
     // Forks copies of the real cluster before the action with this index.
     void Begin(const sim::Cluster& truth, std::size_t act);
     // Runs all copies up to `at`, or until one has a violation. Returns false if it yielded first.

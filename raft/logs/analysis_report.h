@@ -42,9 +42,10 @@ class AnalysisReporter {
   private:
     // Replaces S1, S2, ... in `text` with the servers' names.
     [[nodiscard]] std::string WithNames(std::string_view text) const;
-    [[nodiscard]] std::string Cited(const Evidence& evidence) const;
+    [[nodiscard]] std::string Cited(const Evidence& evidence) const;  // "file:line, file:line"
     [[nodiscard]] LocalizedText Length(Micros length) const;
     [[nodiscard]] LocalizedText DescribeServer(NodeId server) const;
+    // Formats one report line. If the date differs from `day`, prepends it and updates `day`.
     [[nodiscard]] std::string Row(Micros at, const std::string& text, std::string& day) const;
 
     const ClusterTrace& trace_;

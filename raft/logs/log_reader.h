@@ -43,15 +43,18 @@ class LogReader {
     [[nodiscard]] LogImport Finish();
 
   private:
-    void EndFile();
+    void EndFile();  // Adds the file's caveats; drops its events if they are out of time order.
     void ReadLine(std::string_view line);
     void ReadSystemLine(std::string_view line);
     void ReadJsonlLine(std::string_view line);
     // Interns a name. Returns 0 if it is empty or unprintable, or if the table is full.
     NameId NameOf(std::string_view text);
+    // For a system without groups, returns the product that the line mentions, or 0.
     NameId GroupOf(const LogFormat& system, std::string_view line);
+    // Finds or starts a segment. Gives the time `at` to its events if they had no timestamps.
     LogSegment& SegmentFor(const LogFormat* system, NameId host, NameId program,
                            std::optional<Micros> at);
+    // Appends the event. Collapses repeated errors, and drops old events at `kLogEventsMax`.
     void Keep(LogSegment& segment, NamedLogEvent named);
     [[nodiscard]] ClusterTrace BuildTrace(const LogFormat& system, NameId group) const;
 

@@ -10,7 +10,6 @@
 
 namespace raft::logs {
 
-// A parsed timestamp.
 struct LogTimestamp {
     Micros at = 0;               // Unix time. A timestamp without a zone is taken to be UTC.
     Micros zone = 0;             // Its UTC offset.

@@ -272,17 +272,19 @@ class Node {
 
     // node.cpp: rules for all servers, log changes, and Ready.
     void Dispatch(const Message& message);
-    void AdoptTerm(Term term, NodeId source);
+    void AdoptTerm(Term term, NodeId source);  // Also becomes a follower, with no vote.
+    // Also forgets the leader, the follower lease and any partial snapshot. Keeps the role.
     void EnterTerm(Term term, std::optional<NodeId> voted_for);
+    // No-op for a follower. A leader fails its own pending reads and resets its election timer.
     void BecomeFollower(RoleReason reason);
-    void StepDown(RoleReason reason);
-    void RecognizeLeader(NodeId leader);
-    void SetLeader(std::optional<NodeId> leader);
+    void StepDown(RoleReason reason);              // BecomeFollower, and forgets the leader.
+    void RecognizeLeader(NodeId leader);           // Follows it and resets the election timer.
+    void SetLeader(std::optional<NodeId> leader);  // A change fails the forwarded reads.
     void AdvanceCommit(Index index, CommitReason reason);
-    void AppendToLog(Entry entry);
-    void TruncateLog(Index last);
+    void AppendToLog(Entry entry);  // A configuration entry takes effect at once.
+    void TruncateLog(Index last);   // Keeps `last`. May revert to an earlier configuration.
     void MarkUnsaved(Index first);
-    [[nodiscard]] Entries Slice(Index first, std::size_t count);
+    [[nodiscard]] Entries Slice(Index first, std::size_t count);  // Log::Slice, cached.
     void RequestWrite(Ready& ready);
     void RequestApply(Ready& ready);
 
@@ -292,12 +294,13 @@ class Node {
 
     // election.cpp: rules for candidates.
     void BecomeCandidate(RoleReason reason);
-    void CountVote(NodeId voter, bool granted);
+    void CountVote(NodeId voter, bool granted);  // Becomes leader on a majority.
     CountVerdict RecordVote(VoteReplies& votes, NodeId voter, bool granted) const;
-    void BecomeLeader();
+    void BecomeLeader();  // Also appends the no-op, or else sends heartbeats.
 
     // vote.cpp: the RequestVote receiver.
     void HandleRequestVote(const Message& message, const RequestVote& request);
+    // Returns why leader stickiness disregards the request, or nullopt if it does not.
     [[nodiscard]] std::optional<VoteVerdict> JudgeDisruption(const Message& message,
                                                              const RequestVote& request) const;
     [[nodiscard]] Ballot ballot() const { return {current_term_, voted_for_, log_.last()}; }
@@ -308,6 +311,7 @@ class Node {
     [[nodiscard]] VoteVerdict JudgePreVoteRequest(const Message& message,
                                                   const RequestVote& request) const;
     void HandlePreVoteReply(const Message& message, const RequestVoteReply& reply);
+    // Becomes a candidate if the pre-vote is won, and a follower if it is lost.
     void CountPreVote(NodeId voter, bool granted);
 
     // append.cpp: the AppendEntries receiver.
@@ -317,28 +321,32 @@ class Node {
     void DeleteEntriesFrom(Index first);
     void AppendNewEntries(const AppendEntries& request);
     void ReplyFalse(const Message& message, const AppendEntries& request, AppendVerdict verdict);
+    // Also accepts a follower lease that the request grants.
     void ReplyTrue(const Message& message, const AppendEntries& request, Index match);
 
     // replication.cpp: rules for leaders.
-    void InitLeaderState();
+    void InitLeaderState();  // Switches the role to leader, without an event.
     void AppendAndSend(Entry entry, LogReason reason);
-    void SendPending(Progress& progress);
+    void SendPending(Progress& progress);  // Sends unsent entries, as flow control allows.
+    // A `count` of 0 is a heartbeat. Calls SendSnapshot instead if prevLogTerm was compacted away.
     void SendAppendEntries(Progress& progress, std::size_t count);
     void HandleAppendEntriesReply(const Message& message, const AppendEntriesReply& reply);
     [[nodiscard]] ProgressReason JudgeSuccess(const Progress& progress,
                                               const AppendEntriesReply& reply) const;
     void HandleAppendSuccess(Progress& progress, const AppendEntriesReply& reply);
+    // Commits, and continues catch-up, replication and transfer. May invalidate `progress`.
     void AfterMatch(Progress& progress);
     [[nodiscard]] ProgressReason JudgeRejection(const Progress& progress,
                                                 const AppendEntriesReply& reply) const;
     void HandleAppendRejection(Progress& progress, const AppendEntriesReply& reply);
     [[nodiscard]] Index NextIndexAfter(const AppendEntriesReply& rejection) const;
+    // Records the follower's contact for CheckQuorum, reads and the leader lease.
     void RecordReply(Progress& progress, std::uint64_t round);
-    bool CheckQuorum();
+    bool CheckQuorum();  // Steps down and returns false if no majority has replied in time.
     [[nodiscard]] Progress* ProgressOf(NodeId id);
 
     // commit.cpp: the commit rule.
-    void MaybeCommit();
+    void MaybeCommit();  // May also start deferred reads, append a configuration or step down.
     [[nodiscard]] bool CommittedOwnTerm() const;
 
     // compaction.cpp: snapshots, and both sides of InstallSnapshot.
@@ -348,27 +356,36 @@ class Node {
     [[nodiscard]] bool ContinuesSnapshot(const Message& message, EntryId last_included) const;
     void ReplyToChunk(const Message& message, const InstallSnapshot& request,
                       SnapshotVerdict verdict);
+    // Consumes `incoming_`.
     [[nodiscard]] std::shared_ptr<const Snapshot> CompleteSnapshot(const InstallSnapshot& request);
     void DiscardLogThrough(Index last);
     void DiscardEntireLog(EntryId base);
+    // Also loads the snapshot's configuration, and marks the snapshot unsaved.
     void SetSnapshot(std::shared_ptr<const Snapshot> snapshot);
+    // Sets Ready::restore; commitIndex and lastApplied move to the snapshot.
     void ResetStateMachine();
-    void SendSnapshot(Progress& progress);
+    void SendSnapshot(Progress& progress);  // Sends the first chunk. No-op in kSnapshot.
     void SendChunk(Progress& progress);
+    // Resends the current chunk instead if none was sent since the last heartbeat.
     void HeartbeatDuringSnapshot(Progress& progress);
     void HandleInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply);
 
     // membership.cpp
     void StartChange(const MembershipChange& change);
     void BeginVoterChange(const Configuration& target, bool joint);
+    // Also sends the entry, and confirms the reads that the new majority allows.
     void AppendConfiguration(Configuration configuration);
+    // First adds `servers` as learners.
     void BeginCatchUp(const Configuration& target, bool joint, const std::vector<NodeId>& servers);
+    // May abort the change, or begin the voter change once all new servers have caught up.
     void AdvanceCatchUp(NodeId server, Index match);
+    // Returns the leader's last index for a server without a Progress.
     [[nodiscard]] Index MatchIndexOf(NodeId server) const;
     void AbortSlowCatchUp();
+    // Once the configuration is committed: appends C_new, continues a catch-up, or steps down.
     void AfterConfigurationCommit();
     void AfterConfigurationChange(ConfigurationReason reason);
-    void SyncProgress();
+    void SyncProgress();  // Rebuilds Leader::progress for the current members.
     void RebuildConfigurations();
     [[nodiscard]] const IndexedConfiguration& ConfigurationAsOf(Index index) const;
 
@@ -379,24 +396,29 @@ class Node {
 
     // reads.cpp
     void ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from);
+    // Queues the read for the next heartbeat round, which starts now unless reads await another.
     void WaitForRound(PendingRead read);
-    void ConfirmReads();
-    void StartDeferredReads();
+    void ConfirmReads();        // Finishes the reads that a majority confirmed; may start a round.
+    void StartDeferredReads();  // Those that waited for the first commit of this term.
+    // Reports the readIndex: in the Ready, or by a ReadIndexReply if `from` is another server.
     void FinishRead(std::uint64_t read, NodeId from, Index index);
     void FailRead(std::uint64_t read, ReadReason reason);
-    void RedirectRead(std::uint64_t read);
-    void FailPendingReads();
+    void RedirectRead(std::uint64_t read);  // Fails it, naming the leader if known.
+    void FailPendingReads();                // Only the leader's own; forwarded reads get no reply.
     void FailForwardedReads();
     void HandleReadIndex(const Message& message, const ReadIndex& request);
     void HandleReadIndexReply(const Message& message, const ReadIndexReply& reply);
 
     // leases.cpp
+    // At most 0 if expired; nullopt if leases are disabled or a transfer rules them out.
     [[nodiscard]] std::optional<Micros> LeaderLeaseLeft() const;
     void RevokeLeaderLease();
     void MaybeGrantLease(Progress& progress, AppendEntries& append);
     void AcceptLease(const AppendEntries& request);
+    // The lease length multiplied by the clock drift bound.
     [[nodiscard]] static Micros MaxFollowerLease(const NodeOptions& options);
     [[nodiscard]] LeaseLimit FindLeaseLimit() const;
+    // Also sets or clears the timer that retries a commit blocked by a lease.
     [[nodiscard]] Index LimitCommitByLeases(Index replicated);
 
     // variants.cpp: options that imitate real systems.
@@ -417,7 +439,7 @@ class Node {
     void ReadWithoutConfirming(std::uint64_t read, NodeId from);
 
     // trace.cpp: builds the events that take more than one line.
-    void Ignore(const Message& message, IgnoreReason reason);
+    void Ignore(const Message& message, IgnoreReason reason);  // Only emits MessageIgnored.
     void EmitVote(const Message& message, const RequestVote& request, VoteVerdict verdict);
     void EmitVoteCount(NodeId voter, bool granted, CountVerdict verdict, bool pre);
     void EmitAppend(const Message& message, const AppendEntries& request, AppendVerdict verdict,
@@ -425,6 +447,7 @@ class Node {
     void EmitLogChange(LogReason reason, Index first, Index last);
     void EmitLogDeletion(Index first, Index last);
     void EmitIfCommitUnmatched(const Message& message, const AppendEntries& request);
+    // Emits nothing if `replicated` is committed, or if the last such event had the same index.
     void EmitCommitHeldBack(const CommitJudgement& judged, Index replicated);
     void EmitProgress(const Progress& progress, ProgressReason reason);
     void EmitRejection(const Progress& progress, ProgressReason reason,

@@ -81,6 +81,7 @@ class SafetyMonitor {
         std::uint64_t number;
         std::span<const Node* const> nodes;
     };
+    // Records the election, and checks Election Safety and Leader Completeness.
     void CheckNewLeader(const EventContext& context);
     void CheckCompleteness(const Node& leader);
     void CheckLog(const EventContext& context, const LogChanged& change);
@@ -96,6 +97,7 @@ class SafetyMonitor {
     [[nodiscard]] NodeId FirstToCommit(Index index) const;
     // Returns the caller's id of the event that first committed `index`, or 0 if unknown.
     [[nodiscard]] std::uint64_t EventOfCommit(Index index) const;
+    // Ignores a duplicate, and any violation beyond the limit of `violations()`.
     void Report(Property property, NodeId server, LocalizedText detail,
                 std::uint64_t conflicting_event);
 

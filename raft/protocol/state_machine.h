@@ -54,7 +54,7 @@ class StateMachine {
 
   private:
     std::optional<std::string> Execute(const Operation& operation);
-    void Expire(std::size_t sessions_max);
+    void Expire(std::size_t sessions_max);  // Drops the least recently used excess sessions.
 
     Index last_applied_ = 0;
     std::map<std::string, std::string> values_{};

@@ -25,6 +25,7 @@ class Autopilot {
     std::optional<MembershipChange> NextChange(const Simulation& sim, const Node& leader);
 
   private:
+    // Returns the change that is due for server `id`, if any. Also updates `healthy_since_`.
     std::optional<ChangeKind> WantedFor(const Simulation& sim, const Node& leader, NodeId id);
 
     // Per server, S1 first: since when (leader's clock) it has been eligible to rejoin or be

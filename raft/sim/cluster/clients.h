@@ -60,7 +60,6 @@ struct Request {
 // Whether the protocol has to confirm the answer to such a read. Only these reads are linearizable.
 [[nodiscard]] bool NeedsConfirmation(ReadMode mode);
 
-// The state of one client.
 struct Client {
     enum class SessionState : std::uint8_t { kNone, kOpening, kOpen, kExpired };
 
@@ -186,7 +185,9 @@ class Clients {
     void FailUnanswered(Simulation& sim, NodeId server,
                         const std::vector<UnansweredRequest>& unanswered, EventId cause);
     [[nodiscard]] bool IsRead(RequestId id) const;
+    // No-op unless the read's mode needs confirmation.
     void StartRead(Server& server, RequestId id);
+    // Records the read index of confirmed reads, and replies `kRefused` to failed ones.
     void OnReadStates(Simulation& sim, Server& server, const std::vector<ReadState>& states);
     // Answers the confirmed reads whose read index has been applied.
     void AnswerReads(Simulation& sim, Server& server, EventId cause);
@@ -202,23 +203,29 @@ class Clients {
 
   private:
     // References to clients and requests stay valid until the next one is created or finishes.
-    Client& ClientOf(ClientId id);
+    Client& ClientOf(ClientId id);  // Creates the client if it is new.
     RequestId NewRequest(Simulation& sim, Request&& request);
     RequestId NewCommand(Simulation& sim, Client& client, Operation operation, bool session);
+    // Creates a request that opens the client's session.
     RequestId NewOpening(Simulation& sim, const Client& client);
     void ForgetOldRequests();
+    // The client's leader hint, else the actual leader, else the first server that is up, else S1.
     [[nodiscard]] NodeId ChooseServer(const Simulation& sim, const Client& client) const;
     [[nodiscard]] NodeId NextRoundRobin(const Simulation& sim, NodeId server) const;
     // Sends the first queued command, opening the session first if needed. A nonzero `cause`
     // replaces the request's cause.
     void StartNext(Simulation& sim, Client& client, EventId cause = 0);
+    // Makes one attempt: records the invocation, schedules a retry unless `once`, and transmits.
     void SendRequest(Simulation& sim, RequestId id, NodeId server, RequestStep step);
     EventId EmitRequestEvent(Simulation& sim, const Request& request, RequestStep step,
                              EventId cause, std::optional<NodeId> leader = std::nullopt,
                              EntryId state = {});
     void OnReply(Simulation& sim, const Reply& reply);
+    // Resends to the hinted leader, if any, up to one redirect per server.
     void OnRejected(Simulation& sim, Request& request, const Reply& reply);
+    // Also starts the client's next queued command and discards old requests.
     void FinishRequest(Simulation& sim, Request& request, const Reply& reply);
+    // Holds the request if requests are manual; otherwise a manual clock delivers it at once.
     void TransmitRequest(Simulation& sim, NodeId server, RequestId id);
     void ScheduleArrival(Simulation& sim, NodeId server, RequestId id);
     // Handles a request at a non-leader: forwards it to the leader or rejects it.
@@ -227,13 +234,16 @@ class Clients {
     void DeliverRequest(Simulation& sim, NodeId server, RequestId id, Stepping stepping);
     // Answers a read whose mode needs no confirmation by the protocol.
     void AfterRead(Simulation& sim, Server& server, Request& request, EventId cause);
+    // The reply arrives at once if the clock or requests are manual.
     void SendReply(Simulation& sim, const Reply& reply);
     // Handles a validated read that returned an older state than its client has already seen.
     void OnStaleRead(Simulation& sim, Request& request, const Reply& reply);
+    // Whether `key` is a load generator key and `load` was ever used. Such keys are not checked.
     [[nodiscard]] bool LoadWrites(const std::string& key) const;
     void RecordInvocation(const Simulation& sim, Request& request);
+    // Checks the response for linearizability, and emits any violation.
     void RecordResponse(Simulation& sim, Request& request, const Reply& reply);
-    void RecordFailure(Request& request, bool certain);
+    void RecordFailure(Request& request, bool certain);  // `certain`: it had no effect.
     void RecordRetry(Client& client, Request& again);
     // Abandons `client.open`: the client moves on and will not retry its last command.
     void AbandonOpenOperation(Client& client);

@@ -71,6 +71,7 @@ class RecentOperations {
                                                    const CompletedOperation& answer) const;
 
   private:
+    // Picks an earlier operation to cite against `answer`, preferring the latest write; or null.
     [[nodiscard]] const CompletedOperation* Contradicting(const CompletedOperation& answer) const;
 
     std::vector<CompletedOperation> kept_{};  // A ring buffer once it is full.
@@ -183,9 +184,10 @@ class Possibilities {
     void Remove(OperationId id);
     void ResetToUnknown();
     void DropSubsumed();
-    void TidyRead(PendingOperation& read);
-    void TidyAbandoned();
+    void TidyRead(PendingOperation& read);  // Moves values common to all possibilities to `read`.
+    void TidyAbandoned();  // Spends those that all possibilities used. May set `disabled_`.
     void Spend(const Operation& operation, std::uint16_t count);
+    // Returns the operation's index in `abandoned_`, adding it if it is new.
     [[nodiscard]] std::size_t KindOf(const Operation& operation);
     [[nodiscard]] bool ReturnAlone(const PendingOperation& goal, const Value& answer);
 
@@ -241,7 +243,7 @@ class LinearizabilityMonitor {
         std::size_t key = 0;  // Index into `keys_`.
     };
 
-    [[nodiscard]] std::size_t KeyOf(const std::string& name);
+    [[nodiscard]] std::size_t KeyOf(const std::string& name);  // Adds the key if it is new.
     // Removes the operation from `pending_` and returns its key; null if it was not pending.
     [[nodiscard]] Key* TakePending(OperationId id);
 

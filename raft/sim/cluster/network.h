@@ -82,7 +82,7 @@ struct InFlightMessage {
 
     // The arrival time; nullopt while it is held or awaits manual delivery.
     [[nodiscard]] std::optional<Micros> due() const;
-    // The time of its arrival or loss; nullopt in the same cases as `due`.
+    // When it leaves the network: `lost_at` if it will be lost, else `due_at`. nullopt as in `due`.
     [[nodiscard]] std::optional<Micros> next() const;
 };
 
@@ -122,7 +122,7 @@ class Network {
     // Puts a message on its link and draws its latency and loss. Under manual delivery it waits for
     // a `deliver` command instead.
     Slot Send(Message&& message, Micros now, const ClusterOptions& options);
-    Slot Inject(Message message, Micros now);
+    Slot Inject(Message message, Micros now);  // The message waits for a `deliver` command.
     // Adds a copy of a message, with its own id and latency.
     Slot Duplicate(Slot original, Micros now, const ClusterOptions& options);
     // Draws whether the message just sent is duplicated. Always false under manual delivery.
@@ -198,7 +198,7 @@ class Network {
     // Returns the `LinkIndex`, or `kNoLink` if either server does not exist.
     [[nodiscard]] std::uint32_t LinkBetween(NodeId from, NodeId to) const;
     [[nodiscard]] const LinkSettings* SettingsOf(std::size_t link) const;
-    LinkSettings& SettingsFor(NodeId from, NodeId to);
+    LinkSettings& SettingsFor(NodeId from, NodeId to);  // Creates them if there are none.
     // Draws the arrival time of a message sent at `now`.
     Micros DrawDue(std::size_t link, Micros now, const ClusterOptions& options);
     // The messages that satisfy `test`, oldest first.

@@ -74,7 +74,6 @@ class Disk {
 
     // Discards the writes that are not durable, as a crash does.
     void LoseWaiting();
-    // Erases everything.
     void Wipe();
     // Replaces the durable state and discards waiting writes.
     void Replace(DiskState durable);

@@ -71,10 +71,12 @@ class Servers {
     // Shuts the server down gracefully. With the hand-over option, a leader transfers leadership
     // first.
     void Stop(Simulation& sim, Server& server);
+    // Wipes the disk first if the restart-fresh option is on.
     void RestartNow(Simulation& sim, Server& server);
     void PauseNow(Simulation& sim, Server& server);
     void ResumeNow(Simulation& sim, Server& server);
-    void WipeDisk(Simulation& sim, Server& server);
+    void WipeDisk(Simulation& sim, Server& server);  // Crashes the server first if it is up.
+    // Also restarts the node from `disk`, and fails its unanswered requests.
     void ReplaceDisk(Simulation& sim, Server& server, DiskState disk, EventId cause);
     void SetRate(Simulation& sim, Server& server, PartsPerMillion rate);
     // Advances a manual clock by `count` ticks.
@@ -83,6 +85,7 @@ class Servers {
     void FixTimeout(Simulation& sim, Server& server, std::optional<Micros> length);
     // Makes all waiting writes durable now.
     void FinishWrites(Simulation& sim, Server& server);
+    // May trigger a crash armed for the apply stage, or queue a snapshot.
     void ApplyUpTo(Simulation& sim, Server& server, Index last);
 
     // ---- Event queue handlers ----
@@ -111,12 +114,13 @@ class Servers {
     void StopIfHandedOver(Simulation& sim, Server& server);
     void OnClockModeChanged(Simulation& sim);
     void StartPendingWrites(Simulation& sim);
+    // Queues a timer item unless one is already queued for that time or earlier.
     void ScheduleTimer(Simulation& sim, Server& server);
     void EmitNodeEvents(Simulation& sim, Server& server, const std::vector<raft::NodeEvent>& events,
                         EventId cause);
     // Updates causes, counters, clients and the stall detector for one node event.
     void TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEvent& event, EventId id);
-    void Wake(Server& server);
+    void Wake(Server& server);  // Lists it in `awake_`.
     void RunStages(Simulation& sim, Server& server);
     // Fast path: runs all six stages, bypassing the input queue. Returns false and does nothing if
     // a timer must fire first. REQUIRES: all servers are idle, and this one is running with no
@@ -143,6 +147,7 @@ class Servers {
     void AfterStep(Simulation& sim, Server& server, const InputHead& input, const Ready& ready,
                    const ProposeResult& proposal);
     [[nodiscard]] Range FsyncOf(const Simulation& sim, const Server& server) const;
+    // Whether writes take no time: persist is automatic, and the clock is manual or fsync is 0.
     [[nodiscard]] bool WritesAtOnce(const Simulation& sim, const Server& server) const;
     void PersistStage(Simulation& sim, Server& server, const Ready& ready, EventId cause);
     void StartWriting(Simulation& sim, Server& server);
@@ -152,7 +157,9 @@ class Servers {
     void ApplyOne(Simulation& sim, Server& server, Index index);
     // Replaces the state machine with the snapshot that the step installed.
     void RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot);
+    // Only queues a `kSnapshot` input; `CompactLog` does the work.
     void CompactIfLong(Simulation& sim, Server& server, EventId cause);
+    // No-op if `index` is already compacted, or is not both committed and applied.
     void CompactLog(Simulation& sim, Server& server, Index index);
     // Emits the events that the node produced outside any input.
     void FlushNodeEvents(Simulation& sim, Server& server, EventId cause);

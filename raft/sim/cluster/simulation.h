@@ -135,7 +135,7 @@ struct Simulation {
     // Handles up to `most` queue items that are due by `until`, including all their stages.
     void RunSteps(Micros until, std::uint64_t most);
     [[nodiscard]] bool IsStale(const QueueItem& due) const;
-    void DoScheduled(std::uint64_t number);
+    void DoScheduled(std::uint64_t number);  // Removes and executes it; see `failure`.
 };
 
 }  // namespace raft::sim

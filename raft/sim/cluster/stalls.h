@@ -61,6 +61,7 @@ class StallDetector {
 
     // Records an external action on the cluster, which restarts the grace period.
     void MarkDisturbed(Micros now) { disturbed_at_ = now; }
+    // Counts elections, and may report leader churn.
     void WatchRole(Simulation& sim, const Server& server, const RoleChanged& change, EventId id);
     // Called when a server is deliberately stopped or cut off.
     void WatchFault(const Simulation& sim, const Server& server);

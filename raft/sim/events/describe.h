@@ -65,7 +65,6 @@ enum class EventIcon : std::uint8_t {
     kViolation
 };
 
-// The classification of an event.
 struct EventClass {
     // Its name in JSON and in the `events` query: "sent", "vote-refused", "commit".
     const char* kind = "";

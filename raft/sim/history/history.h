@@ -263,10 +263,11 @@ class History {
     bool ReplayOneStage(Replay& replay) const;
     // Replays until `event` has been emitted. Returns the position before the move that emitted it.
     Position ReplayPastEvent(Replay& replay, EventId event) const;
+    // Makes `replay` the cursor and clears its events; counts as a jump.
     void Arrive(Replay replay);
 
     // ---- Extending a branch ----
-    void Restart(EventId last);
+    void Restart(EventId last);  // Discards all branches and starts over from the current cluster.
     void SimulateUntil(Micros t);
     bool SimulateStep(StepUnit unit);
     // If the next queue item is a scheduled command that would fail, cancels it with an action, so
@@ -274,7 +275,8 @@ class History {
     bool CancelNextIfFailing();
     // Adds the latest events to the branch's event index, and takes a checkpoint if one is due.
     void IndexNewEvents();
-    void MarkEnd();
+    void MarkEnd();  // Makes the cursor the end of its branch.
+    // Executes and records an action. In the past, first forks or overwrites an undone future.
     Status Perform(const Command& command);
     // Makes the position of `end` the end of its branch, with `last` as its last event.
     void TruncateBranch(const Replay& end, EventId last);
@@ -291,7 +293,7 @@ class History {
     Status RollBackOnFailure(const Mark& mark);
 
     // ---- Checkpoints and memory ----
-    void AddCheckpoint();
+    void AddCheckpoint();  // May evict others to stay within the limits.
     // Returns false if no checkpoint can be evicted.
     bool EvictCheckpoint();
     // The last checkpoint on the path to the branch's fork. REQUIRES: `branch` is not the root.
@@ -300,12 +302,13 @@ class History {
     // The branch's first page whose summaries may be dropped.
     [[nodiscard]] std::optional<std::size_t> PageToEvict(BranchId branch) const;
     void RecountRetainedBytes();
-    void CountSteps(std::uint64_t steps) const;
+    void CountSteps(std::uint64_t steps) const;  // Deducts from the shared step budget.
     // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
     // the budget or if `living` (about to simulate new events) and the history is full.
     bool CheckMemoryBudget(bool living);
 
     // ---- Commands that move the cursor ----
+    // Returns the target of `back`. `count` applies only to `StepUnit::kEvent`.
     [[nodiscard]] std::optional<HistoryCursor> Before(StepUnit unit, std::uint32_t count);
     [[nodiscard]] std::optional<HistoryCursor> BeforeMoves(std::uint32_t count, bool stage);
     [[nodiscard]] std::optional<EventId> LastOf(StepUnit unit, EventId until);
@@ -330,7 +333,7 @@ class History {
     Status DoOne(const GoTo& command);
 
     // ---- Branches and bookmarks ----
-    BranchId Fork(std::string name);
+    BranchId Fork(std::string name);  // Creates a branch at the cursor and switches to it.
     [[nodiscard]] std::string FreshName() const;
     [[nodiscard]] std::optional<HistoryCursor> FindBookmark(const std::string& text) const;
     Status DoOne(const SwitchBranch& command);

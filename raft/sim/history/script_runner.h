@@ -52,11 +52,12 @@ class ScriptRunner {
         kProblem,   // See `problem()`. The rest of the script is skipped.
     };
 
-    // Executes lines and advances time, at most to the virtual time `limit`. With `tells`, it also
-    // stops after each narration line.
+    // Executes lines and advances time, at most to the virtual time `limit`. `tells` is for
+    // narrating callers: it also stops after each narration line, and before `cluster` replaces a
+    // run.
     Stop GoOn(History& history, Micros limit, bool tells = false);
     // Like `GoOn` without a time limit, but returns `kWaits` after about `kEventsPerSlice` events,
-    // so that the caller stays responsive.
+    // so that the caller stays responsive. `tells` is as for `GoOn`.
     Stop RunSlice(History& history, bool tells = false);
 
     // Advances by one event, or executes the lines that come before it. Returns false if neither an
@@ -158,11 +159,12 @@ class ScriptRunner {
     [[nodiscard]] State StateAt(BranchId branch, const Position& position) const;
     // Sets the script's position to the cursor.
     void Settle(const History& history);
-    void MakeMark(const History& history);
+    void MakeMark(const History& history);  // Only at the end of the branch.
 
     // Replays towards the script's position, if that lies ahead of the cursor.
     void PassAlong(History& history, Micros limit);
     bool StepAlong(History& history);
+    // The script's position if it is unfinished and lies ahead of the cursor; otherwise nullopt.
     [[nodiscard]] std::optional<Position> Ahead(const History& history) const;
 
     // Return true when the line is done or has failed (see `problem_`), false if `limit` came
@@ -179,6 +181,7 @@ class ScriptRunner {
     static const Task* TaskThatEnds(const State& state);
     // The virtual time at which the current `run` line ends or times out.
     static std::optional<Micros> Deadline(const State& state);
+    // Sets `problem_` and abandons the script, unless failures are ignored and history is not full.
     void Fail(const History& history, const Script::Line& line, const LocalizedText& sentence);
 
     std::vector<Track> tracks_{};  // Indexed by branch; branches beyond its size have no script.

@@ -46,7 +46,7 @@ struct CommandSpec {
 
 // The table entries that each source file defines, in help order.
 [[nodiscard]] std::vector<CommandSpec> SetupCommandSpecs();
-[[nodiscard]] std::vector<CommandSpec> TraceCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> TraceCommandSpecs();  // For imported traces.
 [[nodiscard]] std::vector<CommandSpec> TimeCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> HistoryCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> FaultCommandSpecs();

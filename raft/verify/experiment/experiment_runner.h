@@ -78,6 +78,7 @@ class ExperimentRunner : public Job {
     [[nodiscard]] const Series* Recommended(std::size_t group) const;
 
   private:
+    // Runs the trial for this shard's `n`-th seed, counted from 0.
     [[nodiscard]] TrialResult NthTrial(const Series& series, std::size_t n) const;
     [[nodiscard]] bool has_work() const override { return missing() > 0; }
     // Runs trials, spread evenly over all series.

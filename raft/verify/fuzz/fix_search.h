@@ -39,15 +39,17 @@ class FixSearch : public Job {
 
     [[nodiscard]] bool has_work() const override { return phase_ != Phase::kOver; }
     void RunSlice(std::int64_t events) override;
+    // Starts a trial on a fresh copy of the cluster, skipping the actions that it refuses.
     void Try(const std::vector<sim::Command>& actions);
-    void AfterTrial(bool reached);
+    void AfterTrial(bool reached);  // Calls `Keep` if `reached`, then continues or ends the search.
+    // Discards `fix` if a known fix covers it. In `kFewer`, first removes the previous fix.
     void Keep(SuggestedFix fix);
     // Starts the next trial, in this phase or a later one; false if there is none left.
     bool TryNext(bool reached);
 
     sim::Cluster start_;
     sim::Goal goal_;
-    Micros within_;
+    Micros within_;  // Time limit of a trial; half the waiting time once waiting works.
     std::vector<sim::Command> repairs_{};
     // How many of `repairs_` come from the analysis. The rest are drastic or slow fallbacks.
     std::size_t named_ = 0;

@@ -40,8 +40,8 @@ class Rollout {
     [[nodiscard]] static Micros DurationFor(const sim::Cluster& cluster);
 
   private:
-    void Do(const sim::Command& act);
-    void InjectRandomFault();
+    void Do(const sim::Command& act);  // Records it in `commands_` unless it is refused.
+    void InjectRandomFault();          // May instead repair a fault or issue a client request.
 
     sim::Cluster cluster_;
     FailureKind failure_kind_;
@@ -83,7 +83,7 @@ class RiskCurve {
 
   private:
     std::map<Micros, RiskSample> moments_{};
-    std::vector<std::uint64_t> made_of_{};
+    std::vector<std::uint64_t> made_of_{};  // Identifies the branch and failure kind sampled.
 };
 
 // Bisects between two points to find the single step at which the failure rate changes most.

@@ -27,6 +27,7 @@ struct SearchShard {
 
 class Explorer {
   public:
+    // The state of the search; unrelated to the error type `sim::Status`.
     enum class Status : std::uint8_t {
         kSearching,
         kFound,
@@ -97,9 +98,10 @@ class Explorer {
     void ExpandFrontier(std::size_t blocks, const ForEachTask& for_each);
     static void Begin(Task& task, const Block& block);
     void Expand(Task& task) const;
+    // Drops the candidates that were already visited, and marks the others as visited.
     void Deduplicate(std::size_t shard, std::size_t tasks);
-    void Collect(const Task& task);
-    void KeepOwnShard();
+    void Collect(const Task& task);  // Enqueues the task's unvisited successors.
+    void KeepOwnShard();  // Once the frontier is large enough, drops the other searches' parts.
     void Enqueue(const std::uint32_t* row, const StateSpace::Arrival& arrival, Origin origin,
                  std::uint32_t depth);
 

@@ -43,7 +43,7 @@ class ModelCheckJob : public Job {
         // Cancelled, out of memory, not confirmed by replay, or not found in a model with
         // omissions.
         kUndecided,
-        kRefused,
+        kRefused,  // The set-up or the target is invalid, or no search can start from the cluster.
     };
 
     // Each slice is one call of `Explorer::Work` with `blocks` and `for_each`.
@@ -67,12 +67,13 @@ class ModelCheckJob : public Job {
   private:
     [[nodiscard]] bool has_work() const override { return answer_ == Answer::kSearching; }
     void RunSlice(std::int64_t events) override;
-    void Conclude(Answer answer, LocalizedText headline);
+    void Conclude(Answer answer, LocalizedText headline);  // Ends the job; frees the explorer.
+    // Stores the counterexample and concludes the job with `kYes`.
     void Found(Counterexample example, const LocalizedText& headline);
-    void TryCycle();
-    void OnEnd();
-    void OnExhausted();
-    void OnFound();
+    void TryCycle();     // Looks for a lasso at the next state, and concludes the job if found.
+    void OnEnd();        // Concludes the job or, if memory ran out, may retry with fewer messages.
+    void OnExhausted();  // Concludes with `kNo`, or `kUndecided` if there are omissions.
+    void OnFound();      // Replays the trace and concludes: `kYes` if confirmed, else `kUndecided`.
 
     ModelCheckQuery query_;
     std::size_t blocks_;

@@ -93,7 +93,7 @@ class Workload {
   private:
     void AddSent(const sim::Cluster& start, const sim::Request& request);
     void AddQueued(const sim::Cluster& start, const sim::Client& client);
-    void Add(WaitingRequest request);
+    void Add(WaitingRequest request);  // Sets `truncated_` instead if the list is full.
 
     Bounds bounds_;
     bool sessions_;

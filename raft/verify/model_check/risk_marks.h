@@ -41,7 +41,7 @@ class RiskMarks {
     std::optional<Micros> can_be_lost_{};
     std::optional<Micros> cannot_be_saved_{};
     std::shared_ptr<Explorer> explorer_{};
-    std::vector<Micros> made_of_{};
+    std::vector<Micros> made_of_{};  // Time and failure count of each sample, to detect changes.
 };
 
 // Computes a turning point if one is requested, then the curve, and then its marks.

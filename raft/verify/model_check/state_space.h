@@ -37,7 +37,7 @@ class StateSpace {
 
     static constexpr std::uint32_t kNone = ~0U;
 
-    // How a state was reached.
+    // The move that led to a state. `Expand` uses it to prune moves that commute with it.
     struct Arrival {
         Move move{};
         std::uint32_t before = kNone;  // The previous state of the server that moved, or `kNone`.
@@ -46,7 +46,7 @@ class StateSpace {
         std::uint64_t fingerprint = 0;
         Arrival arrival{};
         std::uint32_t row = 0;  // Offset in `Successors::rows`.
-        bool sought = false;
+        bool sought = false;    // Whether it satisfies the search target.
     };
     // A cache miss: a result that `ResolveMiss` must compute before a state can be expanded.
     struct CacheMiss {
@@ -71,8 +71,8 @@ class StateSpace {
     // Signs of unmodeled behavior in the states visited so far; see `OmissionsOf`.
     struct Observed {
         bool equal_messages = false;    // Two equal initial messages were merged.
-        bool changed_by_write = false;  // As in Deeds.
-        bool expired = false;           // As in Deeds.
+        bool changed_by_write = false;  // As in `MoveOutput`.
+        bool expired = false;           // As in `MoveOutput`.
         Index uncompacted = 0;          // The most applied entries that a server had in its log.
     };
 
@@ -100,6 +100,7 @@ class StateSpace {
   private:
     class Expansion;
 
+    // This and the next two are offsets in a row; see `Rows`.
     static constexpr std::size_t kSpent = 1;
     static constexpr std::size_t kRecord = 2;
     static constexpr std::size_t kServers = 3;
@@ -112,9 +113,9 @@ class StateSpace {
     };
     // What `Expand` needs to know about a server state.
     struct ServerFacts {
-        std::uint64_t age = 0;  // Monotonic: ordered by term, then candidate < leader < follower.
-        std::uint64_t log = 0;  // The fingerprint of the log.
-        std::uint32_t share = 0;
+        std::uint64_t age = 0;    // Monotonic: ordered by term, then candidate < leader < follower.
+        std::uint64_t log = 0;    // The fingerprint of the log.
+        std::uint32_t share = 0;  // See `SearchTarget::ContributionOf`.
         bool up = true;
         bool leads = false;
     };
@@ -155,12 +156,14 @@ class StateSpace {
     void FindSymmetries(const sim::Cluster& start);
     template <class AddTo>
     std::uint32_t NumberIn(Numbering& numbering, const AddTo& add_to);
+    // These three return the component's id, and intern the component if it is new.
     std::uint32_t NumberOf(const Replica& replica);
     std::uint32_t NumberOf(const Message& message);
     std::uint32_t NumberOf(const Record& record);
     [[nodiscard]] MessageFacts FactsOf(const Message& message) const;
-    [[nodiscard]] bool IsInside(const Message& message) const;
+    [[nodiscard]] bool IsInside(const Message& message) const;  // Whether its receiver is modeled.
     [[nodiscard]] std::uint64_t KeyOf(const CacheMiss& unknown) const;
+    // Executes `move` on a copy of a server state, interns the results and updates `observed_`.
     Effect EffectOf(std::uint32_t state, const Move& move);
     Verdict RecordAfter(Record record, const Node& node, const MoveOutput& output);
     Verdict VerdictOn(const CacheMiss& unknown);
