@@ -8,6 +8,7 @@
 #include <ctime>
 #include <filesystem>
 #include <system_error>
+#include <tuple>
 #include <utility>
 #include <variant>
 
@@ -192,10 +193,11 @@ std::vector<Scenario> ReadScenarios() {
         id.remove_suffix(kEnding.size());
         scenarios.push_back(ReadScenario(std::string(id), asset.bytes));
     }
-    // Sort by id: by path, "figure-8-committed.raft" would come before "figure-8.raft".
-    std::sort(scenarios.begin(), scenarios.end(), [](const Scenario& a, const Scenario& b) {
-        const bool first = a.id == kDefaultScenario;
-        return first != (b.id == kDefaultScenario) ? first : a.id < b.id;
+    // The default scenario comes first and the injected bugs last. The rest is sorted by id: by
+    // path, "figure-8-committed.raft" would come before "figure-8.raft".
+    std::ranges::sort(scenarios, {}, [](const auto& one) {
+        return std::tuple(one.id != kDefaultScenario, one.id.starts_with("bug-"),
+                          std::string_view(one.id));
     });
     return scenarios;
 }

@@ -73,7 +73,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
     const std::string text = TextOf(narration, translator);
     if (on && (narration.lesson.empty() || actions)) {
         for (const raft::sim::StoryLine& line : story.Lines(false, translator)) {
-            if (line.event_id <= told_) continue;
+            if (line.event.id <= told_) continue;
             // Page texts also appear in the event list; skip those.
             if (!HasLine(text, line.sentence) && line.sentence != notice_)
                 news += line.sentence + "\n";

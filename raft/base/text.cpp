@@ -52,7 +52,7 @@ std::uint64_t Fnv1a(std::string_view bytes, std::uint64_t hash) {
 Utf8Char FirstUtf8Char(std::string_view text) {
     constexpr std::size_t kLongestChar = 4;
     if (text.empty()) return {};
-    if (FindInvalidUtf8(text.substr(0, kLongestChar)) == 0U) return {U'\uFFFD', text.substr(0, 1)};
+    if (FindInvalidUtf8(text.substr(0, kLongestChar)) == 0U) return {0xFFFD, text.substr(0, 1)};
     const char* end = text.data();
     const char32_t code = utf8::unchecked::next(end);
     return {code, {text.data(), end}};

@@ -38,11 +38,11 @@ TEST_CASE("event feed: lists major events or all events, in order") {
     const auto& few = story.Lines(false);
     REQUIRE(few.size() == 4);
     CHECK(few.front().sentence == "line 1");
-    CHECK(few.back().event_id == 5);
+    CHECK(few.back().event.id == 5);
     CHECK(few.back().time == "5.0 ms");
     const auto& all = story.Lines(true);
     REQUIRE(all.size() == 6);
-    for (std::size_t i = 0; i < all.size(); ++i) CHECK(all[i].event_id == i + 1);
+    for (std::size_t i = 0; i < all.size(); ++i) CHECK(all[i].event.id == i + 1);
 }
 
 TEST_CASE("event feed: new lines are appended, and only the latest are kept") {
@@ -52,11 +52,11 @@ TEST_CASE("event feed: new lines are appended, and only the latest are kept") {
     story.Add(MakeEvents(11, 300));
     const auto& lines = story.Lines(true);
     REQUIRE(lines.size() == raft::sim::Story::kLinesMax);
-    CHECK(lines.back().event_id == 300);
-    CHECK(lines.front().event_id == 300 - raft::sim::Story::kLinesMax + 1);
+    CHECK(lines.back().event.id == 300);
+    CHECK(lines.front().event.id == 300 - raft::sim::Story::kLinesMax + 1);
     CHECK(story.Earlier(true) == 300 - raft::sim::Story::kLinesMax);
     story.Add(MakeEvents(301, 303));
-    CHECK(story.Lines(true).back().event_id == 303);
+    CHECK(story.Lines(true).back().event.id == 303);
     CHECK(story.Lines(true).size() == raft::sim::Story::kLinesMax);
 }
 

@@ -63,7 +63,7 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsText("The same went to S3."));
-    screen.ui.asked_event = sent.alike.front().event_id;
+    screen.ui.asked_event = sent.alike.front().event.id;
     screen.Frame();
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("The same went to S3."));

@@ -50,8 +50,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
         for (const raft::sim::StoryLine& line :
              session.document().story().Lines(false, raft::sim::Translator())) {
             if (line.sentence.find(why) == std::string::npos) continue;
-            ui.asked_event = line.event_id;
-            ui.selected = {raft::course::TargetKind::kEvent, line.event_id, 0};
+            ui.asked_event = line.event.id;
+            ui.selected = {raft::course::TargetKind::kEvent, line.event.id, 0};
         }
     }
     auto screen = exports::OffscreenRenderer::Make(size);

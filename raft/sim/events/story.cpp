@@ -26,7 +26,7 @@ bool IsHeartbeatOrReply(const Message& message) {
 
 StoryLine StoryLineOf(const Event& event, const Translator& translator) {
     EventDescription sentence = translator.Tell(event);
-    return {.event_id = event.id,
+    return {.event = event,
             .time = TimeText(event.at),
             .sentence = std::move(sentence.text),
             .tone = sentence.tone};
@@ -138,10 +138,8 @@ const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator
     if (fresh.size() == kLinesMax) reading.lines.clear();  // There may be a gap before them.
     for (auto event = fresh.rbegin(); event != fresh.rend(); ++event) {
         StoryLine line = StoryLineOf(**event, translator);
-        reading.worded = line.event_id;
-        const Event* before =
-            all || reading.lines.empty() ? nullptr : Find(reading.lines.back().event_id);
-        if (before == nullptr || !AreOneSend(*before, **event)) {
+        reading.worded = line.event.id;
+        if (all || reading.lines.empty() || !AreOneSend(reading.lines.back().event, **event)) {
             reading.lines.push_back(std::move(line));
             continue;
         }
@@ -149,7 +147,7 @@ const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator
         first.alike.push_back(std::move(line));
         std::string servers;
         for (const StoryLine& one : first.alike) {
-            const auto& message = std::get<MessageEvent>(Find(one.event_id)->body).message;
+            const auto& message = std::get<MessageEvent>(one.event.body).message;
             servers += (servers.empty() ? "" : " ") + translator.Server(message.to);
         }
         first.others = translator.Say(_(" The same went to {servers}."), {{"servers", servers}});
@@ -164,7 +162,7 @@ std::size_t Story::Earlier(bool all) const {
     if (left_out_ == 0 && reading.lines.size() < kLinesMax) return 0;
     const std::size_t happened = left_out_ + happened_;
     if (reading.lines.empty()) return happened;
-    const EventId since = last_ + 1 - reading.lines.front().event_id;
+    const EventId since = last_ + 1 - reading.lines.front().event.id;
     return happened - std::min<std::size_t>(happened, since);
 }
 

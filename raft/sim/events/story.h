@@ -19,9 +19,9 @@ struct Notice {
     bool answers = false;  // True if it reports the result of a user request rather than an event.
 };
 
-// One event, formatted for display. `Story::Find` returns the event itself.
+// One event, formatted for display.
 struct StoryLine {
-    std::uint64_t event_id = 0;
+    Event event{};           // A copy, because a line can outlast the event in its `Story`.
     std::string time{};      // "412.6 ms"
     std::string sentence{};  // "S3 grants its vote to S1: its log is as up to date."
     Tone tone = Tone::kPlain;

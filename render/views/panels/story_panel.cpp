@@ -142,7 +142,7 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
                    const Rect& box, bool hovered) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    const bool asked = view.ui.asked_event == line.event_id;
+    const bool asked = view.ui.asked_event == line.event.id;
     const Rect face = box.Inset(theme.space.hair);
     if (asked || hovered) {
         canvas.FillRect(face, theme.radius, asked ? theme.accent_soft : theme.hovered);
@@ -154,9 +154,8 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
     }
     const float left = box.min.x + theme.space.medium;
     const float time_y = box.min.y + theme.space.tight + kStoryTimeRow * theme.scale / 2;
-    const Event& event = *view.app_state.story.Find(line.event_id);
-    DrawIcon(canvas, std::visit(StoryIconOf{}, event.body), {left + 6 * theme.scale, time_y},
-             12 * theme.scale, StoryInk(theme, event, line.tone));
+    DrawIcon(canvas, std::visit(StoryIconOf{}, line.event.body), {left + 6 * theme.scale, time_y},
+             12 * theme.scale, StoryInk(theme, line.event, line.tone));
     canvas.Text({left + 20 * theme.scale, time_y}, line.time,
                 {theme.ink_soft, theme.type.tiny, FontKind::kMono});
     if (asked || hovered) {
@@ -207,7 +206,7 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
                              theme.space.hair + heights.Of(view, text, StoryFont(line), room);
         const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
         const Rect box{corner, corner + Vec2{width, height}};
-        if (ui.story_to_asked && ui.asked_event == line.event_id) {
+        if (ui.story_to_asked && ui.asked_event == line.event.id) {
             ImGui::SetScrollFromPosY(corner.y + height / 2 - body.min.y, 0.5F);
             ui.story_to_asked = false;
             moved = true;
@@ -217,8 +216,8 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
             ImGui::Dummy({width, height});
             return;
         }
-        const Target event{TargetKind::kEvent, line.event_id, 0};
-        ImGui::PushID(static_cast<int>(line.event_id));
+        const Target event{TargetKind::kEvent, line.event.id, 0};
+        ImGui::PushID(static_cast<int>(line.event.id));
         if (ImGui::InvisibleButton("###line", {width, height})) view.PostIntent(Select{event});
         if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) {
             ui.menu_target = event;
@@ -230,7 +229,7 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
     };
     for (const StoryLine& line : lines) {
         // A collapsed group is expanded while one of its events is asked about.
-        const auto asked = [&](const StoryLine& one) { return ui.asked_event == one.event_id; };
+        const auto asked = [&](const StoryLine& one) { return ui.asked_event == one.event.id; };
         const bool open = asked(line) || std::any_of(line.alike.begin(), line.alike.end(), asked);
         draw(line, open ? line.sentence : line.sentence + line.others);
         for (const StoryLine& one : line.alike) {
@@ -248,7 +247,7 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
 std::deque<StoryLine> LinesInFigure(const View& view, std::deque<StoryLine> lines) {
     constexpr std::size_t kUsual = 10;
     std::erase_if(lines, [&](const StoryLine& line) {
-        const raft::sim::Event* const event = view.app_state.find(line.event_id);
+        const raft::sim::Event* const event = view.app_state.find(line.event.id);
         return event != nullptr && event->at < view.panel->from;
     });
     while (!view.panel->ranged && lines.size() > kUsual) lines.pop_front();
