@@ -22,8 +22,11 @@ ends 1 "exit code 1" --time 1us false
 "$program" test --shard 600/700 false 2>&1 | grep -q passed && fail "a shard beyond the default seeds passed"
 ends 2 "cannot start ./nothing" ./nothing
 # A server that cannot start for lack of file descriptors is not to blame.
-(ulimit -n 22 && ends 2 "try fewer --jobs" -- sh -c 'while read -r line; do echo "$0"; done' "{$follower}" &&
-    exit "$failures") || fail "too few file descriptors"
+(
+    ulimit -n 22
+    ends 2 "try fewer --jobs" -- sh -c 'while read -r line; do echo "$0"; done' "{$follower}"
+    exit "$failures"
+) || fail "too few file descriptors"
 ends 2 "elections, log, disk or snapshots" --stage votes cat
 printf '# test-plan: log 1 3\n# step: 1 wait 4\n' >damaged.raft
 ends 2 "line 2 of the storm" --replay damaged.raft cat
