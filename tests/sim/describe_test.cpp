@@ -21,6 +21,7 @@ struct Row {
     const char* dissertation;
 };
 
+// NOLINTNEXTLINE(readability-function-size): a table.
 std::vector<Row> ElectionRows() {
     return {
         {MakeNodeEvent(
@@ -95,6 +96,7 @@ std::vector<Row> ElectionRows() {
     };
 }
 
+// NOLINTNEXTLINE(readability-function-size): a table.
 std::vector<Row> LogRows() {
     const ProgressJudged naive{S3, ProgressReason::kBackedOff, ProgressState::kProbe, 4, 0, false};
     const ProgressJudged fast{S3, ProgressReason::kBackedOff, ProgressState::kProbe, 4, 0, true, 2,

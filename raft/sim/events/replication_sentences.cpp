@@ -20,6 +20,7 @@ constexpr RuleCitation kStaleLeader = {
       "the higher term, which makes an old leader step down."),
     "§5.1", "§3.3"};
 
+// NOLINTNEXTLINE(readability-function-size): a table.
 DescriptionTemplate TemplateFor(AppendVerdict verdict) {
     switch (verdict) {
         case AppendVerdict::kAccepted:
