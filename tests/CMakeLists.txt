@@ -147,12 +147,17 @@ if(RAFTARIUM_FUZZ)
     endforeach()
 endif()
 
-# The tests of the asan build, as one test of this build. They use fewer seeds, because sanitizers
-# are slow and find most faults in the first few runs.
+# The tests of the asan build, as tests of this build. They use fewer seeds, because sanitizers are
+# slow and find most faults in the first few runs. tests/run runs those labeled `full` only with
+# --full, because they need the whole simulator compiled a third time.
 if(RAFTARIUM_OTHER_BUILDS)
-    add_test(NAME asan COMMAND ${CMAKE_CTEST_COMMAND} --test-dir ${PROJECT_SOURCE_DIR}/build/asan
-        --label-regex "^(core|fuzz)$" --no-tests=error --output-on-failure)
+    set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${PROJECT_SOURCE_DIR}/build/asan
+        --no-tests=error --output-on-failure)
+    add_test(NAME asan/protocol COMMAND ${asan_ctest} --tests-regex "^protocol$")
+    add_test(NAME asan/simulator COMMAND ${asan_ctest} --label-regex "^(core|fuzz)$"
+        --exclude-regex "^protocol$")
     # The highest COST starts first.
-    set_tests_properties(asan PROPERTIES LABELS asan TIMEOUT 1200 ENVIRONMENT "RAFTARIUM_SEEDS=50"
-        FAIL_REGULAR_EXPRESSION "\\(Skipped\\)" COST 1000)
+    set_tests_properties(asan/protocol asan/simulator PROPERTIES TIMEOUT 1200 COST 1000
+        ENVIRONMENT "RAFTARIUM_SEEDS=50" FAIL_REGULAR_EXPRESSION "\\(Skipped\\)")
+    set_property(TEST asan/simulator determinism/compilers APPEND PROPERTY LABELS full)
 endif()

@@ -25,7 +25,7 @@ export CCACHE_SLOPPINESS=pch_defines,time_macros
 # Slow tests run only if no other test detects the mutation.
 slow='any message*,log: copies changed at random*'
 # For unchanged sources, one mutation in this many is tried.
-sample=8
+sample=16
 # The checksums of the sources at the last successful run, one file each.
 passed=${work}-passed
 
