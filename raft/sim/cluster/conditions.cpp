@@ -282,6 +282,8 @@ LocalizedText FoundIn(const Server& server, const Fact& fact, Micros now) {
 }  // namespace
 
 LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
+    // The cluster may have been replaced by a smaller one since the wait began.
+    if (const Status exists = CheckServersExist(sim, {{fact}}); !exists.ok()) return exists.error();
     const FormatArg name = {"server", PrintServer(fact.server)};
     const Server* const about = sim.servers.Has(fact.server) ? &sim.servers[fact.server] : nullptr;
     switch (fact.kind) {

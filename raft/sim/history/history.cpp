@@ -561,6 +561,13 @@ void History::Arrive(Replay replay) {
 }
 
 void History::Go(const HistoryCursor& cursor) {
+    // A lesson's page can lie on a branch that has since been pruned. The current branch must exist
+    // in a saved session, so it is restored.
+    for (const BranchId on : PathTo(cursor.branch)) {
+        if (!branches_[on].pruned) continue;
+        if (Find(branches_[on].name)) branches_[on].name = FreshName();
+        (void)Unprune(on);
+    }
     Replay replay = StartReplay(cursor.branch, [&](const Position& position, const Cluster&) {
         return position <= cursor.position;
     });

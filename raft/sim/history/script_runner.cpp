@@ -236,6 +236,7 @@ bool ScriptRunner::PassUntil(History& history, Micros limit) {
         // A stall is detected between events, and its event may be cleared before the next call.
         until.between = until.watch.Holds(history.cluster().simulation());
         if (until.deadline > limit) return false;
+        if (until.between) return true;  // It came true exactly at the deadline.
         const Status status =
             ConditionTimeoutError(until.watch, until.within, history.cluster().simulation());
         Fail(history, state.current_line(), status.error());
