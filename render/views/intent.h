@@ -14,6 +14,7 @@
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/goal.h"
+#include "raft/sim/cluster/time.h"
 #include "render/widgets/theme.h"
 
 namespace raft::verify {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/bug_table.h"
 
