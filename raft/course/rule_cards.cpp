@@ -44,18 +44,7 @@ constexpr RuleCard kRuleCards[] = {
      _("Exactly half is not enough, since the other half could decide otherwise. So four servers "
        "bear one failure, like three."),
      &practice::QuorumPuzzle},
-    {"up-to-date", "6", "S1 asks. S3 says no", "logs", "§5.4.1", _("The election restriction"),
-     _("A vote goes only to a log that is at least as up to date as the voter's: the later last "
-       "term wins, and only then the greater length."),
-     _("A long log can be full of entries that a leader wrote while it was cut off. A winner need "
-       "only match its voters: another log may be longer, or end in a later term."),
-     &practice::UpToDatePuzzle},
-    {"completeness", "7", "But all refuse S5", "logs", "§5.4, Fig. 3", _("Leader Completeness"),
-     _("The leader of every later term has every committed entry."),
-     _("A committed entry is on a majority, and a winner needs a majority: one server is in both, "
-       "and refuses whoever is behind. A high term ends a leader, but wins no election."),
-     &practice::CompletenessPuzzle},
-    {"matching", "8", "It can. The heartbeat asks", "logs", "§5.3, Fig. 3", _("Log Matching"),
+    {"matching", "6", "It can. The heartbeat asks", "logs", "§5.3, Fig. 3", _("Log Matching"),
      _("If two logs have an entry of the same index and term, they are the same up to and "
        "including it."),
      _("A leader writes one entry at an index and only appends to its own log (Leader "
@@ -64,13 +53,13 @@ constexpr RuleCard kRuleCards[] = {
        "Behind the part that they share, a follower may lack the leader's entries, or hold "
        "uncommitted ones of other terms."),
      &practice::MatchingPuzzle},
-    {"conflict", "8", "Nothing. z = 4 is there", "logs", "§5.3, Fig. 2", _("Conflicting entries"),
+    {"conflict", "6", "Nothing. z = 4 is there", "logs", "§5.3, Fig. 2", _("Conflicting entries"),
      _("A follower removes entries only from the first one whose term differs from what the leader "
        "sends."),
      _("A late message is short, but not wrong. Cutting the log behind it could remove an entry "
        "that was already counted."),
      &practice::ConflictPuzzle},
-    {"progress", "9", "The triangle, a guess", "logs", "§5.3, Fig. 2",
+    {"progress", "7", "The triangle, a guess", "logs", "§5.3, Fig. 2",
      _("nextIndex and matchIndex"),
      _("nextIndex is a guess at what to send; only matchIndex, which the follower has confirmed, "
        "counts for a commit."),
@@ -78,6 +67,17 @@ constexpr RuleCard kRuleCards[] = {
        "the leader goes back. Too low: the follower gets entries that it has, changes nothing, and "
        "its answer corrects the guess."),
      &practice::ProgressPuzzle},
+    {"up-to-date", "8", "S1 asks. S3 says no", "logs", "§5.4.1", _("The election restriction"),
+     _("A vote goes only to a log that is at least as up to date as the voter's: the later last "
+       "term wins, and only then the greater length."),
+     _("A long log can be full of entries that a leader wrote while it was cut off. A winner need "
+       "only match its voters: another log may be longer, or end in a later term."),
+     &practice::UpToDatePuzzle},
+    {"completeness", "9", "But all refuse S5", "logs", "§5.4, Fig. 3", _("Leader Completeness"),
+     _("The leader of every later term has every committed entry."),
+     _("A committed entry is on a majority, and a winner needs a majority: one server is in both, "
+       "and refuses whoever is behind. A high term ends a leader, but wins no election."),
+     &practice::CompletenessPuzzle},
     {"own-term", "10", "It copies x = 2 to S2", "logs", "§5.4.2, Fig. 8",
      _("Entries of earlier terms"),
      _("A leader counts copies only of entries of its own term; older ones are committed along "

@@ -81,6 +81,14 @@ Scenario ReadScenario(std::string id, std::string_view text) {
             scenario.view = *view;
         } else if (const auto lesson = AfterWord("lesson:", comment)) {
             scenario.lesson = *lesson;
+        } else if (const auto topic = AfterWord("topic:", comment)) {
+            scenario.topic = *topic;
+        } else if (const auto section = AfterWord("section:", comment)) {
+            scenario.section = *section;
+        } else if (const auto rule = AfterWord("rule:", comment)) {
+            scenario.rule = *rule;
+        } else if (const auto core = AfterWord("core:", comment)) {
+            scenario.core = *core == "yes";
         } else if (!comment.empty() && summary != nullptr) {
             Continue(*summary, comment);
         }

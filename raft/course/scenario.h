@@ -9,7 +9,11 @@
 //     # view: members            (the view that the dock shows)
 //     # source: https://...      (the public report that it reproduces; listed by symptom)
 //     # lesson: 1                (lessons only: the number in the course)
-//     # learned: A one-sentence summary (also learned-zh).
+//     # topic: election          (lessons only: the topic under which the course lists it)
+//     # section: §5.2            (where the paper, or the dissertation, states its rule)
+//     # rule: request-vote       (the handler of the Rules panel that it ends with)
+//     # core: yes                (only if it is on the core path)
+//     # learned: The rule that it teaches, stated precisely (also learned-zh).
 //     # next: The question that leads to the next lesson (also next-zh).
 //     # about: A description of one or two sentences, for the scenario list.
 //     # A comment line without a field name continues it.
@@ -34,7 +38,11 @@ struct Scenario {
     bool class_names = false;  // "names: class": the servers are named after pupils.
     std::string view{};        // The view to open in the dock; empty for no change.
     std::string lesson{};      // The lesson number, such as "1b"; empty if not a lesson.
-    LocalizedText learned{};   // A lesson's one-sentence summary.
+    std::string topic{};       // The id of a lesson's topic: "election".
+    std::string section{};     // "§5.3" or "dissertation §4.1"; empty if there is none.
+    std::string rule{};        // The id of a handler in the Rules panel, or empty.
+    bool core = false;         // Whether the lesson is on the core path, which covers §5.
+    LocalizedText learned{};   // The rule that a lesson teaches.
     LocalizedText next{};      // The question that leads to the next lesson.
     std::string source{};      // URL of the report that it reproduces, or empty.
     std::string_view text{};   // The whole script. Not owned.

@@ -15,7 +15,7 @@ sed -n '/^# title:/,/^```$/p' docs/figures.md | sed '$d' >"$folder/figures.raft"
 "$program" list >"$folder/list"
 for guide in docs/*.md; do
     # Lesson names, including those in links and commands.
-    for name in $(grep -oE '\blesson-[0-9]+[a-z]?(-[a-z]+)+' "$guide" | sort -u); do
+    for name in $(grep -oE '\blesson-[0-9]+[a-z]?(-[a-z0-9]+)+' "$guide" | sort -u); do
         grep -qE "^ *$name " "$folder/list" || fail "$guide: there is no lesson $name"
     done
     for path in $(grep -oP '(?<![\w-])(app|assets|docs|render|raft|tests)/[a-z][A-Za-z0-9_/.-]*[a-z]' \
@@ -28,7 +28,7 @@ for guide in docs/*.md; do
 done
 
 # Each lesson has its row in the guides for teachers.
-for name in $(grep -oE '\blesson-[0-9]+-[a-z-]+' "$folder/list"); do
+for name in $(grep -oE '\blesson-[0-9]+-[a-z0-9-]+' "$folder/list"); do
     for guide in docs/teaching*.md; do
         grep -q "^| .*\`$name\`" "$guide" || fail "$guide: $name is missing"
     done

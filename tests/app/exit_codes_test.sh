@@ -65,7 +65,7 @@ expect 2 no-such-scenario
 expect 2 render first-election -o "$folder/x.bmp"
 expect 2 render first-election -o "$folder/no/such/folder/x.png"
 expect 2 render first-election -o "$folder/x.png" --select S9
-expect 2 render lesson-01-who-is-in-charge -o "$folder/x.png" --page 999
+expect 2 render lesson-01-leader-election -o "$folder/x.png" --page 999
 grep -q 'has [0-9]* texts' "$folder/err" || { echo "no word of how many pages there are"; failures=1; }
 expect 2 render first-election -o "$folder/x.png" --page 0
 

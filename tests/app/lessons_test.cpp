@@ -184,7 +184,7 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and the questio
 }
 
 TEST_CASE("lessons: an answer of several entries is graded after all are clicked") {
-    session::Session session = Told("lesson-08-every-heartbeat-asks");
+    session::Session session = Told("lesson-06-consistency-check");
     while (session.narration().prompt.english() != "What will S2 remove? Click it all.") {
         REQUIRE(session.narration().state != State::kEnds);
         Want(session, Wish::kOn);
@@ -323,7 +323,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
 }
 
 TEST_CASE("lessons: first answers and shown solutions are recorded") {
-    session::Session session = Told("lesson-01-who-is-in-charge");
+    session::Session session = Told("lesson-01-leader-election");
     const auto go_on_to = [&](State state) {
         while (session.narration().state != state) Want(session, Wish::kOn);
     };
@@ -350,7 +350,7 @@ TEST_CASE("lessons: first answers and shown solutions are recorded") {
 }
 
 TEST_CASE("lessons: a task restarts if its opportunity has passed") {
-    session::Session session = Told("lesson-18-trust-with-a-deadline");
+    session::Session session = Told("lesson-18-leases");
     while (session.narration().state != State::kTask) Want(session, Wish::kOn);
     const std::string task = session.narration().prompt.english();
     const std::string before = StateOf(session.cluster());
@@ -392,7 +392,7 @@ TEST_CASE("lessons: exactly one of a task's offered settings solves it") {
 }
 
 TEST_CASE("lessons: experimenting creates a branch, and returning restores the same text") {
-    session::Session session = Told("lesson-01-who-is-in-charge");
+    session::Session session = Told("lesson-01-leader-election");
     session.GoToPage(3);
     const std::string before = StateOf(session.cluster());
     const std::string text = session.narration().text.english();
@@ -419,7 +419,7 @@ TEST_CASE("lessons: texts advance on their own only with auto-advance") {
 }
 
 TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer") {
-    session::Session session = Told("lesson-01-who-is-in-charge");
+    session::Session session = Told("lesson-01-leader-election");
     session.GoToPage(4);
     REQUIRE(session.narration().state == State::kAsks);
     session.Apply(NarratorRequest{Wish::kOn});
@@ -430,7 +430,7 @@ TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer"
 }
 
 TEST_CASE("lessons: playing a server, the student is asked once about each timer outcome") {
-    session::Session session = Told("lesson-07-highest-term-loses");
+    session::Session session = Told("lesson-09-leader-completeness");
     // The pages on which each question appears.
     std::map<std::string, std::set<std::size_t>> asked;
     while (session.narration().state != State::kEnds) {

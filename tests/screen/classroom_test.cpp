@@ -110,7 +110,7 @@ TEST_CASE("classroom: four keys show what if S2 had crashed there") {
 }
 
 TEST_CASE("classroom: what-if works at every step, and does not change the session") {
-    for (const char* id : {"lesson-04-when-is-it-done", "first-election"}) {
+    for (const char* id : {"lesson-04-log-replication", "first-election"}) {
         for (std::size_t page = 0; page < 12; ++page) {
             Classroom room(id, page);
             room.session.document().Play();

@@ -119,7 +119,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     add("main", "figure-8", 0, [](session::Session&, UiState& ui) {
         ui.selected = {TargetKind::kServer, 0, 0};
     });
-    add("lesson", "lesson-13-the-old-leaders-last-commit", 1,
+    add("lesson", "lesson-13-deposed-leader", 1,
         [](session::Session& session, UiState&) { session.GoToPage(3); });
     add("broken-rule", "bug-count-old-terms", 0, nothing);
     add("unsaved", "bug-count-old-terms", 0, [](session::Session& session, UiState&) {

@@ -71,7 +71,7 @@ struct Student {
 }  // namespace
 
 TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembered") {
-    Student student("lesson-01-who-is-in-charge");
+    Student student("lesson-01-leader-election");
     student.ReadUpTo("How many of the five");
     CHECK(student.ui.knowledge.rules.empty());
     student.driver.Type("2");
@@ -97,7 +97,7 @@ TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembe
 }
 
 TEST_CASE("learning: every rule card is reached in its lesson, and can be exported") {
-    Student student("lesson-01-who-is-in-charge");
+    Student student("lesson-01-leader-election");
     for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
         const session::Session there = session::SessionAt(card);
         student.ui.answers_recorded = there.lesson().narrator().answered().size();
@@ -117,7 +117,7 @@ TEST_CASE("learning: every rule card is reached in its lesson, and can be export
 }
 
 TEST_CASE("learning: on the start page, Enter opens the next lesson") {
-    Student student("lesson-01-who-is-in-charge");
+    Student student("lesson-01-leader-election");
     while (student.now().state != State::kEnds) {
         student.session.Apply(views::NarratorRequest{});
         student.Wait(0);
@@ -166,17 +166,17 @@ TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and s
 
 TEST_CASE("learning: on a phone, the things that a text mentions are visible") {
     {
-        Student student("lesson-17-an-honest-old-answer", {390, 844});
+        Student student("lesson-17-read-index", {390, 844});
         student.ReadUpTo("S1 was honest");
         CHECK(ClippedWords(ReadFrameText()).empty());
     }
-    Student student("lesson-09-a-guess-and-a-fact", {390, 844});
+    Student student("lesson-07-log-repair", {390, 844});
     student.ReadUpTo("Another S2");
     CHECK(Student::Sees("1 2 3 4 5 6 7 8 9 10"));
 }
 
 TEST_CASE("learning: a task says what is missing, after a while") {
-    Student student("lesson-10-on-a-majority-and-gone");
+    Student student("lesson-10-figure-8");
     student.ReadUpTo("Crash S1");
     student.session.Apply(views::RunCommandText{"crash S1"});
     student.Wait(10);
@@ -211,7 +211,7 @@ TEST_CASE("learning: \"show me\" finds every action in a menu, and then restores
 }
 
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
-    Student student("lesson-01-who-is-in-charge");
+    Student student("lesson-01-leader-election");
     student.ReadUpTo("Now switch");
     const auto places = student.ui.own.Of<views::LessonLayout>();
     student.driver.Click(places.servers.at(3) + render::Vec2{0, 30});
@@ -224,7 +224,7 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
 }
 
 TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on request") {
-    Student student("lesson-04-when-is-it-done");
+    Student student("lesson-04-log-replication");
     student.ReadUpTo("S2 has it, and tells");
     student.Click("yourself");
     CHECK(Student::Sees("arrives"));

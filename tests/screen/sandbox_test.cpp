@@ -12,7 +12,7 @@ TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
     views::UiState ui;
     InputDriver driver{session, ui};
     REQUIRE(ui.dock_view == views::ViewById("terms"));
-    session.Apply(views::OpenScenario{"lesson-04-when-is-it-done"});
+    session.Apply(views::OpenScenario{"lesson-04-log-replication"});
     driver.DrawFrame();
     session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
     driver.DrawFrame();

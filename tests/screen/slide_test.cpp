@@ -73,7 +73,7 @@ TEST_CASE("render: no view contains interactive-only text, at the start or in mi
             CHECK(WordOfWindowIn(exports::SvgOf(figure.value())) == "");
         }
     }
-    session::Session lesson{session::LoadScript("lesson-04-when-is-it-done").value()};
+    session::Session lesson{session::LoadScript("lesson-04-log-replication").value()};
     lesson.GoToPage(2);
     CHECK(WordOfWindowIn(TextOf(WordsOf(lesson, {"a.gif"}))) == "");
 }

@@ -400,7 +400,7 @@ TEST_CASE("quiz: the correct answers agree with the paper in random runs") {
     }
 }
 
-TEST_CASE("lesson 7: six requests for a vote, and what each does to the timer") {
+TEST_CASE("lesson 9: six requests for a vote, and what each does to the timer") {
     Played lesson(
         kS2,
         {"cluster 5", "set noop off", "set election-timeout 700ms..900ms", "set latency 10ms",
@@ -436,7 +436,7 @@ TEST_CASE("lesson 7: six requests for a vote, and what each does to the timer") 
                                  "It starts afresh"}});
 }
 
-TEST_CASE("lesson 8: a rejected heartbeat, conflicting entries and a delayed duplicate") {
+TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed duplicate") {
     Played lesson(kS2, {"seed 8", "cluster 3", "set noop off", "set election-timeout 20s..30s",
                         "set heartbeat 10s", "set latency 10ms", "set reorder on",
                         "given S1 term 5 vote S1 role leader log [1:a=1 1:b=1 3:c=3 3:d=3]",

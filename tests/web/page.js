@@ -11,7 +11,7 @@ const {Browser, serve, until} = require('./browser.js');
 const [native, name] = process.argv.slice(2);
 const folder = process.env.RAFTARIUM_PAGE ?? 'build/page';
 const kMoment = '#first-election&at=400ms';
-const kLesson = '#lesson-01-who-is-in-charge';
+const kLesson = '#lesson-01-leader-election';
 let browser;
 
 after(() => browser?.close());
