@@ -8,6 +8,7 @@
 
 #include "app/os/files.h"
 #include "app/session/session_file.h"
+#include "raft/sim/history/moments.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
@@ -201,6 +202,13 @@ void Document::Scrub(Micros at) {
     history_.GoUntil(std::max<Micros>(at, 0));
     last_command_ = raft::sim::Print(raft::sim::GoTo{.at = history_.now()});
     Sync();
+}
+
+const raft::sim::Event* Document::Focus(bool paused) {
+    const EventId id = FocusOf([this](EventId one) { return Find(one); }, cluster(), paused);
+    if (id == 0) return nullptr;
+    focus_ = *Find(id);
+    return &focus_;
 }
 
 bool Document::at_end() const {

@@ -110,6 +110,9 @@ class Document {
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) {
         return feed_.Find(history_, id);
     }
+    // The event that matters at the current position, or null; see `raft::sim::FocusOf`. The
+    // pointer stays valid until the next call.
+    [[nodiscard]] const raft::sim::Event* Focus(bool paused);
     // A nonzero id, unique within the process. Opening a script or restarting assigns a new one.
     [[nodiscard]] std::size_t id() const { return id_; }
     // Whether the user has acted on the cluster since the script began.
@@ -142,6 +145,7 @@ class Document {
     std::optional<raft::sim::ScriptProblem> problem_{};
     UndoStack undo_stack_{};
     EventFeed feed_{};
+    raft::sim::Event focus_{};  // A copy, because other lookups evict what `Find` returns.
 
     raft::sim::Playback playback_{};
     raft::sim::Speed speed_of_ = raft::sim::kSpeedDefault;  // The default when the speed was set.

@@ -198,6 +198,7 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
             .playing = session.playing(),
             .speed = session.speed(),
             .at_end = document.at_end(),
+            .focus = document.Focus(!session.playing()),
             .notice = document.notice(),
             .narration = session.narration(),
             .last_command = document.last_command(),

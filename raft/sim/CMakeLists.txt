@@ -32,6 +32,7 @@ raftarium_library(raft_sim
     history/history.cpp
     history/history_queries.cpp
     history/history_script.cpp
+    history/moments.cpp
     history/playback.cpp
     history/script_runner.cpp
     history/what_if_run.cpp

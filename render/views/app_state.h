@@ -134,6 +134,10 @@ struct AppState {
     bool playing = false;
     raft::sim::Speed speed = raft::sim::kSpeedDefault;
     bool at_end = false;  // No further event will happen without a command.
+    // The event that matters at the current position, which the caption, the Rules panel and the
+    // highlighted message all describe. Null if nothing has happened for a while. See `FocusOf` in
+    // raft/sim/history/moments.h. Valid for the whole frame.
+    const raft::sim::Event* focus = nullptr;
     Notice notice{};
     Narration narration{};
     std::string last_command{};  // The user's last command, such as "crash S3".

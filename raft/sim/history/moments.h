@@ -1,0 +1,36 @@
+// Moments: the events that matter to someone who watches a cluster, such as a timeout, a vote or a
+// commit. Captions describe them, Step and Back stop at them, and automatic speed slows down for
+// them. They are computed from the events alone, so they do not depend on how a position was
+// reached.
+#pragma once
+
+#include <functional>
+
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/cluster_event.h"
+#include "raft/sim/cluster/time.h"
+
+namespace raft::sim {
+
+// Returns the event with this id, or null. The pointer need only be valid until the next call.
+using FindEvent = std::function<const Event*(EventId)>;
+
+// How much `event` matters, from 0 (routine, such as a heartbeat) to 10 (a safety violation).
+[[nodiscard]] int MomentRank(const Event& event);
+
+// Returns the latest moment among the events up to `last` that happened at `since` or later, or 0.
+// Of the events that one input (a message, a timer or a command) causes, only the one with the
+// highest rank is a moment.
+[[nodiscard]] EventId LastMoment(const FindEvent& find, EventId last, Micros since);
+
+// Returns the event to describe at the current position of `cluster`: its latest moment, or 0 if
+// nothing has happened for about two heartbeat intervals. If `paused` at the very time at which an
+// idle leader sent heartbeats, returns the event of its heartbeat timer instead of 0.
+[[nodiscard]] EventId FocusOf(const FindEvent& find, const Cluster& cluster, bool paused);
+
+// Returns the last event in (`after`, `last`] at which Step and Back stop, or 0. They stop at
+// moments and, once there has been none for an election timeout, at each round of heartbeats.
+[[nodiscard]] EventId LastStop(const FindEvent& find, const Cluster& cluster, EventId after,
+                               EventId last);
+
+}  // namespace raft::sim
