@@ -182,7 +182,7 @@ EventId Clients::EmitRequestEvent(Simulation& sim, const Request& request, Reque
     return sim.Emit(request.server, cause, [&] {
         return RequestEvent{request.id,        step,          request.client, request.status,
                             request.command(), request.entry, leader,         request.value,
-                            request.read,      state,         request.inner};
+                            request.read,      state,         request.inner,  request.stale};
     });
 }
 
@@ -229,6 +229,9 @@ void Clients::FinishRequest(Simulation& sim, Request& request, const Reply& repl
     request.value = reply.value;
     if (reply.entry.index != 0) request.entry = reply.entry;
     request.server = reply.server;
+    request.stale = reply.status == RequestStatus::kDone &&
+                    reply.state.index < request.committed_index &&
+                    reply.value != request.committed_value;
     ended_ += 1;
     if (request.load) load_waiting_ -= 1;
     request.cause = EmitRequestEvent(sim, request, RequestStep::kAnswered, reply.cause,
@@ -605,6 +608,25 @@ EntryId StateOf(const Server& server) {
     return {server.node().log().TermAt(index).value_or(0), index};
 }
 
+// Records what an up-to-date read would return now: the value in the most advanced state machine,
+// after the committed entries that no running server has applied.
+void RecordCommittedValue(const Simulation& sim, Request& read) {
+    const Log& committed = sim.safety.committed();
+    for (const Server& server : sim.servers) {
+        const Index applied = server.machine().last_applied();
+        if (applied <= read.committed_index || applied > committed.last_index()) continue;
+        read.committed_index = applied;
+        read.committed_value = ValueIn(server.machine(), read.key);
+    }
+    if (read.committed_index < committed.base().index) return;
+    while (read.committed_index < committed.last_index()) {
+        read.committed_index += 1;
+        const LogCommand* const command = committed.At(read.committed_index).command();
+        if (command == nullptr || command->operation.key != read.key) continue;
+        read.committed_value = ValueAfter(read.committed_value, command->operation);
+    }
+}
+
 }  // namespace
 
 // ---- Reads: server side ----
@@ -720,6 +742,7 @@ Status Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadM
     request.at_leader = !mode.has_value() && usual == DefaultRead::kLeader;
     request.key = key;
     request.once = from.has_value();
+    RecordCommittedValue(sim, request);
     const RequestId id = NewRequest(sim, std::move(request));
     SendRequest(sim, id, from.value_or(ChooseServer(sim, client)), RequestStep::kAsked);
     return Status::Ok();

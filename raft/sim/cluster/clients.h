@@ -34,6 +34,10 @@ struct Request {
     RequestStatus status = RequestStatus::kWaiting;
     std::optional<std::string> value{};  // The state machine's result.
     Micros asked_at = 0;                 // Creation time.
+    // Reads only: the last committed index when the read was created, and the key's value there.
+    Index committed_index = 0;
+    std::optional<std::string> committed_value{};
+    bool stale = false;  // The read returned a different value, from a state before that index.
 
     bool asked = false;          // Has been sent; false while it waits in `Client::queue`.
     bool once = false;           // Sent to one server only: no redirect, no retry.

@@ -115,6 +115,7 @@ struct RequestEvent {
     std::optional<ReadMode> read{};  // The read mode; nullopt if not a read.
     EntryId state{};     // For replies to reads: the last entry in the state that was read.
     bool inner = false;  // See `Request::inner`.
+    bool stale = false;  // See `Request::stale`.
 };
 
 enum class LinkChange : std::uint8_t { kCut, kHealed };
