@@ -8,7 +8,6 @@
 
 #include "app/os/files.h"
 #include "app/session/session_file.h"
-#include "raft/sim/history/moments.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
@@ -41,6 +40,8 @@ void Document::Reset(LoadedScript script, bool same_id) {
 
 void Document::ClearEventsAndUndo() {
     undo_stack_.Clear();
+    steps_.clear();
+    pacer_ = {};
     feed_.Clear();
     feed_.IgnoreJumps(history_);
 }
@@ -50,7 +51,15 @@ void Document::ClearEventsAndUndo() {
 void Document::Advance(Micros real) {
     // Limit the events per frame; a busy cluster then plays more slowly.
     constexpr EventId kEventsMax = 10'000;
-    if (pauses_) SetSpeed(speed());
+    if (playback_.playing() && !notice_.outdated) {
+        notice_.played += real;
+        notice_.outdated = notice_.played > raft::sim::ReadingTime(notice_.text);
+    }
+    if (pauses_) {
+        playback_.SetSpeed(speed());
+        speed_of_ = default_speed();
+    }
+    if (paced()) return AdvancePaced(real);
     Micros length = playback_.Take(real);
     // Video frames are not drawn in real time, so they need no limit.
     if (!pauses_ && length > 0) return Run(length);
@@ -60,6 +69,25 @@ void Document::Advance(Micros real) {
         const Micros piece = std::min(length, raft::sim::kMillisecond);
         Run(piece);
         length -= piece;
+    }
+}
+
+void Document::AdvancePaced(Micros real) {
+    // Limits the work per frame; a busy cluster then plays more slowly.
+    constexpr int kStridesMax = 2000;
+    if (!playback_.playing() || real == 0) return;
+    pacer_.BeginFrame(real);
+    const raft::sim::FindEvent find = Finder();
+    for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
+        const auto stride = pacer_.Next(history_, find, runner_.NextDue(history_));
+        if (!stride) return;
+        if (stride->until > history_.now()) Run(stride->until - history_.now());
+        if (!stride->step || !playback_.playing()) continue;
+        auto stop = raft::sim::ScriptRunner::Stop::kWaits;
+        runner_.StepOne(history_, &stop);
+        ReportHistoryFailure();
+        OnStop(stop);
+        Sync();
     }
 }
 
@@ -74,10 +102,12 @@ raft::sim::Speed Document::default_speed() const {
 }
 
 raft::sim::Speed Document::speed() const {
+    if (auto_speed_) return default_speed();
     return default_speed() == speed_of_ || !pauses_ ? playback_.speed() : default_speed();
 }
 
 void Document::SetSpeed(raft::sim::Speed speed) {
+    auto_speed_ = false;
     speed_of_ = default_speed();
     playback_.SetSpeed(speed);
 }
@@ -85,6 +115,7 @@ void Document::SetSpeed(raft::sim::Speed speed) {
 void Document::CopySpeedFrom(const Document& other) {
     playback_.SetSpeed(other.playback_.speed());
     speed_of_ = other.speed_of_;
+    auto_speed_ = other.auto_speed_;
 }
 
 // ---- Running the script ----
@@ -102,15 +133,19 @@ void Document::Run(Micros length) {
         const Micros before = history_.now();
         stop = runner_.GoOn(history_, before + length, !pauses_);
         if (stop == Stop::kFinished) history_.RunUntil(before + length);
-        if (const auto status = history_.TakeFailure(); !status.ok()) {
-            playback_.Pause();
-            ReportError(status.error());
-        }
+        ReportHistoryFailure();
         // After the script seeks, the remaining time passes at the new position.
         if (stop != Stop::kArrives) length -= history_.now() - before;
         OnStop(stop);
         Sync();
     }
+}
+
+void Document::ReportHistoryFailure() {
+    const auto status = history_.TakeFailure();
+    if (status.ok()) return;
+    playback_.Pause();
+    ReportError(status.error());
 }
 
 void Document::OnStop(raft::sim::ScriptRunner::Stop stop) {
@@ -135,6 +170,70 @@ bool Document::StepOne() {
     ReportScriptProblem();
     Sync();
     return stepped;
+}
+
+void Document::StepForward(const std::function<bool()>& step) {
+    // Far more events than lie between two stops.
+    constexpr int kEventsMax = 5000;
+    constexpr std::size_t kStepsKept = 1000;
+    playback_.Pause();
+    OutdateNotice();
+    const raft::sim::HistoryCursor from = history_.cursor();
+    const std::uint64_t jumps = history_.jumps() + history_.beginnings();
+    for (int i = 0; i < kEventsMax; ++i) {
+        const EventId before = cluster().last_event();
+        const bool stepped = step();
+        // A jump by the script cannot be reversed.
+        if (history_.jumps() + history_.beginnings() != jumps) return steps_.clear();
+        if (!stepped || !notice_.outdated) break;
+        if (LastStop(Finder(), cluster(), before, cluster().last_event()) != 0) break;
+    }
+    ReportHistoryFailure();
+    if (history_.position() == from.position) {
+        if (notice_.outdated)
+            notice_ = {_("Nothing more will happen until you act on the cluster.")};
+        return;
+    }
+    if (!steps_.empty() && steps_.back().to != from.position) steps_.clear();
+    if (steps_.size() == kStepsKept) steps_.erase(steps_.begin());
+    steps_.push_back({from, history_.position(), history_.changes()});
+    last_command_.clear();
+}
+
+std::optional<raft::sim::HistoryCursor> Document::PreviousStop() {
+    const raft::sim::BranchId branch = history_.branch();
+    if (!steps_.empty()) {
+        const Step& last = steps_.back();
+        if (last.changes == history_.changes() && last.from.branch == branch &&
+            last.to == history_.position()) {
+            return last.from;
+        }
+        steps_.clear();
+    }
+    const raft::sim::Position start = history_.StartOf(branch);
+    if (history_.position() <= start) return std::nullopt;
+    const raft::sim::FindEvent find = Finder();
+    // Going to the event in focus would change nothing but the clock.
+    const EventId focus = FocusOf(find, cluster(), true);
+    const raft::sim::Position bound =
+        history_.CursorOf(branch, focus).value_or(history_.cursor()).position;
+    for (EventId id = LastStop(find, cluster(), 0, cluster().last_event()); id != 0;
+         id = LastStop(find, cluster(), 0, id - 1)) {
+        const auto cursor = history_.CursorOf(branch, id);
+        if (!cursor || cursor->position <= start) break;
+        if (cursor->position < bound) return cursor;
+    }
+    return raft::sim::HistoryCursor{branch, start};
+}
+
+void Document::StepBack() {
+    playback_.Pause();
+    const auto cursor = PreviousStop();
+    if (!cursor) return SetNotice({_("This is the start of the run.")});
+    if (!steps_.empty()) steps_.pop_back();
+    history_.Go(*cursor);
+    last_command_.clear();
+    Sync();
 }
 
 void Document::SkipTo(Micros at) {
@@ -205,7 +304,7 @@ void Document::Scrub(Micros at) {
 }
 
 const raft::sim::Event* Document::Focus(bool paused) {
-    const EventId id = FocusOf([this](EventId one) { return Find(one); }, cluster(), paused);
+    const EventId id = FocusOf(Finder(), cluster(), paused);
     if (id == 0) return nullptr;
     focus_ = *Find(id);
     return &focus_;
@@ -255,6 +354,7 @@ void Document::OnNewCluster(const Command& command) {
 
 void Document::OnHistoryReplaced() {
     undo_stack_.Clear();  // Its steps refer to the previous cluster.
+    steps_.clear();
     feed_.Clear();
     feed_.Rebuild(history_, notice_);
 }

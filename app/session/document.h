@@ -2,13 +2,17 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/session/event_feed.h"
 #include "app/session/scenarios.h"
 #include "app/session/undo_stack.h"
+#include "raft/sim/history/moments.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/history/script_runner.h"
 
@@ -33,10 +37,17 @@ class Document {
     void Pause() { playback_.Pause(); }
     // Plays without stopping at the script's pauses; for video recording.
     void PlayThrough();
-    // Sets the playback speed. It lasts until `like` selects a system with another default speed.
+    // Sets a fixed speed. It lasts until `like` selects a system with another default speed.
     void SetSpeed(raft::sim::Speed speed);
+    // Selects automatic speed, which is the default.
+    void SetAutoSpeed() { auto_speed_ = true; }
+    [[nodiscard]] bool auto_speed() const { return auto_speed_; }
+    // Whether automatic speed is in effect. An imported trace plays at `default_speed()` instead,
+    // because it has neither latencies nor timeouts to go by.
+    [[nodiscard]] bool paced() const { return auto_speed_ && !cluster().recorded(); }
     void CopySpeedFrom(const Document& other);
-    // The speed last set, or `default_speed()` if that changed since and not `plays_through()`.
+    // The fixed speed last set. It is `default_speed()` with automatic speed, or if that has
+    // changed since and not `plays_through()`.
     [[nodiscard]] raft::sim::Speed speed() const;
     // The default speed. Real systems take seconds for what the paper does in milliseconds.
     [[nodiscard]] raft::sim::Speed default_speed() const;
@@ -49,6 +60,14 @@ class Document {
     void RunDueLines();
     // Simulates one event. Returns false if there is none.
     bool StepOne();
+    // Pauses, and advances to the next stop (see `raft::sim::LastStop`). `step` advances by one
+    // event and returns false if it cannot.
+    void StepForward(const std::function<bool()>& step);
+    // Where Back leads: to where the last `StepForward` began if it ended here, or else to the last
+    // stop before the one in focus, or to the start. Nullopt at the start.
+    [[nodiscard]] std::optional<raft::sim::HistoryCursor> PreviousStop();
+    // Pauses and seeks to `PreviousStop()`.
+    void StepBack();
     // Simulates up to time `at`, whether playing or not, through the script's pauses.
     void SkipTo(raft::sim::Micros at);
     bool SkipSlice(raft::sim::Micros at);
@@ -80,6 +99,8 @@ class Document {
     // The status message to show; its text is empty if there is none.
     [[nodiscard]] const raft::sim::Notice& notice() const { return notice_; }
     void SetNotice(raft::sim::Notice notice) { notice_ = std::move(notice); }
+    // Lets the caption return from the notice to the events.
+    void OutdateNotice() { notice_.outdated = true; }
     void ReportError(raft::LocalizedText sentence);  // Shows `sentence` as an error notice.
     // The user's last action, as a command: "crash S3".
     [[nodiscard]] const std::string& last_command() const { return last_command_; }
@@ -130,6 +151,19 @@ class Document {
     }
 
   private:
+    // One `StepForward`. It is valid while `History::changes()` equals `changes`.
+    struct Step {
+        raft::sim::HistoryCursor from{};
+        raft::sim::Position to{};
+        std::uint64_t changes = 0;
+    };
+
+    [[nodiscard]] raft::sim::FindEvent Finder() {
+        return [this](raft::sim::EventId id) { return Find(id); };
+    }
+    void AdvancePaced(raft::sim::Micros real);
+    // Pauses and shows the error of a scheduled command or a memory limit, if there is one.
+    void ReportHistoryFailure();
     // Runs the cluster and the script for `length` of simulated time, or up to a pause.
     void Run(raft::sim::Micros length);
     // Pauses at `pause-here` unless `plays_through()`, or reports the script's problem.
@@ -148,6 +182,9 @@ class Document {
     raft::sim::Event focus_{};  // A copy, because other lookups evict what `Find` returns.
 
     raft::sim::Playback playback_{};
+    bool auto_speed_ = true;
+    raft::sim::Pacer pacer_{};
+    std::vector<Step> steps_{};  // The latest consecutive ones, oldest first.
     raft::sim::Speed speed_of_ = raft::sim::kSpeedDefault;  // The default when the speed was set.
     bool pauses_ = true;  // Whether playback stops at the script's pauses.
 

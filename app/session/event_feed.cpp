@@ -106,6 +106,7 @@ void EventFeed::Rebuild(History& history, raft::sim::Notice& notice) {
     const auto& told = story_.told();
     for (auto event = told.rbegin(); event != told.rend() && notice.text.empty(); ++event) {
         UpdateNotice(*event, notice);
+        notice.outdated = event->at < history.now();
     }
 }
 

@@ -168,6 +168,7 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
     const Session* const at_work = session.at_work();
     const FuzzJob* const fuzz_job = session.fuzz_job();
     const auto& damage = session.damaged();
+    const bool paced = document.paced() && !session.lesson().narrator().on();
     return {.history = session.history(),
             .story = document.story(),
             .find = [&](raft::sim::EventId id) { return document.Find(id); },
@@ -196,7 +197,8 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
             .continued = document.continued(),
             .unsaved = session.unsaved(),
             .playing = session.playing(),
-            .speed = session.speed(),
+            .auto_speed = document.auto_speed(),
+            .speed = paced ? TypicalAutoSpeed(session.cluster()) : session.speed(),
             .at_end = document.at_end(),
             .focus = document.Focus(!session.playing()),
             .notice = document.notice(),

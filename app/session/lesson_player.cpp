@@ -95,12 +95,36 @@ bool LessonPlayer::ApplyToPage(const views::Intent& intent) {
     } else if (narrator_.on() && std::holds_alternative<views::StepEvents>(intent)) {
         // Step without running script lines, which belong to the transition to the next page.
         WithNarrator([&] { narrator_.Step(run()); });
+    } else if (narrator_.on() && std::holds_alternative<views::StepForward>(intent)) {
+        StepForward();
+    } else if (narrator_.on() && std::holds_alternative<views::StepBack>(intent)) {
+        StepBack();
     } else if (narrator_.on() && (plays || std::holds_alternative<views::Pause>(intent))) {
         narrator_.SetRunning(plays);
     } else {
         return false;
     }
     return true;
+}
+
+void LessonPlayer::StepForward() {
+    // Outside a task, time passes only between pages.
+    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kOn});
+    document_.StepForward([this] {
+        const raft::sim::Position before = document_.history().position();
+        WithNarrator([&] { narrator_.Step(run()); });
+        return document_.history().position() != before;
+    });
+}
+
+void LessonPlayer::StepBack() {
+    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kBack});
+    WithNarrator([&] {
+        narrator_.BeforeAct(run());
+        document_.StepBack();
+        narrator_.AfterAct(run());
+        narrator_.SetRunning(false);
+    });
 }
 
 bool LessonPlayer::AnswerByClick(const raft::course::Target& target) {

@@ -143,8 +143,15 @@ void Session::ApplyNow(const views::Intent& intent) {
         document_->Play();
     } else if (std::holds_alternative<views::Pause>(intent)) {
         document_->Pause();
+    } else if (std::holds_alternative<views::StepForward>(intent)) {
+        document_->StepForward([this] { return document_->StepOne(); });
+    } else if (std::holds_alternative<views::StepBack>(intent)) {
+        document_->StepBack();
+    } else if (std::holds_alternative<views::SetAutoSpeed>(intent)) {
+        document_->SetAutoSpeed();
     } else if (const auto* steps = std::get_if<views::StepEvents>(&intent)) {
         document_->Pause();
+        document_->OutdateNotice();
         int done = 0;
         while (done < steps->count && document_->StepOne()) done += 1;
         if (done > 0)
@@ -152,6 +159,7 @@ void Session::ApplyNow(const views::Intent& intent) {
     } else if (const auto* step = std::get_if<views::StepToNext>(&intent)) {
         if (lesson_->InLesson()) return Act(raft::sim::StepOnce{step->unit, 1});
         document_->Pause();
+        document_->OutdateNotice();
         jobs_->StepTo(step->unit);
         RunInitialSlices();
     } else if (const auto* moment = std::get_if<views::GoToTime>(&intent)) {

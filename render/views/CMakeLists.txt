@@ -34,6 +34,7 @@ raftarium_library(render_views
     dialogs/typed_input.cpp
     dialogs/what_if.cpp
     panels/bars.cpp
+    panels/caption.cpp
     panels/inspector.cpp
     panels/risk_strip.cpp
     panels/story_panel.cpp

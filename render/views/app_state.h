@@ -132,7 +132,8 @@ struct AppState {
 
     // Playback.
     bool playing = false;
-    raft::sim::Speed speed = raft::sim::kSpeedDefault;
+    bool auto_speed = false;
+    raft::sim::Speed speed = raft::sim::kSpeedDefault;  // With `auto_speed`, the typical one.
     bool at_end = false;  // No further event will happen without a command.
     // The event that matters at the current position, which the caption, the Rules panel and the
     // highlighted message all describe. Null if nothing has happened for a while. See `FocusOf` in

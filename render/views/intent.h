@@ -60,6 +60,11 @@ struct RunCommandText {
 struct Play {};
 struct Pause {};
 
+// The Step and Back buttons: pause, and go to the next or previous event that matters (see
+// raft/sim/history/moments.h). `StepBack` exactly reverses `StepForward`.
+struct StepForward {};
+struct StepBack {};
+
 // Advances the simulation by `count` events.
 struct StepEvents {
     int count = 1;
@@ -149,6 +154,9 @@ struct ResolveDamagedFile {
 
     bool operator==(const ResolveDamagedFile&) const = default;
 };
+
+// Selects automatic speed; `SetSpeed` selects a fixed one.
+struct SetAutoSpeed {};
 
 struct SetSpeed {
     double speed = 1;  // Virtual seconds per real second, 0.001 to 10.
@@ -316,7 +324,7 @@ using AnyIntent =
                  ReplayWithoutRule, WatchRun, OpenModelChecker, StartModelCheck, CancelModelCheck,
                  SearchForFixes, EstimateRisk, FindTurningPoint, GuessMissingRule, Quit, Select,
                  AskWhy, ShowBranches, CompareBranches, Explain, EditDisk, ToggleTheme,
-                 ShowExperiment>;
+                 ShowExperiment, StepForward, StepBack, SetAutoSpeed>;
 
 // Any one intent. A struct, so that the variant's special members are compiled only once.
 struct Intent : AnyIntent {

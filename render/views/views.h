@@ -192,8 +192,12 @@ struct TextColumn {
 void DrawHints(const View& view, const ScreenLayout& layout, Vec2 screen);
 // Draws `UiState::told` at the bottom of `stage` until the next click or action.
 void DrawToast(const View& view, const Rect& stage);
-// Draws the latest major event, or the slide's caption, in large text.
+// Draws the caption, as large as fits `area` without being cut off.
 void DrawCaption(const View& view, const Rect& area);
+// Returns its text: a recent notice, the event in focus, or else a summary of the cluster's state.
+[[nodiscard]] std::string CaptionText(const View& view);
+// Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.
+void DrawSpeedControl(const View& view, const Rect& rect);
 // For a few seconds after the panels are hidden, shows how to restore them.
 void DrawAloneHint(const View& view, Vec2 screen);
 // Draws the pointer trail above everything else.

@@ -17,6 +17,9 @@ struct Notice {
     LocalizedText text{};  // Empty if there is none.
     Tone tone = Tone::kPlain;
     bool answers = false;  // True if it reports the result of a user request rather than an event.
+    // True once the run has moved on, so that the caption describes the current event instead.
+    bool outdated = false;
+    Micros played = 0;  // For how much real time of playback it has been shown.
 };
 
 // One event, formatted for display.

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <optional>
+#include <type_traits>
 #include <variant>
 
 #include "raft/protocol/event.h"
-#include "raft/protocol/message.h"
 
 namespace raft::sim {
 
@@ -15,6 +15,7 @@ namespace {
 
 // Bounds a backward search, for clusters that emit many events but no moments.
 constexpr EventId kSearchMax = 20'000;
+constexpr EventId kSearchMaxUnderLoad = 1000;
 
 // The overloads of `MomentRank`. Ranks only compete among the events of one input.
 struct Ranker {
@@ -79,10 +80,7 @@ struct Ranker {
     }
     int operator()(const MessageEvent& event) const {
         // Losses at a cut link or a crashed server repeat for as long as the fault lasts.
-        const auto* reply = std::get_if<AppendEntriesReply>(&event.message.body);
-        const bool routine = IsHeartbeat(event.message) ||
-                             (reply != nullptr && reply->match_index == reply->prev_log_index);
-        const bool by_chance = event.loss == LossReason::kChance && !routine;
+        const bool by_chance = event.loss == LossReason::kChance && !IsRoutine(event.message);
         return by_chance || event.fate == MessageFate::kDropped ? 2 : 0;
     }
     int operator()(const RequestEvent& event) const {
@@ -116,6 +114,24 @@ bool IsInput(const Event& event) {
            std::holds_alternative<ObservedEvent>(event.body);
 }
 
+template <class Type, class... Types>
+constexpr bool kIsOneOf = (std::is_same_v<Type, Types> || ...);
+
+// Whether `event` is of a kind that a stream of client requests causes over and over.
+bool ServesRequests(const Event& event) {
+    const auto* inner = std::get_if<NodeEvent>(&event.body);
+    if (inner == nullptr) {
+        return std::holds_alternative<RequestEvent>(event.body) ||
+               std::holds_alternative<MessageEvent>(event.body);
+    }
+    return std::visit(
+        []<class Body>(const Body& /*body*/) {
+            return kIsOneOf<Body, AppendJudged, ProgressJudged, CommitAdvanced, CommitHeldBack,
+                            ProposalJudged, ReadJudged, MessageIgnored, SnapshotTaken>;
+        },
+        *inner);
+}
+
 bool IsHeartbeatRound(const Event& event) {
     const auto* fired = std::get_if<TimerFired>(&event.body);
     return fired != nullptr && fired->timer == Timer::kHeartbeat;
@@ -133,7 +149,7 @@ EventId FindLast(const FindEvent& find, EventId after, EventId last, Micros sinc
 }
 
 // Returns the event with the highest rank among `last` and the earlier events of the same input.
-EventId HighestOfInput(const FindEvent& find, EventId last) {
+EventId HighestOfInput(const FindEvent& find, EventId last, bool under_load = false) {
     const Micros at = find(last)->at;
     const std::optional<NodeId> server = find(last)->server;
     EventId best = last;
@@ -141,7 +157,7 @@ EventId HighestOfInput(const FindEvent& find, EventId last) {
     for (EventId id = last; id > 0; --id) {
         const Event* event = find(id);
         if (event == nullptr || event->at != at) break;
-        const int rank = MomentRank(*event);
+        const int rank = IsNotable(*event, under_load) ? MomentRank(*event) : 0;
         if (rank > 0 && server && event->server && event->server != server) break;
         if (rank > best_rank) {
             best = id;
@@ -154,23 +170,47 @@ EventId HighestOfInput(const FindEvent& find, EventId last) {
 
 }  // namespace
 
+bool IsRoutine(const Message& message) {
+    const auto* reply = std::get_if<AppendEntriesReply>(&message.body);
+    if (reply == nullptr) return IsHeartbeat(message);
+    return reply->success && reply->match_index == reply->prev_log_index;
+}
+
 int MomentRank(const Event& event) {
     return VisitBody(event, Ranker{event});
 }
 
-EventId LastMoment(const FindEvent& find, EventId last, Micros since) {
-    const EventId found =
-        FindLast(find, 0, last, since, [](const Event& event) { return MomentRank(event) > 0; });
-    return found == 0 ? 0 : HighestOfInput(find, found);
+bool IsUnderLoad(const Cluster& cluster) {
+    const LoadState& load = cluster.load();
+    return load.per_second > 0 && (!load.ends_at || cluster.now() < *load.ends_at);
+}
+
+bool IsNotable(const Event& event, bool under_load) {
+    return MomentRank(event) > 0 && !(under_load && ServesRequests(event));
+}
+
+EventId LastMoment(const FindEvent& find, EventId after, EventId last, Micros since,
+                   bool under_load) {
+    if (under_load) after = std::max(after, last - std::min(last, kSearchMaxUnderLoad));
+    const EventId found = FindLast(
+        find, after, last, since, [=](const Event& event) { return IsNotable(event, under_load); });
+    const EventId moment = found == 0 ? 0 : HighestOfInput(find, found, under_load);
+    return moment > after ? moment : 0;
+}
+
+Micros FocusDuration(const Cluster& cluster) {
+    // An imported trace shows no heartbeats, and its options say nothing about its pace.
+    if (cluster.recorded()) return kMaxDuration;
+    const ClusterOptions& options = cluster.options();
+    const Micros quiet =
+        cluster.leader() ? 2 * options.node.heartbeat : options.node.election_timeout_max;
+    return std::max(quiet, 2 * (options.latency.high + options.fsync.high));
 }
 
 EventId FocusOf(const FindEvent& find, const Cluster& cluster, bool paused) {
-    const ClusterOptions& options = cluster.options();
-    const Micros lasts =
-        2 * std::max(options.node.heartbeat, options.latency.high + options.fsync.high);
-    // An imported trace shows no heartbeats, and its options say nothing about its pace.
-    const Micros since = cluster.recorded() ? 0 : cluster.now() - lasts;
-    const EventId moment = LastMoment(find, cluster.last_event(), since);
+    const EventId moment =
+        LastMoment(find, 0, cluster.last_event(), cluster.now() - FocusDuration(cluster),
+                   !paused && IsUnderLoad(cluster));
     if (!paused) return moment;
     const EventId round =
         FindLast(find, moment, cluster.last_event(), cluster.now(), IsHeartbeatRound);
@@ -191,7 +231,7 @@ EventId LastStop(const FindEvent& find, const Cluster& cluster, EventId after, E
         // By then, every timeout that the last moment leads to has happened.
         const Micros since = find(id)->at - cluster.options().node.election_timeout_max -
                              cluster.options().latency.high;
-        if (LastMoment(find, id, since) == 0) return id;
+        if (LastMoment(find, 0, id, since) == 0) return id;
     }
     return 0;
 }

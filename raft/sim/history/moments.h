@@ -6,6 +6,7 @@
 
 #include <functional>
 
+#include "raft/protocol/message.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/time.h"
@@ -15,17 +16,32 @@ namespace raft::sim {
 // Returns the event with this id, or null. The pointer need only be valid until the next call.
 using FindEvent = std::function<const Event*(EventId)>;
 
+// Whether `message` is a heartbeat, or a reply that accepts one.
+[[nodiscard]] bool IsRoutine(const Message& message);
+
 // How much `event` matters, from 0 (routine, such as a heartbeat) to 10 (a safety violation).
 [[nodiscard]] int MomentRank(const Event& event);
 
-// Returns the latest moment among the events up to `last` that happened at `since` or later, or 0.
-// Of the events that one input (a message, a timer or a command) causes, only the one with the
-// highest rank is a moment.
-[[nodiscard]] EventId LastMoment(const FindEvent& find, EventId last, Micros since);
+// Whether generated client load is running. Its requests, entries and commits follow each other too
+// quickly to be watched, so playback treats them as routine.
+[[nodiscard]] bool IsUnderLoad(const Cluster& cluster);
+
+// Whether `event` has a rank above 0 and, if `under_load`, is not part of serving requests.
+[[nodiscard]] bool IsNotable(const Event& event, bool under_load);
+
+// Returns the latest moment among the events (`after`, `last`] that happened at `since` or later,
+// or 0. Of the notable events that one input (a message, a timer or a command) causes, only the one
+// with the highest rank is a moment.
+[[nodiscard]] EventId LastMoment(const FindEvent& find, EventId after, EventId last, Micros since,
+                                 bool under_load = false);
+
+// For how long a moment stays in focus: about two heartbeat intervals, or an election timeout while
+// there is no leader.
+[[nodiscard]] Micros FocusDuration(const Cluster& cluster);
 
 // Returns the event to describe at the current position of `cluster`: its latest moment, or 0 if
-// nothing has happened for about two heartbeat intervals. If `paused` at the very time at which an
-// idle leader sent heartbeats, returns the event of its heartbeat timer instead of 0.
+// that is older than `FocusDuration`. If `paused` at the very time at which an idle leader sent
+// heartbeats, returns the event of its heartbeat timer instead of 0.
 [[nodiscard]] EventId FocusOf(const FindEvent& find, const Cluster& cluster, bool paused);
 
 // Returns the last event in (`after`, `last`] at which Step and Back stop, or 0. They stop at

@@ -2,8 +2,9 @@
 #include "raft/sim/history/playback.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
+#include <utility>
+#include <variant>
 
 #include "raft/base/check.h"
 
@@ -22,9 +23,6 @@ std::string Thousandths(std::int64_t value) {
     while (decimals.back() == '0') decimals.pop_back();
     return text + "." + decimals;
 }
-
-constexpr std::array<double, 13> kSpeedSteps{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
-                                             0.2,   0.5,   1,     2,    5,    10};
 
 // A typed speed need not be a preset. It counts as one if it is within this factor.
 constexpr double kSame = 1.001;
@@ -65,6 +63,210 @@ Micros Playback::Take(Micros real) {
     const std::int64_t total = real * speed_ + rest_;
     rest_ = total % kThousand;
     return total / kThousand;
+}
+
+// ---- Automatic speed ----
+
+namespace {
+
+// How long things take in real time. They are tied to the cluster's own latency and timeouts, so
+// that every configuration looks alike.
+constexpr Micros kFollowedFlight = 1200 * kMillisecond;     // A message that matters.
+constexpr Micros kRoutineFlight = 300 * kMillisecond;       // Any other message.
+constexpr Micros kHeartbeatPeriod = 800 * kMillisecond;     // Not counting the flights.
+constexpr Micros kLeaderlessTimeout = 1500 * kMillisecond;  // The minimum election timeout.
+constexpr Micros kSlowestTimeout = 10 * kSecond;  // The same, however frequent heartbeats are.
+constexpr Micros kLongestSilence = 2 * kSecond;   // From one event to the next.
+
+// Returns `value * numerator / denominator` without overflowing, or 0 if `denominator` is 0.
+Micros MulDiv(Micros value, Micros numerator, Micros denominator) {
+    if (denominator <= 0) return 0;
+    return static_cast<Micros>(static_cast<double>(value) * static_cast<double>(numerator) /
+                               static_cast<double>(denominator));
+}
+
+Micros MeanLatency(const Cluster& cluster) {
+    return (cluster.options().latency.low + cluster.options().latency.high) / 2;
+}
+
+// The messages that are moving.
+struct Traffic {
+    Micros latency = 0;    // Of the fastest ones; 0 if there are none.
+    bool matters = false;  // One that is not routine will arrive.
+};
+
+Traffic TrafficOf(const Cluster& cluster) {
+    Traffic traffic;
+    for (const InFlightMessage* flight : cluster.network().InFlight()) {
+        if (!flight->due()) continue;
+        const Message& message = flight->message;
+        const Micros latency = flight->due_at - flight->sent_at;
+        if (traffic.latency == 0 || latency < traffic.latency) traffic.latency = latency;
+        const bool arrives = !cluster.network().IsCut(flight->link) && cluster.Has(message.to) &&
+                             cluster.server(message.to).up();
+        traffic.matters = traffic.matters || (arrives && !IsRoutine(message));
+    }
+    // Random latency must not make the speed jitter.
+    const Range usual = cluster.options().latency;
+    if (traffic.latency > 0 && traffic.latency >= usual.low && traffic.latency <= usual.high)
+        traffic.latency = MeanLatency(cluster);
+    return traffic;
+}
+
+// The real time that `length` of virtual time takes while nothing that matters is going on.
+Micros IdleTime(const Cluster& cluster, const Traffic& traffic, Micros length) {
+    const NodeOptions& node = cluster.options().node;
+    const Micros slowest = MulDiv(length, kSlowestTimeout, node.election_timeout_min);
+    const Micros waiting = cluster.leader()
+                               ? std::min(MulDiv(length, kHeartbeatPeriod, node.heartbeat), slowest)
+                               : MulDiv(length, kLeaderlessTimeout, node.election_timeout_min);
+    const Micros flying = MulDiv(length, kRoutineFlight, traffic.latency);
+    // Under load some message is always in flight, and timeouts would never elapse.
+    return std::max(std::min(waiting, kLongestSilence),
+                    IsUnderLoad(cluster) ? std::min(flying, slowest) : flying);
+}
+
+// Simulates a copy of `cluster`. Returns the time of its next notable event, or at most `limit`.
+Micros NextMomentAt(Cluster cluster, Micros limit) {
+    constexpr int kStepsAhead = 500;
+    const bool under_load = IsUnderLoad(cluster);
+    for (int i = 0; i < kStepsAhead; ++i) {
+        const auto due = cluster.NextDue();
+        if (!due || *due > limit) return limit;
+        cluster.ClearEvents();
+        cluster.StepEvent();
+        const auto notable = [=](const Event& event) { return IsNotable(event, under_load); };
+        if (std::ranges::any_of(cluster.events(), notable)) break;
+    }
+    return cluster.now();
+}
+
+// A number that is equal for moments whose captions look alike.
+std::size_t LikenessOf(const Event& event) {
+    const auto* inner = std::get_if<NodeEvent>(&event.body);
+    const std::size_t type =
+        inner != nullptr ? std::variant_size_v<AnyEventBody> + inner->index() : event.body.index();
+    return type * 16 + static_cast<std::size_t>(MomentRank(event));
+}
+
+}  // namespace
+
+Micros ReadingTime(const LocalizedText& text) {
+    constexpr Micros kPerCharacter = 60 * kMillisecond;
+    return kSecond + static_cast<Micros>(text.english().size()) * kPerCharacter;
+}
+
+Speed TypicalAutoSpeed(const Cluster& cluster) {
+    return std::clamp(MulDiv(MeanLatency(cluster), kThousand, kFollowedFlight), kSpeedMin,
+                      kSpeedMax);
+}
+
+void Pacer::BeginFrame(Micros real) {
+    RAFT_CHECK(real >= 0);
+    // A frame that ends at a moment leaves time over. A slow machine must not pile it up.
+    budget_ = std::min(budget_, kSecond / 2) + real;
+}
+
+std::optional<Pacer::Stride> Pacer::Next(const History& history, const FindEvent& find,
+                                         std::optional<Micros> due) {
+    if (TakeNewEvents(history, find)) return std::nullopt;
+    if (!leg_ || leg_->reached != history.now() || leg_->due != due)
+        leg_ = Plan(history.cluster(), due);
+    Leg& leg = *leg_;
+    if (budget_ == 0 && leg.passed < leg.real) return std::nullopt;
+    const Micros spent = std::min(budget_, leg.real - leg.passed);
+    budget_ -= spent;
+    owed_ -= std::min(owed_, spent);
+    leg.passed += spent;
+    if (leg.passed < leg.real) {
+        const Micros at = leg.from + MulDiv(leg.to - leg.from, leg.passed, leg.real);
+        leg.reached = std::max(leg.from, std::min(at, leg.to - 1));
+        return Stride{leg.reached};
+    }
+    const Stride last = leg.to == due ? Stride{leg.to - 1, true} : Stride{leg.to};
+    if (leg.to >= next_at_) owed_ = 0;
+    leg_.reset();
+    return last;
+}
+
+bool Pacer::TakeNewEvents(const History& history, const FindEvent& find) {
+    const Cluster& cluster = history.cluster();
+    if (const auto jumps = history.jumps() + history.beginnings(); jumps != jumps_) {
+        *this = Pacer();
+        jumps_ = jumps;
+    }
+    const EventId last = cluster.last_event();
+    const EventId before = std::exchange(seen_, last);
+    if (before == last) return false;
+    leg_.reset();
+    Micros dwell = 0;
+    if (const EventId moment =
+            LastMoment(find, before, last, cluster.now(), IsUnderLoad(cluster))) {
+        if (moment_at_ && cluster.now() - *moment_at_ > FocusDuration(cluster)) repeats_.clear();
+        moment_at_ = cluster.now();
+        dwell = Dwell(*find(moment));
+    }
+    for (EventId id = last; id > before; --id) {
+        const Event* event = find(id);
+        if (event == nullptr || event->at < cluster.now()) break;
+        if (std::holds_alternative<CommandEvent>(event->body)) repeats_.clear();
+        if (const auto* said = std::get_if<SayEvent>(&event->body))
+            dwell = std::max(dwell, ReadingTime(said->text));
+    }
+    if (dwell == 0) return false;
+    owed_ = dwell;
+    next_at_ = NextMomentAt(cluster, cluster.now() + FocusDuration(cluster));
+    return true;
+}
+
+Micros Pacer::Dwell(const Event& moment) {
+    constexpr int kMajorRank = 8;
+    constexpr int kMinorRank = 3;
+    constexpr int kTediousAfter = 8;
+    const int rank = MomentRank(moment);
+    // Whatever follows a won election or a fault is news again.
+    if (rank > kMajorRank) repeats_.clear();
+    const int repeats = repeats_[LikenessOf(moment)]++;
+    tedious_ = repeats >= kTediousAfter;
+    const Micros first = rank >= kMajorRank ? 2400 : rank > kMinorRank ? 1800 : 1200;
+    // A caption that differs from an earlier one only in a name or number is read at a glance.
+    const Micros share = repeats == 0 ? 100 : !tedious_ ? 40 : repeats < 3 * kTediousAfter ? 15 : 5;
+    return first * kMillisecond * share / 100;
+}
+
+Pacer::Leg Pacer::Plan(const Cluster& cluster, std::optional<Micros> due) const {
+    const Micros now = cluster.now();
+    const ClusterOptions& options = cluster.options();
+    Leg leg{.from = now,
+            .to = due.value_or(now + options.node.election_timeout_min),
+            .reached = now,
+            .due = due};
+    if (owed_ > 0 && next_at_ > now) leg.to = std::min(leg.to, next_at_);
+
+    // Follow whatever the latest moment has sent, which includes heartbeats that confirm a read and
+    // messages to and from clients.
+    const Traffic traffic = TrafficOf(cluster);
+    Micros latency = 0;
+    if (moment_at_ && !tedious_) {
+        const Micros arrived = *moment_at_ + options.latency.high;
+        if (now < arrived) {
+            leg.to = std::min(leg.to, arrived);
+            latency = traffic.latency > 0 ? std::min(traffic.latency, MeanLatency(cluster))
+                                          : MeanLatency(cluster);
+        } else if (traffic.matters && !IsUnderLoad(cluster) &&
+                   now < *moment_at_ + FocusDuration(cluster)) {
+            latency = traffic.latency;
+        }
+    }
+    const Micros length = leg.to - now;
+    leg.real =
+        std::max(IdleTime(cluster, traffic, length), MulDiv(length, kFollowedFlight, latency));
+
+    // Spread the time that is owed evenly up to the next moment. The look-ahead knows neither the
+    // script nor the recorded commands, so one of those counts as a moment too.
+    const Micros next = due && due != cluster.NextDue() ? std::min(next_at_, *due) : next_at_;
+    leg.real = std::max(leg.real, leg.to >= next ? owed_ : MulDiv(owed_, length, next - now));
+    return leg;
 }
 
 // ---- Speed presets ----

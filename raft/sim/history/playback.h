@@ -1,10 +1,18 @@
-// Playback: converts real time to virtual time at an adjustable speed.
+// Playback: converts real time to virtual time, at a fixed speed or at one that follows the events.
 #pragma once
 
+#include <array>
+#include <cstddef>
 #include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/time.h"
+#include "raft/sim/history/history.h"
+#include "raft/sim/history/moments.h"
 
 namespace raft::sim {
 
@@ -44,8 +52,71 @@ class Playback {
     std::int64_t rest_ = 0;  // Thousandths of a virtual microsecond, in [0, 1000).
 };
 
+// ---- Automatic speed ----
+
+// The real time needed to read `text`.
+[[nodiscard]] Micros ReadingTime(const LocalizedText& text);
+
+// The speed at which `Pacer` shows messages that matter. Use it to time animations: unlike the
+// momentary speed, it does not vary while they run.
+[[nodiscard]] Speed TypicalAutoSpeed(const Cluster& cluster);
+
+// Decides how quickly virtual time passes: slowly after each moment (see moments.h), so that its
+// caption can be read and its messages followed, and quickly while the cluster only waits. It never
+// changes the history, and its schedule does not depend on how real time is divided into frames.
+//
+// For each frame, call `BeginFrame`, and then carry out the results of `Next` until there is none.
+class Pacer {
+  public:
+    // Run to the time `until` if that lies ahead; no event is due by then. Then, if `step` is set,
+    // advance by one event or script line.
+    struct Stride {
+        Micros until = 0;
+        bool step = false;
+    };
+
+    // Adds `real` microseconds to spend. REQUIRES: `real` >= 0.
+    void BeginFrame(Micros real);
+    // Returns nullopt when the frame's time is spent, or at a new moment, so that each moment is
+    // drawn at least once. `due` is the time of the next event or script line, if there is one.
+    [[nodiscard]] std::optional<Stride> Next(const History& history, const FindEvent& find,
+                                             std::optional<Micros> due);
+
+  private:
+    // A span of virtual time without events, which passes at a constant speed.
+    struct Leg {
+        Micros from = 0;
+        Micros to = 0;
+        Micros real = 0;    // How long it takes.
+        Micros passed = 0;  // How much of `real` has passed.
+        // The state that it was planned for. A command or a step by the user invalidates it.
+        Micros reached = 0;
+        std::optional<Micros> due{};
+    };
+
+    // Examines the events since the last call. Returns true if they include a moment or narration.
+    bool TakeNewEvents(const History& history, const FindEvent& find);
+    // The real time for which `moment` is shown. Also counts it as a repetition of its kind.
+    Micros Dwell(const Event& moment);
+    [[nodiscard]] Leg Plan(const Cluster& cluster, std::optional<Micros> due) const;
+
+    Micros budget_ = 0;  // Real time that has not been spent yet.
+    std::optional<Leg> leg_{};
+    std::uint64_t jumps_ = 0;  // Of the history, when `seen_` was set.
+    EventId seen_ = 0;         // The last event examined.
+
+    std::optional<Micros> moment_at_{};  // The time of the latest moment.
+    Micros next_at_ = 0;  // When the next one is expected, or else when the latest leaves focus.
+    Micros owed_ = 0;     // Real time that must pass before `next_at_`.
+    // How often each kind of moment has been shown in the current burst of activity.
+    std::map<std::size_t, int> repeats_{};
+    bool tedious_ = false;  // The latest moment is one of a long series.
+};
+
 // ---- Speed presets: a 1-2-5 series from 0.001 to 10 virtual seconds per real second ----
 
+inline constexpr std::array<double, 13> kSpeedSteps{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1,
+                                                    0.2,   0.5,   1,     2,    5,    10};
 inline constexpr double kSlowest = 0.001;
 inline constexpr double kFastest = 10;
 

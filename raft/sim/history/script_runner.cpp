@@ -178,20 +178,33 @@ std::optional<Micros> ScriptRunner::Deadline(const State& state) {
     return std::nullopt;
 }
 
-bool ScriptRunner::StepOne(History& history) {
+std::optional<Micros> ScriptRunner::NextDue(const History& history) {
+    Follow(history, std::nullopt);
+    std::optional<Micros> line;
+    if (const auto ahead = Ahead(history)) {
+        line = ahead->at;
+    } else if (!finished(history) && IsAtScript(history)) {
+        const State& state = Here(history).state;
+        line = state.idle() ? history.now() : Deadline(state);
+    }
+    const auto due = history.NextDue();
+    if (!line || (due && *due <= *line)) return due;
+    return std::max(*line, history.now());
+}
+
+bool ScriptRunner::StepOne(History& history, Stop* stop) {
+    const auto run_lines = [&](Micros limit) {
+        const Stop why = GoOn(history, limit);
+        if (stop != nullptr) *stop = why;
+        return true;
+    };
     Follow(history, std::nullopt);
     if (finished(history) || !IsAtScript(history)) return StepAlong(history);
     State& state = Here(history).state;
-    if (state.idle()) {
-        GoOn(history, history.now());
-        return true;
-    }
+    if (state.idle()) return run_lines(history.now());
     const auto due = history.NextDue();
     const auto deadline = Deadline(state);
-    if (deadline && (!due || *deadline < *due)) {
-        GoOn(history, *deadline);
-        return true;
-    }
+    if (deadline && (!due || *deadline < *due)) return run_lines(*deadline);
     if (!due) return false;
     if (auto* steps = std::get_if<Steps>(&state.wait)) {
         PassStep(history, *steps);
@@ -199,8 +212,7 @@ bool ScriptRunner::StepOne(History& history) {
         history.StepEvent();
     }
     Settle(history);
-    GoOn(history, history.now());
-    return true;
+    return run_lines(history.now());
 }
 
 // ---- Advancing time for the current line ----

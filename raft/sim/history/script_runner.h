@@ -61,8 +61,10 @@ class ScriptRunner {
     Stop RunSlice(History& history, bool tells = false);
 
     // Advances by one event, or executes the lines that come before it. Returns false if neither an
-    // event nor a line is left.
-    bool StepOne(History& history);
+    // event nor a line is left. If lines ran, `stop` receives the reason why they stopped.
+    bool StepOne(History& history, Stop* stop = nullptr);
+    // The time of what `StepOne` would do next; nullopt if there is nothing.
+    [[nodiscard]] std::optional<Micros> NextDue(const History& history);
 
     // ---- Interleaving with the user's actions ----
 

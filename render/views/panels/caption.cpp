@@ -1,0 +1,255 @@
+// The caption that says what is happening, and the control for how fast it happens.
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "raft/protocol/configuration.h"
+#include "raft/sim/history/moments.h"
+#include "raft/sim/history/playback.h"
+#include "render/views/views.h"
+
+namespace render::views {
+
+// ---- The caption ----
+
+namespace {
+
+// Whether `leader` can exchange messages with a majority of its configuration.
+bool ReachesMajority(const raft::sim::Cluster& cluster, const raft::sim::Server& leader) {
+    const auto reaches = [&](raft::NodeId id) {
+        const raft::sim::Network& network = cluster.network();
+        const bool runs =
+            cluster.Has(id) && cluster.server(id).up() && !cluster.server(id).paused();
+        return runs && !network.IsCut(leader.id(), id) && !network.IsCut(id, leader.id())
+                   ? raft::Answer::kYes
+                   : raft::Answer::kNo;
+    };
+    return raft::Count(leader.node().configuration(), reaches) == raft::Tally::kWon;
+}
+
+std::string LeaderlessSummary(const View& view) {
+    const auto& servers = view.cluster.servers();
+    const auto up = [](const raft::sim::Server& server) { return server.up(); };
+    if (view.cluster.recorded()) return view.translator.Say(_("No leader is known."));
+    if (std::ranges::none_of(servers, up)) return view.translator.Say(_("All servers are down."));
+    const auto counts_down = [](const raft::sim::Server& server) {
+        return server.up() && !server.paused() &&
+               server.node().configuration().IsVoter(server.id());
+    };
+    if (view.cluster.options().clock == raft::sim::DriveMode::kManual ||
+        std::ranges::none_of(servers, counts_down)) {
+        return view.translator.Say(_("There is no leader."));
+    }
+    return view.translator.Say(_("There is no leader. Election timers are running."));
+}
+
+// Says who leads. Every claim is about the current state, so none can be stale.
+std::string StateSummary(const View& view) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    if (!cluster.leader()) return LeaderlessSummary(view);
+    const raft::sim::Server& leader = cluster.server(*cluster.leader());
+    Placeholders values{{"leader", view.translator.Server(leader.id())},
+                        {"term", std::to_string(leader.node().current_term())}};
+    const auto say = [&](const MsgId& text) { return view.translator.Say(text, values); };
+    if (leader.paused()) return say(_("{leader}, the leader of term {term}, is paused."));
+    for (const raft::sim::Server& other : cluster.servers()) {
+        if (!other.up() || other.node().role() != raft::Role::kLeader || &other == &leader)
+            continue;
+        values.emplace_back("other", view.translator.Server(other.id()));
+        values.emplace_back("old", std::to_string(other.node().current_term()));
+        return say(
+            _("{leader} is the leader of term {term}. {other} still considers itself the "
+              "leader of term {old}."));
+    }
+    if (!cluster.recorded() && !ReachesMajority(cluster, leader))
+        return say(_("{leader} is the leader of term {term}, but cannot reach a majority."));
+    if (raft::sim::IsUnderLoad(cluster)) {
+        values.emplace_back("rate", GroupDigits(cluster.load().per_second));
+        return say(_("{leader} is the leader of term {term}. Client requests per second: {rate}."));
+    }
+    return say(_("{leader} is the leader of term {term}."));
+}
+
+// Returns the notice if the caption shows it, or else null.
+const Notice* NoticeInCaption(const View& view) {
+    const Notice& notice = view.app_state.notice;
+    // Narration that has a strip of its own is not repeated.
+    const bool repeats = notice.text == view.app_state.narration.text;
+    return notice.text.empty() || notice.outdated || repeats ? nullptr : &notice;
+}
+
+// The wrapped caption, kept until its text or area changes.
+struct CaptionLayout {
+    std::string text{};
+    Vec2 room{};
+    float largest = 0;
+    float size = 0;
+    std::vector<std::string> lines{};
+};
+
+// Wraps `layout.text` at the largest font size at which all of it fits.
+void FitCaption(const View& view, CaptionLayout& layout) {
+    constexpr float kSmallest = 6;
+    ImFont* const font = FontOf(view.fonts, FontKind::kSemiBold);
+    const auto wrap = [&](float width) { return WrapLines(font, layout.size, layout.text, width); };
+    layout.size = layout.largest;
+    std::vector<std::string_view> lines = wrap(layout.room.x);
+    while (static_cast<float>(lines.size()) * layout.size > layout.room.y &&
+           layout.size > kSmallest) {
+        layout.size *= 0.94F;
+        lines = wrap(layout.room.x);
+    }
+    // Balance the lines, so that the last one is not a single word.
+    for (int percent = 95; lines.size() > 1 && percent >= 50; percent -= 5) {
+        auto narrower = wrap(layout.room.x * static_cast<float>(percent) / 100);
+        if (narrower.size() > lines.size()) break;
+        lines = std::move(narrower);
+    }
+    layout.lines.assign(lines.begin(), lines.end());
+}
+
+}  // namespace
+
+std::string CaptionText(const View& view) {
+    const AppState& app_state = view.app_state;
+    if (const auto& slide = view.ui.slide) {
+        if (slide->caption) return *slide->caption;
+        const Narration& narration = app_state.narration;
+        for (const raft::LocalizedText* said :
+             {&narration.reply, &narration.prompt, &narration.text, &app_state.notice.text}) {
+            if (!said->empty()) return view.translator.Say(*said);
+        }
+    }
+    if (const Notice* notice = NoticeInCaption(view)) return view.translator.Say(notice->text);
+    const raft::sim::Event* focus = app_state.focus;
+    if (focus == nullptr) return StateSummary(view);
+    if (!std::holds_alternative<raft::sim::TimerFired>(focus->body))
+        return view.translator.Tell(*focus).text;
+    // One round of heartbeats differs from the next only in its time.
+    return view.translator.Say(
+        _("At {time}, {event}"),
+        {{"time", TimeText(focus->at)}, {"event", view.translator.Tell(*focus).text}});
+}
+
+void DrawCaption(const View& view, const Rect& area) {
+    const Theme& theme = view.theme;
+    const Notice* notice = view.ui.slide ? nullptr : NoticeInCaption(view);
+    const bool bad = notice != nullptr && notice->tone == Tone::kBad;
+    BeginPanel("###caption", area, bad ? theme.alarm_soft : theme.panel);
+    std::string text = CaptionText(view);
+    const Vec2 room{area.width() - 2 * theme.space.medium, area.height() - theme.space.tight};
+    // Two lines fit at the largest size, so that the size rarely changes from caption to caption.
+    const float largest = std::max(room.y * 0.45F, std::min(theme.type.body, room.y));
+    CaptionLayout& layout = view.ViewState<CaptionLayout>();
+    if (text != layout.text || Distance(room, layout.room) > 0 || largest != layout.largest) {
+        layout = {.text = std::move(text), .room = room, .largest = largest};
+        FitCaption(view, layout);
+    }
+    ImguiCanvas canvas = WindowCanvas(view);
+    const TextStyle style{bad ? theme.alarm : theme.ink, layout.size, FontKind::kSemiBold,
+                          Align::kCenter};
+    float y = area.center().y - layout.size * (static_cast<float>(layout.lines.size()) - 1) / 2;
+    for (const std::string& line : layout.lines) {
+        canvas.Text({area.center().x, y}, line, style);
+        y += layout.size;
+    }
+    EndPanel();
+}
+
+// ---- The speed control ----
+
+namespace {
+
+struct SpeedMenu {
+    bool open = false;
+};
+
+// Draws the choices above `anchor`. Returns false if the menu should close.
+bool DrawSpeedMenu(const View& view, const Rect& anchor) {
+    constexpr std::size_t kColumns = 4;
+    const Theme& theme = view.theme;
+    const float gap = theme.space.tight;
+    const float margin = theme.space.medium;
+    const Vec2 cell{68 * theme.scale, 36 * theme.scale};
+    const float width = kColumns * (cell.x + gap) - gap;
+    const char* const about = view.Say(
+        _("Auto slows down for events that matter. At 1×, the cluster runs in real time."));
+    const float text = WrappedHeight(view, about, FontKind::kRegular, theme.type.small, width);
+    // "Auto" takes the cells that the presets leave free in the first row.
+    const std::size_t presets = raft::sim::kSpeedSteps.size();
+    const std::size_t rows = presets / kColumns + 1;
+    const std::size_t first = rows * kColumns - presets;
+    const Vec2 size{width + 2 * margin,
+                    static_cast<float>(rows) * (cell.y + gap) + gap + text + 2 * margin};
+    const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
+    const Vec2 corner{std::max(std::min(anchor.min.x, screen.x - size.x - gap), 0.0F),
+                      std::max(anchor.min.y - gap - size.y, 0.0F)};
+    bool stays = BeginDialog(view, "###speed-menu", corner, {0, 0}, size) && !EscapePressed();
+    const auto cell_at = [&](std::size_t index) {
+        const std::size_t row = index / kColumns;
+        const Vec2 at =
+            corner + Vec2{margin + static_cast<float>(index % kColumns) * (cell.x + gap),
+                          margin + static_cast<float>(row) * (cell.y + gap)};
+        return Rect{at, at + cell};
+    };
+    const AppState& app_state = view.app_state;
+    if (TextButton(view, "###speed-auto", view.Say(_("Auto", "playback speed")),
+                   {cell_at(0).min, cell_at(first - 1).max}, {.primary = app_state.auto_speed})) {
+        view.PostIntent(SetAutoSpeed{});
+        stays = false;
+    }
+    for (std::size_t i = 0; i < presets; ++i) {
+        const raft::sim::Speed speed = raft::sim::SpeedFrom(raft::sim::kSpeedSteps[i]);
+        const std::string id = "###speed-" + std::to_string(speed);
+        if (TextButton(view, id.c_str(), raft::sim::SpeedText(speed), cell_at(first + i),
+                       {.primary = !app_state.auto_speed && speed == app_state.speed})) {
+            view.PostIntent(SetSpeed{raft::sim::kSpeedSteps[i]});
+            stays = false;
+        }
+    }
+    DrawWrappedText(view, corner + Vec2{margin, size.y - margin - text}, about, FontKind::kRegular,
+                    theme.type.small, theme.ink_soft, width);
+    EndDialog();
+    return stays;
+}
+
+}  // namespace
+
+void DrawSpeedControl(const View& view, const Rect& rect) {
+    if (!view.controls) return;
+    const Theme& theme = view.theme;
+    const AppState& app_state = view.app_state;
+    // The narrator sets its own pace from page to page.
+    const bool narrated =
+        app_state.narration.state != Narration::State::kNothing && !app_state.narration.in_sandbox;
+    const std::string value = app_state.auto_speed || narrated
+                                  ? view.Say(_("Auto", "playback speed"))
+                                  : raft::sim::SpeedText(app_state.speed);
+    const bool clicked = InvisibleButtonAt("###speed", rect);
+    const bool hovered = ImGui::IsItemHovered() && !narrated;
+    const char* const why_not = view.Say(_("A narrated scenario plays at its own speed."));
+    if (narrated) TooltipForLastItem(view, why_not);
+    if (narrated && clicked) view.ui.told = why_not;
+
+    ImguiCanvas canvas = WindowCanvas(view);
+    const TextStyle style{hovered ? theme.accent : theme.ink_soft, theme.type.small};
+    const float caret = 12 * theme.scale;
+    std::string label = view.translator.Say(_("Speed: {speed}"), {{"speed", value}});
+    if (canvas.MeasureText(label, style).x + caret > rect.width()) label = value;
+    const Vec2 at{rect.min.x, rect.center().y};
+    canvas.Text(at, label, style);
+    if (!narrated) {
+        DrawIcon(canvas, Icon::kCaretDown,
+                 at + Vec2{canvas.MeasureText(label, style).x + caret * 0.7F, 0}, caret * 0.75F,
+                 style.color);
+    }
+    bool& open = view.ViewState<SpeedMenu>().open;
+    open = !narrated && open != clicked && DrawSpeedMenu(view, rect);
+}
+
+}  // namespace render::views
