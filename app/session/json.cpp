@@ -504,9 +504,11 @@ Json BranchJson(const History& history, BranchId branch, Micros at) {
 std::string WithLegacyBugId(const std::string& line) {
     const auto words = raft::SplitWords(line);
     const std::size_t verb = line.starts_with("at ") ? 2 : 0;
-    if (words.size() != verb + 2 || (words[verb] != "break" && words[verb] != "mend")) return line;
+    if (words.size() != verb + 2 || (words[verb] != "break" && words[verb] != "fix")) return line;
     const auto bug = raft::sim::BugNamed(words.back());
-    return bug ? line.substr(0, line.rfind(' ') + 1) + raft::sim::LegacyBugId(*bug) : line;
+    if (!bug) return line;
+    return line.substr(0, line.find(words[verb])) + (words[verb] == "fix" ? "mend " : "break ") +
+           raft::sim::LegacyBugId(*bug);
 }
 
 Json EntryJson(raft::Index index, const raft::Entry& entry) {

@@ -17,7 +17,8 @@ class ModelCheckJob;
 
 namespace app::session {
 
-// Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name.
+// Returns a printed command as the JSON has it: a bug is identified by its legacy id, not by name,
+// and `fix` has its former name.
 [[nodiscard]] std::string WithLegacyBugId(const std::string& line);
 
 [[nodiscard]] Json EntryJson(raft::Index index, const raft::Entry& entry);

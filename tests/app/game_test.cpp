@@ -308,7 +308,7 @@ TEST_CASE("missing rule: faults and wrong guesses are counted, and the result re
     Think(there.value());
     CHECK(there.value().lesson().referee().told().faults == 2);
 
-    session.Apply(views::RunCommandText{"mend count-old-terms"});
+    session.Apply(views::RunCommandText{"fix count-old-terms"});
     CHECK(session.document().notice().text.english().starts_with("not in this game: "));
 }
 

@@ -187,7 +187,7 @@ TEST_CASE("json: injected bugs are listed until they are removed") {
           R"(["G1","G16"])");
     CHECK(Line(After({"break G16", "break G1", "mend G1", "state"}).at("broken")) == R"(["G16"])");
     CHECK(session::WithLegacyBugId("break forget-vote") == "break G3");
-    CHECK(session::WithLegacyBugId("at 1s mend forget-vote") == "at 1s mend G3");
+    CHECK(session::WithLegacyBugId("at 1s fix forget-vote") == "at 1s mend G3");
     CHECK(session::WithLegacyBugId("put break forget-vote") == "put break forget-vote");
 }
 

@@ -245,7 +245,7 @@ TEST_CASE("scenarios: a syntax error has its line and column") {
     const auto loaded = session::LoadScriptText("x.raft", "cluster 5\ncrash S9\n");
     REQUIRE_FALSE(loaded.ok());
     CHECK(loaded.error().english() ==
-          "x.raft: line 2, column 7: no server S9; this cluster has S1 to S5");
+          "x.raft: line 2, column 7: there is no server S9; this cluster has S1 to S5");
 }
 
 TEST_CASE("scenarios: a seed override applies wherever the script sets its seed or cluster") {

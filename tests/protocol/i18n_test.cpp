@@ -31,11 +31,11 @@ TEST_CASE("i18n: languages are identified by code, and English comes first") {
 }
 
 TEST_CASE("i18n: a message is its own English text, and Chinese comes from the catalog") {
-    const MsgId leads = _("no server leads now");
-    CHECK(std::string(leads.english()) == "no server leads now");
-    CHECK(std::string(leads.In(Language::kEnglish)) == "no server leads now");
-    CHECK(std::string(leads.In(kChinese)) == "现在没有领导者");
-    CHECK(LocalizedText(leads).In(kChinese) == "现在没有领导者");
+    const MsgId leads = _("there is no leader");
+    CHECK(std::string(leads.english()) == "there is no leader");
+    CHECK(std::string(leads.In(Language::kEnglish)) == "there is no leader");
+    CHECK(std::string(leads.In(kChinese)) == "当前没有领导者");
+    CHECK(LocalizedText(leads).In(kChinese) == "当前没有领导者");
 }
 
 TEST_CASE("i18n: a missing translation falls back to English") {
@@ -49,13 +49,14 @@ TEST_CASE("i18n: a missing translation falls back to English") {
 }
 
 TEST_CASE("i18n: a context distinguishes messages with the same English text") {
-    const MsgId messages = _("nothing is held");
-    const MsgId error = _("nothing is held", "an error");
+    const MsgId messages = _("no hold is active");
+    const MsgId error = _("no hold is active", "an error");
     CHECK(std::string(messages.english()) == error.english());
     CHECK(std::string(messages.In(kChinese)) == "没有被扣住的消息");
-    CHECK(std::string(error.In(kChinese)) == "没有扣留任何消息");
+    CHECK(std::string(error.In(kChinese)) == "当前没有任何扣留");
     CHECK_FALSE(messages == error);
-    CHECK(std::string(_("nothing is held", "no such context").In(kChinese)) == "nothing is held");
+    CHECK(std::string(_("no hold is active", "no such context").In(kChinese)) ==
+          "no hold is active");
 }
 
 TEST_CASE("i18n: an argument is either language-independent or translated") {
@@ -148,7 +149,7 @@ TEST_CASE("i18n: a literal text is the same in all languages until it is transla
     CHECK_FALSE(text == before);
     CHECK(text == Bilingual("Watch {S1}.", "注意 {S1}。"));
 
-    CHECK(LocalizedText(_("no server leads now")).LiteralIn(Language::kEnglish) == nullptr);
+    CHECK(LocalizedText(_("there is no leader")).LiteralIn(Language::kEnglish) == nullptr);
 }
 
 TEST_CASE("i18n: texts are equal if their message and arguments are equal") {

@@ -15,7 +15,7 @@ TEST_CASE("transfer: a server that is being demoted cannot be the target") {
     Do(cluster, {"timeout S1", "run until leader S1", "run until commit 1", "demote S3", "run 1ms",
                  "expect members S1 {S1 S2 S3}->{S1 S2}+{S3}"});
     CHECK(ErrorFrom(cluster, "transfer S3") ==
-          "S3 is about to lose its vote, so it is not to lead");
+          "S3 cannot become leader, because it is being removed as a voter");
 
     Do(cluster, {"put x 1 to S1 no-session", "run 100ms", "expect state S1 x=1", "transfer S2",
                  "run until leader S2 within 200ms"});

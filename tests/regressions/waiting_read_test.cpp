@@ -13,7 +13,7 @@ TEST_CASE("reads: removing a voter can confirm a pending read") {
     Cluster cluster({.voters = 2, .learners = 0, .spare = 0}, 5);
     Do(cluster, {"set membership single", "timeout S1", "run until leader S1", "put x 1 no-session",
                  "run until commit 2", "crash S2", "get x as C2", "run 200ms"});
-    CHECK(ErrorFrom(cluster, "expect read C2 x=1") == "C2 has had no answer to a read of x");
+    CHECK(ErrorFrom(cluster, "expect read C2 x=1") == "C2 has not completed a read of x");
 
     Do(cluster, {"remove S2", "run 100ms", "expect read C2 x=1", "get y", "run 100ms",
                  "expect read C1 y=none"});

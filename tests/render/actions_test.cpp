@@ -185,7 +185,7 @@ TEST_CASE("actions: a disabled action shows its reason until the next action") {
     CHECK(fixture.Press(ImGuiKey_1) == Intents{Select{{raft::course::TargetKind::kServer, 0, 0}}});
     CHECK_FALSE(fixture.ShowsText("Select a server first"));
     CHECK(fixture.Press(ImGuiKey_T).empty());
-    CHECK(fixture.ShowsText("It leads already."));
+    CHECK(fixture.ShowsText("It is already the leader."));
     fixture.ui.language = kChinese;
     fixture.app_state.undo.clear();
     CHECK(fixture.Press(ImGuiKey_Z, false, true).empty());

@@ -73,7 +73,7 @@ TEST_CASE("edit: an invalid state shows an error in the dialog") {
     HeadlessScreen screen;
     Begin(screen);
     Retype(screen, "###edit-term", "2");
-    CHECK(screen.ShowsText("the log holds term 4, so the server has reached at least that term"));
+    CHECK(screen.ShowsText("the log contains term 4, so currentTerm must be at least that"));
     CHECK(ClickItem(screen, kScreen, {"###edit-apply"}).empty());
     Retype(screen, "###edit-log", "1:x=1 oops");
     CHECK_FALSE(screen.ShowsText("Nothing is changed yet."));

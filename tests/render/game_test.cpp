@@ -34,7 +34,7 @@ TEST_CASE("challenge: the strip counts blocking rules, and the dialog replays ea
 
     screen.app_state.game.stopped = {{Bug::kForgetVote, raft::LocalizedText("S1 and S2 lead")}};
     screen.Frame();
-    CHECK(screen.ShowsText("Stopped by a rule: A vote is on disk before it is given."));
+    CHECK(screen.ShowsText("Stopped by a rule: A server persists its vote before it replies."));
     CHECK(screen.Click({"###open-game"}).empty());
     CHECK(screen.ShowsText("Without it: S1 and S2 lead."));
     CHECK(screen.Click({"###see-0"}) == Intents{ReplayWithoutRule{0}});
@@ -49,7 +49,7 @@ TEST_CASE("missing rule: a click guesses a rule, and a wrong guess cannot be rep
     screen.app_state.game.kept = {Bug::kForgetVote};
     screen.app_state.game.faults = 1;
     screen.Frame();
-    CHECK(screen.ShowsText("They keep this one: A vote is on disk before it is given."));
+    CHECK(screen.ShowsText("They keep this one: A server persists its vote before it replies."));
     CHECK(screen.Click({"###name-forget-vote"}).empty());
 
     screen.app_state.game.found = Bug::kRetryWithoutSession;

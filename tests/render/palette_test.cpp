@@ -120,7 +120,7 @@ TEST_CASE("palette: a query opens the view that answers it") {
 
 TEST_CASE("palette: help explains a command, and Enter inserts it") {
     OpenPalette palette("help part");
-    CHECK(palette.ShowsText("Lets the servers of each side reach one another, and nobody else."));
+    CHECK(palette.ShowsText("Partitions the network into groups that cannot reach each other."));
     palette.Press(ImGuiKey_Enter);
     palette.Press(ImGuiKey_Enter);
     palette.Type("{S1 S2} {S3 S4 S5}");

@@ -35,36 +35,35 @@ constexpr Row kByHand[] = {
     {"", "restart S2", "S2 正在运行；请先让它崩溃"},
     {"pause S2", "pause S2", "S2 已经暂停了"},
     {"", "resume S2", "S2 没有暂停"},
-    {"set persist manual", "persist S1", "S1 没有等待中的写入"},
+    {"set persist manual", "persist S1", "S1 没有待处理的磁盘写入"},
     {"pause S1", "apply S1", "S1 已暂停"},
     {"", "apply S1", "S1 没有可以应用的条目"},
-    {"", "heartbeat S1", "S1 不是领导者，没有心跳可发"},
+    {"", "heartbeat S1", "S1 不是领导者，不能发送心跳"},
     {"", "deliver #17", "没有在途的消息 #17"},
     {"", "deliver", "没有在途的消息"},
     {"", "drop AppendEntries S1 -> S3", "没有符合 AppendEntries S1 -> S3 的在途消息"},
-    {"", "release", "没有扣留任何消息"},
-    {"", "release S1 -> S2", "S1 -> S2 的范围内没有任何扣留"},
-    {"", "inject TimeoutNow S1 -> S1", "服务器不会给自己发消息"},
-    {"", "cancel 7", "没有编号为 7 的待执行命令"},
-    {"", "transfer S2", "现在没有领导者"},
-    {"", "transfer S2 via S1", "S1 不是领导者，没有领导权可以移交"},
-    {"", "add S2 via S1", "S1 不是领导者，只有领导者才能变更成员"},
+    {"", "release", "当前没有任何扣留"},
+    {"", "release S1 -> S2", "S1 -> S2 没有涵盖任何扣留"},
+    {"", "inject TimeoutNow S1 -> S1", "服务器不能给自己发消息"},
+    {"", "cancel 7", "没有编号为 7 的待执行定时命令"},
+    {"", "transfer S2", "当前没有领导者"},
+    {"", "transfer S2 via S1", "S1 不是领导者，不能转移领导权"},
+    {"", "add S2 via S1", "S1 不是领导者，不能变更成员"},
     {"", "snapshot S1", "S1 还没有应用任何条目"},
     {"", "snapshot S1 4", "S1 只应用到索引 0"},
-    {"", "mend forget-vote", "缺陷 forget-vote 没有注入"},
+    {"", "fix forget-vote", "缺陷 forget-vote 没有注入"},
     {"break forget-vote", "break forget-vote", "缺陷 forget-vote 已经注入"},
     {"", "retry C2", "C2 还没有发过命令，没有可以重发的"},
     {"", "step", "没有待发生的事件"},
-    {"", "step bookmark", "这个集群不保存带书签的历史"},
+    {"", "step bookmark", "这个集群不保存历史，所以没有书签"},
     {"", "goto 5ms", "这个集群不保存历史，无法前后移动"},
-    {"tick S1", "given S1 term 4", "状态要在第一个事件之前给定；请先用“cluster”重新开始"},
-    {"", "given S1 role leader", "S1 不可能处于这个状态：任期 0 里没有领导者，也没有候选人"},
+    {"tick S1", "given S1 term 4", "“given”必须在第一个事件之前使用；请先用“cluster”创建新集群"},
+    {"", "given S1 role leader", "S1 的状态无效：任期 0 不能有领导者或候选人"},
     {"", "given S1 term 4 log [2:x=1 1:x=2]",
-     "S1 不可能处于这个状态：日志中的任期从 1 开始，从不下降，但后面出现了任期 1"},
-    {"", "given S1 term 4 commit 3", "S1 不可能处于这个状态：提交索引 3 超出了日志，日志结束于 0"},
-    {"", "given S1 term 4 snapshot 3", "S1 不可能处于这个状态：快照 3 超出了日志，日志结束于 0"},
-    {"", "given S1 log [2:x=1]",
-     "S1 不可能处于这个状态：日志中有任期 2，所以服务器至少到过这个任期"},
+     "S1 的状态无效：任期至少为 1，且在日志中不能递减，但出现了任期 1"},
+    {"", "given S1 term 4 commit 3", "S1 的状态无效：commit 3 超出了最后的日志索引 0"},
+    {"", "given S1 term 4 snapshot 3", "S1 的状态无效：snapshot 3 超出了最后的日志索引 0"},
+    {"", "given S1 log [2:x=1]", "S1 的状态无效：日志中含有任期 2，所以 currentTerm 不能小于它"},
     {"", "expect leader", "应为“leader”，但是没有领导者"},
     {"", "expect S1 leader", "应为“S1 leader”，但是 S1 是跟随者"},
     {"crash S1", "expect S1 follower", "应为“S1 follower”，但是 S1 已崩溃"},
@@ -80,14 +79,14 @@ constexpr Row kByHand[] = {
     {"", "expect violation \"Liveness\"", "应为“violation \"Liveness\"”，但是没有出现过停滞"},
     {"", "expect log S1 [1 1]", "S1 的日志是 []"},
     {"", "expect state S1 x=1", "S1 的状态机里 x 是 none"},
-    {"", "expect members S1 {S1}", "S1 所知的成员是 {S1 S2 S3 S4 S5}"},
+    {"", "expect members S1 {S1}", "S1 的配置是 {S1 S2 S3 S4 S5}"},
     {"", "expect refused S1 S2 because log", "S1 从未拒绝投票给 S2"},
     {"timeout S1\ntimeout S2\ndeliver S1 -> S2", "expect refused S2 S1 because log",
-     "S2 拒绝 S1 是因为已经投了票"},
-    {"", "expect read C1 x=1", "C1 对 x 的读取还没有得到过答复"},
+     "S2 拒绝了 S1，因为它已经投过票"},
+    {"", "expect read C1 x=1", "C1 还没有完成过对 x 的读取"},
     {"", "run until leader within 5ms", "“leader”没有成立，也不会再有事件发生：没有领导者"},
     {"set clock auto", "run until leader within 5ms", "“leader”在 5ms 内没有成立：没有领导者"},
-    {"run 5ms", "at 2ms crash S1", "2ms 已经过去；现在是 5ms"},
+    {"run 5ms", "at 2ms crash S1", "2ms 已经过去；当前时间是 5ms"},
     {"at 5ms restart S2", "run 10ms", "“at 5ms restart S2”：S2 正在运行；请先让它崩溃"},
 };
 
@@ -206,17 +205,17 @@ TEST_CASE("chinese: membership, transfer and snapshot errors are translated") {
     Do(cluster, {"timeout S1", "run until leader S1 and idle within 5s", "put x 1", "run 1s"});
     constexpr std::pair<const char*, const char*> kRows[] = {
         {"transfer S1", "S1 已经是领导者"},
-        {"transfer S4", "S4 没有投票权，不能成为领导者"},
-        {"add S2", "S2 已经有投票权"},
+        {"transfer S4", "S4 不是投票成员，不能成为领导者"},
+        {"add S2", "S2 已经是投票成员"},
         {"add S4 learner", "S4 已经是学习者"},
         {"remove S5", "S5 不是成员"},
-        {"promote S2", "S2 已经有投票权"},
-        {"change {S1 S2 S3}", "投票者本来就是这些"},
+        {"promote S2", "S2 已经是投票成员"},
+        {"change {S1 S2 S3}", "这些服务器已经是当前的投票成员"},
         {"timeout S1", "S1 是领导者，没有选举计时器"},
-        {"timeout S4", "S4 没有投票权，所以没有选举计时器"},
+        {"timeout S4", "S4 不是投票成员，没有选举计时器"},
         {"snapshot S1 99", "S1 只应用到索引 3"},
-        {"snapshot S1 0", "快照至少包含一个条目"},
-        {"tick S1", "时钟在自己走；要手动推进，请先用“set clock manual”"},
+        {"snapshot S1 0", "快照至少要包含一个条目"},
+        {"tick S1", "时钟正在自动运行；请先执行“set clock manual”"},
         {"expect state S1 x=2", "S1 的状态机里 x 是 1"},
         {"expect not leader", "应为“no leader”，但是 S1 是任期 1 的领导者"},
     };
@@ -227,7 +226,7 @@ TEST_CASE("chinese: membership, transfer and snapshot errors are translated") {
         CHECK(status.error().In(kChinese) == row.second);
     }
     Do(cluster, {"snapshot S1 2"});
-    CHECK(Try(cluster, "snapshot S1 2").error().In(kChinese) == "S1 的日志已经从索引 2 之后开始");
+    CHECK(Try(cluster, "snapshot S1 2").error().In(kChinese) == "S1 已经把日志压缩到索引 2");
 }
 
 TEST_CASE("chinese: every command with a word left out, changed or added") {
@@ -254,13 +253,13 @@ TEST_CASE("chinese: the exact text of syntax errors") {
         return std::get<SyntaxError>(*parsed).error.In(kChinese);
     };
     CHECK(chinese_of("crash S9") == "第 7 列：没有服务器 S9；这个集群有 S1 到 S5");
-    CHECK(chinese_of("cras S3") == "第 1 列：“cras”不是命令；是不是“crash”？");
+    CHECK(chinese_of("cras S3") == "第 1 列：未知命令“cras”；是不是“crash”？");
     CHECK(chinese_of("crash") == "第 6 列：应为一台服务器（S1 到 S5），却是行尾");
     CHECK(chinese_of("crash S3 at lunch") ==
           "第 13 列：应为阶段（take、step、persist、send、apply 或 advance），却是“lunch”");
     CHECK(chinese_of("put x 1 2") == "第 9 列：应为 to S2、as C1、no-session 或行尾，却是“2”");
     CHECK(chinese_of("set loss 101%") == "第 10 列：101% 超过了 100%");
-    CHECK(chinese_of("clock S1 0") == "第 10 列：0 超出了范围；速率在 0.001 到 1000 之间");
+    CHECK(chinese_of("clock S1 0") == "第 10 列：0 超出了范围；速率必须在 0.001 到 1000 之间");
 
     const auto script = ParseScript("cluster 5\n\ncrash S9");
     CHECK(std::get<SyntaxError>(script).error.In(kChinese) ==

@@ -245,7 +245,8 @@ TEST_CASE("at: a scheduled command that fails makes \"run\" fail and roll back")
     CHECK(ErrorFrom(cluster, "run 1s") == "\"at 250ms restart S1\": S1 is running; crash it first");
     CHECK(Trace(cluster) == before);
     Do(cluster, {"run 1s"});  // The failed command is not retried.
-    CHECK(ErrorFrom(cluster, "at 250ms crash S1") == "250ms has passed; it is 1.1s");
+    CHECK(ErrorFrom(cluster, "at 250ms crash S1") ==
+          "250ms is in the past; the current time is 1.1s");
 }
 
 TEST_CASE("stages: an input goes through all six, in order, one at a time") {

@@ -54,11 +54,11 @@ TEST_CASE("expect: a failure reports the actual state") {
     CHECK(ErrorFrom(cluster, "expect S2 term 3") == "expected \"S2 term 3\", but S2 is in term 1");
     CHECK(ErrorFrom(cluster, "expect log S2 [1 2]") == "the log of S2 is [1]");
     CHECK(ErrorFrom(cluster, "expect log S2 [1:x=1]") == "the log of S2 is [1:noop]");
-    CHECK(ErrorFrom(cluster, "expect state S1 x=1") == "in the state of S1, x is none");
+    CHECK(ErrorFrom(cluster, "expect state S1 x=1") == "x is none in the state machine of S1");
     CHECK(ErrorFrom(cluster, "expect members S1 {S1 S2}") ==
-          "the members known to S1 are {S1 S2 S3}");
+          "the configuration of S1 is {S1 S2 S3}");
     CHECK(ErrorFrom(cluster, "expect refused S1 S2 because log") ==
-          "never has S1 refused S2 a vote");
+          "S1 has never rejected a vote request from S2");
     CHECK(cluster.Do(ExpectCondition{{{Fact{}}}}).ok());
     CHECK(Try(cluster, "expect term 9").code() == Status::Code::kExpect);
     CHECK(cluster.last_event() == last);
@@ -73,7 +73,7 @@ TEST_CASE("expect refused: checks why the last vote was rejected") {
         "expect refused S2 S3 because vote", "timeout S3", "inject RequestVote S2 -> S3 term=1",
         "deliver RequestVote S2 -> S3 last", "expect refused S3 S2 because term"});
     CHECK(ErrorFrom(cluster, "expect refused S1 S2 because term") ==
-          "S1 refused S2 because of the log");
+          "S1 rejected S2 because its own log was more up-to-date");
 }
 
 TEST_CASE("expect log: compares the contents of entries if they are given") {

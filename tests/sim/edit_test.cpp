@@ -45,7 +45,7 @@ std::vector<std::string> DetailsOf(const Cluster& cluster) {
 TEST_CASE("edit: is rejected for a running server") {
     Cluster cluster = WithTwoEntries();
     const std::string before = Trace(cluster);
-    CHECK(ErrorFrom(cluster, "edit S3 term 9") == "S3 runs; pause or crash it first");
+    CHECK(ErrorFrom(cluster, "edit S3 term 9") == "S3 is running; pause or crash it first");
     CHECK(Trace(cluster) == before);
 }
 
@@ -101,8 +101,8 @@ TEST_CASE("edit: an edited log starts after the snapshot, which is kept") {
     Do(cluster, {"expect state S3 x=1", "edit S3 log []"});
     CHECK(server.node().log().last() == EntryId{1, 3});
     CHECK(ErrorFrom(cluster, "edit S3 term 0") ==
-          "the disk of S3 cannot hold this: the log holds term 1, so the server has reached at "
-          "least that term");
+          "invalid persistent state for S3: the log contains term 1, so currentTerm must be at "
+          "least that");
 }
 
 TEST_CASE("edit: an impossible state is rejected, in both languages, and nothing changes") {
@@ -113,19 +113,19 @@ TEST_CASE("edit: an impossible state is rejected, in both languages, and nothing
     };
     const Row rows[] = {
         {"edit S3 log [2:x=1 1:x=2]",
-         "the disk of S3 cannot hold this: terms never fall along a log, but at index 2 term 1 "
-         "follows term 2",
-         "S3 的磁盘上不可能有这样的内容：日志中的任期从不下降，但在索引 2 处任期 1 跟在任期 2 "
-         "之后"},
+         "invalid persistent state for S3: terms cannot decrease along a log, but term 1 at index "
+         "2 follows term 2",
+         "S3 的持久状态无效：日志中的任期不能递减，但索引 2 处的任期 1 跟在任期 2 之后"},
         {"edit S3 log [8:x=1]",
-         "the disk of S3 cannot hold this: the log holds term 8, so the server has reached at "
-         "least that term",
-         "S3 的磁盘上不可能有这样的内容：日志中有任期 8，所以服务器至少到过这个任期"},
+         "invalid persistent state for S3: the log contains term 8, so currentTerm must be at "
+         "least that",
+         "S3 的持久状态无效：日志中含有任期 8，所以 currentTerm 不能小于它"},
         {"edit S3 term 0",
-         "the disk of S3 cannot hold this: the log holds term 1, so the server has reached at "
-         "least that term",
-         "S3 的磁盘上不可能有这样的内容：日志中有任期 1，所以服务器至少到过这个任期"},
-        {"edit S1 term 9", "S1 runs; pause or crash it first", "S1 正在运行；请先暂停它或让它崩溃"},
+         "invalid persistent state for S3: the log contains term 1, so currentTerm must be at "
+         "least that",
+         "S3 的持久状态无效：日志中含有任期 1，所以 currentTerm 不能小于它"},
+        {"edit S1 term 9", "S1 is running; pause or crash it first",
+         "S1 正在运行；请先暂停它或让它崩溃"},
     };
     Cluster cluster = WithTwoEntries();
     Do(cluster, {"pause S3"});

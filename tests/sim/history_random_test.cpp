@@ -144,7 +144,7 @@ std::string CommandGenerator::Act(const History& history) {
         default:
             return draw_.Maybe()
                        ? Option()
-                       : OneOf({"break count-old-terms", "mend count-old-terms", "say \"a\\nb\""});
+                       : OneOf({"break count-old-terms", "fix count-old-terms", "say \"a\\nb\""});
     }
 }
 

@@ -77,9 +77,9 @@ TEST_CASE("hold and release: held messages continue when the last matching hold 
     CHECK(cluster.network().size() == 2);
     CHECK_FALSE(cluster.network().InFlight()[0]->due().has_value());
     CHECK(ErrorFrom(cluster, "release RequestVote S1 -> S2") ==
-          "no hold lies inside RequestVote S1 -> S2");
+          "RequestVote covers no active hold S1 -> S2");
     Do(cluster, {"release", "run 50ms", "expect leader S1"});
-    CHECK(ErrorFrom(cluster, "release") == "nothing is held");
+    CHECK(ErrorFrom(cluster, "release") == "no hold is active");
 }
 
 TEST_CASE("drop: the message is never delivered") {
@@ -163,7 +163,7 @@ TEST_CASE("partition: cuts all links between sides, and isolates unlisted server
     CHECK_FALSE(cluster.network().IsCut(kS3, kS4));
     CHECK(cluster.network().IsCut(kS5, kS1));
     CHECK(cluster.Do(Partition{{{kS1, kS2}, {kS2, kS3}}}).error().english() ==
-          "S2 cannot be on two sides of a partition");
+          "S2 cannot be in two groups of a partition");
     CHECK(cluster.Do(Cut{kS1, kS1, false}).error().english() == "a server has no link to itself");
 }
 

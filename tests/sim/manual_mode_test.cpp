@@ -78,7 +78,7 @@ TEST_CASE("persist manual: completes only the writes that are pending now") {
     CHECK(cluster.server(kS1).disk().durable().log.last_index() == 0);
     Do(cluster, {"persist S1"});
     CHECK(cluster.server(kS1).disk().durable().log.last_index() == 1);
-    CHECK(ErrorFrom(cluster, "persist S1") == "S1 has no write that waits");
+    CHECK(ErrorFrom(cluster, "persist S1") == "S1 has no pending disk write");
     Do(cluster,
        {"set persist auto", "deliver all", "heartbeat S1", "deliver all", "expect commit 1"});
 }
@@ -127,9 +127,9 @@ TEST_CASE("inject: a higher term turns a leader into a follower before anything 
 TEST_CASE("timeout and heartbeat: are rejected if the server has no such timer") {
     Cluster cluster({.voters = 3, .learners = 1, .spare = 0});
     Do(cluster, {"timeout S2", "run 100ms", "expect leader S2"});
-    CHECK(ErrorFrom(cluster, "timeout S2") == "S2 leads, so it has no election timer");
-    CHECK(ErrorFrom(cluster, "timeout S4") == "S4 does not vote, so it has no election timer");
-    CHECK(ErrorFrom(cluster, "heartbeat S1") == "S1 does not lead, so it has no heartbeat");
+    CHECK(ErrorFrom(cluster, "timeout S2") == "S2 is the leader and has no election timer");
+    CHECK(ErrorFrom(cluster, "timeout S4") == "S4 is not a voter and has no election timer");
+    CHECK(ErrorFrom(cluster, "heartbeat S1") == "S1 is not the leader and cannot send heartbeats");
     cluster.ClearEvents();
     Do(cluster, {"heartbeat S2"});
     CHECK(Count(cluster, MessageFate::kSent) == 3);

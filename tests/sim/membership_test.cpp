@@ -41,8 +41,10 @@ TEST_CASE("add: a new server is created, catches up, and votes") {
                  "expect delivered AppendEntries S1 -> S6"});
     CHECK(cluster.servers().size() == 6);
     CHECK(cluster.violations().empty());
-    CHECK(ErrorFrom(cluster, ChangeKind::kAdd, 8) == "no server S8; this cluster has S1 to S6");
-    CHECK(ErrorFrom(cluster, ChangeKind::kRemove, 7) == "no server S7; this cluster has S1 to S6");
+    CHECK(ErrorFrom(cluster, ChangeKind::kAdd, 8) ==
+          "there is no server S8; this cluster has S1 to S6");
+    CHECK(ErrorFrom(cluster, ChangeKind::kRemove, 7) ==
+          "there is no server S7; this cluster has S1 to S6");
     // A rejected change creates no server.
     const NodeId other = cluster.leader() == kS1 ? kS4 : kS1;
     CHECK(!ErrorFrom(cluster, ChangeKind::kAdd, 7, other).empty());
@@ -52,7 +54,7 @@ TEST_CASE("add: a new server is created, catches up, and votes") {
 TEST_CASE("add: a cluster has at most 99 servers") {
     Cluster cluster = Running(3, 96);
     CHECK(ErrorFrom(cluster, ChangeKind::kAdd, 100) ==
-          "no server S100; this cluster has S1 to S99");
+          "there is no server S100; this cluster has S1 to S99");
 }
 
 TEST_CASE("change: every kind of change reaches the requested configuration") {
@@ -76,17 +78,17 @@ TEST_CASE("change: an impossible change is rejected with a reason, and has no ef
     Cluster cluster = Running(3, 1);
     const EventId before = cluster.last_event();
 
-    CHECK(ErrorFrom(cluster, "add S2") == "S2 votes already");
-    CHECK(ErrorFrom(cluster, "add S2 learner") == "S2 votes already");
-    CHECK(ErrorFrom(cluster, "promote S4") == "S4 is no learner, so it cannot be promoted");
-    CHECK(ErrorFrom(cluster, "promote S2") == "S2 votes already");
-    CHECK(ErrorFrom(cluster, "remove S4") == "S4 is no member");
-    CHECK(ErrorFrom(cluster, "change {S1 S2 S3}") == "these are the voters already");
+    CHECK(ErrorFrom(cluster, "add S2") == "S2 is already a voter");
+    CHECK(ErrorFrom(cluster, "add S2 learner") == "S2 is already a voter");
+    CHECK(ErrorFrom(cluster, "promote S4") == "S4 is not a learner and cannot be promoted");
+    CHECK(ErrorFrom(cluster, "promote S2") == "S2 is already a voter");
+    CHECK(ErrorFrom(cluster, "remove S4") == "S4 is not a member");
+    CHECK(ErrorFrom(cluster, "change {S1 S2 S3}") == "these servers are already the voters");
     CHECK(ErrorFrom(cluster, "add S4 via S2") ==
-          "S2 does not lead, and only a leader changes the members");
+          "S2 is not the leader and cannot change the membership");
     CHECK(cluster.last_event() == before);
     Cluster nobody = ManualCluster(3);
-    CHECK(ErrorFrom(nobody, "remove S2") == "no server leads now");
+    CHECK(ErrorFrom(nobody, "remove S2") == "there is no leader");
 }
 
 TEST_CASE("change: one at a time") {
@@ -95,7 +97,7 @@ TEST_CASE("change: one at a time") {
     Do(cluster, {"add S4 learner"});
 
     CHECK(ErrorFrom(cluster, "add S5 learner") ==
-          "another change of the members is under way on S1, and only one is made at a time");
+          "another membership change is in progress on S1; only one is allowed at a time");
 }
 
 TEST_CASE("transfer: the target becomes leader and serves clients") {
@@ -109,15 +111,15 @@ TEST_CASE("transfer: the target becomes leader and serves clients") {
 
 TEST_CASE("transfer: an impossible transfer is rejected with a reason") {
     Cluster cluster({.voters = 3, .learners = 1, .spare = 0});
-    CHECK(ErrorFrom(cluster, "transfer S2") == "no server leads now");
+    CHECK(ErrorFrom(cluster, "transfer S2") == "there is no leader");
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms"});
 
-    CHECK(ErrorFrom(cluster, "transfer S1") == "S1 leads already");
-    CHECK(ErrorFrom(cluster, "transfer S4") == "S4 does not vote, so it cannot lead");
+    CHECK(ErrorFrom(cluster, "transfer S1") == "S1 is already the leader");
+    CHECK(ErrorFrom(cluster, "transfer S4") == "S4 is not a voter and cannot become leader");
     CHECK(ErrorFrom(cluster, "transfer S2 via S3") ==
-          "S3 does not lead, so it has nothing to hand over");
+          "S3 is not the leader and cannot transfer leadership");
     Do(cluster, {"isolate S2", "transfer S2"});
-    CHECK(ErrorFrom(cluster, "transfer S3") == "S1 is handing over to S2 already");
+    CHECK(ErrorFrom(cluster, "transfer S3") == "S1 is already transferring leadership to S2");
     Do(cluster, {"run 1s", "expect leader S1", "transfer S3", "run 200ms", "expect leader S3"});
 }
 
@@ -130,9 +132,9 @@ TEST_CASE("break: holds for every server, until the rule is restored") {
     }
     CHECK(ErrorFrom(cluster, "break count-old-terms").find("already injected") !=
           std::string::npos);
-    Do(cluster, {"mend count-old-terms"});
+    Do(cluster, {"fix count-old-terms"});
     CHECK_FALSE(cluster.options().node.bugs.Has(Bug::kCountOldTerms));
-    CHECK(ErrorFrom(cluster, "mend count-old-terms").find("not injected") != std::string::npos);
+    CHECK(ErrorFrom(cluster, "fix count-old-terms").find("not injected") != std::string::npos);
 }
 
 TEST_CASE("bug retry-without-session: a client's commands carry no number") {

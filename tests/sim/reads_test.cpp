@@ -48,12 +48,12 @@ TEST_CASE("read: the leader answers once a majority has confirmed it") {
 
 TEST_CASE("read: an absent key reads as none, and a failed expect reports the actual value") {
     Cluster cluster = WithLeader();
-    CHECK(ErrorFrom(cluster, "expect read C1 y=none") == "C1 has had no answer to a read of y");
+    CHECK(ErrorFrom(cluster, "expect read C1 y=none") == "C1 has not completed a read of y");
 
     Do(cluster, {"get y", "deliver all", "expect read C1 y=none", "get x", "deliver all"});
 
-    CHECK(ErrorFrom(cluster, "expect read C1 y=1") == "C1 read last that y is none");
-    CHECK(ErrorFrom(cluster, "expect read C1 x=2") == "C1 read last that x is 1");
+    CHECK(ErrorFrom(cluster, "expect read C1 y=1") == "C1's last read of y returned none");
+    CHECK(ErrorFrom(cluster, "expect read C1 x=2") == "C1's last read of x returned 1");
 }
 
 TEST_CASE("read: an isolated leader serves no read, but a local read is stale") {
@@ -151,7 +151,7 @@ TEST_CASE("validated: a client rejects a state older than one that it has seen")
     REQUIRE(events.size() >= 2);
     CHECK(events[events.size() - 2].step == RequestStep::kRejectedStale);
     CHECK(events[events.size() - 2].state == EntryId{1, 2});
-    CHECK(ErrorFrom(cluster, "expect read C1 x=1") == "C1 has had no answer to a read of x");
+    CHECK(ErrorFrom(cluster, "expect read C1 x=1") == "C1 has not completed a read of x");
 
     // A client that has seen nothing accepts it.
     Do(cluster, {"get x from S3 as C2 mode validated", "expect read C2 x=1",

@@ -36,7 +36,7 @@ TEST_CASE("reasons: a vote rejected after a restart is not attributed to a live 
 
     Do(cluster, {"expect refused S3 S2 because restart", "expect refused S3 S2 because lease"});
     CHECK(ErrorFrom(cluster, "expect refused S3 S2 because leads") ==
-          "S3 refused S2 because it had just restarted");
+          "S3 rejected S2 because it had just restarted");
     CHECK(Tells(cluster, "S3 refused its vote to S2: it had restarted"));
     CHECK_FALSE(Tells(cluster, "S3 refused its vote to S2: it heard its leader"));
 }
@@ -48,7 +48,7 @@ TEST_CASE("reasons: a leader and a follower give different reasons for stickines
         "run until delivered RequestVote S2 S3 within 100ms", "expect refused S1 S2 because leads",
         "expect refused S1 S2 because lease", "expect refused S3 S2 because lease"});
     CHECK(ErrorFrom(cluster, "expect refused S3 S2 because restart") ==
-          "S3 refused S2 because of its leader, of which it had just heard");
+          "S3 rejected S2 because it had recently heard from a leader");
     CHECK(Tells(cluster, "S1 refused its vote to S2: it led term 1 itself."));
 }
 

@@ -21,16 +21,16 @@ struct Row {
 constexpr auto kUnknown = SyntaxError::Code::kUnknown;
 
 constexpr Row kWords[] = {
-    {"cras S3", 1, "\"cras\" is no command; did you mean \"crash\"?"},
-    {"  cras S3", 3, "\"cras\" is no command; did you mean \"crash\"?"},
-    {"paritition {S1} {S2}", 1, "\"paritition\" is no command; did you mean \"partition\"?"},
-    {"frobnicate", 1, "\"frobnicate\" is no command; help lists the commands"},
+    {"cras S3", 1, "unknown command \"cras\"; did you mean \"crash\"?"},
+    {"  cras S3", 3, "unknown command \"cras\"; did you mean \"crash\"?"},
+    {"paritition {S1} {S2}", 1, "unknown command \"paritition\"; did you mean \"partition\"?"},
+    {"frobnicate", 1, "unknown command \"frobnicate\"; \"help\" lists the commands"},
     {"{S1}", 1, "expected a command, found \"{\""},
     {"#17", 1, "expected a command, found \"#17\""},
-    {"\"crash\" S1", 1, "expected a command, found a text in quotes"},
-    {"state", 1, "\"state\" is a question; it cannot be part of a script"},
-    {"branches", 1, "\"branches\" is a question; it cannot be part of a script"},
-    {"why 7", 1, "\"why\" is a question; it cannot be part of a script"},
+    {"\"crash\" S1", 1, "expected a command, found a string in quotes"},
+    {"state", 1, "\"state\" is a query and cannot be used in a script"},
+    {"branches", 1, "\"branches\" is a query and cannot be used in a script"},
+    {"why 7", 1, "\"why\" is a query and cannot be used in a script"},
     {"crash S3 S4", 10, "expected the end of the line, found \"S4\""},
     {"crash S3 #4", 10, "expected the end of the line, found \"#4\""},
     {"pause-here now", 12, "expected the end of the line, found \"now\""},
@@ -39,19 +39,18 @@ constexpr Row kWords[] = {
     {"crash S3 at sned", 13,
      "expected a stage (take, step, persist, send, apply or advance), found \"sned\"; did you mean "
      "\"send\"?"},
-    {"at 1000001s crash S1", 4, "1000001s is too long; 1000000s is the most here"},
-    {"say hello", 5, "expected a text in double quotes, found \"hello\""},
-    {"say \"hello\" zh 你好", 16, "expected a text in double quotes, found \"你好\""},
-    {"say \"hello\" \"你好\"", 13, "expected the end of the line, found a text in quotes"},
-    {"say \"hello", 5, "this text has no closing quote"},
-    {"say \"a\\b\"", 7, "after a \\ in a text stands one of \" \\ n t r"},
-    {"say", 4, "expected a text in double quotes, found the end of the line"},
-    {"at 5ms run 3ms", 8,
-     "\"run\" cannot wait for a moment; after at stands a command that moves no time"},
+    {"at 1000001s crash S1", 4, "1000001s is too long; the maximum is 1000000s"},
+    {"say hello", 5, "expected a string in double quotes, found \"hello\""},
+    {"say \"hello\" zh 你好", 16, "expected a string in double quotes, found \"你好\""},
+    {"say \"hello\" \"你好\"", 13, "expected the end of the line, found a string in quotes"},
+    {"say \"hello", 5, "this string has no closing quote"},
+    {"say \"a\\b\"", 7, "in a string, \\ must be followed by one of \" \\ n t r"},
+    {"say", 4, "expected a string in double quotes, found the end of the line"},
+    {"at 5ms run 3ms", 8, "\"run\" cannot be scheduled with \"at\", because it changes the time"},
     {"at 5ms at 6ms crash S1", 8,
-     "\"at\" cannot wait for a moment; after at stands a command that moves no time"},
+     "\"at\" cannot be scheduled with \"at\", because it changes the time"},
     {"at 5ms cluster 3", 8,
-     "\"cluster\" cannot wait for a moment; after at stands a command that moves no time"},
+     "\"cluster\" cannot be scheduled with \"at\", because it changes the time"},
     {"break G25", 7,
      "no bug G25; the bugs are count-old-terms, vote-without-log-check, forget-vote, "
      "answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, noop-as-heartbeat, "
@@ -59,7 +58,7 @@ constexpr Row kWords[] = {
      "apply-when-appended, retry-without-session, commit-own-log, read-before-commit, "
      "heartbeat-without-check, keep-after-conflict, count-old-answers, leave-at-once, "
      "vote-for-all, longer-log-wins, refusal-restarts-timer or obey-old-leader"},
-    {"mend forget-votes", 6, "no bug forget-votes; did you mean \"forget-vote\"?"},
+    {"fix forget-votes", 6, "no bug forget-votes; did you mean \"forget-vote\"?"},
     {"break", 6,
      "expected a bug: count-old-terms, vote-without-log-check, "
      "forget-vote, answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, "
@@ -70,96 +69,96 @@ constexpr Row kWords[] = {
      "found the end of the line"},
     {"break count-old-terms vote-without-log-check", 23,
      "expected the end of the line, found \"vote-without-log-check\""},
-    {"at 5ms cras S1", 8, "\"cras\" is no command; did you mean \"crash\"?"},
-    {"say \"\xFF\"", 6, "this is no UTF-8 text"},
+    {"at 5ms cras S1", 8, "unknown command \"cras\"; did you mean \"crash\"?"},
+    {"say \"\xFF\"", 6, "the text is not valid UTF-8"},
 };
 
 constexpr Row kServers[] = {
     {"crash", 6, "expected a server (S1 to S5), found the end of the line"},
     {"crash  # S3", 8, "expected a server (S1 to S5), found the end of the line"},
     {"crash five", 7, "expected a server (S1 to S5), found \"five\""},
-    {"crash S9", 7, "no server S9; this cluster has S1 to S5", kUnknown},
-    {"partition {S9 S1}", 12, "no server S9; this cluster has S1 to S5", kUnknown},
-    {"crash s0", 7, "no server S0; this cluster has S1 to S5", kUnknown},
-    {"crash S99999999999999999999", 7, "no server S99999999999999999999; this cluster has S1 to S5",
-     kUnknown},
-    {"put 键 值 to S6", 12, "no server S6; this cluster has S1 to S5", kUnknown},
-    {"deliver S1 -> S9", 15, "no server S9; this cluster has S1 to S5", kUnknown},
-    {"cut S1 S1", 8, "S1 has no link to itself; another server stands here"},
+    {"crash S9", 7, "there is no server S9; this cluster has S1 to S5", kUnknown},
+    {"partition {S9 S1}", 12, "there is no server S9; this cluster has S1 to S5", kUnknown},
+    {"crash s0", 7, "there is no server S0; this cluster has S1 to S5", kUnknown},
+    {"crash S99999999999999999999", 7,
+     "there is no server S99999999999999999999; this cluster has S1 to S5", kUnknown},
+    {"put 键 值 to S6", 12, "there is no server S6; this cluster has S1 to S5", kUnknown},
+    {"deliver S1 -> S9", 15, "there is no server S9; this cluster has S1 to S5", kUnknown},
+    {"cut S1 S1", 8, "S1 has no link to itself; name another server"},
     {"latency S1 -> S2 5ms", 12, "expected a server (S1 to S5), found \"->\""},
     {"partition", 10, "expected a set of servers like {S1 S2}, found the end of the line"},
     {"partition {}", 12, "expected a server, found \"}\""},
     {"partition {S1 S2", 17, "expected }, found the end of the line"},
     {"partition {S1 2}", 15, "expected a server or }, found \"2\""},
-    {"partition {S1 S1}", 15, "S1 is in this set already"},
-    {"partition {S1} {S2 S1}", 16, "S1 is on another side already"},
-    {"transfer S9", 10, "no server S9; this cluster has S1 to S5", kUnknown},
+    {"partition {S1 S1}", 15, "S1 is already in this set"},
+    {"partition {S1} {S2 S1}", 16, "S1 is already in another group"},
+    {"transfer S9", 10, "there is no server S9; this cluster has S1 to S5", kUnknown},
     {"add S7 learner", 5,
-     "no server S7; this cluster has S1 to S5, and a new one gets the next number", kUnknown},
-    {"remove S1 via S7", 15, "no server S7; this cluster has S1 to S5", kUnknown},
+     "there is no server S7; this cluster has S1 to S5, and a new server gets the next number",
+     kUnknown},
+    {"remove S1 via S7", 15, "there is no server S7; this cluster has S1 to S5", kUnknown},
     {"change {S1 S8}", 12,
-     "no server S8; this cluster has S1 to S5, and a new one gets the next number", kUnknown},
+     "there is no server S8; this cluster has S1 to S5, and a new server gets the next number",
+     kUnknown},
     {"change S1", 8, "expected a set of servers like {S1 S2}, found \"S1\""},
     {"change {}", 9, "expected a server, found \"}\""},
-    {"get x from S6", 12, "no server S6; this cluster has S1 to S5", kUnknown},
+    {"get x from S6", 12, "there is no server S6; this cluster has S1 to S5", kUnknown},
     {"expect read S1 x=1", 13, "expected a client like C1, found \"S1\""},
     {"register S1", 10, "expected a client like C1, found \"S1\""},
-    {"register C100", 10, "no client C100; clients are C1 to C99"},
-    {"put x 1 as C0", 12, "no client C0; clients are C1 to C99"},
-    {"expect members S1 {S1}+{S1}", 24, "S1 cannot be a voter and a learner at once"},
+    {"register C100", 10, "there is no client C100; clients are C1 to C99"},
+    {"put x 1 as C0", 12, "there is no client C0; clients are C1 to C99"},
+    {"expect members S1 {S1}+{S1}", 24, "S1 cannot be both a voter and a learner"},
 };
 
 constexpr Row kNumbers[] = {
-    {"run", 4,
-     "expected a length of time like 300ms, or until CONDITION, found the end of the line"},
-    {"run 5", 5, "expected a length of time like 250us, 12.5ms or 2s, found \"5\""},
-    {"run 5x", 5, "expected a length of time like 250us, 12.5ms or 2s, found \"5x\""},
-    {"run .5s", 5, "expected a length of time like 250us, 12.5ms or 2s, found \".5s\""},
-    {"run -5s", 5, "expected a length of time like 250us, 12.5ms or 2s, found \"-5s\""},
-    {"run 0.5us", 5, "0.5us is finer than a microsecond"},
-    {"run 1.2345ms", 5, "1.2345ms is finer than a microsecond"},
-    {"run 3601s", 5, "3601s is too long; 3600s is the most here"},
+    {"run", 4, "expected a duration like 300ms, or until CONDITION, found the end of the line"},
+    {"run 5", 5, "expected a duration like 250us, 12.5ms or 2s, found \"5\""},
+    {"run 5x", 5, "expected a duration like 250us, 12.5ms or 2s, found \"5x\""},
+    {"run .5s", 5, "expected a duration like 250us, 12.5ms or 2s, found \".5s\""},
+    {"run -5s", 5, "expected a duration like 250us, 12.5ms or 2s, found \"-5s\""},
+    {"run 0.5us", 5, "0.5us is too precise; the resolution is one microsecond"},
+    {"run 1.2345ms", 5, "1.2345ms is too precise; the resolution is one microsecond"},
+    {"run 3601s", 5, "3601s is too long; the maximum is 3600s"},
     {"run 99999999999999999999999999s", 5,
-     "99999999999999999999999999s is too long; 3600s is the most here"},
-    {"set fsync 3601s", 11, "3601s is too long; 3600s is the most here"},
+     "99999999999999999999999999s is too long; the maximum is 3600s"},
+    {"set fsync 3601s", 11, "3601s is too long; the maximum is 3600s"},
     {"set heartbeat 1ms..2ms", 15,
-     "expected a length of time like 250us, 12.5ms or 2s, found \"1ms..2ms\""},
-    {"set heartbeat 0", 15, "0ms is too short; 100us is the least here"},
-    {"set latency 300ms..150ms", 13, "300ms..150ms runs backwards; the shorter length comes first"},
-    {"set latency 1ms..5x", 18, "expected a length of time like 250us, 12.5ms or 2s, found \"5x\""},
+     "expected a duration like 250us, 12.5ms or 2s, found \"1ms..2ms\""},
+    {"set heartbeat 0", 15, "0ms is too short; the minimum is 100us"},
+    {"set latency 300ms..150ms", 13,
+     "the range 300ms..150ms is reversed; put the shorter duration first"},
+    {"set latency 1ms..5x", 18, "expected a duration like 250us, 12.5ms or 2s, found \"5x\""},
     {"set loss 5", 10, "expected a percentage like 5% or 0.1%, found \"5\""},
     {"set loss 101%", 10, "101% is more than 100%"},
-    {"set loss 0.00001%", 10, "0.00001% is too fine; four decimals are the most"},
-    {"clock S1 0", 10, "0 is out of range; a rate is 0.001 to 1000"},
+    {"set loss 0.00001%", 10, "0.00001% is too precise; use at most four decimal places"},
+    {"clock S1 0", 10, "0 is out of range; a rate must be from 0.001 to 1000"},
     {"clock S1 fast", 10, "expected a rate like 1.5 or 0.9, found \"fast\""},
-    {"clock S1 1.2345678", 10, "1.2345678 is too fine; six decimals are the most"},
-    {"set clock-drift-bound 0.9", 23, "0.9 is out of range; a bound is 1 to 1000"},
-    {"set clock-drift-bound 1001", 23, "1001 is out of range; a bound is 1 to 1000"},
+    {"clock S1 1.2345678", 10, "1.2345678 is too precise; use at most six decimal places"},
+    {"set clock-drift-bound 0.9", 23, "0.9 is out of range; a bound must be from 1 to 1000"},
+    {"set clock-drift-bound 1001", 23, "1001 is out of range; a bound must be from 1 to 1000"},
     {"set clock-drift-bound twice", 23, "expected a bound like 4 or 1.25, found \"twice\""},
-    {"set lease 1ms..2ms", 11,
-     "expected a length of time like 250us, 12.5ms or 2s, found \"1ms..2ms\""},
+    {"set lease 1ms..2ms", 11, "expected a duration like 250us, 12.5ms or 2s, found \"1ms..2ms\""},
     {"set chunk 5%", 11, "expected a number, found \"5%\""},
     {"snapshot S1 five", 13, "expected an index or the end of the line, found \"five\""},
     {"snapshot S1 9007199254740993", 13,
-     "9007199254740993 is too large; 9007199254740992 is the most here"},
+     "9007199254740993 is too large; the maximum is 9007199254740992"},
     {"inject AppendEntries S1 -> S2 lease=5ms", 37,
      "expected a time in microseconds, found \"5ms\""},
-    {"step 0", 6, "0 is too small; 1 is the least here"},
-    {"step 100001", 6, "100001 is too large; 100000 is the most here"},
+    {"step 0", 6, "0 is too small; the minimum is 1"},
+    {"step 100001", 6, "100001 is too large; the maximum is 100000"},
     {"step mesage", 6,
      "expected a number, or what to step to (event, stage, message, role, commit, term, violation "
      "or bookmark), found \"mesage\"; did you mean \"message\"?"},
-    {"seed 9007199254740993", 6,
-     "9007199254740993 is too large; 9007199254740992 is the most here"},
-    {"seed -1", 6, "expected a number, the seed, found \"-1\""},
-    {"cluster 0", 9, "0 is too small; 1 is the least here"},
-    {"cluster 90 learners 10", 9, "100 servers are too many; 99 are the most"},
-    {"cluster 5 spare 1 spare 2", 19, "\"spare\" is said twice"},
+    {"seed 9007199254740993", 6, "9007199254740993 is too large; the maximum is 9007199254740992"},
+    {"seed -1", 6, "expected a seed (a whole number), found \"-1\""},
+    {"cluster 0", 9, "0 is too small; the minimum is 1"},
+    {"cluster 90 learners 10", 9, "100 servers are too many; the maximum is 99"},
+    {"cluster 5 spare 1 spare 2", 19, "\"spare\" is given twice"},
     {"load 200", 6, "expected a rate like 200/s, found \"200\""},
     {"load x/s", 6, "expected a rate like 200/s, found \"x\""},
     {"increment n 1.5", 13, "expected a whole number, found \"1.5\""},
     {"deliver #99999999999999999999", 9,
-     "99999999999999999999 is too large; 9007199254740992 is the most here"},
+     "99999999999999999999 is too large; the maximum is 9007199254740992"},
 };
 
 constexpr Row kSentences[] = {
@@ -176,16 +175,16 @@ constexpr Row kSentences[] = {
      "expected off, on or log-only, found \"log-onyl\"; did you mean \"log-only\"?"},
     {"set membership both", 16, "expected single or joint, found \"both\""},
     {"set checkquorum yes", 17, "expected off or on, found \"yes\""},
-    {"set latncy 5ms", 5, "\"latncy\" is no option; did you mean \"latency\"?"},
+    {"set latncy 5ms", 5, "unknown option \"latncy\"; did you mean \"latency\"?"},
     {"set reorder maybe", 13, "expected off or on, found \"maybe\""},
     {"set backoff slow", 13, "expected naive or fast, found \"slow\""},
-    {"given S1 term 4 term 5", 17, "\"term\" is said twice"},
+    {"given S1 term 4 term 5", 17, "\"term\" is given twice"},
     {"given S1 log [x=1]", 15, "expected an entry like 1:x=1, found \"x\""},
-    {"given S1 log [0:x=1]", 15, "no entry is of term 0; terms of entries begin at 1"},
+    {"given S1 log [0:x=1]", 15, "the term of an entry must be at least 1"},
     {"expect violation \"Log Maching\"", 18,
      "no property is called \"Log Maching\"; there are Election Safety, Leader Append-Only, Log "
      "Matching, Leader Completeness, State Machine Safety, Linearizability or Liveness"},
-    {"given S1 log [1:x]", 18, "expected = and a value right after the key, found \"]\""},
+    {"given S1 log [1:x]", 18, "expected = and a value directly after the key, found \"]\""},
     {"given S1 log [1:x=1", 20, "expected ], found the end of the line"},
     {"given S1 log [1:x=1@X]", 21, "expected a client like C1 or C1/7 after @"},
     {"given S1 role boss", 15,
@@ -208,22 +207,21 @@ constexpr Row kSentences[] = {
      "expected a field of this message, like term=4 (term, last_index, last_term or transfer), "
      "found "
      "\"entries\""},
-    {"inject RequestVote S1 -> S2 term=1 term=2", 36, "\"term\" is said twice"},
+    {"inject RequestVote S1 -> S2 term=1 term=2", 36, "\"term\" is given twice"},
     {"inject RequestVote S1 -> S2 term 1", 34,
-     "expected = and a value right after the name, found "
-     "\"1\""},
+     "expected = and a value directly after the name, found \"1\""},
     {"inject AppendEntriesReply S1 -> S2 success=1", 44, "expected false or true, found \"1\""},
     {"put x", 6, "expected a value, found the end of the line"},
     {"put x 1 2", 9, "expected to S2, as C1, no-session or the end of the line, found \"2\""},
     {"get", 4, "expected a key, found the end of the line"},
     {"get x to S1", 7, "expected from S2, as C1, mode MODE or the end of the line, found \"to\""},
     {"get x mode", 11,
-     "expected a mode of reading (readindex, lease, follower-lease, validated, snapshot or local), "
-     "found the end of the line"},
+     "expected a read mode (readindex, lease, follower-lease, validated, snapshot or local), found "
+     "the end of the line"},
     {"get x mode lokal", 12,
-     "expected a mode of reading (readindex, lease, follower-lease, validated, snapshot or local), "
-     "found \"lokal\"; did you mean \"local\"?"},
-    {"get x mode lease mode local", 18, "\"mode\" is said twice"},
+     "expected a read mode (readindex, lease, follower-lease, validated, snapshot or local), found "
+     "\"lokal\"; did you mean \"local\"?"},
+    {"get x mode lease mode local", 18, "\"mode\" is given twice"},
     {"transfer S3 to S1", 13, "expected via S1 or the end of the line, found \"to\""},
     {"transfer S3 via", 16, "expected a server (S1 to S5), found the end of the line"},
     {"add S3 voter", 8, "expected learner, now, via S1 or the end of the line, found \"voter\""},
@@ -283,17 +281,18 @@ TEST_CASE("script errors: malformed and incomplete arguments are reported") {
 TEST_CASE("script errors: in a script the line is named, too") {
     const SyntaxError error =
         ToSyntaxError("cluster 5\n\n# a comment\nrun 1s\n\n\npartition {S9 S1}\nrun 1s");
-    CHECK(error.error.english() == "line 7, column 12: no server S9; this cluster has S1 to S5");
+    CHECK(error.error.english() ==
+          "line 7, column 12: there is no server S9; this cluster has S1 to S5");
     CHECK(error.line == 7);
     CHECK(error.column == 12);
     CHECK(error.code == SyntaxError::Code::kUnknown);
 
     CHECK(ToSyntaxError("seed 1\nrun 1s\n    cras S3").error.english() ==
-          "line 3, column 5: \"cras\" is no command; did you mean \"crash\"?");
+          "line 3, column 5: unknown command \"cras\"; did you mean \"crash\"?");
     CHECK(ToSyntaxError("crash S6").error.english() ==
-          "line 1, column 7: no server S6; this cluster has S1 to S5");
+          "line 1, column 7: there is no server S6; this cluster has S1 to S5");
     CHECK(ToSyntaxError("cluster 1\r\ncrash S2\r\n").error.english() ==
-          "line 2, column 7: no server S2; this cluster has S1");
+          "line 2, column 7: there is no server S2; this cluster has S1");
 }
 
 TEST_CASE("script errors: random input gives a valid error and never crashes") {

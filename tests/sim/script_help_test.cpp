@@ -139,7 +139,7 @@ TEST_CASE("completion: members, transfers and rules are offered with what can fo
     CHECK(Offers("snapshot ", "snapshot S2"));
     CHECK(Complete("snapshot S2 ").empty());
     CHECK(Offers("break ", "break read-before-commit"));
-    CHECK(Complete("mend forg") == std::vector<std::string>{"mend forget-vote"});
+    CHECK(Complete("fix forg") == std::vector<std::string>{"fix forget-vote"});
     CHECK(Complete("break count-old-terms ").empty());
 }
 
@@ -167,7 +167,7 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
 
     CHECK(Suggest("break read-o")[0].line == "break read-own-state");
     CHECK(Suggest("break ")[0].about == SpecOf(Bug::kCountOldTerms).description);
-    CHECK(Suggest("mend forg")[0].about == SpecOf(Bug::kForgetVote).description);
+    CHECK(Suggest("fix forg")[0].about == SpecOf(Bug::kForgetVote).description);
 
     const auto later = Suggest("at 5ms cra");
     REQUIRE(later.size() >= 1);
@@ -228,7 +228,7 @@ TEST_CASE("help: the History section follows the Time section") {
 TEST_CASE("help: every rule that can be broken is named") {
     for (std::size_t i = 0; i < kBugCount; ++i) {
         const auto bug = static_cast<Bug>(i);
-        for (const char* word : {"break", "mend"}) {
+        for (const char* word : {"break", "fix"}) {
             CAPTURE(word);
             CHECK(Contains(*Help(word), BugName(bug)));
         }

@@ -62,7 +62,7 @@ constexpr Row kRows[] = {
 
 constexpr const char* kBookmark = "expected a bookmark in quotes, found ";
 constexpr const char* kPlace =
-    "expected a moment like 412.6ms, start, end, event N or a bookmark in quotes, found ";
+    "expected a time like 412.6ms, start, end, event N or a bookmark in quotes, found ";
 constexpr const char* kUnits =
     "expected a number, or what to step to (event, stage, message, role, commit, term, violation "
     "or bookmark), found ";
@@ -76,52 +76,51 @@ struct ErrorCase {
 };
 
 constexpr ErrorCase kWrong[] = {
-    {"back 0", 6, "0 is too small; 1 is the least here"},
-    {"back 100001", 6, "100001 is too large; 100000 is the most here"},
+    {"back 0", 6, "0 is too small; the minimum is 1"},
+    {"back 100001", 6, "100001 is too large; the maximum is 100000"},
     {"back rol", 6, kUnits, "\"rol\"; did you mean \"role\"?"},
     {"back -1", 6, kUnits, "\"-1\""},
     {"back #17", 6, kUnits, "\"#17\""},
-    {"back \"x\"", 6, kUnits, "a text in quotes"},
+    {"back \"x\"", 6, kUnits, "a string in quotes"},
     {"back role x", 11, "expected a number, found \"x\""},
     {"back 2 3", 8, "expected the end of the line, found \"3\""},
-    {"step bookmark 0", 15, "0 is too small; 1 is the least here"},
+    {"step bookmark 0", 15, "0 is too small; the minimum is 1"},
     {"goto", 5, kPlace, "the end of the line"},
     {"goto lunch", 6, kPlace, "\"lunch\""},
     {"goto strat", 6, kPlace, "\"strat\"; did you mean \"start\"?"},
     {"goto -5ms", 6, kPlace, "\"-5ms\""},
-    {"goto 5", 6, "expected a length of time like 250us, 12.5ms or 2s, found \"5\""},
-    {"goto 1000001s", 6, "1000001s is too long; 1000000s is the most here"},
-    {"goto event", 11, "expected the number of an event, found the end of the line"},
-    {"goto event #7", 12, "expected the number of an event, found \"#7\""},
+    {"goto 5", 6, "expected a duration like 250us, 12.5ms or 2s, found \"5\""},
+    {"goto 1000001s", 6, "1000001s is too long; the maximum is 1000000s"},
+    {"goto event", 11, "expected an event number, found the end of the line"},
+    {"goto event #7", 12, "expected an event number, found \"#7\""},
     {"goto event 9007199254740993", 12,
-     "9007199254740993 is too large; 9007199254740992 is the most here"},
-    {"goto \"", 6, "this text has no closing quote"},
-    {"goto \"\"", 6, "a name needs at least one character that can be seen"},
+     "9007199254740993 is too large; the maximum is 9007199254740992"},
+    {"goto \"", 6, "this string has no closing quote"},
+    {"goto \"\"", 6, "a name needs at least one visible character"},
     {"goto start end", 12, "expected the end of the line, found \"end\""},
     {"branch", 7, "expected a name for the branch, found the end of the line"},
     {"branch {", 8, "expected a name for the branch, found \"{\""},
-    {"branch \"\"", 8, "a name needs at least one character that can be seen"},
-    {"branch \" \\n \"", 8, "a name needs at least one character that can be seen"},
+    {"branch \"\"", 8, "a name needs at least one visible character"},
+    {"branch \" \\n \"", 8, "a name needs at least one visible character"},
     {"branch what if", 13, "expected the end of the line, found \"if\""},
     {"branch 1234567890123456789012345678901234567890123456789012345678901", 8,
-     "this name has 61 characters; 60 are the most"},
+     "this name has 61 characters; the maximum is 60"},
     {"bookmark \"ééééééééééééééééééééééééééééééééééééééééééééééééééééééééééééé\"", 10,
-     "this name has 61 characters; 60 are the most"},
-    {"switch", 7, "expected the name of a branch, found the end of the line"},
+     "this name has 61 characters; the maximum is 60"},
+    {"switch", 7, "expected a branch name, found the end of the line"},
     {"rename", 7, "expected a new name for this branch, found the end of the line"},
-    {"prune #1", 7, "expected the name of a branch, found \"#1\""},
-    {"bookmark here", 10, "expected a text in quotes, found \"here\""},
+    {"prune #1", 7, "expected a branch name, found \"#1\""},
+    {"bookmark here", 10, "expected a string in quotes, found \"here\""},
     {"unmark", 7, kBookmark, "the end of the line"},
     {"unmark here", 8, kBookmark, "\"here\""},
     {"undo 2", 6, "expected the end of the line, found \"2\""},
     {"redo redo", 6, "expected the end of the line, found \"redo\""},
-    {"cancel", 7, "expected the number of a command given with at, found the end of the line"},
-    {"cancel x", 8, "expected the number of a command given with at, found \"x\""},
+    {"cancel", 7, "expected the number of a scheduled command, found the end of the line"},
+    {"cancel x", 8, "expected the number of a scheduled command, found \"x\""},
     {"at 5ms back", 8,
-     "\"back\" cannot wait for a moment; it is about the history, and what waits is part of it"},
+     "\"back\" cannot be scheduled with \"at\", because it operates on the history"},
     {"at 5ms bookmark \"x\"", 8,
-     "\"bookmark\" cannot wait for a moment; it is about the history, and what waits is part of "
-     "it"},
+     "\"bookmark\" cannot be scheduled with \"at\", because it operates on the history"},
 };
 
 }  // namespace

@@ -275,8 +275,8 @@ constexpr Row kRows[] = {
     {"break count-old-terms", nullptr},
     {"break g16", "break read-before-commit"},
     {"Break Read-Before-Commit", "break read-before-commit"},
-    {"mend answer-before-disk", nullptr},
-    {"mend G4", "mend answer-before-disk"},
+    {"fix answer-before-disk", nullptr},
+    {"mend G4", "fix answer-before-disk"},
 
     // Checks.
     {"expect leader S1", nullptr},
@@ -369,20 +369,20 @@ TEST_CASE("script: scenes are parsed separately, and lesson structure is validat
         return error == nullptr ? "" : error->error.english();
     };
     CHECK(error_of("ask \"?\"\nchoice \"Yes\" wrong shows \"b\"\nchoice \"No\" right") ==
-          "line 2, column 1: no scene is called \"b\"");
+          "line 2, column 1: there is no scene named \"b\"");
     CHECK(error_of("ask \"?\"\nchoice \"Yes\" wrong") ==
-          "line 1, column 1: none of the choices behind this question is right");
+          "line 1, column 1: this question has no right choice");
     CHECK(error_of("ask \"?\"\nchoice \"Yes\" right\nchoice \"No\" right") ==
-          "line 1, column 1: several choices behind this question are right; it needs one");
+          "line 1, column 1: this question has several right choices, but needs exactly one");
     CHECK(error_of("say \"x\"\nchoice \"Yes\" right") ==
-          "line 2, column 1: a choice stands right behind its question, or another choice");
-    CHECK(error_of("run 1ms\nsay \"\"") == "line 2, column 1: this text is still empty");
-    CHECK(error_of("hint \"x\"") == "line 1, column 1: there is no task that this helps with");
+          "line 2, column 1: choice must directly follow a question or another choice");
+    CHECK(error_of("run 1ms\nsay \"\"") == "line 2, column 1: this text is empty");
+    CHECK(error_of("hint \"x\"") == "line 1, column 1: this command must be inside a task");
     CHECK(error_of("task \"x\" until leader\nrun 1ms") ==
-          "line 1, column 1: this task lacks its done");
-    CHECK(error_of("crash S1\ndone") == "line 2, column 1: nothing is there for done to end");
+          "line 1, column 1: this task has no done");
+    CHECK(error_of("crash S1\ndone") == "line 2, column 1: done has no matching task or be");
     CHECK(error_of("task \"x\" until leader\nbe S1\ndone") ==
-          "line 2, column 1: the task before this one lacks its done");
+          "line 2, column 1: the previous task has no done");
     // A scene has the servers of the main script, regardless of other scenes.
     CHECK(error_of("cluster 3\nscene \"a\"\ncluster 9\nscene \"b\"\ncrash S9")
               .starts_with("line 5, column 7: no server S9"));

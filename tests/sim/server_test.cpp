@@ -160,7 +160,7 @@ TEST_CASE("errors: a command that does not fit the server's state is rejected") 
     CHECK(ErrorFrom(cluster, "restart S1") == "S1 is running; crash it first");
     CHECK(ErrorFrom(cluster, "resume S1") == "S1 is not paused");
     Do(cluster, {"pause S1"});
-    CHECK(ErrorFrom(cluster, "pause S1") == "S1 is paused already");
+    CHECK(ErrorFrom(cluster, "pause S1") == "S1 is already paused");
     Do(cluster, {"crash S1"});
     cluster.ClearEvents();
     const EventId last = cluster.last_event();
@@ -170,7 +170,7 @@ TEST_CASE("errors: a command that does not fit the server's state is rejected") 
     CHECK(cluster.events().empty());
     CHECK(cluster.last_event() == last);
     CHECK(cluster.Do(Crash{NodeId{9}, {}}).error().english() ==
-          "no server S9; this cluster has S1 to S3");
+          "there is no server S9; this cluster has S1 to S3");
     CHECK(cluster.Do(Crash{NodeId{0}, {}}).code() == Status::Code::kUnknown);
 }
 

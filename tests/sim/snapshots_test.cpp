@@ -63,14 +63,14 @@ TEST_CASE("snapshot: an impossible snapshot is rejected with a reason") {
     Cluster cluster = WithLeader(2);
 
     CHECK(ErrorFrom(cluster, "snapshot S1 4") == "S1 has applied only up to index 3");
-    CHECK(ErrorFrom(cluster, "snapshot S1 0") == "a snapshot holds at least one entry");
+    CHECK(ErrorFrom(cluster, "snapshot S1 0") == "a snapshot must cover at least one entry");
     Do(cluster, {"snapshot S1 2"});
-    CHECK(ErrorFrom(cluster, "snapshot S1 2") == "the log of S1 begins after index 2 already");
-    CHECK(ErrorFrom(cluster, "snapshot S1 1") == "the log of S1 begins after index 2 already");
+    CHECK(ErrorFrom(cluster, "snapshot S1 2") == "S1 has already compacted its log up to index 2");
+    CHECK(ErrorFrom(cluster, "snapshot S1 1") == "S1 has already compacted its log up to index 2");
     Do(cluster, {"crash S2"});
     CHECK(ErrorFrom(cluster, "snapshot S2") == "S2 is not running; restart it first");
     Cluster fresh = ManualCluster(3);
-    CHECK(ErrorFrom(fresh, "snapshot S1") == "S1 has applied nothing yet");
+    CHECK(ErrorFrom(fresh, "snapshot S1") == "S1 has not applied any entries yet");
 }
 
 TEST_CASE("snapshot: until it is on the disk, a crash brings the log back") {
@@ -203,7 +203,7 @@ TEST_CASE("given: the first entries can be a snapshot, with the configuration am
     Do(other, {"given S1 term 4 log [1:x=1 2:x=2] commit 2 snapshot 1", "expect state S1 x=2",
                "expect members S1 {S1 S2 S3}"});
     CHECK(ErrorFrom(other, "given S1 term 4 log [1:x=1] snapshot 2")
-              .find("snapshot 2 lies beyond the log, which ends at 1") != std::string::npos);
+              .find("snapshot 2 is beyond the last log index, 1") != std::string::npos);
 }
 
 }  // namespace raft::sim::snapshots_test

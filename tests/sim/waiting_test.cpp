@@ -23,13 +23,13 @@ Condition ConditionOf(const char* text) {
 TEST_CASE("cancel: removes one scheduled command and keeps the others") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"at 1s crash S1", "at 1s crash S2", "at 500ms cancel 1", "run 400ms"});
-    CHECK(ErrorFrom(cluster, "cancel 7") == "no command number 7 waits for its time");
+    CHECK(ErrorFrom(cluster, "cancel 7") == "scheduled command 7 is not pending");
     Do(cluster, {"cancel 3", "run 200ms", "cancel 1", "run 1s"});
     CHECK(cluster.server(kS1).up());
     CHECK_FALSE(cluster.server(kS2).up());
     // Neither an executed nor a canceled command can be canceled.
-    CHECK(ErrorFrom(cluster, "cancel 1") == "no command number 1 waits for its time");
-    CHECK(ErrorFrom(cluster, "cancel 2") == "no command number 2 waits for its time");
+    CHECK(ErrorFrom(cluster, "cancel 1") == "scheduled command 1 is not pending");
+    CHECK(ErrorFrom(cluster, "cancel 2") == "scheduled command 2 is not pending");
     Do(cluster, {"at 2s crash S1", "at 1900ms cancel 4", "run 1s"});
     CHECK(cluster.server(kS1).up());
 }

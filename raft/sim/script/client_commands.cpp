@@ -15,9 +15,10 @@ namespace raft::sim {
 
 // ---- put, increment, delete ----
 
-constexpr MsgId kClientParts = _(
-    "With to S2 that server is asked once: no redirect, no retry. With no-session the command is\n"
-    "no part of a session, so that a retry of it executes twice. Without as it is C1's.");
+constexpr MsgId kClientParts =
+    _("\"to S2\" sends the request to that server once, without redirects or retries. "
+      "\"no-session\" sends\nit outside a client session, so a retry can execute it twice. The "
+      "default client is C1.");
 
 // "[to S2] [as C1] [no-session]", in any order.
 static ClientCommand ReadRequestOptions(TokenReader& reader, Operation operation) {
@@ -60,7 +61,7 @@ constexpr CommandSpec kPutCommand{
     .word = "put",
     .category = CommandCategory::kClients,
     .usage = "put KEY VALUE [to SERVER] [as CLIENT] [no-session]",
-    .sentence = _("Lets a client set a key to a value."),
+    .sentence = _("Writes a value to a key, as a client."),
     .example = "put x 1",
     .parts = kClientParts,
     .parse = &ParsePut,
@@ -70,7 +71,7 @@ constexpr CommandSpec kIncrementCommand{
     .word = "increment",
     .category = CommandCategory::kClients,
     .usage = "increment KEY N [to SERVER] [as CLIENT] [no-session]",
-    .sentence = _("Lets a client add to a number, which shows whether it was executed twice."),
+    .sentence = _("Adds to a number, as a client. The result reveals duplicate execution."),
     .example = "increment n 5",
     .parts = kClientParts,
     .parse = &ParseIncrement,
@@ -80,7 +81,7 @@ constexpr CommandSpec kDeleteCommand{
     .word = "delete",
     .category = CommandCategory::kClients,
     .usage = "delete KEY [to SERVER] [as CLIENT] [no-session]",
-    .sentence = _("Lets a client remove a key."),
+    .sentence = _("Deletes a key, as a client."),
     .example = "delete x",
     .parts = kClientParts,
     .parse = &ParseDelete,
@@ -110,7 +111,7 @@ static Command ParseGet(TokenReader& reader) {
         } else if (reader.TakeOnce("as", as)) {
             get.as = ReadClient(reader);
         } else if (reader.TakeOnce("mode", mode)) {
-            get.mode = reader.TakeEnum<ReadMode>(_("a mode of reading"));
+            get.mode = reader.TakeEnum<ReadMode>(_("a read mode"));
             get.mode_is_explicit = get.mode == ReadMode::kReadIndex;
         } else {
             reader.FailExpected(_("from S2, as C1, mode MODE or the end of the line"));
@@ -123,16 +124,16 @@ constexpr CommandSpec kGetCommand{
     .word = "get",
     .category = CommandCategory::kClients,
     .usage = "get KEY [from SERVER] [as CLIENT] [mode MODE]",
-    .sentence = _("Lets a client read a key."),
+    .sentence = _("Reads a key, as a client."),
     .example = "get x mode lease",
-    .parts = _("MODE: readindex (a round of heartbeats confirms the "
-               "leader; the default of default-read),\n"
-               "lease (the leader's), follower-lease (any server that "
-               "holds one), validated (any server; the\n"
-               "client refuses a state older than what it has seen), "
-               "snapshot (a server's latest snapshot),\n"
-               "local (a server's own state). With from S2 that "
-               "server is asked once: no redirect, no retry."),
+    .parts =
+        _("MODE is one of the following; the option default-read sets the default.\n  readindex    "
+          "   the leader confirms its leadership with a round of heartbeats\n  lease           the "
+          "leader relies on its lease\n  follower-lease  any server that holds a lease answers\n  "
+          "validated       any server answers, and the client rejects results older than it has "
+          "seen\n  snapshot        a server answers from its latest snapshot\n  local           a "
+          "server answers from its state machine\n\"from S2\" sends the request to that server "
+          "once, without redirects or retries."),
     .parse = &ParseGet,
 };
 
@@ -166,9 +167,9 @@ constexpr CommandSpec kRegisterCommand{
     .word = "register",
     .category = CommandCategory::kClients,
     .usage = "register CLIENT [to SERVER]",
-    .sentence = _("Opens a client's session."),
+    .sentence = _("Registers a client session."),
     .example = "register C1",
-    .parts = _("A client's first command does so itself."),
+    .parts = _("A client does this automatically before its first command that uses a session."),
     .parse = &ParseOfClient<Register>,
 };
 
@@ -176,7 +177,7 @@ constexpr CommandSpec kRetryCommand{
     .word = "retry",
     .category = CommandCategory::kClients,
     .usage = "retry CLIENT [to SERVER]",
-    .sentence = _("Lets a client send its last command again."),
+    .sentence = _("Resends a client's last command."),
     .example = "retry C1 to S2",
     .parse = &ParseOfClient<Retry>,
 };
@@ -221,9 +222,9 @@ constexpr CommandSpec kLoadCommand{
     .word = "load",
     .category = CommandCategory::kClients,
     .usage = "load RATE [for DURATION]",
-    .sentence = _("Starts a steady stream of commands."),
+    .sentence = _("Starts a workload of client commands at a steady rate."),
     .example = "load 200/s for 2s",
-    .parts = _("RATE is commands a second; load 0/s ends the stream."),
+    .parts = _("RATE is in commands per second. \"load 0/s\" stops the workload."),
     .parse = &ParseLoad,
 };
 

@@ -16,52 +16,50 @@ namespace {
 std::vector<CommandSpec> QuerySpecs() {
     return {
         {"branches", CommandCategory::kQuery, "branches",
-         _("Answers with all branches, and their bookmarks."), "branches"},
+         _("Lists all branches and their bookmarks."), "branches"},
         {"compare", CommandCategory::kQuery, "compare NAME [NAME]",
-         _("Answers with where two branches part, and how they differ now."),
-         "compare main what-if", _("With one name that branch is compared with this one.")},
-        {"explore", CommandCategory::kQuery, "explore [CONDITION] | explore break|mend BUG",
-         _("Tries every run from here, within bounds, to see whether this can happen."),
+         _("Shows where two branches diverge and how they differ."), "compare main what-if",
+         _("With one name, compares that branch with the current one.")},
+        {"explore", CommandCategory::kQuery, "explore [CONDITION] | explore break|fix BUG",
+         _("Runs the model checker: searches all runs from this state, within bounds, for a "
+           "condition."),
          "explore two leaders",
          _("CONDITION: two leaders, two leaders in one term, entry 2 lost, S5 leads, violation, or "
-           "what\nexpect says of a server. With a BUG: can a new, small cluster come to harm "
-           "without it, or with it?")},
+           "any\ncondition on a server that expect accepts. \"break BUG\" searches a new, small "
+           "cluster with that bug\nfor a violation, and \"fix BUG\" searches the same cluster "
+           "without it.")},
         {"why", CommandCategory::kQuery, "why EVENT | why not GOAL",
-         _("Answers with the causes of an event, or with what keeps one from happening."),
-         "why 1234",
-         _("EVENT is its number. GOAL: leader, S1 leader, stable (a leader that stays), S1 commit "
-           "3,\nS3 applied 2, S2 vote S4, answered C1, S6 member. why not can stand in a script: "
-           "run prints\nits answer, and a demonstration shows it beside the texts that follow it "
-           "directly.")},
+         _("Explains what caused an event, or what prevents one."), "why 1234",
+         _("EVENT is an event number. GOAL: leader, S1 leader, stable (a lasting leader), S1 "
+           "commit 3,\nS3 applied 2, S2 vote S4, answered C1, S6 member. A script may contain "
+           "\"why not\": raftarium run\nprints the answer, and the window shows it beside the "
+           "texts that directly follow it.")},
         {"experiment", CommandCategory::kQuery,
          "experiment MEASURE [NAME VALUE[,VALUE ...]] ... [vs NAME VALUE ...]",
-         _("Answers with how long and how often, over many runs of fresh clusters."),
+         _("Measures times and rates over many runs of new clusters."),
          "experiment failover loss 0%,20% runs 100",
-         _("MEASURE: failover, split-votes, commit-latency, read-latency, throughput, messages (a "
-           "commit),\ntraffic (messages a second), advice (which timeout to set), figure-16 (of "
-           "the paper).\nNAME: an option of set, or one of these. Several values of one NAME give "
-           "a curve each.\n  like etcd, break equal-timeouts, load 100/s: as those commands\n  "
-           "servers 5; down "
-           "1 (followers); logs equal|unequal; read lease; leader-latency 4ms\n  heartbeat 1/2 (of "
-           "the shortest election timeout); crashes 2 (a month, for advice)\n  stall 200ms (each "
-           "disk), pause 200ms (each process): once in every 10s\n  clock-drift 0.01% (by how much "
-           "each clock may be fast or slow)\nvs begins another setting, like "
-           "the first but for what follows; the value default takes one back.\nAlso: runs 1000; "
-           "medians (with their spread); linear (no logarithmic axis); paper (its curves).")},
+         _("MEASURE: failover, split-votes, commit-latency, read-latency, throughput, messages "
+           "(per commit),\ntraffic (messages per second), advice (a recommended timeout), "
+           "figure-16 (of the paper).\nNAME is an option of set, or one of the following. Each "
+           "value of a NAME gives one curve.\n  like etcd, break equal-timeouts, load 100/s: as "
+           "the commands of the same name\n  servers 5; down 1 (followers); logs equal|unequal; "
+           "read lease; leader-latency 4ms\n  heartbeat 1/2 (of the minimum election timeout); "
+           "crashes 2 (per month, for advice)\n  stall 200ms (each disk), pause 200ms (each "
+           "process): once every 10s\n  clock-drift 0.01% (how much each clock may run fast or "
+           "slow)\n\"vs\" starts another variant, which differs from the first only in the options "
+           "that follow it.\nThe value \"default\" resets an option.\nAlso: runs 1000; medians "
+           "(with their spread); linear (no logarithmic axis); paper (its curves).")},
         {"help", CommandCategory::kQuery, "help [WORD]",
-         _("Explains the commands, one command, or one option."), "help crash"},
+         _("Lists the commands, or describes one command or option."), "help crash"},
         {"state", CommandCategory::kDriveQuery, "state [SERVER ...] [log FIRST..LAST|none]",
-         _("Answers with the whole cluster, or with some servers, or entries, of it."),
+         _("Prints the state of the cluster, or of selected servers and entries."),
          "state S3 log 100..200",
-         _("With servers named it answers with these alone, without messages, requests and "
-           "branches.")},
+         _("If servers are named, omits the other servers, messages, requests and branches.")},
         {"events", CommandCategory::kDriveQuery,
          "events all|none | events [KIND ...] [SERVER ...] [last N]",
-         _("Chooses which events come with the answers of drive from now on."),
-         "events role commit last 100",
-         _("Several kinds mean any of them, and so do several servers; last N leaves only the last "
-           "N of\n"
-           "those. left_out in the answers counts the others. KIND is one of these:")},
+         _("Selects the events that drive includes in its replies."), "events role commit last 100",
+         _("An event must match any of the kinds and any of the servers. \"last N\" keeps only the "
+           "last N\nmatches. The field left_out counts the omitted events. KIND is one of:")},
     };
 }
 
@@ -82,6 +80,7 @@ std::span<const CommandSpec> CommandSpecs() {
 }
 
 const CommandSpec* FindCommand(std::string_view word) {
+    if (EqualsIgnoreCase(word, "mend")) word = "fix";  // The former name, in existing scripts.
     for (const CommandSpec& row : CommandSpecs()) {
         if (EqualsIgnoreCase(row.word, word)) return &row;
     }
@@ -96,22 +95,20 @@ std::optional<std::string> NearestCommand(std::string_view word) {
 
 MsgId WhyNotInteractive(const CommandSpec& row) {
     if (row.category == CommandCategory::kDriveQuery) {
-        return _("\"{word}\" is a question for raftarium drive alone");
+        return _("\"{word}\" is available only in raftarium drive");
     }
     if (row.category != CommandCategory::kTeaching || EqualsIgnoreCase(row.word, "say")) return {};
-    return _("\"{word}\" is for scripts; typed here it would do nothing");
+    return _("\"{word}\" is available only in scripts");
 }
 
 MsgId WhyNotSchedulable(const CommandSpec& row) {
     if (row.category == CommandCategory::kHistory) {
-        return _(
-            "\"{word}\" cannot wait for a moment; it is about the history, and what waits is part "
-            "of it");
+        return _("\"{word}\" cannot be scheduled with \"at\", because it operates on the history");
     }
     const bool moves =
         row.category == CommandCategory::kTime && !EqualsIgnoreCase(row.word, "cancel");
     if (!moves && !EqualsIgnoreCase(row.word, "cluster")) return {};
-    return _("\"{word}\" cannot wait for a moment; after at stands a command that moves no time");
+    return _("\"{word}\" cannot be scheduled with \"at\", because it changes the time");
 }
 
 Command ParseCommand(TokenReader& reader, bool later) {
@@ -126,14 +123,14 @@ Command ParseCommand(TokenReader& reader, bool later) {
         reader.FailExpected(_("a command"));
     } else if (row == nullptr) {
         const std::optional<std::string> nearest = NearestCommand(word);
-        const MsgId help = _("; help lists the commands");
+        const MsgId help = _("; \"help\" lists the commands");
         reader.Fail(at,
-                    FormatText(_("\"{word}\" is no command{hint}"),
+                    FormatText(_("unknown command \"{word}\"{hint}"),
                                {{"word", word}, {"hint", nearest ? DidYouMean(nearest) : help}}));
     } else if (!later && EqualsIgnoreCase(word, "why") && reader.TakeWord("not")) {
         return AskWhyNot{ReadGoal(reader)};
     } else if (row->parse == nullptr) {
-        reader.Fail(at, FormatText(_("\"{word}\" is a question; it cannot be part of a script"),
+        reader.Fail(at, FormatText(_("\"{word}\" is a query and cannot be used in a script"),
                                    {{"word", word}}));
     } else {
         return row->parse(reader);
@@ -159,7 +156,7 @@ Bug ReadBug(TokenReader& reader) {
         const std::optional<std::string> nearest = ClosestMatch(all_names, word);
         const LocalizedText all = FormatText(_("; the bugs are {names}"), {names});
         reader.Fail(at,
-                    FormatText(_("no bug {word}{hint}"),
+                    FormatText(_("unknown bug {word}{hint}"),
                                {{"word", word}, {"hint", nearest ? DidYouMean(nearest) : all}}));
         return {};
     }

@@ -82,22 +82,21 @@ MsgId FoundRefusal(VoteVerdict verdict) {
         case VoteVerdict::kGranted:
             return {};
         case VoteVerdict::kStaleTerm:
-            return _("{voter} refused {candidate} because of its term");
+            return _("{voter} rejected {candidate} because the candidate's term was stale");
         case VoteVerdict::kAlreadyVoted:
-            return _("{voter} refused {candidate} because of its vote, which was given already");
+            return _("{voter} rejected {candidate} because it had already voted");
         case VoteVerdict::kLogBehind:
-            return _("{voter} refused {candidate} because of the log");
+            return _("{voter} rejected {candidate} because its own log was more up-to-date");
         case VoteVerdict::kLeaderHeard:
-            return _(
-                "{voter} refused {candidate} because of its leader, of which it had just heard");
+            return _("{voter} rejected {candidate} because it had recently heard from a leader");
         case VoteVerdict::kLogShorter:
-            return _("{voter} refused {candidate} because of the log's length");
+            return _("{voter} rejected {candidate} because its own log was longer");
         case VoteVerdict::kLeaderNamed:
-            return _("{voter} refused {candidate} because it still believed in its leader");
+            return _("{voter} rejected {candidate} because it still had a leader");
         case VoteVerdict::kLeads:
-            return _("{voter} refused {candidate} because it led itself");
+            return _("{voter} rejected {candidate} because it was the leader");
         case VoteVerdict::kRestarted:
-            return _("{voter} refused {candidate} because it had just restarted");
+            return _("{voter} rejected {candidate} because it had just restarted");
     }
     RAFT_CHECK(false);
 }
@@ -112,20 +111,16 @@ constexpr CommandSpec kExpectCommand{
     .word = "expect",
     .category = CommandCategory::kChecks,
     .usage = "expect CONDITION | expect log|state|members|refused|read ...",
-    .sentence = _("Checks that something is so; if not, it says what is so instead."),
+    .sentence = _("Asserts a condition, and reports the actual state if it does not hold."),
     .example = "expect log S1 [1 2 4]",
-    .parts = _(
-        "expect CONDITION\n"
-        "expect log S1 [1 2 4], by terms; [1:x=1 2:noop] compares what the entries hold, too\n"
-        "    (entries are written as in help given)\n"
-        "expect state S1 x=1, or x=none for a key without a value\n"
-        "expect members S1 {S1 S2 S3}\n"
-        "expect refused VOTER CANDIDATE because term|vote|log|lease|leads|restart\n"
-        "    (lease: the voter had heard a leader; leads: it led itself; restart: it had just "
-        "begun\n"
-        "    anew, and may have promised a leader to refuse; lease is true of these two as well)\n"
-        "expect read C1 x=1, the client's last answer to a get; or x=none for a key without a "
-        "value"),
+    .parts =
+        _("expect CONDITION\nexpect log S1 [1 2 4] compares terms; [1:x=1 2:noop] also compares "
+          "the commands\n    (see \"help given\" for the syntax of entries)\nexpect state S1 x=1, "
+          "or x=none for a key without a value\nexpect members S1 {S1 S2 S3}\nexpect refused VOTER "
+          "CANDIDATE because term|vote|log|lease|leads|restart\n    (lease: the voter had heard "
+          "from a leader; leads: it was the leader; restart: it had just\n    restarted and may "
+          "have granted a lease before; lease also matches the last two)\nexpect read C1 x=1 "
+          "checks the client's last read; x=none stands for a key without a value"),
     .parse = &ParseExpect,
 };
 
@@ -157,7 +152,7 @@ Status ExpectState::Do(Simulation& sim) const {
     const bool absent = found == values.end();
     const auto held = absent ? std::nullopt : std::optional(found->second);
     if (held == value) return Status::Ok();
-    return NotExpected(FormatText(_("in the state of {server}, {key} is {value}"),
+    return NotExpected(FormatText(_("{key} is {value} in the state machine of {server}"),
                                   {{"server", PrintServer(server)},
                                    VerbatimArg("key", PrintName(key)),
                                    VerbatimArg("value", PrintStoredValue(held))}));
@@ -172,7 +167,7 @@ Status ExpectMembers::Do(Simulation& sim) const {
     const Configuration& found = sim.servers[server].node().configuration();
     if (found == configuration) return Status::Ok();
     return NotExpected(FormatText(
-        _("the members known to {server} are {members}"),
+        _("the configuration of {server} is {members}"),
         {{"server", PrintServer(server)}, VerbatimArg("members", PrintConfiguration(found))}));
 }
 
@@ -186,8 +181,8 @@ Status ExpectVoteRejected::Do(Simulation& sim) const {
     const FormatArg whom = {"candidate", PrintServer(candidate)};
     const auto refused = sim.sightings.VoteRejection(voter, candidate);
     if (!refused.has_value()) {
-        return NotExpected(
-            FormatText(_("never has {voter} refused {candidate} a vote"), {who, whom}));
+        return NotExpected(FormatText(
+            _("{voter} has never rejected a vote request from {candidate}"), {who, whom}));
     }
     const bool for_leader =
         because == VoteVerdict::kLeaderHeard &&
@@ -209,11 +204,11 @@ Status ExpectRead::Do(Simulation& sim) const {
     const auto reader = std::find_if(sim.clients.all().begin(), sim.clients.all().end(),
                                      [&](const Client& c) { return c.id == client; });
     if (reader == sim.clients.all().end() || !reader->reads.contains(key)) {
-        return unexpected(_("{client} has had no answer to a read of {key}"), "");
+        return unexpected(_("{client} has not completed a read of {key}"), "");
     }
     const std::optional<std::string>& found = reader->reads.at(key);
     if (found == value) return Status::Ok();
-    return unexpected(_("{client} read last that {key} is {value}"), PrintStoredValue(found));
+    return unexpected(_("{client}'s last read of {key} returned {value}"), PrintStoredValue(found));
 }
 
 // ---- Command table entries ----

@@ -50,12 +50,11 @@ constexpr CommandSpec kCrashCommand{
     .word = "crash",
     .category = CommandCategory::kFaults,
     .usage = "crash SERVER [at STAGE]",
-    .sentence = _(
-        "Stops a server: what is not on its disk is lost, and so are messages on their way to it."),
+    .sentence =
+        _("Crashes a server. It loses its volatile state, and messages in flight to it are lost."),
     .example = "crash S3",
-    .parts = _(
-        "STAGE: take, step, persist, send, apply or advance; the crash comes when the server next\n"
-        "reaches it."),
+    .parts = _("STAGE: take, step, persist, send, apply or advance. The server crashes when it "
+               "next reaches\nthat stage."),
     .parse = &ParseCrash,
 };
 
@@ -81,8 +80,8 @@ constexpr CommandSpec kStopCommand{
     .word = "stop",
     .category = CommandCategory::kFaults,
     .usage = "stop SERVER",
-    .sentence =
-        _("Ends a server in good order, like SIGTERM: with hand-over a leader hands over first."),
+    .sentence = _("Shuts a server down gracefully. With the option hand-over, a leader first "
+                  "transfers leadership."),
     .example = "stop S1",
     .parse = &ParseSingleArgument<StopServer>,
 };
@@ -103,7 +102,7 @@ constexpr CommandSpec kRestartCommand{
     .word = "restart",
     .category = CommandCategory::kFaults,
     .usage = "restart SERVER",
-    .sentence = _("Starts a crashed server again from its disk."),
+    .sentence = _("Restarts a crashed server from its persistent state."),
     .example = "restart S3",
     .parse = &ParseSingleArgument<Restart>,
 };
@@ -128,8 +127,8 @@ constexpr CommandSpec kPauseCommand{
     .word = "pause",
     .category = CommandCategory::kFaults,
     .usage = "pause SERVER",
-    .sentence = _(
-        "Lets the process stand still, as in a long garbage collection; nothing is lost but time."),
+    .sentence =
+        _("Pauses a server's process, as a long garbage collection would. It keeps its state."),
     .example = "pause S2",
     .parse = &ParseSingleArgument<Pause>,
 };
@@ -142,7 +141,7 @@ Status Pause::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (target.paused()) {
-        return Refused(About(server, _("{server} is paused already")));
+        return Refused(About(server, _("{server} is already paused")));
     }
     sim.servers.PauseNow(sim, target);
     return Status::Ok();
@@ -154,7 +153,7 @@ constexpr CommandSpec kResumeCommand{
     .word = "resume",
     .category = CommandCategory::kFaults,
     .usage = "resume SERVER",
-    .sentence = _("Lets a paused process go on."),
+    .sentence = _("Resumes a paused server."),
     .example = "resume S2",
     .parse = &ParseSingleArgument<Resume>,
 };
@@ -184,9 +183,9 @@ constexpr CommandSpec kCutCommand{
     .word = "cut",
     .category = CommandCategory::kFaults,
     .usage = "cut S1 S2 | cut S1 -> S2",
-    .sentence = _("Cuts a link, both ways or one way."),
+    .sentence = _("Cuts a link in one or both directions."),
     .example = "cut S1 -> S2",
-    .parts = _("What arrives while the cut stands is lost."),
+    .parts = _("A message is lost if the link is cut when it is due to arrive."),
     .parse = &ParseCut,
 };
 
@@ -213,7 +212,7 @@ constexpr CommandSpec kHealCommand{
     .word = "heal",
     .category = CommandCategory::kFaults,
     .usage = "heal [S1 S2 | S1 -> S2]",
-    .sentence = _("Mends a link, one way of it, or all links."),
+    .sentence = _("Heals one link, one direction of a link, or all links."),
     .example = "heal S1 S2",
     .parse = &ParseHeal,
 };
@@ -245,7 +244,7 @@ static Command ParsePartition(TokenReader& reader) {
         partition.sides.push_back(ReadSet(reader));
         for (const NodeId id : partition.sides.back()) {
             if (std::find(seen.begin(), seen.end(), id) != seen.end()) {
-                reader.Fail(at, About(id, _("{server} is on another side already")));
+                reader.Fail(at, About(id, _("{server} is already in another group")));
             }
             seen.push_back(id);
         }
@@ -257,11 +256,10 @@ constexpr CommandSpec kPartitionCommand{
     .word = "partition",
     .category = CommandCategory::kFaults,
     .usage = "partition {SERVER ...} {SERVER ...} ...",
-    .sentence = _("Lets the servers of each side reach one another, and nobody else."),
+    .sentence = _("Partitions the network into groups that cannot reach each other."),
     .example = "partition {S1 S2} {S3 S4 S5}",
-    .parts = _(
-        "Links inside a side are mended, both ways, whatever was cut before; all others are cut.\n"
-        "A server on no side is cut off from everybody."),
+    .parts = _("Links within a group are healed in both directions, and all other links are "
+               "cut.\nA server that is in no group is isolated."),
     .parse = &ParsePartition,
 };
 
@@ -282,7 +280,7 @@ Status Partition::Do(Simulation& sim) const {
             RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(id));
             std::size_t& known = side_of[Number(id) - 1];
             if (known < kAlone && known != side) {
-                return Refused(About(id, _("{server} cannot be on two sides of a partition")));
+                return Refused(About(id, _("{server} cannot be in two groups of a partition")));
             }
             known = side;
         }
@@ -302,7 +300,7 @@ constexpr CommandSpec kIsolateCommand{
     .word = "isolate",
     .category = CommandCategory::kFaults,
     .usage = "isolate SERVER",
-    .sentence = _("Cuts every link of a server."),
+    .sentence = _("Cuts all links of a server."),
     .example = "isolate S1",
     .parse = &ParseSingleArgument<Isolate>,
 };
@@ -331,7 +329,7 @@ constexpr CommandSpec kLatencyCommand{
     .word = "latency",
     .category = CommandCategory::kFaults,
     .usage = "latency S1 S2 DURATION[..DURATION]",
-    .sentence = _("Sets how long messages take on one link, both ways."),
+    .sentence = _("Sets the latency of one link, in both directions."),
     .example = "latency S1 S2 20ms..40ms",
     .parse = &ParseLatency,
 };
@@ -358,7 +356,7 @@ constexpr CommandSpec kLossCommand{
     .word = "loss",
     .category = CommandCategory::kFaults,
     .usage = "loss S1 S2 PERCENT",
-    .sentence = _("Sets how many messages are lost on one link, both ways."),
+    .sentence = _("Sets the message loss rate of one link, in both directions."),
     .example = "loss S1 S2 10%",
     .parse = &ParseLoss,
 };
@@ -385,9 +383,9 @@ constexpr CommandSpec kClockCommand{
     .word = "clock",
     .category = CommandCategory::kFaults,
     .usage = "clock SERVER RATE",
-    .sentence = _("Lets a server's clock run faster or slower."),
+    .sentence = _("Sets the rate of a server's clock, to simulate clock drift."),
     .example = "clock S2 1.5",
-    .parts = _("1.5 is one and a half times as fast; 0.001 to 1000."),
+    .parts = _("The rate is from 0.001 to 1000. A clock with rate 1.5 runs 50% fast."),
     .parse = &ParseClock,
 };
 
@@ -398,7 +396,7 @@ std::string SetClockRate::Text() const {
 Status SetClockRate::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     if (rate < 0 || rate > kRateMax) {
-        return Refused(_("a clock runs at most 1000 times as fast as time, and not backwards"));
+        return Refused(_("a clock rate cannot be negative or greater than 1000"));
     }
     Server& target = sim.servers[server];
     sim.servers.SetRate(sim, target, rate);
@@ -416,7 +414,7 @@ constexpr CommandSpec kFsyncCommand{
     .word = "fsync",
     .category = CommandCategory::kFaults,
     .usage = "fsync SERVER DURATION[..DURATION]",
-    .sentence = _("Sets how long one server's writes take."),
+    .sentence = _("Sets the disk write latency of one server."),
     .example = "fsync S2 20ms",
     .parse = &ParseFsync,
 };
@@ -437,13 +435,12 @@ constexpr CommandSpec kWipeCommand{
     .word = "wipe",
     .category = CommandCategory::kFaults,
     .usage = "wipe SERVER",
-    .sentence = _("Loses everything on a server's disk."),
+    .sentence = _("Erases a server's disk."),
     .example = "wipe S2",
-    .parts = _("A running server crashes first; \"restart\" lets it "
-               "begin with nothing. It has forgotten its\n"
-               "vote, too, and can vote twice in a term: \"remove\" "
-               "it and \"add\" it anew, so that it votes\n"
-               "again only when it has caught up."),
+    .parts =
+        _("A running server crashes first, and \"restart\" starts it with an empty state. It has "
+          "also lost its\nvote, so it can vote twice in a term. To recover safely, \"remove\" it "
+          "and \"add\" it again, so that\nit votes only after it has caught up."),
     .parse = &ParseSingleArgument<Wipe>,
 };
 

@@ -20,7 +20,7 @@ namespace {
 MsgId TitleOf(CommandCategory category) {
     switch (category) {
         case CommandCategory::kSetUp:
-            return _("Set up");
+            return _("Setup");
         case CommandCategory::kTime:
             return _("Time");
         case CommandCategory::kHistory:
@@ -28,7 +28,7 @@ MsgId TitleOf(CommandCategory category) {
         case CommandCategory::kFaults:
             return _("Faults");
         case CommandCategory::kManualControl:
-            return _("By hand");
+            return _("Manual control");
         case CommandCategory::kMessages:
             return _("Messages");
         case CommandCategory::kClients:
@@ -36,30 +36,30 @@ MsgId TitleOf(CommandCategory category) {
         case CommandCategory::kProtocol:
             return _("Protocol");
         case CommandCategory::kBugs:
-            return _("Rules");
+            return _("Bugs");
         case CommandCategory::kChecks:
-            return _("Checks");
+            return _("Assertions");
         case CommandCategory::kTeaching:
-            return _("Teaching (in scripts)");
+            return _("Lessons and figures (in scripts)");
         case CommandCategory::kQuery:
-            return _("Asking (in drive and in the window)");
+            return _("Queries (in drive and in the window)");
         case CommandCategory::kDriveQuery:
-            return _("Asking (in drive)");
+            return _("Queries (in drive)");
     }
     RAFT_CHECK(false);
 }
 
-constexpr MsgId kOptionsHead = _("Options, each with its default:\n");
+constexpr MsgId kOptionsHead = _("Options and their defaults:\n");
 constexpr MsgId kExample = _("Example: ");
-constexpr MsgId kWrittenAs = _("Written as: ");
-constexpr MsgId kOrOneLength = _(" (or one length of time)");
+constexpr MsgId kWrittenAs = _("Syntax: ");
+constexpr MsgId kOrOneLength = _(" (or a single duration)");
 constexpr MsgId kAPercentage = _(" (a percentage)");
-constexpr MsgId kAtLeastOne = _(" (a number that is at least 1)");
+constexpr MsgId kAtLeastOne = _(" (a number, at least 1)");
 constexpr MsgId kDefault = _("Default: ");
 constexpr MsgId kClosing =
-    _("\nServers are S1, S2, ...; clients C1, C2, ...; lengths of time 250us, 12.5ms, 2s; a text\n"
-      "stands in double quotes; # begins a comment, but #17 is a message.\n"
-      "help WORD explains one command or one option.\n");
+    _("\nServers are S1, S2, ... and clients are C1, C2, ... Durations are written as 250us, "
+      "12.5ms or 2s,\nand strings in double quotes. # starts a comment, except in a message id "
+      "such as #17.\n\"help WORD\" describes one command or option.\n");
 
 std::string Padded(std::string text, std::size_t width) {
     text.resize(std::max(text.size() + 2, width), ' ');
@@ -305,7 +305,7 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
         one.about = explained != nullptr ? explained->sentence : FindOption(word)->sentence;
     }
     const bool takes_bug =
-        second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "mend"));
+        second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "fix"));
     if (const auto named = takes_bug ? BugNamed(word) : std::nullopt)
         one.about = SpecOf(*named).description;
 
@@ -357,7 +357,7 @@ std::vector<Completion> Suggest(std::string_view prefix, ParseContext names) {
     const bool names_one =
         said.empty() || (said.size() == 1 &&
                          (EqualsIgnoreCase(said[0], "set") || EqualsIgnoreCase(said[0], "break") ||
-                          EqualsIgnoreCase(said[0], "mend") || EqualsIgnoreCase(said[0], "help")));
+                          EqualsIgnoreCase(said[0], "fix") || EqualsIgnoreCase(said[0], "help")));
     if (!partial.completable || !names_one) return suggestions;
     for (const std::string& word : NextWords(partial.head, partial.said, names)) {
         if (std::find(continuing.begin(), continuing.end(), word) != continuing.end()) continue;

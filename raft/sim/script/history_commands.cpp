@@ -11,9 +11,9 @@ namespace raft::sim {
 
 namespace {
 
-constexpr MsgId kABranch = _("the name of a branch");
+constexpr MsgId kABranch = _("a branch name");
 
-constexpr MsgId kTitleParts = _("A name has at most 60 characters.");
+constexpr MsgId kTitleParts = _("A name may have up to 60 characters.");
 
 // Adds the branch names as completions, quoted where necessary.
 void OfferBranches(TokenReader& reader) {
@@ -37,7 +37,7 @@ constexpr CommandSpec kBackCommand{
     .word = "back",
     .category = CommandCategory::kHistory,
     .usage = "back [N] | back stage|message|role|commit|term|violation|bookmark [N]",
-    .sentence = _("Goes back by one event, or N; or to where it was before the last such event."),
+    .sentence = _("Steps back by one event, by N events, or to before the last event of a kind."),
     .example = "back role",
     .parts = kStepParts,
     .parse = &ParseBack,
@@ -60,12 +60,12 @@ static Command ParseGoTo(TokenReader& reader) {
         command.kind = GoTo::Kind::kEnd;
     } else if (reader.TakeWord("event")) {
         command.kind = GoTo::Kind::kEvent;
-        command.event = ReadNumber(reader, _("the number of an event"));
+        command.event = ReadNumber(reader, _("an event number"));
     } else if (BeginsWithDigit(reader.PeekWord())) {
         command.at = ReadDuration(reader, 0, kScriptTimeMax);
     } else {
         OfferBookmarks(reader);
-        reader.FailExpected(_("a moment like 412.6ms, start, end, event N or a bookmark in quotes"),
+        reader.FailExpected(_("a time like 412.6ms, start, end, event N or a bookmark in quotes"),
                             DidYouMean(ClosestMatch(kGotoKeywords, reader.PeekWord())));
     }
     return command;
@@ -75,15 +75,12 @@ constexpr CommandSpec kGotoCommand{
     .word = "goto",
     .category = CommandCategory::kHistory,
     .usage = "goto TIME | goto start|end | goto event N | goto \"BOOKMARK\"",
-    .sentence =
-        _("Goes to a moment of this branch, an event or a bookmark; nothing that happened is "
-          "changed."),
+    .sentence = _("Goes to a time, an event or a bookmark without changing the history."),
     .example = "goto 412.6ms",
-    .parts = _("TIME is when everything due up to and including it has happened. start is right "
-               "behind the\n"
-               "set-up, end how far this branch has been lived. After event N everything that came "
-               "with that\n"
-               "event has happened. A bookmark of another branch leads to that branch."),
+    .parts = _("At TIME, everything due up to and including that time has happened. \"start\" is "
+               "just after the\nsetup, and \"end\" is the furthest point simulated on this branch. "
+               "\"event N\" includes the events that\noccurred together with it. A bookmark on "
+               "another branch switches to that branch."),
     .parse = &ParseGoTo,
 };
 
@@ -113,11 +110,10 @@ constexpr CommandSpec kBranchCommand{
     .word = "branch",
     .category = CommandCategory::kHistory,
     .usage = "branch NAME",
-    .sentence = _("Begins another future here, and goes on in it; the one that is there stays."),
+    .sentence = _("Starts a new branch here and switches to it. The existing branch is kept."),
     .example = "branch what-if",
-    .parts = _(
-        "Acting in the past does so by itself, under a name like branch-2. A name has at most 60\n"
-        "characters."),
+    .parts = _("An action in the past starts a branch automatically, with a name like branch-2. A "
+               "name may have\nup to 60 characters."),
     .parse = &ParseBranch,
 };
 
@@ -136,9 +132,9 @@ constexpr CommandSpec kSwitchCommand{
     .word = "switch",
     .category = CommandCategory::kHistory,
     .usage = "switch NAME",
-    .sentence = _("Goes to another branch."),
+    .sentence = _("Switches to another branch."),
     .example = "switch main",
-    .parts = _("To where one was on it last, else to its end."),
+    .parts = _("Goes to the position last visited on that branch, or else to its end."),
     .parse = &ParseSwitch,
 };
 
@@ -156,7 +152,7 @@ constexpr CommandSpec kRenameCommand{
     .word = "rename",
     .category = CommandCategory::kHistory,
     .usage = "rename NAME",
-    .sentence = _("Gives this branch another name."),
+    .sentence = _("Renames the current branch."),
     .example = "rename no-heartbeats",
     .parts = kTitleParts,
     .parse = &ParseRename,
@@ -177,7 +173,7 @@ constexpr CommandSpec kPruneCommand{
     .word = "prune",
     .category = CommandCategory::kHistory,
     .usage = "prune NAME",
-    .sentence = _("Deletes a branch that has no branches of its own."),
+    .sentence = _("Deletes a branch that has no child branches."),
     .example = "prune what-if",
     .parse = &ParsePrune,
 };
@@ -189,14 +185,14 @@ std::string PruneBranch::Text() const {
 // ---- bookmark ----
 
 static Command ParseBookmark(TokenReader& reader) {
-    return SetBookmark{ReadBookmark(reader, _("a text in quotes"))};
+    return SetBookmark{ReadBookmark(reader, _("a string in quotes"))};
 }
 
 constexpr CommandSpec kBookmarkCommand{
     .word = "bookmark",
     .category = CommandCategory::kHistory,
     .usage = "bookmark TEXT",
-    .sentence = _("Marks this moment."),
+    .sentence = _("Adds a bookmark at the current position."),
     .example = "bookmark \"the split vote\"",
     .parts = kTitleParts,
     .parse = &ParseBookmark,
@@ -217,7 +213,7 @@ constexpr CommandSpec kUnmarkCommand{
     .word = "unmark",
     .category = CommandCategory::kHistory,
     .usage = "unmark TEXT",
-    .sentence = _("Takes a bookmark away."),
+    .sentence = _("Deletes a bookmark."),
     .example = "unmark \"the split vote\"",
     .parse = &ParseUnmark,
 };
@@ -240,7 +236,7 @@ constexpr CommandSpec kUndoCommand{
     .word = "undo",
     .category = CommandCategory::kHistory,
     .usage = "undo",
-    .sentence = _("Takes back what was done last: goes to right before it."),
+    .sentence = _("Undoes the last action by going to the position just before it."),
     .example = "undo",
     .parse = &ParseUndo,
 };
@@ -249,7 +245,7 @@ constexpr CommandSpec kRedoCommand{
     .word = "redo",
     .category = CommandCategory::kHistory,
     .usage = "redo",
-    .sentence = _("Takes the last undo back."),
+    .sentence = _("Redoes the action that was last undone."),
     .example = "redo",
     .parse = &ParseRedo,
 };

@@ -40,10 +40,10 @@ constexpr CommandSpec kSayCommand{
     .word = "say",
     .category = CommandCategory::kTeaching,
     .usage = "say TEXT [zh TEXT]",
-    .sentence = _("Shows a text."),
+    .sentence = _("Shows a caption or a lesson step."),
     .example = "say \"S1 will time out first.\"",
-    .parts = _(
-        "What follows the code of a language, like zh, is shown instead where that one is spoken."),
+    .parts =
+        _("A string after a language code, such as zh, is the translation into that language."),
     .parse = &ParseSay,
 };
 
@@ -66,7 +66,7 @@ constexpr CommandSpec kPauseHereCommand{
     .word = "pause-here",
     .category = CommandCategory::kTeaching,
     .usage = "pause-here",
-    .sentence = _("Stops playing, so that one can look."),
+    .sentence = _("Pauses playback."),
     .example = "pause-here",
     .parse = &ParsePauseHere,
 };
@@ -96,11 +96,11 @@ constexpr CommandSpec kShowCommand{
     .word = "show",
     .category = CommandCategory::kTeaching,
     .usage = "show PART ...",
-    .sentence = _("Puts these parts on a lesson's screen, and takes all others off it."),
+    .sentence = _("Shows these parts of the lesson screen and hides all others."),
     .example = "show ring timers",
     .parts = _("PART: ring (the servers), logs, clients; timers, links, votes, terms, commit, "
-               "progress, values;\nfutures (all logs as they were at the end of the first branch, "
-               "beside those of now);\nwaiting (what an election timeout costs, with sliders)."),
+               "progress, values;\nfutures (the logs at the end of the first branch, beside the "
+               "current logs);\nwaiting (the trade-off of election timeouts, with sliders)."),
     .parse = &ParseShow,
 };
 
@@ -122,7 +122,7 @@ constexpr CommandSpec kFocusCommand{
     .word = "focus",
     .category = CommandCategory::kTeaching,
     .usage = "focus THING ...",
-    .sentence = _("Draws the eye to servers, entries or messages, until the next text."),
+    .sentence = _("Highlights servers, entries or messages until the next step."),
     .example = "focus S3",
     .parts = kThingParts,
     .parse = &ParseFocus,
@@ -145,8 +145,7 @@ constexpr CommandSpec kLessonLinkCommand{
     .word = "link",
     .category = CommandCategory::kTeaching,
     .usage = "link TEXT [zh TEXT] types \"LINE\"",
-    .sentence =
-        _("Puts a link below the text that follows; a click does what typing the line would."),
+    .sentence = _("Adds a link below the next step. Clicking it runs the given command."),
     .example = "link \"What is a crash?\" types \"help crash\"",
     .parse = &ParseLessonLink,
 };
@@ -165,7 +164,7 @@ constexpr CommandSpec kAskCommand{
     .word = "ask",
     .category = CommandCategory::kTeaching,
     .usage = "ask TEXT [zh TEXT]",
-    .sentence = _("Asks a question; its choices follow."),
+    .sentence = _("Asks a question. Its choices follow."),
     .example = "ask \"Who wins?\"",
     .parse = &ParseAsk,
 };
@@ -200,8 +199,7 @@ static Command ParseChoice(TokenReader& reader) {
         choice.things = ReadObjectRefs(reader);
         if (choice.things.empty()) {
             reader.FailExpected(
-                _("a text in double quotes, servers, entries or messages to click, "
-                  "or other"));
+                _("a string in double quotes; servers, entries or messages to click; or other"));
         }
     }
     if (reader.TakeWord("breaks")) {
@@ -210,7 +208,7 @@ static Command ParseChoice(TokenReader& reader) {
         return choice;
     }
     choice.verdict = reader.TakeEnum<Choice::Verdict>();
-    if (reader.TakeWord("shows")) choice.scene = reader.TakeText(_("the name of a scene"));
+    if (reader.TakeWord("shows")) choice.scene = reader.TakeText(_("a scene name"));
     if (reader.TakeWord("says")) choice.says = ReadLocalizedText(reader);
     return choice;
 }
@@ -222,15 +220,12 @@ constexpr CommandSpec kChoiceCommand{
         "choice TEXT [zh TEXT]|THING ...|other right|half|wrong [shows SCENE] [says TEXT [zh "
         "TEXT]] | "
         "choice TEXT [zh TEXT] breaks BUG",
-    .sentence = _("One answer to the question above: a text, or something to click."),
+    .sentence = _("Adds a choice to the preceding question: a text, or something to click."),
     .example = "choice \"Yes\" wrong shows \"say yes\"",
-    .parts = _("A right answer goes on, also one that is wrong without a scene; else the question "
-               "comes back "
-               "after\nthe scene or the text. other is whatever else can be clicked. One that "
-               "breaks a rule "
-               "is not\n"
-               "judged: it becomes a rule of the reader's own Raft, which goes into random runs at "
-               "the end."),
+    .parts = _("The lesson continues after a right choice, or after a wrong one without a scene. "
+               "Otherwise the\nquestion is asked again after the scene or text. \"other\" matches "
+               "any other click. A choice with\n\"breaks\" is not marked: it injects that bug into "
+               "the student's own Raft, which is fuzzed at the end."),
     .parse = &ParseChoice,
 };
 
@@ -265,7 +260,7 @@ static Command ParseBuild(TokenReader& reader) {
     BuildAnswer build{.kind = reader.TakeEnum<BuildAnswer::Kind>()};
     if (!build.uses_pieces()) build.server = ReadServer(reader);
     if (build.kind == BuildAnswer::Kind::kCommit) return build;
-    if (!reader.TakeWord("like")) reader.FailExpected(_("like, and a right answer"));
+    if (!reader.TakeWord("like")) reader.FailExpected(_("\"like\" and a correct answer"));
     do {
         build.answer.push_back(ReadCount(reader, kANumber));
     } while (BeginsWithDigit(reader.PeekWord()) && build.answer.size() < kAnswerPartsMax);
@@ -281,12 +276,13 @@ constexpr CommandSpec kBuildCommand{
     .usage =
         "build order|steps like N ... until CONDITION | build log SERVER like TERM ... | build "
         "commit SERVER",
-    .sentence = _("Lets the reader build the answer to the question above; the cluster judges it."),
+    .sentence = _("Lets the student construct the answer to the preceding question, and checks it "
+                  "by simulation."),
     .example = "build order like 2 1 until leader",
-    .parts = _("order: all the pieces that follow, each once. steps: any of them, but no more than "
-               "in your\nanswer, which stands behind like. log: one for a crashed server that "
-               "cannot stand beside the\nothers. commit: the reader drags the server's commit "
-               "line. Eight parts at most."),
+    .parts = _(
+        "order: use each of the following pieces once. steps: use any pieces, but no more than the "
+        "answer\nafter \"like\" does. log: give a crashed server a log that cannot coexist with "
+        "the others.\ncommit: drag the server's commitIndex. An answer has at most eight parts."),
     .parse = &ParseBuild,
 };
 
@@ -312,7 +308,7 @@ static Command ParsePiece(TokenReader& reader) {
         if (inner.failed()) reader.Fail(at, inner.error()->text);
         if (kind != CommandKind::kAction && kind != CommandKind::kTime &&
             kind != CommandKind::kQuestion) {
-            reader.Fail(at, _("a piece can act, let time pass, or expect something, and no more"));
+            reader.Fail(at, _("a piece may only perform actions, advance time or use expect"));
         }
     } while (!reader.AtEnd());
     return piece;
@@ -322,8 +318,7 @@ constexpr CommandSpec kPieceCommand{
     .word = "piece",
     .category = CommandCategory::kTeaching,
     .usage = "piece TEXT [zh TEXT] does \"COMMAND\" ...",
-    .sentence =
-        _("A button for the answer that is built above, and the commands that it stands for."),
+    .sentence = _("Adds a button to the preceding build, with the commands that it runs."),
     .example = "piece \"S1 crashes\" does \"crash S1\" \"run 1s\"",
     .parse = &ParsePiece,
 };
@@ -347,8 +342,8 @@ constexpr CommandSpec kTaskCommand{
     .word = "task",
     .category = CommandCategory::kTeaching,
     .usage = "task TEXT [zh TEXT] until CONDITION",
-    .sentence = _(
-        "Lets the reader act until a condition holds; the lines up to done are the author's way."),
+    .sentence =
+        _("Lets the student act until a condition holds. The lines up to done are the solution."),
     .example = "task \"Make S5 the leader.\" until leader S5",
     .parts = kConditionParts,
     .parse = &ParseTask,
@@ -372,7 +367,7 @@ constexpr CommandSpec kHintCommand{
     .word = "hint",
     .category = CommandCategory::kTeaching,
     .usage = "hint TEXT [zh TEXT]",
-    .sentence = _("Helps with the task above, when asked for."),
+    .sentence = _("Adds a hint to the preceding task, shown on request."),
     .example = "hint \"Whose time runs out first?\"",
     .parse = &ParseHint,
 };
@@ -395,7 +390,7 @@ constexpr CommandSpec kOfferCommand{
     .word = "offer",
     .category = CommandCategory::kTeaching,
     .usage = "offer TEXT [zh TEXT] set NAME VALUE",
-    .sentence = _("A button for the task above, which changes one setting."),
+    .sentence = _("Adds a button to the preceding task that changes one option."),
     .example = "offer \"Wait longer\" set election-timeout 1s..2s",
     .parse = &ParseOffer,
 };
@@ -414,7 +409,7 @@ constexpr CommandSpec kBeCommand{
     .word = "be",
     .category = CommandCategory::kTeaching,
     .usage = "be SERVER",
-    .sentence = _("Lets the reader answer for a server, message by message, up to done."),
+    .sentence = _("Lets the student reply to each message on behalf of a server, up to done."),
     .example = "be S3",
     .parse = &ParseBe,
 };
@@ -433,7 +428,7 @@ constexpr CommandSpec kDoneCommand{
     .word = "done",
     .category = CommandCategory::kTeaching,
     .usage = "done",
-    .sentence = _("Ends what task or be began; the task's condition holds here."),
+    .sentence = _("Ends a task or be block. The task's condition must hold here."),
     .example = "done",
     .parse = &ParseDone,
 };
@@ -445,7 +440,7 @@ std::string EndOfTask::Text() const {
 // ---- render ----
 
 static Command ParseRender(TokenReader& reader) {
-    return RenderCommand{reader.TakeText(_("a file's name and options, in quotes"))};
+    return RenderCommand{reader.TakeText(_("a file name and options, in quotes"))};
 }
 
 constexpr CommandSpec kRenderCommand{
@@ -453,11 +448,10 @@ constexpr CommandSpec kRenderCommand{
     .category = CommandCategory::kTeaching,
     .usage = "render FILE-AND-OPTIONS",
     .sentence = _(
-        "Makes a picture or a film of this moment, when the script is given to raftarium render."),
+        "Exports an image or a video at this point when the script is passed to raftarium render."),
     .example = "render \"logs.pdf --figure logs --width 88.9mm\"",
-    .parts =
-        _("The options are those of raftarium render --help, with 'single quotes' around several "
-          "words; the file's name has no folder."),
+    .parts = _("See raftarium render --help for the options. Put 'single quotes' around values "
+               "with spaces.\nThe file name may not contain a folder."),
     .parse = &ParseRender,
 };
 
@@ -483,8 +477,7 @@ constexpr CommandSpec kNoteCommand{
     .word = "note",
     .category = CommandCategory::kTeaching,
     .usage = "note THING ... TEXT [zh TEXT]",
-    .sentence =
-        _("Writes beside something in a figure: that of the next bookmark, or of the next render."),
+    .sentence = _("Adds an annotation to the figure of the next bookmark or render."),
     .example = "note log S3 2 \"on a majority\"",
     .parts = kThingParts,
     .parse = &ParseNote,
@@ -494,7 +487,7 @@ constexpr CommandSpec kArrowCommand{
     .word = "arrow",
     .category = CommandCategory::kTeaching,
     .usage = "arrow THING to THING ... [TEXT [zh TEXT]]",
-    .sentence = _("Draws arrows in a figure: that of the next bookmark, or of the next render."),
+    .sentence = _("Adds arrows to the figure of the next bookmark or render."),
     .example = "arrow log S1 2 to log S3 2",
     .parts = kThingParts,
     .parse = &ParseArrow,
@@ -509,19 +502,18 @@ std::string Annotation::Text() const {
 // ---- scene ----
 
 static Command ParseScene(TokenReader& reader) {
-    return Scene{ReadBookmark(reader, _("the name of a scene, in quotes"))};
+    return Scene{ReadBookmark(reader, _("a scene name in quotes"))};
 }
 
 constexpr CommandSpec kSceneCommand{
     .word = "scene",
     .category = CommandCategory::kTeaching,
     .usage = "scene NAME",
-    .sentence =
-        _("Begins a scene, which only a choice leads to; scenes stand at the end of a script."),
+    .sentence = _("Starts a scene, which plays only if a choice refers to it. Scenes go at the end "
+                  "of a script."),
     .example = "scene \"say yes\"",
-    .parts = _("It goes on from the question, or, beginning with cluster, anywhere. The question "
-               "comes back "
-               "after it."),
+    .parts = _("A scene continues from the question's state, unless it starts with cluster. "
+               "Afterwards, the\nquestion is asked again."),
     .parse = &ParseScene,
 };
 

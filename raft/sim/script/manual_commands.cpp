@@ -35,9 +35,9 @@ constexpr CommandSpec kTickCommand{
     .word = "tick",
     .category = CommandCategory::kManualControl,
     .usage = "tick SERVER [N]",
-    .sentence = _("Lets N ticks pass on the server's clock, under set clock manual."),
+    .sentence = _("Advances a server's clock by N ticks; requires \"set clock manual\"."),
     .example = "tick S1 12",
-    .parts = _("set tick 1ms is the length of a tick."),
+    .parts = _("\"set tick 1ms\" sets the duration of a tick."),
     .parse = &ParseCounted<TickServer>,
 };
 
@@ -49,10 +49,11 @@ Status TickServer::Do(Simulation& sim) const {
     constexpr std::uint32_t kTicksMax = 100'000;
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     if (sim.options.clock != DriveMode::kManual) {
-        return Refused(_("the clocks run by themselves; say \"set clock manual\" to tick by hand"));
+        return Refused(_("the clocks run automatically; use \"set clock manual\" first"));
     }
     if (count > kTicksMax) {
-        return Refused(FormatText(_("at most {most} ticks at once"), {{"most", kTicksMax}}));
+        return Refused(
+            FormatText(_("at most {most} ticks are allowed at once"), {{"most", kTicksMax}}));
     }
     Server& target = sim.servers[server];
     sim.servers.TickManually(sim, target, count);
@@ -65,7 +66,7 @@ static Command ParseTimer(TokenReader& reader) {
     SetFixedTimeout timer{.server = ReadServer(reader)};
     if (reader.TakeWord("random")) return timer;
     if (reader.AtEnd()) {
-        reader.FailExpected(_("a length of time like 12ms, or random"));
+        reader.FailExpected(_("a duration like 12ms, or random"));
     }
     timer.length = ReadDuration(reader, kTimerMin);
     return timer;
@@ -75,8 +76,8 @@ constexpr CommandSpec kTimerCommand{
     .word = "timer",
     .category = CommandCategory::kManualControl,
     .usage = "timer SERVER DURATION|random",
-    .sentence =
-        _("Fixes the length of a server's election timer, not its start; random undoes it."),
+    .sentence = _(
+        "Fixes a server's election timeout without resetting its timer; \"random\" reverts this."),
     .example = "timer S1 12ms",
     .parse = &ParseTimer,
 };
@@ -88,7 +89,7 @@ std::string SetFixedTimeout::Text() const {
 Status SetFixedTimeout::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     if (length.has_value() && (*length < 1 || *length > kMaxDuration)) {
-        return Refused(_("an election timeout lasts from 1us to an hour"));
+        return Refused(_("an election timeout must be between 1us and one hour"));
     }
     Server& target = sim.servers[server];
     sim.servers.FixTimeout(sim, target, length);
@@ -101,7 +102,7 @@ constexpr CommandSpec kPersistCommand{
     .word = "persist",
     .category = CommandCategory::kManualControl,
     .usage = "persist SERVER",
-    .sentence = _("Finishes the writes that wait now, under set persist manual."),
+    .sentence = _("Completes a server's pending disk writes; for use with \"set persist manual\"."),
     .example = "persist S1",
     .parse = &ParseSingleArgument<PersistNow>,
 };
@@ -114,7 +115,7 @@ Status PersistNow::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (!target.disk().outstanding()) {
-        return Refused(About(server, _("{server} has no write that waits")));
+        return Refused(About(server, _("{server} has no pending disk write")));
     }
     sim.servers.FinishWrites(sim, target);
     return Status::Ok();
@@ -126,7 +127,7 @@ constexpr CommandSpec kApplyCommand{
     .word = "apply",
     .category = CommandCategory::kManualControl,
     .usage = "apply SERVER [N]",
-    .sentence = _("Applies N committed entries, under set apply manual."),
+    .sentence = _("Applies N committed entries; for use with \"set apply manual\"."),
     .example = "apply S1 2",
     .parse = &ParseCounted<ApplyNow>,
 };
@@ -194,22 +195,20 @@ static LocalizedText ValidateEditedDisk(const DiskState& disk) {
     Term before = log.base().term;
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const Term term = log.At(index).term;
-        if (term == 0) return _("the terms of a log begin at 1");
+        if (term == 0) return _("the term of an entry must be at least 1");
         if (term < before) {
-            return FormatText(
-                _("terms never fall along a log, but at index {index} term {term} follows "
-                  "term {before}"),
-                {{"index", index}, {"term", term}, {"before", before}});
+            return FormatText(_("terms cannot decrease along a log, but term {term} at index "
+                                "{index} follows term {before}"),
+                              {{"index", index}, {"term", term}, {"before", before}});
         }
         before = term;
     }
     if (before > disk.hard.term) {
-        return FormatText(
-            _("the log holds term {last}, so the server has reached at least that term"),
-            {{"last", before}});
+        return FormatText(_("the log contains term {last}, so currentTerm must be at least that"),
+                          {{"last", before}});
     }
     if (disk.hard.term > kNumberMax) {
-        return _("no run reaches so high a term", "an edit");
+        return _("the term is too large", "an edit");
     }
     return {};
 }
@@ -236,16 +235,13 @@ constexpr CommandSpec kEditCommand{
     .word = "edit",
     .category = CommandCategory::kManualControl,
     .usage = "edit SERVER [term N] [vote S1|none] [log [ENTRY ...]]",
-    .sentence =
-        _("Changes what is on the disk of a paused or crashed server, which forgets all else."),
+    .sentence = _("Edits the persistent state of a paused or crashed server, and discards its "
+                  "volatile state."),
     .example = "edit S3 term 4 vote S1 log [1:x=1 2:x=2]",
-    .parts =
-        _("At least one part; what is left out stays. The server stands still before and after, "
-          "and has\n"
-          "then what a restart finds on its disk. log is all of the log, from index 1; behind a "
-          "snapshot\n"
-          "up to 5 it begins with index 6, and the snapshot stays. Entries are written as in help "
-          "given."),
+    .parts = _("Give at least one field; the others are unchanged. The server stays paused or "
+               "crashed, with the\nstate that a restart would load. \"log\" is the whole log from "
+               "index 1, or from the entry after the\nsnapshot, which is kept. See \"help given\" "
+               "for the syntax of entries."),
     .parse = &ParseEdit,
 };
 
@@ -261,16 +257,17 @@ Status Edit::Do(Simulation& sim) const {
     Server& target = sim.servers[server];
     const std::string name = PrintServer(server);
     if (target.up() && !target.paused()) {
-        return Refused(FormatText(_("{server} runs; pause or crash it first"), {{"server", name}}));
+        return Refused(
+            FormatText(_("{server} is running; pause or crash it first"), {{"server", name}}));
     }
     if (!term.has_value() && !vote.has_value() && !has_log) {
-        return Refused(_("nothing is named: term, vote or log"));
+        return Refused(_("specify at least one of term, vote and log"));
     }
     const std::optional<NodeId> voted = vote.value_or(std::nullopt);
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(voted));
     DiskState disk = Edited(target.disk().durable(), *this);
     if (const LocalizedText why = ValidateEditedDisk(disk); !why.empty()) {
-        return Refused(FormatText(_("the disk of {server} cannot hold this: {why}"),
+        return Refused(FormatText(_("invalid persistent state for {server}: {why}"),
                                   {{"server", name}, {"why", why}}));
     }
     sim.Begin();
@@ -321,7 +318,7 @@ static void ReadField(TokenReader& reader, const std::vector<MessageField>& fiel
     if (said.at(which)) reader.FailDuplicate(at, names.at(which));
     said.at(which) = true;
     if (!reader.TakeAdjacent('=')) {
-        reader.FailExpected(_("= and a value right after the name"));
+        reader.FailExpected(_("= and a value directly after the name"));
     }
     ReadInto(reader, fields.at(which));
 }
@@ -412,12 +409,11 @@ constexpr CommandSpec kInjectCommand{
     .word = "inject",
     .category = CommandCategory::kManualControl,
     .usage = "inject TYPE FROM -> TO [FIELD=VALUE ...]",
-    .sentence = _("Puts a made-up message on a link."),
+    .sentence = _("Injects a handwritten message into a link."),
     .example = "inject AppendEntries S3 -> S1 term=2 prev_index=1 prev_term=1 entries=[2:x=1]",
-    .parts =
-        _("The sender may be no server. The message waits for deliver. Times are in microseconds. "
-          "Fields\n"
-          "left out are 0, false or empty, except done=true. Beside term there are:"),
+    .parts = _("The sender need not be a server. The message is held until \"deliver\". Times are "
+               "in microseconds.\nOmitted fields are 0, false or empty, except done=true. The "
+               "fields besides term are:"),
     .parse = &ParseInject,
 };
 
@@ -429,7 +425,7 @@ std::string Inject::Text() const {
 Status Inject::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(message.to));
     if (message.from == message.to) {
-        return Refused(_("a server sends no message to itself"));
+        return Refused(_("a server cannot send a message to itself"));
     }
     sim.Begin();
     if (const auto* append = std::get_if<AppendEntries>(&message.body)) {

@@ -15,8 +15,8 @@ namespace raft::sim {
 namespace {
 
 constexpr MsgId kMessageParts = _(
-    "MSG is an id like #17, or a filter: TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing.\n"
-    "Of several the first (the oldest) is meant, unless last or all is said.");
+    "MSG is an id like #17, or a filter: TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or "
+    "nothing.\nIf several messages match, the oldest is used, unless \"last\" or \"all\" follows.");
 
 constexpr MsgId kFilterParts =
     _("FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.");
@@ -72,7 +72,7 @@ static Status DeliverAll(Simulation& sim, const MessageFilter& filter) {
     }
     sim.RollBackTo(std::move(before));
     return Refused(FormatText(
-        _("after {count} deliveries there are still messages in flight; name fewer of them"),
+        _("messages are still in flight after {count} deliveries; use a narrower filter"),
         {{"count", kDeliveriesMax}}));
 }
 
@@ -87,8 +87,8 @@ constexpr CommandSpec kDeliverCommand{
     .word = "deliver",
     .category = CommandCategory::kMessages,
     .usage = "deliver [MSG] | deliver request N to SERVER",
-    .sentence = _("Lets a message arrive now, also a held one; under set requests manual, the N-th "
-                  "client request."),
+    .sentence = _("Delivers a message now, even a held one. With \"set requests manual\", delivers "
+                  "client request N."),
     .example = "deliver #17",
     .parts = kMessageParts,
     .parse = &ParseDeliver,
@@ -121,7 +121,7 @@ constexpr CommandSpec kDropCommand{
     .word = "drop",
     .category = CommandCategory::kMessages,
     .usage = "drop [MSG]",
-    .sentence = _("Takes a message off its link."),
+    .sentence = _("Drops a message."),
     .example = "drop AppendEntries S1 -> S3 all",
     .parts = kMessageParts,
     .parse = &ParseSingleArgument<Drop>,
@@ -149,7 +149,7 @@ constexpr CommandSpec kDuplicateCommand{
     .word = "duplicate",
     .category = CommandCategory::kMessages,
     .usage = "duplicate [MSG]",
-    .sentence = _("Puts a copy of a message on its link."),
+    .sentence = _("Duplicates a message."),
     .example = "duplicate #17",
     .parts = kMessageParts,
     .parse = &ParseSingleArgument<Duplicate>,
@@ -183,7 +183,7 @@ constexpr CommandSpec kDelayCommand{
     .word = "delay",
     .category = CommandCategory::kMessages,
     .usage = "delay [MSG] DURATION",
-    .sentence = _("Lets a message arrive this much later."),
+    .sentence = _("Delays a message by the given duration."),
     .example = "delay S1 -> S3 50ms",
     .parts = kMessageParts,
     .parse = &ParseDelay,
@@ -210,7 +210,7 @@ constexpr CommandSpec kHoldCommand{
     .word = "hold",
     .category = CommandCategory::kMessages,
     .usage = "hold [FILTER]",
-    .sentence = _("Lets matching messages wait on the link, now and later."),
+    .sentence = _("Holds current and future messages that match a filter."),
     .example = "hold AppendEntries S1 -> S3",
     .parts = kFilterParts,
     .parse = &ParseSingleArgument<Hold>,
@@ -233,7 +233,7 @@ constexpr CommandSpec kReleaseCommand{
     .word = "release",
     .category = CommandCategory::kMessages,
     .usage = "release [FILTER]",
-    .sentence = _("Ends every hold inside the filter."),
+    .sentence = _("Releases every hold that the filter covers."),
     .example = "release S1 -> S3",
     .parts = kFilterParts,
     .parse = &ParseSingleArgument<Release>,
@@ -247,9 +247,9 @@ Status Release::Do(Simulation& sim) const {
     const auto released = sim.network.Release(filter, sim.now);
     if (!released.has_value()) {
         const bool any = filter == MessageFilter{};
-        if (any) return Refused(_("nothing is held", "an error"));
+        if (any) return Refused(_("no hold is active", "an error"));
         return Refused(
-            FormatText(_("no hold lies inside {filter}"), {{"filter", PrintFilter(filter)}}));
+            FormatText(_("{filter} covers no active hold"), {{"filter", PrintFilter(filter)}}));
     }
     for (const Network::Slot slot : *released) {
         sim.EmitMessageEvent(MessageFate::kReleased, sim.network.at(slot), sim.root);

@@ -27,11 +27,10 @@ constexpr Profile kProfiles[] = {
      .measured = "prevote on, checkquorum on, quorum-timeout 2500ms, start-entries 5, default-read "
                  "leader, hand-over on, membership single, forward on, error-at-step-down on",
      .fitted = "heartbeat 250ms, admit-after 14s, leader-disk first",
-     .left_out =
-         _("Failover is slower for half a minute after a restart. A hand-over takes a second, and "
-           "failed once in six. A removed server shuts itself down. Writes queue up behind a disk "
-           "that takes 1 s. In a new cluster only one server votes at first: write cluster 1 "
-           "learners 2."),
+     .left_out = _("Failover is slower for half a minute after a restart. A leadership transfer "
+                   "takes a second, and failed in one of six tests. A removed server shuts itself "
+                   "down. Writes queue up when the disk takes 1 s. A new cluster starts with only "
+                   "one voter; use \"cluster 1 learners 2\"."),
      .failover = {8100, 11500, 14300, 6},
      .speed = 2000},
     {.name = "nomad",
@@ -42,8 +41,8 @@ constexpr Profile kProfiles[] = {
      .measured = "prevote on, checkquorum on, quorum-timeout 500ms, start-entries 2, evict-after "
                  "45s, rejoin-after 32s, admit-after 12500ms, membership single, leader-disk "
                  "first, forward on, error-at-step-down on",
-     .left_out = _("Its API names a new leader a second late. Without a leader a request waits 5 s "
-                   "for its error. Writes queue up behind a disk that takes 1 s."),
+     .left_out = _("Its API reports a new leader a second late. Without a leader, a request fails "
+                   "after 5 s. Writes queue up when the disk takes 1 s."),
      .failover = {1100, 2020, 2870, 16},
      .speed = 500},
     {.name = "consul",
@@ -55,9 +54,9 @@ constexpr Profile kProfiles[] = {
                  "7s, rejoin-after 30s, admit-after 13500ms, membership single, leader-disk first, "
                  "forward on, error-at-step-down on",
      .fitted = "heartbeat 250ms",
-     .left_out = _(
-         "A removed server that restarts is a member again after 0.7 s; here it waits 30 s, as "
-         "after a cut, and then deposes the leader. Writes queue up behind a disk that takes 1 s."),
+     .left_out = _("A removed server that restarts rejoins after 0.7 s; in the simulation it waits "
+                   "30 s, as after a partition, and then deposes the leader. Writes queue up when "
+                   "the disk takes 1 s."),
      .failover = {12000, 14600, 20800, 7},
      .speed = 2000},
     {.name = "seaweedfs",
@@ -67,9 +66,9 @@ constexpr Profile kProfiles[] = {
                    "periodic, vote both, restart-fresh on",
      .measured = "prevote off, checkquorum on, start-entries 2, leader-disk first, forward on",
      .fitted = "quorum-timeout 15s",
-     .left_out = _("A leader that was paused for 10 s steps down by itself. A fourth master is "
-                   "refused. The first term is 0. File ids are not in the log. Writes queue up "
-                   "behind a disk that takes 1 s."),
+     .left_out = _(
+         "A leader that was paused for 10 s steps down by itself. A fourth master is rejected. The "
+         "first term is 0. File ids are not in the log. Writes queue up when the disk takes 1 s."),
      .failover = {10400, 14000, 17200, 6},
      .speed = 2000},
     {.name = "etcd",
@@ -79,8 +78,8 @@ constexpr Profile kProfiles[] = {
          "election-timeout 1s..1900ms, heartbeat 100ms, checkquorum on, quorum-check periodic",
      .measured = "prevote off, membership single, catch-up off, leader-disk blocks, forward on, "
                  "hand-over on",
-     .left_out = _("A request that waits gets an error after 7 s. A write waits for the leader's "
-                   "own disk. Each restart adds an entry. A removed server ends by itself."),
+     .left_out = _("A pending request fails after 7 s. A write waits for the leader's own disk. "
+                   "Each restart adds an entry. A removed server exits by itself."),
      .failover = {1050, 1350, 1920, 8},
      .speed = 500},
     {.name = "ovsdb",
@@ -90,8 +89,8 @@ constexpr Profile kProfiles[] = {
          "election-timeout 1s..2s, heartbeat 333ms, checkquorum on, quorum-check periodic",
      .measured = "prevote off, membership single, forward on, default-read local",
      .fitted = "quorum-timeout 1500ms",
-     .left_out = _("A leader that steps down stands again at once. Its own command exit hands "
-                   "over: here that is transfer."),
+     .left_out = _("A leader that steps down starts an election immediately. Its exit command "
+                   "transfers leadership; simulate that with \"transfer\"."),
      .failover = {760, 1225, 3100, 30, "2026-12-25"},
      .speed = 500},
     {.name = "rabbitmq",
@@ -100,9 +99,10 @@ constexpr Profile kProfiles[] = {
      .documented = "prevote log-only",
      .measured = "checkquorum off, membership single, forward on",
      .fitted = "election-timeout 350ms..550ms, heartbeat 500ms, suspect-after 7s",
-     .left_out = _("Its code waits 100 to 600 ms; the longer times here stand for a busy machine. "
-                   "A waiting read loses its connection after 65 s. A write to a cut leader is "
-                   "confirmed after healing: here the client must ask again."),
+     .left_out = _(
+         "Its code waits 100 to 600 ms; the longer times in the simulation represent a busy "
+         "machine. A pending read loses its connection after 65 s. A write to a partitioned leader "
+         "is acknowledged after the partition heals; in the simulation, the client must retry."),
      .failover = {360, 400, 520, 3},
      .speed = 500},
     {.name = "mongodb",
@@ -112,9 +112,9 @@ constexpr Profile kProfiles[] = {
      .measured = "checkquorum on, membership single, default-read leader, dirty-reads on, "
                  "error-at-step-down on, hand-over on",
      .fitted = "heartbeat 1s",
-     .left_out = _("Its protocol is only akin to Raft: followers fetch entries. A leader writes "
-                   "no-ops as time passes. After an election writes wait 5 to 9 s for a frozen "
-                   "member. A newcomer votes only after 12 s."),
+     .left_out = _("Its protocol only resembles Raft: followers pull entries. A leader writes "
+                   "no-ops periodically. After an election, writes wait 5 to 9 s for a frozen "
+                   "member. A new member votes only after 12 s."),
      .failover = {9400, 9800, 10800, 8},
      .speed = 2000},
     {.name = "nats",
@@ -124,9 +124,9 @@ constexpr Profile kProfiles[] = {
                    "quorum-check periodic, vote both",
      .measured = "prevote off, checkquorum on, membership single, auto-join on, catch-up off, "
                  "forward on, default-read leader, hand-over on",
-     .left_out = _("It hardly ever flushes its disk. A refused vote restarts the timer, too (break "
-                   "refusal-restarts-timer). "
-                   "After a healing it took 40 s to settle. A removed server turns JetStream off."),
+     .left_out = _("It rarely flushes its disk. Rejecting a vote also resets the election timer "
+                   "(break refusal-restarts-timer). After a partition healed, it took 40 s to "
+                   "stabilize. A removed server turns JetStream off."),
      .failover = {3190, 4965, 8580, 30, "2026-12-25"},
      .speed = 1000},
 };
@@ -182,11 +182,11 @@ std::vector<LocalizedText> DescribeProfileSources(const Profile& profile) {
         if (!settings.empty())
             grounds.push_back(FormatText(words, {{"options", LocalizedText(settings)}}));
     };
-    add(_("From code and documents: {options}."), profile.documented);
+    add(_("From its source code and documentation: {options}."), profile.documented);
     add(_("Measured: {options}."), profile.measured);
-    add(_("Fitted to the measured times, and not its real settings: {options}."), profile.fitted);
-    add(_("Assumed: {options}; all else as in the paper."), kCommonAssumedOptions);
-    grounds.push_back(FormatText(_("Left out: {what}"), {{"what", profile.left_out}}));
+    add(_("Fitted to measured times (not its actual settings): {options}."), profile.fitted);
+    add(_("Assumed: {options}. Everything else is as in the paper."), kCommonAssumedOptions);
+    grounds.push_back(FormatText(_("Not simulated: {what}"), {{"what", profile.left_out}}));
     return grounds;
 }
 

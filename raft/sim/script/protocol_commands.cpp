@@ -19,7 +19,8 @@ namespace raft::sim {
 namespace {
 
 constexpr MsgId kViaParts =
-    _("With via S1 that server is asked, else the leader of the highest term.");
+    _("\"via S1\" sends the request to that server. The default is the leader with the highest "
+      "term.");
 
 // "[via S1]", at the end of a line.
 std::optional<NodeId> ReadVia(TokenReader& reader) {
@@ -34,7 +35,7 @@ std::optional<NodeId> ReadVia(TokenReader& reader) {
 // server or it is down.
 Status ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, NodeId& asked) {
     const auto leads = via.has_value() ? via : sim.servers.leader();
-    if (!leads.has_value()) return Refused(_("no server leads now"));
+    if (!leads.has_value()) return Refused(_("there is no leader"));
     asked = *leads;
     return sim.servers.CheckRunning(asked);
 }
@@ -47,7 +48,7 @@ constexpr CommandSpec kTimeoutCommand{
     .word = "timeout",
     .category = CommandCategory::kProtocol,
     .usage = "timeout SERVER",
-    .sentence = _("Lets a server's election timer fire now."),
+    .sentence = _("Makes a server's election timeout expire now."),
     .example = "timeout S2",
     .parse = &ParseSingleArgument<FireTimeout>,
 };
@@ -60,10 +61,10 @@ Status FireTimeout::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (target.node().role() == Role::kLeader) {
-        return Refused(About(server, _("{server} leads, so it has no election timer")));
+        return Refused(About(server, _("{server} is the leader and has no election timer")));
     }
     if (!target.node().election_timer_runs()) {
-        return Refused(About(server, _("{server} does not vote, so it has no election timer")));
+        return Refused(About(server, _("{server} is not a voter and has no election timer")));
     }
     sim.servers.Enqueue(sim, target, Input::Kind::kCampaign, sim.root);
     return Status::Ok();
@@ -75,7 +76,7 @@ constexpr CommandSpec kHeartbeatCommand{
     .word = "heartbeat",
     .category = CommandCategory::kProtocol,
     .usage = "heartbeat SERVER",
-    .sentence = _("Lets a leader send its heartbeats now."),
+    .sentence = _("Makes a leader send heartbeats now."),
     .example = "heartbeat S1",
     .parse = &ParseSingleArgument<SendHeartbeats>,
 };
@@ -88,7 +89,7 @@ Status SendHeartbeats::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
     Server& target = sim.servers[server];
     if (target.node().role() != Role::kLeader) {
-        return Refused(About(server, _("{server} does not lead, so it has no heartbeat")));
+        return Refused(About(server, _("{server} is not the leader and cannot send heartbeats")));
     }
     sim.servers.Enqueue(sim, target, Input::Kind::kHeartbeat, sim.root);
     return Status::Ok();
@@ -110,16 +111,18 @@ static LocalizedText WhyNot(TransferReason reason, const Node& node, NodeId targ
     const FormatArg asked = {"asked", PrintServer(node.id())};
     switch (reason) {
         case TransferReason::kNotLeader:
-            return FormatText(_("{asked} does not lead, so it has nothing to hand over"), {asked});
+            return FormatText(_("{asked} is not the leader and cannot transfer leadership"),
+                              {asked});
         case TransferReason::kTargetIsSelf:
-            return FormatText(_("{asked} leads already"), {asked});
+            return FormatText(_("{asked} is already the leader"), {asked});
         case TransferReason::kNotAVoter:
-            return FormatText(node.configuration().IsVoter(target)
-                                  ? _("{target} is about to lose its vote, so it is not to lead")
-                                  : _("{target} does not vote, so it cannot lead"),
-                              {{"target", PrintServer(target)}});
+            return FormatText(
+                node.configuration().IsVoter(target)
+                    ? _("{target} cannot become leader, because it is being removed as a voter")
+                    : _("{target} is not a voter and cannot become leader"),
+                {{"target", PrintServer(target)}});
         case TransferReason::kInProgress:
-            return FormatText(_("{asked} is handing over to {target} already"),
+            return FormatText(_("{asked} is already transferring leadership to {target}"),
                               {asked, {"target", PrintServer(node.leading()->transfer->target)}});
         case TransferReason::kStarted:
         case TransferReason::kTimeoutNowSent:
@@ -133,7 +136,7 @@ constexpr CommandSpec kTransferCommand{
     .word = "transfer",
     .category = CommandCategory::kProtocol,
     .usage = "transfer SERVER [via SERVER]",
-    .sentence = _("Lets the leader hand leadership over to a server."),
+    .sentence = _("Transfers leadership to a server."),
     .example = "transfer S3",
     .parts = kViaParts,
     .parse = &ParseTransfer,
@@ -166,10 +169,9 @@ constexpr CommandSpec kSnapshotCommand{
     .word = "snapshot",
     .category = CommandCategory::kProtocol,
     .usage = "snapshot SERVER [INDEX]",
-    .sentence =
-        _("Lets a server compact its log: a snapshot takes the place of its first entries."),
+    .sentence = _("Takes a snapshot on a server and compacts its log."),
     .example = "snapshot S2 5",
-    .parts = _("Up to INDEX, else up to all that it has applied."),
+    .parts = _("The snapshot covers the entries up to INDEX (default: all applied entries)."),
     .parse = &ParseSnapshot,
 };
 
@@ -200,12 +202,12 @@ Status TakeSnapshot::Do(Simulation& sim) const {
         return Status::Ok();
     }
     if (applied == 0) {
-        return Refused(FormatText(_("{server} has applied nothing yet"), {name}));
+        return Refused(FormatText(_("{server} has not applied any entries yet"), {name}));
     }
     if (base == 0) {
-        return Refused(_("a snapshot holds at least one entry"));
+        return Refused(_("a snapshot must cover at least one entry"));
     }
-    return Refused(FormatText(_("the log of {server} begins after index {index} already"),
+    return Refused(FormatText(_("{server} has already compacted its log up to index {index}"),
                               {name, {"index", base}}));
 }
 
@@ -247,29 +249,28 @@ static MsgId ChangeRejectionText(ChangeVerdict verdict) {
         case ChangeVerdict::kAccepted:
             return {};
         case ChangeVerdict::kNotLeader:
-            return _("{asked} does not lead, and only a leader changes the members");
+            return _("{asked} is not the leader and cannot change the membership");
         case ChangeVerdict::kTransferring:
-            return _("{asked} is handing over its leadership, and appends nothing meanwhile");
+            return _("{asked} is transferring leadership and cannot append entries");
         case ChangeVerdict::kInProgress:
             return _(
-                "another change of the members is under way on {asked}, and only one is made at a "
+                "another membership change is in progress on {asked}; only one is allowed at a "
                 "time");
         case ChangeVerdict::kNoOwnCommit:
             return _(
-                "{asked} has not committed an entry of its own term yet, and changes no members "
-                "before that");
+                "{asked} must commit an entry of its own term before it changes the membership");
         case ChangeVerdict::kAlreadyVoter:
-            return _("{whom} votes already");
+            return _("{whom} is already a voter");
         case ChangeVerdict::kAlreadyLearner:
-            return _("{whom} is a learner already");
+            return _("{whom} is already a learner");
         case ChangeVerdict::kNotAMember:
-            return _("{whom} is no member");
+            return _("{whom} is not a member");
         case ChangeVerdict::kNotALearner:
-            return _("{whom} is no learner, so it cannot be promoted");
+            return _("{whom} is not a learner and cannot be promoted");
         case ChangeVerdict::kLastVoter:
-            return _("nobody would be left to vote", "an error");
+            return _("no voter would remain", "an error");
         case ChangeVerdict::kSameVoters:
-            return _("these are the voters already");
+            return _("these servers are already the voters");
     }
     RAFT_CHECK(false);
 }
@@ -278,12 +279,11 @@ constexpr CommandSpec kAddCommand{
     .word = "add",
     .category = CommandCategory::kProtocol,
     .usage = "add SERVER [learner|now] [via SERVER]",
-    .sentence =
-        _("Brings a server into the cluster, as a learner that becomes a voter once it has caught "
-          "up."),
+    .sentence = _("Adds a server as a learner, and promotes it to a voter once it has caught up."),
     .example = "add S6",
-    .parts = _("With learner it stays a learner; with now it votes at once.\n"
-               "With via S1 that server is asked, else the leader of the highest term."),
+    .parts = _("With \"learner\" it stays a learner. With \"now\" it becomes a voter without "
+               "catching up.\n\"via S1\" sends the request to that server. The default is the "
+               "leader with the highest term."),
     .parse = &ParseAdd,
 };
 
@@ -291,7 +291,7 @@ constexpr CommandSpec kPromoteCommand{
     .word = "promote",
     .category = CommandCategory::kProtocol,
     .usage = "promote SERVER [via SERVER]",
-    .sentence = _("Makes a learner a voter, once it has caught up."),
+    .sentence = _("Promotes a learner to a voter once it has caught up."),
     .example = "promote S6",
     .parts = kViaParts,
     .parse = &ParseChangeOf<ChangeKind::kPromote>,
@@ -301,7 +301,7 @@ constexpr CommandSpec kDemoteCommand{
     .word = "demote",
     .category = CommandCategory::kProtocol,
     .usage = "demote SERVER [via SERVER]",
-    .sentence = _("Makes a voter a learner."),
+    .sentence = _("Demotes a voter to a learner."),
     .example = "demote S6 via S1",
     .parts = kViaParts,
     .parse = &ParseChangeOf<ChangeKind::kDemote>,
@@ -311,7 +311,7 @@ constexpr CommandSpec kRemoveCommand{
     .word = "remove",
     .category = CommandCategory::kProtocol,
     .usage = "remove SERVER [via SERVER]",
-    .sentence = _("Takes a server out of the cluster."),
+    .sentence = _("Removes a server from the configuration."),
     .example = "remove S2",
     .parts = kViaParts,
     .parse = &ParseChangeOf<ChangeKind::kRemove>,
@@ -321,7 +321,7 @@ constexpr CommandSpec kChangeCommand{
     .word = "change",
     .category = CommandCategory::kProtocol,
     .usage = "change {SERVER ...} [via SERVER]",
-    .sentence = _("Changes the voters to this set, through a joint configuration."),
+    .sentence = _("Changes the voters to the given set by joint consensus."),
     .example = "change {S1 S4 S5}",
     .parts = kViaParts,
     .parse = &ParseChange,
@@ -388,24 +388,24 @@ constexpr CommandSpec kInjectBugCommand{
     .word = "break",
     .category = CommandCategory::kBugs,
     .usage = "break BUG",
-    .sentence = _("Breaks a rule of Raft on every server, to see what it is there for."),
+    .sentence = _("Injects a protocol bug into every server, to show why a rule is needed."),
     .example = "break count-old-terms",
     .parts = kBugParts,
     .parse = &ParseBug<true>,
 };
 
 constexpr CommandSpec kRemoveBugCommand{
-    .word = "mend",
+    .word = "fix",
     .category = CommandCategory::kBugs,
-    .usage = "mend BUG",
-    .sentence = _("Mends a broken rule."),
-    .example = "mend count-old-terms",
+    .usage = "fix BUG",
+    .sentence = _("Removes an injected bug."),
+    .example = "fix count-old-terms",
     .parts = kBugParts,
     .parse = &ParseBug<false>,
 };
 
 std::string SetBug::Text() const {
-    return std::string(enabled ? "break " : "mend ") + BugName(bug);
+    return std::string(enabled ? "break " : "fix ") + BugName(bug);
 }
 
 Status SetBug::Do(Simulation& sim) const {

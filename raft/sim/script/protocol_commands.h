@@ -67,7 +67,7 @@ struct ChangeMembers {
     bool operator==(const ChangeMembers&) const = default;
 };
 
-// `break BUG` injects a bug into every server; `mend BUG` (`enabled` is false) removes it. Fails
+// `break BUG` injects a bug into every server; `fix BUG` (`enabled` is false) removes it. Fails
 // if the bug is already in that state.
 struct SetBug {
     Bug bug = Bug::kCountOldTerms;

@@ -35,7 +35,7 @@ SyntaxError ErrorAt(std::string_view line, int number, const TokenReader::Error&
 
 std::optional<ParseResult> ParseLineAt(std::string_view line, int number, ParseContext names) {
     if (const std::optional<std::size_t> bad = FindInvalidUtf8(line)) {
-        return ErrorAt(line, number, {*bad, _("this is no UTF-8 text")});
+        return ErrorAt(line, number, {*bad, _("the text is not valid UTF-8")});
     }
     TokenReader reader(line, names);
     if (reader.AtEnd()) return std::nullopt;
@@ -66,17 +66,17 @@ SyntaxError ErrorInLine(const Script::Line& line, const LocalizedText& error) {
 std::optional<LocalizedText> ValidateBuild(const std::vector<Script::Line>& lines, std::size_t at) {
     const Command before = at > 0 ? lines[at - 1].command : Command();
     if (lines[at].command.Is<AnswerPiece>() && !before.Is<BuildAnswer, AnswerPiece>()) {
-        return _("a piece stands right behind its build, or another piece");
+        return _("piece must directly follow build or another piece");
     }
     const auto* const build = lines[at].command.As<BuildAnswer>();
     if (build == nullptr) return std::nullopt;
-    if (!before.Is<Question>()) return _("build stands right behind its question");
+    if (!before.Is<Question>()) return _("build must directly follow a question");
     std::size_t pieces = 0;
     while (++at < lines.size() && lines[at].command.Is<AnswerPiece>()) pieces += 1;
     const std::size_t least = build->uses_pieces() ? std::ranges::max(build->answer) : 0;
     const std::size_t most = build->uses_pieces() ? kAnswerPartsMax : 0;
     if (pieces >= least && pieces <= most) return std::nullopt;
-    return FormatText(_("{n} pieces follow, but this build needs {least} to {most}"),
+    return FormatText(_("this build needs {least} to {most} pieces, but has {n}"),
                       {{"n", pieces}, {"least", least}, {"most", most}});
 }
 
@@ -86,7 +86,7 @@ std::optional<LocalizedText> ValidateQuestion(const std::vector<Script::Line>& l
     if (lines[at].command.Is<Choice>()) {
         const bool follows =
             at > 0 && (lines[at - 1].command.Is<Choice>() || lines[at - 1].command.Is<Question>());
-        if (!follows) return _("a choice stands right behind its question, or another choice");
+        if (!follows) return _("choice must directly follow a question or another choice");
     }
     if (!lines[at].command.Is<Question>()) return std::nullopt;
     if (at + 1 < lines.size() && lines[at + 1].command.Is<BuildAnswer>()) return std::nullopt;
@@ -97,8 +97,8 @@ std::optional<LocalizedText> ValidateQuestion(const std::vector<Script::Line>& l
         right += choice->verdict == Choice::Verdict::kRight ? 1 : 0;
     }
     if (right == 1) return std::nullopt;
-    return right == 0 ? _("none of the choices behind this question is right")
-                      : _("several choices behind this question are right; it needs one");
+    return right == 0 ? _("this question has no right choice")
+                      : _("this question has several right choices, but needs exactly one");
 }
 
 // Returns true for a `say`, `ask` or `task` with an empty text.
@@ -117,17 +117,17 @@ std::optional<SyntaxError> ValidateLesson(const Script& script,
     const Script::Line* open = nullptr;  // The task that has not reached its `done`.
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const Script::Line& line = lines[i];
-        if (HasEmptyText(line)) return ErrorInLine(line, _("this text is still empty"));
+        if (HasEmptyText(line)) return ErrorInLine(line, _("this text is empty"));
         const bool begins = line.command.Is<Task, PlayAsServer>();
         const bool ends = line.command.Is<EndOfTask>();
         const bool helps = line.command.Is<Hint, OptionButton>();
         if (ends && open == nullptr) {
-            return ErrorInLine(line, _("nothing is there for done to end"));
+            return ErrorInLine(line, _("done has no matching task or be"));
         }
         if (helps && open == nullptr)
-            return ErrorInLine(line, _("there is no task that this helps with"));
+            return ErrorInLine(line, _("this command must be inside a task"));
         if (begins && open != nullptr) {
-            return ErrorInLine(line, _("the task before this one lacks its done"));
+            return ErrorInLine(line, _("the previous task has no done"));
         }
         if (begins || ends) open = begins ? &line : nullptr;
         if (const auto wrong = ValidateBuild(lines, i)) return ErrorInLine(line, *wrong);
@@ -139,9 +139,9 @@ std::optional<SyntaxError> ValidateLesson(const Script& script,
                         [&](const auto& scene) { return scene.name == choice->scene; });
         if (there) continue;
         return ErrorInLine(
-            line, FormatText(_("no scene is called \"{name}\""), {{"name", choice->scene}}));
+            line, FormatText(_("there is no scene named \"{name}\""), {{"name", choice->scene}}));
     }
-    if (open != nullptr) return ErrorInLine(*open, _("this task lacks its done"));
+    if (open != nullptr) return ErrorInLine(*open, _("this task has no done"));
     return std::nullopt;
 }
 

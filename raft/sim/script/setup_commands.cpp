@@ -24,7 +24,7 @@ namespace raft::sim {
 static Command ParseCluster(TokenReader& reader) {
     ClusterShape shape;
     const std::size_t at = reader.Offset();
-    shape.voters = ReadCount(reader, _("the number of voting servers"));
+    shape.voters = ReadCount(reader, _("the number of voters"));
     bool learners = false;
     bool spare = false;
     while (!reader.AtEnd()) {
@@ -37,7 +37,7 @@ static Command ParseCluster(TokenReader& reader) {
         }
     }
     if (shape.servers() > kServersMax) {
-        reader.Fail(at, FormatText(_("{servers} servers are too many; {most} are the most"),
+        reader.Fail(at, FormatText(_("{servers} servers are too many; the maximum is {most}"),
                                    {{"servers", shape.servers()}, {"most", kServersMax}}));
     }
     return MakeCluster{shape};
@@ -47,11 +47,11 @@ constexpr CommandSpec kClusterCommand{
     .word = "cluster",
     .category = CommandCategory::kSetUp,
     .usage = "cluster VOTERS [learners N] [spare N]",
-    .sentence = _("Starts anew with this many servers: S1 and on vote, then come learners, then "
-                  "servers in no "
-                  "configuration."),
+    .sentence =
+        _("Creates a new cluster. Voters are numbered from S1, then learners, then spare servers."),
     .example = "cluster 5",
-    .parts = _("Time goes back to 0 and every option to its default."),
+    .parts = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
+               "configuration."),
     .parse = &ParseCluster,
 };
 
@@ -64,7 +64,7 @@ std::string MakeCluster::Text() const {
 
 Status MakeCluster::Do(Simulation& sim) const {
     if (shape.voters < 1) {
-        return Refused(_("a cluster needs at least one server that votes"));
+        return Refused(_("a cluster needs at least one voter"));
     }
     if (shape.voters > kServersMax || shape.learners > kServersMax || shape.spare > kServersMax ||
         shape.servers() > kServersMax) {
@@ -82,16 +82,16 @@ Status MakeCluster::Do(Simulation& sim) const {
 // ---- seed ----
 
 static Command ParseSeed(TokenReader& reader) {
-    return SetSeed{ReadNumber(reader, _("a number, the seed"))};
+    return SetSeed{ReadNumber(reader, _("a seed (a whole number)"))};
 }
 
 constexpr CommandSpec kSeedCommand{
     .word = "seed",
     .category = CommandCategory::kSetUp,
     .usage = "seed N",
-    .sentence = _("Sets the one seed of all randomness."),
+    .sentence = _("Sets the random seed."),
     .example = "seed 42",
-    .parts = _("After the first event it is that of the next cluster."),
+    .parts = _("After the first event, it applies only to the next cluster."),
     .parse = &ParseSeed,
 };
 
@@ -190,32 +190,31 @@ struct Copy {
 Status ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
     constexpr PartsPerMillion kBoundMax = 1000 * kRatioOne;
     if (row.kind == OptionKind::kFraction && (command.share < 0 || command.share > kRatioOne)) {
-        return Refused(_("a share lies between 0% and 100%"));
+        return Refused(_("a percentage must be between 0% and 100%"));
     }
     if (row.kind == OptionKind::kRatio &&
         (command.share < kRatioOne || command.share > kBoundMax)) {
-        return Refused(
-            _("the bound on how much faster one clock runs than another is from 1 to 1000"));
+        return Refused(_("the clock drift bound must be between 1 and 1000"));
     }
     constexpr std::uint32_t kStartEntriesMax = 100;
     if (row.which == OptionName::kStartEntries &&
         (command.count < 1 || command.count > kStartEntriesMax)) {
-        return Refused(_("a leader starts with 1 to 100 entries; for none, set noop off"));
+        return Refused(_("a new leader appends 1 to 100 entries; for none, use \"set noop off\""));
     }
     const bool one = row.kind == OptionKind::kDuration;
     if (!one && row.kind != OptionKind::kRange) return Status::Ok();
     const Range range = command.range;
     if (range.low < 0 || range.high < range.low || range.high > kMaxDuration) {
-        return Refused(_("a length of time lies between 0us and an hour"));
+        return Refused(_("a duration must be between 0us and one hour"));
     }
     if (!one && row.least > 0 && range.low < 1) {
-        return Refused(_("an election timeout lasts at least 1us"));
+        return Refused(_("an election timeout must be at least 1us"));
     }
     if (one && range.low != range.high) {
-        return Refused(_("this option takes one length, not a range"));
+        return Refused(_("this option takes a single duration, not a range"));
     }
     if (one && row.least > 0 && range.low < 1) {
-        return Refused(_("this option is at least 1us"));
+        return Refused(_("this option must be at least 1us"));
     }
     return Status::Ok();
 }
@@ -297,9 +296,9 @@ Command ParseSet(TokenReader& reader) {
         }
         const std::optional<std::string> nearest = ClosestMatch(names, name);
         const LocalizedText hint =
-            nearest ? DidYouMean(nearest) : FormatText(_("; an option is {names}"), {all});
+            nearest ? DidYouMean(nearest) : FormatText(_("; valid options are {names}"), {all});
         reader.Fail(
-            at, FormatText(_("\"{name}\" is no option{hint}"), {{"name", name}, {"hint", hint}}));
+            at, FormatText(_("unknown option \"{name}\"{hint}"), {{"name", name}, {"hint", hint}}));
         return SetOption{};
     }
     reader.TakeAnyWord();
@@ -313,7 +312,7 @@ constexpr CommandSpec kSetCommand{
     .word = "set",
     .category = CommandCategory::kSetUp,
     .usage = "set OPTION VALUE",
-    .sentence = _("Sets an option; most can be set at any time."),
+    .sentence = _("Sets an option. Most options can be changed at any time."),
     .example = "set election-timeout 150ms..300ms",
     .parse = &ParseSet,
 };
@@ -345,11 +344,11 @@ constexpr CommandSpec kLikeCommand{
     .word = "like",
     .category = CommandCategory::kSetUp,
     .usage = "like SYSTEM",
-    .sentence = _("Sets the options so that the cluster behaves as a real system was measured to."),
+    .sentence = _("Sets the options to match the measured behavior of a real system."),
     .example = "like nomad",
-    .parts = _("SYSTEM: vault, nomad, consul, seaweedfs, etcd, ovsdb, rabbitmq, mongodb, nats; "
-               "paper takes it\nback. It stands after cluster. help like etcd says what it sets, "
-               "and what it leaves out."),
+    .parts = _("SYSTEM: vault, nomad, consul, seaweedfs, etcd, ovsdb, rabbitmq, mongodb or nats; "
+               "\"paper\" restores\nthe defaults. Use it after cluster. \"help like etcd\" lists "
+               "what a profile sets and omits."),
     .parse = &ParseLike,
 };
 
@@ -398,30 +397,29 @@ static LocalizedText ValidateInitialState(const GivenServer& given) {
     Term last = 1;
     for (const Entry& entry : given.log) {
         if (entry.term < last) {
-            return FormatText(
-                _("terms never fall along a log, and begin at 1, but term {term} follows"),
-                {{"term", entry.term}});
+            return FormatText(_("terms must be at least 1 and cannot decrease along a log, but "
+                                "found term {term}"),
+                              {{"term", entry.term}});
         }
         last = entry.term;
     }
     if (!given.log.empty() && last > given.term) {
-        return FormatText(
-            _("the log holds term {term}, so the server has reached at least that term"),
-            {{"term", last}});
+        return FormatText(_("the log contains term {term}, so currentTerm must be at least that"),
+                          {{"term", last}});
     }
     if (given.commit > given.log.size()) {
-        return FormatText(_("commit {commit} lies beyond the log, which ends at {last}"),
+        return FormatText(_("commit {commit} is beyond the last log index, {last}"),
                           {{"commit", given.commit}, {"last", given.log.size()}});
     }
     if (given.snapshot > given.log.size()) {
-        return FormatText(_("snapshot {snapshot} lies beyond the log, which ends at {last}"),
+        return FormatText(_("snapshot {snapshot} is beyond the last log index, {last}"),
                           {{"snapshot", given.snapshot}, {"last", given.log.size()}});
     }
     if (given.term == 0 && given.role != Role::kFollower) {
-        return _("nobody leads or stands in term 0");
+        return _("term 0 cannot have a leader or a candidate");
     }
     if (given.term > kNumberMax) {
-        return _("no run reaches so high a term");
+        return _("the term is too large");
     }
     return {};
 }
@@ -432,18 +430,15 @@ constexpr CommandSpec kGivenCommand{
     .usage =
         "given SERVER [term N] [vote S1|none] [log [ENTRY ...]] [commit N] [snapshot N] [role "
         "ROLE]",
-    .sentence = _("Puts one server into this state, before the first event."),
+    .sentence = _("Sets the initial state of a server, before the first event."),
     .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
-    .parts =
-        _("term N, vote S1|none, log [ENTRY ...] from index 1, commit N, snapshot N (the log's "
-          "first N\n"
-          "entries are a snapshot, and committed), role follower|precandidate|candidate|leader, in "
-          "any\n"
-          "order; what is left out is 0, none or empty.\n"
-          "ENTRY: 1:x=1 (term 1, put x 1), 2:n+=5 (increment), 2:-x (delete), 3:noop or 3 alone,\n"
-          "4:config{S1 S2}, with learners 4:config{S1 S2}+{S3}, joint, old to new,\n"
-          "4:config{S1 S2}->{S2 S3}. 1:session@C1 opens C1's session, 1:x=1@C1/7 is command 7 of "
-          "it."),
+    .parts = _(
+        "Fields, in any order: term N, vote S1|none, log [ENTRY ...] from index 1, commit N, "
+        "snapshot N\n(the first N entries are committed and compacted), role "
+        "follower|precandidate|candidate|leader.\nOmitted fields are 0, none or empty.\nENTRY: "
+        "1:x=1 (term 1, put x 1), 2:n+=5 (increment), 2:-x (delete), 3:noop or just "
+        "3,\n4:config{S1 S2}, with learners 4:config{S1 S2}+{S3}, joint (old to new)\n4:config{S1 "
+        "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7."),
     .parse = &ParseGiven,
 };
 
@@ -461,11 +456,12 @@ Status SetInitialState::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     if (sim.begun) {
         return Refused(
-            _("a state is given before the first event; begin anew with \"cluster\" first"));
+            _("\"given\" must come before the first event; create a new cluster with \"cluster\" "
+              "first"));
     }
     const LocalizedText impossible = ValidateInitialState(*this);
     if (!impossible.empty()) {
-        return Refused(FormatText(_("{server} cannot be in this state: {why}"),
+        return Refused(FormatText(_("invalid state for {server}: {why}"),
                                   {{"server", PrintServer(server)}, {"why", impossible}}));
     }
     std::erase_if(sim.givens, [&](const GivenServer& g) { return g.server == server; });

@@ -40,7 +40,7 @@ static Command ParseRun(TokenReader& reader) {
         return run;
     }
     if (reader.AtEnd()) {
-        reader.FailExpected(_("a length of time like 300ms, or until CONDITION"));
+        reader.FailExpected(_("a duration like 300ms, or until CONDITION"));
     }
     return RunFor{ReadDuration(reader)};
 }
@@ -49,9 +49,7 @@ constexpr CommandSpec kRunCommand{
     .word = "run",
     .category = CommandCategory::kTime,
     .usage = "run DURATION | run until CONDITION [within DURATION]",
-    .sentence =
-        _("Advances virtual time, by a length or up to the first event after which a condition "
-          "holds."),
+    .sentence = _("Advances virtual time by a duration, or until a condition holds."),
     .example = "run until leader within 5s",
     .parts = kConditionParts,
     .parse = &ParseRun,
@@ -112,7 +110,7 @@ static Command ParseStep(TokenReader& reader) {
 
 static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
     if (unit == StepUnit::kBookmark) {
-        return Refused(_("this cluster keeps no history with bookmarks"));
+        return Refused(_("this cluster has no history, so it has no bookmarks"));
     }
     const auto counted = [&]() -> std::uint64_t {
         switch (unit) {
@@ -150,9 +148,8 @@ constexpr CommandSpec kStepCommand{
     .word = "step",
     .category = CommandCategory::kTime,
     .usage = "step [N] | step stage|message|role|commit|term|violation|bookmark [N]",
-    .sentence =
-        _("Lets one event happen, or N; or one stage inside a server; or all up to the next such "
-          "event."),
+    .sentence = _(
+        "Advances by one event, by N events, by one server stage, or to the next event of a kind."),
     .example = "step message",
     .parts = kStepParts,
     .parse = &ParseStep,
@@ -199,10 +196,10 @@ constexpr CommandSpec kAtCommand{
     .word = "at",
     .category = CommandCategory::kTime,
     .usage = "at TIME COMMAND",
-    .sentence = _("Does the command at that moment of virtual time."),
+    .sentence = _("Schedules a command for a virtual time."),
     .example = "at 250ms crash S3",
-    .parts = _("Any command but those that move time, those about "
-               "history, and cluster. at alone takes none."),
+    .parts = _("Any command can be scheduled, except cluster and those that move time or operate "
+               "on the history.\nThe \"at\" command itself does not advance time."),
     .parse = &ParseAt,
 };
 
@@ -213,11 +210,11 @@ std::string At::Text() const {
 Status At::Do(Simulation& sim) const {
     if (time < sim.now) {
         return Refused(
-            FormatText(_("{time} has passed; it is {now}"),
+            FormatText(_("{time} is in the past; the current time is {now}"),
                        {{"time", PrintDuration(time)}, {"now", PrintDuration(sim.now)}}));
     }
     if (!IsSchedulable(command)) {
-        return Refused(FormatText(_("this command cannot wait for its time: \"{command}\""),
+        return Refused(FormatText(_("this command cannot be scheduled: \"{command}\""),
                                   {{"command", Print(command)}}));
     }
     sim.last_scheduled += 1;
@@ -229,14 +226,14 @@ Status At::Do(Simulation& sim) const {
 // ---- cancel ----
 
 static Command ParseCancel(TokenReader& reader) {
-    return Cancel{ReadNumber(reader, _("the number of a command given with at"))};
+    return Cancel{ReadNumber(reader, _("the number of a scheduled command"))};
 }
 
 constexpr CommandSpec kCancelCommand{
     .word = "cancel",
     .category = CommandCategory::kTime,
     .usage = "cancel N",
-    .sentence = _("Takes back the N-th command that was given with at."),
+    .sentence = _("Cancels the Nth command that was scheduled with \"at\"."),
     .example = "cancel 1",
     .parse = &ParseCancel,
 };
@@ -248,9 +245,8 @@ std::string Cancel::Text() const {
 Status Cancel::Do(Simulation& sim) const {
     const auto is_meant = [&](const ScheduledCommand& s) { return s.number == number; };
     if (std::erase_if(sim.scheduled, is_meant) > 0) return Status::Ok();
-    return Status{
-        Status::Code::kUnknown,
-        FormatText(_("no command number {number} waits for its time"), {{"number", number}})};
+    return Status{Status::Code::kUnknown,
+                  FormatText(_("scheduled command {number} is not pending"), {{"number", number}})};
 }
 
 // ---- Command table entries ----

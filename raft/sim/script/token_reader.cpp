@@ -24,7 +24,7 @@ namespace {
 
 constexpr MsgId kExpected = _("expected {what}, found {found}{hint}");
 constexpr MsgId kEndOfLine = _("the end of the line");
-constexpr MsgId kTextInQuotes = _("a text in quotes");
+constexpr MsgId kTextInQuotes = _("a string in quotes");
 constexpr MsgId kQuoted = _("\"{what}\"");
 
 bool IsDigit(char c) {
@@ -76,7 +76,7 @@ void TokenReader::FailExpected(const LocalizedText& what, const LocalizedText& h
 }
 
 void TokenReader::FailDuplicate(std::size_t at, std::string_view word) {
-    Fail(at, FormatText(_("\"{word}\" is said twice"), {{"word", word}}));
+    Fail(at, FormatText(_("\"{word}\" is given twice"), {{"word", word}}));
 }
 
 void TokenReader::SkipBlanks() {
@@ -177,13 +177,13 @@ std::string TokenReader::ReadQuoted() {
         const char next = at_ + 1 < line_.size() ? line_[at_ + 1] : '\0';
         const std::size_t which = std::string_view("\"\\ntr").find(next);
         if (next == '\0' || which == std::string_view::npos) {
-            Fail(at_, _("after a \\ in a text stands one of \" \\ n t r"));
+            Fail(at_, _("in a string, \\ must be followed by one of \" \\ n t r"));
             return {};
         }
         text += "\"\\\n\t\r"[which];
         ++at_;
     }
-    Fail(begin, _("this text has no closing quote"));
+    Fail(begin, _("this string has no closing quote"));
     return {};
 }
 
@@ -273,8 +273,8 @@ int ColumnAt(std::string_view line, std::size_t at) {
 
 namespace {
 
-constexpr MsgId kDurationForm = _("a length of time like 250us, 12.5ms or 2s");
-constexpr MsgId kTooLargeMessage = _("{word} is too large; {most} is the most here");
+constexpr MsgId kDurationForm = _("a duration like 250us, 12.5ms or 2s");
+constexpr MsgId kTooLargeMessage = _("{word} is too large; the maximum is {most}");
 
 bool AllDigits(std::string_view text) {
     return !text.empty() && std::all_of(text.begin(), text.end(), IsDigit);
@@ -333,10 +333,12 @@ Micros DurationFrom(TokenReader& reader, std::string_view word, std::size_t at, 
         const Scaled scaled = Scale(word.substr(0, split), unit.length, max);
         if (scaled.fault == Scaled::Fault::kNone) return scaled.value;
         if (scaled.fault == Scaled::Fault::kTooFine) {
-            reader.Fail(at, FormatText(_("{word} is finer than a microsecond"), {{"word", word}}));
+            reader.Fail(at,
+                        FormatText(_("{word} is too precise; the resolution is one microsecond"),
+                                   {{"word", word}}));
         }
         if (scaled.fault == Scaled::Fault::kTooLarge) {
-            reader.Fail(at, FormatText(_("{word} is too long; {most} is the most here"),
+            reader.Fail(at, FormatText(_("{word} is too long; the maximum is {most}"),
                                        {{"word", word}, {"most", PrintDuration(max)}}));
         }
     }
@@ -359,14 +361,15 @@ PartsPerMillion ReadFactor(TokenReader& reader, const FactorForm& form) {
     if (scaled.fault == Scaled::Fault::kNoNumber) {
         reader.FailExpected(form.with_examples);
     } else if (scaled.fault == Scaled::Fault::kTooFine) {
-        reader.Fail(
-            at, FormatText(_("{word} is too fine; six decimals are the most"), {{"word", word}}));
+        reader.Fail(at, FormatText(_("{word} is too precise; use at most six decimal places"),
+                                   {{"word", word}}));
     } else if (scaled.fault == Scaled::Fault::kTooLarge || scaled.value < form.least) {
-        reader.Fail(at, FormatText(_("{word} is out of range; {what} is {least} to {most}"),
-                                   {{"word", word},
-                                    {"what", form.what},
-                                    {"least", PrintRate(form.least)},
-                                    {"most", PrintRate(kRateMax)}}));
+        reader.Fail(at,
+                    FormatText(_("{word} is out of range; {what} must be from {least} to {most}"),
+                               {{"word", word},
+                                {"what", form.what},
+                                {"least", PrintRate(form.least)},
+                                {"most", PrintRate(kRateMax)}}));
     }
     reader.TakeAnyWord();
     return reader.failed() ? kRatioOne : scaled.value;
@@ -375,7 +378,7 @@ PartsPerMillion ReadFactor(TokenReader& reader, const FactorForm& form) {
 void RequireAtLeast(TokenReader& reader, Micros value, Micros min, std::size_t at) {
     if (value < min) {
         reader.Fail(at,
-                    FormatText(_("{value} is too short; {least} is the least here"),
+                    FormatText(_("{value} is too short; the minimum is {least}"),
                                {{"value", PrintDuration(value)}, {"least", PrintDuration(min)}}));
     }
 }
@@ -384,11 +387,11 @@ void RequireAtLeast(TokenReader& reader, Micros value, Micros min, std::size_t a
 std::string ValidateName(TokenReader& reader, std::string title, std::size_t at) {
     const auto seen = [](char c) { return static_cast<unsigned char>(c) > 0x20 && c != 0x7f; };
     if (std::none_of(title.begin(), title.end(), seen)) {
-        reader.Fail(at, _("a name needs at least one character that can be seen"));
+        reader.Fail(at, _("a name needs at least one visible character"));
     }
     const auto length = static_cast<std::size_t>(ColumnAt(title, title.size()) - 1);
     if (length > kNameLengthMax) {
-        reader.Fail(at, FormatText(_("this name has {length} characters; {most} are the most"),
+        reader.Fail(at, FormatText(_("this name has {length} characters; the maximum is {most}"),
                                    {{"length", length}, {"most", kNameLengthMax}}));
     }
     return title;
@@ -414,7 +417,7 @@ std::uint32_t ReadCount(TokenReader& reader, const MsgId& what, std::uint32_t mi
     const std::size_t at = reader.Offset();
     const auto count = static_cast<std::uint32_t>(ReadNumber(reader, what, kCountMax));
     if (count < min) {
-        reader.Fail(at, FormatText(_("{count} is too small; {least} is the least here"),
+        reader.Fail(at, FormatText(_("{count} is too small; the minimum is {least}"),
                                    {{"count", count}, {"least", min}}));
     }
     return count;
@@ -476,8 +479,9 @@ Range ReadRange(TokenReader& reader, Micros min) {
     reader.TakeAnyWord();
     RequireAtLeast(reader, range.low, min, at);
     if (range.low > range.high) {
-        reader.Fail(at, FormatText(_("{word} runs backwards; the shorter length comes first"),
-                                   {{"word", word}}));
+        reader.Fail(at,
+                    FormatText(_("the range {word} is reversed; put the shorter duration first"),
+                               {{"word", word}}));
         return {};
     }
     return range;
@@ -497,7 +501,7 @@ PartsPerMillion ReadPercentage(TokenReader& reader) {
             reader.FailExpected(_("a percentage like 5% or 0.1%"));
             break;
         case Scaled::Fault::kTooFine:
-            reader.Fail(at, FormatText(_("{word} is too fine; four decimals are the most"),
+            reader.Fail(at, FormatText(_("{word} is too precise; use at most four decimal places"),
                                        {{"word", word}}));
             break;
         case Scaled::Fault::kTooLarge:
@@ -586,13 +590,12 @@ NodeId ReadServer(TokenReader& reader, ServerScope may) {
         return NodeId{number};
     }
     if (number == 0 || number >= next) {
-        reader.Fail(
-            at,
-            FormatText(grows ? _("no server {name}; this cluster has {servers}, and a new one "
-                                 "gets the next number")
-                             : _("no server {name}; this cluster has {servers}"),
-                       {{"name", name}, {"servers", DescribeServerRange(reader.names())}}),
-            SyntaxError::Code::kUnknown);
+        reader.Fail(at,
+                    FormatText(grows ? _("there is no server {name}; this cluster has {servers}, "
+                                         "and a new server gets the next number")
+                                     : _("there is no server {name}; this cluster has {servers}"),
+                               {{"name", name}, {"servers", DescribeServerRange(reader.names())}}),
+                    SyntaxError::Code::kUnknown);
         return {};
     }
     return NodeId{number};
@@ -616,8 +619,7 @@ ServerPair ReadPair(TokenReader& reader, bool arrow_allowed) {
     const std::size_t at = reader.Offset();
     pair.to = ReadServer(reader);
     if (pair.from == pair.to) {
-        reader.Fail(
-            at, About(pair.to, _("{server} has no link to itself; another server stands here")));
+        reader.Fail(at, About(pair.to, _("{server} has no link to itself; name another server")));
     }
     return pair;
 }
@@ -634,7 +636,7 @@ ClientId ReadClient(TokenReader& reader) {
     const std::string name = "C" + std::string(digits);
     reader.TakeAnyWord();
     if (number == 0 || number > kClientsMax) {
-        reader.Fail(at, FormatText(_("no client {name}; clients are C1 to C{last}"),
+        reader.Fail(at, FormatText(_("there is no client {name}; clients are C1 to C{last}"),
                                    {{"name", name}, {"last", kClientsMax}}));
     }
     return ClientId{number};
@@ -654,7 +656,7 @@ std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty, ServerScope 
         if (reader.AtEnd()) reader.FailExpected(_("}"));
         const NodeId id = ReadServer(reader, may);
         if (IsIn(set, id)) {
-            reader.Fail(at, About(id, _("{server} is in this set already")));
+            reader.Fail(at, About(id, _("{server} is already in this set")));
         }
         set.push_back(id);
         reader.TakeSymbol(",");
@@ -680,7 +682,7 @@ Configuration ReadConfiguration(TokenReader& reader, bool may_be_empty) {
         for (const NodeId id : configuration.learners) {
             // A learner may still be among the outgoing voters, while it is being demoted.
             if (IsIn(configuration.voters, id)) {
-                reader.Fail(at, About(id, _("{server} cannot be a voter and a learner at once")));
+                reader.Fail(at, About(id, _("{server} cannot be both a voter and a learner")));
             }
         }
     }
@@ -691,7 +693,7 @@ Configuration ReadConfiguration(TokenReader& reader, bool may_be_empty) {
 
 namespace {
 
-constexpr MsgId kContentForm = _("what the entry holds, like x=1, n+=5, -x, noop or config{S1 S2}");
+constexpr MsgId kContentForm = _("the entry's content, like x=1, n+=5, -x, noop or config{S1 S2}");
 
 // A client and a serial number in its session; 0 if omitted.
 struct Owner {
@@ -755,7 +757,7 @@ Payload ReadContent(TokenReader& reader) {
     command.operation.key = std::move(key);
     if (reader.TakeAdjacent('+')) command.operation.kind = Operation::Kind::kIncrement;
     if (!reader.TakeAdjacent('=')) {
-        reader.FailExpected(_("= and a value right after the key"));
+        reader.FailExpected(_("= and a value directly after the key"));
     }
     if (command.operation.kind == Operation::Kind::kIncrement) {
         command.operation.amount = ReadSignedInteger(reader);
@@ -772,7 +774,7 @@ Term ReadEntryTerm(TokenReader& reader) {
     const std::size_t at = reader.Offset();
     const Term term = ReadNumber(reader, _("an entry like 1:x=1"));
     if (term == 0) {
-        reader.Fail(at, _("no entry is of term 0; terms of entries begin at 1"));
+        reader.Fail(at, _("the term of an entry must be at least 1"));
     }
     return term;
 }
@@ -846,7 +848,7 @@ std::string ReadProperty(TokenReader& reader) {
     }
     if (text.empty() || EqualsIgnoreCase(text, kLivenessName))
         return text.empty() ? text : kLivenessName;
-    reader.Fail(at, FormatText(_("no property is called {name}; there are {names}"),
+    reader.Fail(at, FormatText(_("unknown property {name}; the properties are {names}"),
                                {{"name", PrintText(text)}, {"names", JoinWithOr(names)}}));
     return {};
 }
@@ -915,7 +917,7 @@ Fact ReadFact(TokenReader& reader) {
         fact.number = ReadCount(reader, _("the number of leaders"), 0);
     } else if (reader.TakeWord("running")) {
         fact.kind = Fact::Kind::kRunning;
-        fact.number = ReadCount(reader, _("the number of servers that run"), 0);
+        fact.number = ReadCount(reader, _("the number of running servers"), 0);
     } else if (reader.TakeWord("waiting")) {
         fact.kind = Fact::Kind::kWaiting;
         fact.number = static_cast<std::uint64_t>(ReadDuration(reader));
@@ -1018,7 +1020,7 @@ ScreenTargets ReadObjectRefs(TokenReader& reader) {
 }
 
 LocalizedText ReadLocalizedText(TokenReader& reader) {
-    constexpr MsgId kText = _("a text in double quotes");
+    constexpr MsgId kText = _("a string in double quotes");
     LocalizedText phrase(reader.TakeText(kText));
     for (std::size_t i = 1; i < Languages().size(); ++i) {
         if (!reader.TakeWord(Languages()[i])) continue;

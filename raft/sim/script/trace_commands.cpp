@@ -23,10 +23,11 @@ constexpr CommandSpec kRecordedCommand{
     .word = "recorded",
     .category = CommandCategory::kSetUp,
     .usage = "recorded [logs] [\"NAME\"...]",
-    .sentence = _("Makes this the recording of a real run, as raftarium explain writes it."),
+    .sentence = _("Marks this script as an imported trace of a real cluster, as written by "
+                  "raftarium explain."),
     .example = "recorded \"db1\" \"db2\" \"db3\"",
-    .parts =
-        _("Nothing happens then but what is seen. With logs, entries and commits are known, too."),
+    .parts = _("Nothing is simulated; only \"seen\" lines take effect. With \"logs\", entries and "
+               "commits are known too."),
     .parse = &ParseRecorded,
 };
 
@@ -38,7 +39,7 @@ std::string BeginTrace::Text() const {
 
 Status BeginTrace::Do(Simulation& sim) const {
     if (sim.begun || sim.now > 0 || !sim.scheduled.empty() || !sim.givens.empty()) {
-        return Refused(_("recorded must come right after cluster"));
+        return Refused(_("\"recorded\" must directly follow \"cluster\""));
     }
     sim.recorded = {names, logs};
     sim.recorded->names.resize(sim.servers.size());
@@ -82,13 +83,13 @@ constexpr CommandSpec kSeenCommand{
     .word = "seen",
     .category = CommandCategory::kSetUp,
     .usage = "seen S1 [STATE] [term N] [vote S2] [log INDEX [ENTRIES]] [commit N] \"TEXT\"",
-    .sentence = _("In a recording: what a server's log says of this moment."),
+    .sentence = _("In an imported trace, records what a server logged at this time."),
     .example = "seen S1 leader term 4 \"S1 won (db1.log:412).\"",
     .parts =
         _("STATE: follower, precandidate, candidate, leader, down, up, paused, unknown, cut, "
-          "healed.\nTerm 0 is one that is not known. Before the text can stand sends TYPE S2 TIME, "
-          "for a message\nthat takes that long, and because N, for the cause N such lines "
-          "before.\nBehind TIME can stand its fields, as in inject: {term=2 granted=true}."),
+          "healed.\nTerm 0 means unknown. The text may be preceded by \"sends TYPE S2 TIME\", for "
+          "a message with that\nlatency, and by \"because N\", for a cause N such lines earlier. "
+          "The message's fields may follow\nTIME, as in inject: {term=2 granted=true}."),
     .parse = &ParseSeen,
 };
 
@@ -170,7 +171,9 @@ static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause)
 }
 
 Status Observation::Do(Simulation& sim) const {
-    if (!sim.recorded) return Refused(_("seen is for recordings; put recorded after cluster"));
+    if (!sim.recorded)
+        return Refused(
+            _("\"seen\" is only for imported traces; add \"recorded\" after \"cluster\""));
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     for (const Sent& one : sent) {
         RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(one.to));

@@ -88,7 +88,7 @@ bool FindPeriod(sim::Cluster cluster, Lasso& lasso) {
 
 sim::Cluster WithoutBugs(sim::Cluster cluster) {
     for (const Bug bug : cluster.options().node.bugs.List()) {
-        (void)ExecuteLines(cluster, {std::string("mend ") + sim::BugName(bug)});
+        (void)ExecuteLines(cluster, {std::string("fix ") + sim::BugName(bug)});
     }
     cluster.ClearEvents();
     return cluster;

@@ -6,6 +6,7 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace raft::verify {
@@ -35,7 +36,8 @@ ModelCheckQuery QueryOfCase(const SearchCase& one, const BugSet& bugs) {
 ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& here) {
     const std::vector<std::string_view> words = SplitWords(text);
     const auto bug = words.size() == 2 ? sim::BugNamed(words[1]) : std::nullopt;
-    if (bug && (EqualsIgnoreCase(words[0], "break") || EqualsIgnoreCase(words[0], "mend"))) {
+    const sim::CommandSpec* const verb = bug ? sim::FindCommand(words[0]) : nullptr;
+    if (verb != nullptr && verb->category == sim::CommandCategory::kBugs) {
         BugSet bugs;
         bugs.Set(*bug, true);
         if (EqualsIgnoreCase(words[0], "break")) return QueryOfCase(CaseFor(bugs), bugs);

@@ -29,7 +29,7 @@ struct ModelCheckQuery {
 // Returns the query whether a new cluster with `bugs` can reach a violation.
 [[nodiscard]] ModelCheckQuery QueryOfCase(const SearchCase& one, const BugSet& bugs);
 // Builds a query from the argument of `explore`: either a condition to be reached from `here`, or
-// "break vote-without-log-check" or "mend vote-without-log-check", which check that rule's small
+// "break vote-without-log-check" or "fix vote-without-log-check", which check that rule's small
 // model with or without the bug.
 [[nodiscard]] ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& here);
 

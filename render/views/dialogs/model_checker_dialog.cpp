@@ -102,7 +102,7 @@ class ModelCheckerDialog {
         const std::string name = raft::sim::BugName(bug);
         Offer("break " + name, _("Harm without this rule?"));
         // Not offered for liveness rules, where finding no cycle would prove little.
-        if (!raft::sim::SpecOf(bug).liveness) Offer("mend " + name, _("Harm with it?"));
+        if (!raft::sim::SpecOf(bug).liveness) Offer("fix " + name, _("Harm with it?"));
     }
 
     void DrawQuestion() {
