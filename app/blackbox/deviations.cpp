@@ -16,17 +16,16 @@ namespace app::blackbox {
 namespace {
 
 constexpr MsgId kRuleOfStaleTerms =
-    _("A request of an earlier term is refused, and changes nothing.");
+    _("A server rejects a request from an earlier term without changing its state.");
 constexpr MsgId kRuleOfTheDisk =
-    _("currentTerm, votedFor and the log are on disk before any message tells of them, and are "
-      "read again at the start.");
+    _("A server persists currentTerm, votedFor and its log before it sends a message that depends "
+      "on them, and reloads them on restart.");
 constexpr MsgId kRuleOfOneVote =
-    _("A server votes for one candidate a term, the first that asks with a log that will do; only "
-      "a higher term clears votedFor.");
+    _("In each term, a server votes only for the first candidate whose log is at least as "
+      "up-to-date. Only a higher term clears votedFor.");
 constexpr MsgId kRuleOfPrev =
-    _("AppendEntries of the present term succeeds exactly when the log holds an entry of "
-      "prevLogTerm at prevLogIndex, also "
-      "when it carries no entries.");
+    _("An AppendEntries of the current term, even an empty one, succeeds if and only if the entry "
+      "at prevLogIndex has term prevLogTerm.");
 
 class TurnJudge {
   public:
@@ -82,13 +81,13 @@ class TurnJudge {
 
     [[nodiscard]] Verdict Terms() const {
         const auto went = [&] {
-            return FormatText(_("Yours went from term {from} back to term {to}."),
+            return FormatText(_("Your server went from term {from} back to term {to}."),
                               {{"from", before_.term}, {"to", after_.term}});
         };
         if (after_.term < before_.term) {
             if (turn_.kind == TestStep::Kind::kCrash)
                 return Deviation{"§5.2", kRuleOfTheDisk, went()};
-            return Deviation{"§5.1", _("currentTerm never falls."), went()};
+            return Deviation{"§5.1", _("currentTerm never decreases."), went()};
         }
         if (message_ == nullptr || message_->term <= before_.term) return {};
         if (after_.term >= message_->term && after_.role == Role::kFollower) return {};
@@ -100,9 +99,9 @@ class TurnJudge {
                              (append != nullptr && append->success);
         return Deviation{
             "§5.1",
-            _("Whoever sees a higher term, in a request or a reply, takes it and becomes a "
+            _("A server that sees a higher term in a request or reply adopts it and becomes a "
               "follower."),
-            FormatText(_("Yours saw term {term}, and is no follower of it."),
+            FormatText(_("Your server saw term {term}, but did not become a follower in it."),
                        {{"term", message_->term}}),
             {},
             actions};
@@ -116,16 +115,16 @@ class TurnJudge {
         const auto judged = StepOf<raft::VoteJudged>(ours);
         if (granted == (judged.verdict == raft::VoteVerdict::kGranted)) return {};
         if (!granted)
-            return Deviation{"§5.2", kRuleOfOneVote, _("Yours did not grant its vote."), judged,
-                             false};
-        const MsgId yours = _("Yours granted its vote.");
+            return Deviation{"§5.2", kRuleOfOneVote, _("Your server did not grant its vote."),
+                             judged, false};
+        const MsgId yours = _("Your server granted its vote.");
         if (judged.verdict == raft::VoteVerdict::kStaleTerm)
             return Deviation{"§5.1", kRuleOfStaleTerms, yours, judged};
         if (judged.verdict == raft::VoteVerdict::kAlreadyVoted)
             return Deviation{"§5.2", kRuleOfOneVote, yours, judged};
         return Deviation{"§5.4.1",
-                         _("A vote goes only to a log that is at least as up-to-date: the later "
-                           "last term wins, and only between equal terms the longer log."),
+                         _("A server votes only for a log that is at least as up-to-date as its "
+                           "own: it compares the last terms first, then the lengths."),
                          yours, judged};
     }
 
@@ -136,15 +135,14 @@ class TurnJudge {
         if (led || wins == (votes >= majority_) || (!wins && after_.role != Role::kCandidate))
             return {};
         if (turn_.message && message_ == nullptr) return {};  // It may use its own vote messages.
-        const MsgId yours =
-            wins
-                ? _("Yours leads term {term} with {votes} of the {needed} votes that it needs in "
-                    "that term, its own included.")
-                : _("Yours has {votes} votes in term {term}, its own included, and does not lead.");
+        const MsgId yours = wins ? _("Your server leads term {term} with only {votes} of the "
+                                     "{needed} required votes in that term, including its own.")
+                                 : _("Your server has {votes} votes in term {term}, including its "
+                                     "own, but did not become leader.");
         return Deviation{
             "§5.2",
-            _("A candidate wins by the votes of a majority for its present term; each voter counts "
-              "once, and a reply of an earlier term not at all."),
+            _("A candidate wins with the votes of a majority in its current term. Each voter "
+              "counts once, and replies from earlier terms do not count."),
             FormatText(yours, {{"term", after_.term}, {"votes", votes}, {"needed", majority_}}),
             {},
             wins};
@@ -158,22 +156,23 @@ class TurnJudge {
         const bool unchanged = after_.log.SameAs(before_.log);
         raft::Node ours = Ours();
         const auto judged = StepOf<raft::AppendJudged>(ours);
-        const MsgId yours =
-            success ? _("Yours answered with success.") : _("Yours did not answer with success.");
+        const MsgId yours = success ? _("Your server replied with success.")
+                                    : _("Your server did not reply with success.");
         if (judged.verdict == kStaleTerm && (success || !unchanged)) {
             return Deviation{"§5.1", kRuleOfStaleTerms,
-                             success ? yours : _("Yours changed its log."), judged};
+                             success ? yours : _("Your server changed its log."), judged};
         }
         if ((judged.verdict == kTooShort || judged.verdict == kConflict) && success)
             return Deviation{"§5.3", kRuleOfPrev, yours, judged};
         if (judged.verdict != kAccepted) return {};
         if (!success && unchanged) return Deviation{"§5.3", kRuleOfPrev, yours, judged, false};
         if (after_.role != Role::kFollower) {
-            return Deviation{"§5.2",
-                             _("A candidate that hears the leader of its term becomes a follower."),
-                             _("Yours did not."),
-                             {},
-                             false};
+            return Deviation{
+                "§5.2",
+                _("A candidate that hears from the leader of its term becomes a follower."),
+                _("Your server did not."),
+                {},
+                false};
         }
         // Like etcd, it may reply with just its commitIndex to a request that starts below it.
         if (unchanged && judged.prev_log.index < before_.applied &&
@@ -185,13 +184,13 @@ class TurnJudge {
     [[nodiscard]] Verdict Accepted(const raft::Node& ours, const raft::AppendJudged& judged,
                                    Index match) const {
         if (after_.log.base() == before_.log.base() && !after_.log.SameAs(ours.log())) {
-            return Deviation{"§5.3",
-                             _("Entries are removed only from the first one that conflicts with a "
-                               "new one (same index, other term), and then all that follow; what "
-                               "is new is appended and kept."),
-                             FormatText(_("Yours has the log {yours}, where ours has {ours}."),
-                                        {{"yours", LocalizedText(LogText(after_.log))},
-                                         {"ours", LocalizedText(LogText(ours.log()))}})};
+            return Deviation{
+                "§5.3",
+                _("A follower deletes entries only from the first conflict (same index, different "
+                  "term) onwards, and then appends and persists the new entries."),
+                FormatText(_("Your server has the log {yours}; the reference has {ours}."),
+                           {{"yours", LocalizedText(LogText(after_.log))},
+                            {"ours", LocalizedText(LogText(ours.log()))}})};
         }
         const Index agreed = judged.prev_log.index + judged.entries;
         const auto settled = [&](Index index) {
@@ -202,18 +201,20 @@ class TurnJudge {
             !settled(after_.applied)) {
             return Deviation{
                 "§5.3",
-                _("A follower commits up to leaderCommit or the last entry of this very request, "
-                  "whichever is less."),
-                FormatText(_("Yours applied up to index {yours}; this request allows {ours}."),
-                           {{"yours", after_.applied}, {"ours", ours.commit_index()}})};
+                _("A follower commits up to leaderCommit or the last entry of this request, "
+                  "whichever is lower."),
+                FormatText(
+                    _("Your server applied up to index {yours}; this request allows {ours}."),
+                    {{"yours", after_.applied}, {"ours", ours.commit_index()}})};
         }
         if (match <= std::max(agreed, after_.applied) || settled(match) ||
             after_.log.TermAt(match) == message_->term)
             return {};
         return Deviation{"§5.3",
-                         _("A success vouches for the log up to prevLogIndex plus the entries of "
-                           "the request, and no further."),
-                         FormatText(_("Yours answered matchIndex {yours}, ours {ours}."),
+                         _("A success reply acknowledges the log only up to prevLogIndex plus the "
+                           "entries of the request."),
+                         FormatText(_("Your server replied with matchIndex {yours}; the reference "
+                                      "replied with {ours}."),
                                     {{"yours", match}, {"ours", agreed}})};
     }
 
@@ -223,10 +224,10 @@ class TurnJudge {
         if (install->last_included.index > before_.log.base().index &&
             !before_.log.Matches(install->last_included))
             return {};
-        return Deviation{
-            "§7",
-            _("A snapshot of what the log already holds leaves the entries after it in place."),
-            _("Yours changed its log.")};
+        return Deviation{"§7",
+                         _("If the log contains the last entry of a snapshot, the entries after it "
+                           "are retained."),
+                         _("Your server changed its log.")};
     }
 
     // Checks commits against the persisted logs, which is all that a leader may rely on.
@@ -248,20 +249,20 @@ class TurnJudge {
                 matches, [&](Index match) { return match >= after_.applied; });
             return Deviation{
                 "§5.3",
-                _("A leader commits what a majority has kept; matchIndex is only what a follower "
-                  "has confirmed in this term."),
-                FormatText(
-                    _("Yours committed index {index}, which is on {holders} of {servers} disks."),
-                    {{"index", after_.applied},
-                     {"holders", holders},
-                     {"servers", matches.size()}})};
+                _("A leader commits only entries that a majority has persisted. matchIndex "
+                  "reflects only what a follower has acknowledged in this term."),
+                FormatText(_("Your server committed index {index}, which is on {holders} of "
+                             "{servers} disks."),
+                           {{"index", after_.applied},
+                            {"holders", holders},
+                            {"servers", matches.size()}})};
         }
         if (judged.verdict != raft::CommitVerdict::kOlderTerm) return {};
         return Deviation{"§5.4.2",
-                         _("A leader commits by counting copies only an entry of its own term; "
-                           "earlier ones are committed with it (Figure 8)."),
-                         FormatText(_("Yours, leading term {term}, committed index {index} of term "
-                                      "{earlier}; ours waits."),
+                         _("A leader commits by counting replicas only for entries of its own "
+                           "term. Earlier entries are committed with them (Figure 8)."),
+                         FormatText(_("As leader of term {term}, your server committed index "
+                                      "{index} of term {earlier}; the reference waits."),
                                     {{"term", after_.term},
                                      {"index", after_.applied},
                                      {"earlier", *after_.log.TermAt(after_.applied)}})};
@@ -281,22 +282,24 @@ class TurnJudge {
         for (const SentMessage& sent : turn_.output->send) {
             if (!sent.known) continue;
             const auto yours = [&] {
-                return FormatText(_("Yours has kept the log {log}, and sent {fields}."),
+                return FormatText(_("Your server persisted the log {log}, but sent {fields}."),
                                   {{"log", LocalizedText(LogText(after_.log))},
                                    {"fields", LocalizedText(FieldsText(sent))}});
             };
             const auto* const vote = std::get_if<raft::RequestVote>(&sent.known->body);
             if (vote != nullptr && vote->last_log != after_.log.last()) {
-                return Deviation{"§5.4.1",
-                                 _("RequestVote names the last entry of the candidate's log."),
-                                 yours()};
+                return Deviation{
+                    "§5.4.1",
+                    _("RequestVote carries the index and term of the candidate's last log entry."),
+                    yours()};
             }
             const auto* const append = std::get_if<raft::AppendEntries>(&sent.known->body);
             if (append != nullptr && (after_.role != Role::kLeader || !IsOwnLog(*append))) {
-                return Deviation{"§5.3",
-                                 _("Only a leader sends AppendEntries: a piece of the log that it "
-                                   "has kept, and the index and term of the entry before it."),
-                                 yours()};
+                return Deviation{
+                    "§5.3",
+                    _("Only a leader sends AppendEntries. It carries entries from the leader's "
+                      "persisted log, and the index and term of the preceding entry."),
+                    yours()};
             }
         }
         return {};
@@ -305,16 +308,17 @@ class TurnJudge {
     [[nodiscard]] Verdict Disk() const {
         if (test_run_.plan().stage < TestLevel::kDisk || turn_.output->send.empty()) return {};
         if (after_.persisted_term != after_.term) {
-            return Deviation{"§5.2", kRuleOfTheDisk,
-                             FormatText(_("Yours is in term {term}, and its disk says {kept}."),
-                                        {{"term", after_.term}, {"kept", after_.persisted_term}})};
+            return Deviation{
+                "§5.2", kRuleOfTheDisk,
+                FormatText(_("Your server is in term {term}, but has persisted term {kept}."),
+                           {{"term", after_.term}, {"kept", after_.persisted_term}})};
         }
         if (!after_.vote || after_.vote == after_.persisted_vote) return {};
         return Deviation{
             "§5.2", kRuleOfTheDisk,
-            FormatText(
-                _("Yours has voted for {candidate} in term {term}, and its disk does not say so."),
-                {{"candidate", raft::PrintServer(*after_.vote)}, {"term", after_.term}})};
+            FormatText(_("Your server voted for {candidate} in term {term}, but has not persisted "
+                         "the vote."),
+                       {{"candidate", raft::PrintServer(*after_.vote)}, {"term", after_.term}})};
     }
 
     const TestRun& test_run_;

@@ -47,9 +47,9 @@ class OutputReader {
             const std::string& key = field.key();
             if (key == "role" || key == "term" || key == "keep" || key == "send" || key == "apply")
                 continue;
-            return Error{
-                FormatText(_("an answer has role, term, keep, send and apply, but no \"{key}\""),
-                           {{"key", key}})};
+            return Error{FormatText(
+                _("unknown field \"{key}\"; a reply may have role, term, keep, send and apply"),
+                {{"key", key}})};
         }
         ServerOutput output;
         const std::string role = Text(json, "role");
@@ -113,7 +113,7 @@ class OutputReader {
         if (text.empty() ||
             (text.starts_with("x=") && raft::sim::ParseExactNumber<std::uint32_t>(text.substr(2))))
             return text;
-        Want(object, "command", _("as a client gave it, or null for a no-op"));
+        Want(object, "command", _("the command that the client sent, or null for a no-op"));
         return {};
     }
 
@@ -212,7 +212,7 @@ Result<ServerOutput> ReadOutput(std::string_view line, NodeId from, std::uint32_
     const Json json = ParseShallow(line);
     if (json.is_object()) return OutputReader(from, servers).Read(json);
     return Error{
-        FormatText(_("\"{line}\" is no JSON object; print your own notes on standard error"),
+        FormatText(_("\"{line}\" is not a JSON object; print debug output to standard error"),
                    {{"line", line}})};
 }
 

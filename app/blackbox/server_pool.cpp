@@ -43,11 +43,11 @@ class ServerProcesses {
                                error == std::errc::too_many_files_open_in_system ||
                                error == std::errc::resource_unavailable_try_again ||
                                error == std::errc::not_enough_memory;
-        LocalizedText problem = FormatText(
-            exhausted ? _("cannot start {program}: {why}; try fewer --jobs")
-                      : _("cannot start {program}: {why}; name it as a shell would take it, like "
-                          "./my-raft or python3 server.py"),
-            {{"program", program_[0]}, {"why", error.message()}});
+        LocalizedText problem =
+            FormatText(exhausted ? _("cannot start {program}: {why}; try fewer --jobs")
+                                 : _("cannot start {program}: {why}; give a shell command, like "
+                                     "./my-raft or python3 server.py"),
+                       {{"program", program_[0]}, {"why", error.message()}});
         if (start_failed_) start_failed_(problem);
         return problem;
     }
@@ -64,7 +64,7 @@ class ServerProcesses {
 
   private:
     static constexpr MsgId kNoAnswer =
-        _("no answer came in 10 seconds; answer every input with one line, and flush it");
+        _("it did not reply within 10 seconds; reply to every input with one line, and flush it");
 
     LocalizedText Exchange(Subprocess& server, const std::string& input, RawAnswer& answer) {
         const auto deadline = std::chrono::steady_clock::now() + kAnswerTimeout;
@@ -73,14 +73,14 @@ class ServerProcesses {
             if (!server.receiving()) {
                 const Subprocess::Exit exit = server.Kill();
                 if (exit.signal == 0)
-                    return FormatText(_("its process ended with exit code {code}"),
+                    return FormatText(_("its process exited with status {code}"),
                                       {{"code", exit.code}});
-                return FormatText(_("its process ended by signal {signal}"),
+                return FormatText(_("its process was terminated by signal {signal}"),
                                   {{"signal", exit.signal}});
             }
             answer.hung = std::chrono::steady_clock::now() > deadline || canceled_();
             if (answer.hung) return kNoAnswer;
-            if (answer.line.size() > kAnswerBytesMax) return _("its answer is longer than 100 kB");
+            if (answer.line.size() > kAnswerBytesMax) return _("its reply is longer than 100 kB");
             server.Poll();
             answer.line += std::exchange(server.output(), {});
             answer.stderr_text += std::exchange(server.errors(), {});
@@ -91,7 +91,7 @@ class ServerProcesses {
         const bool more = end + 1 < answer.line.size();
         answer.line.resize(end);
         if (more && answer.line.starts_with('{'))
-            return _("it answered one input with several lines");
+            return _("it replied to one input with several lines");
         return {};
     }
 

@@ -72,9 +72,9 @@ Result<TestPlan> ReadPlan(const std::string& script) {
         std::istringstream words(line.substr(line.find(':') + 1));
         if (head ? ReadPlanHead(words, plan.emplace()) : plan && ReadPlanStep(words, *plan))
             continue;
-        return Error{FormatText(_("line {line} of the storm is damaged"), {{"line", number}})};
+        return Error{FormatText(_("line {line} of the saved run is damaged"), {{"line", number}})};
     }
-    if (!plan) return Error{_("--replay takes a file that raftarium test has written")};
+    if (!plan) return Error{_("--replay takes a file written by raftarium test")};
     return *plan;
 }
 

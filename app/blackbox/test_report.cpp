@@ -42,9 +42,10 @@ LocalizedText ArrivalSentence(const TestRun& test_run, const ServerTurn& turn) {
     const bool first =
         &*std::ranges::find(test_run.turns(), turn.message, &ServerTurn::message) == &turn;
     const MsgId words =
-        turn.recovery_ms ? _("{server} gets {type} from {sender}: {fields}.")
-        : first          ? _("{server} gets {type} from {sender}, sent in step {step}: {fields}.")
-                : _("{server} gets once more {type} from {sender}, sent in step {step}: {fields}.");
+        turn.recovery_ms ? _("{server} receives {type} from {sender}: {fields}.")
+        : first ? _("{server} receives {type} from {sender}, sent in step {step}: {fields}.")
+                : _("{server} receives a duplicate {type} from {sender}, sent in step {step}: "
+                    "{fields}.");
     return FormatText(words, {{"server", PrintServer(turn.server)},
                               {"type", posted.message.type},
                               {"sender", PrintServer(posted.message.from)},
@@ -58,7 +59,7 @@ LocalizedText InputSentence(const TestRun& test_run, const ServerTurn& turn) {
         case TestStep::Kind::kDeliver:
             return ArrivalSentence(test_run, turn);
         case TestStep::Kind::kCommand:
-            return FormatText(_("A client gives {server} the command {command}."),
+            return FormatText(_("A client sends {server} the command {command}."),
                               {server, {"command", turn.command}});
         case TestStep::Kind::kSnapshot:
             return FormatText(_("{server} is given a snapshot up to index {index}."),
@@ -66,15 +67,14 @@ LocalizedText InputSentence(const TestRun& test_run, const ServerTurn& turn) {
         case TestStep::Kind::kCrash:
             if (turn.step == 0)
                 return FormatText(_("{server} starts with an empty disk."), {server});
-            return FormatText(
-                _("{server} crashes, and starts from its disk: currentTerm {term}, votedFor "
-                  "{vote}, log {log}."),
-                {server,
-                 {"term", turn.before.persisted_term},
-                 {"vote", turn.before.persisted_vote == NodeId{}
-                              ? "null"
-                              : PrintServer(turn.before.persisted_vote)},
-                 {"log", LocalizedText(LogText(turn.before.log))}});
+            return FormatText(_("{server} crashes and restarts from its disk: currentTerm {term}, "
+                                "votedFor {vote}, log {log}."),
+                              {server,
+                               {"term", turn.before.persisted_term},
+                               {"vote", turn.before.persisted_vote == NodeId{}
+                                            ? "null"
+                                            : PrintServer(turn.before.persisted_vote)},
+                               {"log", LocalizedText(LogText(turn.before.log))}});
         case TestStep::Kind::kWait:
         case TestStep::Kind::kRecovery:
             break;
@@ -114,9 +114,10 @@ std::string OutputSentences(const ServerTurn& turn, Language language) {
     std::vector<LocalizedText> sentences;
     const InferredState& after = turn.after;
     if (after.role != turn.before.role || after.term != turn.before.term) {
-        const MsgId is = after.role == Role::kLeader      ? _("It is now leader of term {term}.")
-                         : after.role == Role::kCandidate ? _("It is now candidate in term {term}.")
-                                                          : _("It is now follower in term {term}.");
+        const MsgId is = after.role == Role::kLeader ? _("It is now the leader of term {term}.")
+                         : after.role == Role::kCandidate
+                             ? _("It is now a candidate in term {term}.")
+                             : _("It is now a follower in term {term}.");
         sentences.push_back(FormatText(is, {{"term", after.term}}));
     }
     if (!after.log.SameAs(turn.before.log))
@@ -150,12 +151,12 @@ std::string TurnText(const TestRun& test_run, const ServerTurn& turn, Language l
 }
 
 LocalizedText RecoverySentence(NodeId absent) {
-    return FormatText(
-        absent == NodeId{}
-            ? _("It is calm: all clocks run alike, and every new message arrives.")
-            : _("{server} is cut off. For the others it is calm: their clocks run alike, "
-                "and every new message arrives."),
-        {{"server", PrintServer(absent)}});
+    return FormatText(absent == NodeId{}
+                          ? _("The recovery phase begins: all clocks run at the same rate, and no "
+                              "new message is lost.")
+                          : _("{server} is isolated. For the others, the recovery phase begins: "
+                              "their clocks run at the same rate, and no new message is lost."),
+                      {{"server", PrintServer(absent)}});
 }
 
 // Describes all turns. Of a long recovery phase, shows only the beginning and the end.
@@ -205,8 +206,8 @@ class TraceWriter {
                  .state = ObservedServerState::kFollower,
                  .text = LocalizedText(InputSentence(test_run_, {.server = id}).In(language_))});
         }
-        Say(_("A storm of your server, with the messages that arrived. Its steps are drawn 10 ms "
-              "apart, however long they took.")
+        Say(_("A test run of your server, with the messages that were delivered. Steps are drawn "
+              "10 ms apart, however long they took.")
                 .In(language_));
         for (std::size_t position = 0; position < told_.size(); ++position) WriteTurn(position);
         text_ += "run " + raft::sim::PrintDuration(kApart) + "\n";
@@ -320,35 +321,35 @@ std::string FindingText(const TestFinding& finding, Language language) {
     std::string text;
     const auto say = [&](const LocalizedText& line) { text += line.In(language) + "\n"; };
     say(FormatText(
-        _("{stage}: storm {seed} fails, with {servers} servers."),
+        _("{stage}: seed {seed} fails, with {servers} servers."),
         {{"stage", NameOf(plan.stage)}, {"seed", plan.seed}, {"servers", plan.servers}}));
     if (plan.steps.size() > 1) {
         if (plan.steps.size() < finding.original_steps) {
-            say(FormatText(_("Of its {all} steps these {needed} are enough to break it."),
+            say(FormatText(_("These {needed} of its {all} steps reproduce the failure."),
                            {{"all", finding.original_steps}, {"needed", plan.steps.size()}}));
         }
-        say(_(
-            "Messages that are not shown to arrive were lost. [2:x=1] is a log with one entry, of "
-            "term 2."));
+        say(
+            _("Messages that are not shown as received were lost. [2:x=1] is a log with one entry, "
+              "of term 2."));
     }
     text += "\n" + TurnsText(test_run, language) + "\n";
     say(FailureSentence(*test_run.failure()));
     if (const ServerTurn* const turn = test_run.FirstDeviation()) {
         say(FormatText(
-            _("Look first at >>, where {server} decided otherwise than the rule of {section}."),
+            _("Look first at >>, where {server} deviated from the rule in {section}."),
             {{"server", PrintServer(turn->server)}, {"section", turn->deviation->section}}));
     }
     if (finding.unrepeatable.empty()) {
-        say(_("It was run again in new processes, and gave the same answers."));
+        say(_("A second run in new processes gave the same replies."));
         return text;
     }
     text += "\n";
     say(finding.unrepeatable);
     say(
-        _("So this run is recorded as it happened, and may not happen again. Take time only from "
-          "\"tick\" and\nchance only from \"seed\", forget everything at \"start\", and send in a "
-          "fixed order. A server that\nneeds threads and a real clock can write a log for "
-          "raftarium explain instead."));
+        _("This run is therefore recorded as it happened, and may not be reproducible. Take time "
+          "only from\n\"tick\" and randomness only from \"seed\", reset all state at \"start\", "
+          "and send in a fixed order.\nA server that needs threads and a real clock can write a "
+          "log for raftarium explain instead."));
     return text;
 }
 
@@ -358,7 +359,7 @@ std::string DeviationText(const ServerTurn& turn, Language language) {
     if (deviation.ours) {
         const auto ours =
             raft::sim::Describe({.server = turn.server, .body = *deviation.ours}, language);
-        text += FormatText(_("What a right server would have done there: {sentence}"),
+        text += FormatText(_("The reference implementation at that step: {sentence}"),
                            {{"sentence", LocalizedText(ours.text)}})
                     .In(language) +
                 "\n";
@@ -372,7 +373,7 @@ std::string DeviationText(const ServerTurn& turn, Language language) {
 
 std::string TestRunScript(const TestRun& test_run, Language language) {
     const LocalizedText title =
-        FormatText(_("Storm {seed}: {name}"),
+        FormatText(_("Seed {seed}: {name}"),
                    {{"seed", test_run.plan().seed}, {"name", test_run.failure()->name}});
     return "# title: " + title.In(language) + "\n# view: diagram\n" +
            TraceWriter(test_run, language).Write() + "\n# For raftarium test --replay:\n" +

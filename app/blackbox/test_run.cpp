@@ -156,7 +156,7 @@ void TestRun::Snapshot(NodeId id) {
          .input = SnapshotInput(index, MachineAt(index))});
     if (state(id).log.base().index >= index) return;
     Fail(TestFailure::Kind::kSafety, kSnapshotWrong,
-         FormatText(_("{server} did not keep the snapshot up to index {index} (§7)"),
+         FormatText(_("{server} did not persist the snapshot up to index {index} (§7)"),
                     {{"server", PrintServer(id)}, {"index", index}}));
 }
 
@@ -199,12 +199,11 @@ void TestRun::RunRecovery(NodeId absent) {
     const NodeId leader = *AgreedLeader(absent);
     const NodeId last = lags(leader) ? leader : *std::ranges::find_if(ids_, lags);
     Fail(TestFailure::Kind::kLiveness, _("No progress"),
-         FormatText(
-             _("the leader {leader} was given {command}, and after 5 calm seconds {server} has "
-               "not applied it (§5.3)"),
-             {{"leader", PrintServer(leader)},
-              {"command", command},
-              {"server", PrintServer(last)}}));
+         FormatText(_("the leader {leader} was sent {command}, and after 5 seconds without faults "
+                      "{server} has not applied it (§5.3)"),
+                    {{"leader", PrintServer(leader)},
+                     {"command", command},
+                     {"server", PrintServer(last)}}));
 }
 
 std::optional<NodeId> TestRun::AgreedLeader(NodeId absent) const {
@@ -226,16 +225,17 @@ void TestRun::FailWithoutLeader(std::size_t first_turn) {
     constexpr auto kKind = TestFailure::Kind::kLiveness;
     if (highest == Role::kFollower) {
         Fail(kKind, _("No candidate"),
-             _("in 5 calm seconds nobody started an election; a follower does when it has heard no "
-               "leader for an election timeout (§5.2)"));
+             _("no server started an election in 5 seconds without faults; a follower must start "
+               "one when its election timeout expires (§5.2)"));
     } else if (highest == Role::kCandidate) {
         Fail(kKind, _("No winner"),
-             _("in 5 calm seconds no candidate won; it needs the votes of a majority, its own "
-               "included, and else tries again after a new random timeout (§5.2)"));
+             _("no candidate won in 5 seconds without faults; a candidate needs the votes of a "
+               "majority, including its own, and otherwise retries after a new random timeout "
+               "(§5.2)"));
     } else {
         Fail(kKind, _("No steady leader"),
-             _("in 5 calm seconds no leader was followed by all for 400 ms; its heartbeats must "
-               "make them followers and restart their timers (§5.2)"));
+             _("in 5 seconds without faults, no leader was followed by all servers for 400 ms; its "
+               "heartbeats must make them followers and reset their election timers (§5.2)"));
     }
 }
 
@@ -266,8 +266,8 @@ void TestRun::Ask(ServerTurn begun) {
     if (output.persisted_snapshot)
         CheckSnapshot(turn.server, output.persisted_snapshot->index, output.snapshot_data);
     if (posted_.size() > kPostedMax || answer_bytes_ > kRunBytesMax) {
-        Fail(TestFailure::Kind::kLiveness, _("A flood"),
-             _("the servers sent 20,000 messages or wrote 30 MB in one storm; perhaps every reply "
+        Fail(TestFailure::Kind::kLiveness, _("Message flood"),
+             _("the servers sent 20,000 messages or wrote 30 MB in one run; perhaps every reply "
                "causes new requests"));
     }
 }
@@ -286,7 +286,7 @@ LocalizedText TestRun::Read(ServerTurn& turn) {
     const ServerOutput& output = *server.last_output;
     if (output.persisted_snapshot && *output.persisted_snapshot != server.state.log.base() &&
         !output.persisted_log) {
-        return _("a new \"snapshot\" must be kept together with the \"log\" that follows it");
+        return _("a new \"snapshot\" must be persisted together with the \"log\" that follows it");
     }
     turn.output = server.last_output;
     return {};
@@ -331,17 +331,17 @@ void TestRun::TakeApplied(ServerTurn& turn) {
             CheckSnapshot(turn.server, item.index, item.text);
             if (item.index < state.applied)
                 wrong =
-                    _("{server} had applied index {last}, and goes back to a snapshot up to index "
+                    _("{server} had applied index {last}, but went back to a snapshot up to index "
                       "{index} (§7)");
         } else if (item.index != state.applied + 1) {
             wrong =
-                _("{server} applies index {index} after index {last}; entries are applied one by "
-                  "one, in order, no-ops too (§5.3)");
+                _("{server} applies index {index} after index {last}; entries, including no-ops, "
+                  "must be applied one by one in order (§5.3)");
         } else if (item.index < log.first_index() || item.index > log.last_index() ||
                    CommandIn(log.At(item.index)) != item.text) {
             wrong =
-                _("what {server} applies at index {index} is not there in the log that it has "
-                  "kept; keep \"log\" whenever it changes");
+                _("the entry that {server} applies at index {index} is not in its persisted log; "
+                  "include \"log\" in \"keep\" whenever it changes");
         }
         if (!wrong.empty()) {
             Fail(TestFailure::Kind::kSafety, kAppliedWrongly,
@@ -357,10 +357,9 @@ void TestRun::TakeApplied(ServerTurn& turn) {
 void TestRun::CheckSnapshot(NodeId id, Index index, const std::string& data) {
     if (index <= committed().last_index() && data == MachineAt(index)) return;
     Fail(TestFailure::Kind::kSafety, kSnapshotWrong,
-         FormatText(
-             _("{server} has a snapshot up to index {index} with the data \"{data}\", which no "
-               "state machine held there (§7)"),
-             {{"server", PrintServer(id)}, {"index", index}, {"data", data}}));
+         FormatText(_("{server} has a snapshot up to index {index} with the data \"{data}\", which "
+                      "no state machine had at that index (§7)"),
+                    {{"server", PrintServer(id)}, {"index", index}, {"data", data}}));
 }
 
 void TestRun::Monitor(const ServerTurn& turn) {

@@ -347,7 +347,7 @@ Result<Done> CampaignOptions::Prepare(const CommandLine& args,
     if (out_dir.empty()) return CheckOutput(out, inputs, "failure.raft", "");
     std::filesystem::create_directories(out_dir, problem);
     if (!problem) return Done{};
-    return Error{raft::FormatText(_("cannot make the folder {out}"), {{"out", out_dir}})};
+    return Error{raft::FormatText(_("cannot create the folder {out}"), {{"out", out_dir}})};
 }
 
 std::string CampaignOptions::PathFor(const std::string& name) const {

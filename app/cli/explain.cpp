@@ -73,13 +73,15 @@ Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
         if (steady_clock::now() > hint_at) {
             hint_at = steady_clock::time_point::max();
             progress.Clear();
-            ReportError(_("still reading; Ctrl+C explains what has come so far"), options.language);
+            ReportError(_("still reading; press Ctrl+C to analyze the input so far"),
+                        options.language);
         }
         progress.Update([&] { return files.ProgressText().In(options.language); });
     }
     progress.Clear();
     if (ctrl_c.received())
-        ReportError(_("interrupted: this is about what was read so far"), options.language);
+        ReportError(_("interrupted; the analysis covers only the input read so far"),
+                    options.language);
     return files.TakeResult();
 }
 
@@ -206,7 +208,8 @@ Result<int> RunExplain(const ExplainOptions& options) {
     }
     if (groups.empty())
         return ReportError(
-            _("no leader was elected in these terms; leave out --terms to see in which"), language);
+            _("no leader was elected in these terms; omit --terms to list all elections"),
+            language);
     const auto has_violation = [](const Explained& one) { return !one.trace_violations.empty(); };
     const int status = std::ranges::any_of(groups, has_violation) ? 1 : 0;
     const Explained& first = groups[0];
@@ -222,9 +225,9 @@ Result<int> RunExplain(const ExplainOptions& options) {
         Print("\n" +
               raft::FormatText(
                   options.out.empty()
-                      ? _("To see it, add -o night.raft, or drop the files on the window.")
-                      : _("To see it: raftarium {file}\nFor a slide: raftarium render "
-                          "{file} --figure diagram -o night.pdf"),
+                      ? _("To view this, add -o incident.raft, or drop the files on the window.")
+                      : _("To view it: raftarium {file}\nFor a slide: raftarium render {file} "
+                          "--figure diagram -o incident.pdf"),
                   {{"file", raft::LocalizedText(options.out)}})
                   .In(language) +
               "\n");
@@ -254,8 +257,8 @@ Result<int> ExplainMain(CommandLine& args) {
     if (options.files.empty()) options.files = {"-"};
     if (!options.out.empty() && options.out != kStandardOutput && !options.out.ends_with(".raft")) {
         return Error{
-            _("explain writes a script, such as -o night.raft; raftarium render can then "
-              "draw it")};
+            _("explain writes a script, such as -o incident.raft; raftarium render can then draw "
+              "it")};
     }
     if (options.json &&
         (options.out == kStandardOutput || (options.as_script && options.out.empty())))

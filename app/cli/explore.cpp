@@ -133,7 +133,7 @@ ExploreStart StartFromNewCluster(const ExploreOptions& options) {
     (void)raft::verify::ExecuteLines(trial, lines);  // The flags have been validated.
     if (raft::DependsOnClocks(trial.options().node)) query.bounds.waits = 1;
     return ExploreStart{std::move(query),
-                        raft::course::HeaderComments("title", _("What the search found"))};
+                        raft::course::HeaderComments("title", _("Model checker counterexample"))};
 }
 
 // Returns false if a signal interrupted the search.
@@ -170,7 +170,7 @@ void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& wa
         Print(text.In(options.language) + "\n");
     };
     say(raft::FormatText(
-        options.sought.empty() ? _("Can harm be done?") : _("Can this happen: {what}?"),
+        options.sought.empty() ? _("Is a violation reachable?") : _("Can this happen: {what}?"),
         {{"what", options.sought}}));
     say(check_job.Headline());
     for (const std::string& line : check_job.ScopeNotes(options.language)) Print(line + "\n");
@@ -179,7 +179,7 @@ void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& wa
     if (!options.out.empty())
         return say(raft::FormatText(_("To watch it, step by step: raftarium {file}"),
                                     {{"file", raft::LocalizedText(options.out)}}));
-    say(_("As a script (-o FILE.raft writes it with its sentences, for the window):"));
+    say(_("As a script (-o FILE.raft writes it with captions, for the window):"));
     Print("\n" + FoundScript(way, check_job, false));
 }
 

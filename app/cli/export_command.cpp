@@ -42,7 +42,7 @@ Result<raft::sim::HistoryCursor> CursorToExport(const raft::sim::History& histor
     for (const auto& one : history.branches()) {
         if (!one.pruned) names += (names.empty() ? "" : ", ") + one.name;
     }
-    return Error{raft::FormatText(_("no branch {branch}; there are: {names}"),
+    return Error{raft::FormatText(_("there is no branch {branch}; the branches are: {names}"),
                                   {{"branch", name}, {"names", names}})};
 }
 

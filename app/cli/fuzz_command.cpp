@@ -147,7 +147,7 @@ class FuzzCampaign {
         progress_.Update([&] {
             const double rate = static_cast<double>(runs_) / runner_.seconds();
             return translator_.Say(
-                _("{runs} runs, {rate} a second, {found} found"),
+                _("{runs} runs, {rate} per second, {found} found"),
                 {{"runs", raft::sim::GroupDigits(runs_)},
                  {"rate", raft::sim::GroupDigits(static_cast<std::uint64_t>(rate))},
                  {"found", raft::sim::GroupDigits(failures_)}});

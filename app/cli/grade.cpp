@@ -125,8 +125,8 @@ void FindIn(const std::string& folder, std::size_t& left, std::vector<FoundFile>
             const std::size_t known = all.size();
             FindIn(entry.path().string(), left, all);
             if (known < all.size()) continue;
-            all.push_back({.path = entry.path().string(),
-                           .problem = _("no lesson that was handed in lies there")});
+            all.push_back(
+                {.path = entry.path().string(), .problem = _("no submission was found there")});
         }
     }
 }
@@ -151,8 +151,8 @@ std::vector<FoundFile> FilesIn(const std::vector<std::string>& named) {
         if (left == 0) {
             all.push_back(
                 {.path = name,
-                 .problem = raft::FormatText(_("more than {most} files lie there; name the "
-                                               "folder with what was handed in"),
+                 .problem = raft::FormatText(_("the folder contains more than {most} files; name "
+                                               "the folder that holds the submissions"),
                                              {{"most", kFilesMax}})});
         }
     }
@@ -219,10 +219,10 @@ const Asked& Grader::AskedBy(const session::LoadedScript& lesson) {
     if (*limits.steps == 0 || session.history().full()) {
         asked.problem = raft::course::LimitExceededNote();
     } else if (session.document().problem()) {
-        asked.problem = raft::FormatText(_("its lesson cannot go on: {sentence}"),
+        asked.problem = raft::FormatText(_("its lesson cannot be replayed: {sentence}"),
                                          {{"sentence", session.document().problem()->sentence}});
     } else if (asked.items.empty()) {
-        asked.problem = _("its lesson asks nothing, so there is nothing to count");
+        asked.problem = _("its lesson has no questions or tasks to grade");
     }
     return asked;
 }
@@ -230,18 +230,17 @@ const Asked& Grader::AskedBy(const session::LoadedScript& lesson) {
 void Grader::Read(const std::string& file, GradedSubmission& graded) {
     const auto note = [&](const raft::LocalizedText& what) { graded.notes.push_back(what); };
     std::error_code problem;
-    if (IsArchive(file)) return note(_("this is packed; unpack it, and name the folder"));
+    if (IsArchive(file)) return note(_("this is an archive; extract it and name the folder"));
     if (files::is_regular_file(file, problem) &&
         files::file_size(file, problem) > kHomeworkBytesMax) {
-        return note(_("too heavy: no lesson makes so large a file"));
+        return note(_("too large to be a submission"));
     }
     const auto read = session::ReadScriptFile(file);
     if (!read.ok()) return note(read.error());
     const std::string text = raft::course::UndoMailWrapping(read.value());
     const auto saved = session::ParsePartialSession(text);
     if (!saved || saved->homework.lesson.empty()) {
-        return note(
-            _("no lesson was handed in with this file; the right one is made by “Hand in”"));
+        return note(_("not a submission; students create one with “Hand in”"));
     }
     const raft::course::Homework& work = saved->homework;
     const std::string name = OnOneLine(work.name);
@@ -249,7 +248,7 @@ void Grader::Read(const std::string& file, GradedSubmission& graded) {
     graded.handed_in = work.handed_in;
     graded.origin = {work.number, ActionFingerprint(work), raft::course::HasValidChecksum(text)};
     const auto lesson = session::LoadScriptText(saved->scenario, work.lesson);
-    if (!graded.origin.whole) note(_("changed since it was handed in, or not whole"));
+    if (!graded.origin.whole) note(_("modified after submission, or incomplete"));
     if (!lesson.ok()) return note(lesson.error());
     graded.lesson = lesson.value().title;
     const auto given = given_.find(graded.lesson.english());
@@ -403,11 +402,11 @@ std::string GradesAsText(const std::vector<GradedSubmission>& all,
     for (const std::string& lesson : lessons) {
         if (!rows.empty()) rows.emplace_back();
         rows.push_back({lesson});
-        rows.push_back({translator.Say(_("name")), translator.Say(_("right at first")),
+        rows.push_back({translator.Say(_("name")), translator.Say(_("right on first try")),
                         translator.Say(_("tasks done")), translator.Say(_("shown")),
                         translator.Say(_("open", "a question or a task")),
                         translator.Say(_("time for tasks")), translator.Say(_("handed in")),
-                        translator.Say(_("remarks"))});
+                        translator.Say(_("notes"))});
         for (const GradedSubmission& one : all) {
             if (one.items.empty() || translator.Say(one.lesson) != lesson) continue;
             const auto both = [&](Mark mark) {
@@ -452,8 +451,8 @@ std::string GradesAsCsv(const std::vector<GradedSubmission>& all, raft::Language
     std::vector<Column> columns;
     std::vector<std::string> head;
     for (const MsgId& word :
-         {_("name"), _("file"), _("lesson"), _("right at first"), _("questions"), _("tasks done"),
-          _("tasks"), _("handed in"), _("remarks")}) {
+         {_("name"), _("file"), _("lesson"), _("right on first try"), _("questions"),
+          _("tasks done"), _("tasks"), _("handed in"), _("notes")}) {
         head.push_back(translator.Say(word));
     }
     const std::size_t fixed = head.size();
@@ -504,7 +503,7 @@ Result<int> GradeMain(CommandLine& args) {
     std::vector<std::string> inputs;
     for (const std::string& word : args.operands()) inputs.push_back(InputPath(word));
     const std::vector<GradedSubmission> all = GradeFiles(inputs);
-    if (all.empty()) return Error{_("nothing was handed in: there is no such file")};
+    if (all.empty()) return Error{_("no submission: the file does not exist")};
     const auto table = [&](bool as_json) {
         return as_json ? Line(GradesAsJson(all)) + "\n" : GradesAsCsv(all, args.language());
     };

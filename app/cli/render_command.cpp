@@ -189,7 +189,7 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
                  "ID", ParseSelection, _("a server from S1 to S99, or a message like '#17'"), "S3"},
              options.select, _("Server (S3) or message ('#17') to show in the inspector"));
     args.Add("--names", ChoiceSyntax<bool>({{"class", true}, {"servers", false}}),
-             options.class_names, _("With class, name the servers like pupils"));
+             options.class_names, _("With class, name the servers after students"));
 }
 
 void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::FigureOptions& figure) {
@@ -476,7 +476,7 @@ Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
     if (options.figure->serif && !session::FindAsset("fonts/LiberationSerif-Regular.ttf")) {
         return Error{
             _("this raftarium was built without a serif font; install Debian's package "
-              "fonts-liberation2 and build it again, or leave out --font")};
+              "fonts-liberation2 and rebuild it, or omit --font")};
     }
     const exports::FigureFormat format = options.out.ends_with(".pdf") ? exports::FigureFormat::kPdf
                                          : !IsVectorFile(options.out)  ? exports::FigureFormat::kPng
@@ -537,7 +537,7 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     const bool server = options.select.kind == raft::course::TargetKind::kServer;
     if (server && options.select.first >= servers) {
         return Error{raft::FormatText(
-            _("--select names a server that is not there; this cluster has S1 to S{n}"),
+            _("--select names a server that does not exist; this cluster has S1 to S{n}"),
             {{"n", servers}})};
     }
 

@@ -168,7 +168,7 @@ class LevelRunner {
             problem_ = written.error();
         if (runs_.json || !problem_.empty() || path == kStandardOutput) return;
         Print("\n" +
-              FormatTable({{_("See it:").In(language_), "raftarium " + path},
+              FormatTable({{_("To view it:").In(language_), "raftarium " + path},
                            {_("After a fix:").In(language_),
                             "raftarium test --replay " + path + ProgramWords(options_.program)}}));
     }
@@ -191,10 +191,10 @@ class LevelRunner {
         };
         const MsgId passed =
             !options_.replay.empty()
-                ? _("{stage}: these steps break nothing now. Try all storms again.")
-                : _("{stage}: passed. Storms {runs}, leaders {leaders}, commits "
-                    "{commits}, crashes {crashes}; {rate} inputs a second.");
-        const MsgId stopped = _("{stage}: interrupted after {runs} storms.");
+                ? _("{stage}: these steps no longer fail. Run the full test again.")
+                : _("{stage}: passed. Runs {runs}, leaders {leaders}, commits {commits}, crashes "
+                    "{crashes}; {rate} inputs per second.");
+        const MsgId stopped = _("{stage}: interrupted after {runs} runs.");
         const auto rate =
             static_cast<std::uint64_t>(static_cast<double>(sums_["inputs"]) / runner_.seconds());
         runs_.Report(FormatText(runner_.interrupted() ? stopped : passed,
@@ -208,8 +208,8 @@ class LevelRunner {
                      "\n");
         if (deviations_ == 0) return;
         runs_.Report(
-            FormatText(_("But in {count} of them it departed from a rule, so far without harm. In "
-                         "storm {seed}:"),
+            FormatText(_("However, in {count} runs it deviated from a rule without violating a "
+                         "property. With seed {seed}:"),
                        {{"count", deviations_}, {"seed", std::to_string(first_deviation_seed_)}})
                 .In(language_) +
             "\n" + first_deviation_);

@@ -25,36 +25,36 @@ CauseText TextOfKnownCause(ChangeCause cause) {
         case ChangeCause::kFirstLeader:
             return {"started", _("the cluster was being set up")};
         case ChangeCause::kTransferred:
-            return {"handed-over", _("{old} had handed leadership over")};
+            return {"handed-over", _("{old} had transferred leadership")};
         case ChangeCause::kTransferredToStop:
-            return {"handed-over", _("{old} was being stopped and had handed leadership over")};
+            return {"handed-over", _("{old} was shutting down and had transferred leadership")};
         case ChangeCause::kTransferredToCompact:
-            return {"handed-over", _("{old} had handed leadership over to write a snapshot")};
+            return {"handed-over", _("{old} had transferred leadership to write a snapshot")};
         case ChangeCause::kStopped:
-            return {"process-ended", _("{old} had been told to stop")};
+            return {"process-ended", _("{old} had been shut down")};
         case ChangeCause::kProcessEnded:
-            return {"process-ended", _("{old}'s process had ended")};
+            return {"process-ended", _("{old}'s process had exited")};
         case ChangeCause::kAllRestarted:
-            return {"restarted-all", _("all servers had been restarted, {old} among them")};
+            return {"restarted-all", _("all servers, including {old}, had been restarted")};
         case ChangeCause::kStalled:
             return {"stood-still",
-                    _("{old} stood still for {length}, as on a paused machine or a stalled disk")};
+                    _("{old} stalled for {length}, as on a paused machine or a hung disk")};
         case ChangeCause::kStalledOnDisk:
             return {"stood-still", _("{old} waited {length} for its disk")};
         case ChangeCause::kFellSilent:
-            return {"stood-still", _("{old} stood still for about {length}: it missed nobody "
-                                     "meanwhile, and went on without a restart")};
+            return {"stood-still", _("{old} stalled for about {length}: it reported no lost peers "
+                                     "meanwhile, and continued without a restart")};
         case ChangeCause::kCutOff:
-            return {"cut-off", _("{old} was up, but cut off from a majority that was up, too")};
+            return {"cut-off", _("{old} was up, but partitioned from a majority that was also up")};
         case ChangeCause::kOthersDown:
             return {"lost-majority", _("{old} was up, but too many of the others were down")};
         case ChangeCause::kNoMajority:
             return {"lost-majority",
-                    _("{old} had heard no majority of the voters and stepped down"),
-                    _("Whether they were slow, down or cut off, these logs do not say.")};
+                    _("{old} had not heard from a majority of the voters and stepped down"),
+                    _("These logs do not show whether they were slow, down or partitioned.")};
         case ChangeCause::kDisrupted:
-            return {"disturbed-by-higher-term", _("{other} had been out of touch, and its higher "
-                                                  "term deposed {old}, which was well")};
+            return {"disturbed-by-higher-term", _("{other} had been disconnected, and its higher "
+                                                  "term deposed the healthy leader {old}")};
         default:
             RAFT_CHECK(false);
     }
@@ -63,28 +63,32 @@ CauseText TextOfKnownCause(ChangeCause cause) {
 CauseText TextOfCause(ChangeCause cause) {
     switch (cause) {
         case ChangeCause::kNothingBefore:
-            return {nullptr, _("these logs do not name the leader before"),
-                    _("Older logs would tell.")};
+            return {nullptr, _("these logs do not name the previous leader"),
+                    _("Older logs would show it.")};
         case ChangeCause::kLogMissing:
-            return {nullptr, _("{old} led before, and its log is missing"), _("Add that log.")};
+            return {nullptr, _("the log of the previous leader, {old}, is missing"),
+                    _("Add that log.")};
         case ChangeCause::kLeaderBetween:
-            return {nullptr, _("{old} had long ceased to lead, and another can have led since"),
-                    _("The log of each server, in a file of its own, would tell.")};
+            return {nullptr,
+                    _("{old} had stopped leading long before, and there may have been another "
+                      "leader since"),
+                    _("Add the log of each server, in a separate file.")};
         case ChangeCause::kLogEnds:
-            return {nullptr, _("the log of {old} does not reach to the end of its leadership"),
-                    _("The rest of that log, or its machine's, would tell.")};
+            return {nullptr, _("the log of {old} ends before its leadership does"),
+                    _("Check the rest of that log, or the machine's system log.")};
         case ChangeCause::kPauseOrPartition:
             return {nullptr,
-                    _("{old} was not heard for a while, and a short pause looks like a short cut"),
-                    _("Its log at debug level, or the load of its machine and disk, would tell.")};
+                    _("{old} was silent for a while, and a short pause looks the same as a short "
+                      "partition"),
+                    _("Check its log at debug level, or the load of its machine and disk.")};
         case ChangeCause::kEitherUnreachable:
             return {nullptr,
-                    _("{other} did not hear {old} for a moment and deposed it by a higher term, "
-                      "but either can have been at fault"),
-                    _("Their logs at debug level would tell.")};
+                    _("{other} briefly did not hear from {old} and deposed it with a higher term, "
+                      "but either may have been at fault"),
+                    _("Check their logs at debug level.")};
         case ChangeCause::kNoEvidence:
-            return {nullptr, _("no line says what was wrong with {old}"),
-                    _("The logs of all servers at debug level would tell.")};
+            return {nullptr, _("no line shows what was wrong with {old}"),
+                    _("Check the logs of all servers at debug level.")};
         default:
             return TextOfKnownCause(cause);
     }
@@ -94,26 +98,27 @@ MsgId WordsOfIncident(const Incident& incident) {
     using Kind = Incident::Kind;
     switch (incident.kind) {
         case Kind::kDown:
-            if (!incident.until) return _("{server} went down, and is not back when the logs end");
+            if (!incident.until)
+                return _("{server} went down, and had not returned when the logs end");
             return incident.until == incident.from && incident.count == 0
-                       ? _("{server} started again; when it had ended, no line says")
+                       ? _("{server} restarted; no line shows when it had stopped")
                    : incident.until == incident.from ? _("{server} was down")
                                                      : _("{server} was down for at least {length}");
         case Kind::kStall:
-            return _("{server} stood still for about {length}");
+            return _("{server} stalled for about {length}");
         case Kind::kCutOff:
-            return incident.until ? _("{server} was cut off for about {length}")
-                                  : _("{server} was cut off");
+            return incident.until ? _("{server} was partitioned for about {length}")
+                                  : _("{server} was partitioned");
         case Kind::kUnresponsive:
-            return incident.count > 0 ? _("{server} was not heard for about {length}")
-                                      : _("{server} was not heard for a while");
+            return incident.count > 0 ? _("{server} was silent for about {length}")
+                                      : _("{server} was silent for a while");
         case Kind::kFailedElections:
-            return incident.count == 1 ? _("{server} asked for votes in vain")
-                                       : _("{server} asked for votes {n} times in vain");
+            return incident.count == 1 ? _("{server} requested votes without success")
+                                       : _("{server} requested votes {n} times without success");
         case Kind::kJoined:
             return _("{server} became a member");
         case Kind::kLeft:
-            return _("{server} was removed from the members");
+            return _("{server} was removed from the configuration");
         case Kind::kSnapshot:
             return _("{server} needed a snapshot");
     }
@@ -123,31 +128,32 @@ MsgId WordsOfIncident(const Incident& incident) {
 constexpr std::pair<LogEventKind, MsgId> kLogEventTexts[] = {
     {LogEventKind::kStarts, _("{server} started")},
     {LogEventKind::kStops, _("{server} was stopped")},
-    {LogEventKind::kBootstraps, _("{server} began with an empty disk")},
-    {LogEventKind::kStalled, _("{server} found that it was {length} late")},
+    {LogEventKind::kBootstraps, _("{server} started with an empty disk")},
+    {LogEventKind::kStalled, _("{server} noticed that it was running {length} late")},
     {LogEventKind::kSlowDisk, _("{server} waited {length} for its disk")},
-    {LogEventKind::kTimesOut, _("{server} heard no leader for an election timeout")},
-    {LogEventKind::kToldToCampaign, _("{server} was told to stand for election")},
-    {LogEventKind::kAsksPreVote, _("{server} asked who would vote for it")},
-    {LogEventKind::kCampaigns, _("{server} stood for election in term {term}")},
-    {LogEventKind::kWins, _("{server} won the election of term {term}")},
+    {LogEventKind::kTimesOut, _("{server} did not hear from a leader within its election timeout")},
+    {LogEventKind::kToldToCampaign, _("{server} was told to start an election")},
+    {LogEventKind::kAsksPreVote, _("{server} started a pre-vote")},
+    {LogEventKind::kCampaigns, _("{server} started an election for term {term}")},
+    {LogEventKind::kWins, _("{server} won the election for term {term}")},
     {LogEventKind::kFollows, _("{server} became a follower")},
-    {LogEventKind::kNoQuorum, _("{server} heard no majority and stepped down")},
-    {LogEventKind::kTransfersLeadership, _("{server} began to hand leadership over")},
-    {LogEventKind::kTransfersToCompact, _("{server} began to hand leadership over")},
-    {LogEventKind::kHigherTerm, _("{server} met a higher term")},
-    {LogEventKind::kRejectsStaleTerm, _("{server}, in term {term}, refused {peer} as out of date")},
-    {LogEventKind::kSeesLeader, _("{server} learned that {peer} leads")},
-    {LogEventKind::kLostLeader, _("{server} no longer took {peer} for the leader")},
+    {LogEventKind::kNoQuorum, _("{server} did not hear from a majority and stepped down")},
+    {LogEventKind::kTransfersLeadership, _("{server} started a leadership transfer")},
+    {LogEventKind::kTransfersToCompact, _("{server} started a leadership transfer")},
+    {LogEventKind::kHigherTerm, _("{server} saw a higher term")},
+    {LogEventKind::kRejectsStaleTerm,
+     _("{server}, in term {term}, rejected {peer} as out of date")},
+    {LogEventKind::kSeesLeader, _("{server} learned that {peer} is the leader")},
+    {LogEventKind::kLostLeader, _("{server} no longer considered {peer} the leader")},
     {LogEventKind::kVotes, _("{server} voted for {peer} in term {term}")},
-    {LogEventKind::kRejectsVote, _("{server} refused {peer} its vote")},
+    {LogEventKind::kRejectsVote, _("{server} rejected the vote request of {peer}")},
     {LogEventKind::kKeepsLeader,
-     _("{server} still had a leader, and ignored the candidacy of {peer}")},
+     _("{server} still had a leader, and ignored the vote request of {peer}")},
     {LogEventKind::kCountsVote, _("{server} counted the vote of {peer}")},
-    {LogEventKind::kReaches, _("{server} reached {peer}")},
-    {LogEventKind::kConnectionRefused, _("{server} found nothing listening at {peer}")},
-    {LogEventKind::kConnectionClosed, _("{server} found its connection to {peer} closed")},
-    {LogEventKind::kUnresponsive, _("{server} had no answer from {peer}")},
+    {LogEventKind::kReaches, _("{server} connected to {peer}")},
+    {LogEventKind::kConnectionRefused, _("{server}'s connection to {peer} was refused")},
+    {LogEventKind::kConnectionClosed, _("{server}'s connection to {peer} was closed")},
+    {LogEventKind::kUnresponsive, _("{server} got no reply from {peer}")},
     {LogEventKind::kChangesLog, _("{server} changed its log from index {index} on")},
     {LogEventKind::kCommits, _("{server} set its commitIndex to {index}")},
 };
@@ -227,25 +233,25 @@ LocalizedText AnalysisReporter::Describe(const LeaderChange& change, bool cite) 
         why = FormatText(_("{why}, and then {old}'s process ended"),
                          {{"why", why}, {"old", Name(change.from)}});
     const bool elected = change.to.leader != kNobody;
-    const LocalizedText who =
-        FormatText(!elected ? _("No leader is seen from here on")
-                   : change.to.proof->Is(LogEventKind::kLostLeader)
-                       ? _("{server} has come to lead term {term}, at a moment that is not logged")
-                   : change.to.leader == change.from ? _("{server} leads again, in term {term}")
-                                                     : _("{server} leads term {term}"),
-                   {{"server", Name(change.to.leader)}, {"term", change.to.term}});
+    const LocalizedText who = FormatText(
+        !elected ? _("No leader appears from here on")
+        : change.to.proof->Is(LogEventKind::kLostLeader)
+            ? _("{server} became the leader of term {term}, at a time that is not logged")
+        : change.to.leader == change.from ? _("{server} leads again, in term {term}")
+                                          : _("{server} leads term {term}"),
+        {{"server", Name(change.to.leader)}, {"term", change.to.term}});
     LocalizedText text = WithLines(
-        FormatText(!reason.known() ? _("{who}; why is not known: {why}")
+        FormatText(!reason.known() ? _("{who}; the cause is unknown: {why}")
                    : change.to.leader == change.from && reason.cause != ChangeCause::kFirstLeader
-                       ? _("{who}; it had lost its post, since {why}")
-                       : _("{who}, since {why}"),
+                       ? _("{who}; it had lost its leadership because {why}")
+                       : _("{who}, because {why}"),
                    {{"who", who}, {"why", why}}),
         cite ? Cited(reason.evidence) : "");
     if (cite && !row.advice.empty() && trace_.system != &kJsonlFormat)
         text = FollowedBy(text, row.advice);
     const Micros grain = elected && change.to.proof->whole_seconds ? kSecond : kMillisecond;
     if (!elected || !trace_.has_timestamps || change.leaderless.value_or(0) < grain) return text;
-    return FollowedBy(text, FormatText(_("Nobody led for {length} or more."),
+    return FollowedBy(text, FormatText(_("There was no leader for at least {length}."),
                                        {{"length", Length(*change.leaderless)}}));
 }
 
@@ -292,7 +298,7 @@ LocalizedText AnalysisReporter::DescribeServer(NodeId id) const {
     if (trace_.reference == kNobody) return LocalizedText(who);
     const MsgId how = id == trace_.reference ? _("{who}; all times are as in its log")
                       : clock.basis == ClockOffset::Basis::kUnknown && clock.ahead == 0
-                          ? _("{who}; no line tells whether its clock is right")
+                          ? _("{who}; no line shows whether its clock is right")
                       : clock.ahead == 0 ? _("{who}; its clock agrees ({sure})")
                       : clock.ahead > 0  ? _("{who}; its clock is {by} s ahead ({sure})")
                                          : _("{who}; its clock is {by} s behind ({sure})");
@@ -319,12 +325,12 @@ std::string AnalysisReporter::Text(const LogAnalysis& analysis, Language languag
     std::string text = line(Title());
     for (const NodeId id : trace_.ids()) text += "  " + line(DescribeServer(id));
     if (!trace_.has_timestamps)
-        text += line(_("Not all logs have stamps: the order is that of their lines and terms."));
+        text += line(_("Not all logs have timestamps, so events are ordered by line and term."));
     text += "\n";
     if (analysis.before) {
-        text += line(WithLines(
-            FormatText(_("At first {server} leads"), {{"server", Name(analysis.before->leader)}}),
-            Cited({analysis.before->proof})));
+        text += line(WithLines(FormatText(_("Initially, {server} is the leader"),
+                                          {{"server", Name(analysis.before->leader)}}),
+                               Cited({analysis.before->proof})));
     }
     std::string day = FormatTimestamp(trace_.log_events[0].at + trace_.zone).substr(0, 10);
     for (const LeaderChange& change : analysis.changes)
@@ -333,11 +339,11 @@ std::string AnalysisReporter::Text(const LogAnalysis& analysis, Language languag
     if (analysis.now != kNobody)
         text += line(
             FormatText(_("{server} leads when the logs end."), {{"server", Name(analysis.now)}}));
-    if (!analysis.incidents.empty()) text += "\n" + line(_("What else happened:"));
+    if (!analysis.incidents.empty()) text += "\n" + line(_("Other events:"));
     for (const Incident& incident : analysis.incidents)
         text += Row(incident.from, Describe(incident).In(language), day);
     if (analysis.now == kNobody && !analysis.changes.empty())
-        text += "\n" + line(_("When the logs end, nobody is seen to lead."));
+        text += "\n" + line(_("When the logs end, they show no leader."));
     if (analysis.changes.size() >= 12) text += "\n" + line(TallyOfReasons(analysis.changes));
     return text;
 }
@@ -369,12 +375,12 @@ std::string AnalysisReporter::Verdict(std::span<const TraceViolation> trace_viol
     }
     const auto commits = [](const LogEvent& one) { return one.Is(LogEventKind::kCommits); };
     const bool whole = HasLogContents(trace_) && std::ranges::any_of(trace_.log_events, commits);
-    const MsgId last = !own ? _("Most likely these are logs of two clusters, or of one that was "
-                                "set up anew: then no reason above can be trusted.")
+    const MsgId last = !own ? _("These are probably the logs of two clusters, or of one that was "
+                                "recreated. In that case, the causes above are unreliable.")
                        : !trace_violations.empty() ? MsgId()
                        : whole                     ? _("All five properties hold in this run.")
                                : _("Election Safety holds in this run. Print \"log\" and "
-                                   "\"commit\", too, to have all five properties judged.");
+                                   "\"commit\" too, to check all five properties.");
     return last.empty() ? text : text + last.In(language) + "\n";
 }
 

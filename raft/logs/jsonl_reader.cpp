@@ -128,7 +128,7 @@ MsgId ReadJsonlField(std::string_view key, const JsonValue& value, JsonlLine& li
                                   : key == "commit"   ? &fields.commit.emplace()
                                   : key == "snapshot" ? &fields.snapshot
                                                       : nullptr;
-    if (number != nullptr && !ReadWholeNumber(value, *number)) return _("a whole number from 0 on");
+    if (number != nullptr && !ReadWholeNumber(value, *number)) return _("a non-negative integer");
     return {};
 }
 
@@ -194,22 +194,21 @@ JsonlLine JsonlReader::Read(std::string_view text) {
     }
     if (line.server.empty() ||
         (servers_.size() == sim::kServersMax && !servers_.contains(line.server))) {
-        return {.problem = _("\"server\" must name one of 99 servers at most")};
+        return {.problem = _("\"server\" must name one of at most 99 servers")};
     }
     State& state = servers_[line.server];
     if (fields.role == LogEventKind::kWins && fields.term.value_or(state.term) == 0)
-        return {.problem = _("a leader needs a \"term\" from 1 on")};
+        return {.problem = _("a leader needs a \"term\" of at least 1")};
     if (fields.log && fields.snapshot > committed_.size()) {
-        return {.problem =
-                    FormatText(_("the snapshot reaches to index {index}, which no line has shown "
-                                 "in a log and as committed"),
-                               {{"index", fields.snapshot}})};
+        return {.problem = FormatText(_("the snapshot ends at index {index}, which no line has "
+                                        "shown to be in a log and committed"),
+                                      {{"index", fields.snapshot}})};
     }
     if (fields.log)
         fields.log->insert(fields.log->begin(), committed_.begin(),
                            committed_.begin() + static_cast<std::ptrdiff_t>(fields.snapshot));
     if (entries_ > kJsonlEntriesMax || (fields.log && fields.log->size() > kJsonlLogMax))
-        return {.problem = _("the logs have become too long; give a shorter run")};
+        return {.problem = _("the logs are too long; use a shorter run")};
     EmitStateChanges(fields, state, line);
     while (committed_.size() < std::min<Index>(state.commit, state.log.size()))
         committed_.push_back(state.log[committed_.size()]);

@@ -115,19 +115,18 @@ void LogReader::EndFile() {
     if (file_.backwards >= 3 && 3 * file_.backwards > 2 * file_.forwards) {
         for (; segments_.size() > file_.first_segment; segments_.pop_back())
             kept_ -= segments_.back().log_events.size();
-        caveats_.push_back(
-            FormatText(_("{file} was left out, since its lines are not in the order of "
-                         "time (tac turns a file round)"),
-                       {{"file", files_.back()}}));
+        caveats_.push_back(FormatText(_("{file} was skipped, because its lines are not in "
+                                        "chronological order (tac reverses a file)"),
+                                      {{"file", files_.back()}}));
     }
     if (file_.problems == 1) caveats_.push_back(file_.first_problem);
     if (file_.problems > 1) {
-        caveats_.push_back(FormatText(_("{sentence} ({n} lines were left out)"),
+        caveats_.push_back(FormatText(_("{sentence} ({n} lines were skipped)"),
                                       {{"sentence", file_.first_problem}, {"n", file_.problems}}));
     }
     if (file_.known || file_.problems > 0) return;
     caveats_.push_back(
-        FormatText(_("{file}: no line about Raft was found in it"), {{"file", files_.back()}}));
+        FormatText(_("{file}: no Raft log lines were found"), {{"file", files_.back()}}));
 }
 
 bool LogReader::Feed(std::string_view bytes) {
@@ -207,10 +206,9 @@ void LogReader::ReadSystemLine(std::string_view line) {
 
 void LogReader::ReadJsonlLine(std::string_view text) {
     // Old JSONL lines cannot be dropped, because later lines are deltas against them.
-    JsonlLine line =
-        kept_ < kLogEventsMax / 4
-            ? jsonl_reader_.Read(text)
-            : JsonlLine{.problem = _("the logs have become too long; give a shorter run")};
+    JsonlLine line = kept_ < kLogEventsMax / 4
+                         ? jsonl_reader_.Read(text)
+                         : JsonlLine{.problem = _("the logs are too long; use a shorter run")};
     if (!line.problem.empty()) {
         if (file_.problems++ > 0) return;
         file_.first_problem =
@@ -364,23 +362,22 @@ LogImport LogReader::Finish() {
     }
     std::ranges::stable_sort(groups, std::greater(), &Group::lines);
     if (groups.size() > kGroupsMax) {
-        caveats_.push_back(
-            FormatText(_("of {n} Raft groups only the {most} most restless are told; pick "
-                         "the lines of another with grep"),
-                       {{"n", groups.size()}, {"most", kGroupsMax}}));
+        caveats_.push_back(FormatText(_("of {n} Raft groups, only the {most} least stable are "
+                                        "reported; select the lines of another with grep"),
+                                      {{"n", groups.size()}, {"most", kGroupsMax}}));
         groups.resize(kGroupsMax);
     }
     if (forgot_) {
         caveats_.emplace_back(
-            _("the logs say more than is kept, so their beginnings were left out; give them alone "
-              "to see those"));
+            _("the logs are too long, so their beginnings were skipped; pass those parts "
+              "separately to analyze them"));
     }
     LogImport reading{.caveats = std::move(caveats_)};
     for (const Group& group : groups) {
         ClusterTrace trace = BuildTrace(*group.system, group.name);
         if (trace.servers.size() == sim::kServersMax && group.system != &kJsonlFormat) {
             reading.caveats.emplace_back(
-                _("these logs name 99 servers or more, which cannot be one cluster"));
+                _("these logs name 99 servers or more, which is too many for one cluster"));
             continue;
         }
         if (!trace.servers.empty()) reading.traces.push_back(std::move(trace));

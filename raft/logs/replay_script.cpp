@@ -67,7 +67,7 @@ class ReplayScriptWriter {
             if (step.at <= until_ + CaptionDelay()) WriteStep(step);
         }
         RunTo(until_ + CaptionDelay());
-        Say(_("The logs end here. Click a line of the story to ask why it happened."));
+        Say(_("The logs end here. Click an event to see its causes."));
         return text_ + "pause-here\n";
     }
 
@@ -99,7 +99,7 @@ class ReplayScriptWriter {
         }
         if (!before || before->leader == kNobody) return;
         Conclude(now_, before->leader, ObservedServerState::kLeader,
-                 About(before->leader, _("{server} led already.")), before->term);
+                 About(before->leader, _("{server} was already the leader.")), before->term);
     }
 
     void AddFaults() {
@@ -114,7 +114,7 @@ class ReplayScriptWriter {
                 Conclude(one.from, one.server, ObservedServerState::kUnknown,
                          reporter_.Describe(one));
                 Conclude(*one.until, one.server, ObservedServerState::kFollower,
-                         About(one.server, _("{server} was missed no longer.")));
+                         About(one.server, _("{server} was reachable again.")));
                 continue;
             }
             if (one.kind > Kind::kCutOff) {
@@ -131,10 +131,10 @@ class ReplayScriptWriter {
             if (!one.until) continue;
             if (state == ObservedServerState::kPaused)
                 Conclude(*one.until, one.server, ObservedServerState::kUp,
-                         About(one.server, _("{server} ran again.")));
+                         About(one.server, _("{server} was running again.")));
             if (state == ObservedServerState::kCut)
                 Conclude(*one.until, one.server, ObservedServerState::kHealed,
-                         About(one.server, _("{server} was in touch again.")));
+                         About(one.server, _("{server} was connected again.")));
             if (state == ObservedServerState::kDown && !trace_.HasLog(one.server))
                 LoseSightOf(one.server, *one.until);
         }
@@ -153,7 +153,7 @@ class ReplayScriptWriter {
 
     void LoseSightOf(NodeId server, Micros at) {
         Conclude(at, server, ObservedServerState::kUnknown,
-                 About(server, _("What {server} did from here on is not known.")), 0);
+                 About(server, _("The state of {server} from here on is unknown.")), 0);
     }
 
     // Adds a step per event, skipping events that only repeat the previous one.
@@ -249,8 +249,8 @@ class ReplayScriptWriter {
         Say(FormatText(
             trace_.has_timestamps
                 ? _("From the logs of {who}, which stay on this machine. Time 0 is {time}.")
-                : _("From the logs of {who}, which stay on this machine. They have no stamps: "
-                    "only the order is true."),
+                : _("From the logs of {who}, which stay on this machine. They have no timestamps, "
+                    "so only the order of events is accurate."),
             {{"who", LocalizedText(who)}, {"time", reporter_.Time(now_)}}));
     }
 

@@ -74,8 +74,8 @@ std::vector<FaultCommand> FaultCommandsOf(const ClusterTrace& trace, const LogAn
         const LeaderChange* const change = next == analysis.changes.end() ? nullptr : &*next;
         const std::string server = raft::PrintServer(one.server);
         const LocalizedText why = reporter.Describe(one);
-        const LocalizedText guess =
-            FormatText(_("{sentence} A cut stands in for what is not known."), {{"sentence", why}});
+        const LocalizedText guess = FormatText(
+            _("{sentence} A partition stands in for the unknown cause."), {{"sentence", why}});
         if (one.kind == Kind::kDown && change != nullptr &&
             change->reason.cause == ChangeCause::kAllRestarted) {
             one.from = std::min(one.from, BeginningOf(*change));
@@ -126,10 +126,12 @@ void FavourWinner(ScriptBuilder& builder, NodeId winner, Micros way) {
         const Micros position = (way / 2 + (way % 2 == 0 ? after : count - after)) % count;
         const Micros length = (options.election_timeout_min + position * step + step / 3) /
                               kMillisecond * kMillisecond;
-        builder.Do("timer S" + std::to_string(i + 1) + " " + sim::PrintDuration(length),
-                   i > 0 ? LocalizedText()
-                         : FormatText(_("The luck that {server} had."),
-                                      {{"server", raft::PrintServer(winner)}}));
+        builder.Do(
+            "timer S" + std::to_string(i + 1) + " " + sim::PrintDuration(length),
+            i > 0 ? LocalizedText()
+                  : FormatText(
+                        _("{server} is made to win this election, as it did in the real cluster."),
+                        {{"server", raft::PrintServer(winner)}}));
     }
 }
 
@@ -155,7 +157,7 @@ void AppendLeaderChange(ScriptBuilder& builder, std::span<const FaultCommand> fa
     builder = std::move(*plain);
     builder.text +=
         "# " +
-        LocalizedText(_("Here the simulated cluster has another leader than the real one had."))
+        LocalizedText(_("Here the simulated cluster has a different leader than the real one had."))
             .In(builder.language) +
         "\n";
 }

@@ -17,7 +17,7 @@ expect() {
 }
 
 expect 0 'Not within these bounds' --terms 1
-expect 0 'steps of a run ≤ 7' --break vote-without-log-check --steps 7
+expect 0 'steps per run ≤ 7' --break vote-without-log-check --steps 7
 expect 1 'in 8 steps' --break vote-without-log-check --steps 8 -o found.raft
 "$program" run found.raft >out && grep -q 'With the right rule' out || fail "the script: $(cat out)"
 expect 1 '^expect violation' --break heartbeat-without-check --jobs 1

@@ -185,7 +185,7 @@ TEST_CASE("log import: each safety property is checked in a JSONL trace, with th
         CHECK(Played(reading.traces[0]).violations().at(0).property == property);
     }
     CHECK(Read({good + Own(1, R"("term": -1)")}).caveats.at(0).english() ==
-          "1.log: line 3: \"term\" must be a whole number from 0 on");
+          "1.log: line 3: \"term\" must be a non-negative integer");
 }
 
 TEST_CASE("log import: invalid or deeply nested JSON is reported with its line") {

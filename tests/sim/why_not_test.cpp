@@ -428,7 +428,7 @@ TEST_CASE("why not: examples of explanations and minimal fixes") {
     says({}, "answered C2", "C2 has asked nothing yet.");
     says({}, "S9 member", "no server S9");
     says({}, "S3 leader", "transfer S3");
-    says({}, "S1 commit 99", "Nothing that was tried leads there within 10s.");
+    says({}, "S1 commit 99", "None of the fixes that were tried worked within 10s.");
     says({"crash S1"}, "leader", "it comes by itself");
     says({"crash S1", "crash S2", "crash S3", "pause S4"}, "leader",
          "together:\n  restart S1; restart S2  #");

@@ -20,17 +20,17 @@ namespace {
 // Indexed by `Metric`.
 constexpr MetricSpec kMetricSpecs[] = {
     {"failover", _("Failover"), _("Time without a leader after a crash"), true, 1000, ""},
-    {"split-votes", _("Split votes"), _("Elections that nobody won, after a crash"), false, 1000,
+    {"split-votes", _("Split votes"), _("Elections without a winner after a crash"), false, 1000,
      ""},
-    {"commit-latency", _("Commit latency"), _("Time until a client's write is answered"), true,
+    {"commit-latency", _("Commit latency"), _("Time until a client's write is acknowledged"), true,
      1000, ""},
     {"read-latency", _("Read latency"), _("Time until a client's read is answered"), true, 1000,
      ""},
-    {"throughput", _("Throughput"), _("Entries committed a second"), false, 30, "load 1000/s"},
-    {"messages", _("Messages a commit"), _("Messages that arrive, for each committed entry"), false,
-     100, "load 100/s"},
-    {"traffic", _("Messages a second"), _("Messages that arrive in a second"), false, 100, ""},
-    {"advice", _("What should I set?"), _("Seconds without a leader a month"), false, 100,
+    {"throughput", _("Throughput"), _("Entries committed per second"), false, 30, "load 1000/s"},
+    {"messages", _("Messages per commit"), _("Messages delivered per committed entry"), false, 100,
+     "load 100/s"},
+    {"traffic", _("Messages per second"), _("Messages delivered per second"), false, 100, ""},
+    {"advice", _("Recommended settings"), _("Seconds without a leader per month"), false, 100,
      "load 2/s"},
 };
 
@@ -47,7 +47,7 @@ constexpr TrialParam kTrialParams[] = {
          constexpr std::uint32_t kMost = 25;
          setup.servers = sim::ReadCount(value, sim::kANumber);
          if (setup.servers > kMost)
-             value.Fail(0, FormatText(_("{servers} servers are too many; {most} are the most"),
+             value.Fail(0, FormatText(_("{servers} servers are too many; the maximum is {most}"),
                                       {{"servers", setup.servers}, {"most", kMost}}));
      }},
     {"down", [](sim::TokenReader& value,
@@ -111,8 +111,7 @@ LocalizedText FillSetup(const ExperimentConfig& setting, TrialSetup& setup) {
         row.read(value, setup);
         if (value.failed()) return about(*param, value.error()->text);
     }
-    if (setup.down >= setup.servers)
-        return _("fewer servers must be down than there are: one has to lead");
+    if (setup.down >= setup.servers) return _("at least one server must be up");
     sim::Cluster cluster({setup.servers});
     const std::vector<const char*> names = ParamNames();
     for (std::size_t i = std::size(kTrialParams); i < names.size(); ++i) {
@@ -154,7 +153,7 @@ ExperimentParam ReadParam(sim::TokenReader& reader) {
     const auto name =
         std::ranges::find_if(names, [&](const char* one) { return reader.TakeWord(one); });
     if (name == names.end()) {
-        reader.FailExpected(_("what to set, like servers or loss"),
+        reader.FailExpected(_("an option, like servers or loss"),
                             sim::DidYouMean(sim::ClosestMatch(names, reader.PeekWord())));
         return {};
     }
@@ -162,8 +161,8 @@ ExperimentParam ReadParam(sim::TokenReader& reader) {
     if (reader.TakeWord("default")) return param;
     do {
         if (param.values.size() == kValuesMax)
-            reader.Fail(reader.Offset(),
-                        FormatText(_("at most {most} can be compared"), {{"most", kValuesMax}}));
+            reader.Fail(reader.Offset(), FormatText(_("at most {most} variants can be compared"),
+                                                    {{"most", kValuesMax}}));
         if (reader.PeekWord().empty()) reader.FailExpected(sim::kAValue);
         param.values.emplace_back(reader.TakeAnyWord());
     } while (reader.TakeSymbol(","));
@@ -187,8 +186,8 @@ void ReadParams(sim::TokenReader& reader, ExperimentPlan& plan, std::size_t firs
         } else {
             const ExperimentParam param = ReadParam(reader);
             if (param.values.size() > 1 && std::exchange(varies, true)) {
-                reader.Fail(at,
-                            _("only one thing can have several values; vs begins another setting"));
+                reader.Fail(
+                    at, _("only one option can have several values; use \"vs\" to add a variant"));
             }
             // The limit on `down` depends on `servers`, which may come later.
             if (param.name != "down")
@@ -287,8 +286,8 @@ ExperimentPlan ReadPlan(sim::TokenReader& reader) {
     ReadParams(reader, plan, 0);
     while (reader.TakeWord("vs")) {
         if (plan.settings.size() == kSettingsMax)
-            reader.Fail(reader.Offset(),
-                        FormatText(_("at most {most} can be compared"), {{"most", kSettingsMax}}));
+            reader.Fail(reader.Offset(), FormatText(_("at most {most} variants can be compared"),
+                                                    {{"most", kSettingsMax}}));
         plan.settings.push_back(plan.settings.front());
         ReadParams(reader, plan, plan.settings.size() - 1);
     }

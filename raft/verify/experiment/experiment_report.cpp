@@ -30,20 +30,20 @@ LocalizedText AdviceForGroup(const ExperimentRunner& study, std::size_t group) {
     const Series* const best = study.Recommended(group);
     if (best == nullptr)
         return _(
-            "None of these both keeps its leader and finds a new one. Try longer timeouts, a "
-            "faster heartbeat, or prevote on.");
+            "None of these settings both keeps a stable leader and recovers from a crash. Try "
+            "longer timeouts, more frequent heartbeats, or prevote on.");
     const AvailabilityForecast forecast = ForecastOf(*best);
     // Rule of three: an event not seen in time T has a rate below 3/T, at 95% confidence.
-    LocalizedText found = FormatText(
-        _("Best here: {knob} {value}. No needless election in {hours} simulated hours (so "
-          "fewer than {most} a day, at 95%), and {seconds} s without a leader in a month "
-          "with {crashes} crashes."),
-        {{"knob", best->varied},
-         {"value", best->value},
-         {"hours", RoundedText(24 * forecast.days_watched)},
-         {"most", RoundedText(std::ceil(3 / forecast.days_watched))},
-         {"seconds", RoundedText(forecast.leaderless_seconds_per_month)},
-         {"crashes", best->setup.crashes}});
+    LocalizedText found =
+        FormatText(_("Best setting: {knob} {value}. It had no needless election in {hours} "
+                     "simulated hours (fewer than {most} per day, with 95% confidence), and "
+                     "{seconds} s without a leader in a month with {crashes} crashes."),
+                   {{"knob", best->varied},
+                    {"value", best->value},
+                    {"hours", RoundedText(24 * forecast.days_watched)},
+                    {"most", RoundedText(std::ceil(3 / forecast.days_watched))},
+                    {"seconds", RoundedText(forecast.leaderless_seconds_per_month)},
+                    {"crashes", best->setup.crashes}});
     const Series* const next = best + 1;
     const auto timeout = [](const Series* one) {
         return one->setup.options.node.election_timeout_min;
@@ -51,11 +51,11 @@ LocalizedText AdviceForGroup(const ExperimentRunner& study, std::size_t group) {
     if (best == &study.series().back() || next->group != group ||
         best->varied != "election-timeout" || timeout(next) <= timeout(best))
         return found;
-    return FormatText(
-        _("{found} Rarer ones would not have shown: {value} leaves a margin, at {seconds} s."),
-        {{"found", found},
-         {"value", next->value},
-         {"seconds", RoundedText(ForecastOf(*next).leaderless_seconds_per_month)}});
+    return FormatText(_("{found} Rarer elections could have been missed; {value} leaves a safety "
+                        "margin, with {seconds} s without a leader."),
+                      {{"found", found},
+                       {"value", next->value},
+                       {"seconds", RoundedText(ForecastOf(*next).leaderless_seconds_per_month)}});
 }
 
 }  // namespace
@@ -109,8 +109,8 @@ std::vector<Statistic> StatisticsOf(const ExperimentRunner& study, const Series&
     if (measure == Metric::kAdvice) {
         const AvailabilityForecast forecast = ForecastOf(series);
         return {
-            {_("needless elections a day"), RoundedText(forecast.elections_per_day)},
-            {_("seconds leaderless a month"), RoundedText(forecast.leaderless_seconds_per_month)},
+            {_("needless elections per day"), RoundedText(forecast.elections_per_day)},
+            {_("leaderless seconds per month"), RoundedText(forecast.leaderless_seconds_per_month)},
             {_("median failover"), MeasuredText(Metric::kFailover, series.Median())},
             {_("hours simulated"), RoundedText(24 * forecast.days_watched)}};
     }
@@ -127,10 +127,10 @@ std::vector<Statistic> StatisticsOf(const ExperimentRunner& study, const Series&
         all.push_back({_("with a failed election"), PercentText(series.FractionWithSplitVote())});
     if (std::ranges::any_of(study.series(),
                             [](const Series& one) { return FractionTimedOut(one) > 0; }))
-        all.push_back({_("given up"), PercentText(FractionTimedOut(series))});
+        all.push_back({_("timed out"), PercentText(FractionTimedOut(series))});
     if (study.plan().paper) {
         const bool comparable = !series.paper.empty() && FractionTimedOut(series) < 1;
-        all.push_back({_("off the paper by"),
+        all.push_back({_("deviation from the paper"),
                        RoundedText(comparable ? series.DistanceFromPaper() : kTimedOutValue)});
     }
     return all;
@@ -159,24 +159,24 @@ std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& study) {
               "for all curves."));
     if (measure == Metric::kAdvice)
         all.emplace_back(
-            _("Left out: losses in bursts, partitions, latency beyond its range, busy processors, "
-              "snapshots, and the time that clients need to find a new leader. Leave a margin."));
+            _("Not simulated: bursts of loss, partitions, latency outside the given range, CPU "
+              "load, snapshots, and the time that clients need to find a new leader. Leave a "
+              "safety margin."));
     if (measure == Metric::kThroughput)
         all.emplace_back(
-            _("Processors and bandwidth have no limit here; round trips, disks, max-entries, "
-              "inflight and the load have. At most 1000 commands wait at once."));
+            _("CPU and bandwidth are unlimited here. Throughput is limited by round trips, disks, "
+              "max-entries, inflight and the load. At most 1000 commands are pending at once."));
     if (measure == Metric::kCommitLatency || measure == Metric::kReadLatency)
         all.emplace_back(
-            _("The client's way there and back is part of it, with the same latency as between "
-              "servers."));
+            _("This includes the client's round trip, with the same latency as between servers."));
     for (const Series& one : study.series()) {
         if (FractionTimedOut(one) == 0) continue;
         LocalizedText why =
             measure == Metric::kMessages
                 ? _("Runs that committed nothing have no value (–).")
-                : FormatText(_("Some runs were given up (–), after {n} election timeouts or "
-                               "300,000 events."),
-                             {{"n", MaxTimeoutsToWait(one.setup)}});
+                : FormatText(
+                      _("Some runs timed out (–) after {n} election timeouts or 300,000 events."),
+                      {{"n", MaxTimeoutsToWait(one.setup)}});
         if (std::ranges::count(all, why) == 0) all.push_back(std::move(why));
     }
     return all;
@@ -220,13 +220,14 @@ const TrialResult& WorstRun(Metric measure, const Series& series) {
 }
 
 LocalizedText SummaryOfRun(Metric measure, const TrialResult& run) {
-    if (run.value == kTimedOutValue) return _("This run was given up.");
+    if (run.value == kTimedOutValue) return _("This run timed out.");
     const FormatArg time{"time", MeasuredText(Metric::kFailover, run.value)};
     if (measure == Metric::kAdvice)
-        return FormatText(_("Needless elections: {n}. After the crash, {time} without a leader."),
-                          {time, {"n", run.elections}});
+        return FormatText(
+            _("Needless elections: {n}. Time without a leader after the crash: {time}."),
+            {time, {"n", run.elections}});
     if (measure == Metric::kFailover)
-        return FormatText(_("{time} without a leader. Elections that nobody won: {n}."),
+        return FormatText(_("Time without a leader: {time}. Elections without a winner: {n}."),
                           {time, {"n", run.split_votes}});
     return FormatText(_("{measure}: {value}."), {{"measure", RowOf(measure).axis},
                                                  {"value", MeasuredText(measure, run.value)}});

@@ -220,7 +220,7 @@ class MeasuredRun {
         const Term term = term_led();
         const Micros crashed_at = cluster_.now();
         Do(sim::Crash{*cluster_.leader()});
-        Tell(_("The leader has crashed. From here on the time counts."));
+        Tell(_("The leader has crashed. The measurement starts now."));
         const bool led = PassUntil(WaitLimit(), [&] { return term_led() > term; });
         result_.split_votes =
             static_cast<std::uint32_t>((led ? term_led() - 1 : cluster_.highest_term()) - term);
@@ -241,7 +241,7 @@ class MeasuredRun {
             Do(sim::ClientCommand{
                 .operation = {.key = "x", .value = "1"}, .as = kClient, .no_session = true});
         }
-        Tell(_("C2 asks. From here on the time counts."));
+        Tell(_("C2 sends its request. The measurement starts now."));
         const Micros asked_at = cluster_.now();
         sim::RequestStatus status = AwaitAnswer();
         if (status == sim::RequestStatus::kRefused) {
@@ -284,7 +284,7 @@ class MeasuredRun {
     }
 
     void RunWithoutCrashes() {
-        Tell(_("A long time follows in which no server crashes."));
+        Tell(_("A long period without crashes follows."));
         Micros looked_at = 0;
         bool led = true;
         const auto look = [&] {

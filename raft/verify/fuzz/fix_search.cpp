@@ -181,15 +181,15 @@ bool FixSearch::TryNext(bool reached) {
 
 LocalizedText FixSearch::Summary() const {
     const FormatArg time{"time", sim::PrintDuration(within_)};
-    if (start_.recorded()) return _("Nothing can be tried on a recording.");
+    if (start_.recorded()) return _("Fixes cannot be simulated on an imported trace.");
     if (!done()) return kSearchingForFixesText;
     if (found_.empty() && spent_ >= kEventsMax)
-        return _("Too much happens in this cluster to try it all.");
+        return _("This cluster is too busy to simulate all possible fixes.");
     if (found_.empty())
-        return FormatText(_("Nothing that was tried leads there within {time}."), {time});
-    if (found_.back().actions.empty()) return _("Waiting: it comes by itself.");
+        return FormatText(_("None of the fixes that were tried worked within {time}."), {time});
+    if (found_.back().actions.empty()) return _("No fix is needed: it will happen if you wait.");
     if (found_.front().actions.empty()) return _("Waiting works, but there are faster fixes:");
-    if (found_.back().actions.size() == 1) return _("One act is enough:");
+    if (found_.back().actions.size() == 1) return _("One action is enough:");
     if (found_.size() > 1) return _("Each of these worked on a copy of the cluster:");
     return FormatText(
         _("No single action that was tried worked within {time}, but these did together:"), {time});

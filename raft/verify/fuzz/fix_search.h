@@ -69,8 +69,8 @@ class FixSearch : public Job {
 [[nodiscard]] std::string FormatWhyNotResult(const sim::WhyNotResult& analysis,
                                              const FixSearch& search, Language language);
 
-inline constexpr MsgId kSuggestedFixesTitle = _("What would help?");
-inline constexpr MsgId kSearchingForFixesText = _("Trying it on copies of the cluster…");
+inline constexpr MsgId kSuggestedFixesTitle = _("Suggested fixes");
+inline constexpr MsgId kSearchingForFixesText = _("Trying fixes on copies of the cluster…");
 inline constexpr MsgId kFixDelayText = _("works in {time}");
 
 }  // namespace raft::verify

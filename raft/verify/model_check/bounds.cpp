@@ -13,14 +13,14 @@ std::span<const BoundSpec> BoundSpecs() {
         {"timeouts", &Bounds::timeouts, _("election timeouts"), 7},
         {"commands", &Bounds::commands, _("client commands"), 7},
         {"crashes", &Bounds::crashes, _("crashes"), 7},
-        {"duplicates", &Bounds::duplicates, _("doubled messages"), 7},
+        {"duplicates", &Bounds::duplicates, _("duplicated messages"), 7},
         {"heartbeats", &Bounds::heartbeats, _("heartbeat rounds"), 7},
         {"reads", &Bounds::reads, _("client reads"), 7},
         {"retries", &Bounds::retries, _("client retries"), 7},
-        {"changes", &Bounds::changes, _("changes of members"), 7},
-        {"waits", &Bounds::waits, _("leaps of the clocks"), 7},
+        {"changes", &Bounds::changes, _("membership changes"), 7},
+        {"waits", &Bounds::waits, _("clock jumps"), 7},
         {"in-flight", &Bounds::in_flight, _("messages in flight"), 3},
-        {"steps", &Bounds::steps, _("steps of a run"), 200},
+        {"steps", &Bounds::steps, _("steps per run"), 200},
     };
     return kRows;
 }

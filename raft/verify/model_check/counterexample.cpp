@@ -13,13 +13,13 @@ namespace raft::verify {
 namespace {
 
 LocalizedText WrongOfStep(const Counterexample::Step& step) {
-    if (step.wrong.empty()) return _("Here the broken rule leaves something out.");
-    return FormatText(_("Here the broken rule decides: {what}"), {{"what", step.wrong}});
+    if (step.wrong.empty()) return _("Here the bug skips a step.");
+    return FormatText(_("Here the bug takes effect: {what}"), {{"what", step.wrong}});
 }
 
 LocalizedText RightOfStep(const Counterexample::Step& step) {
-    if (step.right.empty()) return _("With the right rule, that would not have happened here.");
-    return FormatText(_("With the right rule, instead: {what}"), {{"what", step.right}});
+    if (step.right.empty()) return _("In correct Raft, this would not have happened.");
+    return FormatText(_("In correct Raft: {what}"), {{"what", step.right}});
 }
 
 template <class One>
@@ -68,20 +68,19 @@ int RankInStep(const sim::Event& event) {
 LocalizedText PrefaceOf(const Move& move, const sim::Cluster& cluster) {
     const NodeId server{move.server + 1U};
     if (move.torn)
-        return sim::About(server,
-                          _("{server} crashed at the end of this step: what it sent had left, "
-                            "but what it wrote in this step had not reached the disk."));
+        return sim::About(server, _("{server} crashed at the end of this step, after it had sent "
+                                    "its messages but before its writes reached the disk."));
     if (move.kind == Move::Kind::kHeartbeat)
         return sim::About(server, _("{server} sent a round of heartbeats."));
     if (move.kind == Move::Kind::kRequest)
-        return sim::About(server, _("The request of a waiting client reached {server}."));
+        return sim::About(server, _("A pending client request reached {server}."));
     if (move.kind != Move::Kind::kWait) return {};
     std::string leaps;
     for (std::uint32_t i = 0; i < cluster.servers().size(); ++i) {
         leaps += (i == 0 ? "" : ", ") + PrintServer(NodeId{i + 1}) + " " +
                  sim::PrintDuration(ClockJumpOf(cluster.options().node, move.number >> (2 * i)));
     }
-    return FormatText(_("Time passed, on clocks that differ no more than is allowed: {leaps}."),
+    return FormatText(_("The clocks advanced, within the drift bound: {leaps}."),
                       {{"leaps", LocalizedText(leaps)}});
 }
 
@@ -169,8 +168,9 @@ class SideBySide {
         // No event speaks of serial numbers.
         if (!std::ranges::equal(buggy_.clients(), bug_free_.clients(), {}, &sim::Client::serial,
                                 &sim::Client::serial)) {
-            step.wrong = _("The command went into the log without a serial number.");
-            step.right = _("It had one, in a session, by which a repetition is known.");
+            step.wrong = _("The command was appended without a serial number.");
+            step.right =
+                _("The command had a session and a serial number, which identify a duplicate.");
         }
         // A difference on disk takes effect only later, so keep comparing and mark that step too.
         const bool on_disk =
@@ -196,7 +196,7 @@ std::vector<LocalizedText> MoralOf(const Counterexample& example) {
     if (moral.empty() || std::ranges::none_of(example.steps, &Counterexample::Step::diverges))
         return moral;
     for (const Bug bug : example.bugs.List()) {
-        moral.push_back(FormatText(_("The rule that bug {name} breaks: {rule}"),
+        moral.push_back(FormatText(_("Bug {name} breaks this rule: {rule}"),
                                    {{"name", sim::BugName(bug)}, {"rule", sim::SpecOf(bug).rule}}));
     }
     return moral;
@@ -258,20 +258,20 @@ Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& la
     ScriptLines fair_schedule = lasso.fair_schedule;
     fair_schedule.push_back("run " + sim::PrintDuration(lasso.lead_in));
     both.Add(fair_schedule,
-             _("What was in flight is lost. From now on the cluster is left alone, and loses no "
-               "message."),
+             _("The messages in flight are lost. From now on, there are no faults and no message "
+               "is lost."),
              kTurningPoints);
     const FormatArg period("period", sim::PrintDuration(lasso.period));
     both.Add({"run " + sim::PrintDuration(lasso.period)},
-             FormatText(_("One round of the cycle, which takes {period}."), {period}),
+             FormatText(_("One iteration of the cycle takes {period}."), {period}),
              lasso.terms > 0 ? kTurningPoints : 3);
     Counterexample example = both.Finish();
     example.expected = {"run " + sim::PrintDuration(LivenessTimeout(prepared.cluster)),
                         "expect violation " + sim::PrintText(sim::kLivenessName)};
     example.outcome = {FormatText(
         lasso.terms > 0
-            ? _("The same comes round every {period}, in ever higher terms: no leader stays.")
-            : _("The same comes round every {period}: what is in the log is not committed."),
+            ? _("This cycle repeats every {period} with ever higher terms, so no leader lasts.")
+            : _("This cycle repeats every {period}, and the entries in the log stay uncommitted."),
         {period})};
     return example;
 }

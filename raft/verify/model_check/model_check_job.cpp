@@ -75,7 +75,7 @@ ModelCheckJob::ModelCheckJob(ModelCheckQuery query, std::size_t blocks, ForEachT
     search_target_ = std::get<SearchTarget>(sought);
     prepared_ = std::get<PreparedCluster>(prepared);
     if (search_target_.HoldsIn(query_.cluster)) {
-        Conclude(Answer::kYes, _("Yes: it is so already."));
+        Conclude(Answer::kYes, _("Yes: the condition already holds."));
         return;
     }
     explorer_.emplace(prepared_.cluster, query_.bounds, search_target_,
@@ -100,7 +100,8 @@ void ModelCheckJob::Cancel() {
     if (answer_ != Answer::kSearching) return;
     omissions_ = OmissionsOf(query_.cluster, prepared_.cluster, explorer_->space());
     Conclude(Answer::kUndecided,
-             FormatText(_("Undecided: stopped. Not within {steps} steps."), {{"steps", depth_}}));
+             FormatText(_("Undecided: the search was stopped. Not reachable within {steps} steps."),
+                        {{"steps", depth_}}));
 }
 
 void ModelCheckJob::TryCycle() {
@@ -108,8 +109,8 @@ void ModelCheckJob::TryCycle() {
     if (!lasso) return;
     const std::size_t steps = lasso->stem.steps.size();
     Found(CounterexampleOf(prepared_, *lasso),
-          FormatText(steps == 0 ? _("Yes: a cycle without progress, right from the beginning.")
-                                : _("Yes: a cycle without progress, after step {steps}."),
+          FormatText(steps == 0 ? _("Yes: a cycle without progress starts in the initial state.")
+                                : _("Yes: a cycle without progress starts after step {steps}."),
                      {{"steps", steps}}));
 }
 
@@ -118,18 +119,15 @@ void ModelCheckJob::OnExhausted() {
         headline_names_omissions_ = true;
         return Conclude(
             Answer::kUndecided,
-            FormatText(_("Undecided: not found within these bounds, but the search leaves "
-                         "out {what}."),
+            FormatText(_("Undecided: not found within these bounds, but the search omits {what}."),
                        {{"what", ListOfOmissions(omissions_)}}));
     }
-    Conclude(Answer::kNo,
-             query_.shard.count > 1
-                 ? _("Not in this shard. It is ruled out within these bounds only if all shards "
-                     "say so.")
-             : DependsOnClocks(query_.cluster.options().node)
-                 ? _("Not within these bounds, in which time passes only in leaps of a whole "
-                     "election timeout or lease.")
-                 : _("Not within these bounds: every run was tried."));
+    Conclude(Answer::kNo, query_.shard.count > 1 ? _("Not in this shard. It is unreachable within "
+                                                     "these bounds only if no shard finds it.")
+                          : DependsOnClocks(query_.cluster.options().node)
+                              ? _("Not within these bounds, in which clocks advance only by a "
+                                  "whole election timeout or lease.")
+                              : _("Not within these bounds: all runs were checked."));
 }
 
 void ModelCheckJob::OnFound() {
@@ -154,9 +152,11 @@ void ModelCheckJob::OnEnd() {
     if (explorer_->status() == Explorer::Status::kNone) return OnExhausted();
     if (explorer_->status() == Explorer::Status::kFound) return OnFound();
     if (!query_.retry_with_fewer_messages || wide_depth_) {
-        return Conclude(Answer::kUndecided,
-                        FormatText(_("Undecided: the memory is used up. Not within {steps} steps."),
-                                   {{"steps", depth_}}));
+        return Conclude(
+            Answer::kUndecided,
+            FormatText(
+                _("Undecided: the memory limit was reached. Not reachable within {steps} steps."),
+                {{"steps", depth_}}));
     }
     wide_depth_ = std::exchange(depth_, 0);
     query_.bounds.in_flight = ReducedInFlightBound(prepared_.cluster.servers().size());
@@ -176,7 +176,7 @@ void ModelCheckJob::RunSlice(std::int64_t /*events*/) {
 
 LocalizedText ModelCheckJob::Headline() const {
     if (answer_ != Answer::kSearching) return headline_;
-    return FormatText(_("Searching: {states} states, nothing up to step {steps}…"),
+    return FormatText(_("Searching: {states} states, nothing found up to step {steps}…"),
                       {{"states", WithThousands(states_)}, {"steps", depth_}});
 }
 
@@ -185,27 +185,28 @@ std::vector<std::string> ModelCheckJob::ScopeNotes(Language language) const {
     std::string set_up;
     for (const std::string& line : query_.set_up) set_up += (set_up.empty() ? "" : ", ") + line;
     std::vector<std::string> lines{
-        FormatText(set_up.empty() ? _("From here, with all links mended and any server free to run "
-                                      "again. States: {states}.")
-                                  : _("From the beginning: {lines}. States: {states}."),
+        FormatText(set_up.empty() ? _("From the current state, with all links healed and any "
+                                      "server able to restart. States: {states}.")
+                                  : _("From a new cluster: {lines}. States: {states}."),
                    {{"lines", LocalizedText(set_up)}, {"states", WithThousands(states_)}})
             .In(language),
-        FormatText(_("Bounds: {bounds}. Any message may be late or lost."),
+        FormatText(_("Bounds: {bounds}. Any message may be delayed or lost."),
                    {{"bounds", LocalizedText(BoundsText(query_.bounds, language))}})
             .In(language)};
     if (waiting_requests_ > 0)
-        lines.emplace_back(_("Requests that already wait are included. Each may be accepted once "
-                             "more, or once for each copy in flight; any further time counts as a "
-                             "client retry.")
-                               .In(language));
+        lines.emplace_back(
+            _("Pending client requests are included. Each may be accepted once more, or once for "
+              "each copy in flight; any further time counts as a client retry.")
+                .In(language));
     if (!omissions_.empty() && !headline_names_omissions_)
         lines.push_back(
-            FormatText(_("The search leaves out {what}."), {{"what", ListOfOmissions(omissions_)}})
+            FormatText(_("The search omits {what}."), {{"what", ListOfOmissions(omissions_)}})
                 .In(language));
     if (wide_depth_)
         lines.push_back(
-            FormatText(_("With any number of messages in flight: not within {steps} steps."),
-                       {{"steps", *wide_depth_}})
+            FormatText(
+                _("With any number of messages in flight: not reachable within {steps} steps."),
+                {{"steps", *wide_depth_}})
                 .In(language));
     return lines;
 }

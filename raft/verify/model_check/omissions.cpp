@@ -91,8 +91,8 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
     const sim::ClusterOptions& options = cluster.options();
     const StateSpace::Observed& observed = space.observed();
     const std::pair<bool, Omission> all[] = {
-        {HasScheduledAction(cluster), {"scheduled", _("the commands scheduled with at")}},
-        {HasRunningLoad(cluster), {"load", _("the commands of the running load")}},
+        {HasScheduledAction(cluster), {"scheduled", _("the commands scheduled with \"at\"")}},
+        {HasRunningLoad(cluster), {"load", _("the commands of the running workload")}},
         {space.workload().truncated(), {"requests", _("all but eight of the waiting requests")}},
         {MayForwardRequest(start, space.workload()),
          {"forwarding", _("the forwarding of a request that was sent to one server")}},

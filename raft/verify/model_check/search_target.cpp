@@ -71,7 +71,7 @@ std::variant<SearchTarget, LocalizedText> LossOfEntry(Index index, const sim::Cl
     const Log& committed = cluster.simulation().safety.committed();
     if (committed.TermAt(index)) best = &committed;
     if (best == nullptr || index == 0)
-        return FormatText(_("no log has an entry {index} now"), {{"index", index}});
+        return FormatText(_("no log currently has an entry at index {index}"), {{"index", index}});
     return SearchTarget{.kind = SearchTarget::Kind::kLost, .entry = {*best->TermAt(index), index}};
 }
 
@@ -92,10 +92,9 @@ std::variant<SearchTarget, LocalizedText> SearchTargetOf(const sim::Condition& c
         if (i < kTargetFactsMax &&
             SatisfiesFact(fact, cluster.servers().front().node(), true).has_value())
             continue;
-        return FormatText(
-            _("a search cannot look for \"{fact}\" here; ask for a server's role, term, "
-              "vote, log or commit, or for a violation alone"),
-            {{"fact", sim::PrintCondition({{fact}})}});
+        return FormatText(_("cannot search for \"{fact}\" here; use a server's role, term, vote, "
+                            "log or commit, or \"violation\" on its own"),
+                          {{"fact", sim::PrintCondition({{fact}})}});
     }
     return SearchTarget{.kind = SearchTarget::Kind::kFacts, .facts = condition.facts};
 }
@@ -183,10 +182,9 @@ std::variant<SearchTarget, LocalizedText> ParseSearchTarget(std::string_view tex
     const sim::Condition condition = sim::ReadCondition(reader);
     reader.TakeEnd();
     if (reader.failed()) {
-        return FormatText(
-            _("\"{text}\" is no condition; try two leaders, entry 2 lost, S3 leads, S1 "
-              "commit 2, or violation"),
-            {{"text", text}});
+        return FormatText(_("unknown condition \"{text}\"; try two leaders, entry 2 lost, S3 "
+                            "leads, S1 commit 2, or violation"),
+                          {{"text", text}});
     }
     if (const sim::Status status = cluster.CheckServersExist(condition); !status.ok())
         return status.error();

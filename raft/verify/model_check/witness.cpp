@@ -19,18 +19,19 @@ LocalizedText WhyNoSearch(const sim::Cluster& cluster) {
     if (cluster.options().hidden_bug != 0) return sim::kHiddenBugText;
     if (cluster.recorded())
         return _(
-            "this is a recording, and stays as it was; raftarium explain --as-script makes a "
-            "cluster to play with");
+            "an imported trace cannot be changed; raftarium explain --as-script converts it to a "
+            "simulated cluster");
     bool large =
         cluster.servers().size() > kExploredServersMax || cluster.network().size() > kFlightsMax;
     for (const sim::Server& server : cluster.servers()) {
         large = large || server.node().log().last_index() > kEntriesMax;
         if (server.crash_at())
-            return sim::About(server.id(), _("{server} is about to crash; let that happen first"));
+            return sim::About(server.id(),
+                              _("{server} is about to crash; step past the crash first"));
     }
     if (!large) return {};
     return FormatText(
-        _("a search begins with at most {servers} servers, {messages} messages in flight and "
+        _("the model checker accepts at most {servers} servers, {messages} messages in flight and "
           "{entries} entries"),
         {{"servers", kExploredServersMax}, {"messages", kFlightsMax}, {"entries", kEntriesMax}});
 }
