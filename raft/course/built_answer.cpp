@@ -49,7 +49,7 @@ AnswerResult JudgePieces(const BuiltQuestion& question, const sim::Cluster& clus
         for (const sim::Command& command : piece.does) {
             const sim::Status status = trial.Do(command);
             if (status.ok()) continue;
-            return trial.End(false, FormatText(_("Step {n} cannot happen here: “{piece}”."),
+            return trial.End(false, FormatText(_("Step {n} is not possible here: “{piece}”."),
                                                {{"n", step}, {"piece", piece.text}}));
         }
         trial.Do(
@@ -62,15 +62,14 @@ AnswerResult JudgePieces(const BuiltQuestion& question, const sim::Cluster& clus
     const std::size_t needed = question.build.answer.size();
     if (question.build.kind == sim::BuildAnswer::Kind::kOrder &&
         answer.size() < question.pieces.size()) {
-        return trial.End(false, _("Some steps are still left over."));
+        return trial.End(false, _("You have not used all of the steps."));
     }
     if (answer.size() > needed) {
         return trial.End(false,
-                         FormatText(_("It works, but {n} steps are enough."), {{"n", needed}}));
+                         FormatText(_("That works, but {n} steps are enough."), {{"n", needed}}));
     }
     const auto& violations = trial.cluster().violations();
-    if (violations.size() == cluster.violations().size())
-        return trial.End(true, _("That does it."));
+    if (violations.size() == cluster.violations().size()) return trial.End(true, _("Correct."));
     const Violation& first = violations[cluster.violations().size()];
     return trial.End(true,
                      FormatText(_("{name} is violated: {detail}"),
@@ -93,8 +92,8 @@ AnswerResult JudgeLog(NodeId server, const sim::Cluster& cluster, const BuiltAns
         edit.log.push_back(EntryWith(cluster, {part + 1, edit.log.size() + 1}));
     AnswerRun trial(cluster);
     if (const sim::Status status = trial.Do(edit); !status.ok()) {
-        return trial.End(false,
-                         FormatText(_("That is no log at all: {why}."), {{"why", status.error()}}));
+        return trial.End(
+            false, FormatText(_("That is not a valid log: {why}."), {{"why", status.error()}}));
     }
     trial.Do(sim::Restart{server});
     for (const Violation& violation : trial.cluster().violations()) {
@@ -103,9 +102,8 @@ AnswerResult JudgeLog(NodeId server, const sim::Cluster& cluster, const BuiltAns
                                           {{"name", NamesOf(violation.property)},
                                            {"detail", violation.detail}}));
     }
-    return trial.End(
-        false,
-        _("It clashes with no other: wherever it shares an entry, it shares all before it."));
+    return trial.End(false, _("This log satisfies Log Matching: wherever it shares an entry with "
+                              "another log, it also shares all earlier ones."));
 }
 
 // Crashes the leader and elects a server that lacks `entry`. Returns nullopt if none can win.
@@ -117,8 +115,9 @@ std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const sim::Cluster& cl
         trial.Do(sim::Show{{sim::ScreenPart::kRing, sim::ScreenPart::kLogs, sim::ScreenPart::kTerms,
                             sim::ScreenPart::kVotes}});
         trial.Do(sim::Crash{leader});
-        trial.Do(sim::Say{FormatText(_("Suppose entry {n} is “done”. Now {server} crashes."),
-                                     {{"n", entry.index}, {"server", PrintServer(leader)}})});
+        trial.Do(
+            sim::Say{FormatText(_("Suppose that entry {n} is committed, and {server} now crashes."),
+                                {{"n", entry.index}, {"server", PrintServer(leader)}})});
         trial.Do(sim::FireTimeout{heir.id()});
         if (!trial
                  .Do(sim::RunUntilHolds{
@@ -126,7 +125,7 @@ std::optional<AnswerResult> TryToLoseEntry(NodeId leader, const sim::Cluster& cl
                  .ok())
             continue;
         return trial.End(false,
-                         FormatText(_("Too far: {server} can win without entry {n}."),
+                         FormatText(_("Too far: {server} can be elected without entry {n}."),
                                     {{"n", entry.index}, {"server", PrintServer(heir.id())}}));
     }
     return std::nullopt;
@@ -140,13 +139,14 @@ AnswerResult JudgeCommitLine(NodeId server, const sim::Cluster& cluster, Index l
         if (auto lost = TryToLoseEntry(server, cluster, {term, line})) return std::move(*lost);
     }
     const MsgId words =
-        line == node.commit_index()  ? _("Just so: the commitIndex of {server} is {n}.")
-        : line < node.commit_index() ? _("That is safe, but {server} may go further.")
-        : !leads
-            ? _("Too far: {server} commits only what the leader has both committed and compared.")
+        line == node.commit_index()  ? _("Correct: the commitIndex of {server} is {n}.")
+        : line < node.commit_index() ? _("That is safe, but {server} may commit more.")
+        : !leads ? _("Too far: {server} commits only entries that are covered by leaderCommit and "
+                     "known to match the leader's log.")
         : term < node.current_term()
-            ? _("Too far: entry {n} is of an older term, so its copies are not counted.")
-            : _("Too far: no majority has confirmed entry {n} to {server}.");
+            ? _("Too far: entry {n} is from an earlier term, so it cannot be committed by counting "
+                "replicas.")
+            : _("Too far: {server} does not know that a majority stores entry {n}.");
     AnswerRun trial(cluster);
     if (line == node.commit_index()) {
         trial.Do(sim::Show{{sim::ScreenPart::kLogs, sim::ScreenPart::kTerms,

@@ -50,52 +50,69 @@ Maker MakerOf(Exercise exercise) {
 ExerciseSpec RowOf(Exercise exercise) {
     switch (exercise) {
         case Exercise::kWhoCanWin:
-            return {"who-can-win", _("Who can win?"), _("Does the longest log win?"),
-                    _("The later last term wins; between equals, the longer log."), "M8 M12"};
+            return {"who-can-win", _("Who can be elected?"),
+                    _("Does the longest log win an election?"),
+                    _("A voter compares the terms of the last entries first, and the lengths only "
+                      "if those are equal."),
+                    "M8 M12"};
         case Exercise::kWhoseTimer:
-            return {"whose-timer", _("Whose timer starts afresh?"),
-                    _("Does every question restart a timer?"),
-                    _("Only who votes, or hears the leader, starts its timer afresh."),
+            return {"whose-timer", _("Whose election timer is reset?"),
+                    _("Does every RequestVote reset the election timer?"),
+                    _("A server resets its timer when it grants a vote, hears from the current "
+                      "leader or starts an election."),
                     "M8 M9 M12 M13"};
         case Exercise::kWhatMayBeApplied:
-            return {"what-may-be-applied", _("How far may it commit?"),
-                    _("Are enough copies enough?"),
-                    _("A leader counts copies of its own term's entries. Older ones follow."),
+            return {"what-may-be-applied", _("How far may the leader commit?"),
+                    _("Is a majority of replicas always enough?"),
+                    _("A leader counts replicas only for entries of its own term. Earlier entries "
+                      "are committed with them."),
                     "M1 M2 M3"};
         case Exercise::kCanThisLogExist:
-            return {"can-this-log-exist", _("Which log can exist?"),
-                    _("Can two logs differ, and then agree again?"),
-                    _("Two logs that share an entry share all before it."), "M17 M18"};
+            return {"can-this-log-exist", _("Which log is possible?"),
+                    _("Can two logs differ at one index and match at a later one?"),
+                    _("If two logs have an entry with the same index and term, they are identical "
+                      "up to that entry."),
+                    "M17 M18"};
         case Exercise::kWhatDoesItAnswer:
-            return {"what-does-it-answer", _("What does it answer?"),
-                    _("Does a follower take whatever its leader sends?"),
-                    _("It says yes only where both logs agree, and removes only what differs."),
+            return {"what-does-it-answer", _("How does the follower reply?"),
+                    _("Does a follower accept every AppendEntries?"),
+                    _("A follower accepts entries only if its log matches at prevLogIndex, and "
+                      "deletes entries only from a conflict onwards."),
                     "M16 M17 M18"};
         case Exercise::kOldLeaderCommits:
-            return {"old-leader-commits", _("The old leader's commit"),
-                    _("Can a leader that was replaced still commit?"),
-                    _("An old leader can still commit what the new one must have."), "M7 M10"};
+            return {"old-leader-commits", _("A deposed leader's commit"),
+                    _("Can a leader that has been replaced still commit?"),
+                    _("A deposed leader can still commit an entry, but only one that the new "
+                      "leader also has."),
+                    "M7 M10"};
         case Exercise::kWhatACrashLoses:
-            return {"what-a-crash-loses", _("What does a crash lose?"),
-                    _("Does a server come back with all that it knew?"),
-                    _("Term, vote and entries are on disk. The rest is learned anew."), "M6 M24"};
+            return {"what-a-crash-loses", _("What is lost in a crash?"),
+                    _("Does a server restart with all of its state?"),
+                    _("currentTerm, votedFor and the log are persistent. All other state is "
+                      "rebuilt after a restart."),
+                    "M6 M24"};
         case Exercise::kIsItDone:
-            return {"is-it-done", _("No answer. Is it done?"),
-                    _("Does no answer mean that nothing was done?"), _("No answer means: perhaps."),
-                    "M2 M7 M22"};
+            return {
+                "is-it-done", _("A write without a reply"),
+                _("Does a missing reply mean that the write failed?"),
+                _("Without a reply, the client cannot know whether its write will be committed."),
+                "M2 M7 M22"};
         case Exercise::kWhatSurvives:
-            return {"what-survives", _("What can still get lost?"),
-                    _("Is what most servers have safe?"),
-                    _("Safe is what every possible leader has, however many copies there are."),
+            return {"what-survives", _("Which entries can still be lost?"),
+                    _("Is an entry safe once a majority stores it?"),
+                    _("An entry is safe only if every server that can still be elected stores it."),
                     "M1 M2 M7"};
         case Exercise::kWhoAnswersOld:
-            return {"who-answers-old", _("Who answers with an old value?"),
-                    _("Does the leader always know best?"),
-                    _("A server answers from what it knows to be committed."), "M5 M10 M11 M21"};
+            return {"who-answers-old", _("Who returns a stale value?"),
+                    _("Does a leader always have the latest value?"),
+                    _("A local read reflects only the entries that the server has applied."),
+                    "M5 M10 M11 M21"};
         case Exercise::kWhoMustAgree:
-            return {"who-must-agree", _("Who must agree?"),
-                    _("Is one majority enough while members change?"),
-                    _("While members change, both lists need a majority."), "M23 M25"};
+            return {"who-must-agree", _("Majorities in joint consensus"),
+                    _("Is one majority enough during a membership change?"),
+                    _("Joint consensus needs a majority of the old configuration and a majority of "
+                      "the new one."),
+                    "M23 M25"};
     }
     RAFT_CHECK(false);
 }

@@ -110,12 +110,13 @@ class VoteChoices {
     }
     // A rejection. If the candidate's term is higher, says whether the voter adopts it.
     [[nodiscard]] QuizChoice Refuse(const LocalizedText& why, bool adopts = true) const {
-        if (!higher_) return {_("No vote"), why};
+        if (!higher_) return {_("I reject"), why};
         if (adopts) {
-            return {FormatText(_("No vote, but term {term}"), {{"term", handled_.message.term}}),
+            return {FormatText(_("I reject, but move to term {term}"),
+                               {{"term", handled_.message.term}}),
                     why};
         }
-        return {FormatText(_("No vote, and I stay in term {term}"),
+        return {FormatText(_("I reject, and stay in term {term}"),
                            {{"term", handled_.before.current_term()}}),
                 why};
     }
@@ -144,11 +145,11 @@ LocalizedText VoteChoices::VotedBefore() const {
 }
 
 LocalizedText VoteChoices::WhyGranted() const {
-    if (judged_.ballot.voted_for.has_value()) return _("it has my vote of this term already");
+    if (judged_.ballot.voted_for.has_value()) return _("I have already voted for it in this term");
     if (own_.index == 0) return _("my log is empty");
-    if (theirs_ == own_) return _("our logs end alike");
+    if (theirs_ == own_) return _("our logs end with the same entry");
     if (theirs_.term == own_.term) return _("the last terms are equal, and its log is longer");
-    return FormatText(_("its last term, {theirs}, beats {own}"),
+    return FormatText(_("its last log term, {theirs}, is higher than my {own}"),
                       {{"theirs", theirs_.term}, {"own", own_.term}});
 }
 
@@ -156,27 +157,27 @@ LocalizedText VoteChoices::WhyRefused() const {
     switch (judged_.verdict) {
         case VoteVerdict::kStaleTerm:
             return FormatText(
-                _("term {old} is over, I am in term {term}"),
+                _("term {old} is stale, and I am in term {term}"),
                 {{"old", handled_.message.term}, {"term", judged_.ballot.current_term}});
         case VoteVerdict::kAlreadyVoted:
             return VotedBefore();
         case VoteVerdict::kLeaderHeard:
-            return _("there is a leader, and it was heard just now");
+            return _("I have just heard from the leader");
         case VoteVerdict::kLeaderNamed:
-            return _("I still believe in my leader");
+            return _("I still have a leader");
         case VoteVerdict::kLogShorter:
-            return _("my log is longer, and here that counts");
+            return _("my log is longer, which this variant also checks");
         case VoteVerdict::kLeads:
-            return _("I lead, and the others hear me");
+            return _("I am the leader and in contact with a majority");
         case VoteVerdict::kRestarted:
-            return _("I have just restarted, and may have promised a leader to wait");
+            return _("I have just restarted, and a leader's lease may depend on me");
         case VoteVerdict::kGranted:
         case VoteVerdict::kLogBehind:
             break;
     }
     if (theirs_.index == 0) return _("its log is empty");
     if (theirs_.term == own_.term) return _("the last terms are equal, and my log is longer");
-    return FormatText(_("my last term, {own}, beats {theirs}"),
+    return FormatText(_("my last log term, {own}, is higher than its {theirs}"),
                       {{"own", own_.term}, {"theirs", theirs_.term}});
 }
 
@@ -190,7 +191,7 @@ std::vector<QuizChoice> VoteChoices::WrongWhenGranted() const {
     const bool voted = handled_.before.voted_for().has_value();
     if (!higher_) {
         wrong.push_back(Vote(_("its term is higher than mine")));
-        wrong.push_back(voted ? Refuse(_("my vote of this term is given"))
+        wrong.push_back(voted ? Refuse(_("I have already voted in this term"))
                               : Refuse(_("its term is not higher than mine")));
         if (theirs_.index < own_.index) wrong.push_back(Refuse(_("my log is longer")));
         return wrong;
@@ -203,7 +204,7 @@ std::vector<QuizChoice> VoteChoices::WrongWhenGranted() const {
     if (theirs_.index < own_.index) wrong.push_back(Refuse(_("my log is longer")));
     if (voted) wrong.push_back(Refuse(VotedBefore()));
     const auto leader = handled_.before.leader();
-    LocalizedText why = _("its term is not mine");
+    LocalizedText why = _("its term differs from mine");
     if (leader.has_value()) why = LeadsNow(*leader, handled_.before.id());
     wrong.push_back(Refuse(why, false));
     return wrong;
@@ -216,28 +217,28 @@ std::vector<QuizChoice> VoteChoices::WrongWhenRefused() const {
     if (theirs_.index > own_.index) {
         wrong.push_back(Vote(_("its log is longer")));
     } else if (!behind) {
-        wrong.push_back(Vote(_("its log is as good as mine")));
+        wrong.push_back(Vote(_("its log is as up-to-date as mine")));
     }
     if (higher_) wrong.push_back(Vote(_("its term is higher")));
     if (judged_.verdict == VoteVerdict::kAlreadyVoted) {
-        wrong.push_back(Vote(_("each candidate can have a vote of mine")));
+        wrong.push_back(Vote(_("I may vote for several candidates")));
     }
     if (for_log && !judged_.ballot.voted_for.has_value()) {
         wrong.push_back(Vote(
             FormatText(_("I have not voted in term {term}"), {{"term", handled_.message.term}})));
     }
-    if (wrong.empty()) wrong.push_back(Vote(_("nobody else is asking")));
+    if (wrong.empty()) wrong.push_back(Vote(_("there is no other candidate")));
     if (wrong.size() == kWrongChoicesMax) wrong.pop_back();
 
     // The right decision with a wrong reason or a wrong term.
     if (for_log && higher_) {
-        wrong.push_back(Refuse(_("my log is better"), false));
+        wrong.push_back(Refuse(_("my log is more up-to-date"), false));
     } else if (judged_.verdict >= VoteVerdict::kLeaderHeard && higher_) {
-        wrong.push_back(Refuse(_("a higher term always counts")));
+        wrong.push_back(Refuse(_("a higher term must always be adopted")));
     } else if (for_log && !judged_.ballot.voted_for.has_value()) {
-        wrong.push_back(Refuse(_("my vote of this term is given")));
+        wrong.push_back(Refuse(_("I have already voted in this term")));
     } else if (!for_log && !behind) {
-        wrong.push_back(Refuse(_("my log is better")));
+        wrong.push_back(Refuse(_("my log is more up-to-date")));
     }
     return wrong;
 }
@@ -251,53 +252,47 @@ LocalizedText ReasonOfVote(const Handled& handled, const VoteJudged& judged) {
     switch (judged.verdict) {
         case VoteVerdict::kGranted:
             if (again) {
-                return FormatText(
-                    _("It is still one vote: {server} gives it to {candidate} again, and "
-                      "to nobody else in term {term}."),
-                    gaps);
+                return FormatText(_("This is still a single vote: {server} grants it to "
+                                    "{candidate} again, and to no other candidate in term {term}."),
+                                  gaps);
             }
-            return FormatText(
-                _("{server} still has its vote of term {term}, and {candidate}'s log is not "
-                  "behind its own."),
-                gaps);
+            return FormatText(_("{server} has not voted in term {term}, and {candidate}'s log is "
+                                "at least as up-to-date as its own."),
+                              gaps);
         case VoteVerdict::kStaleTerm:
             return FormatText(
-                _("{server} is in term {term}, and refuses what belongs to an earlier "
-                  "one."),
-                gaps);
+                _("{server} is in term {term}, and rejects requests from earlier terms."), gaps);
         case VoteVerdict::kAlreadyVoted:
-            return FormatText(
-                _("First come, first served: {server} has one vote in term {term}, and it "
-                  "is given."),
-                gaps);
+            return FormatText(_("A server votes for one candidate per term, and {server} has "
+                                "already voted in term {term}."),
+                              gaps);
         case VoteVerdict::kLogBehind:
             if (!adopted) break;
             return FormatText(
-                _("{server} takes over term {term}, and keeps its vote: the later last "
-                  "term wins, then the longer log."),
+                _("{server} adopts term {term}, but rejects the request because its own log is "
+                  "more up-to-date. Last terms are compared first, then lengths."),
                 gaps);
         case VoteVerdict::kLogShorter:
-            return FormatText(
-                _("{server} keeps its vote: here a log must be as long as its own, too."), gaps);
+            return FormatText(_("{server} rejects the request: in this variant, the candidate's "
+                                "log must also be at least as long as the voter's."),
+                              gaps);
         case VoteVerdict::kLeaderNamed:
         case VoteVerdict::kLeaderHeard:
-            return FormatText(
-                _("While a leader is heard, {server} takes part in no other election, and "
-                  "stays in term {term}."),
-                gaps);
+            return FormatText(_("While {server} has a current leader, it rejects vote requests and "
+                                "stays in term {term}."),
+                              gaps);
         case VoteVerdict::kLeads:
-            return FormatText(
-                _("While a majority answers it, {server} goes on as the leader, and stays in "
-                  "term {term}."),
-                gaps);
+            return FormatText(_("While a majority replies to it, {server} remains leader and stays "
+                                "in term {term}."),
+                              gaps);
         case VoteVerdict::kRestarted:
-            return FormatText(
-                _("A leader may still count on an answer that {server} gave before it "
-                  "restarted. So it votes for nobody for an election timeout, and stays in "
-                  "term {term}."),
-                gaps);
+            return FormatText(_("A leader's lease may depend on a reply that {server} sent before "
+                                "it restarted. It therefore grants no vote for one election "
+                                "timeout, and stays in term {term}."),
+                              gaps);
     }
-    return FormatText(_("{server} keeps its vote: the later last term wins, then the longer log."),
+    return FormatText(_("{server} rejects the request because its own log is more up-to-date. Last "
+                        "terms are compared first, then lengths."),
                       gaps);
 }
 
@@ -325,22 +320,23 @@ const char* SourceOfVote(const Handled& handled, const VoteJudged& judged) {
 // Leaders and non-voters have no election timer.
 void AskAboutTimer(const Handled& handled, std::vector<Quiz>& asked) {
     if (!handled.before.election_timer_runs()) return;
-    QuizChoice afresh{_("It starts afresh"), {}};
-    QuizChoice on{_("It runs on"), {}};
+    QuizChoice afresh{_("It is reset"), {}};
+    QuizChoice on{_("It keeps running"), {}};
     const bool restarted = handled.Find<TimerRestarted>() != nullptr;
     if (!restarted) std::swap(afresh, on);
     const MsgId reason =
         restarted
-            ? _("Whoever gives its vote waits afresh, so that the candidate has time to win.")
-            : _("It starts afresh only when the server gives its vote, or hears the leader of "
-                "its own term.");
-    asked.push_back(MakeQuiz(_("What does your election timer do?"), afresh, {on}, reason, "§5.2"));
+            ? _("Granting a vote resets the election timer, which gives the candidate time to win.")
+            : _("A follower resets its election timer when it grants a vote or hears from the "
+                "current leader, but not when it rejects a vote.");
+    asked.push_back(
+        MakeQuiz(_("What happens to your election timer?"), afresh, {on}, reason, "§5.2"));
     asked.back().general = true;
 }
 
 void AskAboutVote(const Handled& handled, const VoteJudged& judged, std::vector<Quiz>& asked) {
     const VoteChoices choices(handled, judged);
-    asked.push_back(MakeQuiz(_("What do you answer, and why?"), choices.Right(), choices.Wrong(),
+    asked.push_back(MakeQuiz(_("How do you reply, and why?"), choices.Right(), choices.Wrong(),
                              ReasonOfVote(handled, judged), SourceOfVote(handled, judged)));
     AskAboutTimer(handled, asked);
 }
@@ -355,16 +351,16 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
     const bool stale = judged.verdict == AppendVerdict::kStaleTerm;
     const Term term = handled.after.current_term();
     const MsgId accept = _("I accept");
-    const MsgId refuse = _("I refuse");
-    const LocalizedText over = FormatText(_("term {old} is over, I am in term {term}"),
+    const MsgId refuse = _("I reject");
+    const LocalizedText over = FormatText(_("term {old} is stale, and I am in term {term}"),
                                           {{"old", judged.term}, {"term", term}});
     const LocalizedText ends =
         FormatText(_("my log ends before entry {index}"), {{"index", judged.prev_log.index}});
 
     std::vector<QuizChoice> wrong;
-    if (judged.entries == 0) wrong.push_back({accept, _("there are no entries in it")});
+    if (judged.entries == 0) wrong.push_back({accept, _("the request has no entries")});
     if (stale && handled.before.log().Matches(judged.prev_log)) {
-        wrong.push_back({accept, _("our logs agree")});
+        wrong.push_back({accept, _("our logs match")});
     }
     if (judged.verdict == AppendVerdict::kConflict) {
         wrong.push_back({accept, _("my log is long enough")});
@@ -373,29 +369,28 @@ void AskAboutRefusal(const Handled& handled, const AppendJudged& judged, std::ve
     if (wrong.size() == kWrongChoicesMax) wrong.pop_back();
     // A rejection for a reason that does not apply.
     if (judged.verdict == AppendVerdict::kTooShort) {
-        wrong.push_back({refuse, _("its term is over")});
+        wrong.push_back({refuse, _("its term is stale")});
     } else if (judged.prev_log.index <= judged.own_last) {
         wrong.push_back({refuse, ends});
     }
 
     LocalizedText why = stale ? over : ends;
     if (judged.verdict == AppendVerdict::kConflict) {
-        why = FormatText(_("my entry {index} is of term {own}, not {theirs}"),
+        why = FormatText(_("my entry {index} has term {own}, not {theirs}"),
                          {{"index", judged.prev_log.index},
                           {"own", judged.own_term_at_prev},
                           {"theirs", judged.prev_log.term}});
     }
     const LocalizedText reason =
         stale
-            ? FormatText(
-                  _("{server} is in term {term}, and refuses what belongs to an earlier one."),
-                  {{"server", handled.server()}, {"term", term}})
-            : FormatText(_("The leader asks: do you have my entry {index} of term {term}? {server} "
-                           "does not."),
+            ? FormatText(_("{server} is in term {term}, and rejects requests from earlier terms."),
+                         {{"server", handled.server()}, {"term", term}})
+            : FormatText(_("The consistency check requires an entry with term {term} at index "
+                           "{index}, and {server} has no such entry."),
                          {{"index", judged.prev_log.index},
                           {"term", judged.prev_log.term},
                           {"server", handled.server()}});
-    asked.push_back(MakeQuiz(_("What do you answer, and why?"), {refuse, why}, wrong, reason,
+    asked.push_back(MakeQuiz(_("How do you reply, and why?"), {refuse, why}, wrong, reason,
                              stale ? "§5.1" : "§5.3"));
 }
 
@@ -431,13 +426,12 @@ void AskAboutLog(const Handled& handled, const AppendJudged& judged, std::vector
         wrong.push_back(ChoiceOfLog(belief, first > 1));
     }
     LocalizedText reason =
-        _("Only an entry that differs from the leader's is removed, and here none does.");
+        _("A follower deletes entries only if one conflicts with a new entry, and here none does.");
     const auto* const changed = handled.Find<LogChanged>();
     if (changed != nullptr && changed->reason == LogReason::kConflict) {
-        reason =
-            FormatText(_("Entry {index} is the first that differs from the leader's: it goes, with "
-                         "all that follow it."),
-                       {{"index", changed->first_changed}});
+        reason = FormatText(_("Entry {index} is the first that conflicts with the leader's, so it "
+                              "is deleted with all entries after it."),
+                            {{"index", changed->first_changed}});
     }
     asked.push_back(MakeQuiz(_("What is in your log afterwards?"),
                              ChoiceOfLog(EntriesFrom(handled.after.log(), first), first > 1), wrong,
@@ -452,17 +446,16 @@ void AskAboutCommit(const Handled& handled, const AppendJudged& judged, std::vec
     if (leaders <= before && (leaders == 0 || judged.appended == 0)) return;
 
     const auto up_to = [&](Index index) -> QuizChoice {
-        if (index <= before) return {_("No further than now"), {}};
+        if (index <= before) return {_("No further than before"), {}};
         return {FormatText(_("Up to entry {index}"), {{"index", index}}), {}};
     };
     const Index own = handled.after.log().last_index();
     // A heartbeat that commits the whole log is too easy.
     if (leaders == right && own == right && judged.entries == 0) return;
     const bool refused = judged.verdict != AppendVerdict::kAccepted;
-    const MsgId reason =
-        refused ? _("The logs differ where the message compares them. So nothing is committed.")
-                : _("A follower commits as far as its leader, but no further than this message has "
-                    "compared.");
+    const MsgId reason = refused ? _("The request is rejected, so commitIndex does not change.")
+                                 : _("A follower advances commitIndex to leaderCommit, but not "
+                                     "beyond the last entry that this request has verified.");
     asked.push_back(MakeQuiz(_("How far may you commit?"), up_to(right),
                              {up_to(leaders), up_to(own), up_to(before)}, reason, "§5.3"));
 }

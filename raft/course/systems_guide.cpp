@@ -72,7 +72,8 @@ std::optional<std::string> SystemsGuideScript(std::span<const SystemsGuideSectio
     if (!position.has_value()) return std::nullopt;
     const sim::Profile& profile = sim::Profiles()[*position];
     const FormatArg system{"system", profile.title};
-    const std::string head = HeaderComments("title", FormatText(_("Like {system}"), {system}));
+    const std::string head =
+        HeaderComments("title", FormatText(_("Simulating {system}"), {system}));
     const std::string like = std::string("\nlike ") + profile.name + "\n";
     if (rest.empty()) return head + "cluster 3" + like;
     for (const SystemsGuideSection& section : guide) {

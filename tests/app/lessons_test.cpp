@@ -438,8 +438,8 @@ TEST_CASE("lessons: playing a server, the student is asked once about each timer
         if (narration.you) asked[narration.prompt.english()].insert(narration.page);
         Want(session, Wish::kOn);
     }
-    CHECK(asked["What do you answer, and why?"].size() == 6);
-    CHECK(asked["What does your election timer do?"].size() == 2);
+    CHECK(asked["How do you reply, and why?"].size() == 6);
+    CHECK(asked["What happens to your election timer?"].size() == 2);
 }
 
 TEST_CASE("lessons: exercises play like lessons, and lead to another exercise") {

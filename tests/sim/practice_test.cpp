@@ -545,7 +545,7 @@ TEST_CASE("is it done: the answer depends on the logs of the possible winners") 
             const bool has_it = std::find(log.begin(), log.end(), crashed.back()) != log.end();
             (has_it ? with : without) = true;
         }
-        const std::string right = !without ? "Yes" : !with ? "No" : "It depends on who wins";
+        const std::string right = !without ? "Yes" : !with ? "No" : "It depends on who is elected";
         CHECK(played.right().text.english() == right);
         fates.Count(right);
     }

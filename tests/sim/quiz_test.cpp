@@ -20,8 +20,8 @@ namespace raft::sim::quiz_test {
 
 namespace {
 
-constexpr const char* kWhy = "What do you answer, and why?";
-constexpr const char* kTimer = "What does your election timer do?";
+constexpr const char* kWhy = "How do you reply, and why?";
+constexpr const char* kTimer = "What happens to your election timer?";
 constexpr const char* kLog = "What is in your log afterwards?";
 constexpr const char* kCommit = "How far may you commit?";
 
@@ -59,10 +59,10 @@ std::optional<MessageEvent> Arriving(const Cluster& next) {
 
 // Returns the reason text for a rejection due to leader stickiness (§6), or "" for other verdicts.
 std::string WhyForLeader(VoteVerdict verdict) {
-    if (verdict == VoteVerdict::kLeaderHeard) return "there is a leader, and it was heard just now";
-    if (verdict == VoteVerdict::kLeads) return "I lead, and the others hear me";
+    if (verdict == VoteVerdict::kLeaderHeard) return "I have just heard from the leader";
+    if (verdict == VoteVerdict::kLeads) return "I am the leader and in contact with a majority";
     if (verdict != VoteVerdict::kRestarted) return "";
-    return "I have just restarted, and may have promised a leader to wait";
+    return "I have just restarted, and a leader's lease may depend on me";
 }
 
 // "RequestVote RPC".
@@ -94,11 +94,11 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
         right += "I voted for " + (self ? "myself" : PrintServer(*voter.voted_for())) +
                  " in term " + Text(term);
     } else if (vote && spent) {
-        right += "it has my vote of this term already";
+        right += "I have already voted for it in this term";
     } else if (own.index == 0) {
         right += "my log is empty";
     } else if (theirs == own) {
-        right += "our logs end alike";
+        right += "our logs end with the same entry";
     } else if (theirs.index == 0) {
         right += "its log is empty";
     } else if (theirs.term == own.term) {
@@ -114,13 +114,13 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
     for (const course::QuizChoice& choice : asked.front().choices) {
         if (choice.text.english() != text) continue;
         const std::string why = choice.detail.english();
-        if (why == "my log is better") CHECK(good);
-        if (why == "my vote of this term is given") CHECK_FALSE(spent);
+        if (why == "my log is more up-to-date") CHECK(good);
+        if (why == "I have already voted in this term") CHECK_FALSE(spent);
         if (why == "its term is higher than mine") CHECK_FALSE(higher);
     }
     const auto timer = Answer(asked, kTimer);
     CHECK(timer.has_value() == (voter.role() != Role::kLeader));
-    if (timer.has_value()) CHECK(*timer == (vote ? "It starts afresh" : "It runs on"));
+    if (timer.has_value()) CHECK(*timer == (vote ? "It is reset" : "It runs on"));
 }
 
 // `shown` must be the whole log, or "…" followed by at least its last `least` entries.
@@ -158,12 +158,12 @@ void JudgeRefused(const Node& follower, const Message& message,
     const bool tempts = !stale && leaders > follower.commit_index();
     CHECK(Answer(asked, kWhy).value_or("") == "I refuse / " + WhyRefused(follower, message));
     CHECK_FALSE(Answer(asked, kLog).has_value());
-    CHECK(Answer(asked, kCommit).value_or("") == (tempts ? "No further than now" : ""));
+    CHECK(Answer(asked, kCommit).value_or("") == (tempts ? "No further than before" : ""));
     // No wrong choice may give a reason that is true.
     const EntryId prev = std::get<AppendEntries>(message.body).prev_log;
     for (const course::QuizChoice& choice : asked.front().choices) {
         const std::string why = choice.detail.english();
-        if (why == "our logs agree") CHECK(follower.log().TermAt(prev.index) == prev.term);
+        if (why == "our logs match") CHECK(follower.log().TermAt(prev.index) == prev.term);
         if (!why.starts_with("my log ends before") || why == WhyRefused(follower, message))
             continue;
         CHECK(prev.index <= follower.log().last_index());
@@ -208,7 +208,7 @@ void JudgeAccepted(const Node& follower, const Message& message,
     const Index known = std::min(request.leader_commit, at);
     const bool moves = known > follower.commit_index();
     if (commit.has_value()) {
-        CHECK(*commit == (moves ? "Up to entry " + Text(known) : "No further than now"));
+        CHECK(*commit == (moves ? "Up to entry " + Text(known) : "No further than before"));
     }
     const bool tempts =
         request.leader_commit > follower.commit_index() && request.leader_commit > at;
@@ -414,26 +414,29 @@ TEST_CASE("lesson 9: six requests for a vote, and what each does to the timer") 
         return lesson.Run(30 * kMillisecond);
     };
     CHECK(asks("S3") == Answers{{"I vote for S3 / the last terms are equal, and its log is longer",
-                                 "It starts afresh"}});
+                                 "It is reset"}});
     CHECK(asks("S4") == Answers{{"No vote / I voted for S3 in term 5", "It runs on"}});
-    CHECK(asks("S5") == Answers{{"I vote for S5 / our logs end alike", "It starts afresh"}});
+    CHECK(asks("S5") ==
+          Answers{{"I vote for S5 / our logs end with the same entry", "It is reset"}});
     CHECK(lesson.Wrong(0) == Texts{"I vote for S5, but stay in term 5 / only a leader can change "
                                    "my term",
-                                   "No vote, and I stay in term 5 / its term is not mine",
-                                   "No vote, but term 8 / I voted for S3 in term 5"});
-    CHECK(asks("S4") == Answers{{"No vote / term 6 is over, I am in term 8", "It runs on"}});
-    CHECK(asks("S1") == Answers{{"No vote, but term 9 / my last term, 3, beats 2", "It runs on"}});
+                                   "I reject, and stay in term 5 / its term differs from mine",
+                                   "I reject, but move to term 8 / I voted for S3 in term 5"});
+    CHECK(asks("S4") == Answers{{"No vote / term 6 is stale, and I am in term 8", "It runs on"}});
+    CHECK(asks("S1") ==
+          Answers{{"I reject, but move to term 9 / my last log term, 3, is higher than its 2",
+                   "It runs on"}});
     CHECK(lesson.Wrong(0) == Texts{"I vote for S1 / its log is longer",
                                    "I vote for S1 / its term is higher",
-                                   "No vote, and I stay in term 8 / my log is better"});
+                                   "I reject, and stay in term 8 / my log is more up-to-date"});
     CHECK(lesson.Reason(0) ==
-          "S2 takes over term 9, and keeps its vote: the later last term wins, then the longer "
-          "log. §5.1, §5.4.1");
+          "S2 adopts term 9, but rejects the request because its own log is more up-to-date. Last "
+          "terms are compared first, then lengths. §5.1, §5.4.1");
     CHECK(lesson.Reason(1) ==
-          "It starts afresh only when the server gives its vote, or hears the leader of its own "
-          "term. §5.2");
+          "A follower resets its election timer when it grants a vote or hears from the current "
+          "leader, but not when it rejects a vote. §5.2");
     CHECK(asks("S4") == Answers{{"I vote for S4 / the last terms are equal, and its log is longer",
-                                 "It starts afresh"}});
+                                 "It is reset"}});
 }
 
 TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed duplicate") {
@@ -442,13 +445,13 @@ TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed dup
                         "given S1 term 5 vote S1 role leader log [1:a=1 1:b=1 3:c=3 3:d=3]",
                         "given S2 term 5 vote S1 log [1:a=1 1:b=1 2:c=2 2:d=2 2:e=2]",
                         "given S3 term 5 vote S1 log [1:a=1 1:b=1 3:c=3 3:d=3]", "heartbeat S1"});
-    CHECK(lesson.Run(27 * kMillisecond) == Answers{{"I refuse / my entry 4 is of term 2, not 3"}});
+    CHECK(lesson.Run(27 * kMillisecond) == Answers{{"I refuse / my entry 4 has term 2, not 3"}});
     CHECK(lesson.Wrong(0) == Texts{"I accept / my log is long enough",
-                                   "I accept / there are no entries in it",
+                                   "I accept / the request has no entries",
                                    "I refuse / my log ends before entry 4"});
     CHECK(lesson.Reason(0) ==
-          "The leader asks: do you have my entry 4 of term 3? S2 does not. "
-          "§5.3");
+          "The consistency check requires an entry with term 3 at index 4, and S2 has no such "
+          "entry. §5.3");
     lesson.Then("duplicate AppendEntries S1 -> S2");
     lesson.Then("delay AppendEntries S1 -> S2 last 60ms");
     CHECK(lesson.Run(30 * kMillisecond) == Answers{{"[1:a=1 1:b=1 3:c=3 3:d=3]"}});
@@ -456,15 +459,16 @@ TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed dup
                                    "[1:a=1 1:b=1 2:c=2 2:d=2 2:e=2]",
                                    "[1:a=1 1:b=1 3:c=3 3:d=3 2:e=2]"});
     CHECK(lesson.Reason(0) ==
-          "Entry 3 is the first that differs from the leader's: it goes, with all that follow it. "
-          "§5.3");
+          "Entry 3 is the first that conflicts with the leader's, so it is deleted with all "
+          "entries after it. §5.3");
     // Between a plain append and a plain heartbeat, about which there is nothing to ask.
     lesson.Then("put e 5 to S1 no-session");
     CHECK(lesson.Run(80 * kMillisecond) == Answers{{}, {"[1:a=1 1:b=1 3:c=3 3:d=3 5:e=5]"}});
     CHECK(lesson.Wrong(0) ==
           Texts{"[1:a=1 1:b=1 3:c=3 3:d=3 5:e=5 3:c=3 3:d=3]", "[1:a=1 1:b=1 3:c=3 3:d=3]"});
     CHECK(lesson.Reason(0) ==
-          "Only an entry that differs from the leader's is removed, and here none does. §5.3");
+          "A follower deletes entries only if one conflicts with a new entry, and here none does. "
+          "§5.3");
     lesson.Then("heartbeat S1");
     CHECK(lesson.Run(30 * kMillisecond) == Answers{{}});
 }
@@ -479,17 +483,17 @@ TEST_CASE("lesson 12: five messages and the commitIndex after each") {
               "given S2 term 3 vote S1 log [1:a=1 1:b=2 3:c=3 3:d=4] commit 4",
               "given S3 term 3 log [1:a=1 1:b=2 2:x=7 2:y=8 2:z=9]", "crash S2", "heartbeat S1"});
     CHECK(lesson.Run(25 * kMillisecond) ==
-          Answers{{"I refuse / my entry 5 is of term 2, not 3", "No further than now"}});
+          Answers{{"I refuse / my entry 5 has term 2, not 3", "No further than before"}});
     CHECK(lesson.Wrong(1) == Texts{"Up to entry 4", "Up to entry 5"});
     lesson.Then("drop AppendEntries S1 -> S3");
     lesson.Then("heartbeat S1");
     CHECK(lesson.Run(15 * kMillisecond) ==
           Answers{{"[1:a=1 1:b=2 2:x=7 2:y=8 2:z=9]", "Up to entry 2"}});
     CHECK(lesson.Wrong(0) == Texts{"[1:a=1 1:b=2]"});
-    CHECK(lesson.Wrong(1) == Texts{"No further than now", "Up to entry 4", "Up to entry 5"});
+    CHECK(lesson.Wrong(1) == Texts{"No further than before", "Up to entry 4", "Up to entry 5"});
     CHECK(lesson.Run(35 * kMillisecond) == Answers{{"[1:a=1 1:b=2 3:c=3]", "Up to entry 3"},
                                                    {"Up to entry 4"},
-                                                   {"No further than now"}});
+                                                   {"No further than before"}});
     CHECK(lesson.Wrong(0) == Texts{"Up to entry 5"});
 }
 

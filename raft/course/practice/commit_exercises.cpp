@@ -114,16 +114,17 @@ std::optional<ScriptDraft> PlayTooLittle(const ScriptDraft& asked, const Countin
     ScriptDraft scene = asked.Fork();
     scene.Run(kArrival).Do("expect {L} commit {k}", args).Do("focus log {L} {k}", args);
     if (counting.right > counting.before) {
-        scene.Do(SayScriptLine(_("{L} goes on to {e}: {c} of {n} have it.")), args);
+        scene.Do(SayScriptLine(_("{L} commits up to {e}, which {c} of {n} servers store.")), args);
     } else {
-        scene.Do(SayScriptLine(_("{L} has committed {e} already.")), args);
+        scene.Do(SayScriptLine(_("{L} has already committed {e}.")), args);
     }
     std::optional<ScriptDraft> next = Succeed(scene, counting.leader, entry, true);
     if (!next) return std::nullopt;
-    next->Do(SayScriptLine(_("Even if {L} crashes: {H} wins, and has {e}.")),
-             {{"L", counting.leader},
-              {"H", *next->cluster().leader()},
-              {"e", EntryAsProse(asked.LogOf(counting.leader).At(counting.right))}});
+    next->Do(
+        SayScriptLine(_("The entry survives even if {L} crashes: {H} is elected and has {e}.")),
+        {{"L", counting.leader},
+         {"H", *next->cluster().leader()},
+         {"e", EntryAsProse(asked.LogOf(counting.leader).At(counting.right))}});
     return next;
 }
 
@@ -140,15 +141,18 @@ std::optional<ScriptDraft> PlayTooMuch(const ScriptDraft& asked, const Counting&
     scene.Run(kArrival).Do("focus log {L} {i}", args);
     if (copies) {
         scene.Do("expect {L} commit {i}", args)
-            .Do(SayScriptLine(_("Suppose copies are enough. {L} commits {e}.")), args);
+            .Do(SayScriptLine(_("Suppose that, unlike in Raft, a majority of replicas were always "
+                                "enough. {L} then commits {e}.")),
+                args);
     } else {
         scene.Do("expect not {L} commit {i}", args)
-            .Do(SayScriptLine(_("Suppose {L} calls {e} done, and crashes.")), args);
+            .Do(SayScriptLine(_("Suppose that {L} treats {e} as committed, and then crashes.")),
+                args);
     }
     auto next = Succeed(scene, counting.leader, {*log.TermAt(first), first}, false);
     if (!next) return std::nullopt;
     if (copies) next->Do("expect violation \"Leader Completeness\"");
-    next->Do(SayScriptLine(_("Now {H} leads, and does not have {e}.")),
+    next->Do(SayScriptLine(_("{H} is elected and does not have {e}.")),
              {{"H", *next->cluster().leader()}, {"e", EntryAsProse(log.At(shown))}});
     return next;
 }
@@ -172,16 +176,18 @@ void SayHowFar(ScriptDraft& draft, const Counting& counting) {
         .Do("expect not {L} commit {next}", args)
         .Do("focus log {L} {k}", args);
     if (counting.right > counting.before) {
-        draft.Do(SayScriptLine(_("{L} goes on to {e}: {c} of {n} have it.")), args);
+        draft.Do(SayScriptLine(_("{L} commits up to {e}, which {c} of {n} servers store.")), args);
     } else {
-        draft.Do(SayScriptLine(_("{L} stays at {e}.")), args);
+        draft.Do(SayScriptLine(_("The last entry that {L} has committed is still {e}.")), args);
     }
     if (!more) return;
     draft.Do("focus log {L} {next}", args);
     if (counting.copied > counting.right) {
-        draft.Do(SayScriptLine(_("{d} of {n} have {f}, but it is of an older term, {t}.")), args);
+        draft.Do(SayScriptLine(_("{d} of {n} servers store {f}, but it is from term {t}, not from "
+                                 "the leader's term.")),
+                 args);
     } else {
-        draft.Do(SayScriptLine(_("{f} is on only {d} of {n} servers.")), args);
+        draft.Do(SayScriptLine(_("The entry {f} is on only {d} of {n} servers.")), args);
     }
 }
 
@@ -192,10 +198,11 @@ std::optional<ScriptDraft> WriteHowFar(ScriptDraft draft, NodeId leader) {
     if (counting.right == 0 || counting.before == last || last < 3) return std::nullopt;
     draft.Do("show ring logs links terms commit")
         .Do("focus {L}", {{"L", leader}})
-        .Do(SayScriptLine(_("{L} leads term {t}. Receipts are on their way to it.")),
+        .Do(SayScriptLine(
+                _("{L} is the leader of term {t}. Replies to its AppendEntries are in flight.")),
             {{"L", leader}, {"t", draft.Of(leader).current_term()}})
-        .Do(AskScriptLine(
-                _("They arrive. How far is {L} committed then? Click its last committed entry.")),
+        .Do(AskScriptLine(_("What is the commitIndex of {L} after they arrive? Click its last "
+                            "committed entry.")),
             {{"L", leader}});
     const ScriptDraft asked = draft;
     for (Index index = 1; index <= last; ++index) {
@@ -206,8 +213,9 @@ std::optional<ScriptDraft> WriteHowFar(ScriptDraft draft, NodeId leader) {
         draft.Do("choice log {L} {i} {verdict}",
                  {{"L", leader}, {"i", index}, {"verdict", verdict}});
     }
-    draft.Do(LocalizedLine("choice other wrong says {text}", _("Click in the log of {L}.")),
-             {{"L", leader}});
+    draft.Do(
+        LocalizedLine("choice other wrong says {text}", _("Click an entry in the log of {L}.")),
+        {{"L", leader}});
     const auto add = [&](bool needed, const char* name, const std::optional<ScriptDraft>& scene) {
         if (needed && scene) draft.Scene(name, *scene);
         return !needed || scene.has_value();
@@ -337,9 +345,9 @@ void SayWhyLost(ScriptDraft& scene, const Survival& survival) {
                             {"d", survival.copies},
                             {"n", scene.servers().size()}};
     scene.Do("focus log {L} {i}", args)
-        .Do(survival.misleads()
-                ? SayScriptLine(_("{f} is on {d} of {n}. But {H}'s log ends in a later term."))
-                : SayScriptLine(_("{f} is on only {d} of {n} servers.")),
+        .Do(survival.misleads() ? SayScriptLine(_("The entry {f} is on {d} of {n} servers, but "
+                                                  "{H}'s log ends in a later term."))
+                                : SayScriptLine(_("The entry {f} is on only {d} of {n} servers.")),
             args);
 }
 
@@ -359,10 +367,10 @@ std::optional<ScriptDraft> AskWhatSurvives(Rng& rng, ExerciseParams params) {
 
     draft.Do("show ring logs links terms")
         .Do("focus {L}", {{"L", leader}})
-        .Do(SayScriptLine(_("{L} led term {t}, and has just crashed.")),
+        .Do(SayScriptLine(_("{L}, the leader of term {t}, has just crashed.")),
             {{"L", leader}, {"t", term}})
-        .Do(AskScriptLine(_(
-            "Which of its entries will the next leader have, whoever wins? Click the last one.")));
+        .Do(AskScriptLine(_("Which of its entries will the next leader have, whoever is elected? "
+                            "Click the last such entry.")));
     const ScriptDraft asked = draft;
     for (Index index = 1; index <= last; ++index) {
         draft.Do("choice log {L} {i} {verdict}",
@@ -372,21 +380,22 @@ std::optional<ScriptDraft> AskWhatSurvives(Rng& rng, ExerciseParams params) {
                               : index == survival.safe ? "right"
                                                        : "wrong shows \"it gets lost\""}});
     }
-    draft.Do(LocalizedLine("choice other wrong says {text}", _("Click in the log of {L}.")),
-             {{"L", leader}});
+    draft.Do(
+        LocalizedLine("choice other wrong says {text}", _("Click an entry in the log of {L}.")),
+        {{"L", leader}});
     if (survival.safe > 1) {
         ScriptDraft more = asked.Fork();
         ElectHeir(more, survival, "expect {H} leader and {H} holds {safe}",
-                  SayScriptLine(_("Without {e}, nobody can win. {H} has it.")));
+                  SayScriptLine(_("No server can be elected without {e}. {H} has it.")));
         draft.Scene("more is safe", more);
     }
     ScriptDraft less = asked.Fork();
     ElectHeir(less, survival, "expect {H} leader and not {H} holds {lost}",
-              SayScriptLine(_("{H} can win, and has no {f}.")));
+              SayScriptLine(_("{H} can be elected, and does not have {f}.")));
     SayWhyLost(less, survival);
     draft.Scene("it gets lost", less);
     ElectHeir(draft, survival, "expect {H} leader and {H} holds {safe} and not {H} holds {lost}",
-              SayScriptLine(_("{H} can win. It has {e}, but not {f}.")));
+              SayScriptLine(_("{H} can be elected. It has {e}, but not {f}.")));
     SayWhyLost(draft, survival);
     return draft;
 }
@@ -429,12 +438,14 @@ std::optional<ScriptDraft> AskForOldLeadersCommit(Rng& rng, ExerciseParams param
         .Do("expect not {L} commit {k}", args)
         .Do("show ring logs links terms commit")
         .Do("focus AppendEntriesReply -> {L}", args)
-        .Do(SayScriptLine(_("{L} writes {e}. The receipts are slow.")), args)
+        .Do(SayScriptLine(_("{L} replicates {e}. The followers' replies are delayed.")), args)
         .Do(LocalizedLine("task {text} until leaders 2 and {L} commit {k} and not answered",
-                          _("Let {L} commit {e}, but elect a new leader first.")),
+                          _("Elect a new leader, and then let {L} commit {e}.")),
             args)
-        .Do(LocalizedLine("hint {text}", _("Who can win? Look at the logs.")))
-        .Do(LocalizedLine("hint {text}", _("Be quicker than the receipts. Too late? Go back.")))
+        .Do(LocalizedLine("hint {text}", _("Compare the logs to see who can be elected.")))
+        .Do(LocalizedLine(
+            "hint {text}",
+            _("The election must finish before the replies arrive. If it is too late, go back.")))
         .Do("timeout {H}", args)
         .Do("run until {H} leader", args)
         .Do("expect not {L} commit {k}", args)
@@ -443,7 +454,7 @@ std::optional<ScriptDraft> AskForOldLeadersCommit(Rng& rng, ExerciseParams param
         .Do("done")
         .Do("# other way: timeout {N}; run 50ms; timeout {H}; run until {L} commit {k}", args)
         .Do("expect leader holds {entry}", args)
-        .Do(SayScriptLine(_("The new leader has {e} as well.")), args);
+        .Do(SayScriptLine(_("The new leader also has {e}.")), args);
     return draft;
 }
 
@@ -519,7 +530,7 @@ bool Reach(ScriptDraft& scene, const Change& change, NodeId server) {
         scene.Run(20)
             .Do("expect {S} holds 2:x=2 and not {L} commit {k}", args)
             .Do("focus {S}", args)
-            .Do(SayScriptLine(_("{S} has x = 2 already.")), args);
+            .Do(SayScriptLine(_("{S} already has x = 2.")), args);
         return false;
     }
     scene.Do("heal {L} {S}", args).Do(sim::SendHeartbeats{change.leader}).Run(100);
@@ -532,10 +543,10 @@ bool Reach(ScriptDraft& scene, const Change& change, NodeId server) {
     };
     scene.Do(done ? "expect {L} commit {k}" : "expect not {L} commit {k}", args)
         .Do("focus {L} {S}", args)
-        .Do(done ? SayScriptLine(
-                       _("It is on {a} of {old}, and on {b} of {new}: a majority of both."))
-                 : SayScriptLine(
-                       _("It is on {a} of {old}, and on {b} of {new}. Both need a majority.")),
+        .Do(done ? SayScriptLine(_("The entry is on {a} of {old} and on {b} of {new}, which is a "
+                                   "majority of both configurations."))
+                 : SayScriptLine(_("The entry is on {a} of {old} and on {b} of {new}, but it needs "
+                                   "a majority of both configurations.")),
             {{"a", count(change.old)},
              {"b", count(change.next)},
              {"old", Listed(change.old)},
@@ -571,15 +582,18 @@ std::optional<ScriptDraft> AskWhoMustAgree(Rng& rng, ExerciseParams params) {
                             {"near", near}};
     draft.Do("show ring logs links")
         .Do("focus {L}", args)
-        .Do(SayScriptLine(_("{L} changes the list from {old} to {new}. It reaches only {near}.")),
+        .Do(SayScriptLine(_("{L} is changing the configuration from {old} to {new} by joint "
+                            "consensus. It can reach only {near}.")),
             args)
-        .Do(AskScriptLine(
-            _("One more link is mended. To whom, so that x = 2 is done? Click all who would do.")));
+        .Do(AskScriptLine(_("The leader's link to one more server is healed. Which servers would "
+                            "let it commit x = 2? Select all that apply.")));
     WriteChoicesOfSets(draft, rng, parts);
     Reach(draft, change, rng.Pick(enough));
     if (Contains(change.next, change.leader)) return draft;
     draft.Do("focus {L}", args)
-        .Do(SayScriptLine(_("{L} is not on the new list. There, it does not count itself.")), args);
+        .Do(SayScriptLine(_("{L} is not in the new configuration, so it does not count towards "
+                            "that majority.")),
+            args);
     return draft;
 }
 }  // namespace raft::course::practice

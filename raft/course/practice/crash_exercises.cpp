@@ -55,8 +55,8 @@ std::optional<ScriptDraft> PlayVoteForgotten(const ScriptDraft& asked, NodeId se
         if (!next.Leads(rival) || next.Of(rival).current_term() != term) continue;
         next.Do("expect violation \"Election Safety\"")
             .Do("focus {L} {C}", {{"L", leader}, {"C", rival}})
-            .Do(SayScriptLine(
-                    _("Suppose {F} forgets its vote, and votes again: two leaders in term {t}.")),
+            .Do(SayScriptLine(_("Suppose that, unlike in Raft, {F} forgot its vote. It votes "
+                                "again, and term {t} has two leaders.")),
                 {{"F", server}, {"t", term}});
         return next;
     }
@@ -71,9 +71,9 @@ ScriptDraft PlayCommitForgotten(const ScriptDraft& asked, NodeId server, NodeId 
     CrashAndReturn(scene, server);
     scene.Do("expect not {F} commit {none}", args)
         .Do("focus {F}", args)
-        .Do(SayScriptLine(_("{F} is back. What is committed was never on its disk.")), args)
+        .Do(SayScriptLine(_("{F} has restarted. Its commitIndex was volatile and is lost.")), args)
         .Do("run until {F} commit {c}", args)
-        .Do(SayScriptLine(_("No harm: {L} tells it again.")), args);
+        .Do(SayScriptLine(_("That is safe: it learns the commitIndex again from {L}.")), args);
     return scene;
 }
 
@@ -88,8 +88,10 @@ ScriptDraft PlayLogKept(const ScriptDraft& asked, NodeId server) {
                             {"e", EntryAsProse(log.At(log.last_index()))}};
     scene.Do("expect log {F} {log}", args)
         .Do("focus {F}", args)
-        .Do(lost ? SayScriptLine(_("{e} never reached the disk. {F} comes back without it."))
-                 : SayScriptLine(_("{F} still has {e}. A disk keeps entries, committed or not.")),
+        .Do(lost ? SayScriptLine(
+                       _("The entry {e} never reached the disk, so {F} restarts without it."))
+                 : SayScriptLine(_("{F} still has {e}. The log is persistent, whether or not its "
+                                   "entries are committed.")),
             args);
     return scene;
 }
@@ -102,10 +104,11 @@ void WriteMemories(ScriptDraft& draft, Rng& rng, const Remembered& back,
                                 {"c", each.commit},
                                 {"log", TermsOf(each.log)},
                                 {"verdict", std::string(verdict)}};
-        return FormatLine(
-            each.vote ? LocalizedLine("choice {text} {verdict}", _("Voted {V}, commit {c}, {log}"))
-                      : LocalizedLine("choice {text} {verdict}", _("No vote, commit {c}, {log}")),
-            args);
+        return FormatLine(each.vote ? LocalizedLine("choice {text} {verdict}",
+                                                    _("votedFor {V}, commitIndex {c}, log {log}"))
+                                    : LocalizedLine("choice {text} {verdict}",
+                                                    _("votedFor none, commitIndex {c}, log {log}")),
+                          args);
     };
     std::vector<std::string> lines = {
         choice(back, "right"),
@@ -156,14 +159,12 @@ std::optional<ScriptDraft> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
                             {"none", 1}};
     draft.Do("show ring logs links terms commit")
         .Do("focus {F}", args)
-        .Do(slow ? SayScriptLine(
-                       _("{F} voted for {L}, and has committed up to {c}. {e} is not on its disk "
-                         "yet."))
-                 : SayScriptLine(
-                       _("{F} voted for {L}, and has committed up to {c}. Its disk has nothing "
-                         "left to do.")),
+        .Do(slow ? SayScriptLine(_("{F} voted for {L}, and its commitIndex is {c}. The entry {e} "
+                                   "is not on its disk yet."))
+                 : SayScriptLine(_("{F} voted for {L}, and its commitIndex is {c}. It has no "
+                                   "pending disk writes.")),
             args)
-        .Do(AskScriptLine(_("{F} crashes now, and restarts. What does it still know?")), args);
+        .Do(AskScriptLine(_("{F} now crashes and restarts. What is its state afterwards?")), args);
     draft.Scene("what is committed", PlayCommitForgotten(draft, server, leader));
     draft.Scene("the log", PlayLogKept(draft, server));
     draft.Scene("the vote", *vote);
@@ -173,7 +174,8 @@ std::optional<ScriptDraft> AskWhatACrashLoses(Rng& rng, ExerciseParams params) {
         .Do("expect {F} voted {L}", args)
         .Do("expect not {F} commit {none}", args)
         .Do("focus {F}", args)
-        .Do(SayScriptLine(_("Its vote, and what had reached its disk. {L} tells it the rest.")),
+        .Do(SayScriptLine(_("It keeps its vote and the entries that reached its disk. It gets the "
+                            "rest from {L}.")),
             args);
     return draft;
 }
@@ -218,11 +220,13 @@ void Elect(ScriptDraft& draft, NodeId heir, const Order& order) {
     draft.Run(60).Do("expect {H} leader", args).Do("focus {H}", args);
     if (has_it) {
         draft.Do("expect {H} holds {entry} and {H} commit {k}", args)
-            .Do(SayScriptLine(_("{H} wins, and has {e}. It is done, and C1 never heard so.")),
+            .Do(SayScriptLine(_("{H} is elected and has {e}. The entry is committed, although C1 "
+                                "got no reply.")),
                 args);
     } else {
         draft.Do("expect not {H} holds {entry}", args)
-            .Do(SayScriptLine(_("{H} wins, and does not have {e}. It is lost.")), args);
+            .Do(SayScriptLine(_("{H} is elected and does not have {e}, so the write is lost.")),
+                args);
     }
 }
 
@@ -233,7 +237,9 @@ ScriptDraft PlayVainAttempt(const ScriptDraft& asked, NodeId server, const Order
     CampaignAndWin(scene, server);
     scene.Do("expect not {S} leader", args)
         .Do("focus {S}", args)
-        .Do(SayScriptLine(_("{S} has no {e}, and cannot win: those who have it say no.")), args);
+        .Do(SayScriptLine(_("{S} lacks {e} and cannot be elected, because the servers that have it "
+                            "reject {S}.")),
+            args);
     return scene;
 }
 
@@ -280,7 +286,7 @@ void WriteFates(ScriptDraft& draft, const Order& order, const Heirs& heirs) {
     play(heirs.without, "without it");
     draft.Do(LocalizedLine("choice {text} {verdict}", _("Yes")), {{"verdict", verdicts[0]}})
         .Do(LocalizedLine("choice {text} {verdict}", _("No")), {{"verdict", verdicts[1]}})
-        .Do(LocalizedLine("choice {text} {verdict}", _("It depends on who wins")),
+        .Do(LocalizedLine("choice {text} {verdict}", _("It depends on who is elected")),
             {{"verdict", verdicts[2]}});
 }
 
@@ -306,15 +312,17 @@ std::optional<ScriptDraft> AskWhetherItIsDone(Rng& rng, ExerciseParams params) {
     const DraftArgs args = {{"L", leader}, {"e", EntryAsProse(order.entry)}};
     draft.Do("show ring logs links terms clients")
         .Do("focus {L}", args)
-        .Do(SayScriptLine(_("C1 wants {L} to write {e}. {L} crashes before it can answer.")), args)
-        .Do(AskScriptLine(_("{L} stays off, and another one is elected. Will {e} be done then?")),
+        .Do(SayScriptLine(_("C1 asks {L} to write {e}. {L} crashes before it can reply.")), args)
+        .Do(AskScriptLine(
+                _("{L} stays down, and another server is elected. Will {e} be committed?")),
             args);
     WriteFates(draft, order, heirs);
     const bool open = outcome == 2;
     Elect(draft, heirs.with.empty() ? heirs.without.front() : heirs.with.front(), order);
     if (!open) return draft;
     draft.Do("focus {K}", {{"K", heirs.without.front()}})
-        .Do(SayScriptLine(_("{K} could have won as well. Then {e} would be lost.")),
+        .Do(SayScriptLine(
+                _("{K} could also have been elected, and then {e} would have been lost.")),
             {{"K", heirs.without.front()}, {"e", EntryAsProse(order.entry)}});
     return draft;
 }
@@ -351,8 +359,9 @@ void Ask(ScriptDraft& scene, NodeId server, const std::string& done) {
         .Do("expect read C2 x={u}", args)
         .Do("focus {S}", args)
         .Do(value == done
-                ? SayScriptLine(_("{S} says {u}: it knows that x = {v} is committed."))
-                : SayScriptLine(_("{S} says {u}. It does not know that x = {v} is committed.")),
+                ? SayScriptLine(_("{S} returns {u}, because it has applied x = {v}."))
+                : SayScriptLine(
+                      _("{S} returns {u}, because it does not know that x = {v} is committed.")),
             args);
 }
 
@@ -414,15 +423,19 @@ std::optional<ScriptDraft> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
     draft.Do("show ring logs links terms commit")
         .Do("focus {W}", args)
         .Do(replaced
-                ? SayScriptLine(_("{N} leads now. It has told a client that x = {v} is done."))
-                : SayScriptLine(_("{W} told a client that x = {v} is done. Then {N} took over.")),
+                ? SayScriptLine(
+                      _("{N} is the new leader. It has acknowledged a client's write of x = {v}."))
+                : SayScriptLine(
+                      _("{W} acknowledged a client's write of x = {v}. Then {N} became leader.")),
             args)
-        .Do(AskScriptLine(
-            _("Each one is asked for x, and answers at once. Who says an old value? Click all.")));
+        .Do(AskScriptLine(_("Each server answers a read of x from its own state machine. Which "
+                            "return a stale value? Select all that apply.")));
     WriteChoicesOfSets(draft, rng, parts);
     Ask(draft, MostTempting(draft, old), done);
     draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = old})}})
-        .Do(SayScriptLine(_("Whoever has not heard of the commit is behind: {old}.")), args);
+        .Do(SayScriptLine(_("A server returns a stale value until it learns of the commit. Here "
+                            "that applies to {old}.")),
+            args);
     return draft;
 }
 

@@ -35,9 +35,12 @@ void SayWhyRefused(ScriptDraft& scene, NodeId candidate, NodeId voter) {
                             {"j", better.index}, {"s", last.term}, {"t", better.term}};
     scene.Do("expect refused {V} {S} because log", args).Do("focus log {S} {i} log {V} {j}", args);
     if (better.term > last.term) {
-        scene.Do(SayScriptLine(_("{V} says no to {S}: last term {t} beats {s}.")), args);
+        scene.Do(SayScriptLine(
+                     _("{V} rejects {S}, because its own last log term, {t}, is higher than {s}.")),
+                 args);
     } else {
-        scene.Do(SayScriptLine(_("{V} says no to {S}: same last term, but {V}'s log is longer.")),
+        scene.Do(SayScriptLine(_(
+                     "{V} rejects {S}, because the last terms are equal and {V}'s log is longer.")),
                  args);
     }
 }
@@ -48,7 +51,7 @@ void AskForVotes(ScriptDraft& scene, NodeId server, bool wins) {
     scene.Do("timeout {S}", args).Run(30);
     if (wins ? scene.Leads(server) : RefuserOf(scene, server).has_value()) return;
     scene.Do("focus {S}", args)
-        .Do(SayScriptLine(_("Term {t} is over. {S} asks again.")), args)
+        .Do(SayScriptLine(_("{S} does not win term {t}, and starts another election.")), args)
         .Do("timeout {S}", args)
         .Run(30);
 }
@@ -62,7 +65,7 @@ ServerChoice AttemptOf(const ScriptDraft& asked, NodeId server) {
         scene.Do("focus {S}", {name})
             .Run(20)
             .Do("expect {S} crashed", {name})
-            .Do(SayScriptLine(_("{S} is off. It cannot ask for votes.")), {name});
+            .Do(SayScriptLine(_("{S} is down, so it cannot request votes.")), {name});
         return attempt;
     }
     ScriptDraft judge = asked.Fork();
@@ -71,7 +74,7 @@ ServerChoice AttemptOf(const ScriptDraft& asked, NodeId server) {
     if (attempt.belongs) {
         scene.Do("expect {S} leader", {name})
             .Do("focus {S}", {name})
-            .Do(SayScriptLine(_("{S} asks, and wins, too.")), {name});
+            .Do(SayScriptLine(_("{S} can also be elected.")), {name});
     } else {
         scene.Do("expect not {S} leader", {name});
         // Nobody loses for another reason.
@@ -102,21 +105,25 @@ void SayWhoWins(ScriptDraft& draft, const std::vector<ServerChoice>& attempts, N
     AskForVotes(draft, winner, true);
     draft.Do("expect {W} leader", args)
         .Do("focus {W}", args)
-        .Do(SayScriptLine(_("{W} asks, and a majority says yes.")), args);
+        .Do(SayScriptLine(_("{W} requests votes, and a majority grants them.")), args);
     if (!others.empty()) {
         draft.Do("focus {all}", args)
             .Do(as_good
-                    ? SayScriptLine(others.size() > 1
-                                        ? _("{others} could, too: their logs are as good.")
-                                        : _("{others} could, too: its log is as good."))
-                    : SayScriptLine(
-                          others.size() > 1
-                              ? _("{others} could, too: their logs are good enough for a majority.")
-                              : _("{others} could, too: its log is good enough for a majority.")),
+                    ? SayScriptLine(others.size() > 1 ? _("{others} could also win, because their "
+                                                          "logs are at least as up-to-date.")
+                                                      : _("{others} could also win, because its "
+                                                          "log is at least as up-to-date."))
+                    : SayScriptLine(others.size() > 1
+                                        ? _("{others} could also win, because their logs are as "
+                                            "up-to-date as those of a majority.")
+                                        : _("{others} could also win, because its log is as "
+                                            "up-to-date as those of a majority.")),
                 args);
     }
     draft.Do("focus log {W} {w} log {L} {l}", args)
-        .Do(SayScriptLine(_("Last terms are compared first, then lengths: {W} beats {L}.")), args);
+        .Do(SayScriptLine(_("Voters compare the last terms first and then the lengths, so {W}'s "
+                            "log is more up-to-date than {L}'s.")),
+            args);
 }
 
 }  // namespace
@@ -147,7 +154,7 @@ std::optional<ScriptDraft> AskWhoCanWin(Rng& rng, ExerciseParams params) {
     if (length(*loser) <= length(*winner) && params.outcome % 4 > 0) return std::nullopt;
 
     draft.Do("show ring logs terms")
-        .Do(AskScriptLine(_("Who can be the next leader? Click all who can.")));
+        .Do(AskScriptLine(_("Which servers can be elected next? Select all that apply.")));
     WriteChoicesOfSets(draft, rng, attempts);
     SayWhoWins(draft, attempts, winner->server, loser->server);
     return draft;
@@ -171,25 +178,28 @@ void SayReaction(ScriptDraft& scene, const VoteCampaign& appeal, NodeId voter) {
     scene.Do("focus {V}", args);
     if (voter == appeal.candidate) {
         scene.Do("expect {V} timer 900ms", args)
-            .Do(SayScriptLine(_("{C} started its timer when it asked.")), args);
+            .Do(SayScriptLine(_("{C} reset its timer when it started the election.")), args);
         return;
     }
     if (scene.Succeeds("expect {V} voted {C}", args)) {
         scene.Do("expect {V} timer 900ms", args)
-            .Do(SayScriptLine(_("{V} votes for {C}, and waits afresh: {C} gets time to win.")),
+            .Do(SayScriptLine(_("{V} votes for {C} and resets its election timer, which gives {C} "
+                                "time to win.")),
                 args);
         return;
     }
     scene.Do("expect not {V} timer 900ms", args);
     if (scene.Succeeds("expect refused {V} {C} because log", args)) {
         SayWhyRefused(scene, appeal.candidate, voter);
-        scene.Do("focus {V}", args).Do(SayScriptLine(_("So {V}'s timer runs on.")), args);
+        scene.Do("focus {V}", args)
+            .Do(SayScriptLine(_("{V}'s election timer therefore keeps running.")), args);
     } else if (scene.Succeeds("expect refused {V} {C} because vote", args)) {
-        scene.Do(SayScriptLine(
-                     _("{V} has voted in term {t} before. It says no, and its timer runs on.")),
+        scene.Do(SayScriptLine(_("{V} has already voted in term {t}. It rejects the request, and "
+                                 "its timer keeps running.")),
                  args);
     } else {
-        scene.Do(SayScriptLine(_("{V} is in term {u} already. It says no, and its timer runs on.")),
+        scene.Do(SayScriptLine(_("{V} is already in term {u}. It rejects the request, and its "
+                                 "timer keeps running.")),
                  args);
     }
 }
@@ -216,13 +226,17 @@ void AskWhoElseWaits(ScriptDraft& draft, const VoteCampaign& appeal) {
     const DraftArgs args = {{"C", appeal.candidate}, {"t", appeal.term}, {"spent", spent}};
     draft.Do("show ring logs timers links terms").Do("focus {C}", args);
     if (spent.empty()) {
-        draft.Do(SayScriptLine(_("{C} asks for votes in term {t}. Nobody has voted in it yet.")),
-                 args);
+        draft.Do(
+            SayScriptLine(
+                _("{C} requests votes for term {t}. No other server has voted in that term yet.")),
+            args);
     } else {
-        draft.Do(SayScriptLine(_("{C} asks for votes in term {t}. {spent} voted in it before.")),
+        draft.Do(SayScriptLine(
+                     _("{C} requests votes for term {t}. {spent} already voted in that term.")),
                  args);
     }
-    draft.Do(AskScriptLine(_("{C} starts its timer afresh. Who else will? Click all who will.")),
+    draft.Do(AskScriptLine(_("{C} has reset its election timer. Which other servers will reset "
+                             "theirs? Select all that apply.")),
              args);
 }
 
@@ -272,8 +286,8 @@ std::optional<ScriptDraft> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     for (const NodeId id : waiting) draft.Do("expect {V} timer 900ms", {{"V", id}});
     const bool one = waiting.size() == 1;
     draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = waiting})}})
-        .Do(SayScriptLine(one ? _("{names} votes for {C}, and waits afresh.")
-                              : _("{names} vote for {C}, and wait afresh.")),
+        .Do(SayScriptLine(one ? _("{names} votes for {C} and resets its timer.")
+                              : _("{names} vote for {C} and reset their timers.")),
             {{"names", waiting}, {"C", candidate}});
     SayReaction(draft, appeal, refuser->server);
     return draft;

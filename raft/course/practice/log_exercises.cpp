@@ -99,7 +99,8 @@ std::optional<Forgery> PlayForged(const ScriptDraft& past, NodeId lost,
         scene.Do("show logs terms")
             .Do("expect violation \"Log Matching\"")
             .Do("focus log {S} {i} log {T} {i}", args)
-            .Do(SayScriptLine(_("Suppose so. {S} and {T} share entry {i}, but not entry {j}.")),
+            .Do(SayScriptLine(_("In that case, {S} and {T} would share entry {i} but not entry "
+                                "{j}, which violates Log Matching.")),
                 args);
         ProposeWrites(scene, leader, 1);
         scene.Run(100);
@@ -110,8 +111,8 @@ std::optional<Forgery> PlayForged(const ScriptDraft& past, NodeId lost,
         }
         scene.Do("expect violation \"State Machine Safety\"")
             .Do("focus log {S} {j} log {T} {j}", args)
-            .Do(SayScriptLine(
-                    _("{L} leads, and looks no further back. Entry {j} stays different.")),
+            .Do(SayScriptLine(_("The leader {L} would never check the earlier entries, so entry "
+                                "{j} would stay different.")),
                 args);
         return Forgery{log, *mismatch, scene};
     }
@@ -135,9 +136,11 @@ void SayWhyItExists(ScriptDraft& draft, const ScriptDraft& past, NodeId lost,
     draft.Do("show logs terms")
         .Do("expect log {S} {real}", args)
         .Do("focus {S}", args)
-        .Do(SayScriptLine(_("After their first difference, two logs share no entry.")))
+        .Do(SayScriptLine(
+            _("By Log Matching, two logs share no entry after their first difference.")))
         .Do("focus log {T} {j} log {T} {i}", args)
-        .Do(SayScriptLine(_("{wrong} would share entry {i} with {T}, but not entry {j}.")), args);
+        .Do(SayScriptLine(_("The log {wrong} would share entry {i} with {T}, but not entry {j}.")),
+            args);
 }
 
 }  // namespace
@@ -176,8 +179,8 @@ std::optional<ScriptDraft> AskWhichLogCanExist(Rng& rng, ExerciseParams params) 
     draft.Do("crash {S}", {name})
         .Do("show logs terms")
         .Do("focus {S}", {name})
-        .Do(SayScriptLine(_("{S} is off, and its disk is lost.")), {name})
-        .Do(AskScriptLine(_("Which of these can its log have been?")));
+        .Do(SayScriptLine(_("{S} is down, and its log is hidden.")), {name})
+        .Do(AskScriptLine(_("Which of these could be its log?")));
     rng.Shuffle(texts);
     for (const std::string& text : texts) {
         const bool right = text == TermsOf(real);
@@ -281,7 +284,9 @@ std::optional<ScriptDraft> PlayYes(const ScriptDraft& asked, const InFlightAppen
     reply.round = post.append.round;
     scene.Do(sim::Print(sim::Inject{Message{post.to, post.from, post.term, reply}}))
         .Do("focus {F}", args)
-        .Do(SayScriptLine(_("Suppose {F} says yes, and its log is {terms}.")), args)
+        .Do(SayScriptLine(_(
+                "Suppose that, unlike in Raft, {F} replies with success and its log is {terms}.")),
+            args)
         .Do("deliver AppendEntriesReply {F} -> {L}", args);
     ProposeWrites(scene, post.from, 1);
     scene.Run(50).Do("heartbeat {L}", args).Run(20);
@@ -289,7 +294,8 @@ std::optional<ScriptDraft> PlayYes(const ScriptDraft& asked, const InFlightAppen
     if (scene.Succeeds("expect violation \"State Machine Safety\"")) {
         scene.Do("expect violation \"State Machine Safety\"")
             .Do("focus {L} {F}", args)
-            .Do(SayScriptLine(_("{L} believes that they agree. Now they apply different entries.")),
+            .Do(SayScriptLine(_("{L} concludes that the logs match, and the two servers apply "
+                                "different entries.")),
                 args);
         return scene;
     }
@@ -300,7 +306,9 @@ std::optional<ScriptDraft> PlayYes(const ScriptDraft& asked, const InFlightAppen
     if (TermsOf(EntriesOf(later.LogOf(post.from))) == terms) return std::nullopt;
     scene.Do("expect log {F} {terms}", {{"F", post.to}, {"terms", terms}})
         .Do("focus {L} {F}", args)
-        .Do(SayScriptLine(_("{L} believes that they agree. {F} never gets what it lacks.")), args);
+        .Do(SayScriptLine(
+                _("{L} concludes that the logs match, so {F} never receives the missing entries.")),
+            args);
     return scene;
 }
 
@@ -312,10 +320,13 @@ ScriptDraft PlayNo(const ScriptDraft& asked, const InFlightAppend& post, const R
     LetArrive(scene, post);
     scene.Do("expect log {F} {terms}", args).Do("focus {F}", args);
     if (right.yes) {
-        scene.Do(SayScriptLine(_("Up to entry {p} both logs agree. There is nothing to refuse.")),
-                 args);
+        scene.Do(
+            SayScriptLine(
+                _("The logs match up to entry {p}, so there is no reason to reject the request.")),
+            args);
     } else {
-        scene.Do(SayScriptLine(_("{F} removes nothing yet. It does not know what is wrong.")),
+        scene.Do(SayScriptLine(_("{F} rejects the request and deletes nothing. It does not know "
+                                 "yet where the logs diverge.")),
                  args);
     }
     return scene;
@@ -331,12 +342,15 @@ void AskForResponse(ScriptDraft& draft, const InFlightAppend& post) {
         {"sent", TermsOf({post.append.entries.begin(), post.append.entries.end()})}};
     draft.Do("show ring logs links terms").Do("focus AppendEntries {L} -> {F}", args);
     if (post.append.entries.empty()) {
-        draft.Do(SayScriptLine(_("{L} asks {F}: “Is your entry {p} of term {t}?”")), args);
+        draft.Do(SayScriptLine(
+                     _("{L} sends {F} a heartbeat with prevLogIndex {p} and prevLogTerm {t}.")),
+                 args);
     } else {
-        draft.Do(SayScriptLine(_("{L} tells {F}: “After entry {p} (term {t}) comes {sent}.”")),
+        draft.Do(SayScriptLine(_("{L} sends {F} AppendEntries with prevLogIndex {p}, prevLogTerm "
+                                 "{t} and the entries {sent}.")),
                  args);
     }
-    draft.Do(AskScriptLine(_("How does {F} react?")), args);
+    draft.Do(AskScriptLine(_("How does {F} reply, and what is its log afterwards?")), args);
 }
 
 void SayResponse(ScriptDraft& draft, const InFlightAppend& post, const Response& right) {
@@ -352,19 +366,26 @@ void SayResponse(ScriptDraft& draft, const InFlightAppend& post, const Response&
                             {"log", TermsOf(right.log)}};
     draft.Do("expect log {F} {log}", args).Do("focus {F}", args);
     if (!right.yes && own.last_index() < prev.index) {
-        draft.Do(SayScriptLine(_("{F} says no: it has no entry {p}. Its log stays.")), args);
+        draft.Do(
+            SayScriptLine(
+                _("{F} rejects the request, because it has no entry {p}. Its log is unchanged.")),
+            args);
     } else if (!right.yes) {
-        draft.Do(SayScriptLine(_("{F} says no: its entry {p} is of term {t}. Its log stays.")),
+        draft.Do(SayScriptLine(_("{F} rejects the request, because its entry {p} has term {t}. Its "
+                                 "log is unchanged.")),
                  args);
     } else if (agreed < own.last_index()) {
-        draft.Do(
-            SayScriptLine(_("{F} says yes: up to entry {a} both agree. The rest is replaced.")),
-            args);
-    } else if (agreed < draft.LogOf(post.to).last_index()) {
-        draft.Do(SayScriptLine(_("{F} says yes: entry {p} matches. Its log grows by {more}.")),
+        draft.Do(SayScriptLine(_("{F} accepts the request. The logs match up to entry {a}, and it "
+                                 "replaces the rest.")),
                  args);
+    } else if (agreed < draft.LogOf(post.to).last_index()) {
+        draft.Do(
+            SayScriptLine(
+                _("{F} accepts the request, because entry {p} matches. Its log grows by {more}.")),
+            args);
     } else {
-        draft.Do(SayScriptLine(_("{F} says yes: it has all of that already. Its log stays.")),
+        draft.Do(SayScriptLine(_(
+                     "{F} accepts the request. It contains nothing new, so the log is unchanged.")),
                  args);
     }
 }
@@ -375,8 +396,8 @@ std::optional<ScriptDraft> WriteResponses(ScriptDraft draft, Rng& rng, const InF
     AskForResponse(draft, post);
     const ScriptDraft asked = draft;
     const auto said = [](const Response& each) {
-        return FormatLine(each.yes ? LocalizedLine("{text}", _("Yes. Log: {log}"))
-                                   : LocalizedLine("{text}", _("No. Log: {log}")),
+        return FormatLine(each.yes ? LocalizedLine("{text}", _("Success; log {log}"))
+                                   : LocalizedLine("{text}", _("Failure; log {log}")),
                           {{"log", TermsOf(each.log)}});
     };
     std::vector<Response> beliefs = BeliefsAbout(draft, post, !right->yes);

@@ -66,17 +66,17 @@ class Puzzle {
     }
     // The pieces below connect only the named servers and then let the cluster settle.
     void OfferMeeting(const char* one, const char* other) {
-        Offer(_("{one} reaches {other}"), "partition {{one} {other}}; run 120ms",
+        Offer(_("{one} can reach {other}"), "partition {{one} {other}}; run 120ms",
               {{"one", one}, {"other", other}});
     }
     void OfferElection(const char* one, const char* other) {
-        Offer(_("{one} asks {other} for its vote"),
+        Offer(_("{one} requests the vote of {other}"),
               "partition {{one} {other}}; run 120ms; timeout {one}; run 120ms",
               {{"one", one}, {"other", other}});
     }
     void OfferWrite(const char* one, std::string_view other, const char* key) {
-        Offer(other.empty() ? _("{one} writes {key} = {v}, and reaches nobody")
-                            : _("{one} writes {key} = {v}, and reaches {other}"),
+        Offer(other.empty() ? _("{one} appends {key} = {v} while isolated")
+                            : _("{one} replicates {key} = {v} to {other}"),
               "partition {{one} {other}}; run 120ms; expect {one} leader; put {key} {v} to {one} "
               "no-session; run 120ms",
               {{"one", one}, {"other", std::string(other)}, {"key", key}});
@@ -132,16 +132,16 @@ class Puzzle {
 
 namespace {
 
-constexpr MsgId kLoseEntry = _("Get a leader that lacks a committed entry.");
+constexpr MsgId kLoseEntry = _("Elect a leader that lacks a committed entry.");
 constexpr std::string_view kEntryLost = "violation \"Leader Completeness\"";
-constexpr MsgId kGetTwoLeaders = _("Get two leaders in one term.");
+constexpr MsgId kGetTwoLeaders = _("Elect two leaders in one term.");
 constexpr std::string_view kTwoLed = "violation \"Election Safety\"";
-constexpr MsgId kGetOldValue = _("Let a client read an old value.");
+constexpr MsgId kGetOldValue = _("Cause a stale read.");
 constexpr std::string_view kWrongAnswer = "violation \"Linearizability\"";
 constexpr MsgId kClientWrites = _("A client asks {A} to write x = {v}");
 constexpr std::string_view kWriteAtA = "expect {A} leader; put x {v} to {A} no-session; run 120ms";
-constexpr MsgId kClientAsksA = _("A client asks {A} for x");
-constexpr MsgId kTimeRunsOut = _("The time of {S} runs out");
+constexpr MsgId kClientAsksA = _("A client reads x from {A}");
+constexpr MsgId kTimeRunsOut = _("{S} times out");
 constexpr MsgId kSwitchOff = _("{S} crashes");
 
 using LogTerms = std::vector<Term>;
@@ -186,8 +186,9 @@ void AskLeadersLine(Puzzle& p, std::size_t old, bool late) {
             args);
     }
     p.Do(receipts + "; drop all; show logs terms progress");
-    p.Do(SayScriptLine(_("{A} leads term {t}. A tick marks what a follower has confirmed to it.")));
-    p.Do(AskScriptLine(_("How far may {A} commit? Drag the line.")));
+    p.Do(SayScriptLine(
+        _("{A} is the leader of term {t}. The marks show its matchIndex for each follower.")));
+    p.Do(AskScriptLine(_("How far may {A} commit? Drag its commitIndex.")));
     p.Do("build commit {A}");
 }
 
@@ -196,7 +197,7 @@ void AskLeadersLine(Puzzle& p, std::size_t old, bool late) {
 // ---- Elections ----
 
 void ElectionPuzzle(Puzzle& p) {
-    constexpr MsgId kStarts = _("{S} starts again");
+    constexpr MsgId kStarts = _("{S} restarts");
     p.BeginAlike(5, false);
     p.Do("crash {C}; crash {D}; crash {E}");
     p.Offer(kStarts, "restart {S}", {{"S", "{C}"}});
@@ -204,12 +205,15 @@ void ElectionPuzzle(Puzzle& p) {
     p.Offer(kClientWrites, kWriteAtA);
     p.Offer(kStarts, "restart {S}", {{"S", "{D}"}});
     p.Offer(kTimeRunsOut, "timeout {S}; run 120ms", {{"S", "{B}"}});
-    p.Ask(_("Three of five are off, and nobody leads. Let a client hear “done”."), 3, "answered");
+    p.Ask(_("Three of five servers are down, and there is no leader. Get a client's write "
+            "acknowledged."),
+          3, "answered");
 }
 
 void OneVotePuzzle(Puzzle& p) {
     p.BeginAlike(3, false);
-    p.Break(Bug::kVoteForAll, _("Suppose a server may vote twice in a term."));
+    p.Break(Bug::kVoteForAll,
+            _("Suppose that, unlike in Raft, a server may vote twice in a term."));
     p.OfferElection("{A}", "{C}");
     p.OfferElection("{B}", "{C}");
     p.OfferElection("{C}", "{A}");
@@ -221,17 +225,18 @@ void OneVotePuzzle(Puzzle& p) {
 void TimingPuzzle(Puzzle& p) {
     const std::size_t trip = 100 * (1 + p.rng.Below(4));
     const auto wait = [&](std::size_t least) {
-        p.Offer(_("Wait {least} to {most} ms"), "set election-timeout {least}ms..{most}ms",
+        p.Offer(_("Election timeout {least} to {most} ms"),
+                "set election-timeout {least}ms..{most}ms",
                 {{"least", least}, {"most", 2 * least}});
     };
     p.BeginAlike(3, false);
     p.Do("set latency {n}ms; set heartbeat {n}ms; crash S1; crash S2; crash S3", {{"n", trip / 2}});
-    p.Do(SayScriptLine(_("A question and its answer take {n} ms.")), {{"n", trip}});
+    p.Do(SayScriptLine(_("A round trip takes {n} ms.")), {{"n", trip}});
     wait(10 * trip);
-    p.Offer(_("All start, and {n} s pass"), "restart S1; restart S2; restart S3; run {n}s",
+    p.Offer(_("All servers start, and {n} s pass"), "restart S1; restart S2; restart S3; run {n}s",
             {{"n", trip / 20}});
     for (const std::size_t least : {trip / 5, 2 * trip / 5, 100 * trip}) wait(least);
-    p.Ask(_("Choose an election timeout that gives a leader in time."), 2, "leader");
+    p.Ask(_("Choose an election timeout with which a leader is elected in time."), 2, "leader");
 }
 
 void TermsPuzzle(Puzzle& p) {
@@ -240,7 +245,7 @@ void TermsPuzzle(Puzzle& p) {
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{B}", "{C}", "z");
     p.OfferMeeting("{A}", "{B}");
-    p.Ask(_("Let {A} write y = {v}, and end up with z = {v} in its place."), 4,
+    p.Ask(_("Let {A} append y = {v}, and have it overwritten with z = {v}."), 4,
           "{A} holds {u}:z={v}");
 }
 
@@ -252,12 +257,13 @@ void QuorumPuzzle(Puzzle& p) {
         p.Offer(kSwitchOff, "crash {S}", {{"S", p.cast[i]}});
         if (i == needed) p.Offer(kClientWrites, kWriteAtA);
     }
-    p.Ask(_("Let a client wait in vain."), needed + 1, "waiting 100ms");
+    p.Ask(_("Make a client's write hang."), needed + 1, "waiting 100ms");
 }
 
 void UpToDatePuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Break(Bug::kLongerLogWins, _("Suppose voters compare only the lengths of logs."));
+    p.Break(Bug::kLongerLogWins,
+            _("Suppose that, unlike in Raft, voters compare only the lengths of logs."));
     p.OfferWrite("{A}", "", "y");
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{B}", "{C}", "z");
@@ -268,7 +274,8 @@ void UpToDatePuzzle(Puzzle& p) {
 
 void CompletenessPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Break(Bug::kVoteWithoutLogCheck, _("Suppose voters do not look at logs."));
+    p.Break(Bug::kVoteWithoutLogCheck,
+            _("Suppose that, unlike in Raft, voters do not compare logs."));
     p.OfferWrite("{A}", "{B}", "y");
     p.OfferElection("{C}", "{B}");
     p.OfferElection("{B}", "{C}");
@@ -301,8 +308,9 @@ void MatchingPuzzle(Puzzle& p) {
     const std::size_t upper = p.rng.Below(2);
     p.Do("given S1 term 4 log {one}; given S2 term 4 log {other}; crash S3; show logs terms",
          {{"one", LogOfTerms(logs[upper])}, {"other", LogOfTerms(logs[1 - upper])}});
-    p.Do(AskScriptLine(
-        _("Give S3 a log whose terms never fall, but that cannot stand beside these two.")));
+    p.Do(
+        AskScriptLine(_("Give S3 a log whose terms never decrease, but which violates Log Matching "
+                        "with one of these two.")));
     std::string line = "build log S3 like";
     for (const Term term : Continued(first, shared - 1, 2, later))
         line += " " + std::to_string(term);
@@ -314,11 +322,12 @@ void ConflictPuzzle(Puzzle& p) {
     p.Do(
         "given {A} term {t} log [{s}:x=1] role leader; given {B} term {t} log [{s}:x=1]; given {C} "
         "term {t} log [{s}:x=1]; show ring logs links terms commit clients");
-    p.Break(Bug::kAlwaysTruncate, _("Suppose a follower cuts its log behind every message."));
-    p.Offer(_("{A} commits y = {v} with {B}, and is cut off"),
+    p.Break(Bug::kAlwaysTruncate, _("Suppose that, unlike in Raft, a follower truncates its log "
+                                    "after the entries of every AppendEntries."));
+    p.Offer(_("{A} commits y = {v} with {B}, and is isolated"),
             "partition {{A} {B}}; run 45ms; put y {v} to {A} no-session; run until {A} commit 2 "
             "within 100ms; drop all; cut {A} -> {B}; run 20ms");
-    p.Offer(_("An old message with only x = 1 reaches {B}"),
+    p.Offer(_("A delayed AppendEntries with only x = 1 reaches {B}"),
             "heal {A} -> {B}; inject AppendEntries {A} -> {B} term={t} entries=[{s}:x=1]; deliver "
             "{A} -> {B} last; isolate {A}; run 20ms");
     p.OfferElection("{C}", "{B}");
@@ -327,7 +336,8 @@ void ConflictPuzzle(Puzzle& p) {
 
 void OwnTermPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Break(Bug::kCountOldTerms, _("Suppose a leader counts the copies of older entries, too."));
+    p.Break(Bug::kCountOldTerms, _("Suppose that, unlike in Raft, a leader also counts replicas "
+                                   "for entries of earlier terms."));
     p.OfferWrite("{A}", "", "y");
     p.OfferElection("{C}", "{B}");
     p.OfferWrite("{C}", "", "z");
@@ -351,32 +361,32 @@ void FollowPuzzle(Puzzle& p) {
         "given {B} term {t} log {own}; inject AppendEntries {A} -> {B} term={t} prev_index={prev} "
         "prev_term={r} commit={commit}; deliver; show logs terms",
         args);
-    p.Do(SayScriptLine(
-             _("A heartbeat tells {B}: “My entry {prev} is of term {r}. I have committed up to "
-               "{commit}.”")),
+    p.Do(SayScriptLine(_("{B} receives a heartbeat with prevLogIndex {prev}, prevLogTerm {r} and "
+                         "leaderCommit {commit}.")),
          args);
-    p.Do(AskScriptLine(_("How far may {B} commit? Drag the line.")));
+    p.Do(AskScriptLine(_("How far may {B} commit? Drag its commitIndex.")));
     p.Do("build commit {B}");
 }
 
 void OldLeaderPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Offer(_("{A} writes y = {v}; {B} takes it, but its receipt is slow"),
+    p.Offer(_("{A} replicates y = {v} to {B}, whose reply is delayed"),
             "partition {{A} {B}}; run 45ms; expect {A} leader; hold {B} -> {A}; put y {v} to {A} "
             "no-session; run 14ms");
     p.OfferElection("{B}", "{C}");
-    p.Offer(_("While another leads, the receipt reaches {A}"),
+    p.Offer(_("The reply reaches {A} after a new leader is elected"),
             "expect leaders 2; heal {B} -> {A}; deliver AppendEntriesReply {B} -> {A}; run 10ms");
     p.OfferElection("{C}", "{B}");
     p.OfferWrite("{A}", "", "z");
-    p.Ask(_("Let {A} say “done” after it has been replaced."), 3, "leaders 2 and answered");
+    p.Ask(_("Make {A} acknowledge a write after it has been replaced."), 3,
+          "leaders 2 and answered");
 }
 
 // ---- Disks, clients, reads ----
 
 void VoteOnDiskPuzzle(Puzzle& p) {
     p.BeginAlike(3, false);
-    p.Break(Bug::kForgetVote, _("Suppose votes are not written to disk."));
+    p.Break(Bug::kForgetVote, _("Suppose that, unlike in Raft, votedFor is not persisted."));
     p.OfferElection("{A}", "{C}");
     p.OfferRestart("{C}");
     p.OfferElection("{B}", "{C}");
@@ -388,8 +398,8 @@ void VoteOnDiskPuzzle(Puzzle& p) {
 void LogOnDiskPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
     p.Do("fsync {B} 100s");
-    p.Break(Bug::kAnswerBeforeDisk,
-            _("Suppose {B} confirms entries before its slow disk has them."));
+    p.Break(Bug::kAnswerBeforeDisk, _("Suppose that, unlike in Raft, {B} acknowledges entries "
+                                      "before they reach its slow disk."));
     p.OfferWrite("{A}", "{B}", "y");
     p.Offer(_("{one} crashes and restarts"), "crash {one}; fsync {one} 1ms; restart {one}",
             {{"one", "{B}"}});
@@ -401,18 +411,19 @@ void LogOnDiskPuzzle(Puzzle& p) {
 
 void OncePuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
-    p.Break(Bug::kRetryWithoutSession, _("Suppose commands have no numbers."));
-    p.Offer(_("C1 asks {A} to add {v}; {A} sends it on, and crashes"),
+    p.Break(Bug::kRetryWithoutSession,
+            _("Suppose that clients use no sessions or serial numbers."));
+    p.Offer(_("C1 asks {A} to add {v}; {A} replicates it and crashes"),
             "run 45ms; increment n {v} to {A}; run 7ms; crash {A}; run 20ms");
     p.OfferElection("{B}", "{C}");
-    p.Offer(_("C1 asks {B} the same again"), "retry C1 to {B}; run 60ms");
+    p.Offer(_("C1 retries with {B}"), "retry C1 to {B}; run 60ms");
     p.Offer(_("C1 asks {A} to add {v}; {A} crashes at once"),
             "increment n {v} to {A}; crash {A}; run 20ms");
-    p.Ask(_("Let one order be carried out twice."), 3, kWrongAnswer);
+    p.Ask(_("Make one command execute twice."), 3, kWrongAnswer);
 }
 
 void SnapshotPuzzle(Puzzle& p) {
-    constexpr MsgId kCompacts = _("{S} keeps the result, and drops its entries");
+    constexpr MsgId kCompacts = _("{S} takes a snapshot and compacts its log");
     p.BeginAlike(3, true);
     p.OfferWrite("{A}", "{B}", "y");
     p.Offer(kCompacts, "snapshot {S}; run 2ms", {{"S", "{A}"}});
@@ -429,7 +440,8 @@ constexpr std::string_view kWriteOldValue = "put x 0 to {A} no-session; run 120m
 void ReadPuzzle(Puzzle& p) {
     p.BeginAlike(3, true);
     p.Do(kWriteOldValue);
-    p.Break(Bug::kReadOwnState, _("Suppose a leader answers reads without asking anybody."));
+    p.Break(Bug::kReadOwnState, _("Suppose that, unlike in Raft, a leader serves reads without "
+                                  "confirming its leadership."));
     p.OfferElection("{B}", "{C}");
     p.OfferWrite("{B}", "{C}", "x");
     p.Offer(kClientAsksA, "get x from {A} as C2; run 60ms");
@@ -444,9 +456,9 @@ void LeasePuzzle(Puzzle& p) {
     p.Do(
         "set checkquorum on; set election-timeout 200ms..400ms; timer {B} 250ms; timer {C} 400ms; "
         "run 105ms");
-    p.Do(SayScriptLine(_("{A} answers reads alone while its lease lasts.")));
+    p.Do(SayScriptLine(_("{A} serves reads locally while its lease is valid.")));
     p.Offer(_("The clock of {A} nearly stops"), "clock {A} 0.01");
-    p.Offer(_("{A} is cut off, and half a second passes"), "isolate {A}; run 500ms");
+    p.Offer(_("{A} is isolated for half a second"), "isolate {A}; run 500ms");
     p.OfferWrite("{B}", "{C}", "x");
     p.Offer(kClientAsksA, "get x from {A} as C2 mode lease; run 60ms");
     p.Ask(kGetOldValue, 4, kWrongAnswer);
@@ -459,9 +471,9 @@ void JointPuzzle(Puzzle& p) {
     p.Do(
         "put x 0 to {A} no-session; run 120ms; add S4 learner; run 120ms; add S5 learner; run "
         "120ms");
-    p.Break(Bug::kSwitchAtOnce,
-            _("Suppose the list of voters changes at once, from {1, 2, 3} to all five."));
-    constexpr MsgId kChanges = _("{A} writes the new list, and reaches {near}");
+    p.Break(Bug::kSwitchAtOnce, _("Suppose that, unlike in Raft, the configuration changes in one "
+                                  "step, from {1, 2, 3} to all five."));
+    constexpr MsgId kChanges = _("{A} replicates the new configuration to {near}");
     constexpr std::string_view kChange =
         "partition {{A} {one} S5}; change {S1 S2 S3 S4 S5} via {A}; run 120ms";
     p.Offer(kChanges, kChange, {{"one", "S4"}, {"near", std::vector{p.cast[3], p.cast[4]}}});
@@ -472,16 +484,17 @@ void JointPuzzle(Puzzle& p) {
 }
 
 void OneChangePuzzle(Puzzle& p) {
-    constexpr MsgId kAsksTwo = _("{one} asks {other} and {D} for their votes");
+    constexpr MsgId kAsksTwo = _("{one} requests the votes of {other} and {D}");
     constexpr std::string_view kAskTwo =
         "partition {{one} {other} {D}}; run 120ms; timeout {one}; run 120ms";
     p.BeginAlike(4, true, 1);
     p.Do("set membership single");
-    p.Break(Bug::kChangeBeforeCommit, _("Suppose a new leader may change the list at once."));
-    p.Offer(_("{A} adds S5, and reaches only S5"),
+    p.Break(Bug::kChangeBeforeCommit, _("Suppose that a new leader may change the membership "
+                                        "before it commits an entry of its term."));
+    p.Offer(_("{A} adds S5, and can reach only S5"),
             "partition {{A} S5}; add S5 now via {A}; run 120ms");
     p.Offer(kAsksTwo, kAskTwo, {{"one", "{B}"}, {"other", "{C}"}});
-    p.Offer(_("{B} removes {A}, and reaches only {C}"),
+    p.Offer(_("{B} removes {A}, and can reach only {C}"),
             "partition {{B} {C}}; remove {A} via {B}; run 120ms");
     p.Offer(kAsksTwo, kAskTwo, {{"one", "{A}"}, {"other", "S5"}});
     p.Ask(kLoseEntry, 4, kEntryLost);
@@ -490,23 +503,24 @@ void OneChangePuzzle(Puzzle& p) {
 void LeavingPuzzle(Puzzle& p) {
     p.BeginAlike(2, true);
     p.Do("set membership single; isolate {A}");
-    p.Offer(_("{A} writes a list without itself, and reaches nobody"),
+    p.Offer(_("{A} appends its own removal while isolated"),
             "isolate {A}; remove {A} via {A}; run 20ms");
     p.OfferMeeting("{A}", "{B}");
     p.Offer(kSwitchOff, "crash {S}", {{"S", "{A}"}});
     p.Offer(kTimeRunsOut, "timeout {S}; run 120ms", {{"S", "{B}"}});
-    p.Ask(_("Retire {A}: in the end it is off, and {B} leads alone."), 4,
+    p.Ask(_("Retire {A}: it must end up shut down, with {B} as leader."), 4,
           "{A} crashed and leader {B}");
 }
 
 void DisruptionPuzzle(Puzzle& p) {
-    constexpr MsgId kAsksAll = _("{S} reaches all, and asks for votes");
+    constexpr MsgId kAsksAll = _("The network heals, and {S} times out");
     p.BeginAlike(3, true);
-    p.Offer(_("{A} removes {C}, which is cut off"), "isolate {C}; remove {C} via {A}; run 120ms");
+    p.Offer(_("{A} removes the isolated {C}"), "isolate {C}; remove {C} via {A}; run 120ms");
     p.Offer(kAsksAll, "heal; timeout {S}; run 120ms", {{"S", "{C}"}});
     p.Offer(kAsksAll, "heal; timeout {S}; run 120ms", {{"S", "{B}"}});
-    p.Offer(_("From now on all ask first: could I win?"), "set prevote on");
-    p.Ask(_("Leave the cluster without a leader, though all servers run."), 2, "no leader");
+    p.Offer(_("Pre-vote is turned on"), "set prevote on");
+    p.Ask(_("Leave the cluster without a leader, although all servers are running."), 2,
+          "no leader");
 }
 
 }  // namespace practice
