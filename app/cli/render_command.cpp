@@ -107,10 +107,13 @@ std::optional<raft::course::Target> ParseSelection(std::string_view text) {
 std::optional<PanelSwitch> ParsePanel(const std::string& text) {
     using views::UiState;
     constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
-        {"story", &UiState::story_open},         {"dock", &UiState::dock_open},
-        {"inspector", &UiState::inspector_open}, {"timeline", &UiState::timeline_open},
-        {"lost", &UiState::risk_open},           {"legend", &UiState::legend_open},
-        {"caption", &UiState::caption_open},     {"everything", &UiState::story_shows_all}};
+        {"dock", &UiState::dock_open},       {"timeline", &UiState::timeline_open},
+        {"lost", &UiState::risk_open},       {"legend", &UiState::legend_open},
+        {"caption", &UiState::caption_open}, {"everything", &UiState::story_shows_all}};
+    for (const std::string name : {"story", "inspector"}) {
+        if (text != name + "=on" && text != name + "=off") continue;
+        return PanelSwitch{nullptr, text.ends_with("=on"), *views::FindViewById(name)};
+    }
     for (const auto& [name, panel] : kPanels) {
         if (text == std::string(name) + "=on") return PanelSwitch{panel, true};
         if (text == std::string(name) + "=off") return PanelSwitch{panel, false};
@@ -391,11 +394,19 @@ namespace {
 bool IsSlide(const RenderOptions& options) {
     using views::UiState;
     const auto of_window = [](const PanelSwitch& one) {
-        return one.open &&
-               (one.panel == &UiState::timeline_open || one.panel == &UiState::story_open ||
-                one.panel == &UiState::inspector_open);
+        return one.open && (one.panel == nullptr || one.panel == &UiState::timeline_open);
     };
     return options.alone || (options.video && std::ranges::none_of(options.panels, of_window));
+}
+
+// Returns the tab that --view, --panel or --select asks for, in that order of priority.
+std::optional<views::ViewKind> RequestedTab(const RenderOptions& options) {
+    if (options.view || IsSlide(options)) return options.view;
+    for (const PanelSwitch& one : options.panels) {
+        if (one.panel == nullptr && one.open) return one.tab;
+    }
+    if (options.select.kind == raft::course::TargetKind::kNone) return std::nullopt;
+    return views::FindViewById("inspector");
 }
 
 // Built-in scenarios end with a prompt to try something, which makes no sense in an export.
@@ -413,16 +424,14 @@ void RemoveClosingPrompt(session::LoadedScript& script) {
 
 views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScript& script) {
     views::UiState ui;
-    ui.hints_off = true;  // Hints are for interactive use.
     ui.still = !options.video;
     ui.theme = options.theme;
     ui.language = options.language;
     ui.class_names = options.class_names || script.class_names;
     ui.selected = options.select;
     if (IsSlide(options)) {
-        ui.slide = {.title = options.video ? options.video->title : ""};
+        ui.slide = {.title = options.video ? options.video->title : "", .alone = options.alone};
         ui.dock_view = views::FindViewById(script.view).value_or(views::ViewById("logs"));
-        ui.legend_open = !options.video;
         ui.caption_open = options.video || options.page;
         if (options.video) {
             // Use the layout of a small window at any size, since slides are read from far away.
@@ -435,17 +444,16 @@ views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScr
                 scale / views::SuggestedScale(size) / render::MakeTheme(options.theme).scale;
         }
     }
-    if (options.view) ui.dock_view = *options.view;
+    for (const PanelSwitch& one : options.panels) {
+        if (one.panel != nullptr) ui.*one.panel = one.open;
+    }
+    if (const auto tab = RequestedTab(options)) ui.dock_view = *tab;
     // If the dock shows the requested view, swap the two.
     if (options.stage) {
         const views::ViewKind before = ui.stage_view;
         ui.stage_view = *options.stage;
         if (ui.dock_view == ui.stage_view) ui.dock_view = before;
     }
-    ui.alone = options.alone;
-    // A moving timeline would account for most of the changed pixels in a video.
-    ui.timeline_open = !options.video;
-    for (const PanelSwitch& one : options.panels) ui.*one.panel = one.open;
     return ui;
 }
 

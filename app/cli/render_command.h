@@ -18,8 +18,9 @@ namespace views = render::views;
 
 // One --panel flag: opens or closes the panel whose visibility is stored in `panel`.
 struct PanelSwitch {
-    bool views::UiState::*panel = nullptr;
+    bool views::UiState::*panel = nullptr;  // Null if the switch selects `tab` instead.
     bool open = false;
+    views::ViewKind tab{};
 };
 
 // At most one of `figure` and `video` is set. With neither, the output is a screenshot.

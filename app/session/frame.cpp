@@ -103,12 +103,11 @@ void FollowSession(Session& session, views::UiState& ui) {
     const bool lesson = !session.script().lesson.empty();
     const bool known = FindScenario(source) || source == kChallengeId;
     if (chosen && !seen && !lesson && known) ui.opened.push_back(source);
-    // A lesson docks the logs by default, so that the sandbox looks the same afterwards.
+    // A lesson selects the default tab, so that the sandbox looks the same afterwards.
     const std::string& wish = session.script().view;
     if (const auto view = views::FindViewById(lesson && wish.empty() ? "logs" : wish);
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
-        ui.dock_open = true;
     }
     // The start page has its own message for this.
     if (lesson && session.document().continued() && !ui.start_open) {
@@ -315,8 +314,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     FollowSession(session, ui);
     Analyses& analyses = session.analyses();
     analyses.Advance(session.front().history(), session.front().playing(), ui);
-    const render::Theme theme =
-        views::ThemeWithin(render::FromImgui(ImGui::GetIO().DisplaySize), ui.theme, ui.scale);
+    const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
     views::AppState app_state = ProgramOf(session.front(), ui, platform);
     app_state.analyses = analyses.jobs();

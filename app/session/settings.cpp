@@ -1,4 +1,6 @@
 // Converts the persistent part of `UiState` to and from JSON, validating each value.
+// Unknown keys are ignored. These include the panel settings of earlier layouts, so do not reuse
+// "stage", "view", "story", "dock", "inspector", "timeline", "legend" or "caption".
 #include "app/session/settings.h"
 
 #include <algorithm>
@@ -104,25 +106,19 @@ template <class Ui, class Visit>
 void ForFlags(Ui& ui, Visit visit) {
     visit("class-names", ui.class_names);
     visit("reduced-motion", ui.reduced_motion);
-    visit("story", ui.story_open);
-    visit("dock", ui.dock_open);
-    visit("inspector", ui.inspector_open);
-    visit("timeline", ui.timeline_open);
-    visit("legend", ui.legend_open);
-    visit("caption", ui.caption_open);
+    visit("timeline-details", ui.timeline_open);
+    visit("show-legend", ui.legend_open);
     visit("pointer-trail", ui.trail_open);
     visit("start-page", ui.show_start_page);
     visit("film", ui.auto_advance);
-    visit("no-hints", ui.hints_off);
 }
 
 // Visits the lengths, in logical pixels; 0 means automatic.
 template <class Ui, class Visit>
 void ForLengths(Ui& ui, Visit visit) {
-    visit("story-width", ui.left_width);
-    visit("dock-width", ui.right_width);
-    visit("dock-height", ui.logs_height);
-    visit("timeline-height", ui.timeline_height);
+    visit("side-width", ui.side_width);
+    visit("logs-height", ui.logs_height);
+    visit("details-height", ui.timeline_height);
 }
 
 }  // namespace
@@ -136,8 +132,8 @@ std::string SettingsText(const UiState& ui) {
     settings["theme"] = render::NameOf(ui.theme);
     settings["language"] = raft::CodeOf(ui.language);
     settings["size"] = ui.size_factor;
-    settings["stage"] = views::RowOf(ui.stage_view).id;
-    settings["view"] = views::RowOf(ui.dock_view).id;
+    settings["main-view"] = views::RowOf(ui.stage_view).id;
+    settings["tab"] = views::RowOf(ui.dock_view).id;
     settings["arrangement"] = NameIn(kArrangements, ui.arrangement);
     Json places = Json::array();
     for (const render::Vec2 at : ui.places) places.push_back({at.x, at.y});
@@ -146,7 +142,6 @@ std::string SettingsText(const UiState& ui) {
     // Do not persist pupil names that a scenario has switched on temporarily.
     settings["class-names"] = ui.class_names && !ui.class_names_from_scenario;
     ForLengths(ui, [&](const char* key, float value) { settings[key] = value; });
-    settings["hints-seen"] = ui.hints_seen;
     settings["opened"] = ui.opened;
     settings["answers"] = ui.answers;
     settings["rules"] = ui.knowledge.rules;
@@ -159,7 +154,7 @@ std::string SettingsText(const UiState& ui) {
 
 std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     const Json settings = Json::parse(text, nullptr, false);
-    if (!settings.is_object()) return {"the settings are no JSON object; the defaults are used"};
+    if (!settings.is_object()) return {"the settings are not a JSON object; using the defaults"};
     constexpr float kLongest = 10'000;
     std::vector<std::string> complaints;
     const auto take = [&](const char* key, const auto& parse, auto& to) {
@@ -169,20 +164,19 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
             to = *std::move(value);
         } else {
             complaints.push_back(std::string("the setting \"") + key +
-                                 "\" makes no sense and is left as it was");
+                                 "\" is invalid and was ignored");
         }
     };
     take("theme", ParsedBy(render::ThemeNamed), ui.theme);
     take("language", ParsedBy(&raft::LanguageOf), ui.language);
     take("size", NumberWithin(0.5F, 3), ui.size_factor);
-    take("stage", ParsedBy(&views::FindViewById), ui.stage_view);
-    take("view", ParsedBy(&views::FindViewById), ui.dock_view);
+    take("main-view", ParsedBy(&views::FindViewById), ui.stage_view);
+    take("tab", ParsedBy(&views::FindViewById), ui.dock_view);
     take("arrangement", NamedIn(kArrangements), ui.arrangement);
     take("places", Places, ui.places);
     ForFlags(ui, [&](const char* key, bool& value) { take(key, Flag, value); });
     ForLengths(ui,
                [&](const char* key, float& value) { take(key, NumberWithin(0, kLongest), value); });
-    take("hints-seen", WordList, ui.hints_seen);
     take("opened", WordList, ui.opened);
     take("answers", WordList, ui.answers);
     take("rules", WordList, ui.knowledge.rules);
@@ -217,8 +211,8 @@ bool SettingsFile::Load(UiState& ui) {
     const std::string aside =
         (std::filesystem::path(path_).parent_path() / "settings-damaged.json").string();
     std::filesystem::rename(path_, aside, problem);
-    LogWarning(path_ + " holds no settings: the defaults are used" +
-               (problem ? "" : "; it is kept as " + aside));
+    LogWarning(path_ + " is not valid JSON; using the default settings" +
+               (problem ? "" : "; the file was renamed to " + aside));
     return false;
 }
 

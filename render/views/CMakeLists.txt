@@ -40,6 +40,7 @@ raftarium_library(render_views
     panels/story_panel.cpp
     panels/timeline.cpp
     panels/timeline_data.cpp
+    panels/timeline_strip.cpp
     panels/why_not_card.cpp
     stage/clients_view.cpp
     stage/diagram.cpp

@@ -1,4 +1,4 @@
-// The table of UI actions, from which the keyboard shortcuts, the command palette, the main menu
+// The table of UI actions, from which the keyboard shortcuts, the command palette, the menus
 // and the help dialog are generated.
 #pragma once
 
@@ -31,23 +31,46 @@ struct KeyChord {
     KeyChord(char one) : sign(one) {}           // NOLINT(google-explicit-constructor)
 };
 
-// The sections of the action table, in the order shown in the menu and the help dialog.
-enum class ActionGroup : std::uint8_t { kClock, kCluster, kHistory, kViews, kAppearance, kProgram };
-inline constexpr std::size_t kActionGroupCount = 6;
+// The sections of the action table, in the order shown in the palette and the help dialog.
+enum class ActionGroup : std::uint8_t {
+    kPlayback,
+    kCluster,
+    kHistory,
+    kTools,
+    kViews,
+    kAppearance,
+    kProgram
+};
 
-// Identifies the actions that other code refers to, such as those with a button. All others are
-// `kOther`.
+// Identifies the actions that have a button or a menu item. All others are `kOther`.
 enum class Action : std::uint8_t {
     kOther,
-    kDock,   // Any action that shows a view in the dock.
-    kStage,  // Any action that shows a view on the stage.
+    kPlay,
+    kStep,
+    kBack,
+    kUndo,
     kRestart,
-    kLegend,
+    kSave,
+    kFigure,
+    kCopyLink,
+    kRecord,
+    kWhatIf,
+    kRisk,
+    kModelChecker,
+    kFuzz,
+    kExperiments,
+    kRealSystems,
+    kPresent,
+    kDetails,
     kNextTheme,
     kLanguage,
+    kSandbox,
+    kCourse,
     kScenarios,
+    kTools,
     kPalette,
     kMenu,
+    kSettings,
     kHelp,
     kQuit
 };
@@ -60,19 +83,21 @@ enum class ActionScope : std::uint8_t { kEverywhere, kTasks, kSandbox };
 struct ActionSpec {
     MsgId title{};
     MsgId about{};
-    std::vector<KeyChord> chords{};  // The first is the one displayed.
+    std::vector<KeyChord> chords{};  // The first is displayed. Most actions have none.
     std::function<void(const View&)> does{};
     // Returns why the action is disabled, or an empty message if it is enabled.
     std::function<MsgId(const View&)> why_not{};
     std::function<bool(const UiState&)> on{};  // For toggles: the current state.
     Action name = Action::kOther;
-    ActionGroup chapter = ActionGroup::kClock;
+    ActionGroup chapter = ActionGroup::kPlayback;
     bool dialog = false;                    // Toggles a dialog.
     std::optional<ActionScope> reach = {};  // Defaults to the scope of its group.
 };
 
 // Returns all actions, sorted by group.
 [[nodiscard]] std::span<const ActionSpec> Actions();
+// REQUIRES: `action` is not `kOther`.
+[[nodiscard]] const ActionSpec& SpecOf(Action action);
 [[nodiscard]] MsgId NameOf(ActionGroup chapter);
 
 // Returns why the action is disabled, including by a lesson; empty if it is enabled.
@@ -111,7 +136,8 @@ struct TypedInput {
 // Returns the client command `put x N`, where N exceeds every number in an earlier `put x`.
 [[nodiscard]] raft::sim::ClientCommand NextPut(const raft::sim::Cluster& cluster);
 
-// Returns the localized label of the action's first shortcut, such as "Ctrl K" or "空格".
+// Returns the localized label of the action's first shortcut, such as "Ctrl K" or "空格", or
+// "" if it has none.
 [[nodiscard]] std::string ShortcutLabel(const ActionSpec& row, Language language);
 [[nodiscard]] std::string ShortcutLabel(Action action, Language language);
 

@@ -8,148 +8,106 @@ namespace render::views {
 
 namespace {
 
-constexpr float kLeastHeight = 720;  // The timeline grows in windows taller than this.
-// A window below this width or height uses the compact layout.
-constexpr float kLeastWidth = 1000;
-constexpr float kLeastPanels = 600;
-// A portrait window narrower than this (a phone) stacks the panels vertically.
-constexpr float kNarrow = 640;
-constexpr float kNarrowStage = 0.6F;  // Fraction of the height; the dock gets the rest.
-constexpr float kTopHeight = 48;
-constexpr float kTransportHeight = 58;
+constexpr float kPhoneWidth = 640;
+constexpr float kLowHeight = 600;    // A lower window gets slimmer bars.
+constexpr float kPhoneStage = 0.6F;  // Fraction of the height that stage and dock share.
+constexpr float kSideShare = 0.406F;
 constexpr float kLegendHeight = 52;
-constexpr float kStageFoot = 26;  // Shows the last command.
-// The caption gets two lines, but at most this fraction of the stage.
-constexpr float kCaptionHeight = 84;
-constexpr float kCaptionShare = 0.24F;
-// The minimum stage height for showing the legend.
-constexpr float kLegendFrom = 250;
-constexpr float kStageHead = 44;  // Shows a two-line notice or the in-flight count.
+constexpr float kLegendFrom = 250;  // The minimum stage height for showing the legend.
+constexpr float kStageHead = 44;    // Shows a two-line notice or the in-flight count.
+constexpr float kStageFoot = 26;    // Shows the last command.
 
-// The timeline's base height, and its fraction of any additional window height.
-constexpr float kTimelineHeight = 152;
-constexpr float kTimelineShare = 0.72F;
-constexpr float kTimelineEnough = 236;  // Beyond this, the ring needs the space more.
-constexpr float kTimelineLeast = 100;
-constexpr float kTimelineCompact = 112;
-constexpr float kTimelineLane = 13;  // Height saved for each server fewer than five.
+constexpr float kAboveLogRows = 70;  // The title and the index row.
+constexpr float kLogRowRoomy = 44;
+constexpr float kLogRowLeast = 26;
+constexpr float kDockLeast = 236;
 
-// The logs panel above and below its rows: tab and index header, and legend.
-constexpr float kLogsHead = 46;
-constexpr float kLogsFoot = 62;
-constexpr float kRowRoomy = 43;
-
-float ChosenWidth(float wish, float own, float least, float most) {
-    return Clamp(wish > 0 ? wish : own, least, most);
+// Remove a strip of this height from the top or bottom of `rest`, and return it.
+Rect CutTop(Rect& rest, float height) {
+    const float top = rest.min.y;
+    rest.min.y = std::min(std::round(top + height), rest.max.y);
+    return {{rest.min.x, top}, {rest.max.x, rest.min.y}};
+}
+Rect CutBottom(Rect& rest, float height) {
+    const float bottom = rest.max.y;
+    rest.max.y = std::max(std::round(bottom - height), rest.min.y);
+    return {{rest.min.x, rest.max.y}, {rest.max.x, bottom}};
+}
+Rect CutRight(Rect& rest, float width) {
+    const float right = rest.max.x;
+    rest.max.x = std::max(std::round(right - width), rest.min.x);
+    return {{rest.max.x, rest.min.y}, {right, rest.max.y}};
 }
 
-float TimelineHeight(float height, const LayoutOptions& layout_options) {
-    if (!layout_options.timeline) return 0;
-    const float room = std::max(height - kTopHeight - kTransportHeight, 0.0F);
-    const float missing =
-        layout_options.servers < 5 ? static_cast<float>(5 - layout_options.servers) : 0;
-    const float more = std::max(height - kLeastHeight, 0.0F) * kTimelineShare;
-    const float own = std::min(kTimelineHeight + more, kTimelineEnough) - missing * kTimelineLane;
-    // In a low window the ring has priority.
-    if (height < kLeastPanels) return std::min(kTimelineCompact, room * 0.4F);
-    const float wish = layout_options.timeline_height > 0 ? layout_options.timeline_height : own;
-    return std::min(std::max(wish, kTimelineLeast), room * 0.55F);
+// Returns the height of the detailed timeline, given the height `room` between the bars.
+float TimelineHeight(float room, const LayoutOptions& options) {
+    constexpr float kFrame = 76;  // Its toolbar, axis and labels.
+    constexpr float kLane = 18;
+    const float lanes = kLane * static_cast<float>(std::min<std::size_t>(options.servers, 9));
+    const float chosen = options.timeline_height;
+    const float height = chosen > 0 ? std::max(chosen, 100.0F) : kFrame + lanes;
+    return std::min(height * options.scale, room * (chosen > 0 ? 0.55F : 0.4F));
 }
 
-float LogsHeight(const LayoutOptions& layout_options) {
-    return kLogsHead + kLogsFoot + static_cast<float>(layout_options.servers) * kRowRoomy;
-}
-
-// Lays out the right column: the dock above the inspector, or only one of them.
-void PlaceRight(ScreenLayout& out, const Rect& column, const LayoutOptions& layout_options,
-                float scale) {
-    if (out.compact || !layout_options.inspector) {
-        out.dock = column;
-        return;
+// Divides the right column between the logs and the dock.
+void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
+    // Beyond nine servers the logs scroll.
+    const auto rows = static_cast<float>(std::min<std::size_t>(options.servers, 9));
+    const float least = (kAboveLogRows + rows * kLogRowLeast) * options.scale;
+    const float most = column.height() - kDockLeast * options.scale;
+    out.compact = most < least;
+    if (!out.compact) {
+        const float wanted =
+            options.logs_height > 0 ? options.logs_height : kAboveLogRows + rows * kLogRowRoomy;
+        out.logs =
+            CutTop(column, options.tall_dock ? least : Clamp(wanted * options.scale, least, most));
     }
-    if (!layout_options.dock) {
-        out.inspector = column;
-        return;
-    }
-    const float middle = column.height() / scale;
-    constexpr float kIdle = 84;
-    const float logs_most = layout_options.idle ? middle - kIdle : middle * 0.56F;
-    const float logs_wish =
-        layout_options.logs_height > 0 ? layout_options.logs_height : LogsHeight(layout_options);
-    const float logs = Clamp(logs_wish, std::min(160.0F, logs_most), logs_most);
-    const float edge = std::round(column.min.y + logs * scale);
-    out.dock = {column.min, {column.max.x, edge}};
-    out.inspector = {{column.min.x, edge}, column.max};
+    out.dock = column;
 }
 
-ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& layout_options) {
-    const float s = layout_options.scale;
-    const float width = size.x / s;
-    const float height = size.y / s;
+ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options) {
+    const float s = options.scale;
+    const bool narrow = IsPhoneWidth(size.x, s);
+    const bool phone = narrow && size.x < size.y;
+    const bool low = size.y < kLowHeight * s;
     ScreenLayout out;
-    const auto scaled = [s](float x0, float y0, float x1, float y1) {
-        return Rect{{std::round(x0 * s), std::round(y0 * s)},
-                    {std::round(x1 * s), std::round(y1 * s)}};
-    };
-    out.compact = width < kLeastWidth || height < kLeastPanels;
-    const bool narrow = width < kNarrow && width < height;
-    const auto place_stage = [&](Rect stage) {
-        if (layout_options.narration > 0) {
-            out.narration = {{stage.min.x, std::round(stage.max.y - layout_options.narration)},
-                             stage.max};
-            stage.max.y = out.narration.min.y;
-        } else if (layout_options.caption) {
-            const float tall = std::min(kCaptionHeight * s, stage.height() * kCaptionShare);
-            out.caption = {{stage.min.x, std::round(stage.max.y - tall)}, stage.max};
-            stage.max.y = out.caption.min.y;
+    Rect rest{{0, 0}, size};
+    out.top = CutTop(rest, TopBarHeight(size, s));
+    const float transport = (phone ? 96.0F : low ? 54.0F : 72.0F) * s;
+    if (options.timeline) {
+        out.timeline = CutBottom(rest, TimelineHeight(rest.height() - transport, options));
+    }
+    out.transport = CutBottom(rest, transport);
+    if (options.side && !phone) {
+        const float wanted = options.side_width > 0 ? options.side_width * s : size.x * kSideShare;
+        PlaceSide(out, CutRight(rest, Clamp(wanted, 240 * s, size.x * 0.55F)), options);
+    }
+    if (options.action_bar) out.actions = CutTop(rest, options.action_bar(rest.width()));
+    const float caption = options.narration > 0 ? options.narration
+                          : options.caption     ? (low ? 46.0F : 54.0F) * s
+                                                : 0;
+    if (phone) {
+        out.compact = true;
+        // The detailed timeline takes the place of the dock.
+        if (options.side && !options.timeline) {
+            out.dock = CutBottom(rest, (rest.height() - caption) * (1 - kPhoneStage));
         }
-        const StageLayout inside = LayOutStage(stage, layout_options.legend && !narrow, s);
-        out.stage = inside.stage;
-        out.ring = inside.ring;
-        out.legend = inside.legend;
-    };
-    if (layout_options.alone) {
-        place_stage({{0, 0}, size});
-        return out;
     }
-    const float timeline = narrow ? 0 : TimelineHeight(height, layout_options);
-    const float bottom = std::max(height - kTransportHeight - timeline, kTopHeight + 1);
-
-    const bool with_story = layout_options.story && !out.compact;
-    const bool with_right = layout_options.dock || (layout_options.inspector && !out.compact);
-    const float left =
-        with_story ? ChosenWidth(layout_options.left_width, width * 0.195F, 190, width * 0.3F) : 0;
-    const float share = out.compact ? 0.42F : 0.355F;
-    const float least = out.compact ? 240.0F : 340.0F;
-    const float right =
-        with_right ? ChosenWidth(layout_options.right_width, width * share, least, width * 0.45F)
-                   : 0;
-    const float stage_right = width - right;
-
-    out.top = scaled(0, 0, width, kTopHeight);
-    out.transport = scaled(0, bottom, width, height - timeline);
-    if (narrow) {
-        const float edge =
-            layout_options.dock ? kTopHeight + (bottom - kTopHeight) * kNarrowStage : bottom;
-        place_stage(scaled(0, kTopHeight, width, edge));
-        if (layout_options.dock) out.dock = scaled(0, edge, width, bottom);
-        return out;
-    }
-    if (with_story) out.story = scaled(0, kTopHeight, left, bottom);
-    place_stage(scaled(left, kTopHeight, stage_right, bottom));
-    if (with_right)
-        PlaceRight(out, scaled(stage_right, kTopHeight, width, bottom), layout_options, s);
-    // On a projector the narration gets the full width, unless the logs would lose rows or terms.
-    const bool spare = out.stage.height() >= LogsHeight(layout_options) * s * 0.95F;
-    if (layout_options.far && out.compact && layout_options.narration > 0 && spare) {
-        out.narration.max.x = out.top.max.x;
-        if (with_right) out.dock.max.y = std::max(out.narration.min.y, out.dock.min.y);
-    }
-    if (layout_options.timeline) out.timeline = scaled(0, height - timeline, width, height);
+    out.caption = CutBottom(rest, caption);
+    out.stage = rest;
+    out.ring = LayOutStage(rest, options.legend, s).ring;
     return out;
 }
 
 }  // namespace
+
+float TopBarHeight(Vec2 window, float scale) {
+    return std::round((window.y < kLowHeight * scale ? 40.0F : 48.0F) * scale);
+}
+
+bool IsPhoneWidth(float width, float scale) {
+    return width < kPhoneWidth * scale;
+}
 
 float SuggestedScale(Vec2 window) {
     const float room = std::min(window.x / 1280, window.y / 720);
@@ -164,19 +122,31 @@ Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale) {
     return theme.scale <= most ? theme : MakeTheme(kind, scale * most / theme.scale);
 }
 
-ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& layout_options) {
-    // The ring has priority: while it is too small, drop other parts one by one.
-    const float least = size.y * (layout_options.strip ? 0.25F
-                                  : layout_options.far ? 0.43F
-                                                       : 1.0F / 3);
-    ScreenLayout out = PlacePanels(size, layout_options);
-    LayoutOptions fewer = layout_options;
-    for (bool LayoutOptions::*const part :
-         {&LayoutOptions::legend, &LayoutOptions::timeline, &LayoutOptions::caption}) {
-        if (out.ring.height() >= least) break;
-        fewer.*part = false;
-        out = PlacePanels(size, fewer);
+ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
+    const auto roomy = [&](const ScreenLayout& one) { return one.stage.height() >= size.y / 3; };
+    ScreenLayout out = PlacePanels(size, options);
+    // A phone has no keyboard, so it needs the action bar.
+    if (roomy(out) || size.x < size.y) return out;
+    LayoutOptions fewer = options;
+    fewer.action_bar = nullptr;
+    out = PlacePanels(size, fewer);
+    fewer.caption = false;
+    return roomy(out) ? out : PlacePanels(size, fewer);
+}
+
+ScreenLayout LayOutPresentation(Vec2 size, float top, const LayoutOptions& options) {
+    ScreenLayout out;
+    Rect rest{{0, 0}, size};
+    out.top = CutTop(rest, top);
+    out.caption = CutBottom(rest, options.narration > 0 ? options.narration
+                                  : options.caption     ? size.y * 0.15F
+                                                        : 0);
+    if (options.side) {
+        out.logs = size.x < size.y ? CutBottom(rest, rest.height() * (1 - kPhoneStage))
+                                   : CutRight(rest, size.x * 0.44F);
     }
+    out.stage = rest;
+    out.ring = LayOutStage(rest, false, options.scale).ring;
     return out;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 
 #include "render/widgets/geometry.h"
 #include "render/widgets/theme.h"
@@ -18,57 +19,59 @@ inline constexpr Vec2 kMinWindowSize{1024, 768};
 // Returns the theme at `scale`, reduced if the window would otherwise be too low for the ring.
 [[nodiscard]] Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale);
 
-// The input of `LayOutScreen`: which panels are open, and their preferred sizes.
+// Returns the height of the top bar in a window of this size.
+[[nodiscard]] float TopBarHeight(Vec2 window, float scale);
+
+// Returns whether a bar of this width is laid out for a phone.
+[[nodiscard]] bool IsPhoneWidth(float width, float scale);
+
+// The input of `LayOutScreen`: which parts are shown, and their preferred sizes.
 struct LayoutOptions {
     float scale = 1;
-    float left_width = 0;  // Panel sizes in unscaled pixels; 0 means automatic.
-    float right_width = 0;
+    float side_width = 0;  // Sizes chosen with a splitter, in unscaled pixels; 0 means automatic.
     float logs_height = 0;
     float timeline_height = 0;
     std::size_t servers = 5;
-    bool legend = true;
-    bool timeline = true;
-    bool story = true;
-    bool dock = true;
-    bool inspector = true;
-    bool alone = false;    // Show only the stage.
-    bool caption = false;  // Reserve space for the large caption below the stage.
-    float narration = 0;   // Height of the narration strip, which replaces the caption.
-    bool idle = false;     // The inspector is empty, so the dock may take its space.
-    bool far = false;      // Projector mode: the ring needs more space.
-    bool strip = false;    // The risk strip needs the timeline, so the ring accepts less space.
+    bool legend = false;
+    bool timeline = false;   // The detailed timeline below the playback bar.
+    bool side = true;        // The logs and the tabbed panel.
+    bool tall_dock = false;  // The tabbed panel gets all the height that the logs can spare.
+    bool caption = true;
+    float narration = 0;  // Height in pixels of the narration strip, which replaces the caption.
+    // Returns the height in pixels of an action bar of this width. Empty for no action bar.
+    std::function<float(float width)> action_bar{};
 };
 
-//   +------------------------ top ------------------------+
-//   | story |            stage            |     dock      |
-//   |       |                             +---------------+
-//   |       |                             |   inspector   |
-//   |       |   legend                    |   why         |
-//   |       |   caption                   |               |
-//   +--------------------- transport ---------------------+
-//   |                      timeline                       |
-//   +-----------------------------------------------------+
+//   +--------------------- top ---------------------+
+//   |          actions          |       logs        |
+//   |           stage           +-------------------+
+//   |          caption          |       dock        |
+//   +------------------ transport ------------------+
+//   |                   timeline                    |
+//   +-----------------------------------------------+
 //
-// The panels' rectangles. A closed panel's space goes to the stage or to the other panel in its
-// column. In a window too small for story and inspector (`compact`), both become dock tabs.
+// The rectangles of the window's parts, in pixels. A part that is not shown is empty. On a phone,
+// the dock is below the caption.
 struct ScreenLayout {
     Rect top{};
-    Rect story{};
-    Rect stage{};
-    Rect ring{};    // The part of `stage` left for the servers when it shows the ring.
-    Rect legend{};  // Also inside `stage`; empty without a legend.
-    Rect caption{};
-    Rect narration{};
-    Rect dock{};
-    Rect inspector{};
+    Rect actions{};
+    Rect stage{};    // The main view, normally the cluster.
+    Rect ring{};     // The part of `stage` left for the servers when it shows the cluster.
+    Rect caption{};  // The caption, or the narration if there is one.
+    Rect logs{};
+    Rect dock{};  // The tabbed panel.
     Rect transport{};
-    Rect timeline{};  // Empty while closed, like every panel.
-    bool compact = false;
+    Rect timeline{};
+    bool compact = false;  // There is no room for both logs and dock, so the logs are a tab.
 };
 
-// Lays out a window of `size`. If the ring would be too small, omits the legend, then the timeline,
-// then the caption.
-[[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& layout_options);
+// Lays out a window of `size`. If the stage would be less than a third of the height, omits the
+// action bar, then the caption.
+[[nodiscard]] ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options);
+
+// Lays out present mode and videos: a heading `top` pixels high, the stage beside the logs, and a
+// caption across the whole width. Uses only `scale`, `side`, `caption` and `narration`.
+[[nodiscard]] ScreenLayout LayOutPresentation(Vec2 size, float top, const LayoutOptions& options);
 
 // The parts of the ring view's panel, on the stage or in the dock.
 struct StageLayout {

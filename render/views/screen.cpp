@@ -3,9 +3,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
+#include <span>
+#include <string>
+#include <vector>
 
 #include "render/views/actions.h"
-#include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 
@@ -20,164 +23,146 @@ std::optional<ViewKind> FindViewById(std::string_view id) {
 
 void PutOnStage(UiState& ui, ViewKind view) {
     if (view == ui.stage_view) return;
-    const ViewKind before = ui.stage_view;
+    const bool docked = DockView(ui) == view;
+    if (docked) ui.dock_view = ui.stage_view;
     ui.stage_view = view;
-    if (ui.dock_view == view) ui.dock_view = before;
+}
+
+Theme ThemeFor(const UiState& ui, Vec2 window) {
+    // Present mode uses the layout of a 960x540 window at any size.
+    const float far = std::min(window.x / 960, window.y / 540) / MakeTheme(ui.theme).scale;
+    return ThemeWithin(window, ui.theme, ui.presenting ? std::max(ui.scale, far) : ui.scale);
 }
 
 // ---- The dock, whose tabs overflow into a menu, and the stage ----
 
 namespace {
 
-constexpr float kDockHead = 46;
-constexpr float kDockButton = 26;
+constexpr float kDockHead = 38;
+constexpr float kDockButton = 30;
 constexpr const char* kMoreId = "###more-tabs";
 
-const char* DockNameOf(const View& view, ViewKind kind) {
-    return view.Say(RowOf(kind).name);
+TextStyle TabStyle(const Theme& theme, bool current) {
+    return {current ? theme.accent : theme.ink_soft, theme.type.body, FontKind::kSemiBold};
 }
 
-// Returns the views that currently have a tab, in order.
-std::vector<ViewKind> TabsOf(const UiState& ui, bool compact) {
-    std::vector<ViewKind> tabs;
+float TabWidth(const View& view, Canvas& canvas, const MsgId& name) {
+    return canvas.MeasureText(view.Say(name), TabStyle(view.theme, false)).x +
+           2 * view.theme.space.small;
+}
+
+void DrawTab(const View& view, Canvas& canvas, ViewKind kind, const Rect& box) {
+    const Theme& theme = view.theme;
+    const bool current = DockView(view.ui) == kind;
+    ImGui::PushID(RowOf(kind).id);
+    if (InvisibleButtonAt("###tab", box)) view.ui.dock_view = kind;
+    const bool hovered = ImGui::IsItemHovered();
+    TooltipForLastItem(view, view.Say(RowOf(kind).about));
+    ImGui::PopID();
+    TextStyle style = TabStyle(theme, current);
+    if (hovered && !current) style.color = theme.ink;
+    const float left = box.min.x + theme.space.small;
+    canvas.Text({left, box.center().y}, view.Say(RowOf(kind).name), style);
+    if (!current) return;
+    canvas.FillRect({{left, box.max.y - theme.thick}, {box.max.x - theme.space.small, box.max.y}},
+                    1, theme.accent);
+}
+
+// Draws the button and the menu for the views that have no tab.
+void DrawMoreTabs(const View& view, Canvas& canvas, std::span<const ViewKind> tabs,
+                  const Rect& box) {
+    const Theme& theme = view.theme;
+    if (InvisibleButtonAt("###more", box)) ImGui::OpenPopup(kMoreId);
+    TextStyle style = TabStyle(theme, false);
+    if (ImGui::IsItemHovered()) style.color = theme.ink;
+    TooltipForLastItem(view, view.Say(_("More views")));
+    const float y = box.center().y;
+    if (box.width() > kDockButton * theme.scale + 1) {
+        canvas.Text({box.min.x + theme.space.small, y}, view.Say(_("More")), style);
+    }
+    DrawIcon(canvas, Icon::kCaretDown, {box.max.x - 11 * theme.scale, y}, 10 * theme.scale,
+             style.color);
+    const FontScope font(view, FontKind::kRegular, theme.type.body);
+    if (!ImGui::BeginPopup(kMoreId)) return;
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {theme.space.large, theme.space.medium});
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
-        const auto view = static_cast<ViewKind>(i);
-        const bool own_panel = view == ViewById("story") || view == ViewById("inspector");
-        if (view != ui.stage_view && (compact || !own_panel)) tabs.push_back(view);
+        const auto kind = static_cast<ViewKind>(i);
+        if (Shows(view.ui, kind) || std::ranges::count(tabs, kind) > 0) continue;
+        if (ImGui::Selectable(view.Say(RowOf(kind).name))) view.ui.dock_view = kind;
+    }
+    ImGui::PopStyleVar();
+    ImGui::EndPopup();
+}
+
+// Returns the tabs that fit into `room` pixels. The current view always has one.
+std::vector<ViewKind> TabsWithin(const View& view, Canvas& canvas, float room) {
+    const UiState& ui = view.ui;
+    const ViewKind current = DockView(ui);
+    std::vector<ViewKind> tabs(std::begin(kMainTabs), std::end(kMainTabs));
+    if (ui.layout.compact) tabs.insert(tabs.begin(), UpperSideView(ui));
+    std::erase(tabs, ui.stage_view);
+    if (std::ranges::count(tabs, current) == 0) tabs.push_back(current);
+    for (const ViewKind tab : tabs) room -= TabWidth(view, canvas, RowOf(tab).name);
+    for (std::size_t i = tabs.size(); i-- > 0 && room < 0;) {
+        if (tabs[i] == current) continue;
+        room += TabWidth(view, canvas, RowOf(tabs[i]).name);
+        tabs.erase(tabs.begin() + static_cast<std::ptrdiff_t>(i));
     }
     return tabs;
 }
 
-TextStyle TabStyle(const Theme& theme, bool current) {
-    return {current ? theme.ink : theme.ink_soft, theme.type.small, FontKind::kSemiBold};
-}
-
-// Draws one tab starting at `x` and returns its width.
-float DrawTab(const View& context, Canvas& canvas, ViewKind view, const Rect& head, float x) {
-    const Theme& theme = context.theme;
-    const bool current = context.ui.dock_view == view;
-    const char* name = DockNameOf(context, view);
-    const TextStyle style = TabStyle(theme, current);
-    const float width = canvas.MeasureText(name, style).x;
-    const float over = theme.space.small * 0.75F;
-    ImGui::PushID(static_cast<int>(view));
-    ImGui::SetCursorScreenPos({x - over, head.min.y});
-    if (ImGui::InvisibleButton("###tab", {width + 2 * over, head.height()})) {
-        context.ui.dock_view = view;
-    }
-    const bool hovered = ImGui::IsItemHovered();
-    if (hovered && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) PutOnStage(context.ui, view);
-    TooltipForLastItem(context, context.Say(RowOf(view).about));
-    ImGui::PopID();
-    TextStyle shown = style;
-    if (hovered) shown.color = theme.ink;
-    canvas.Text({x, head.center().y}, name, shown);
-    if (current) {
-        const float base = head.max.y;
-        canvas.FillRect({{x - over / 2, base - 2 * theme.scale}, {x + width + over / 2, base + 1}},
-                        1, theme.accent);
-    }
-    return width + 2 * over + theme.space.tight;
-}
-
-void DrawMore(const View& context, const std::vector<ViewKind>& rest, const Rect& button) {
-    if (IconButton(context, "###more", Icon::kCaretDown, button, {.bare = true})) {
-        ImGui::OpenPopup(kMoreId);
-    }
-    TooltipForLastItem(context, context.Say(_("More views")));
-    const FontScope font(context, FontKind::kRegular, context.theme.type.small);
-    if (!ImGui::BeginPopup(kMoreId)) return;
-    for (const ViewKind view : rest) {
-        if (ImGui::Selectable(DockNameOf(context, view))) context.ui.dock_view = view;
-    }
-    ImGui::EndPopup();
-}
-
-void DrawDockTabs(const View& context, Canvas& canvas, const Rect& head, bool compact) {
-    const Theme& theme = context.theme;
+void DrawDockTabs(const View& view, const Rect& head) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
     const float side = kDockButton * theme.scale;
-    const float y = head.center().y;
-    Rect button{{head.max.x - theme.space.small - side, y - side / 2},
-                {head.max.x - theme.space.small, y + side / 2}};
-    if (IconButton(context, "###to-stage", Icon::kEnlarge, button, {.bare = true})) {
-        PutOnStage(context.ui, context.ui.dock_view);
+    const Vec2 corner{head.max.x - theme.space.small - side, head.center().y - side / 2};
+    if (IconButton(view, "###to-stage", Icon::kEnlarge, {corner, corner + Vec2{side, side}},
+                   {.bare = true})) {
+        PutOnStage(view.ui, DockView(view.ui));
     }
-    TooltipForLastItem(context, context.Say(_("Large, in place of the ring (double-click a tab)")));
-
-    const std::vector<ViewKind> tabs = TabsOf(context.ui, compact);
-    const float over = theme.space.small * 0.75F;
-    const auto width = [&](ViewKind view) {
-        const bool current = context.ui.dock_view == view;
-        return canvas.MeasureText(DockNameOf(context, view), TabStyle(theme, current)).x +
-               2 * over + theme.space.tight;
+    TooltipForLastItem(view, view.Say(_("Enlarge this view")));
+    float x = head.min.x + theme.space.small;
+    const auto take = [&](float width) {
+        x += width;
+        return Rect{{x - width, head.min.y}, {x, head.max.y}};
     };
-    float all = 0;
-    for (const ViewKind view : tabs) all += width(view);
-    float x = head.min.x + theme.space.medium;
-    float room = button.min.x - x;
-    const bool fits = all <= room;
-    if (!fits) room -= side;
-    // The current view always keeps its tab.
-    room -= width(context.ui.dock_view);
-    std::vector<ViewKind> rest;
-    for (const ViewKind view : tabs) {
-        const bool current = view == context.ui.dock_view;
-        if (!current && (room < width(view) || !rest.empty())) {
-            rest.push_back(view);
-            continue;
-        }
-        if (!current) room -= width(view);
-        x += DrawTab(context, canvas, view, head, x);
+    const std::vector<ViewKind> tabs = TabsWithin(view, canvas, corner.x - side - x);
+    for (const ViewKind tab : tabs) {
+        DrawTab(view, canvas, tab, take(TabWidth(view, canvas, RowOf(tab).name)));
     }
-    if (!rest.empty())
-        DrawMore(context, rest, {button.min - Vec2{side, 0}, button.max - Vec2{side, 0}});
-    canvas.Line({head.min.x, head.max.y}, {head.max.x, head.max.y}, {theme.border, theme.thin});
+    const float labeled = TabWidth(view, canvas, _("More")) + 14 * theme.scale;
+    DrawMoreTabs(view, canvas, tabs, take(x + labeled <= corner.x ? labeled : side));
 }
 
-void DrawDockPanel(const View& context, const ScreenLayout& layout) {
-    const Theme& theme = context.theme;
-    const Rect& rect = layout.dock;
-    UiState& ui = context.ui;
-    const std::vector<ViewKind> tabs = TabsOf(ui, layout.compact);
-    // The view may have lost its tab, by a window resize or by moving to the stage.
-    if (std::find(tabs.begin(), tabs.end(), ui.dock_view) == tabs.end())
-        ui.dock_view = tabs.front();
-    const float edge = rect.min.y + (kDockHead - 2) * theme.scale;
-    BeginPanel("###dock", {rect.min, {rect.max.x, edge + 2}}, theme.panel);
-    ImguiCanvas canvas = WindowCanvas(context);
-    DrawDockTabs(context, canvas, {rect.min, {rect.max.x, edge}}, layout.compact);
-    EndPanel();
-    RowOf(ui.dock_view).draw(context, {{rect.min.x, edge + 2}, rect.max});
-}
-
-void DrawStagePanel(const View& context, const Rect& area) {
-    const Theme& theme = context.theme;
-    UiState& ui = context.ui;
-    if (ui.stage_view == ViewById("ring")) return DrawRing(context, area);
-    const float edge = area.min.y + (kDockHead - 2) * theme.scale;
-    BeginPanel("###stage-head", {area.min, {area.max.x, edge + 2}}, theme.panel);
-    ImguiCanvas canvas = WindowCanvas(context);
+void DrawDockPanel(const View& view, const Rect& area) {
+    const float edge = std::round(area.min.y + kDockHead * view.theme.scale);
+    // A click on the tabs takes effect in the next frame, so that no view is drawn twice.
+    RowOf(DockView(view.ui)).draw(view, {{area.min.x, edge}, area.max});
     const Rect head{area.min, {area.max.x, edge}};
-    const char* name = DockNameOf(context, ui.stage_view);
-    const TextStyle style{theme.ink, theme.type.large, FontKind::kSemiBold};
-    canvas.Text({head.min.x + theme.space.large, head.center().y}, name, style);
-    const float side = kDockButton * theme.scale;
-    const Vec2 corner{head.max.x - theme.space.small, head.center().y - side / 2};
-    if (IconButton(context, "###ring-back", Icon::kCross,
-                   {corner - Vec2{side, 0}, corner + Vec2{0, side}}, {.bare = true})) {
+    BeginPanel("###dock", head, view.theme.panel);
+    DrawDockTabs(view, head);
+    EndPanel();
+}
+
+// Draws the main view. Any view but the cluster gets a heading with a button to close it.
+void DrawStagePanel(const View& view, const Rect& area) {
+    const Theme& theme = view.theme;
+    UiState& ui = view.ui;
+    if (ui.stage_view == ViewById("ring")) return DrawRing(view, area);
+    const Rect head{area.min, {area.max.x, std::round(area.min.y + kDockHead * theme.scale)}};
+    RowOf(ui.stage_view).draw(view, {{area.min.x, head.max.y}, area.max});
+    BeginPanel("###stage-head", head, theme.panel);
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float y = head.center().y;
+    canvas.Text({head.min.x + theme.space.large, y}, view.Say(RowOf(ui.stage_view).name),
+                {theme.ink, theme.type.large, FontKind::kSemiBold});
+    const char* const back = view.Say(_("Back to the cluster"));
+    const TextStyle link{theme.accent, theme.type.small, FontKind::kSemiBold};
+    const float left = head.max.x - theme.space.large - canvas.MeasureText(back, link).x;
+    if (TextLink(view, "###ring-back", back, {left, y}, link).clicked) {
         PutOnStage(ui, ViewById("ring"));
     }
-    TooltipForLastItem(context, context.Say(_("Back to the ring")));
-    const float named = canvas.MeasureText(name, style).x;
-    DrawBugBanner(context, canvas,
-                  {{head.min.x + 2 * theme.space.large + named, head.min.y + theme.space.tight},
-                   {corner.x - side - theme.space.medium, edge - theme.space.tight}});
-    canvas.Line({head.min.x, edge}, {head.max.x, edge}, {theme.border, theme.thin});
     EndPanel();
-    // Story and inspector may also be in their own panels, so keep the ImGui ids distinct.
-    ImGui::PushID("stage");
-    RowOf(ui.stage_view).draw(context, {{area.min.x, edge + 2}, area.max});
-    ImGui::PopID();
 }
 
 // ---- The whole screen ----
@@ -192,116 +177,127 @@ void BeginScreen(const Theme& theme, Vec2 size) {
     ImGui::PopStyleVar();
 }
 
-// Draws a draggable splitter between two panels. Returns true while it is dragged.
-bool DrawSplitter(const View& context, const char* id, Vec2 from, Vec2 to) {
-    const float half = 3 * context.theme.scale;
-    const bool upright = to.y > from.y;
-    const Vec2 aside = upright ? Vec2{half, 0} : Vec2{0, half};
-    const Rect rect{from - aside, to + aside};
-    BeginPanel(id, rect, Color{0, 0, 0, 0});
-    ImGui::InvisibleButton("###grip",
-                           {std::max(rect.width(), 1.0F), std::max(rect.height(), 1.0F)});
-    const bool active = ImGui::IsItemActive();
-    if (active || ImGui::IsItemHovered()) {
-        ImGui::SetMouseCursor(upright ? ImGuiMouseCursor_ResizeEW : ImGuiMouseCursor_ResizeNS);
-        WindowCanvas(context).Line(from, to, {context.theme.accent, 2});
-    }
-    EndPanel();
-    return active;
-}
-
-void DrawSplitters(const View& context, const ScreenLayout& layout) {
-    const Vec2 pointer = FromImgui(ImGui::GetMousePos());
-    const float scale = context.theme.scale;
-    const Rect& stage = layout.stage;
-    UiState& ui = context.ui;
-    if (layout.story.width() > 0 &&
-        DrawSplitter(context, "###left-edge", stage.min, {stage.min.x, stage.max.y})) {
-        ui.left_width = pointer.x / scale;
-    }
-    const float right = std::max(layout.dock.max.x, layout.inspector.max.x);
-    if (right > stage.max.x &&
-        DrawSplitter(context, "###right-edge", {stage.max.x, stage.min.y}, stage.max)) {
-        ui.right_width = (right - pointer.x) / scale;
-    }
-    const Rect& dock = layout.dock;
-    if (dock.height() > 0 && layout.inspector.height() > 0 &&
-        DrawSplitter(context, "###dock-edge", {dock.min.x, dock.max.y}, dock.max)) {
-        ui.logs_height = std::max((pointer.y - dock.min.y) / scale, 1.0F);
-    }
-    const Rect& timeline = layout.timeline;
-    if (ui.timeline_open &&
-        DrawSplitter(context, "###timeline-edge", timeline.min, {timeline.max.x, timeline.min.y})) {
-        ui.timeline_height = std::max((timeline.max.y - pointer.y) / scale, 1.0F);
-    }
-}
-
 bool Open(const Rect& panel) {
     return panel.width() > 0 && panel.height() > 0;
 }
 
-void DrawPanels(const View& context, const ScreenLayout& layout) {
-    if (Open(layout.top)) DrawTopBar(context, layout.top);
-    const bool asks = context.ui.why_not.has_value();
-    const Rect& card = layout.compact ? layout.dock : layout.story;
-    if (asks && Open(card)) DrawWhyNotCard(context, card);
-    if (!asks && Open(layout.story)) DrawStory(context, layout.story);
-    DrawStagePanel(context, layout.stage);
-    if (Open(layout.narration)) DrawNarration(context, layout.narration);
-    if (Open(layout.dock) && !(asks && layout.compact)) DrawDockPanel(context, layout);
-    if (Open(layout.inspector)) DrawInspector(context, layout.inspector);
-    if (Open(layout.caption)) DrawCaption(context, layout.caption);
-    if (Open(layout.transport)) DrawTransportBar(context, layout.transport);
-    DrawTimeline(context, layout.timeline);
+// Draws the border between two panels. Returns true while it is `movable` and being dragged.
+bool DrawSplitter(const View& view, const char* id, Vec2 from, Vec2 to, bool movable) {
+    const float half = movable ? 3 * view.theme.scale : 1;
+    const bool upright = to.y > from.y;
+    const Vec2 aside = upright ? Vec2{half, 0} : Vec2{0, half};
+    const Rect rect{from - aside, to + aside};
+    BeginPanel(id, rect, Color{0, 0, 0, 0});
+    InvisibleButtonAt("###grip", rect);
+    const bool active = movable && ImGui::IsItemActive();
+    Stroke stroke{view.theme.border, view.theme.thin};
+    if (active || (movable && ImGui::IsItemHovered())) {
+        ImGui::SetMouseCursor(upright ? ImGuiMouseCursor_ResizeEW : ImGuiMouseCursor_ResizeNS);
+        stroke = {view.theme.accent, 2};
+    }
+    WindowCanvas(view).Line(from, to, stroke);
+    EndPanel();
+    return active;
 }
 
-// Draws the presentation layout: an optional title, the stage and dock, and a one-sentence caption.
+void DrawSplitters(const View& view, const ScreenLayout& layout) {
+    const Vec2 pointer = FromImgui(ImGui::GetMousePos());
+    const float scale = view.theme.scale;
+    UiState& ui = view.ui;
+    const Rect& dock = layout.dock;
+    if (Open(dock) && dock.min.x > 0 &&
+        DrawSplitter(view, "###side-edge", {dock.min.x, layout.top.max.y}, {dock.min.x, dock.max.y},
+                     true)) {
+        ui.side_width = std::max((dock.max.x - pointer.x) / scale, 1.0F);
+    }
+    if (Open(dock) && dock.min.y > layout.top.max.y &&
+        DrawSplitter(view, "###dock-edge", dock.min, {dock.max.x, dock.min.y}, !layout.compact)) {
+        ui.logs_height = std::max((pointer.y - layout.logs.min.y) / scale, 1.0F);
+    }
+    const Rect& timeline = layout.timeline;
+    if (Open(timeline) && DrawSplitter(view, "###timeline-edge", timeline.min,
+                                       {timeline.max.x, timeline.min.y}, true)) {
+        ui.timeline_height = std::max((timeline.max.y - pointer.y) / scale, 1.0F);
+    }
+}
+
+ScreenLayout LayOutFor(const View& view, Vec2 size) {
+    const UiState& ui = view.ui;
+    const LayoutOptions options{.scale = view.theme.scale,
+                                .side_width = ui.side_width,
+                                .logs_height = ui.logs_height,
+                                .timeline_height = ui.timeline_height,
+                                .servers = view.cluster.servers().size(),
+                                .legend = ui.legend_open,
+                                .timeline = ui.timeline_open,
+                                .side = ui.dock_open,
+                                .tall_dock = ui.why_not || ui.asked_event,
+                                .caption = ui.caption_open,
+                                .narration = NarrationHeight(view)};
+    if (ui.presenting) return LayOutPresentation(size, TopBarHeight(size, options.scale), options);
+    return LayOutScreen({size.x, size.y - RiskStripHeight(view, size)}, options);
+}
+
+void DrawPanels(const View& view, const ScreenLayout& layout) {
+    DrawTopBar(view, layout.top);
+    if (Open(layout.logs)) RowOf(UpperSideView(view.ui)).draw(view, layout.logs);
+    DrawStagePanel(view, layout.stage);
+    if (Open(layout.caption)) {
+        (NarrationHeight(view) > 0 ? DrawNarration : DrawCaption)(view, layout.caption);
+    }
+    if (Open(layout.dock)) (view.ui.why_not ? DrawWhyNotCard : DrawDockPanel)(view, layout.dock);
+    if (Open(layout.transport)) DrawTransportBar(view, layout.transport);
+    DrawTimeline(view, layout.timeline);
+    DrawSplitters(view, layout);
+}
+
+// Draws the layout of present mode for a video or a screenshot, with a title instead of controls.
 void DrawSlide(const View& view, Vec2 size) {
     const Theme& theme = view.theme;
     const UiState& ui = view.ui;
-    Rect stage{{0, 0}, size};
-    if (!ui.slide->title.empty()) {
-        stage.min.y = std::round(size.y * 0.11F);
-        ImguiCanvas canvas = WindowCanvas(view);
-        TextStyle style{theme.ink, stage.min.y * 0.58F, FontKind::kSemiBold, Align::kCenter};
+    const std::string& title = ui.slide->title;
+    const bool side = !ui.slide->alone && ui.dock_open && ui.dock_view != ui.stage_view;
+    const ScreenLayout layout =
+        LayOutPresentation(size, title.empty() ? 0 : size.y * 0.11F,
+                           {.scale = theme.scale, .side = side, .caption = ui.caption_open});
+    ImguiCanvas canvas = WindowCanvas(view);
+    if (!title.empty()) {
+        TextStyle style{theme.ink, layout.top.height() * 0.58F, FontKind::kSemiBold,
+                        Align::kCenter};
         const float room = size.x - 2 * theme.space.large;
-        style.size *=
-            Clamp(room * 0.97F / canvas.MeasureText(ui.slide->title, style).x, 0.5F, 1.0F);
-        DrawEllipsized(canvas, {size.x / 2, stage.min.y / 2}, ui.slide->title, style, room);
+        style.size *= Clamp(room * 0.97F / canvas.MeasureText(title, style).x, 0.5F, 1.0F);
+        DrawEllipsized(canvas, layout.top.center(), title, style, room);
     }
-    if (ui.caption_open) {
-        stage.max.y -= std::round(size.y * 0.15F);
-        DrawCaption(view, {{0, stage.max.y}, size});
-    }
-    if (!ui.alone && ui.dock_open && ui.dock_view != ui.stage_view) {
-        stage.max.x = std::round(size.x * 0.52F);
-        RowOf(ui.dock_view).draw(view, {{stage.max.x, stage.min.y}, {size.x, stage.max.y}});
-    }
+    if (Open(layout.caption)) DrawCaption(view, layout.caption);
+    if (side) RowOf(ui.dock_view).draw(view, layout.logs);
+    Rect stage = layout.stage;
     if (ui.stage_view != ViewById("ring") && !view.cluster.options().node.bugs.List().empty()) {
-        // The ring draws its own bug banner.
+        // The cluster view draws its own bug banner.
         const Rect head{stage.min, {stage.max.x, stage.min.y + kDockHead * theme.scale}};
-        ImguiCanvas canvas = WindowCanvas(view);
         DrawBugBanner(view, canvas, head.Inset(theme.space.tight));
         stage.min.y = head.max.y;
     }
     RowOf(ui.stage_view).draw(view, stage);
 }
 
-void DrawPages(const View& context, const ScreenLayout& layout, Vec2 screen) {
-    DrawEvidence(context, screen);
-    DrawEditDiskDialog(context, screen);
-    DrawGameDialog(context, screen);
-    DrawStartPage(context, screen);
-    DrawActionsMenu(context, layout.top.max.y, screen);
-    DrawSettingsDialog(context, screen);
-    DrawModelCheckerDialog(context, screen);
-    DrawScenarioPicker(context, layout.top.max.y, screen);
-    DrawHelpDialog(context, screen);
-    DrawHistoryDialogs(context, screen);
-    DrawFigureDialog(context, screen);
-    DrawJobDialog(context, screen);
-    DrawPalette(context, screen);
-    DrawHints(context, layout, screen);
+void DrawPages(const View& view, const ScreenLayout& layout, Vec2 screen) {
+    const UiState& ui = view.ui;
+    DrawStartPage(view, screen);
+    DrawEvidence(view, screen);
+    DrawEditDiskDialog(view, screen);
+    DrawGameDialog(view, screen);
+    DrawTopMenus(view, layout.top.max.y, screen);
+    DrawSettingsDialog(view, screen);
+    DrawModelCheckerDialog(view, screen);
+    DrawScenarioPicker(view, layout.top.max.y, screen);
+    DrawHelpDialog(view, screen);
+    DrawHistoryDialogs(view, screen);
+    DrawFigureDialog(view, screen);
+    DrawJobDialog(view, screen);
+    DrawPalette(view, screen);
+    // Lessons and the full-screen pages place the toast themselves.
+    const bool own = ui.what_if_open || ui.experiment_open || (view.InLesson() && !ui.start_open);
+    if (!own) DrawToast(view, layout.stage);
 }
 
 // Counts down until tooltips are hidden. A click shortens the time; pointer movement resets it.
@@ -345,26 +341,16 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     if (ui.slide) {
         context.controls = context.tooltips = false;
         BeginScreen(theme, size);
-        context.InLesson() && !ui.alone ? DrawLesson(context, size) : DrawSlide(context, size);
+        context.InLesson() && !ui.slide->alone ? DrawLesson(context, size)
+                                               : DrawSlide(context, size);
         ImGui::End();
         return intents;
     }
     FollowWhyNot(context);
     // Rollouts would simulate an imported trace.
     if (context.cluster.recorded()) ui.risk_open = false;
-    constexpr float kCardWidth = 320;
-    const bool asks = ui.why_not.has_value();
-    const Rect strip{{0, size.y - RiskStripHeight(context, size)}, size};
-    const ScreenLayout layout = LayOutScreen(
-        {size.x, strip.min.y},
-        {theme.scale, asks ? std::max(ui.left_width, kCardWidth) : ui.left_width, ui.right_width,
-         ui.logs_height, ui.timeline_height, context.cluster.servers().size(),
-         ui.legend_open && !Open(strip), ui.timeline_open, ui.story_open || asks,
-         ui.dock_open || (asks && ui.compact), ui.inspector_open, ui.alone, ui.caption_open,
-         NarrationHeight(context), ui.selected.kind == TargetKind::kNone && !ui.asked_event,
-         ui.theme == ThemeKind::kProjector, Open(strip)});
-    ui.compact = layout.compact;
-    ui.legend_fits = layout.legend.height() > 0;
+    if (ui.start_open || context.InLesson()) ui.presenting = false;
+    const ScreenLayout layout = ui.layout = LayOutFor(context, size);
 
     ui.wants_frame = false;
     BeginScreen(theme, size);
@@ -378,8 +364,8 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         DrawLesson(context, size);
     } else {
         DrawPanels(context, layout);
+        const Rect strip{{0, size.y - RiskStripHeight(context, size)}, size};
         if (Open(strip)) DrawRiskStrip(context, strip);
-        DrawSplitters(context, layout);
     }
     HandleKeys(context);
     ImGui::End();
@@ -387,7 +373,6 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     DrawHoverTooltip(context, hovered_before);
     context.tooltips = tooltips;
     DrawPages(context, layout, size);
-    DrawAloneHint(context, size);
     DrawTrail(context);
     return intents;
 }

@@ -10,8 +10,11 @@
 
 namespace render::views {
 
+// Returns the theme for a window of this size. Present mode enlarges it for a distant audience.
+[[nodiscard]] Theme ThemeFor(const UiState& ui, Vec2 window);
+
 // Draws one frame over ImGui's whole display and returns the user's intents in order. Hover,
-// scrolling, open menus and the command line change `ui` directly; everything else, including
+// scrolling, tabs and open menus change `ui` directly; everything else, including
 // selection, is returned as an intent. REQUIRES: `ApplyStyle` has been called.
 [[nodiscard]] std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_state,
                                              UiState& ui);

@@ -8,26 +8,33 @@
 
 namespace render::views {
 
+ViewKind UpperSideView(const UiState& ui) {
+    return ui.stage_view == ViewById("logs") ? ViewById("ring") : ViewById("logs");
+}
+
+ViewKind DockView(const UiState& ui) {
+    const ViewKind upper = UpperSideView(ui);
+    if (ui.dock_view != ui.stage_view && ui.dock_view != upper) return ui.dock_view;
+    if (ui.layout.compact) return upper;
+    return kMainTabs[0] != ui.stage_view ? kMainTabs[0] : kMainTabs[1];
+}
+
 bool Shows(const UiState& ui, ViewKind view) {
-    if (ui.stage_view == view) return true;
-    if (ui.alone) return false;
-    if (ui.dock_open && ui.dock_view == view) return true;
-    if (ui.compact) return false;
-    if (view == ViewById("story")) return ui.story_open;
-    return view == ViewById("inspector") && ui.inspector_open;
+    if (view == ui.stage_view) return true;
+    if (ui.slide) return ui.dock_open && view == ui.dock_view;
+    if (view == UpperSideView(ui) && ui.layout.logs.height() > 0) return true;
+    return view == DockView(ui) && ui.layout.dock.height() > 0;
 }
 
 namespace {
 
-// Shows the "why?" card in the inspector, or below the story if only that is visible.
+// Shows the "why?" card below the event list if that is visible, or else in the inspector.
 void Ask(UiState& ui, std::uint64_t event) {
     ui.asked_event = event;
-    if (ui.compact || !ui.inspector_open) ui.why_not.reset();  // That card would cover the answer.
-    if (Shows(ui, ViewById("inspector")) || Shows(ui, ViewById("story"))) return;
-    ui.inspector_open = true;
-    if (!ui.compact) return;
-    ui.dock_open = true;
-    ui.dock_view = ViewById("inspector");
+    ui.why_not.reset();  // That card would cover the answer.
+    if (!Shows(ui, ViewById("inspector")) && !Shows(ui, ViewById("story"))) {
+        ui.dock_view = ViewById("inspector");
+    }
 }
 
 }  // namespace
@@ -38,6 +45,10 @@ bool ApplyToUiState(UiState& ui, const Intent& intent) {
         // Selecting replaces any earlier "why?" question; selecting an event asks about it.
         ui.asked_event.reset();
         if (select->target.kind == TargetKind::kEvent) Ask(ui, select->target.first);
+        // An entry has no menu, so its fields are the only response to a click.
+        if (select->target.kind == TargetKind::kEntry && !Shows(ui, ViewById("inspector"))) {
+            ui.dock_view = ViewById("inspector");
+        }
         return true;
     }
     if (const auto* ask = std::get_if<AskWhy>(&intent)) {
@@ -48,7 +59,7 @@ bool ApplyToUiState(UiState& ui, const Intent& intent) {
     const auto* const command = std::get_if<raft::sim::Command>(&intent);
     if (command != nullptr && command->Is<raft::sim::AskWhyNot>()) {
         ui.why_not = command->As<raft::sim::AskWhyNot>()->goal;
-        ui.alone = false;
+        ui.presenting = false;
         return true;
     }
     if (std::holds_alternative<ShowBranches>(intent)) {

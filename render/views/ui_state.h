@@ -16,6 +16,7 @@
 #include "raft/course/review_state.h"
 #include "raft/sim/cluster/goal.h"
 #include "render/views/intent.h"
+#include "render/views/layout.h"
 #include "render/widgets/theme.h"
 
 namespace render::views {
@@ -64,6 +65,7 @@ struct Slide {
     std::string title{};
     // Defaults to the script's latest narration, or else the latest major event.
     std::optional<std::string> caption{};
+    bool alone = false;  // Show only the main view, even in a lesson.
 };
 
 // Seconds for which a tooltip stays after the pointer stops moving.
@@ -79,20 +81,13 @@ struct UiState {
     bool reduced_motion = false;  // Disable animations; only virtual time moves things.
     float size_factor = 1;        // The user's UI scale, 1 to 3.
 
-    // The views on the stage and in the dock, and which panels are open.
-    ViewKind stage_view{0};
-    ViewKind dock_view{1};
-    bool story_open = true;
-    bool dock_open = true;
-    bool inspector_open = true;
-    bool timeline_open = true;
-    bool legend_open = true;
-    bool caption_open = false;    // Show the latest event in large text below the stage.
+    ViewKind stage_view{0};      // The main view.
+    ViewKind dock_view{1};       // The selected tab; see `DockView`.
+    bool timeline_open = false;  // The detailed timeline.
+    bool legend_open = false;
     bool trail_open = false;      // Draw a pointer trail.
     bool show_start_page = true;  // Open the start page when launched without a file.
     bool auto_advance = false;    // Advance narration automatically after a reading delay.
-    bool hints_off = false;
-    std::vector<std::string> hints_seen{};  // Ids of one-time hints already shown.
 
     // The id of the unfinished lesson (empty if none), and the step reached.
     std::string reading{};
@@ -106,8 +101,7 @@ struct UiState {
     std::string link_base{};
 
     // Panel sizes set by dragging a splitter, in unscaled pixels; 0 means automatic.
-    float left_width = 0;
-    float right_width = 0;
+    float side_width = 0;
     float logs_height = 0;
     float timeline_height = 0;
 
@@ -126,7 +120,7 @@ struct UiState {
     bool class_names_from_scenario = false;  // The scenario, not the user, set `class_names`.
 
     float scale = 1;           // Overall scale, such as 2 on a HiDPI display. Set by the app.
-    bool alone = false;        // Show only the stage, hiding all panels and bars.
+    bool presenting = false;   // Present mode: only the cluster, the logs and a large caption.
     bool fullscreen = false;   // The requested state, which the app applies.
     float zoom = 1;            // Magnification around the pointer, which the app applies.
     bool start_open = false;   // The start page.
@@ -141,16 +135,20 @@ struct UiState {
     std::string palette_text{};      // Its initial text.
     std::string told{};              // A toast, such as why a key did nothing; empty if none.
     bool actions_open = false;       // The main menu.
+    bool tools_open = false;         // The Tools menu.
     bool settings_open = false;
     bool game_open = false;                        // The dialog of the current game.
     bool wants_frame = false;                      // Set by `DrawScreen` to request another frame.
     float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
-    bool compact = false;       // Story and inspector are dock tabs. Set by `DrawScreen`.
-    bool legend_fits = true;    // The ring's legend has space. Set by `DrawScreen`.
     std::string evidence_of{};  // English name of the property whose evidence is open, or empty.
     std::optional<Slot> editing{};  // The server whose disk is being edited.
 
+    ScreenLayout layout{};  // The layout of the latest frame. Set by `DrawScreen`.
+
+    // Only `raftarium render` sets these.
     std::optional<Slide> slide{};  // If set, replaces the normal layout.
+    bool dock_open = true;         // Show the logs and the tabbed panel.
+    bool caption_open = true;
 
     Target selected{};
     Target hovered{};      // The item under the pointer.
@@ -158,7 +156,7 @@ struct UiState {
     Vec2 menu_at{};
     bool menu_shown = false;                     // False until that menu has been opened.
     std::optional<std::uint64_t> asked_event{};  // The event that the "why?" card explains.
-    std::optional<raft::sim::Goal> why_not{};    // Its card replaces the story panel.
+    std::optional<raft::sim::Goal> why_not{};    // Its card replaces the tabbed panel.
     bool risk_open = false;                      // The risk strip.
     bool still = false;  // Taking a screenshot: finish incremental work within the frame.
     std::optional<CutDrag> cut{};
@@ -174,10 +172,7 @@ struct UiState {
     bool help_open = false;
     bool scenarios_open = false;
 
-    bool command_open = false;                   // The command line has focus.
-    bool command_wants_focus = false;            // Requests focus for the command line.
-    std::array<char, 512> command_text{};        // NUL-terminated.
-    std::vector<std::string> command_history{};  // Oldest first.
+    std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
 
     bool branches_open = false;                 // The list of branches and bookmarks.
     std::optional<std::string> compare_with{};  // The right branch of the comparison dialog.
@@ -191,7 +186,11 @@ struct UiState {
     bool bookmark_open = false;       // The dialog that names a bookmark.
 };
 
-// Returns whether `view` is visible on the stage, in the dock or in its own panel.
+// Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
+[[nodiscard]] ViewKind UpperSideView(const UiState& ui);
+// Returns the view in the tabbed panel: `dock_view`, or the first tab if that is shown elsewhere.
+[[nodiscard]] ViewKind DockView(const UiState& ui);
+// Returns whether `view` is visible in the current layout.
 [[nodiscard]] bool Shows(const UiState& ui, ViewKind view);
 
 // Applies `intent` if it affects only `ui`. Returns false if the caller must handle it.

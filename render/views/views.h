@@ -12,8 +12,11 @@ namespace render::views {
 
 // ---- The top bar and the playback bar ----
 
+// Draws the navigation, the title, the safety badge and the menus' buttons into the current window.
+// The start page draws it too; its height is `TopBarHeight`.
 void DrawTopBar(const View& view, const Rect& rect);
-void DrawTransportBar(const View& view, const Rect& rect);  // Includes the command line.
+// Draws Back, Play, Step, the time, the speed, Undo, the slim timeline and Details.
+void DrawTransportBar(const View& view, const Rect& rect);
 
 // ---- Views that can be shown in the dock or on the stage (the main view) ----
 
@@ -37,35 +40,35 @@ using DrawView = void (*)(const View& view, const Rect& area);
 struct ViewSpec {
     const char* id = "";  // Used in settings and by `render --view`.
     MsgId name{};
-    MsgId dock{};   // Title of the action that shows it in the dock.
-    MsgId stage{};  // Title of the action that shows it on the stage.
+    MsgId dock{};   // Title of the action that shows it in the tabbed panel.
+    MsgId stage{};  // Title of the action that makes it the main view.
     MsgId about{};
     DrawView draw = nullptr;
 };
 
-// The dock's tabs, in order; any of them can be swapped onto the stage. Story and inspector are
-// tabs only if the window is too small for their own panels.
+// All views. Each can be a tab of the dock or the main view. The first two are the defaults of
+// `UiState::stage_view` and `UiState::dock_view`.
 inline constexpr ViewSpec kViewSpecs[] = {
-    {"ring", _("Ring"), _("Ring in the dock"), _("Ring on the stage"),
-     _("The servers, their links, the messages on their way."), &DrawRing},
-    {"logs", _("Logs"), _("Logs in the dock"), _("Logs on the stage"),
-     _("The entries of every server."), &DrawLogs},
-    {"inside", _("Inside"), _("Inside in the dock"), _("Inside on the stage"),
-     _("Inside one server, stage by stage."), &DrawInside},
-    {"roles", _("Roles"), _("Roles in the dock"), _("Roles on the stage"),
-     _("The roles, how they change, and who is in which."), &DrawRoles},
-    {"terms", _("Terms"), _("Terms in the dock"), _("Terms on the stage"),
-     _("Terms as a clock: elections and who led."), &DrawTerms},
-    {"members", _("Members"), _("Members in the dock"), _("Members on the stage"),
-     _("Who belongs to the cluster, and whose majority counts."), &DrawMembers},
-    {"clients", _("Clients"), _("Clients in the dock"), _("Clients on the stage"),
-     _("What clients asked, and how it was answered."), &DrawClients},
-    {"story", _("Story"), _("Story in the dock"), _("Story on the stage"),
-     _("What happened, sentence by sentence."), &DrawStory},
-    {"inspector", _("Inspector"), _("Inspector in the dock"), _("Inspector on the stage"),
-     _("What is inside the selected thing."), &DrawInspector},
-    {"diagram", _("Diagram"), _("Diagram in the dock"), _("Diagram on the stage"),
-     _("Who sent what to whom and when, as papers draw it."), &DrawDiagram},
+    {"ring", _("Cluster"), _("Show the cluster"), _("Enlarge the cluster"),
+     _("The servers, their links and the messages in flight."), &DrawRing},
+    {"logs", _("Logs"), _("Show the logs"), _("Enlarge the logs"),
+     _("The log entries of every server."), &DrawLogs},
+    {"inside", _("Internals"), _("Show server internals"), _("Enlarge server internals"),
+     _("How one server processes an input, stage by stage."), &DrawInside},
+    {"roles", _("Roles"), _("Show the roles"), _("Enlarge the roles"),
+     _("The transitions between follower, candidate and leader (Figure 4)."), &DrawRoles},
+    {"terms", _("Terms"), _("Show the terms"), _("Enlarge the terms"),
+     _("The election and the leader of each term (Figure 5)."), &DrawTerms},
+    {"members", _("Membership"), _("Show the membership"), _("Enlarge the membership"),
+     _("Configurations, joint consensus and the majorities that they require."), &DrawMembers},
+    {"clients", _("Clients"), _("Show the clients"), _("Enlarge the clients"),
+     _("Client requests and their results."), &DrawClients},
+    {"story", _("Events"), _("Show the events"), _("Enlarge the events"),
+     _("The list of events so far. Click one to see its cause."), &DrawStory},
+    {"inspector", _("Server"), _("Show the server state"), _("Enlarge the server state"),
+     _("The state of the selected server, message, link or log entry."), &DrawInspector},
+    {"diagram", _("Diagram"), _("Show the sequence diagram"), _("Enlarge the sequence diagram"),
+     _("The messages between the servers, as a sequence diagram."), &DrawDiagram},
 };
 
 // An index into `kViewSpecs`.
@@ -76,6 +79,9 @@ consteval ViewKind ViewById(std::string_view id) {
     while (kViewSpecs[position].id != id) ++position;
     return ViewKind{position};
 }
+// The views that always have a tab; the first is the default. The others are listed under "More".
+inline constexpr ViewKind kMainTabs[] = {ViewById("inspector"), ViewById("story"),
+                                         ViewById("diagram")};
 [[nodiscard]] inline const ViewSpec& RowOf(ViewKind view) {
     return kViewSpecs[static_cast<std::size_t>(view)];
 }
@@ -89,8 +95,11 @@ void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
                       std::span<const Rect> taken);
 // ---- The timeline and its range controls ----
 
-void DrawTimeline(const View& view, const Rect& area);
-void ShowWholeRun(const View& view);  // Also stops following the playhead.
+// Draws the whole run in one row, into the current window: each term's leader, the user's actions
+// and a draggable playhead.
+void DrawTimelineStrip(const View& view, const Rect& area);
+void DrawTimeline(const View& view, const Rect& area);  // The detailed timeline.
+void ShowWholeRun(const View& view);                    // Also stops following the playhead.
 // Multiplies the visible duration by `factor`, around the playhead if it is visible.
 void ZoomTimeline(const View& view, double factor);
 // Returns the flag that makes the visible range follow the playhead.
@@ -166,8 +175,8 @@ void DrawPalette(const View& view, Vec2 screen);
 void DrawSettingsDialog(const View& view, Vec2 screen);
 void DrawModelCheckerDialog(const View& view, Vec2 screen);
 void DrawHelpDialog(const View& view, Vec2 screen);
-// `top` is the y of the top bar's lower edge.
-void DrawActionsMenu(const View& view, float top, Vec2 screen);
+// Draws the main menu or the Tools menu. `top` is the y of the top bar's lower edge.
+void DrawTopMenus(const View& view, float top, Vec2 screen);
 void DrawScenarioPicker(const View& view, float top, Vec2 screen);
 
 // ---- Help and presentation aids ----
@@ -188,8 +197,6 @@ struct TextColumn {
     }
 };
 
-// Draws the toast and at most one first-use hint, placed next to its subject.
-void DrawHints(const View& view, const ScreenLayout& layout, Vec2 screen);
 // Draws `UiState::told` at the bottom of `stage` until the next click or action.
 void DrawToast(const View& view, const Rect& stage);
 // Draws the caption, as large as fits `area` without being cut off.
@@ -198,8 +205,6 @@ void DrawCaption(const View& view, const Rect& area);
 [[nodiscard]] std::string CaptionText(const View& view);
 // Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.
 void DrawSpeedControl(const View& view, const Rect& rect);
-// For a few seconds after the panels are hidden, shows how to restore them.
-void DrawAloneHint(const View& view, Vec2 screen);
 // Draws the pointer trail above everything else.
 void DrawTrail(const View& view);
 // A Raft term, its definition, and its place in Ongaro's dissertation.

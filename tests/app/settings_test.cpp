@@ -25,15 +25,12 @@ UiState Unusual() {
     ui.dock_view = views::ViewById("ring");
     ui.arrangement = views::Arrangement::kCustom;
     ui.places = {{0.25F, 0.5F}, {1, 0}};
-    ui.class_names = ui.reduced_motion = ui.caption_open = ui.trail_open = true;
-    ui.story_open = ui.dock_open = ui.inspector_open = false;
-    ui.timeline_open = ui.legend_open = ui.show_start_page = false;
-    ui.hints_off = true;
-    ui.left_width = 250;
-    ui.right_width = 400;
+    ui.class_names = ui.reduced_motion = ui.trail_open = true;
+    ui.timeline_open = ui.legend_open = true;
+    ui.show_start_page = false;
+    ui.side_width = 400;
     ui.logs_height = 300;
     ui.timeline_height = 120;
-    ui.hints_seen = {"crash", "为什么"};
     ui.opened = {"figure-8"};
     ui.answers = {"-M9 M13", "+who-can-win"};
     return ui;
@@ -51,20 +48,33 @@ TEST_CASE("settings: every value round-trips through text") {
 
     CHECK(session::SettingsText(ui) == text);
     CHECK(ui.places == unusual.places);
-    CHECK(ui.hints_seen == unusual.hints_seen);
-    CHECK_FALSE(ui.story_open);
+    CHECK(ui.timeline_open);
 }
 
 TEST_CASE("settings: an invalid value is reported and ignored, and the others are applied") {
     UiState ui;
     const auto complaints = session::ApplySettings(
-        R"({"theme": "neon", "size": 900, "story": "yes", "places": [[2, 0]], "language": "zh",
-            "hints-seen": [1], "from-a-later-version": true})",
+        R"({"theme": "neon", "size": 900, "film": "yes", "places": [[2, 0]], "language": "zh",
+            "opened": [1], "from-a-later-version": true})",
         ui);
     CHECK(complaints.size() == 5);
     CHECK(complaints.front().find("theme") != std::string::npos);
     CHECK(ui.language == kChinese);
     ui.language = raft::Language::kEnglish;
+    CHECK(session::SettingsText(ui) == session::SettingsText(UiState()));
+}
+
+TEST_CASE("settings: a file from an earlier layout keeps preferences and gets the default layout") {
+    UiState ui;
+    CHECK(session::ApplySettings(
+              R"({"theme": "dark", "stage": "terms", "view": "roles", "story": true, "dock": false,
+                  "inspector": true, "timeline": true, "legend": true, "caption": false,
+                  "no-hints": true, "hints-seen": ["play"], "story-width": 300, "dock-width": 350,
+                  "dock-height": 200, "timeline-height": 300})",
+              ui)
+              .empty());
+    CHECK(ui.theme == render::ThemeKind::kDark);
+    ui.theme = render::ThemeKind::kLight;
     CHECK(session::SettingsText(ui) == session::SettingsText(UiState()));
 }
 
@@ -81,7 +91,7 @@ TEST_CASE("settings: a corrupt file affects only the values that it names") {
         (void)session::ApplySettings(text, ui);
         CHECK(ui.size_factor >= 0.5F);
         CHECK(ui.size_factor <= 3);
-        CHECK(ui.left_width >= 0);
+        CHECK(ui.side_width >= 0);
     }
 }
 

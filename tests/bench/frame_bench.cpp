@@ -56,7 +56,7 @@ void FrameWith51ServersAnd1000Messages(benchmark::State& state) {
 void WithAllPanels(benchmark::State& state, const char* script) {
     const auto kinds = static_cast<std::int64_t>(std::size(render::views::kViewSpecs));
     render::views::UiState ui;
-    ui.caption_open = ui.trail_open = true;
+    ui.trail_open = true;
     const auto view = static_cast<render::views::ViewKind>(state.range(0) % kinds);
     if (state.range(0) < kinds) {
         ui.dock_view = view;

@@ -1,4 +1,4 @@
-// Tests the action table: keys, palette and menus behave alike, no key is bound twice, and a
+// Tests the action table: keys and palette behave alike, no key is bound twice, and a
 // disabled action gives a reason.
 #include "render/views/actions.h"
 
@@ -35,9 +35,9 @@ struct ActionFixture : HeadlessScreen {
         Play(
             "cluster 5\nset election-timeout 20s..30s\ntimeout S1\nrun until leader S1\n"
             "run 100ms\ncut S2 S5\nput x 1 no-session\nrun 1ms\n");
+        app_state.source = "figure-8";
         app_state.undo = app_state.redo = "cut S2 S5";
         ui.places = {{0.5F, 0.5F}};
-        ui.hints_seen = {"play"};
         ui.size_factor = 1.25F;
         ui.selected = {raft::course::TargetKind::kServer, 2, 0};
         if (action != nullptr && action->title == _("Drop the selected message")) {
@@ -57,16 +57,14 @@ struct ActionFixture : HeadlessScreen {
                                   static_cast<double>(ui.stage_view),
                                   static_cast<double>(ui.dock_view),
                                   static_cast<double>(ui.arrangement),
-                                  static_cast<double>(ui.places.size()),
-                                  static_cast<double>(ui.hints_seen.size())};
+                                  static_cast<double>(ui.places.size())};
         for (const bool on :
-             {ui.class_names,         ui.reduced_motion, ui.auto_advance,   ui.story_open,
-              ui.dock_open,           ui.inspector_open, ui.timeline_open,  ui.legend_open,
-              ui.caption_open,        ui.trail_open,     ui.hints_off,      ui.alone,
-              ui.fullscreen,          ui.start_open,     ui.palette_open,   ui.settings_open,
-              ui.editing.has_value(), ui.help_open,      ui.scenarios_open, ui.branches_open,
-              ui.bookmark_open,       ui.save_open,      ui.figure_open,    ui.command_open,
-              !ui.told.empty(),       ui.what_if_open,   ui.search_open,    ui.risk_open,
+             {ui.class_names,    ui.reduced_motion, ui.auto_advance,  ui.timeline_open,
+              ui.legend_open,    ui.trail_open,     ui.presenting,    ui.fullscreen,
+              ui.start_open,     ui.palette_open,   ui.settings_open, ui.editing.has_value(),
+              ui.help_open,      ui.scenarios_open, ui.branches_open, ui.bookmark_open,
+              ui.save_open,      ui.figure_open,    ui.actions_open,  ui.tools_open,
+              !ui.told.empty(),  ui.what_if_open,   ui.search_open,   ui.risk_open,
               ui.experiment_open}) {
             looks.push_back(on ? 1 : 0);
         }
@@ -109,25 +107,23 @@ bool IsFoundByPalette(const ActionSpec& row, const Effect& effect) {
 
 Effect ByKey(const ActionSpec& row, const KeyChord& chord) {
     ActionFixture fixture(&row);
-    return fixture.After(chord.keys == 0 && chord.sign == 0 ? Intents{}
-                                                            : fixture.PressChord(chord));
+    return fixture.After(fixture.PressChord(chord));
 }
 
 bool IsOnAtFirst(const ActionSpec& row) {
     return IsOn(ActionFixture(&row).ui, row);
 }
 
-Effect ByMenu(const ActionSpec& row) {
+// Runs the action without any input device.
+Effect Directly(const ActionSpec& row) {
     ActionFixture fixture(&row);
-    fixture.Press(ImGuiKey_F10);
-    for (int i = 0; i < static_cast<int>(row.chapter); ++i) fixture.Press(ImGuiKey_RightArrow);
-    for (const ActionSpec* one = &row - 1; one >= Actions().data() && one->chapter == row.chapter;
-         --one) {
-        fixture.Press(ImGuiKey_DownArrow);
-    }
-    Effect effect = fixture.After(fixture.Press(ImGuiKey_Enter));
-    CHECK_FALSE(fixture.ui.actions_open);
-    return effect;
+    Intents intents;
+    fixture.Draw([&](const View& view) {
+        Perform(view, row);
+        intents = view.intents;
+    });
+    for (const Intent& intent : intents) ApplyToUiState(fixture.ui, intent);
+    return fixture.After(std::move(intents));
 }
 
 }  // namespace
@@ -144,37 +140,33 @@ TEST_CASE("actions: no two share a key or a title") {
         }
         CHECK(titles.insert(row.title.english()).second);
         CHECK(titles.insert(row.title.In(kChinese)).second);
-        CHECK_FALSE(ShortcutLabel(row, kChinese).empty());
     }
+    // Few enough to remember.
+    CHECK(std::ranges::count_if(Actions(), [](const auto& row) { return !row.chords.empty(); }) <=
+          25);
 }
 
-TEST_CASE("actions: key, palette and menu do the same") {
+TEST_CASE("actions: the palette finds each action, and its keys do the same") {
+    const Effect nothing = ActionFixture().After({});
     for (const ActionSpec& row : Actions()) {
-        // These two open the palette and the menu.
-        if (row.name == Action::kPalette || row.name == Action::kMenu) continue;
+        if (row.name == Action::kPalette) continue;
         CAPTURE(std::string(row.title.english()));
-        const Effect effect = ByKey(row, row.chords.front());
+        const Effect effect = Directly(row);
         // Every action has an effect, unless its setting is already active.
-        CHECK((IsOnAtFirst(row) || effect != ByKey(row, ImGuiKey_None)));
+        CHECK((IsOnAtFirst(row) || effect != nothing));
         CHECK(IsFoundByPalette(row, effect));
-        CHECK(ByMenu(row) == effect);
         for (const KeyChord& chord : row.chords) CHECK(ByKey(row, chord) == effect);
     }
 }
 
-TEST_CASE("actions: a click in the menu runs an action, and the menu fits every screen") {
-    for (const Vec2 size : {Vec2{1024, 768}, Vec2{1280, 720}}) {
-        ActionFixture fixture(nullptr, size);
-        fixture.Press(ImGuiKey_F10);
-        const Rect dialog = WindowRect("###actions");
-        CHECK(dialog.min.x >= 0);
-        CHECK(dialog.max.x <= size.x);
-        CHECK(dialog.max.y <= size.y);
-        fixture.Press(ImGuiKey_RightArrow);
-        CHECK(ClickItem(fixture, dialog, {"Isolate the server", "###action"}) ==
-              Command("isolate S3"));
-        CHECK_FALSE(fixture.ui.actions_open);
-    }
+TEST_CASE("actions: the main menu works by keyboard") {
+    ActionFixture fixture;
+    fixture.ui.actions_open = true;
+    fixture.Frame();
+    fixture.Frame();
+    fixture.Press(ImGuiKey_UpArrow);
+    CHECK(fixture.Press(ImGuiKey_Enter) == Intents{Quit{}});
+    CHECK_FALSE(fixture.ui.actions_open);
 }
 
 TEST_CASE("actions: a disabled action shows its reason until the next action") {
@@ -185,24 +177,20 @@ TEST_CASE("actions: a disabled action shows its reason until the next action") {
     CHECK(fixture.Press(ImGuiKey_1) == Intents{Select{{raft::course::TargetKind::kServer, 0, 0}}});
     CHECK_FALSE(fixture.ShowsText("Select a server first"));
     CHECK(fixture.Press(ImGuiKey_T).empty());
-    CHECK(fixture.ShowsText("It is already the leader."));
+    CHECK(fixture.ShowsText("already the leader"));
     fixture.ui.language = kChinese;
     fixture.app_state.undo.clear();
     CHECK(fixture.Press(ImGuiKey_Z, false, true).empty());
-    CHECK(fixture.ui.told == "没有可撤销的操作");
+    CHECK(fixture.ui.told == "没有可撤销的操作。");
     CHECK(fixture.Press(ImGuiKey_Escape).empty());
     CHECK(fixture.ui.told.empty());
 }
 
-TEST_CASE("actions: the selected server is crashed or restarted, paused or resumed") {
+TEST_CASE("actions: the selected server is crashed or restarted") {
     ActionFixture fixture;
     CHECK(fixture.Press(ImGuiKey_C) == Command("crash S3"));
-    CHECK(fixture.Press(ImGuiKey_W) == Command("pause S3"));
-    fixture.Play("crash S3\npause S4\n");
+    fixture.Play("crash S3\n");
     CHECK(fixture.Press(ImGuiKey_C) == Command("restart S3"));
-    CHECK(fixture.Press(ImGuiKey_W).empty());
-    fixture.ui.selected.first = 3;
-    CHECK(fixture.Press(ImGuiKey_W) == Command("resume S4"));
 }
 
 TEST_CASE("actions: a proposal goes to the selected server if it leads, else to whoever leads") {
@@ -235,10 +223,7 @@ TEST_CASE("actions: only global shortcuts work while a dialog is open") {
 
 TEST_CASE("keys: none of them acts while a name is being typed") {
     ActionFixture fixture;
-    // A keyboard sends the character with the key. It must not end up in the name.
-    ImGui::GetIO().AddKeyEvent(ImGuiKey_B, true);
-    ImGui::GetIO().AddInputCharacter('b');
-    ImGui::GetIO().AddKeyEvent(ImGuiKey_B, false);
+    fixture.Draw(OpenBookmarkDialog);
     for (int i = 0; i < 5; ++i) fixture.Frame();
     REQUIRE(fixture.ui.bookmark_open);
     for (const ImGuiKey key : {ImGuiKey_Space, ImGuiKey_LeftArrow, ImGuiKey_Home, ImGuiKey_C}) {
@@ -255,26 +240,25 @@ TEST_CASE("keys: none of them acts while a name is being typed") {
 TEST_CASE("keys: a symbol shortcut works with any modifier that the layout needs") {
     ActionFixture fixture;
     ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, true);
-    CHECK(fixture.Type("[") == Command("back role"));
-    ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, false);
     CHECK(fixture.Type("+") == Intents{SetSpeed{0.1}});
+    ImGui::GetIO().AddKeyEvent(ImGuiMod_Alt, false);
     CHECK(fixture.Type("-") == Intents{SetSpeed{0.02}});
 }
 
 TEST_CASE("keys: escape closes one thing at a time, from the top, but never the full screen") {
     ActionFixture fixture;
     fixture.ui.zoom = 2;
-    fixture.ui.caption_open = true;
+    fixture.ui.presenting = true;
     fixture.ui.fullscreen = true;
-    fixture.Press(ImGuiKey_M);
-    CHECK(fixture.ui.branches_open);
+    fixture.ui.branches_open = true;
+    fixture.Frame();
     CHECK(fixture.Press(ImGuiKey_Escape).empty());
     CHECK_FALSE(fixture.ui.branches_open);
     fixture.Press(ImGuiKey_Escape);
     CHECK(fixture.ui.zoom == 1);
-    CHECK(fixture.ui.caption_open);
+    CHECK(fixture.ui.presenting);
     fixture.Press(ImGuiKey_Escape);
-    CHECK_FALSE(fixture.ui.caption_open);
+    CHECK_FALSE(fixture.ui.presenting);
     CHECK(fixture.Press(ImGuiKey_Escape) == Intents{Select{}});
     CHECK(fixture.ui.fullscreen);
     fixture.Press(ImGuiKey_Escape);
@@ -296,8 +280,8 @@ TEST_CASE("keys: the shortcut help fits the smallest window, and its close butto
 
 TEST_CASE("settings: they are chosen by arrows and Enter, and by the pointer") {
     ActionFixture fixture;
-    fixture.Press(ImGuiKey_Comma, false, true);
-    REQUIRE(fixture.ui.settings_open);
+    fixture.ui.settings_open = true;
+    fixture.Frame();
     fixture.Press(ImGuiKey_RightArrow);
     fixture.Press(ImGuiKey_Enter);
     CHECK(fixture.ui.language == kChinese);

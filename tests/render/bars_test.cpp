@@ -14,18 +14,16 @@ namespace render::views::bars_test {
 
 namespace {
 
-using raft::sim::Command;
-using raft::sim::GoBack;
-using raft::sim::GoTo;
-using raft::sim::StepUnit;
 using Intents = std::vector<Intent>;
-
-Intents Does(const Command& command) {
-    return {command};
-}
 
 Intents ClickBelow(HeadlessScreen& screen, std::initializer_list<const char*> id) {
     return ClickItem(screen, screen.Layout().transport, id);
+}
+
+Intents ClickInMenu(HeadlessScreen& screen, const char* menu, const char* title) {
+    screen.Frame();
+    screen.Frame();
+    return ClickItem(screen, WindowRect(menu), {title, "###action"});
 }
 
 // Checks that the items exist, in this order from left to right.
@@ -45,109 +43,110 @@ void CheckOrder(HeadlessScreen& screen, const Rect& bar,
 
 // ---- The top bar ----
 
-TEST_CASE("bars: the top bar lists every property if it is wide, and one badge if narrow") {
-    for (const float width : {1920.0F, 1024.0F}) {
-        HeadlessScreen screen({width, 768});
-        screen.Frame();
-        CHECK(screen.ShowsText("Log Matching") == (width > 1500));
-    }
-}
-
-TEST_CASE("bars: the bug and unsaved indicators are shown at any width") {
+TEST_CASE("bars: the title, an injected bug and a failed save are shown at any width") {
     for (const float width : {853.0F, 1024.0F, 1920.0F}) {
         for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
             HeadlessScreen screen({width, 768});
             screen.ui.language = language;
             screen.Play("break count-old-terms\nbreak vote-without-log-check\n");
+            screen.app_state.source = "figure-8";
             screen.app_state.title =
                 raft::LocalizedText("Why a leader never counts replicas of old terms");
             screen.app_state.unsaved = raft::LocalizedText("cannot write last.raft: No space left");
             screen.Frame();
             CheckOrder(screen, screen.Layout().top,
-                       {{"###scenarios"},
-                        {"###broken"},
-                        {"###unsaved"},
-                        {"###help"},
-                        {"###language"},
-                        {"###theme"},
-                        {"###menu"}});
+                       {{"###tools"}, {"###title"}, {"###unsaved"}, {"###broken"}, {"###menu"}});
         }
     }
 }
 
-TEST_CASE("bars: language, theme, menu, help and evidence are a click away") {
-    HeadlessScreen screen({1920, 1080});
-    screen.Frame();
-    const Rect bar = screen.Layout().top;
-    const Rect right{{bar.max.x - 330, bar.min.y}, bar.max};
-    ClickItem(screen, right, {"###language"});
-    CHECK(screen.ui.language == kChinese);
-    CHECK(ClickItem(screen, right, {"###theme"}) == Intents{ToggleTheme{}});
-    ClickItem(screen, right, {"###menu"});
-    CHECK(screen.ui.actions_open);
-    screen.Press(ImGuiKey_Escape);
-    ClickItem(screen, right, {"###help"});
-    CHECK(screen.ui.help_open);
-    screen.Press(ImGuiKey_Escape);
-    ClickItem(screen, bar, {"Log Matching", "###badge"});
-    CHECK(screen.ui.evidence_of == "Log Matching");
-    screen.ui.evidence_of.clear();
-    ClickItem(screen, bar, {"###scenarios"});
-    CHECK(screen.ui.scenarios_open);
+TEST_CASE("bars: an injected bug is named on a phone and in present mode") {
+    for (const bool presenting : {false, true}) {
+        HeadlessScreen screen(presenting ? Vec2{1280, 720} : Vec2{390, 844});
+        screen.ui.presenting = presenting;
+        screen.ui.stage_view = ViewById("terms");
+        screen.Frame();
+        CHECK_FALSE(screen.ShowsText("Bug injected"));
+        screen.Play("break count-old-terms\n");
+        screen.Frame();
+        CHECK(screen.ShowsText("Bug injected"));
+    }
 }
 
-// ---- The transport bar ----
-
-TEST_CASE("bars: the start, back, play, step, end and restart buttons") {
+TEST_CASE("bars: the top bar leads to the course, the sandbox, the scenarios and the evidence") {
     HeadlessScreen screen;
     screen.Frame();
-    CHECK(ClickBelow(screen, {"###start"}) == Does(GoTo{.kind = GoTo::Kind::kStart}));
-    CHECK(ClickBelow(screen, {"###back"}) == Does(GoBack{}));
-    CHECK(ClickBelow(screen, {"###play"}) == Intents{Play{}});
-    CHECK(ClickBelow(screen, {"###step"}) == Intents{StepEvents{1}});
-    CHECK(ClickBelow(screen, {"###end"}) == Does(GoTo{.kind = GoTo::Kind::kEnd}));
-    CHECK(ClickBelow(screen, {"###restart"}) == Intents{Restart{}});
-    const bool open = screen.ui.timeline_open;
-    CHECK(ClickBelow(screen, {"###timeline-open"}).empty());
-    CHECK(screen.ui.timeline_open != open);
-    screen.app_state.playing = true;
-    CHECK(ClickBelow(screen, {"###play"}) == Intents{Pause{}});
+    const Rect bar = screen.Layout().top;
+    CHECK(ClickItem(screen, bar, {"###sandbox"}).empty());
+    screen.app_state.source = "figure-8";
+    CHECK_FALSE(ClickItem(screen, bar, {"###sandbox"}).empty());
+    ClickItem(screen, bar, {"###language"});
+    CHECK(screen.ui.language == kChinese);
+    ClickItem(screen, bar, {"###badge"});
+    CHECK(screen.ui.evidence_of == "Election Safety");
+    screen.Press(ImGuiKey_Escape);
+    ClickItem(screen, bar, {"###scenarios"});
+    CHECK(screen.ui.scenarios_open);
+    screen.Press(ImGuiKey_Escape);
+    ClickItem(screen, bar, {"###course"});
+    CHECK(screen.ui.start_open);
 }
 
-TEST_CASE("bars: every kind of event has a next and a previous button") {
-    HeadlessScreen screen({1920, 1080});
-    screen.Frame();
-    for (const auto& [name, unit] :
-         {std::pair{"message", StepUnit::kMessage}, std::pair{"role", StepUnit::kRole},
-          std::pair{"commit", StepUnit::kCommit}, std::pair{"term", StepUnit::kTerm},
-          std::pair{"bookmark", StepUnit::kBookmark},
-          std::pair{"violation", StepUnit::kViolation}}) {
-        CHECK(ClickBelow(screen, {name, "###next"}) == Intents{StepToNext{unit}});
-        CHECK(ClickBelow(screen, {name, "###last"}) == Does(GoBack{.unit = unit}));
-    }
-}
-
-TEST_CASE("bars: a narrow window hides step buttons to keep the command line's width") {
-    for (const float width : {1024.0F, 1280.0F, 1920.0F}) {
-        HeadlessScreen screen({width, 768});
-        screen.Play("run 12s\n");
+TEST_CASE("bars: the tools are in the Tools menu, which a phone reaches through the main menu") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        HeadlessScreen screen(size);
         screen.Frame();
-        const Rect bar = screen.Layout().transport;
-        CheckOrder(screen, bar,
-                   {{"###start"},
-                    {"###play"},
-                    {"###timeline-open"},
-                    {"###speed"},
-                    {"message", "###last"},
-                    {"role", "###next"},
-                    {"###command"}});
-        CHECK(FindItem(screen, bar, {"violation", "###next"}).has_value() == (width > 1300));
-        CHECK(screen.ShowsText("step to:") == (width > 1300));
-        const Rect end{{bar.max.x - 170, bar.min.y}, bar.max};
-        const auto command = FindItem(screen, end, {"###command"});
-        REQUIRE(command);
-        CHECK(command->x < end.min.x + 40);
+        if (size.x > size.y) {
+            ClickItem(screen, screen.Layout().top, {"###tools"});
+        } else {
+            ClickItem(screen, screen.Layout().top, {"###menu"});
+            ClickInMenu(screen, "###actions", "Tools");
+        }
+        ClickInMenu(screen, "###tools-menu", "Model checker");
+        CHECK(screen.ui.search_open);
+        CHECK_FALSE(screen.ui.tools_open);
     }
+}
+
+// ---- The playback bar ----
+
+TEST_CASE("bars: the playback buttons do what their keys do, also on a phone") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        HeadlessScreen screen(size);
+        screen.Frame();
+        CHECK(ClickBelow(screen, {"###back"}) == screen.Press(ImGuiKey_LeftArrow));
+        CHECK(ClickBelow(screen, {"###step"}) == screen.Press(ImGuiKey_RightArrow));
+        CHECK(ClickBelow(screen, {"###play"}) == Intents{Play{}});
+        CHECK(ClickBelow(screen, {"###undo"}).empty());
+        CHECK(screen.ui.told == "Nothing to undo.");
+        screen.app_state.undo = "crash S1";
+        CHECK(ClickBelow(screen, {"###undo"}) == Intents{raft::sim::Command{raft::sim::Undo{}}});
+        ClickBelow(screen, {"###details"});
+        screen.Frame();
+        CHECK(screen.Layout().timeline.height() > 100);
+    }
+}
+
+TEST_CASE("bars: the slim timeline shows leaders and actions of this branch, and seeks") {
+    HeadlessScreen screen({1920, 1080});
+    screen.ui.dock_open = false;
+    screen.Play(
+        "cluster 3\nset election-timeout 20s..30s\ntimeout S1\nrun 500ms\nisolate S1\n"
+        "run 200ms\ntimeout S2\nrun 500ms\n");
+    screen.Frame();
+    CHECK(screen.ShowsText("term 1 · S1"));
+    CHECK(screen.ShowsText("term 2 · S2"));
+    CHECK(screen.ShowsText("isolate S1"));
+    const Vec2 at = screen.Layout().transport.center();
+    const Intents intents = screen.Drag(at, at + Vec2{200, 0});
+    REQUIRE(intents.size() >= 2);
+    CHECK(std::get<GoToTime>(intents.front()).at_us < std::get<GoToTime>(intents.back()).at_us);
+
+    screen.Play("goto 600ms\ntimeout S3\nrun 500ms\n");
+    screen.Frame();
+    CHECK(screen.ShowsText("term 2 · S3"));
+    CHECK_FALSE(screen.ShowsText("term 2 · S2"));
+    CHECK_FALSE(screen.ShowsText("timeout S2"));
 }
 
 }  // namespace render::views::bars_test

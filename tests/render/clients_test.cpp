@@ -32,7 +32,7 @@ TEST_CASE("clients: a command and a read, and the client's session") {
 TEST_CASE("clients: each client's last request and its status appear beside the ring") {
     HeadlessScreen screen;
     screen.Play(std::string(kLed) + "put x 1\nrun 300ms\n");
-    screen.ui.dock_open = screen.ui.story_open = false;
+    screen.ui.dock_open = false;
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsTextOnStage("C1: put x 1"));

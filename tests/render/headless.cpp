@@ -13,10 +13,7 @@
 
 namespace render::views {
 
-HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), backend_(size.x, size.y) {
-    // The tests of hints enable them.
-    ui.hints_off = true;
-}
+HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), backend_(size.x, size.y) {}
 
 void HeadlessScreen::Play(std::string_view script) {
     const auto parsed = raft::sim::ParseScript(script);
@@ -124,23 +121,6 @@ std::vector<Intent> HeadlessScreen::Type(const char* text) {
     ImGui::GetIO().AddInputCharactersUTF8(text);
     Append(all, 2);
     return all;
-}
-
-ScreenLayout HeadlessScreen::Layout() const {
-    const LayoutOptions wishes{.scale = ui.scale,
-                               .left_width = ui.left_width,
-                               .right_width = ui.right_width,
-                               .logs_height = ui.logs_height,
-                               .timeline_height = ui.timeline_height,
-                               .servers = history.cluster().servers().size(),
-                               .legend = ui.legend_open,
-                               .timeline = ui.timeline_open,
-                               .story = ui.story_open,
-                               .dock = ui.dock_open,
-                               .inspector = ui.inspector_open,
-                               .alone = ui.alone,
-                               .caption = ui.caption_open};
-    return LayOutScreen(size_, wishes);
 }
 
 RingLayout HeadlessScreen::Ring() const {

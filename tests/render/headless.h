@@ -50,7 +50,7 @@ class HeadlessScreen {
     std::vector<Intent> Press(ImGuiKey key, bool shift = false, bool ctrl = false);
     std::vector<Intent> Type(const char* text);
 
-    [[nodiscard]] ScreenLayout Layout() const;
+    [[nodiscard]] ScreenLayout Layout() const { return ui.layout; }  // Of the last frame.
     [[nodiscard]] RingLayout Ring() const;
     // Returns true if the last frame shows `text`. Line breaks and spaces are ignored, because the
     // gaps between glyphs in ImGui's default font are as wide as a space.

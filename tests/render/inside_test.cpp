@@ -31,7 +31,7 @@ struct Screen : HeadlessScreen {
     explicit Screen(const std::string& script = "", std::optional<Slot> selected = {})
         : HeadlessScreen({1920, 1080}) {
         ui.stage_view = ViewById("inside");
-        ui.story_open = ui.dock_open = ui.inspector_open = false;
+        ui.dock_open = false;
         if (selected) ui.selected = {raft::course::TargetKind::kServer, *selected, 0};
         Show(script);
     }

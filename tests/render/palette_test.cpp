@@ -134,27 +134,14 @@ TEST_CASE("palette: commands that would do nothing here are not offered") {
     CHECK_FALSE(palette.ShowsText("other right"));
 }
 
-TEST_CASE("command line: questions are answered there, too") {
+TEST_CASE("palette: the slash key opens it, without typing a slash") {
     HeadlessScreen screen;
-    screen.Play("cluster 3\nrun 300ms\n");
     screen.Frame();
-    const auto type = [&](const char* line) {
-        screen.Press(ImGuiKey_Escape);
-        screen.ui.command_wants_focus = true;
-        screen.Frame();
-        screen.Frame();
-        screen.Type(line);
-        return screen.Press(ImGuiKey_Enter);
-    };
-    CHECK(type("compare main") == Intents{CompareBranches{"", "main"}});
-    // The session reports the error.
-    CHECK(type("crash S9") == Intents{RunCommandText{"crash S9"}});
-    CHECK(type("compare nobody").empty());
-    CHECK(screen.ui.told == "column 9: no branch nobody; branches lists them");
-    CHECK(type("help crash") == Intents{Explain{"help crash"}});
+    screen.Type("/");
     screen.Frame();
     screen.Frame();
-    CHECK(screen.ShowsText("Stops a server: what is not on its disk is lost"));
+    screen.Type("crash S1");
+    CHECK(screen.Press(ImGuiKey_Enter) == Intents{RunCommandText{"crash S1"}});
 }
 
 TEST_CASE("palette: Escape closes it and does nothing else; no key acts through it") {

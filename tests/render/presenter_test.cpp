@@ -1,10 +1,11 @@
-// Tests the presenter's caption, trail and stage-only hint: they appear on request, fade, and
-// request frames only while fading.
+// Tests the presenter's caption, trail and present mode.
 #include <doctest/doctest.h>
 
 #include <string>
+#include <vector>
 
-#include "tests/render/headless.h"
+#include "render/views/screen.h"
+#include "tests/render/find_item.h"
 
 namespace render::views::presenter_test {
 
@@ -19,7 +20,7 @@ void Frames(HeadlessScreen& screen, int count) {
 TEST_CASE("caption: shows the last major event, without requesting more frames") {
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");
-    screen.ui.story_open = false;
+    screen.ui.caption_open = false;
     const std::string last = raft::sim::Translator().Tell(*screen.story.last_major_event()).text;
     Frames(screen, 3);
     CHECK_FALSE(screen.ShowsText(last));
@@ -52,13 +53,31 @@ TEST_CASE("trail: follows the pointer, fades, and then stops requesting frames")
     CHECK_FALSE(screen.ui.wants_frame);
 }
 
-TEST_CASE("stage only: the hint about leaving the mode stays for a few seconds") {
+TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leaves") {
     HeadlessScreen screen;
-    screen.ui.alone = true;
-    Frames(screen, 3);
-    CHECK(screen.ui.wants_frame);
-    Frames(screen, 28 * 5);
+    screen.Play("timeout S1\nrun until leader\n");
+    screen.Frame();
+    const auto forward = screen.Press(ImGuiKey_RightArrow);
+    const auto back = screen.Press(ImGuiKey_LeftArrow);
+    REQUIRE_FALSE(forward.empty());
+    REQUIRE(forward != back);
+    ClickItem(screen, screen.Layout().top, {"###present"});
+    Frames(screen, 2);
+    REQUIRE(screen.ui.presenting);
+    const ScreenLayout layout = screen.Layout();
+    CHECK(layout.logs.height() == layout.stage.height());
+    CHECK(layout.caption.width() == 1280);
+    CHECK(layout.dock.height() == 0);
+    CHECK(layout.transport.height() == 0);
+    CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
     CHECK_FALSE(screen.ui.wants_frame);
+
+    CHECK(screen.Press(ImGuiKey_PageDown) == forward);
+    CHECK(screen.Press(ImGuiKey_PageUp) == back);
+    screen.Press(ImGuiKey_3);
+    CHECK(screen.Press(ImGuiKey_C).size() == 1);
+    screen.Press(ImGuiKey_Escape);
+    CHECK_FALSE(screen.ui.presenting);
 }
 
 }  // namespace render::views::presenter_test

@@ -250,17 +250,4 @@ TEST_CASE("partition: the number of dividing lines depends on the groups around 
     CHECK(PartitionLines(ring, Parts{1, 0, 1, 0, 0}).size() == 2);
 }
 
-TEST_CASE("caption: the stage shrinks to make room for it") {
-    LayoutOptions options;
-    const ScreenLayout before = LayOutScreen({1280, 720}, options);
-    options.caption = true;
-    const ScreenLayout with = LayOutScreen({1280, 720}, options);
-    CHECK(before.caption.height() == 0);
-    CHECK(with.caption.height() > 50);
-    CHECK_FALSE(with.caption.Overlaps(with.stage));
-    CHECK(with.ring.max.y <= with.caption.min.y);
-    options.alone = true;
-    CHECK(LayOutScreen({1280, 720}, options).caption.max.y == doctest::Approx(720));
-}
-
 }  // namespace render::views::ring_layout_test

@@ -8,8 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "render/views/actions.h"
-#include "tests/render/headless.h"
+#include "tests/render/find_item.h"
 
 namespace render::views::screen_test {
 
@@ -32,68 +31,13 @@ struct Busy : HeadlessScreen {
 };
 
 template <typename T>
-bool Has(const Intents& intents, const T& wanted) {
-    return std::find(intents.begin(), intents.end(), Intent{wanted}) != intents.end();
-}
-
-template <typename T>
 std::size_t CountOf(const Intents& intents) {
     return static_cast<std::size_t>(
         std::count_if(intents.begin(), intents.end(),
                       [](const Intent& intent) { return std::holds_alternative<T>(intent); }));
 }
 
-// Clicks every few pixels along a bar, which presses all of its controls.
-Intents ClicksAlong(HeadlessScreen& screen, const Rect& bar) {
-    Intents all;
-    for (float x = bar.min.x + 4; x < bar.max.x; x += 12) {
-        for (const Intent& intent : screen.Click({x, bar.center().y})) all.push_back(intent);
-        CloseDialogs(screen.ui);
-        screen.ui.timeline_open = true;
-    }
-    return all;
-}
-
 }  // namespace
-
-TEST_CASE("screen: Escape leaves the command line empty") {
-    Busy screen;
-    screen.Type("/");
-    screen.Frame();
-    screen.Type("crash");
-    REQUIRE(std::string(screen.ui.command_text.data()) == "crash");
-    screen.Press(ImGuiKey_Escape);
-    CHECK(std::string(screen.ui.command_text.data()).empty());
-    CHECK_FALSE(screen.ui.command_open);
-}
-
-TEST_CASE("screen: Escape leaves the command line after a command, too") {
-    Busy screen;
-    screen.Type("/");
-    screen.Frame();
-    screen.Type("crash S1");
-    CHECK(Has(screen.Press(ImGuiKey_Enter), RunCommandText{"crash S1"}));
-    REQUIRE(screen.ui.command_open);
-    screen.Press(ImGuiKey_Escape);
-    CHECK_FALSE(screen.ui.command_open);
-}
-
-TEST_CASE("screen: the transport row has restart, play, step, speed and goals") {
-    Busy screen;
-    const Intents all = ClicksAlong(screen, screen.Layout().transport);
-    CHECK(Has(all, Restart{}));
-    CHECK(Has(all, Play{}));
-    CHECK(Has(all, StepEvents{1}));
-    CHECK(CountOf<SetSpeed>(all) > 3);
-    for (const raft::sim::StepUnit goal :
-         {raft::sim::StepUnit::kMessage, raft::sim::StepUnit::kRole, raft::sim::StepUnit::kCommit,
-          raft::sim::StepUnit::kTerm}) {
-        CHECK(Has(all, StepToNext{goal}));
-    }
-    CHECK_FALSE(Has(all, Pause{}));
-    screen.app_state.playing = true;
-    CHECK(Has(ClicksAlong(screen, screen.Layout().transport), Pause{}));
-}
 
 TEST_CASE("screen: the object under the pointer is hovered, and a click selects it") {
     Busy screen;
@@ -111,18 +55,30 @@ TEST_CASE("screen: the object under the pointer is hovered, and a click selects 
     CHECK(screen.ui.hovered == raft::course::Target{});
 }
 
-TEST_CASE("screen: the event list works on the stage and in its own panel at once") {
+TEST_CASE("screen: a tab shows its view, which can be enlarged and put back") {
     Busy screen;
-    screen.ui.stage_view = ViewById("story");
+    CHECK(DockView(screen.ui) == kMainTabs[0]);
+    const Rect dock = screen.Layout().dock;
+    const Rect tabs{dock.min, {dock.max.x, dock.min.y + 36}};
+    ClickItem(screen, tabs, {"story", "###tab"});
     screen.Frame();
-    const ScreenLayout layout = screen.Layout();
-    for (const Rect& panel : {layout.stage, layout.story}) {
-        std::size_t asked = 0;
-        for (float y = panel.min.y + 50; y < panel.max.y; y += 25) {
-            asked += CountOf<Select>(screen.Click({panel.center().x, y}));
-        }
-        CHECK(asked > 0);
-    }
+    CHECK(CountOf<Select>(screen.Click(dock.center())) == 1);
+    ClickItem(screen, tabs, {"###to-stage"});
+    CHECK(screen.ui.stage_view == ViewById("story"));
+    CHECK(Shows(screen.ui, ViewById("ring")));
+    CHECK(Shows(screen.ui, ViewById("logs")));
+    screen.Frame();
+    const Rect stage = screen.Layout().stage;
+    ClickItem(screen, {stage.min, {stage.max.x, stage.min.y + 36}}, {"###ring-back"});
+    CHECK(screen.ui.stage_view == ViewById("ring"));
+    CHECK(DockView(screen.ui) == ViewById("story"));
+}
+
+TEST_CASE("screen: on a phone, the logs are the first tab") {
+    HeadlessScreen screen({390, 844});
+    screen.Frame();
+    CHECK(screen.Layout().logs.height() == 0);
+    CHECK(DockView(screen.ui) == ViewById("logs"));
 }
 
 TEST_CASE("screen: two frames of the same state are identical") {

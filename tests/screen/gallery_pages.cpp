@@ -142,18 +142,12 @@ void AddStage(std::vector<GalleryPage>& pages) {
         [](session::Session&, UiState& ui) { ui.arrangement = views::Arrangement::kLine; });
     add("sites", "minority-partition", 0,
         [](session::Session&, UiState& ui) { ui.arrangement = views::Arrangement::kSites; });
-    add("alone", "leader-crash", 0, [](session::Session&, UiState& ui) {
-        ui.alone = true;
-        ui.caption_open = true;
-    });
-    add("caption", "leader-crash", 0,
-        [](session::Session&, UiState& ui) { ui.caption_open = true; });
+    add("present", "leader-crash", 0, [](session::Session&, UiState& ui) { ui.presenting = true; });
+    add("tools", "leader-crash", 0, [](session::Session&, UiState& ui) { ui.tools_open = true; });
     add("class-names", "leader-crash", 0,
         [](session::Session&, UiState& ui) { ui.class_names = true; });
-    add("bare", "leader-crash", 0, [](session::Session&, UiState& ui) {
-        ui.story_open = ui.dock_open = ui.inspector_open = false;
-        ui.timeline_open = ui.legend_open = false;
-    });
+    add("details", "leader-crash", 0,
+        [](session::Session&, UiState& ui) { ui.timeline_open = ui.legend_open = true; });
     for (const char* servers : {"cluster 9", "cluster 15", "cluster 51"}) {
         pages.push_back({std::string("many-") + (servers + 8), "first-election", 0,
                          [=](session::Session& session, UiState&) {

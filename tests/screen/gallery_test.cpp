@@ -48,7 +48,6 @@ void Draw(exports::OffscreenRenderer& screen, const GalleryPage& page, const Loo
     views::UiState ui;
     ui.theme = look.theme;
     ui.language = look.language;
-    ui.hints_off = true;
     page.open(session, ui);
     constexpr int kFrames = 5;
     for (int i = 0; i < kFrames; ++i) screen.Frame(session, ui);
@@ -154,7 +153,6 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
                 : session.document().SkipTo(200 * raft::sim::kMillisecond);
             for (int view = 0; view <= static_cast<int>(views::ViewById("inspector")); ++view) {
                 views::UiState ui;
-                ui.hints_off = true;
                 ui.stage_view = static_cast<views::ViewKind>(view);
                 ui.language = view % 2 == 0 ? raft::Language::kEnglish : kChinese;
                 ui.selected = {raft::course::TargetKind::kServer,

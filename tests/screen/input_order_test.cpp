@@ -25,7 +25,6 @@ struct InputFixture {
 
     InputFixture() {
         session.document().FinishScript();
-        ui.hints_off = true;
         driver.Type("1");
         Settle();
         before = Kept().size();

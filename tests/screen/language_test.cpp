@@ -108,7 +108,6 @@ session::Session AtEnd(const std::string& scenario) {
 std::string VisibleText(exports::OffscreenRenderer& screen, session::Session& session, UiState ui) {
     constexpr float kTopBar = 48;
     std::string all;
-    ui.hints_off = true;
     ui.selected = {TargetKind::kServer, 0, 0};
     for (int view = 0; view < static_cast<int>(views::ViewById("story")); ++view) {
         ui.stage_view = static_cast<ViewKind>(view);
@@ -150,7 +149,7 @@ TEST_CASE("language: class names replace all server names and role terms") {
         UiState ui;
         ui.class_names = true;
         // The timeline and the inspector show commands, with their usual server names.
-        ui.alone = true;
+        ui.presenting = true;
         for (const std::string& word : LatinWords(VisibleText(*screen.value(), session, ui))) {
             if (gone.contains(word)) FAIL_CHECK(std::string(scenario) << ": " << word);
         }

@@ -2,8 +2,9 @@
 //
 // Usage: locate_text FILE WIDTHxHEIGHT PANEL WORD [WHY]
 //
-// FILE is a session, a scenario, or "start" for the start page. PANEL is story, stage, dock,
-// inspector, all or menu. WHY first asks for the cause of the last event line that contains it; for
+// FILE is a session, a scenario, or "start" for the start page. PANEL is top, actions, stage, logs,
+// dock, transport, all or menu, or story or inspector for the dock with that tab selected.
+// WHY first asks for the cause of the last event line that contains it; for
 // a menu it gives the clicked server and position, as in S3@640,400. Prints "x y", the center of
 // the last match (in a menu, the first). Exits with 1 if there is no match.
 #include <cstdio>
@@ -12,6 +13,7 @@
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
 #include "render/views/layout.h"
+#include "render/views/screen.h"
 #include "tests/screen/frame_text.h"
 
 namespace app {
@@ -20,17 +22,15 @@ namespace views = render::views;
 
 namespace {
 
-render::Rect PanelOf(const std::string& name, exports::PixelSize size, std::size_t servers) {
-    const render::Vec2 screen{static_cast<float>(size.width), static_cast<float>(size.height)};
-    views::LayoutOptions wishes;
-    wishes.scale = views::SuggestedScale(screen);
-    wishes.servers = servers;
-    const views::ScreenLayout layout = views::LayOutScreen(screen, wishes);
-    if (name == "story") return layout.story;
+render::Rect PanelOf(const std::string& name, const views::ScreenLayout& layout,
+                     render::Vec2 size) {
+    if (name == "top") return layout.top;
+    if (name == "actions") return layout.actions;
     if (name == "stage") return layout.stage;
-    if (name == "dock") return layout.dock;
-    if (name == "inspector") return layout.inspector;
-    return {{0, 0}, screen};
+    if (name == "logs") return layout.logs;
+    if (name == "dock" || name == "story" || name == "inspector") return layout.dock;
+    if (name == "transport") return layout.transport;
+    return {{0, 0}, size};
 }
 
 int Find(const std::string& file, exports::PixelSize size, const std::string& panel,
@@ -40,8 +40,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     if (!script.ok()) return 2;
     session::Session session(std::move(script.value()));
     views::UiState ui;
-    ui.hints_off = true;
     ui.start_open = start;
+    if (const auto tab = views::FindViewById(panel)) ui.dock_view = *tab;
     const bool menu = panel == "menu";
     unsigned server = 0;
     if (menu && std::sscanf(why.c_str(), "S%u@%f,%f", &server, &ui.menu_at.x, &ui.menu_at.y) == 3) {
@@ -57,7 +57,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     auto screen = exports::OffscreenRenderer::Make(size);
     if (!screen.ok()) return 77;
     for (int i = 0; i < 5; ++i) screen.value()->Frame(session, ui);
-    const render::Rect area = PanelOf(panel, size, session.cluster().servers().size());
+    const render::Rect area = PanelOf(
+        panel, ui.layout, {static_cast<float>(size.width), static_cast<float>(size.height)});
     bool found = false;
     render::Vec2 at;
     const FrameText picture = ReadFrameText();

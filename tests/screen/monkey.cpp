@@ -122,7 +122,9 @@ Input AnyKey(Draw& draw) {
         ImGuiKey_Equal, ImGuiKey_PageDown, ImGuiKey_Minus,     ImGuiKey_RightArrow};
     const ImGuiKey modifiers[] = {ImGuiKey_LeftCtrl, ImGuiKey_LeftShift, ImGuiKey_LeftAlt};
     Input input{.kind = Kind::kPress};
-    const views::KeyChord& chord = draw.OneOf(views::Actions()).chords.front();
+    const views::ActionSpec* action = &draw.OneOf(views::Actions());
+    while (action->chords.empty()) action = &draw.OneOf(views::Actions());
+    const views::KeyChord& chord = action->chords.front();
     input.number = KeyOf(chord);
     if ((chord.keys & ImGuiMod_Ctrl) != 0) input.modifier = ImGuiKey_LeftCtrl;
     if ((chord.keys & ImGuiMod_Shift) != 0) input.modifier = ImGuiKey_LeftShift;
@@ -299,7 +301,6 @@ void Trial::Do(const Input& input) {
     const render::Vec2 to{size.x * input.position[2], size.y * input.position[3]};
     switch (input.kind) {
         case Kind::kOpen:
-            ui_.hints_off = input.number == 0;
             session_.Apply(views::OpenScenario{input.text});
             break;
         case Kind::kSize:
@@ -430,7 +431,8 @@ void Trial::ReadToEnd() {
 std::string Trial::InTheWay() const {
     const std::pair<bool, const char*> all[] = {
         {ui_.palette_open, "the palette"},
-        {ui_.actions_open, "the menu of all actions"},
+        {ui_.actions_open, "the main menu"},
+        {ui_.tools_open, "the Tools menu"},
         {ui_.search_open, "the search"},
         {ui_.settings_open, "the settings"},
         {ui_.help_open, "the help"},
@@ -443,10 +445,9 @@ std::string Trial::InTheWay() const {
         {ui_.experiment_open, "the experiments"},
         {ui_.what_if_open, "the two futures"},
         {ui_.start_open, "the start page"},
-        {ui_.alone, "the stage alone"},
+        {ui_.presenting, "present mode"},
         {ui_.zoom > 1, "the zoom"},
         {ui_.menu_target.kind != raft::course::TargetKind::kNone, "a menu"},
-        {ui_.command_open, "the command line"},
         {session_.damaged().has_value(), "the offer for a damaged file"},
         {session_.at_work() != nullptr, "a session that is being opened"},
         {session_.fuzz_job() != nullptr, "the random check"},

@@ -35,7 +35,6 @@ TEST_CASE("practice: the first answer counts, once, and the next exercise follow
     session::Session session{session::LoadScript("practice:is-it-done:3:2").value()};
     session.Narrate();
     views::UiState ui;
-    ui.hints_off = true;
     ui.answers = {"+is-it-done", "+is-it-done"};
     InputDriver driver{session, ui};
     const auto go_on_until = [&](State state) {

@@ -158,7 +158,7 @@ void GlossaryTooltip(const View& view, const Rect& rect, std::string_view word) 
     DrawTooltip(view, lines);
 }
 
-// ---- The help dialog: all actions by group, then mouse gestures ----
+// ---- The help dialog: the shortcuts by group, then mouse gestures ----
 
 namespace {
 
@@ -172,20 +172,16 @@ struct Gesture {
     MsgId does;
 };
 constexpr auto kGestures = std::to_array<Gesture>({
-    {_("click"), _("look inside it")},
-    {_("right click"), _("all that can be done to it")},
-    {_("click a line"), _("why it happened")},
-    {_("drag on the stage"), _("across links: cut them")},
-    {_("drag a server"), _("move it; over a partition: change sides")},
-    {_("drag a message"), _("off its way: drop it")},
-    {_("click the timeline"), _("go to that moment")},
-    {_("drag its handle"), _("move the clock")},
-    {_("drag elsewhere"), _("look around")},
-    {_("wheel on it"), _("closer, further away")},
-    {_("double-click a tab"), _("that view on the stage")},
-    {_("drag an edge"), _("resize the panel")},
+    {_("Click"), _("Select a server, link or message")},
+    {_("Right-click"), _("Show all of its actions")},
+    {_("Drag across links"), _("Cut the links")},
+    {_("Drag a server"), _("Move it, or change its partition")},
+    {_("Drag a message"), _("Pull it off its link to drop it")},
+    {_("Drag the timeline"), _("Move through time")},
+    {_("Drag a border"), _("Resize the panel")},
 });
 
+// Lists the actions that have a shortcut. The palette lists all of them.
 std::vector<HelpLine> HelpLines(const View& view) {
     std::vector<HelpLine> lines;
     const auto add = [&](const MsgId& what, const MsgId& does) {
@@ -193,25 +189,16 @@ std::vector<HelpLine> HelpLines(const View& view) {
     };
     const ActionSpec* last = nullptr;
     for (const ActionSpec& row : Actions()) {
+        if (row.chords.empty()) continue;
         if (last == nullptr || last->chapter != row.chapter) {
             add(NameOf(row.chapter), {});
-            if (row.chapter == ActionGroup::kCluster) {
-                add(_("1 … 9"), _("select a server by its number"));
-            }
+            if (row.chapter == ActionGroup::kCluster) add(_("1 … 9"), _("Select a server"));
         }
-        // The dock and stage actions of all views are each summarized in one line.
-        const bool first = last == nullptr || last->name != row.name;
         last = &row;
-        if (row.name == Action::kDock) {
-            if (first) add(_("Ctrl 1 … 9, D"), _("a view into the dock"));
-        } else if (row.name == Action::kStage) {
-            if (first) add(_("Alt 1 … 9, D"), _("a view onto the stage"));
-        } else {
-            lines.push_back({ShortcutLabel(row, view.ui.language), view.Say(row.title)});
-        }
+        lines.push_back({ShortcutLabel(row, view.ui.language), view.Say(row.title)});
     }
-    add(_("Esc"), _("close, deselect"));
-    add(_("Pointer"), {});
+    add(_("Esc"), _("Close, leave or deselect"));
+    add(_("Mouse"), {});
     for (const Gesture& gesture : kGestures) add(gesture.what, gesture.does);
     return lines;
 }
@@ -219,14 +206,14 @@ std::vector<HelpLine> HelpLines(const View& view) {
 void DrawHelpLine(const View& view, Canvas& canvas, const HelpLine& line, Vec2 at, float width) {
     const Theme& theme = view.theme;
     if (line.does.empty()) {
-        DrawEllipsized(canvas, at, line.what, {theme.ink, theme.type.small, FontKind::kSemiBold},
+        DrawEllipsized(canvas, at, line.what, {theme.ink, theme.type.body, FontKind::kSemiBold},
                        width);
         return;
     }
-    const float keys = 118 * theme.scale;
-    DrawEllipsized(canvas, at, line.what, {theme.accent, theme.type.tiny, FontKind::kSemiBold},
+    const float keys = 124 * theme.scale;
+    DrawEllipsized(canvas, at, line.what, {theme.accent, theme.type.small, FontKind::kSemiBold},
                    keys - theme.space.tight);
-    DrawEllipsized(canvas, at + Vec2{keys, 0}, line.does, {theme.ink, theme.type.tiny},
+    DrawEllipsized(canvas, at + Vec2{keys, 0}, line.does, {theme.ink, theme.type.small},
                    width - keys);
 }
 
@@ -235,7 +222,7 @@ void DrawHelpLine(const View& view, Canvas& canvas, const HelpLine& line, Vec2 a
 // Uses as many columns as fit on the screen.
 void DrawHelpDialog(const View& view, Vec2 screen) {
     if (!view.ui.help_open) return;
-    constexpr std::size_t kColumnsMax = 4;
+    constexpr std::size_t kColumnsMax = 2;
     const Theme& theme = view.theme;
     const std::vector<HelpLine> lines = HelpLines(view);
     const float most = screen.x - 2 * theme.space.small;
@@ -244,7 +231,7 @@ void DrawHelpDialog(const View& view, Vec2 screen) {
     const std::size_t columns =
         Clamp<std::size_t>(static_cast<std::size_t>(inner / column), 1, kColumnsMax);
     const std::size_t tall = (lines.size() + columns - 1) / columns;
-    const float pitch = 21 * theme.scale;
+    const float pitch = 24 * theme.scale;
     const float list = pitch * static_cast<float>(tall);
     const float height = list + theme.type.title + theme.space.medium + 2 * theme.space.large;
     const Vec2 size{static_cast<float>(columns) * column + 2 * theme.space.large,
@@ -252,7 +239,7 @@ void DrawHelpDialog(const View& view, Vec2 screen) {
     if (!BeginDialog(view, "###help-sheet", screen * 0.5F, {0.5F, 0.5F}, size)) {
         view.ui.help_open = false;
     }
-    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Keys and mouse")));
+    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Keyboard and mouse")));
     const Vec2 end = FromImgui(ImGui::GetWindowPos()) + size;
     BeginPanel("###help-lines", {corner, end - Vec2{theme.space.small, theme.space.small}},
                theme.raised, true);

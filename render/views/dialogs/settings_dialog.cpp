@@ -64,23 +64,10 @@ std::vector<Setting> SettingsOf(UiState& ui) {
         {_("Size"), sizes},
         {_("Motion"),
          {pick(_("Full"), ui.reduced_motion, false), pick(_("Reduced"), ui.reduced_motion, true)}},
-        {_("Panels"),
-         {turn(_("Story"), ui.story_open), turn(_("Dock"), ui.dock_open),
-          turn(_("Inspector"), ui.inspector_open), turn(_("Timeline"), ui.timeline_open)}},
-        {_("On the stage"),
-         {turn(_("Legend"), ui.legend_open), turn(_("Caption"), ui.caption_open),
-          turn(_("Pointer trail"), ui.trail_open)}},
-        {_("At the start"),
+        {_("Show"), {turn(_("Legend"), ui.legend_open), turn(_("Pointer trail"), ui.trail_open)}},
+        {_("On startup"),
          {pick(_("Start page"), ui.show_start_page, true),
           pick(_("Last session"), ui.show_start_page, false)}},
-        {_("Hints"),
-         {pick(_("On"), ui.hints_off, false),
-          pick(_("Off"), ui.hints_off, true),
-          {_("Show all again"), false,
-           [&ui] {
-               ui.hints_off = false;
-               ui.hints_seen.clear();
-           }}}},
     };
 }
 

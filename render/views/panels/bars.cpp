@@ -1,14 +1,12 @@
-// The top bar (scenario title, property badges, switches) and the playback bar with the command
-// line.
+// The top bar with its two menus, and the playback bar.
 #include <algorithm>
-#include <array>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/profiles.h"
-#include "raft/sim/script/script.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
@@ -18,594 +16,461 @@ namespace render::views {
 
 namespace {
 
-// Prefixes the title with the imitated system, so viewers know that this is not the paper's Raft.
-std::string TitleWithSystem(const View& view) {
-    const std::string title = view.app_state.title.In(view.ui.language);
-    const std::uint8_t like = view.cluster.options().like;
-    const std::string system = raft::sim::Profiles()[like].title;
-    return like == 0 || title.find(system) != title.npos ? title : system + " · " + title;
+// Shows the action's title and shortcut, or why it is disabled, while the last item is hovered.
+void ActionTooltip(const View& view, Action action) {
+    if (!ImGui::IsItemHovered()) return;
+    const ActionSpec& row = SpecOf(action);
+    const MsgId reason = DisabledReason(view, row);
+    const std::string key = ShortcutLabel(row, view.ui.language);
+    std::string text = view.Say(reason.empty() ? row.about : reason);
+    if (reason.empty() && !key.empty()) text += " (" + key + ")";
+    TooltipForLastItem(view, text.c_str());
 }
 
 // ---- The top bar ----
 
-// Returns a label such as "bug: count-old-terms"; empty if no bug is injected.
-std::string BugsText(const View& view) {
-    const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
-    if (bugs.empty()) return {};
-    return view.translator.Say(bugs.size() == 1 ? _("bug: {names}") : _("bugs: {names}"),
-                               {{"names", raft::sim::BugNames(bugs, ", ")}});
+// Returns the scenario's title, or "" in the plain sandbox. An imitated system is named first, so
+// that viewers know that this is not the paper's Raft.
+std::string TitleWithSystem(const View& view) {
+    const std::string title =
+        view.app_state.source.empty() ? "" : view.app_state.title.In(view.ui.language);
+    const std::uint8_t like = view.cluster.options().like;
+    const std::string system = raft::sim::Profiles()[like].title;
+    if (like == 0 || title.find(system) != title.npos) return title;
+    return title.empty() ? system : system + " · " + title;
 }
 
-// Keeps only the last part of an error such as "cannot write last.raft: No space left on device".
-std::string UnsavedText(const View& view) {
-    if (view.app_state.unsaved.empty()) return {};
-    const std::string text = view.translator.Say(view.app_state.unsaved);
-    const std::string colon = view.Say(_(": "));
-    const std::size_t at = text.rfind(colon);
-    return view.translator.Say(
-        _("not saved: {why}"),
-        {{"why", at == std::string::npos ? text : text.substr(at + colon.size())}});
-}
-
-// A badge for one safety property or all of them. A click opens the evidence dialog.
-struct TopBadge {
-    std::string id{};
-    std::string name{};  // Empty for an icon-only badge.
+// A colored label in the top bar.
+struct StatusPill {
+    const char* id = "";
+    std::string text{};
+    std::string brief{};  // Used if `text` does not fit; may be empty.
     std::string tip{};
-    bool ok = true;
-    std::optional<raft::sim::Goal> overdue{};  // For a stall: opens "why not?" instead.
+    bool ok = false;
+    std::string property{};                    // A click opens the evidence for this property,
+    std::optional<raft::sim::Goal> overdue{};  // or the "why not?" card for this goal.
 };
-using TopBadges = std::vector<TopBadge>;
 
-// Returns alternative sets of badges, from the widest to the narrowest.
-std::vector<TopBadges> WaysToShow(const View& view) {
-    TopBadges all;
-    TopBadges violated;
-    std::string names;
+StatusPill SafetyPill(const View& view) {
+    const Translator& translator = view.translator;
+    if (!view.cluster.violations().empty()) {
+        const raft::Violation& first = view.cluster.violations().front();
+        const std::string name = translator.Say(raft::NamesOf(first.property));
+        return {.id = "###badge",
+                .text = translator.Say(_("{property} violated"), {{"property", name}}),
+                .brief = view.Say(_("Violation")),
+                .tip = translator.Say(first.detail),
+                .property = raft::NameOf(first.property)};
+    }
     // An imported trace has no clients and usually no entries, so fewer properties are checked.
     const auto& recorded = view.cluster.recorded();
-    const std::size_t judged = !recorded        ? raft::kProperties
-                               : recorded->logs ? raft::kProperties - 1
-                                                : 1;
-    for (std::size_t i = 0; i < judged; ++i) {
-        const auto property = static_cast<raft::Property>(i);
-        TopBadge badge{raft::NameOf(property), view.translator.Say(raft::NamesOf(property)),
-                       view.translator.Say(PropertyStatementOf(property).text)};
-        for (const raft::Violation& violation : view.cluster.violations()) {
-            if (violation.property != property || !badge.ok) continue;
-            badge.ok = false;
-            badge.tip +=
-                view.translator.Say(_(" Violated: ")) + view.translator.Say(violation.detail);
-        }
-        names += (names.empty() ? "" : "\n") + badge.name;
-        if (!badge.ok) violated.push_back(badge);
-        all.push_back(std::move(badge));
+    const bool elections_only = recorded && !recorded->logs;
+    if (const auto stall = elections_only ? std::nullopt : StallSummaryOf(view)) {
+        return {.id = "###badge",
+                .text = view.Say(_("No progress: why?")),
+                .brief = view.Say(_("Stalled")),
+                .tip = stall->text,
+                .overdue = stall->goal};
     }
-    if (violated.empty()) {
-        const std::string id = all.front().id;
-        if (judged == 1) return {std::move(all), {{id, "", names}}};
-        if (const auto still = StallSummaryOf(view)) {
-            const auto with = [&](const std::string& name) {
-                return TopBadges{{"stall", name, still->text, false, still->goal}, {id, "", names}};
-            };
-            return {with(still->text), with(view.Say(_("standstill: why?"))), with("")};
-        }
-        return {std::move(all),
-                {{id, view.Say(_("all safety properties hold")), names}},
-                {{id, view.Say(_("all hold")), names}},
-                {{id, "", names}}};
-    }
-    const TopBadge& first = violated.front();
-    const TopBadge count{first.id, std::to_string(violated.size()), first.name, false};
-    return {std::move(all), violated, {count}};
+    return {
+        .id = "###badge",
+        .text = view.Say(elections_only ? _("Election Safety holds") : _("Safety holds")),
+        .tip = view.Say(_("No safety property has been violated in this run. Click for details.")),
+        .ok = true,
+        .property = raft::NameOf(raft::Property{})};
 }
 
-Icon IconOf(ThemeKind kind) {
-    switch (kind) {
-        case ThemeKind::kLight:
-            return Icon::kSun;
-        case ThemeKind::kDark:
-            return Icon::kMoon;
-        case ThemeKind::kProjector:
-            return Icon::kProjector;
+// Returns the pills from right to left: the safety badge, injected bugs and a failure to save.
+std::vector<StatusPill> StatusPills(const View& view) {
+    std::vector<StatusPill> pills;
+    if (!view.ui.start_open) pills.push_back(SafetyPill(view));
+    const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
+    if (!bugs.empty() && !view.ui.start_open) {
+        const std::string text = view.translator.Say(
+            bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
+            {{"names", raft::sim::BugNames(bugs, ", ")}});
+        pills.push_back({"###broken", text, view.Say(_("Bug injected")), text});
     }
-    RAFT_CHECK(false);
+    if (!view.app_state.unsaved.empty()) {
+        pills.push_back({"###unsaved", view.Say(_("Not saved")), "",
+                         view.translator.Say(view.app_state.unsaved)});
+    }
+    return pills;
 }
 
-// As the window narrows, the badges merge into one and then into an icon, the app name and the pill
-// beside the title disappear, and the title is truncated.
+// Where the top bar last drew its items, for the menus that open below them.
+struct TopBarState {
+    float tools_x = 0;
+    bool navigation = true;  // If false, the main menu lists the navigation instead.
+};
+
+// Fills the bar from both ends. As the window narrows, the pills shorten, the app's name
+// disappears, and the navigation moves into the main menu.
 class TopBar {
   public:
     TopBar(const View& view, const Rect& rect)
-        : view_(view), theme_(view.theme), canvas_(WindowCanvas(view)), rect_(rect) {}
+        : view_(view),
+          canvas_(WindowCanvas(view)),
+          rect_(rect),
+          left_(rect.min.x + view.theme.space.small),
+          right_(rect.max.x - view.theme.space.small) {}
 
     void Draw() {
-        const float right = PlaceSwitches();
-        DrawName();
-        DrawScenario(right);
-        DrawSwitches();
+        constexpr float kWithNavigation = 760;
+        constexpr float kWithName = 1100;
+        const float width = rect_.width() / theme_.scale;
+        const bool navigation = width >= kWithNavigation;
+        view_.ViewState<TopBarState>().navigation = navigation;
+        const std::string title = view_.ui.start_open ? "" : TitleWithSystem(view_);
         canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
                      {theme_.border, theme_.thin});
+        if (view_.ui.presenting) {
+            DrawPresenterControls(navigation);
+        } else {
+            DrawHome(width >= kWithName || (!navigation && view_.ui.start_open));
+            if (navigation) DrawNavigation();
+            Item("###menu", Action::kMenu, _("Menu"), Right(Width(_("Menu"))));
+            if (navigation) {
+                Item("###present", Action::kPresent, _("Present"), Right(Width(_("Present"))));
+            }
+            if (navigation || view_.ui.start_open) DrawLanguages();
+        }
+        DrawPills(std::min(Measure(title) + theme_.space.huge, (right_ - left_) * 0.45F));
+        DrawTitle(title);
     }
 
   private:
-    static constexpr float kPill = 24;
-
     [[nodiscard]] float Measure(std::string_view text) {
-        return canvas_.MeasureText(text, {theme_.ink, theme_.type.small, FontKind::kSemiBold}).x;
+        return canvas_.MeasureText(text, style_).x;
     }
-    [[nodiscard]] float WidthOf(const TopBadge& badge) {
-        return 30 * theme_.scale + (badge.name.empty() ? 0 : Measure(badge.name));
+    [[nodiscard]] float Width(const MsgId& text) { return Measure(view_.Say(text)) + 2 * padding_; }
+    Rect Left(float width) {
+        left_ += width;
+        return {{left_ - width, rect_.min.y}, {left_, rect_.max.y}};
     }
-    [[nodiscard]] Rect At(float left, float width, float height) const {
-        const float half = height / 2 * theme_.scale;
-        return {{left, rect_.center().y - half}, {left + width, rect_.center().y + half}};
+    Rect Right(float width) {
+        right_ -= width;
+        return {{right_, rect_.min.y}, {right_ + width, rect_.max.y}};
     }
 
-    // Lays out the switches from the right edge and returns their left x.
-    float PlaceSwitches() {
-        constexpr float kSide = 32;
-        constexpr float kWithLegend = 1150;
-        std::string languages;
-        for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-            languages.append(i == 0 ? "" : " | ");
-            languages.append(raft::sim::kLanguageShort.In(static_cast<Language>(i)));
+    // Draws a text button for `action`, underlined if it is the `current` section.
+    void Item(const char* id, Action action, const MsgId& text, const Rect& box,
+              bool current = false) {
+        if (InvisibleButtonAt(id, box)) Perform(view_, action);
+        TextStyle style = style_;
+        if (ImGui::IsItemHovered() || IsOn(view_.ui, action)) style.color = theme_.ink;
+        ActionTooltip(view_, action);
+        if (current) {
+            style.color = theme_.accent;
+            canvas_.FillRect(
+                {{box.min.x + padding_, box.max.y - theme_.thick}, box.max - Vec2{padding_, 0}}, 1,
+                theme_.accent);
         }
-        const float side = kSide * theme_.scale;
-        float right = rect_.max.x - theme_.space.small;
-        const auto take = [&](float width) {
-            const Rect box = At(right - width, width, kSide);
-            right = box.min.x - theme_.space.hair;
-            return box;
-        };
-        menu_ = take(side);
-        theme_button_ = take(side);
-        language_ = take(Measure(languages) + 2 * theme_.space.small);
-        help_ = take(side);
-        if (rect_.width() >= kWithLegend * theme_.scale) legend_ = take(side);
-        return right - theme_.space.tight;
+        canvas_.Text({box.min.x + padding_, box.center().y}, view_.Say(text), style);
     }
 
-    void DrawName() {
-        constexpr float kWithName = 980;
-        x_ = rect_.min.x + theme_.space.large;
-        const float y = rect_.center().y;
-        if (InvisibleButtonAt("###home", {rect_.min, {x_ + 24 * theme_.scale, rect_.max.y}}))
-            view_.ui.start_open = true;
-        TooltipForLastItem(view_, view_.Say(_("All lessons")));
-        DrawIcon(canvas_, Icon::kLogo, {x_ + 9 * theme_.scale, y}, 22 * theme_.scale,
+    void DrawHome(bool named) {
+        const TextStyle style{theme_.ink, theme_.type.title, FontKind::kSemiBold};
+        const float logo = 38 * theme_.scale;
+        const Rect box = Left(
+            logo + (named ? canvas_.MeasureText("Raftarium", style).x + theme_.space.large : 0));
+        if (InvisibleButtonAt("###home", box)) Perform(view_, Action::kCourse);
+        DrawIcon(canvas_, Icon::kLogo, {box.min.x + logo / 2, box.center().y}, 24 * theme_.scale,
                  theme_.accent);
-        x_ += 28 * theme_.scale;
-        if (rect_.width() >= kWithName * theme_.scale) {
-            const TextStyle style{theme_.ink, theme_.type.title, FontKind::kSemiBold};
-            canvas_.Text({x_, y}, "Raftarium", style);
-            x_ += canvas_.MeasureText("Raftarium", style).x;
-            const float line = x_ + theme_.space.large / 2;
-            x_ += theme_.space.large;
-            canvas_.Line({line, rect_.min.y + 12 * theme_.scale},
-                         {line, rect_.max.y - 12 * theme_.scale}, {theme_.border, theme_.thin});
-        }
-        x_ += theme_.space.small;
+        if (named) canvas_.Text({box.min.x + logo, box.center().y}, "Raftarium", style);
     }
 
-    // Draws the scenario title, status pills and badges: the mandatory ones, then as many as fit.
-    void DrawScenario(float right) {
-        constexpr float kLeastTitle = 90;
-        constexpr float kGoodTitle = 240;
-        const float gap = theme_.space.small;
-        const auto wide = [&](const std::string& text) {
-            return text.empty() ? 0 : Measure(text) + 2 * theme_.space.small;
+    void DrawNavigation() {
+        const AppState& app_state = view_.app_state;
+        const Action current = view_.ui.start_open || !app_state.narration.lesson.empty()
+                                   ? Action::kCourse
+                               : app_state.source.empty() ? Action::kSandbox
+                                                          : Action::kScenarios;
+        const auto section = [&](const char* id, Action action) {
+            const MsgId& name = SpecOf(action).title;
+            Item(id, action, name, Left(Width(name)), action == current);
         };
-        const std::string bugs = BugsText(view_);
-        const std::string unsaved = UnsavedText(view_);
-        const std::string hint = view_.app_state.modified    ? view_.translator.Say(_("modified"))
-                                 : view_.app_state.continued ? view_.translator.Say(_("continued"))
-                                                             : "";
-        const float room = right - x_;
-        const float alarms = room * 0.34F;
-        const float for_unsaved = std::min(wide(unsaved), bugs.empty() ? alarms : alarms / 2);
-        const float for_bugs = std::min(wide(bugs), alarms - for_unsaved);
-        const float fixed =
-            for_bugs + (for_bugs > 0 ? gap : 0) + for_unsaved + (for_unsaved > 0 ? gap : 0);
-        const std::string name = TitleWithSystem(view_);
-        const float wish = canvas_.MeasureText(name, {theme_.ink, theme_.type.body}).x +
-                           kCaret * theme_.scale + gap;
-        const float title_then = std::min(wish, kGoodTitle * theme_.scale) + gap;
-
-        const std::vector<TopBadges> ways = WaysToShow(view_);
-        const auto taken_by = [&](const TopBadges& badges) {
-            float width = 0;
-            for (const TopBadge& badge : badges) width += WidthOf(badge) + theme_.space.tight;
-            return width;
-        };
-        const auto fits = [&](const TopBadges& way) {
-            return taken_by(way) + fixed + title_then <= room;
-        };
-        const auto fullest = std::find_if(ways.begin(), ways.end(), fits);
-        const TopBadges& badges = fullest != ways.end() ? *fullest : ways.back();
-        float rest = room - taken_by(badges) - fixed;
-        const float for_hint = wide(hint);
-        const bool with_hint =
-            for_hint > 0 && rest - for_hint - gap >= kLeastTitle * theme_.scale + gap;
-        if (with_hint) rest -= for_hint + gap;
-
-        DrawTitle(name, std::max(std::min(wish, rest - gap), 1.0F));
-        if (with_hint) DrawPill("###hint", hint, hint, for_hint, theme_.accent, theme_.accent_soft);
-        DrawPill("###broken", bugs, bugs, for_bugs, theme_.alarm, theme_.alarm_soft);
-        DrawPill("###unsaved", unsaved, view_.translator.Say(view_.app_state.unsaved), for_unsaved,
-                 theme_.alarm, theme_.alarm_soft);
-        x_ = right - taken_by(badges);
-        for (const TopBadge& badge : badges) DrawBadge(badge);
-    }
-
-    // Draws the title as a button that opens the scenario picker.
-    void DrawTitle(const std::string& name, float width) {
-        const Rect box = At(x_, width, 30);
-        x_ += width + theme_.space.small;
-        if (InvisibleButtonAt("###scenarios", box)) Perform(view_, Action::kScenarios);
-        if (ImGui::IsItemHovered()) {
-            canvas_.FillRect({box.min - Vec2{theme_.space.small, 0}, box.max}, theme_.radius,
-                             theme_.hovered);
-        }
-        TooltipForLastItem(view_, view_.Say(_("Open another scenario (o)")));
-        const float caret = kCaret * theme_.scale;
-        DrawEllipsized(canvas_, {box.min.x, box.center().y}, name, {theme_.ink, theme_.type.body},
-                       box.width() - caret);
-        DrawIcon(canvas_, Icon::kCaretDown, {box.max.x - caret / 2, box.center().y},
-                 10 * theme_.scale, theme_.ink_soft);
-    }
-
-    void DrawPill(const char* id, const std::string& text, const std::string& tip, float width,
-                  Color ink, Color ground) {
-        if (width <= 0) return;
-        const Rect box = At(x_, width, kPill);
-        x_ = box.max.x + theme_.space.small;
-        InvisibleButtonAt(id, box);
-        TooltipForLastItem(view_, tip.c_str());
-        canvas_.FillRect(box, box.height() / 2, ground);
-        DrawEllipsized(canvas_, {box.min.x + theme_.space.small, box.center().y}, text,
-                       {ink, theme_.type.small, FontKind::kSemiBold},
-                       box.width() - 2 * theme_.space.small + 1);
-    }
-
-    void DrawBadge(const TopBadge& badge) {
-        UiState& ui = view_.ui;
-        const Rect box = At(x_, WidthOf(badge), kPill);
-        x_ = box.max.x + theme_.space.tight;
-        ImGui::PushID(badge.id.c_str());
-        if (InvisibleButtonAt("###badge", box)) {
-            const bool open = ui.evidence_of != badge.id;
-            CloseDialogs(ui);
-            if (badge.overdue) OpenWhyNot(view_, *badge.overdue);
-            if (open && !badge.overdue) ui.evidence_of = badge.id;
-        }
-        TooltipForLastItem(view_, badge.tip.c_str());
-        ImGui::PopID();
-        const Color ink = badge.ok ? theme_.good : theme_.alarm;
-        canvas_.FillRect(box, box.height() / 2, badge.ok ? theme_.good_soft : theme_.alarm_soft);
-        if (ImGui::IsItemHovered()) canvas_.StrokeRect(box, box.height() / 2, {ink, theme_.thin});
-        const Vec2 sign{box.min.x + 14 * theme_.scale, box.center().y};
-        DrawIcon(canvas_, badge.ok ? Icon::kCheck : Icon::kWarning, sign, 11 * theme_.scale, ink);
-        canvas_.Text(sign + Vec2{9 * theme_.scale, 0}, badge.name,
-                     {ink, theme_.type.small, FontKind::kSemiBold});
-    }
-
-    void DrawSwitches() {
-        const auto button = [&](const char* id, Icon icon, const Rect& rect, Action action,
-                                const MsgId& tip) {
-            if (rect.width() <= 0) return;
-            const bool on = action != Action::kNextTheme && IsOn(view_.ui, action);
-            if (IconButton(view_, id, icon, rect, {.on = on, .bare = true})) {
-                Perform(view_, action);
-            }
-            TooltipForLastItem(view_, view_.Say(tip));
-        };
-        button("###legend", Icon::kInfo, legend_, Action::kLegend, _("What the shapes mean (h)"));
-        button("###help", Icon::kQuestion, help_, Action::kHelp, _("Keys and mouse (F1)"));
-        DrawLanguages();
-        button("###theme", IconOf(view_.ui.theme), theme_button_, Action::kNextTheme,
-               _("Light, dark or projector"));
-        button("###menu", Icon::kMenu, menu_, Action::kMenu, _("All that can be done (F10)"));
+        section("###sandbox", Action::kSandbox);
+        section("###course", Action::kCourse);
+        section("###scenarios", Action::kScenarios);
+        const float caret = 10 * theme_.scale;
+        const Rect tools = Left(Width(_("Tools")) + caret);
+        view_.ViewState<TopBarState>().tools_x = tools.min.x;
+        Item("###tools", Action::kTools, _("Tools"), tools);
+        DrawIcon(canvas_, Icon::kCaretDown, {tools.max.x - caret, tools.center().y}, caret,
+                 theme_.ink_soft);
     }
 
     // Lists all languages and highlights the current one.
     void DrawLanguages() {
-        if (InvisibleButtonAt("###language", language_)) Perform(view_, Action::kLanguage);
-        if (ImGui::IsItemHovered()) canvas_.FillRect(language_, theme_.radius, theme_.hovered);
-        TooltipForLastItem(view_, view_.Say(_("Another language (l)")));
-        Vec2 at{language_.min.x + theme_.space.small, language_.center().y};
-        const auto word = [&](const char* text, bool spoken) {
-            const TextStyle style{spoken ? theme_.accent : theme_.ink_soft, theme_.type.small,
-                                  FontKind::kSemiBold};
-            canvas_.Text(at, text, style);
-            at.x += canvas_.MeasureText(text, style).x;
-        };
+        std::vector<const char*> words;
+        float width = 2 * padding_;
         for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-            const auto language = static_cast<Language>(i);
-            if (i > 0) word(" | ", false);
-            word(raft::sim::kLanguageShort.In(language), language == view_.ui.language);
+            if (i > 0) words.push_back(" | ");
+            words.push_back(raft::sim::kLanguageShort.In(static_cast<Language>(i)));
+        }
+        for (const char* word : words) width += Measure(word);
+        const Rect box = Right(width);
+        if (InvisibleButtonAt("###language", box)) Perform(view_, Action::kLanguage);
+        ActionTooltip(view_, Action::kLanguage);
+        Vec2 at{box.min.x + padding_, box.center().y};
+        for (std::size_t i = 0; i < words.size(); ++i) {
+            TextStyle style = style_;
+            if (i == 2 * static_cast<std::size_t>(view_.ui.language)) style.color = theme_.ink;
+            canvas_.Text(at, words[i], style);
+            at.x += Measure(words[i]);
         }
     }
 
-    static constexpr float kCaret = 22;
+    // Present mode has no playback bar, so a presenter without a keyboard needs these.
+    void DrawPresenterControls(bool with_time) {
+        Item("###present", Action::kPresent, _("Exit"), Right(Width(_("Exit"))));
+        const auto button = [&](const char* id, Icon icon, Action action) {
+            const Rect box = Right(rect_.height() - theme_.space.small).Inset(theme_.space.hair);
+            if (IconButton(view_, id, icon, box, {.bare = true})) Perform(view_, action);
+            ActionTooltip(view_, action);
+        };
+        button("###step", Icon::kStep, Action::kStep);
+        button("###play", view_.app_state.playing ? Icon::kPause : Icon::kPlay, Action::kPlay);
+        button("###back", Icon::kBack, Action::kBack);
+        if (!with_time) return;
+        const Rect box = Right(104 * theme_.scale);
+        canvas_.Text({box.max.x - theme_.space.small, box.center().y},
+                     TimeText(view_.cluster.now()),
+                     {theme_.ink_soft, theme_.type.body, FontKind::kMono, Align::kRight});
+    }
+
+    // Draws the pills, shortened until `for_title` pixels remain for the title.
+    void DrawPills(float for_title) {
+        std::vector<StatusPill> pills = StatusPills(view_);
+        const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
+        const auto width = [&](const StatusPill& pill) {
+            const float text = canvas_.MeasureText(pill.text, style).x;
+            return 34 * theme_.scale + (pill.text.empty() ? 0 : text + theme_.space.small);
+        };
+        const auto fits = [&](float room) {
+            for (const StatusPill& pill : pills) room -= width(pill);
+            return room >= 0;
+        };
+        const float room = right_ - left_;
+        for (std::size_t i = pills.size(); i-- > 0 && !fits(room - for_title);) {
+            pills[i].text = pills[i].brief;
+        }
+        // Only the badge's icon is unambiguous without a label, so it loses its label first.
+        for (std::size_t i = 0; i < pills.size() && !fits(room - (i == 0 ? for_title : 0)); ++i) {
+            pills[i].text.clear();
+        }
+        for (const StatusPill& pill : pills) DrawPill(pill, Right(width(pill)), style);
+    }
+
+    void DrawPill(const StatusPill& pill, const Rect& slot, TextStyle style) {
+        UiState& ui = view_.ui;
+        if (InvisibleButtonAt(pill.id, slot)) {
+            const bool open = ui.evidence_of != pill.property;
+            CloseDialogs(ui);
+            if (pill.overdue) {
+                OpenWhyNot(view_, *pill.overdue);
+            } else if (pill.property.empty()) {
+                ui.told = pill.tip;  // A touch screen has no tooltips.
+            } else if (open) {
+                ui.evidence_of = pill.property;
+            }
+        }
+        TooltipForLastItem(view_, pill.tip.c_str());
+        const Vec2 half{slot.width() / 2 - 3 * theme_.scale, 13 * theme_.scale};
+        const Rect box{slot.center() - half, slot.center() + half};
+        style.color = pill.ok ? theme_.good : theme_.alarm;
+        canvas_.FillRect(box, half.y, pill.ok ? theme_.good_soft : theme_.alarm_soft);
+        if (ImGui::IsItemHovered()) canvas_.StrokeRect(box, half.y, {style.color, theme_.thin});
+        const Vec2 icon{box.min.x + 14 * theme_.scale, box.center().y};
+        DrawIcon(canvas_, pill.ok ? Icon::kCheck : Icon::kWarning, icon, 12 * theme_.scale,
+                 style.color);
+        canvas_.Text(icon + Vec2{11 * theme_.scale, 0}, pill.text, style);
+    }
+
+    void DrawTitle(const std::string& title) {
+        const Rect box = Left(right_ - left_);
+        const float room = box.width() - 2 * theme_.space.small;
+        if (title.empty() || room < theme_.space.huge) return;
+        const TextStyle style{theme_.ink, theme_.type.body,
+                              view_.ui.presenting ? FontKind::kSemiBold : FontKind::kRegular};
+        const std::string shown = Ellipsize(canvas_, title, style, room);
+        canvas_.Text({box.min.x + theme_.space.small, box.center().y}, shown, style);
+        if (InvisibleButtonAt("###title", box) && shown != title) view_.ui.told = title;
+        if (shown != title) TooltipForLastItem(view_, title.c_str());
+    }
 
     const View& view_;
-    const Theme& theme_;
+    const Theme& theme_ = view_.theme;
     ImguiCanvas canvas_;
     const Rect rect_;
-    float x_ = 0;  // The x of the next item.
-    Rect legend_{};
-    Rect help_{};
-    Rect language_{};
-    Rect theme_button_{};
-    Rect menu_{};
+    const TextStyle style_{theme_.ink_soft, theme_.type.body, FontKind::kSemiBold};
+    const float padding_ = (rect_.width() < 1000 * theme_.scale ? 7.0F : 12.0F) * theme_.scale;
+    float left_;  // The free part of the bar.
+    float right_;
 };
+
+// ---- The main menu and the Tools menu ----
+
+struct TopMenuState {
+    std::size_t row = kNoRow;  // The row selected with the arrow keys.
+};
+
+std::vector<Action> TopMenuActions(const View& view) {
+    using enum Action;
+    if (view.ui.tools_open) {
+        return {kWhatIf, kRisk, kModelChecker, kFuzz, kExperiments, kRealSystems};
+    }
+    std::vector<Action> rows;
+    if (!view.ViewState<TopBarState>().navigation) {
+        rows = {kSandbox, kCourse, kScenarios, kTools, kPresent, kLanguage};
+    }
+    rows.push_back(kPalette);
+    if (!view.ui.start_open)
+        rows.insert(rows.end(), {kRestart, kSave, kFigure, kCopyLink, kRecord});
+    rows.insert(rows.end(), {kNextTheme, kSettings, kHelp, kQuit});
+    return rows;
+}
+
+// Returns the second line of a menu row: why it is disabled or, for a tool, what it does.
+const char* MenuDetail(const View& view, const ActionSpec& row) {
+    const MsgId reason = DisabledReason(view, row);
+    return !reason.empty() ? view.Say(reason) : view.ui.tools_open ? view.Say(row.about) : "";
+}
+
+float MenuRowHeight(const View& view, const ActionSpec& row, float width) {
+    const Theme& theme = view.theme;
+    const std::string_view detail = MenuDetail(view, row);
+    const float below = detail.empty() ? 0
+                                       : WrappedHeight(view, detail, FontKind::kRegular,
+                                                       theme.type.small, width - theme.space.huge);
+    return 34 * theme.scale + below;
+}
+
+// Draws a row at ImGui's cursor. Returns true when clicked.
+bool DrawMenuRow(const View& view, const ActionSpec& row, bool chosen, float width) {
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+    const Rect box{corner, corner + Vec2{width, MenuRowHeight(view, row, width)}};
+    ImGui::PushID(row.title.english());
+    const bool clicked = InvisibleButtonAt("###action", box);
+    ImGui::PopID();
+    if (chosen || ImGui::IsItemHovered()) {
+        canvas.FillRect(box, theme.radius, chosen ? theme.accent_soft : theme.hovered);
+    }
+    const Vec2 at = corner + Vec2{theme.space.medium, 17 * theme.scale};
+    const bool enabled = DisabledReason(view, row).empty();
+    canvas.Text(at, view.Say(row.title),
+                {enabled ? theme.ink : theme.ink_soft, theme.type.body,
+                 view.ui.tools_open ? FontKind::kSemiBold : FontKind::kRegular});
+    const Vec2 end{box.max.x - theme.space.medium, at.y};
+    canvas.Text(end, ShortcutLabel(row, view.ui.language),
+                {theme.ink_soft, theme.type.small, FontKind::kRegular, Align::kRight});
+    if (IsOn(view.ui, row)) {
+        DrawIcon(canvas, Icon::kCheck, end - Vec2{theme.space.small, 0}, theme.space.medium,
+                 theme.accent);
+    }
+    DrawWrappedText(view, at + Vec2{0, 10 * theme.scale}, MenuDetail(view, row), FontKind::kRegular,
+                    theme.type.small, theme.ink_soft, width - theme.space.huge);
+    return clicked;
+}
 
 // ---- The playback bar ----
 
-struct ClockGoal {
-    StepUnit unit;
-    const char* id;
-    MsgId name;
-    MsgId event;  // The long form of `name`.
-};
-// A narrow window drops these from the end.
-constexpr std::array<ClockGoal, 6> kClockGoals{
-    {{StepUnit::kMessage, "message", _("message"), _("message")},
-     {StepUnit::kRole, "role", _("role"), _("change of role")},
-     {StepUnit::kCommit, "commit", _("commit"), _("commit")},
-     {StepUnit::kTerm, "term", _("term"), _("new term")},
-     {StepUnit::kBookmark, "bookmark", _("bookmark"), _("bookmark")},
-     {StepUnit::kViolation, "violation", _("violation"), _("violation")}}};
-
-// Lays out the playback controls from left to right. The command line gets the remaining width.
-class ClockBar {
+// Fills one row of the playback bar from both ends.
+class PlaybackRow {
   public:
-    ClockBar(const View& view, const Rect& rect)
+    PlaybackRow(const View& view, const Rect& rect)
         : view_(view),
-          theme_(view.theme),
           canvas_(WindowCanvas(view)),
-          x_(rect.min.x + view.theme.space.large),
-          y_(rect.center().y),
-          end_(rect.max.x - view.theme.space.large) {}
+          rest_(rect),
+          labels_(rect.width() >= 1000 * view.theme.scale) {}
 
-    // Returns the rectangle left for the command line.
+    // Draws the controls and returns the space between them.
     Rect Draw() {
-        constexpr float kLeastCommandLine = 160;
-        const float most = end_ - kLeastCommandLine * theme_.scale - theme_.space.small;
-        DrawButtons();
-        TextStyle clock{theme_.ink, theme_.type.clock, FontKind::kMono};
-        const std::string time = TimeText(view_.cluster.now());
-        // On a phone the clock is the last item that fits, so shrink it if necessary.
-        clock.size *= Clamp((end_ - x_) / canvas_.MeasureText(time, clock).x, 0.6F, 1.0F);
-        const float width = std::max(100 * theme_.scale, canvas_.MeasureText(time, clock).x);
-        canvas_.Text(Take(width, 0, theme_.space.medium).min, time, clock);
-        DrawSpeed(most);
-        DrawGoals(most);
-        const float left = std::min(x_ + theme_.space.tight, end_ - 1);
-        const float half = 17 * theme_.scale;
-        return {{left, y_ - half}, {end_, y_ + half}};
+        const bool playing = view_.app_state.playing;
+        Button("###back", Action::kBack, Icon::kBack, _("Back", "playback"));
+        Button("###play", Action::kPlay, playing ? Icon::kPause : Icon::kPlay,
+               playing ? _("Pause") : _("Play"));
+        Button("###step", Action::kStep, Icon::kStep, _("Step"));
+        const bool words = !IsPhoneWidth(rest_.max.x, theme_.scale);
+        Link("###details", Action::kDetails, Icon::kTimeline, words ? _("Details") : MsgId());
+        Link("###undo", Action::kUndo, Icon::kUndo, words ? _("Undo") : MsgId());
+        DrawClock();
+        return rest_;
     }
 
   private:
-    Rect Take(float width, float height, float gap) {
-        const Rect rect{{x_, y_ - height / 2}, {x_ + width, y_ + height / 2}};
-        x_ += width + gap;
-        return rect;
-    }
-    [[nodiscard]] float Measure(const MsgId& text, FontKind font = FontKind::kRegular) {
-        return canvas_.MeasureText(view_.Say(text), {theme_.ink, theme_.type.small, font}).x;
-    }
-    // Draws a label for the following control.
-    void Word(const MsgId& text) {
-        canvas_.Text(Take(Measure(text), 0, theme_.space.small).min, view_.Say(text),
-                     {theme_.ink_soft, theme_.type.small});
+    [[nodiscard]] Rect Slot(float left, float width) const {
+        const float half = std::min(22 * theme_.scale, rest_.height() / 2 - theme_.space.tight);
+        return {{left, rest_.center().y - half}, {left + width, rest_.center().y + half}};
     }
 
-    void DrawButtons() {
-        float gap = theme_.space.tight;
-        const auto button = [&](const char* id, Icon icon, const MsgId& tip,
-                                const ButtonStyle& look = {}) {
-            const float side = (look.bare ? 24 : 36) * theme_.scale;
-            const Rect rect = Take(side, look.bare ? side : side * 0.9F, gap);
-            const bool clicked = IconButton(view_, id, icon, rect, look);
-            if (ImGui::IsItemHovered()) {
-                const std::string key = ShortcutLabel(Action::kRestart, view_.ui.language);
-                TooltipForLastItem(view_, view_.translator.Say(tip, {{"key", key}}).c_str());
-            }
-            return clicked;
-        };
-        const bool playing = view_.app_state.playing;
-        if (button("###start", Icon::kToStart, _("To the beginning (home)"))) {
-            view_.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kStart});
-        }
-        if (button("###back", Icon::kBack, _("Back by one event (left arrow)"))) {
-            view_.Do(raft::sim::GoBack{});
-        }
-        if (button("###play", playing ? Icon::kPause : Icon::kPlay,
-                   playing ? _("Hold the clock (space)") : _("Let time run (space)"),
-                   {.primary = true})) {
-            view_.PostIntent(playing ? Intent{Pause{}} : Intent{Play{}});
-        }
-        if (button("###step", Icon::kStep, _("One event (right arrow)"))) {
-            view_.PostIntent(StepEvents{1});
-        }
-        if (button("###end", Icon::kToEnd, _("To the end of this branch (end)"))) {
-            view_.Do(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kEnd});
-        }
-        x_ += theme_.space.tight;
-        if (button("###restart", Icon::kRestart,
-                   _("The scenario anew, without what was done ({key})"), {.bare = true})) {
-            view_.PostIntent(Restart{});
-        }
-        gap = theme_.space.medium;
-        bool& timeline = view_.ui.timeline_open;
-        if (button("###timeline-open", Icon::kTimeline, _("Timeline (g)"),
-                   {.on = timeline, .bare = true})) {
-            timeline = !timeline;
-        }
+    // Draws an icon and a label, centered together in `box`.
+    void DrawLabel(const Rect& box, Icon icon, const MsgId& label, const TextStyle& style) {
+        const char* const text = label.empty() ? "" : view_.Say(label);
+        const float size = 15 * theme_.scale;
+        const float after =
+            label.empty() ? 0 : theme_.space.small * 0.75F + canvas_.MeasureText(text, style).x;
+        const Vec2 at{box.center().x - after / 2, box.center().y};
+        DrawIcon(canvas_, icon, at, size, style.color);
+        canvas_.Text(at + Vec2{size / 2 + theme_.space.small * 0.75F, 0}, text, style);
     }
 
-    void DrawSpeed(float most) {
-        const double speed = raft::sim::ToDouble(view_.app_state.speed);
-        const std::string text = raft::sim::SpeedText(view_.app_state.speed);
-        const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
-        const float for_text = std::max(canvas_.MeasureText(text, style).x, 46 * theme_.scale);
-        const float slider = 100 * theme_.scale;
-        const float without = slider + for_text + 2 * theme_.space.small;
-        if (x_ + Measure(_("speed")) + theme_.space.small + without <= most) Word(_("speed"));
-
-        const Rect rect = Take(slider, 22 * theme_.scale, theme_.space.small);
-        if (const auto share = Slider(view_, "###speed", rect, raft::sim::SpeedToSlider(speed))) {
-            const double wish = raft::sim::SliderToSpeed(*share);
-            if (wish < speed || wish > speed) view_.PostIntent(SetSpeed{wish});
-        }
-        canvas_.Text(Take(for_text, 0, theme_.space.small).min, text, style);
+    void Button(const char* id, Action action, Icon icon, const MsgId& label) {
+        const Rect box = Slot(rest_.min.x, (labels_ ? 84.0F : 46.0F) * theme_.scale);
+        rest_.min.x = box.max.x + theme_.space.small * 0.75F;
+        const bool primary = action == Action::kPlay;
+        if (TextButton(view_, id, "", box, {.primary = primary})) Perform(view_, action);
+        ActionTooltip(view_, action);
+        DrawLabel(
+            box, icon, labels_ ? label : MsgId(),
+            {primary ? theme_.ink_on_accent : theme_.ink, theme_.type.large, FontKind::kSemiBold});
     }
 
-    // Draws as many "step to" controls as fit, with their label only if all of them do.
-    void DrawGoals(float most) {
-        constexpr float kCommandHint = 45;  // Extra command line width, preferred to the label.
-        const float arrow = 15 * theme_.scale;
-        const auto wide = [&](const ClockGoal& goal) {
-            return 2 * arrow + Measure(goal.name, FontKind::kSemiBold);
-        };
-        float all = Measure(_("step to:")) + theme_.space.small - theme_.space.tight;
-        for (const ClockGoal& goal : kClockGoals) all += wide(goal) + theme_.space.tight;
-        if (x_ + all <= most - kCommandHint * theme_.scale) Word(_("step to:"));
-        for (const ClockGoal& goal : kClockGoals) {
-            if (x_ + wide(goal) > most) return;
-            DrawGoal(goal, arrow);
+    // Draws a borderless button at the right end. Clicking a disabled one shows the reason.
+    void Link(const char* id, Action action, Icon icon, const MsgId& label) {
+        TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
+        const float width = 38 * theme_.scale +
+                            (label.empty() ? 0 : canvas_.MeasureText(view_.Say(label), style).x);
+        const Rect box = Slot(rest_.max.x - width, width);
+        rest_.max.x = box.min.x;
+        const bool on = IsOn(view_.ui, action);
+        if (TextButton(view_, id, "", box, {.on = on, .bare = true})) Perform(view_, action);
+        if (action == Action::kUndo && !view_.app_state.undo.empty() && ImGui::IsItemHovered()) {
+            const Placeholders undone{{"command", view_.app_state.undo}};
+            TooltipForLastItem(view_,
+                               view_.translator.Say(_("Undo {command} (Ctrl Z)"), undone).c_str());
+        } else {
+            ActionTooltip(view_, action);
         }
+        if (on) style.color = theme_.accent;
+        if (!DisabledReason(view_, SpecOf(action)).empty()) {
+            style.color = theme_.ink_soft.WithAlpha(0.55F);
+        }
+        DrawLabel(box, icon, label, style);
     }
 
-    // Draws one "step to" control: back arrow, name, forward arrow.
-    void DrawGoal(const ClockGoal& goal, float arrow) {
-        const float height = theme_.type.small * 1.5F;
-        const TextStyle style{theme_.accent, theme_.type.small, FontKind::kSemiBold};
-        const auto part = [&](const char* id, const Rect& rect, const MsgId& where) {
-            const bool clicked = InvisibleButtonAt(id, rect);
-            if (ImGui::IsItemHovered()) {
-                canvas_.FillRect(rect, theme_.radius_small, theme_.hovered);
-            }
-            const std::string tip = std::string(view_.Say(where)) + view_.Say(goal.event);
-            TooltipForLastItem(view_, tip.c_str());
-            return clicked;
-        };
-        ImGui::PushID(goal.id);
-        const Rect back = Take(arrow, height, 0);
-        if (part("###last", back, _("Back to before the last "))) {
-            view_.Do(raft::sim::GoBack{.unit = goal.unit});
-        }
-        const float width = canvas_.MeasureText(view_.Say(goal.name), style).x + arrow;
-        const Rect on = Take(width, height, theme_.space.tight);
-        if (part("###next", on, _("On to the next "))) view_.PostIntent(StepToNext{goal.unit});
-        ImGui::PopID();
-        const float size = 9 * theme_.scale;
-        DrawIcon(canvas_, Icon::kCaretLeft, back.center(), size, theme_.accent);
-        canvas_.Text({on.min.x, y_}, view_.Say(goal.name), style);
-        DrawIcon(canvas_, Icon::kCaretRight, {on.max.x - arrow / 2, y_}, size, theme_.accent);
+    // Draws the time above the speed control.
+    void DrawClock() {
+        const Rect box = Slot(rest_.min.x + theme_.space.tight, 112 * theme_.scale);
+        rest_.min.x = box.max.x;
+        const float middle = box.center().y;
+        TextStyle style{theme_.ink, theme_.type.clock, FontKind::kMono};
+        const std::string time = TimeText(view_.cluster.now());
+        const float room = box.width() - theme_.space.small;
+        style.size *= std::min(room / canvas_.MeasureText(time, style).x, 1.0F);
+        canvas_.Text({box.min.x + theme_.space.tight, (box.min.y + middle) / 2}, time, style);
+        DrawSpeedControl(view_, {{box.min.x + theme_.space.tight, middle}, box.max});
     }
 
     const View& view_;
-    const Theme& theme_;
+    const Theme& theme_ = view_.theme;
     ImguiCanvas canvas_;
-    float x_ = 0;  // The x of the next item.
-    float y_ = 0;
-    float end_ = 0;
+    Rect rest_;
+    const bool labels_;
 };
-
-// ---- The command line ----
-
-struct CommandLineState {
-    std::size_t back = 0;  // Position in `UiState::command_history` from the end; 0 for a new line.
-};
-
-// Up and down browse the command history; below the newest entry is an empty line.
-int OnCommandHistory(ImGuiInputTextCallbackData* data) {
-    UiState& ui = *static_cast<UiState*>(data->UserData);
-    const std::vector<std::string>& lines = ui.command_history;
-    std::size_t& back = ui.own.Of<CommandLineState>().back;
-    if (data->EventKey == ImGuiKey_UpArrow && back < lines.size()) ++back;
-    if (data->EventKey == ImGuiKey_DownArrow && back > 0) --back;
-    data->DeleteChars(0, data->BufTextLen);
-    if (back > 0) data->InsertChars(0, lines[lines.size() - back].c_str());
-    return 0;
-}
-
-void SendCommand(const View& view) {
-    constexpr std::size_t kMostRemembered = 100;
-    UiState& ui = view.ui;
-    const std::string text = ui.command_text.data();
-    ui.command_text.fill('\0');
-    ui.command_wants_focus = true;
-    view.ViewState<CommandLineState>().back = 0;
-    if (text.find_first_not_of(' ') == std::string::npos) return;
-    TypedInput typed = ParseTypedInput(view, text);
-    if (typed.wish) {
-        view.PostIntent(std::move(*typed.wish));
-    } else if (typed.error) {
-        ui.told = typed.error->error.In(ui.language);
-    }
-    if (ui.command_history.size() >= kMostRemembered) {
-        ui.command_history.erase(ui.command_history.begin());
-    }
-    ui.command_history.push_back(text);
-}
-
-// Draws the completions in a box above the command line.
-void DrawCompletions(const View& view, const Rect& line) {
-    constexpr std::size_t kMost = 8;
-    const Theme& theme = view.theme;
-    const NamesInScope there(view);
-    auto hints = raft::sim::Complete(view.ui.command_text.data(), there.names());
-    if (hints.empty()) return;
-    hints.resize(std::min(hints.size(), kMost));
-    ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
-    const TextStyle style{theme.ink, theme.type.small, FontKind::kMono};
-    float width = line.width();
-    for (const std::string& hint : hints) {
-        const float need = canvas.MeasureText(hint, style).x + 2 * theme.space.medium;
-        width = std::max(width, std::min(need, line.max.x - theme.space.medium));
-    }
-    const float pitch = theme.type.small * 1.5F;
-    const float height = static_cast<float>(hints.size()) * pitch + theme.space.medium;
-    const Rect box{{line.max.x - width, line.min.y - theme.space.medium - height},
-                   {line.max.x, line.min.y - theme.space.medium}};
-    canvas.FillRect(box, theme.radius, theme.raised);
-    canvas.StrokeRect(box, theme.radius, {theme.border, theme.thin});
-    Vec2 at = box.min + Vec2{theme.space.medium, theme.space.medium / 2 + pitch / 2};
-    for (const std::string& hint : hints) {
-        DrawEllipsized(canvas, at, hint, style, width - 2 * theme.space.medium);
-        at.y += pitch;
-    }
-}
-
-void DrawCommandLine(const View& view, const Rect& rect) {
-    const Theme& theme = view.theme;
-    UiState& ui = view.ui;
-    const FontScope font(view, FontKind::kMono, theme.type.small);
-    PositionNextField(rect, theme.type.small, theme.space.medium);
-    if (ui.command_wants_focus) {
-        // An Escape right after Enter cancels the refocusing.
-        if (!EscapePressed()) ImGui::SetKeyboardFocusHere();
-        ui.command_wants_focus = false;
-    }
-    const bool was_open = ui.command_open;
-    const bool entered =
-        ImGui::InputTextWithHint(
-            "###command", view.Say(_("type a command: crash S3")), ui.command_text.data(),
-            ui.command_text.size(),
-            ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_CallbackHistory,
-            OnCommandHistory, &ui) ||
-        FieldMissedEnter();
-    ui.command_open = ImGui::IsItemActive();
-    ImGui::PopStyleVar();
-    if (entered) SendCommand(view);
-    // Escape discards the unfinished text.
-    if (was_open && !ui.command_open && EscapePressed()) ui.command_text.fill('\0');
-    if (ui.command_open) DrawCompletions(view, rect);
-}
 
 }  // namespace
 
@@ -615,11 +480,54 @@ void DrawTopBar(const View& view, const Rect& rect) {
     EndPanel();
 }
 
+void DrawTopMenus(const View& view, float top, Vec2 screen) {
+    UiState& ui = view.ui;
+    if (!ui.actions_open && !ui.tools_open) return;
+    const Theme& theme = view.theme;
+    const float margin = theme.space.small;
+    const std::vector<Action> rows = TopMenuActions(view);
+    Vec2 size{std::min((ui.tools_open ? 420.0F : 290.0F) * theme.scale, screen.x - 2 * margin),
+              2 * margin + 1};
+    for (const Action action : rows) {
+        size.y += MenuRowHeight(view, SpecOf(action), size.x - 2 * margin);
+    }
+    Vec2 corner{screen.x - margin - size.x, top + theme.space.tight};
+    const auto& bar = view.ViewState<TopBarState>();
+    if (ui.tools_open && bar.navigation) corner.x = std::min(corner.x, bar.tools_x);
+    size.y = std::min(size.y, screen.y - corner.y - margin);
+    const bool open =
+        BeginDialog(view, ui.tools_open ? "###tools-menu" : "###actions", corner, {0, 0}, size);
+    std::size_t& row = view.ViewState<TopMenuState>().row;
+    if (ImGui::IsWindowAppearing() || row >= rows.size()) row = kNoRow;
+    const bool moved = NavigateRows(row, rows.size());
+    std::optional<Action> chosen;
+    if (row != kNoRow && ImGui::IsKeyPressed(ImGuiKey_Enter, false)) chosen = rows[row];
+    BeginPanel("###rows", Rect{corner, corner + size}.Inset(margin), theme.raised, true);
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    const float width = ImGui::GetContentRegionAvail().x;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        if (DrawMenuRow(view, SpecOf(rows[i]), i == row, width)) chosen = rows[i];
+        if (moved && i == row) ImGui::SetScrollHereY();
+    }
+    ImGui::PopStyleVar();
+    EndPanel();
+    EndDialog();
+    if (!open || chosen) ui.actions_open = ui.tools_open = false;
+    if (chosen) Perform(view, *chosen);
+}
+
 void DrawTransportBar(const View& view, const Rect& rect) {
-    BeginPanel("###transport", rect, view.theme.panel);
-    WindowCanvas(view).Line(rect.min, {rect.max.x, rect.min.y},
-                            {view.theme.border, view.theme.thin});
-    DrawCommandLine(view, ClockBar(view, rect).Draw());
+    const Theme& theme = view.theme;
+    BeginPanel("###transport", rect, theme.panel);
+    WindowCanvas(view).Line(rect.min, {rect.max.x, rect.min.y}, {theme.border, theme.thin});
+    const Vec2 margin{theme.space.medium, 0};
+    Rect row{rect.min + margin, rect.max - margin};
+    // On a phone, the timeline has a row of its own above the buttons.
+    const bool two_rows = rect.height() > 90 * theme.scale;
+    if (two_rows) row.min.y += 44 * theme.scale;
+    const Rect between = PlaybackRow(view, row).Draw();
+    DrawTimelineStrip(view, two_rows ? Rect{rect.min + margin, {row.max.x, row.min.y}}
+                                     : Rect{between.min + margin, between.max - margin});
     EndPanel();
 }
 

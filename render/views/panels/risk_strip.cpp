@@ -274,7 +274,7 @@ class RiskStrip {
 
 float RiskStripHeight(const View& view, Vec2 screen) {
     const float height = std::round(96 * view.theme.scale);
-    return view.ui.risk_open && !view.ui.alone && !view.InLesson() && screen.y >= 4 * height
+    return view.ui.risk_open && !view.ui.presenting && !view.InLesson() && screen.y >= 4 * height
                ? height
                : 0;
 }

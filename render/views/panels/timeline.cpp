@@ -1,5 +1,5 @@
-// The timeline panel: a lane of roles for each server, messages as slanted lines, and event marks.
-// The pointer seeks, pans and zooms.
+// The detailed timeline: a lane of roles for each server, messages as slanted lines, and event
+// marks. The pointer seeks, pans and zooms.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -45,15 +45,14 @@ double PresentOf(const View& view) {
     return static_cast<double>(view.app_state.history.now());
 }
 
-// Returns the last time to show on this branch.
+}  // namespace
+
 double EndOfRun(const View& view) {
     if (view.app_state.narration.ran_ahead) return PresentOf(view);
     const raft::sim::History& history = view.app_state.history;
     const auto end = static_cast<double>(history.branches()[history.branch()].end.at);
     return std::max(end, PresentOf(view));
 }
-
-}  // namespace
 
 TimelineRange RangeInView(const View& view) {
     // The default range has this length, or covers the whole run if that is shorter.

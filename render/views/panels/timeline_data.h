@@ -36,6 +36,8 @@ struct TimelineRange {
 // Returns `range` shifted by `by`, limited so that it still shows part of the run up to `end`.
 [[nodiscard]] TimelineRange Panned(const TimelineRange& range, double end, double by);
 
+// Returns the last time to show on this branch. A narration's future stays hidden.
+[[nodiscard]] double EndOfRun(const View& view);
 // Returns the range that the timeline currently shows.
 [[nodiscard]] TimelineRange RangeInView(const View& view);
 

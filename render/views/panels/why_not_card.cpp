@@ -141,7 +141,7 @@ float DrawCardPart(const View& view, const char* id, const Rect& area, float ind
 void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {
     if (view.InLesson()) return;
     view.ui.why_not = goal;
-    view.ui.alone = false;
+    view.ui.presenting = false;
 }
 
 void FollowWhyNot(const View& view) {

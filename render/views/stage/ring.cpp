@@ -963,7 +963,7 @@ void DrawAroundRing(const View& view, Canvas& canvas, const RingLayout& ring,
                          {{stage.center().x, top}, {stage.max.x - margin, layout.ring.max.y}},
                          taken);
     }
-    if (view.ui.alone || view.cluster.recorded()) return;
+    if (view.ui.presenting || view.ui.slide || view.cluster.recorded()) return;
     DrawGreyCrown(view, {stage.min.x + margin, layout.ring.min.y});
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
     const char* const text = view.Say(_("change the cluster…"));
@@ -999,9 +999,8 @@ void DrawRing(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     // The dock has no space for the legend.
     const bool on_stage = view.ui.stage_view == ViewById("ring") && !view.InLesson();
-    StageLayout layout = LayOutStage(
-        area, view.ui.legend_open && view.ui.legend_fits && on_stage && !view.cluster.recorded(),
-        theme.scale);
+    StageLayout layout =
+        LayOutStage(area, view.ui.legend_open && on_stage && !view.cluster.recorded(), theme.scale);
     if (view.InLesson()) {
         layout.ring = layout.stage.Inset(theme.space.small);
         // Leave space for the values below the lowest servers.
