@@ -1,7 +1,6 @@
 // Presentation aids: the toast and the pointer trail.
 #include <algorithm>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "render/views/views.h"
@@ -25,61 +24,6 @@ void DrawToast(const View& view, const Rect& stage) {
     const Vec2 at{stage.center().x, stage.max.y - theme.space.huge * 2};
     canvas.FillRect({at - half, at + half}, theme.radius, theme.tooltip_fill);
     canvas.Text(at, text, style);
-}
-
-// ---- The large caption ----
-
-namespace {
-
-std::string CaptionOf(const View& view) {
-    const AppState& app_state = view.app_state;
-    if (const auto& slide = view.ui.slide) {
-        if (slide->caption) return *slide->caption;
-        const Narration& narration = app_state.narration;
-        for (const raft::LocalizedText* said :
-             {&narration.reply, &narration.prompt, &narration.text, &app_state.notice.text}) {
-            if (!said->empty()) return view.translator.Say(*said);
-        }
-    }
-    const raft::sim::Event* last = app_state.story.last_major_event();
-    return last != nullptr ? view.translator.Tell(*last).text : "";
-}
-
-}  // namespace
-
-void DrawCaption(const View& view, const Rect& area) {
-    constexpr std::size_t kLinesMax = 2;
-    const Theme& theme = view.theme;
-    BeginPanel("###caption", area, theme.caption_fill);
-    ImguiCanvas canvas = WindowCanvas(view);
-    const std::string text = CaptionOf(view);
-    const float width = area.width() - 2 * theme.space.large;
-    const float room = area.height() - theme.space.small;
-    // Use the largest font that fits on two lines, and truncate if even the smallest does not.
-    TextStyle style{theme.caption_ink, theme.type.title * 1.6F, FontKind::kSemiBold};
-    const auto broken = [&] {
-        return WrapLines(FontOf(view.fonts, style.font), style.size, text, width);
-    };
-    const auto most = [&] {
-        return Clamp<std::size_t>(static_cast<std::size_t>(room / style.size), 1, kLinesMax);
-    };
-    std::vector<std::string_view> lines = broken();
-    while (lines.size() > most() && style.size > theme.type.body) {
-        style.size = std::max(style.size * 0.94F, theme.type.body);
-        lines = broken();
-    }
-    std::string end;
-    if (lines.size() > most()) {
-        lines.resize(most());
-        end = Ellipsize(canvas, std::string(lines.back()) + "...", style, width);
-        lines.back() = end;
-    }
-    float y = area.center().y - style.size * (static_cast<float>(lines.size()) - 1) / 2;
-    for (const std::string_view line : lines) {
-        canvas.Text({area.center().x - canvas.MeasureText(line, style).x / 2, y}, line, style);
-        y += style.size;
-    }
-    EndPanel();
 }
 
 // ---- The pointer's trail ----
