@@ -2,6 +2,7 @@
 raftarium_library(render_views
     actions.cpp
     bands.cpp
+    cluster_actions.cpp
     cluster_display.cpp
     figure_panel.cpp
     intent.cpp
@@ -28,11 +29,13 @@ raftarium_library(render_views
     dialogs/figure_dialog.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
+    dialogs/menu_content.cpp
     dialogs/model_checker_dialog.cpp
     dialogs/palette.cpp
     dialogs/settings_dialog.cpp
     dialogs/typed_input.cpp
     dialogs/what_if.cpp
+    panels/action_bar.cpp
     panels/bars.cpp
     panels/caption.cpp
     panels/inspector.cpp

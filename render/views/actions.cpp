@@ -3,16 +3,12 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <initializer_list>
 #include <utility>
 
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "render/views/cluster_actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/screen.h"
 #include "render/views/views.h"
@@ -59,21 +55,6 @@ auto Does(const sim::Command& command) {
 
 auto BackTo(sim::StepUnit unit) {
     return Does(sim::GoBack{unit});
-}
-
-const sim::Server* SelectedServer(const View& view) {
-    return ServerAt(view.cluster, view.ui.selected);
-}
-
-bool SelectedIs(const View& view, DisplayRole mark) {
-    const sim::Server* server = SelectedServer(view);
-    return server != nullptr && DisplayRoleOf(*server) == mark;
-}
-
-// Issues `Command` for the selected server.
-template <class Command>
-void ToServer(const View& view) {
-    view.Do(Command{SelectedServer(view)->id()});
 }
 
 ActionSpec Row(MsgId title, MsgId about, std::vector<KeyChord> chords,
@@ -201,94 +182,6 @@ std::vector<ActionSpec> PlaybackActions() {
                        PostsIntent(SetAutoSpeed{})));
     for (std::size_t i = first; i < rows.size(); ++i) rows[i].reach = ActionScope::kSandbox;
     return rows;
-}
-
-// ---- The cluster ----
-
-MsgId NoServer(const View& view) {
-    return SelectedServer(view) != nullptr
-               ? MsgId()
-               : _("Select a server first: click it, or press its number.");
-}
-
-MsgId NoLiveServer(const View& view) {
-    return SelectedIs(view, DisplayRole::kDown) ? _("This server has crashed. Restart it first.")
-                                                : NoServer(view);
-}
-
-MsgId NoFollower(const View& view) {
-    return SelectedIs(view, DisplayRole::kLeader) ? _("This server is already the leader.")
-                                                  : NoLiveServer(view);
-}
-
-MsgId NoMessage(const View& view) {
-    return FlightAt(view.cluster, view.ui.selected) != nullptr
-               ? MsgId()
-               : _("Select a message in flight first.");
-}
-
-// Sends the request to the selected server only if it is a leader, since each side of a partition
-// can have one. Any other server would reject it.
-void Propose(const View& view) {
-    sim::ClientCommand command = NextPut(view.cluster);
-    const sim::Server* server = SelectedServer(view);
-    if (server != nullptr && server->up() && server->node().role() == raft::Role::kLeader) {
-        command.to = server->id();
-    }
-    view.Do(command);
-}
-
-void CrashOrRestart(const View& view) {
-    const bool down = SelectedIs(view, DisplayRole::kDown);
-    down ? ToServer<sim::Restart>(view) : ToServer<sim::Crash>(view);
-}
-
-void PauseOrResume(const View& view) {
-    const bool paused = SelectedIs(view, DisplayRole::kPaused);
-    paused ? ToServer<sim::Resume>(view) : ToServer<sim::Pause>(view);
-}
-
-void EditServer(const View& view) {
-    // The what-if page rejects this with a message.
-    if (view.ui.what_if_open) return view.PostIntent(EditDisk{});
-    CloseDialogs(view.ui);
-    view.ui.editing = static_cast<Slot>(view.ui.selected.first);
-}
-
-void DropSelected(const View& view) {
-    view.Do(sim::Drop{{.id = view.ui.selected.first}});
-}
-
-std::vector<ActionSpec> ClusterActions() {
-    return {
-        Row(_("Propose a command"),
-            _("Send a client write to the leader, or to the selected server if it is a leader."),
-            {ImGuiKey_P}, Propose),
-        Row(_("Crash or restart a server"), _("A crashed server keeps only its persistent state."),
-            {ImGuiKey_C}, CrashOrRestart, NoServer),
-        Row(_("Trigger an election timeout"),
-            _("Make the selected server's election timer expire."), {ImGuiKey_T},
-            ToServer<sim::FireTimeout>, NoFollower),
-        Row(_("Isolate a server"), _("Partition the selected server from all others."),
-            {ImGuiKey_X}, ToServer<sim::Isolate>, NoServer),
-        Row(_("Heal the network"), _("End all partitions by restoring every cut link."),
-            {ImGuiKey_H}, Does(sim::Heal{}),
-            [](const View& view) {
-                return view.cluster.network().cuts().empty() ? _("No link is cut.") : MsgId();
-            }),
-        Row(_("Take a snapshot"), _("Compact the selected server's log into a snapshot."),
-            {ImGuiKey_S}, ToServer<sim::TakeSnapshot>, NoLiveServer),
-        Row(_("Pause or resume a server"),
-            _("A paused server processes nothing, but keeps its volatile state."), {},
-            PauseOrResume, NoLiveServer),
-        Row(_("Transfer leadership"), _("Ask the leader to hand over to the selected server."), {},
-            ToServer<sim::TransferLeadershipCommand>, NoFollower),
-        Row(_("Edit persistent state"),
-            _("Change the selected server's currentTerm, votedFor and log."), {}, EditServer,
-            NoServer),
-        Row(_("Drop the selected message"), _("The message will not be delivered."), {},
-            DropSelected, NoMessage),
-    };
 }
 
 // ---- History and export ----
@@ -493,7 +386,7 @@ void GoToSandbox(const View& view) {
     CloseDialogs(view.ui);
     view.ui.start_open = false;
     if (view.app_state.source.empty()) return;
-    view.Do(sim::MakeCluster{{.voters = 5}});
+    view.Do(sim::MakeCluster{.simple = true});
     view.PostIntent(Play{});
 }
 
@@ -610,18 +503,6 @@ void Perform(const View& view, const ActionSpec& row) {
 
 void Perform(const View& view, Action action) {
     Perform(view, SpecOf(action));
-}
-
-sim::ClientCommand NextPut(const sim::Cluster& cluster) {
-    constexpr std::string_view kPut = "put x ";
-    std::uint64_t number = 1;
-    for (const sim::Request& request : cluster.requests()) {
-        const std::string command = request.command();
-        if (!command.starts_with(kPut)) continue;
-        const char* const value = command.c_str() + kPut.size();
-        number = std::max<std::uint64_t>(number, std::strtoull(value, nullptr, 10) + 1);
-    }
-    return {.operation = {.key = "x", .value = std::to_string(number)}};
 }
 
 // ---- The keyboard ----

@@ -13,10 +13,6 @@
 #include "raft/sim/script/script.h"
 #include "render/views/view.h"
 
-namespace raft::sim {
-struct ClientCommand;
-}
-
 namespace render::views {
 
 // A keyboard shortcut: either a key with exactly these modifiers, or the character `sign`, however
@@ -48,6 +44,14 @@ enum class Action : std::uint8_t {
     kPlay,
     kStep,
     kBack,
+    kPropose,
+    kRead,
+    kCrash,
+    kPartition,
+    kHeal,
+    kSnapshot,
+    kAddServer,
+    kMore,
     kUndo,
     kRestart,
     kSave,
@@ -132,9 +136,6 @@ struct TypedInput {
 // Parses a command, or a query such as `why` whose intent opens the view that answers it. A blank
 // line gives neither an intent nor an error.
 [[nodiscard]] TypedInput ParseTypedInput(const View& view, std::string_view text);
-
-// Returns the client command `put x N`, where N exceeds every number in an earlier `put x`.
-[[nodiscard]] raft::sim::ClientCommand NextPut(const raft::sim::Cluster& cluster);
 
 // Returns the localized label of the action's first shortcut, such as "Ctrl K" or "空格", or
 // "" if it has none.

@@ -223,17 +223,19 @@ void DrawSplitters(const View& view, const ScreenLayout& layout) {
 
 ScreenLayout LayOutFor(const View& view, Vec2 size) {
     const UiState& ui = view.ui;
-    const LayoutOptions options{.scale = view.theme.scale,
-                                .side_width = ui.side_width,
-                                .logs_height = ui.logs_height,
-                                .timeline_height = ui.timeline_height,
-                                .servers = view.cluster.servers().size(),
-                                .legend = ui.legend_open,
-                                .timeline = ui.timeline_open,
-                                .side = ui.dock_open,
-                                .tall_dock = ui.why_not || ui.asked_event,
-                                .caption = ui.caption_open,
-                                .narration = NarrationHeight(view)};
+    const LayoutOptions options{
+        .scale = view.theme.scale,
+        .side_width = ui.side_width,
+        .logs_height = ui.logs_height,
+        .timeline_height = ui.timeline_height,
+        .servers = view.cluster.servers().size(),
+        .legend = ui.legend_open,
+        .timeline = ui.timeline_open,
+        .side = ui.dock_open,
+        .tall_dock = ui.why_not || ui.asked_event,
+        .caption = ui.caption_open,
+        .narration = NarrationHeight(view),
+        .action_bar = [&](float width) { return ActionBarHeight(view, width); }};
     if (ui.presenting) return LayOutPresentation(size, TopBarHeight(size, options.scale), options);
     return LayOutScreen({size.x, size.y - RiskStripHeight(view, size)}, options);
 }
@@ -241,6 +243,7 @@ ScreenLayout LayOutFor(const View& view, Vec2 size) {
 void DrawPanels(const View& view, const ScreenLayout& layout) {
     DrawTopBar(view, layout.top);
     if (Open(layout.logs)) RowOf(UpperSideView(view.ui)).draw(view, layout.logs);
+    if (Open(layout.actions)) DrawActionBar(view, layout.actions);
     DrawStagePanel(view, layout.stage);
     if (Open(layout.caption)) {
         (NarrationHeight(view) > 0 ? DrawNarration : DrawCaption)(view, layout.caption);

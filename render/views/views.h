@@ -18,6 +18,13 @@ void DrawTopBar(const View& view, const Rect& rect);
 // Draws Back, Play, Step, the time, the speed, Undo, the slim timeline and Details.
 void DrawTransportBar(const View& view, const Rect& rect);
 
+// ---- The action bar ----
+
+// Returns the height in pixels, margins included: one row of buttons, or two if `width` is small.
+// It is 0 for an imported trace, which cannot be changed.
+[[nodiscard]] float ActionBarHeight(const View& view, float width);
+void DrawActionBar(const View& view, const Rect& rect);
+
 // ---- Views that can be shown in the dock or on the stage (the main view) ----
 
 void DrawRing(const View& view, const Rect& area);

@@ -64,7 +64,7 @@ TEST_CASE("start page: Continue closes it and changes nothing") {
 TEST_CASE("start page: free play begins a cluster of the size that was clicked") {
     StartScreen start;
     CHECK(start.Click({"7", "###servers"}) ==
-          Intents{raft::sim::Command{raft::sim::MakeCluster{{.voters = 7}}}, Play{}});
+          Intents{raft::sim::Command{raft::sim::MakeCluster{{.voters = 7}, true}}, Play{}});
     CHECK_FALSE(start.ui.start_open);
 }
 

@@ -165,7 +165,8 @@ constexpr Row kSentences[] = {
     {"set", 4,
      "expected an option (election-timeout, heartbeat, latency, loss, duplicate, reorder, fsync, "
      "prevote, checkquorum, noop, backoff, membership, snapshot-every, chunk, max-entries, "
-     "inflight, lease, clock-drift-bound, sessions, hidden-rule, tick, clock, delivery, persist, "
+     "inflight, lease, clock-drift-bound, sessions, client-sessions, client-retry, "
+     "hidden-rule, tick, clock, delivery, persist, "
      "apply, requests, trust, election-timer, suspect-after, quorum-timeout, quorum-check, vote, "
      "leader-disk, start-entries, evict-after, rejoin-after, admit-after, auto-join, catch-up, "
      "forward, default-read, dirty-reads, error-at-step-down, hand-over or restart-fresh), "

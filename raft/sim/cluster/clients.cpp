@@ -109,12 +109,18 @@ void Clients::ForgetOldRequests() {
 // ---- Sending requests ----
 
 NodeId Clients::ChooseServer(const Simulation& sim, const Client& client) const {
-    if (client.leader.has_value()) return *client.leader;
+    // A client that follows no redirects could never correct an outdated hint.
+    if (sim.options.client_retry && client.leader.has_value()) return *client.leader;
     if (const auto leads = sim.servers.leader()) return *leads;
     for (const Server& server : sim.servers) {
         if (server.up()) return server.id();
     }
     return sim.servers.all().front().id();
+}
+
+std::optional<NodeId> Clients::OnlyServer(const Simulation& sim, const Client& client,
+                                          std::optional<NodeId> named) const {
+    return named || sim.options.client_retry ? named : ChooseServer(sim, client);
 }
 
 NodeId Clients::NextRoundRobin(const Simulation& sim, NodeId server) const {
@@ -297,6 +303,8 @@ Status Clients::Submit(Simulation& sim, const Operation& operation, std::optiona
                        ClientId as, bool no_session) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     Client& client = ClientOf(as);
+    to = OnlyServer(sim, client, to);
+    no_session = no_session || !sim.options.client_sessions;
     AbandonOpenOperation(client);
     const BugSet bugs = EffectiveNodeOptions(sim.options).bugs;
     const bool session = !no_session && !bugs.Has(Bug::kRetryWithoutSession);
@@ -320,6 +328,7 @@ Status Clients::Submit(Simulation& sim, const Operation& operation, std::optiona
 Status Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     Client& client = ClientOf(as);
+    to = OnlyServer(sim, client, to);
     const RequestId id = NewOpening(sim, client);
     if (to.has_value()) {
         RequestOf(id)->once = true;
@@ -334,6 +343,7 @@ Status Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
 Status Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     Client& client = ClientOf(as);
+    to = OnlyServer(sim, client, to);
     const Request* const last = RequestOf(client.last);
     if (last == nullptr) {
         return Refused(
@@ -734,6 +744,7 @@ Status Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadM
                     std::optional<NodeId> from, ClientId as) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(from));
     Client& client = ClientOf(as);
+    from = OnlyServer(sim, client, from);
     Request request;
     request.client = client.id;
     const DefaultRead usual = sim.options.default_read;

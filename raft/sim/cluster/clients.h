@@ -143,7 +143,7 @@ class Clients {
     // ---- User commands ----
     // Submits `operation` as client `as`, in its session unless `no_session`. Here and below,
     // naming a server sends the request only there, without redirect or retry; an unknown server is
-    // an error.
+    // an error. The options client-sessions and client-retry turn both off for every request.
     Status Submit(Simulation& sim, const Operation& operation, std::optional<NodeId> to,
                   ClientId as, bool no_session);
     // Reads `key`. Without `mode`, uses the default-read option.
@@ -215,6 +215,9 @@ class Clients {
     void ForgetOldRequests();
     // The client's leader hint, else the actual leader, else the first server that is up, else S1.
     [[nodiscard]] NodeId ChooseServer(const Simulation& sim, const Client& client) const;
+    // Returns the server that gets a request's only attempt, or nullopt if the client may retry.
+    [[nodiscard]] std::optional<NodeId> OnlyServer(const Simulation& sim, const Client& client,
+                                                   std::optional<NodeId> named) const;
     [[nodiscard]] NodeId NextRoundRobin(const Simulation& sim, NodeId server) const;
     // Sends the first queued command, opening the session first if needed. A nonzero `cause`
     // replaces the request's cause.

@@ -14,6 +14,10 @@ const OptionSpec& RowOf(OptionName name) {
     RAFT_CHECK(false);
 }
 
+ClusterOptions SimpleOptions() {
+    return {.node = {.inflight = 1}, .client_sessions = false, .client_retry = false};
+}
+
 NodeOptions EffectiveNodeOptions(const ClusterOptions& options) {
     NodeOptions nodes = options.node;
     if (options.hidden_bug != 0) nodes.bugs.Set(HiddenBug(options.hidden_bug), true);

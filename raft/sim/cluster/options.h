@@ -31,6 +31,8 @@ struct ClusterOptions {
     Range fsync{kMillisecond, kMillisecond};  // Duration of one disk write.
     Micros tick = kMillisecond;               // Duration of one manual tick, on the server's clock.
     std::uint32_t sessions = 0;  // Most client sessions kept (LRU); 0 keeps all (§6.3).
+    bool client_sessions = true;
+    bool client_retry = true;
     // A server compacts its log after this many applied entries (§5.1); 0: never automatically.
     std::uint32_t snapshot_every = 0;
 
@@ -62,6 +64,9 @@ struct ClusterOptions {
     bool operator==(const ClusterOptions&) const = default;
 };
 
+// Returns the options that the sandbox starts with: no client sessions, no retries and no
+// pipelining, so that each proposal is one request and one log entry.
+[[nodiscard]] ClusterOptions SimpleOptions();
 // Returns the options that each node runs with: `options.node` plus the hidden bug, if any. The
 // user interface shows `options.node`, which does not reveal that bug.
 [[nodiscard]] NodeOptions EffectiveNodeOptions(const ClusterOptions& options);
@@ -111,6 +116,8 @@ enum class OptionName : std::uint8_t {
     kClockDriftBound,
     kHiddenRule,
     kRequests,
+    kClientSessions,
+    kClientRetry,
     // The rest model how real systems differ from the paper.
     kTrust,
     kElectionTimer,
@@ -244,6 +251,13 @@ inline constexpr OptionSpec kOptions[] = {
     {"sessions", OptionName::kSessions, &ClusterField<&ClusterOptions::sessions>,
      OptionKind::kCount, "2",
      _("How many client sessions stay open, the last used ones; 0 keeps all.")},
+    {"client-sessions", OptionName::kClientSessions,
+     &ClusterField<&ClusterOptions::client_sessions>, OptionKind::kOnOff, "on|off",
+     _("Whether a client registers a session and numbers its writes, so that a retried write is "
+       "applied only once.")},
+    {"client-retry", OptionName::kClientRetry, &ClusterField<&ClusterOptions::client_retry>,
+     OptionKind::kOnOff, "on|off",
+     _("Whether a client follows redirects and resends a request after a timeout.")},
     {"hidden-rule", OptionName::kHiddenRule, &ClusterField<&ClusterOptions::hidden_bug>,
      OptionKind::kCount, "7",
      _("One rule, drawn by this number, is broken and nowhere named; 0: none.")},

@@ -70,11 +70,12 @@ class Writer {
 
 Writer::Writer(const Cluster& first) {
     const Cluster fresh;
-    const bool usual = first.options() == fresh.options();
+    const bool simple = first.options() == SimpleOptions();
+    const bool usual = simple || first.options() == fresh.options();
     const bool same = first.shape() == fresh.shape() && first.seed() == fresh.seed() &&
                       first.last_event() == fresh.last_event();
-    if (usual && same) return;
-    const std::string cluster = Print(MakeCluster{first.shape()});
+    if (usual && same && !simple) return;
+    const std::string cluster = Print(MakeCluster{first.shape(), simple});
     const std::string seed = Print(SetSeed{first.seed()});
     if (usual && first.seed() != fresh.seed()) Say(seed);
     Say(cluster);

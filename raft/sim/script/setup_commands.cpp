@@ -27,31 +27,33 @@ static Command ParseCluster(TokenReader& reader) {
     shape.voters = ReadCount(reader, _("the number of voters"));
     bool learners = false;
     bool spare = false;
+    bool simple = false;
     while (!reader.AtEnd()) {
         if (reader.TakeOnce("learners", learners)) {
             shape.learners = ReadCount(reader, _("the number of learners"), 0);
         } else if (reader.TakeOnce("spare", spare)) {
             shape.spare = ReadCount(reader, _("the number of spare servers"), 0);
-        } else {
-            reader.FailExpected(_("learners N, spare N or the end of the line"));
+        } else if (!reader.TakeOnce("simple", simple)) {
+            reader.FailExpected(_("learners N, spare N, simple or the end of the line"));
         }
     }
     if (shape.servers() > kServersMax) {
         reader.Fail(at, FormatText(_("{servers} servers are too many; the maximum is {most}"),
                                    {{"servers", shape.servers()}, {"most", kServersMax}}));
     }
-    return MakeCluster{shape};
+    return MakeCluster{shape, simple};
 }
 
 constexpr CommandSpec kClusterCommand{
     .word = "cluster",
     .category = CommandCategory::kSetUp,
-    .usage = "cluster VOTERS [learners N] [spare N]",
+    .usage = "cluster VOTERS [learners N] [spare N] [simple]",
     .sentence =
         _("Creates a new cluster. Voters are numbered from S1, then learners, then spare servers."),
     .example = "cluster 5",
     .parts = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
-               "configuration."),
+               "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
+               "client-retry off, inflight 1."),
     .parse = &ParseCluster,
 };
 
@@ -59,7 +61,7 @@ std::string MakeCluster::Text() const {
     std::string line = "cluster " + std::to_string(shape.voters);
     if (shape.learners > 0) line += " learners " + std::to_string(shape.learners);
     if (shape.spare > 0) line += " spare " + std::to_string(shape.spare);
-    return line;
+    return simple ? line + " simple" : line;
 }
 
 Status MakeCluster::Do(Simulation& sim) const {
@@ -72,7 +74,8 @@ Status MakeCluster::Do(Simulation& sim) const {
             FormatText(_("a cluster has at most {most} servers"), {{"most", kServersMax}}));
     }
     // Reset everything except the caller's pending events. Event ids keep increasing.
-    Simulation fresh(shape, sim.seed, {}, sim.last_event, sim.record_events);
+    Simulation fresh(shape, sim.seed, simple ? SimpleOptions() : ClusterOptions(), sim.last_event,
+                     sim.record_events);
     std::move(fresh.events.begin(), fresh.events.end(), std::back_inserter(sim.events));
     fresh.events = std::move(sim.events);
     sim = std::move(fresh);

@@ -10,10 +10,11 @@
 
 namespace raft::sim {
 
-// `cluster 5 [learners N] [spare N]`: replaces the cluster with a new one at time 0, with default
-// options and the current seed.
+// `cluster 5 [learners N] [spare N] [simple]`: replaces the cluster with a new one at time 0, with
+// the current seed.
 struct MakeCluster {
     ClusterShape shape{};
+    bool simple = false;  // Start with `SimpleOptions()` instead of the default options.
 
     static constexpr CommandKind kKind = CommandKind::kNewCluster;
     [[nodiscard]] std::string Text() const;

@@ -160,6 +160,8 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster
     take(options.apply == sim::DriveMode::kManual, "set apply auto", "set apply manual");
     take(options.snapshot_every != 0, "set snapshot-every 0",
          "set snapshot-every " + std::to_string(options.snapshot_every));
+    take(bounds.retries > 0 && !options.client_sessions, "set client-sessions on",
+         "set client-sessions off");
     take(!cluster.network().cuts().empty(), "heal");
     take(cluster.simulation().stepping_by_stages, "run 0ms");
     for (const sim::Server& server : prepared.cluster.servers()) {

@@ -545,7 +545,7 @@ float DrawFreePlay(const View& view, Vec2 at, float width) {
         const std::string name = std::to_string(size);
         ImGui::PushID(name.c_str());
         if (TextButton(view, "###servers", name, {at, at + button})) {
-            view.Do(raft::sim::MakeCluster{{.voters = size}});
+            view.Do(raft::sim::MakeCluster{{.voters = size}, true});
             view.PostIntent(Play{});
             view.ui.start_open = false;
         }

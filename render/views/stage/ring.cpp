@@ -497,6 +497,11 @@ class Ring {
             ui_.arrangement = Arrangement::kCustom;
         }
         if (drag_.message && PulledOff()) view_.Do(raft::sim::Drop{{.id = drag_.message}});
+        if (!dragged && drag_.pressed.kind != TargetKind::kRing) {
+            ui_.menu_target = drag_.pressed;
+            ui_.menu_at = pointer;
+            ui_.menu_shown = false;
+        }
         if (!dragged && ui_.selected.kind != TargetKind::kNone &&
             drag_.pressed.kind == TargetKind::kRing) {
             view_.PostIntent(Select{});

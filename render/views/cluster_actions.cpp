@@ -1,0 +1,396 @@
+// Chooses the target of each cluster action, checks whether it is possible, and lists the actions.
+#include "render/views/cluster_actions.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <iterator>
+#include <string>
+#include <string_view>
+
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/views/cluster_display.h"
+
+namespace render::views {
+
+namespace {
+
+namespace sim = raft::sim;
+using raft::NodeId;
+
+constexpr MsgId kTransferInProgress{_("A leadership transfer is in progress.")};
+constexpr MsgId kAllCrashed{_("All servers have crashed.")};
+
+// ---- Targets ----
+
+const sim::Server* SelectedServer(const View& view) {
+    return ServerAt(view.cluster, view.ui.selected);
+}
+
+// A deposed leader believes so until it sees a higher term.
+bool BelievesItLeads(const sim::Server& server) {
+    return server.up() && server.node().role() == raft::Role::kLeader;
+}
+
+std::optional<NodeId> LeaderOrFirstUp(const sim::Cluster& cluster) {
+    if (const auto leader = cluster.leader()) return leader;
+    const auto first = std::ranges::find_if(cluster.servers(), &sim::Server::up);
+    return first == cluster.servers().end() ? std::nullopt : std::optional(first->id());
+}
+
+// Like a real client, keeps using a deposed leader until a request of the same kind is left waiting
+// there. After a partition, the first write thus goes to the old leader and the next to the new
+// one.
+std::optional<NodeId> DefaultRecipient(const sim::Cluster& cluster, bool read) {
+    const auto leader = cluster.leader();
+    const bool never_waits = read && cluster.options().default_read != sim::DefaultRead::kReadIndex;
+    for (const sim::Server& server : cluster.servers()) {
+        if (!BelievesItLeads(server) || server.id() == leader) continue;
+        const auto waits_here = [&](const sim::Request& request) {
+            return request.waiting() && request.server == server.id() &&
+                   request.read.has_value() == read;
+        };
+        if (never_waits || std::ranges::none_of(cluster.requests(), waits_here)) return server.id();
+    }
+    return never_waits ? LeaderOrFirstUp(cluster) : leader;
+}
+
+std::optional<NodeId> RequestTarget(const View& view, bool read) {
+    // Naming a server would turn the retries off.
+    if (view.cluster.options().client_retry) return std::nullopt;
+    const sim::Server* const selected = SelectedServer(view);
+    if (selected != nullptr && (read ? selected->up() : BelievesItLeads(*selected)))
+        return selected->id();
+    return DefaultRecipient(view.cluster, read);
+}
+
+// Without a selection, the button alternates between crashing the leader and restarting it.
+std::optional<NodeId> CrashTarget(const View& view) {
+    if (const sim::Server* const selected = SelectedServer(view)) return selected->id();
+    const auto& servers = view.cluster.servers();
+    const auto crashed = std::ranges::find_if_not(servers, &sim::Server::up);
+    return crashed != servers.end() ? crashed->id() : LeaderOrFirstUp(view.cluster);
+}
+
+// Prefers a running server that is not a member to creating a new one.
+NodeId AddTarget(const View& view) {
+    const sim::Cluster& cluster = view.cluster;
+    if (const auto leader = cluster.leader()) {
+        const raft::Configuration& members = cluster.server(*leader).node().configuration();
+        const auto outside = [&](const sim::Server& server) {
+            return server.up() && !members.IsMember(server.id());
+        };
+        const sim::Server* const selected = SelectedServer(view);
+        if (selected != nullptr && outside(*selected)) return selected->id();
+        const auto first = std::ranges::find_if(cluster.servers(), outside);
+        if (first != cluster.servers().end()) return first->id();
+    }
+    return NodeAt(cluster.servers().size());
+}
+
+// Returns the first client that is not waiting, as the `as` of a command: nullopt stands for C1.
+std::optional<raft::ClientId> IdleClient(const sim::Cluster& cluster) {
+    constexpr std::uint32_t kClientsMax = 3;  // More would crowd the screen.
+    std::uint32_t number = 1;
+    const auto waits = [&](const sim::Request& request) {
+        return request.waiting() && !request.load && request.client == raft::ClientId{number};
+    };
+    while (number < kClientsMax && std::ranges::any_of(cluster.requests(), waits)) ++number;
+    return number == 1 ? std::nullopt : std::optional(raft::ClientId{number});
+}
+
+// ---- Reasons ----
+
+MsgId WhyRejected(raft::ChangeVerdict verdict) {
+    switch (verdict) {
+        case raft::ChangeVerdict::kAccepted:
+            return {};
+        case raft::ChangeVerdict::kNotLeader:
+            return kNoLeader;
+        case raft::ChangeVerdict::kTransferring:
+            return kTransferInProgress;
+        case raft::ChangeVerdict::kInProgress:
+            return _("A membership change is in progress.");
+        case raft::ChangeVerdict::kNoOwnCommit:
+            return _("The leader must first commit an entry of its term.");
+        case raft::ChangeVerdict::kLastVoter:
+            return _("At least one voter must remain.");
+        case raft::ChangeVerdict::kAlreadyVoter:
+        case raft::ChangeVerdict::kAlreadyLearner:
+        case raft::ChangeVerdict::kNotAMember:
+        case raft::ChangeVerdict::kNotALearner:
+        case raft::ChangeVerdict::kSameVoters:
+            return _("The configuration would not change.");
+    }
+    RAFT_CHECK(false);
+}
+
+MsgId WhyNoRunningLeader(const sim::Cluster& cluster) {
+    const auto leader = cluster.leader();
+    return leader ? Unless(!cluster.server(*leader).paused(), _("The leader is paused."))
+                  : kNoLeader;
+}
+
+MsgId WhyNoRequest(const View& view, bool read) {
+    return Unless(view.cluster.options().client_retry || RequestTarget(view, read), kNoLeader);
+}
+
+// ---- Rows of the action table ----
+
+void OpenClusterMenu(const View& view, MenuPage page) {
+    auto& request = view.ViewState<ClusterMenuRequest>();
+    request.page = page;
+    view.ui.menu_target = {TargetKind::kRing, 0, 0};
+    view.ui.menu_at = page == MenuPage::kPartition ? request.below_partition : request.below_more;
+    view.ui.menu_shown = false;
+}
+
+void CrashOrRestart(const View& view) {
+    const NodeId id = *CrashTarget(view);
+    view.Do(view.cluster.server(id).up() ? sim::Command(sim::Crash{id}) : sim::Restart{id});
+}
+
+raft::MembershipChange AddChange(const View& view) {
+    return {raft::ChangeKind::kAdd, AddTarget(view), {}};
+}
+
+std::vector<ActionSpec> ActionBarRows() {
+    return {
+        {.title = _("Propose a command"),
+         .about = _("A client sends a write, which the leader appends to its log and replicates."),
+         .chords = {ImGuiKey_P},
+         .does =
+             [](const View& view) {
+                 DoClusterCommand(view, NextPut(view.cluster, RequestTarget(view, false)));
+             },
+         .why_not = [](const View& view) { return WhyNoRequest(view, false); },
+         .name = Action::kPropose},
+        {.title = _("Read a value"),
+         .about = _("A client reads x. The read mode is under More, Protocol and client options."),
+         .chords = {ImGuiKey_R},
+         .does =
+             [](const View& view) {
+                 DoClusterCommand(view, NextGet(view.cluster, RequestTarget(view, true)));
+             },
+         .why_not = [](const View& view) { return WhyNoRequest(view, true); },
+         .name = Action::kRead},
+        {.title = _("Crash or restart a server"),
+         .about =
+             _("A crashed server keeps only its persistent state. Click a server to choose it."),
+         .chords = {ImGuiKey_C},
+         .does = CrashOrRestart,
+         .name = Action::kCrash},
+        {.title = _("Partition the network…"),
+         .about = _("Isolate the leader, or split the servers into two groups."),
+         .chords = {ImGuiKey_X},
+         .does = [](const View& view) { OpenClusterMenu(view, MenuPage::kPartition); },
+         .why_not =
+             [](const View& view) {
+                 return Unless(view.cluster.servers().size() > 1, _("There is only one server."));
+             },
+         .name = Action::kPartition},
+        {.title = _("Heal the network"),
+         .about = _("Ends every partition by restoring all cut links."),
+         .chords = {ImGuiKey_H},
+         .does = [](const View& view) { view.Do(sim::Heal{}); },
+         .why_not = [](const View& view) { return WhyNoHeal(view.cluster); },
+         .name = Action::kHeal},
+        {.title = _("Take a snapshot"),
+         .about = _("The server replaces the entries that it has applied with a snapshot."),
+         .chords = {ImGuiKey_S},
+         .does =
+             [](const View& view) {
+                 view.Do(sim::TakeSnapshot{*TargetOf(view, Action::kSnapshot)});
+             },
+         .why_not =
+             [](const View& view) {
+                 const auto id = TargetOf(view, Action::kSnapshot);
+                 return id ? WhyNoSnapshot(view.cluster.server(*id)) : kAllCrashed;
+             },
+         .name = Action::kSnapshot},
+        {.title = _("Add a server"),
+         .about = _("The leader starts a membership change that adds one server."),
+         .does =
+             [](const View& view) { DoClusterCommand(view, sim::ChangeMembers{AddChange(view)}); },
+         .why_not = [](const View& view) { return WhyNoChange(view.cluster, AddChange(view)); },
+         .name = Action::kAddServer},
+        {.title = _("More cluster actions…"),
+         .about = _("Membership changes, cluster size, options and bug injection."),
+         .does = [](const View& view) { OpenClusterMenu(view, MenuPage::kMain); },
+         .name = Action::kMore,
+         .reach = ActionScope::kSandbox},
+    };
+}
+
+// Returns an action that needs a selected server.
+ActionSpec ServerAction(MsgId title, MsgId about, std::vector<KeyChord> chords,
+                        void (*does)(const View&, const sim::Server&),
+                        MsgId (*why_not)(const sim::Cluster&, const sim::Server&) = nullptr) {
+    return {title, about, std::move(chords),
+            [=](const View& view) { does(view, *SelectedServer(view)); },
+            [=](const View& view) -> MsgId {
+                const sim::Server* const server = SelectedServer(view);
+                if (server == nullptr) return _("Select a server first.");
+                return why_not != nullptr ? why_not(view.cluster, *server) : MsgId();
+            }};
+}
+
+std::vector<ActionSpec> SelectionRows() {
+    using sim::Cluster;
+    using sim::Server;
+    return {
+        ServerAction(
+            _("Force an election timeout"), _("The selected server's election timer expires now."),
+            {ImGuiKey_T},
+            [](const View& view, const Server& server) { view.Do(sim::FireTimeout{server.id()}); },
+            [](const Cluster&, const Server& server) { return WhyNoTimeout(server); }),
+        ServerAction(
+            _("Pause or resume the selected server"),
+            _("A paused server does nothing, but keeps its memory."), {},
+            [](const View& view, const Server& server) {
+                view.Do(server.paused() ? sim::Command(sim::Resume{server.id()})
+                                        : sim::Pause{server.id()});
+            },
+            [](const Cluster&, const Server& server) {
+                return Unless(server.up(), WhyNotRunning(server));
+            }),
+        ServerAction(
+            _("Transfer leadership to the selected server"),
+            _("The leader brings it up to date and then tells it to start an election."), {},
+            [](const View& view, const Server& server) {
+                DoClusterCommand(view, sim::TransferLeadershipCommand{server.id()});
+            },
+            WhyNoTransfer),
+        ServerAction(_("Edit the selected server's persistent state…"),
+                     _("Change its currentTerm, votedFor and log."), {},
+                     [](const View& view, const Server& server) {
+                         view.PostIntent(EditDisk{SlotOf(view.cluster, server.id())});
+                     }),
+        {.title = _("Drop the selected message"),
+         .about = _("The network loses the message."),
+         .does = [](const View& view) { view.Do(sim::Drop{{.id = view.ui.selected.first}}); },
+         .why_not =
+             [](const View& view) {
+                 return Unless(FlightAt(view.cluster, view.ui.selected) != nullptr,
+                               _("Select a message first."));
+             }},
+    };
+}
+
+}  // namespace
+
+std::span<const MorePage> MorePages() {
+    static constexpr std::array<MorePage, 6> kPages{{
+        {MenuPage::kRemove, _("Remove a server…"),
+         _("The leader starts a membership change that removes one server.")},
+        {MenuPage::kVoters, _("Change voters by joint consensus…"),
+         _("Add and remove several servers in one membership change.")},
+        {MenuPage::kSize, _("Cluster size…"), _("Start a new cluster of 3, 5, 7 or 9 servers.")},
+        {MenuPage::kOptions, _("Protocol and client options…"),
+         _("Client sessions, retries, read mode, pipelining, pre-vote and CheckQuorum.")},
+        {MenuPage::kNetwork, _("Network conditions…"), _("Message loss, latency and reordering.")},
+        {MenuPage::kBugTopics, _("Inject a bug…"),
+         _("Break one of Raft's rules to see why it is needed.")},
+    }};
+    return kPages;
+}
+
+std::vector<ActionSpec> ClusterActions() {
+    std::vector<ActionSpec> rows = ActionBarRows();
+    for (const MorePage& more : MorePages()) {
+        rows.push_back(
+            {.title = more.title,
+             .about = more.about,
+             .does = [page = more.page](const View& view) { OpenClusterMenu(view, page); },
+             .reach = ActionScope::kSandbox});
+    }
+    std::ranges::move(SelectionRows(), std::back_inserter(rows));
+    return rows;
+}
+
+std::optional<NodeId> TargetOf(const View& view, Action action) {
+    if (action == Action::kPropose || action == Action::kRead)
+        return RequestTarget(view, action == Action::kRead);
+    if (action == Action::kCrash) return CrashTarget(view);
+    if (action == Action::kAddServer) return AddTarget(view);
+    if (action != Action::kSnapshot) return std::nullopt;
+    const sim::Server* const selected = SelectedServer(view);
+    return selected != nullptr && selected->up() ? selected->id() : LeaderOrFirstUp(view.cluster);
+}
+
+void DoClusterCommand(const View& view, const sim::Command& command) {
+    view.Do(command);
+    const bool needs_time = command.Is<sim::ClientCommand, sim::GetValue, sim::ChangeMembers,
+                                       sim::TransferLeadershipCommand, sim::Load>();
+    // Lessons and the what-if page resume by themselves.
+    if (needs_time && !view.app_state.playing && !view.InLesson() && !view.ui.what_if_open)
+        view.ui.told = view.Say(_("Sent. Press Play or Step to continue."));
+}
+
+sim::ClientCommand NextPut(const sim::Cluster& cluster, std::optional<NodeId> to) {
+    constexpr std::string_view kPut = "put x ";
+    std::uint64_t number = 1;
+    for (const sim::Request& request : cluster.requests()) {
+        const std::string command = request.command();
+        if (!command.starts_with(kPut)) continue;
+        const char* const value = command.c_str() + kPut.size();
+        number = std::max<std::uint64_t>(number, std::strtoull(value, nullptr, 10) + 1);
+    }
+    return {.operation = {.key = "x", .value = std::to_string(number)},
+            .to = to,
+            .as = IdleClient(cluster)};
+}
+
+sim::GetValue NextGet(const sim::Cluster& cluster, std::optional<NodeId> from) {
+    return {.key = "x", .from = from, .as = IdleClient(cluster)};
+}
+
+MsgId WhyNotRunning(const sim::Server& server) {
+    if (!server.up()) return _("The server has crashed.");
+    return Unless(!server.paused(), _("The server is paused."));
+}
+
+MsgId WhyNoTimeout(const sim::Server& server) {
+    if (BelievesItLeads(server)) return _("A leader has no election timer.");
+    if (server.up() && !server.node().election_timer_runs()) return _("The server is not a voter.");
+    return WhyNotRunning(server);
+}
+
+MsgId WhyNoSnapshot(const sim::Server& server) {
+    const raft::Node& node = server.node();
+    const raft::Index applied =
+        std::min({server.machine().last_applied(), node.last_applied(), node.commit_index()});
+    if (applied > node.log().base().index) return WhyNotRunning(server);
+    return _("There are no applied entries to compact.");
+}
+
+MsgId WhyNoHeal(const sim::Cluster& cluster) {
+    return Unless(!cluster.network().cuts().empty(), _("No link is cut."));
+}
+
+MsgId WhyNoTransfer(const sim::Cluster& cluster, const sim::Server& to) {
+    if (const MsgId why = WhyNoRunningLeader(cluster); !why.empty()) return why;
+    const auto verdict = cluster.server(*cluster.leader()).node().JudgeTransfer(to.id());
+    if (verdict == raft::TransferReason::kTargetIsSelf)
+        return _("The server is already the leader.");
+    if (verdict == raft::TransferReason::kNotAVoter) return _("The server is not a voter.");
+    return verdict == raft::TransferReason::kStarted ? WhyNotRunning(to) : kTransferInProgress;
+}
+
+MsgId WhyNoChange(const sim::Cluster& cluster, const raft::MembershipChange& change) {
+    if (raft::Number(change.server) > sim::kServersMax)
+        return _("The cluster has reached its maximum size.");
+    if (const MsgId why = WhyNoRunningLeader(cluster); !why.empty()) return why;
+    const MsgId rejected =
+        WhyRejected(cluster.server(*cluster.leader()).node().JudgeChange(change));
+    // A future voter must be running in order to catch up.
+    const bool joins =
+        change.kind == raft::ChangeKind::kAdd || change.kind == raft::ChangeKind::kPromote;
+    if (!rejected.empty() || !joins || !cluster.Has(change.server)) return rejected;
+    return WhyNotRunning(cluster.server(change.server));
+}
+
+}  // namespace render::views

@@ -1,0 +1,83 @@
+// The actions that change the cluster: which server each applies to, and why it may be disabled.
+// The action bar, the menus, the shortcuts and the command palette all use these definitions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "raft/sim/script/client_commands.h"
+#include "render/views/actions.h"
+#include "render/views/view.h"
+
+namespace render::views {
+
+// Returns the rows of the action table for `ActionGroup::kCluster`.
+[[nodiscard]] std::vector<ActionSpec> ClusterActions();
+
+// Returns the server that `action` would apply to now: the selected one if it is suitable, else a
+// default. For `kAddServer` it may not exist yet. Returns nullopt if the action has no single
+// target, as when a client that retries finds the leader by itself.
+[[nodiscard]] std::optional<raft::NodeId> TargetOf(const View& view, Action action);
+
+// Posts `command`. If it has no effect until time passes, and playback is paused, says so.
+void DoClusterCommand(const View& view, const raft::sim::Command& command);
+
+// Return the next write and read of x, from a client that is not waiting for a reply if there is
+// one. The value written exceeds all earlier ones.
+[[nodiscard]] raft::sim::ClientCommand NextPut(const raft::sim::Cluster& cluster,
+                                               std::optional<raft::NodeId> to);
+[[nodiscard]] raft::sim::GetValue NextGet(const raft::sim::Cluster& cluster,
+                                          std::optional<raft::NodeId> from);
+
+// ---- Why an action is impossible; each returns an empty message if it is possible ----
+
+inline constexpr MsgId kNoLeader{_("There is no leader.")};
+[[nodiscard]] inline MsgId Unless(bool possible, const MsgId& why_not) {
+    return possible ? MsgId() : why_not;
+}
+[[nodiscard]] MsgId WhyNotRunning(const raft::sim::Server& server);
+[[nodiscard]] MsgId WhyNoTimeout(const raft::sim::Server& server);
+[[nodiscard]] MsgId WhyNoSnapshot(const raft::sim::Server& server);
+[[nodiscard]] MsgId WhyNoHeal(const raft::sim::Cluster& cluster);
+[[nodiscard]] MsgId WhyNoTransfer(const raft::sim::Cluster& cluster, const raft::sim::Server& to);
+[[nodiscard]] MsgId WhyNoChange(const raft::sim::Cluster& cluster,
+                                const raft::MembershipChange& change);
+
+// ---- Menu pages ----
+
+// A menu opens on `kMain`, the few main actions of its target; `kAll` lists all of them. The other
+// pages belong to the cluster's menu.
+enum class MenuPage : std::uint8_t {
+    kMain,
+    kAll,
+    kPartition,
+    kRemove,
+    kVoters,
+    kSize,
+    kOptions,
+    kNetwork,
+    kBugTopics,
+    kBugs
+};
+
+// The pages under More, each of which is also a row of the action table.
+struct MorePage {
+    MenuPage page{};
+    MsgId title{};
+    MsgId about{};
+};
+[[nodiscard]] std::span<const MorePage> MorePages();
+
+// View state through which the action bar and the actions open the cluster's menu.
+struct ClusterMenuRequest {
+    MenuPage page = MenuPage::kMain;  // The page on which the next menu opens.
+    // The first page of the menu that the current click has closed, so that the click does not
+    // reopen it.
+    std::optional<MenuPage> dismissed{};
+    Vec2 below_partition{80, 80};  // The lower left corners of the two buttons.
+    Vec2 below_more{80, 80};
+};
+
+}  // namespace render::views

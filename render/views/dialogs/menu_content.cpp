@@ -1,0 +1,494 @@
+// Builds the rows of each menu page from the state of the cluster.
+#include "render/views/dialogs/menu_content.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/views/cluster_display.h"
+
+namespace render::views {
+
+namespace {
+
+namespace sim = raft::sim;
+using raft::NodeId;
+
+constexpr MsgId kAlreadyCut{_("The link is already cut.")};
+constexpr MsgId kReleaseHeld{_("Release all held messages")};
+
+// Appends rows to a menu. A returned row stays valid until the next one is added.
+class MenuBuilder {
+  public:
+    MenuBuilder(const View& view, Menu& menu) : view_(view), menu_(menu) {}
+
+    MenuRow& Add(std::string label, Intent does, const MsgId& why_not = {}) {
+        return menu_.rows.emplace_back(MenuRow{.label = std::move(label),
+                                               .does = std::move(does),
+                                               .why_not = why_not,
+                                               .separated = std::exchange(separated_, false)});
+    }
+    MenuRow& Add(const MsgId& label, const sim::Command& command, const MsgId& why_not = {}) {
+        return Add(Say(label), command, why_not);
+    }
+    MenuRow& AddPage(const MsgId& label, MenuPage page) {
+        MenuRow& row = Add(Say(label), Intent());
+        row.opens = page;
+        return row;
+    }
+    void AddOption(const MsgId& label, const MsgId& note, bool checked,
+                   const sim::Command& command) {
+        MenuRow& row = Add(label, command);
+        row.note = note;
+        row.checked = checked;
+    }
+    void AddSwitch(const MsgId& label, const MsgId& note, sim::OptionName name) {
+        const bool on = sim::ValueOf(view_.cluster.options(), name).on;
+        AddOption(label, note, on, sim::SetOption{.name = name, .on = !on});
+    }
+    // Puts a line above the next row.
+    MenuBuilder& Separate() {
+        separated_ = true;
+        return *this;
+    }
+    // Puts toggles for `choices` servers above the next row.
+    void AddPicker(const MsgId& prompt, std::size_t choices) {
+        menu_.prompt = prompt;
+        menu_.choices = choices;
+        menu_.picker_row = menu_.rows.size();
+    }
+    [[nodiscard]] std::string Say(const MsgId& text, const Placeholders& values = {}) const {
+        return view_.translator.Say(text, values);
+    }
+    [[nodiscard]] std::string Names(const std::vector<NodeId>& servers) const {
+        std::string names;
+        for (const NodeId id : servers)
+            names += (names.empty() ? "" : " ") + view_.translator.Server(id);
+        return names;
+    }
+
+  private:
+    const View& view_;
+    Menu& menu_;
+    bool separated_ = false;
+};
+
+// ---- A server ----
+
+// Returns the number of cut one-way links to and from server `id`.
+std::ptrdiff_t CutsOf(const sim::Cluster& cluster, NodeId id) {
+    const auto cuts = cluster.network().cuts();
+    return std::count_if(cuts.begin(), cuts.end(),
+                         [&](const auto& one) { return one.from == id || one.to == id; });
+}
+
+MsgId WhyNoIsolation(const sim::Cluster& cluster, NodeId id) {
+    const bool connected = CutsOf(cluster, id) < 2 * (std::ssize(cluster.servers()) - 1);
+    return Unless(connected, _("The server is already isolated."));
+}
+
+void AddMembershipRows(const sim::Cluster& cluster, const sim::Server& server, MenuBuilder& menu) {
+    using Kind = raft::ChangeKind;
+    const NodeId id = server.id();
+    const auto add = [&](Kind kind, const MsgId& label) -> MenuRow& {
+        const raft::MembershipChange change{kind, id, {}};
+        return menu.Add(label, sim::ChangeMembers{change}, WhyNoChange(cluster, change));
+    };
+    const auto& members = cluster.server(cluster.leader().value_or(id)).node().configuration();
+    menu.Separate();
+    if (!members.IsMember(id)) {
+        add(Kind::kAdd, _("Add to the cluster")).main = true;
+        return;
+    }
+    if (members.IsVoter(id) && cluster.leader() != id) {
+        menu.Add(_("Transfer leadership here"), sim::TransferLeadershipCommand{id},
+                 WhyNoTransfer(cluster, server));
+    }
+    members.IsVoter(id) ? add(Kind::kDemote, _("Demote to learner"))
+                        : add(Kind::kPromote, _("Promote to voter"));
+    add(Kind::kRemove, _("Remove from the cluster"));
+}
+
+// Adds the rows for disk and clock faults, and those for manually driven stages.
+void AddFaultRows(const sim::Cluster& cluster, const sim::Server& server, MenuBuilder& menu) {
+    const NodeId id = server.id();
+    const sim::ClusterOptions& options = cluster.options();
+    constexpr sim::Range kSlow{50 * sim::kMillisecond, 50 * sim::kMillisecond};
+    menu.Separate();
+    if (server.fsync() == kSlow) {
+        menu.Add(_("Restore normal disk speed"), sim::SetServerFsync{id, options.fsync});
+    } else {
+        menu.Add(_("Slow the disk to 50 ms per write"), sim::SetServerFsync{id, kSlow});
+    }
+    if (server.clock().rate() == sim::kRatioOne) {
+        menu.Add(_("Run the clock at 1.5 times normal speed"),
+                 sim::SetClockRate{id, sim::kRatioOne * 3 / 2});
+    } else {
+        menu.Add(_("Restore normal clock speed"), sim::SetClockRate{id});
+    }
+    menu.Add(_("Crash before the next disk write"), sim::Crash{id, sim::Stage::kPersist});
+    menu.Add(_("Crash before sending the next message"), sim::Crash{id, sim::Stage::kSend});
+    if (options.clock == sim::DriveMode::kManual)
+        menu.Add(_("Advance the clock by one tick"), sim::TickServer{id}).main = true;
+    if (options.persist == sim::DriveMode::kManual) {
+        menu.Add(_("Complete pending disk writes"), sim::PersistNow{id},
+                 Unless(server.disk().outstanding(), _("No write is pending.")))
+            .main = true;
+    }
+    if (options.apply == sim::DriveMode::kManual) {
+        const bool waits = server.apply_until() > server.machine().last_applied();
+        menu.Add(_("Apply one entry"), sim::ApplyNow{id},
+                 waits ? WhyNotRunning(server) : _("No entry is waiting to be applied."))
+            .main = true;
+    }
+}
+
+void AddRequestRows(const View& view, const sim::Server& server, MenuBuilder& menu) {
+    const sim::ClientCommand put = NextPut(view.cluster, server.id());
+    menu.Separate().Add(ProposeLabel(view, put), sim::Command(put)).main = true;
+    sim::GetValue get = NextGet(view.cluster, server.id());
+    menu.Add(_("Read x"), get).main = true;
+    get.mode = raft::ReadMode::kLocal;
+    menu.Add(_("Read x from local state (may be stale)"), get);
+    get.mode = raft::ReadMode::kLease;
+    if (view.cluster.options().node.HasLeases()) menu.Add(_("Read x using the leader lease"), get);
+}
+
+void AddServerRows(const View& view, const sim::Server& server, MenuBuilder& menu) {
+    const sim::Cluster& cluster = view.cluster;
+    const NodeId id = server.id();
+    const Intent edit = EditDisk{SlotOf(cluster, id)};
+    constexpr MsgId kEdit{_("Edit persistent state…")};
+    if (!server.up()) {
+        menu.Add(_("Restart", "action bar"), sim::Restart{id}).main = true;
+        menu.Add(_("Erase the disk"), sim::Wipe{id});
+        menu.Add(menu.Say(kEdit), edit);
+        return AddMembershipRows(cluster, server, menu);
+    }
+    const bool leads = server.node().leading() != nullptr;
+    menu.Add(_("Crash", "action bar"), sim::Crash{id}).main = true;
+    if (server.paused()) {
+        menu.Add(_("Resume", "a server"), sim::Resume{id}).main = true;
+        menu.Add(menu.Say(kEdit), edit);
+    } else {
+        menu.Add(_("Pause", "a server"), sim::Pause{id});
+    }
+    const MsgId isolated = WhyNoIsolation(cluster, id);
+    menu.Add(_("Isolate"), sim::Isolate{id}, isolated).main = isolated.empty();
+    if (CutsOf(cluster, id) > 0) menu.Add(_("Heal the network"), sim::Heal{}).main = true;
+    if (leads) {
+        menu.Add(_("Send heartbeats now"), sim::SendHeartbeats{id}, WhyNotRunning(server));
+    } else {
+        menu.Add(_("Force an election timeout"), sim::FireTimeout{id}, WhyNoTimeout(server)).main =
+            true;
+    }
+    AddRequestRows(view, server, menu);
+    menu.Add(_("Take a snapshot"), sim::TakeSnapshot{id}, WhyNoSnapshot(server));
+    AddMembershipRows(cluster, server, menu);
+    AddFaultRows(cluster, server, menu);
+}
+
+// ---- A message or a link ----
+
+void AddMessageRows(const sim::Cluster& cluster, const sim::InFlightMessage& flight,
+                    MenuBuilder& menu) {
+    const raft::Message& message = flight.message;
+    const sim::MessageSelector which{.id = flight.id};
+    const bool cut = cluster.network().IsCut(message.from, message.to);
+    const bool down = !cluster.Has(message.to) || !cluster.server(message.to).up();
+    menu.Add(_("Drop"), sim::Drop{which}).main = true;
+    menu.Add(_("Deliver now"), sim::Deliver{which},
+             cut ? _("The link is cut.") : Unless(!down, _("The receiver has crashed.")))
+        .main = true;
+    menu.Add(_("Delay by 20 ms"), sim::Delay{which, 20 * sim::kMillisecond},
+             Unless(flight.due().has_value(), _("It has no scheduled arrival.")))
+        .main = true;
+    menu.Add(_("Duplicate"), sim::Duplicate{which});
+    if (flight.held) {
+        menu.Add(kReleaseHeld, sim::Release{}).main = true;
+    } else {
+        menu.Add(_("Hold messages of this type on this link"),
+                 sim::Hold{{raft::TypeOf(message), message.from, message.to}});
+    }
+}
+
+void AddLinkRows(const sim::Network& network, NodeId a, NodeId b, MenuBuilder& menu) {
+    const bool ab = network.IsCut(a, b);
+    const bool ba = network.IsCut(b, a);
+    menu.Add(_("Cut the link"), sim::Cut{a, b}, Unless(!ab || !ba, kAlreadyCut)).main = !ab || !ba;
+    menu.Add(_("Heal the link"), sim::Heal{sim::Cut{a, b}},
+             Unless(ab || ba, _("The link is not cut.")))
+        .main = ab || ba;
+    menu.Add(_("Lose 30% of messages"), sim::SetLinkLoss{a, b, sim::kRatioOne * 3 / 10}).main =
+        true;
+    menu.Add(_("Raise latency to 40–80 ms"),
+             sim::SetLinkLatency{a, b, {40 * sim::kMillisecond, 80 * sim::kMillisecond}})
+        .main = true;
+    for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
+        const Placeholders way{{"from", menu.Names({from})}, {"to", menu.Names({to})}};
+        menu.Separate().Add(menu.Say(_("Cut only {from} → {to}"), way),
+                            sim::Command(sim::Cut{from, to, true}),
+                            Unless(!network.IsCut(from, to), kAlreadyCut));
+        const sim::MessageFilter which{.from = from, .to = to};
+        const bool held = std::ranges::count(network.holds(), which) > 0;
+        menu.Add(menu.Say(_("Hold messages {from} → {to}"), way), sim::Command(sim::Hold{which}),
+                 Unless(!held, _("They are already held.")));
+    }
+    if (!network.holds().empty()) menu.Separate().Add(kReleaseHeld, sim::Release{}).main = true;
+}
+
+// ---- The cluster ----
+
+// Returns the partition between `group`, which is sorted, and all other servers.
+sim::Partition SplitOff(const sim::Cluster& cluster, const std::vector<NodeId>& group) {
+    sim::Partition partition{{group, {}}};
+    for (const sim::Server& server : cluster.servers()) {
+        if (!std::ranges::binary_search(group, server.id()))
+            partition.sides[1].push_back(server.id());
+    }
+    return partition;
+}
+
+// Returns the leader and the voters after it, `size` in all, sorted.
+std::vector<NodeId> LeaderGroup(std::vector<NodeId> voters, NodeId leader, std::size_t size) {
+    std::rotate(voters.begin(), std::ranges::find(voters, leader), voters.end());
+    voters.resize(size);
+    std::ranges::sort(voters);
+    return voters;
+}
+
+void AddPartitionRows(const View& view, const std::vector<NodeId>& picked, MenuBuilder& menu) {
+    const sim::Cluster& cluster = view.cluster;
+    const auto add_split = [&](const MsgId& label, const std::vector<NodeId>& group) {
+        const sim::Partition partition = SplitOff(cluster, group);
+        menu.Add(menu.Say(label,
+                          {{"group", menu.Names(group)}, {"rest", menu.Names(partition.sides[1])}}),
+                 sim::Command(partition));
+    };
+    const auto add_isolation = [&](const MsgId& label, NodeId id) {
+        menu.Add(menu.Say(label, {{"server", menu.Names({id})}}), sim::Command(sim::Isolate{id}),
+                 WhyNoIsolation(cluster, id));
+    };
+    const auto leader = cluster.leader();
+    const sim::Server* const selected = ServerAt(cluster, view.ui.selected);
+    if (selected != nullptr && selected->id() != leader)
+        add_isolation(_("Isolate {server}"), selected->id());
+    if (leader) {
+        add_isolation(_("Isolate the leader, {server}"), *leader);
+        const raft::Configuration& members = cluster.server(*leader).node().configuration();
+        const std::size_t voters = members.voters.size();
+        const std::size_t majority = raft::MajorityOf(voters);
+        if (!members.joint() && members.IsVoter(*leader) && voters > 2) {
+            if (voters - majority > 1)
+                add_split(_("Leader in the minority: {group} | {rest}"),
+                          LeaderGroup(members.voters, *leader, voters - majority));
+            add_split(_("Leader in the majority: {group} | {rest}"),
+                      LeaderGroup(members.voters, *leader, majority));
+        }
+    } else {
+        menu.Add(_("Isolate the leader"), sim::Isolate{}, kNoLeader);
+    }
+    menu.AddPicker(_("Or choose the servers on one side:"), cluster.servers().size());
+    if (!picked.empty() && picked.size() < cluster.servers().size())
+        return add_split(_("Apply partition: {group} | {rest}"), picked);
+    menu.Add(_("Apply partition"), sim::Partition{}, _("Each side needs a server."));
+}
+
+void AddRemovalRows(const sim::Cluster& cluster, MenuBuilder& menu) {
+    for (const sim::Server& server : cluster.servers()) {
+        const raft::MembershipChange change{raft::ChangeKind::kRemove, server.id(), {}};
+        const MsgId label = cluster.leader() == server.id() ? _("Remove {server}, the leader")
+                                                            : _("Remove {server}");
+        menu.Add(menu.Say(label, {{"server", menu.Names({server.id()})}}),
+                 sim::Command(sim::ChangeMembers{change}), WhyNoChange(cluster, change));
+    }
+}
+
+void AddVoterRows(const sim::Cluster& cluster, const std::vector<NodeId>& picked,
+                  MenuBuilder& menu) {
+    constexpr std::size_t kNewServers = 2;
+    const std::size_t servers = cluster.servers().size();
+    menu.AddPicker(_("Choose the voters of the new configuration:"),
+                   std::min<std::size_t>(servers + kNewServers, sim::kServersMax));
+    const raft::MembershipChange change{raft::ChangeKind::kReplace, {}, picked};
+    const bool gap = std::ranges::count(picked, NodeAt(servers + 1)) >
+                     std::ranges::count(picked, NodeAt(servers));
+    menu.Add(_("Start the change"), sim::ChangeMembers{change},
+             gap ? _("Add new servers in numerical order.") : WhyNoChange(cluster, change))
+        .note =
+        _("During joint consensus, every decision needs a majority of the old voters and a "
+          "majority of the new voters.");
+}
+
+void AddSizeRows(MenuBuilder& menu) {
+    for (const std::uint32_t size : {3U, 5U, 7U, 9U}) {
+        MenuRow& row =
+            menu.Add(menu.Say(_("New cluster of {n} servers"), {{"n", std::to_string(size)}}),
+                     sim::Command(sim::MakeCluster{{.voters = size}, true}));
+        if (size == 9)
+            row.note = _("A new cluster discards this run and its options. This cannot be undone.");
+    }
+}
+
+void AddOptionRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
+    using enum sim::OptionName;
+    menu.AddSwitch(_("Client retries"), _("Clients follow redirects and resend after a timeout."),
+                   kClientRetry);
+    menu.AddSwitch(_("Client sessions"),
+                   _("Clients register first, so a retried write is applied only once."),
+                   kClientSessions);
+    const auto add_read = [&](const MsgId& label, const MsgId& note, sim::DefaultRead mode) {
+        menu.AddOption(
+            label, note, options.default_read == mode,
+            sim::SetOption{.name = kDefaultRead, .count = static_cast<std::uint32_t>(mode)});
+    };
+    menu.Separate();
+    add_read(_("Read mode: ReadIndex"),
+             _("The leader first confirms its leadership with a majority."),
+             sim::DefaultRead::kReadIndex);
+    add_read(_("Read mode: leader's local state"), _("A deposed leader can return a stale value."),
+             sim::DefaultRead::kLeader);
+    add_read(_("Read mode: any server's local state"),
+             _("Any server that lags behind can return a stale value."), sim::DefaultRead::kLocal);
+    const bool pipelining = options.node.inflight != 1;
+    menu.Separate().AddOption(
+        _("Pipelining"), _("The leader sends new entries without waiting for replies."), pipelining,
+        sim::SetOption{.name = kInflight, .count = pipelining ? 1U : 0U});
+    const bool prevote = options.node.prevote != raft::PreVote::kOff;
+    menu.AddOption(_("Pre-vote"), _("A server checks that it could win before raising its term."),
+                   prevote, sim::SetOption{.name = kPreVote, .count = prevote ? 0U : 1U});
+    menu.AddSwitch(_("CheckQuorum"), _("A leader steps down if it does not hear from a majority."),
+                   kCheckQuorum);
+    menu.AddSwitch(_("No-op entry"), _("A new leader appends an empty entry of its own term."),
+                   kNoop);
+    menu.AddSwitch(_("Joint consensus for every change"),
+                   _("When off, adding or removing one voter skips the joint phase."), kMembership);
+}
+
+void AddBugRows(const raft::BugSet& bugs, const MenuPlace& place, MenuBuilder& menu) {
+    if (place.page == MenuPage::kBugTopics) {
+        using enum sim::BugTopic;
+        menu.AddPage(_("Leader election…"), MenuPage::kBugs).topic = kVotes;
+        menu.AddPage(_("Log replication…"), MenuPage::kBugs).topic = kLogs;
+        menu.AddPage(_("Committing entries…"), MenuPage::kBugs).topic = kCommit;
+        menu.AddPage(_("Clients and reads…"), MenuPage::kBugs).topic = kClients;
+        menu.AddPage(_("Membership changes…"), MenuPage::kBugs).topic = kMembers;
+    }
+    for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+        const sim::BugSpec& spec = sim::SpecOf(static_cast<raft::Bug>(i));
+        const bool injected = bugs.Has(spec.bug);
+        if (place.page == MenuPage::kBugs ? spec.topic != place.topic : !injected) continue;
+        MenuRow& row = menu.Add(spec.name, sim::Command(sim::SetBug{spec.bug, !injected}));
+        row.note = spec.description;
+        row.checked = injected;
+    }
+}
+
+void AddMoreRows(const sim::Cluster& cluster, MenuBuilder& menu) {
+    for (const MorePage& more : MorePages()) menu.AddPage(more.title, more.page);
+    const bool loaded = cluster.load().per_second != 0;
+    menu.Separate().Add(loaded ? _("Stop the continuous writes") : _("Send 20 writes per second"),
+                        sim::Load{loaded ? 0U : 20U});
+    if (!cluster.network().holds().empty()) menu.Add(kReleaseHeld, sim::Release{});
+}
+
+void AddClusterPage(const View& view, const MenuPlace& place, MenuBuilder& menu) {
+    const sim::Cluster& cluster = view.cluster;
+    switch (place.page) {
+        case MenuPage::kMain:
+        case MenuPage::kAll:
+            return AddMoreRows(cluster, menu);
+        case MenuPage::kPartition:
+            return AddPartitionRows(view, place.picked, menu);
+        case MenuPage::kRemove:
+            AddRemovalRows(cluster, menu);
+            break;
+        case MenuPage::kVoters:
+            AddVoterRows(cluster, place.picked, menu);
+            break;
+        case MenuPage::kSize:
+            AddSizeRows(menu);
+            break;
+        case MenuPage::kOptions:
+            AddOptionRows(cluster.options(), menu);
+            break;
+        case MenuPage::kNetwork:
+            menu.AddSwitch(_("Reordering"),
+                           _("A message can overtake an earlier one on the same link."),
+                           sim::OptionName::kReorder);
+            break;
+        case MenuPage::kBugTopics:
+        case MenuPage::kBugs:
+            AddBugRows(cluster.options().node.bugs, place, menu);
+            break;
+    }
+    menu.Separate().AddPage(_("← Back", "menu"),
+                            place.page == MenuPage::kBugs ? MenuPage::kBugTopics : MenuPage::kMain);
+}
+
+std::string ClusterPageTitle(const View& view, MenuPage page) {
+    if (page == MenuPage::kBugs) page = MenuPage::kBugTopics;
+    const auto more = std::ranges::find(MorePages(), page, &MorePage::page);
+    std::string title = view.Say(page == MenuPage::kPartition ? _("Partition the network…")
+                                 : more != MorePages().end()  ? more->title
+                                                              : _("More cluster actions…"));
+    return title.substr(0, title.find("…"));
+}
+
+}  // namespace
+
+Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
+    const sim::Cluster& cluster = view.cluster;
+    Menu menu;
+    MenuBuilder builder(view, menu);
+    if (target.kind == TargetKind::kEvent) {
+        menu.title = view.Say(_("Event", "menu"));
+        builder.Add(builder.Say(_("Show its causes")), AskWhy{target.first});
+        builder.Add(builder.Say(_("Go to this event")), GoToEvent{target.first});
+        builder.Add(builder.Say(_("Show details")), Select{target});
+        return menu;
+    }
+    if (cluster.recorded()) return menu;  // An imported trace cannot be changed.
+    if (target.kind == TargetKind::kRing) {
+        menu.title = ClusterPageTitle(view, place.page);
+        menu.sliders = place.page == MenuPage::kNetwork;
+        AddClusterPage(view, place, builder);
+        return menu;
+    }
+    const NodeId a = NodeAt(target.first);
+    const NodeId b = NodeAt(target.second);
+    if (const auto* server = ServerAt(cluster, target)) {
+        menu.title =
+            builder.Names({a}) + " · " + RoleTitle(DisplayRoleOf(*server), view.translator);
+        AddServerRows(view, *server, builder);
+    } else if (const auto* flight = FlightAt(cluster, target)) {
+        menu.title = raft::NameOf(raft::TypeOf(flight->message));
+        AddMessageRows(cluster, *flight, builder);
+    } else if (target.kind == TargetKind::kLink && cluster.Has(a) && cluster.Has(b)) {
+        menu.title = builder.Say(_("Link {a} – {b}"),
+                                 {{"a", builder.Names({a})}, {"b", builder.Names({b})}});
+        AddLinkRows(cluster.network(), a, b, builder);
+    }
+    if (place.page == MenuPage::kAll || menu.rows.empty()) return menu;
+    std::erase_if(menu.rows, [](const MenuRow& row) { return !row.main; });
+    for (MenuRow& row : menu.rows) row.separated = false;
+    builder.Separate().AddPage(_("More…", "action bar"), MenuPage::kAll);
+    return menu;
+}
+
+std::vector<NodeId> InitialPicks(const sim::Cluster& cluster, MenuPage page) {
+    if (page != MenuPage::kVoters) return {};
+    return cluster.server(cluster.leader().value_or(NodeAt(0))).node().configuration().voters;
+}
+
+std::string ProposeLabel(const View& view, const sim::ClientCommand& put) {
+    return view.translator.Say(_("Propose {key} = {value}"),
+                               {{"key", put.operation.key}, {"value", put.operation.value}});
+}
+
+}  // namespace render::views

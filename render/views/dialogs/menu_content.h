@@ -1,0 +1,53 @@
+// The content of the menus of servers, links, messages, events and the cluster, as values.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/sim/script/bug_table.h"
+#include "render/views/cluster_actions.h"
+#include "render/views/view.h"
+
+namespace render::views {
+
+struct MenuRow {
+    std::string label{};
+    Intent does{};                    // Unused if `opens` is set.
+    MsgId why_not{};                  // Why the row is disabled; empty if it is enabled.
+    MsgId note{};                     // An explanation below the label.
+    std::optional<bool> checked{};    // Set for an option. Choosing one leaves the menu open.
+    std::optional<MenuPage> opens{};  // Set if the row leads to another page.
+    raft::sim::BugTopic topic{};      // If it opens `MenuPage::kBugs`.
+    bool main = false;                // Also listed on `MenuPage::kMain`.
+    bool separated = false;           // Has a line above it.
+};
+
+struct Menu {
+    std::string title{};
+    std::vector<MenuRow> rows{};
+    // If `choices` is not 0, toggles for that many servers appear under `prompt`, before the row at
+    // index `picker_row`, which applies the choice.
+    std::size_t choices = 0;
+    std::size_t picker_row = 0;
+    MsgId prompt{};
+    bool sliders = false;  // Message loss and latency.
+};
+
+// Where the user is within a menu.
+struct MenuPlace {
+    MenuPage page = MenuPage::kMain;
+    raft::sim::BugTopic topic{};
+    std::vector<raft::NodeId> picked{};  // The servers that are toggled on, sorted.
+};
+
+// Returns a menu without rows if `target` no longer exists.
+[[nodiscard]] Menu MenuOf(const View& view, const Target& target, const MenuPlace& place);
+// Returns the servers that are toggled on when `page` opens.
+[[nodiscard]] std::vector<raft::NodeId> InitialPicks(const raft::sim::Cluster& cluster,
+                                                     MenuPage page);
+// Returns a label such as "Propose x = 1".
+[[nodiscard]] std::string ProposeLabel(const View& view, const raft::sim::ClientCommand& put);
+
+}  // namespace render::views

@@ -1,0 +1,152 @@
+// The action bar: one button for each main cluster action, labeled with the server it applies to.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "render/views/actions.h"
+#include "render/views/cluster_actions.h"
+#include "render/views/views.h"
+
+namespace render::views {
+
+namespace {
+
+// Sizes in unscaled pixels.
+constexpr float kActionButtonHeight = 42;
+constexpr float kActionGap = 6;
+constexpr float kOneRowWidth = 480;  // A narrower bar has two rows.
+constexpr float kActionBarWidest = 1000;
+
+struct ActionButton {
+    Action action{};
+    const char* id = "";
+    MsgId label{};
+    float weight = 1;  // Its share of a single row. It is fixed, so that buttons never move.
+};
+
+constexpr std::array<ActionButton, 8> kActionButtons{{
+    {Action::kPropose, "###propose", _("Propose", "action bar"), 1.05F},
+    {Action::kRead, "###read", _("Read", "action bar"), 0.95F},
+    {Action::kCrash, "###crash", _("Crash", "action bar"), 0.9F},
+    {Action::kPartition, "###partition", _("Partition…", "action bar"), 1.15F},
+    {Action::kHeal, "###heal", _("Heal", "action bar"), 0.75F},
+    {Action::kSnapshot, "###snapshot", _("Snapshot", "action bar"), 1.1F},
+    {Action::kAddServer, "###add-server", _("Add server", "action bar"), 1.25F},
+    {Action::kMore, "###more-actions", _("More…", "action bar"), 0.85F},
+}};
+
+std::size_t ActionBarRowCount(const Theme& theme, float width) {
+    return width < kOneRowWidth * theme.scale ? 2 : 1;
+}
+
+// Returns the button's second line, such as "to S1"; empty if it has none.
+std::string TargetText(const View& view, Action action, std::optional<raft::NodeId> target) {
+    const bool request = action == Action::kPropose || action == Action::kRead;
+    if (!target) {
+        if (!request) return {};
+        return view.Say(view.cluster.options().client_retry ? _("with retries") : _("no leader"));
+    }
+    std::string server = view.translator.Server(*target);
+    if (!request) return server;
+    return view.translator.Say(
+        action == Action::kRead ? _("from {server}", "action bar") : _("to {server}", "action bar"),
+        {{"server", server}});
+}
+
+// Draws one centered line, in a smaller font if it is wider than `width`.
+void DrawFitted(Canvas& canvas, Vec2 center, const std::string& text, TextStyle style,
+                float width) {
+    const float needed = canvas.MeasureText(text, style).x;
+    if (needed > width) style.size = std::max(std::floor(style.size * width / needed), 1.0F);
+    canvas.Text(center, text, style);
+}
+
+// Returns the page that the button opens, and records where the menu should appear.
+std::optional<MenuPage> AnchorMenu(const View& view, Action action, const Rect& box) {
+    if (action != Action::kPartition && action != Action::kMore) return std::nullopt;
+    auto& request = view.ViewState<ClusterMenuRequest>();
+    const bool more = action == Action::kMore;
+    (more ? request.below_more : request.below_partition) = {box.min.x,
+                                                             box.max.y + view.theme.space.tight};
+    return more ? MenuPage::kMain : MenuPage::kPartition;
+}
+
+void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& button,
+                      const Rect& box) {
+    const Theme& theme = view.theme;
+    const ActionSpec& row = SpecOf(button.action);
+    const MsgId why_not = DisabledReason(view, row);
+    const bool enabled = why_not.empty();
+    const bool primary = enabled && button.action == Action::kPropose;
+    // A disabled button still takes clicks, so that a tap shows the reason.
+    const bool clicked = InvisibleButtonAt(button.id, box);
+    const bool hovered = ImGui::IsItemHovered();
+    if (hovered) {
+        const std::string key = ShortcutLabel(row, view.ui.language);
+        const std::string about = view.Say(row.about) + (key.empty() ? "" : " (" + key + ")");
+        TooltipForLastItem(view, enabled ? about.c_str() : view.Say(why_not));
+    }
+    if (enabled) {
+        canvas.FillRect(box, theme.radius,
+                        primary   ? theme.accent
+                        : hovered ? theme.hovered
+                                  : theme.raised);
+    }
+    canvas.StrokeRect(box, theme.radius, {primary ? theme.accent : theme.border, theme.thin});
+
+    const auto target = TargetOf(view, button.action);
+    const bool restarts = button.action == Action::kCrash && !view.cluster.server(*target).up();
+    const std::string second = TargetText(view, button.action, target);
+    const Color soft = primary ? theme.ink_on_accent : theme.ink_soft.WithAlpha(enabled ? 1 : 0.7F);
+    const float width = box.width() - theme.space.small;
+    const Vec2 half_line{0, second.empty() ? 0 : 8 * theme.scale};
+    DrawFitted(canvas, box.center() - half_line,
+               view.Say(restarts ? _("Restart", "action bar") : button.label),
+               {enabled && !primary ? theme.ink : soft, theme.type.large, FontKind::kSemiBold,
+                Align::kCenter},
+               width);
+    DrawFitted(canvas, box.center() + half_line * 1.2F, second,
+               {soft, theme.type.small, FontKind::kRegular, Align::kCenter}, width);
+
+    const auto page = AnchorMenu(view, button.action, box);
+    const bool closes_menu = page && page == view.ViewState<ClusterMenuRequest>().dismissed;
+    if (clicked && !closes_menu) Perform(view, row);
+}
+
+}  // namespace
+
+float ActionBarHeight(const View& view, float width) {
+    if (view.cluster.recorded()) return 0;
+    const auto rows = static_cast<float>(ActionBarRowCount(view.theme, width));
+    return (rows * (kActionButtonHeight + kActionGap) + kActionGap) * view.theme.scale;
+}
+
+void DrawActionBar(const View& view, const Rect& rect) {
+    const Theme& theme = view.theme;
+    BeginPanel("###action-bar", rect, theme.stage);
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float gap = kActionGap * theme.scale;
+    const float width = std::min(rect.width() - gap, kActionBarWidest * theme.scale);
+    const std::size_t rows = ActionBarRowCount(theme, rect.width());
+    const std::size_t columns = kActionButtons.size() / rows;
+    for (std::size_t row = 0; row < rows && view.controls; ++row) {
+        const float height = kActionButtonHeight * theme.scale;
+        Vec2 at{rect.center().x - (width - gap) / 2,
+                rect.min.y + gap + static_cast<float>(row) * (height + gap)};
+        for (const ActionButton& button :
+             std::span(kActionButtons).subspan(row * columns, columns)) {
+            const float pitch =
+                width * (rows == 1 ? button.weight : 1) / static_cast<float>(columns);
+            DrawActionButton(view, canvas, button, {at, at + Vec2{pitch - gap, height}});
+            at.x += pitch;
+        }
+    }
+    EndPanel();
+    if (!ImGui::IsMouseDown(ImGuiMouseButton_Left))
+        view.ViewState<ClusterMenuRequest>().dismissed.reset();
+}
+
+}  // namespace render::views
