@@ -25,6 +25,10 @@ enum class Timer : std::uint8_t {
 
 enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader };
 
+// A set of servers that fits in an event: bit n - 1 stands for Sn. It is empty if any of them has a
+// number above 64.
+using ServerMask = std::uint64_t;
+
 // Why a server changed its role (Figure 4).
 enum class RoleReason : std::uint8_t {
     kStarted,           // It started or restarted, always as a follower.
@@ -91,7 +95,8 @@ struct VoteCounted {
     std::uint32_t needed = 0;          // The size of their majority.
     std::uint32_t votes_outgoing = 0;  // The same two for C_old if joint; otherwise 0.
     std::uint32_t needed_outgoing = 0;
-    bool pre = false;  // A pre-vote.
+    bool pre = false;           // A pre-vote.
+    ServerMask granted_by = 0;  // The servers whose votes have been counted so far.
 };
 
 // The server learned the leader of its term, or no longer knows one (nullopt).
@@ -144,6 +149,9 @@ struct AppendJudged {
     Term own_term_at_prev = 0;   // kConflict, kCommitted: the receiver's term at prevLogIndex.
     Index own_last = 0;          // The receiver's last index afterwards.
     bool outdated = false;       // Whether term < currentTerm.
+    Term current_term = 0;
+    Index commit_index = 0;  // The receiver's, before step 5.
+    Index leader_commit = 0;
 };
 
 enum class LogReason : std::uint8_t {
@@ -220,8 +228,9 @@ struct CommitAdvanced {
     CommitReason reason = CommitReason::kMajority;
     Index from = 0;
     Index to = 0;
-    Term entry_term = 0;  // The term of the entry at `to`.
-    bool joint = false;   // kMajority: majorities of both C_old and C_new were needed (§6).
+    Term entry_term = 0;       // The term of the entry at `to`.
+    bool joint = false;        // kMajority: majorities of both C_old and C_new were needed (§6).
+    ServerMask stored_by = 0;  // On a leader: the voters known to have the entry on disk.
 };
 
 enum class HoldBackReason : std::uint8_t {
@@ -278,6 +287,7 @@ struct MessageIgnored {
     MessageType type = MessageType::kRequestVote;
     Term term = 0;
     IgnoreReason reason = IgnoreReason::kStaleTerm;
+    Term current_term = 0;
 };
 
 // The outcome of Node::Propose.
@@ -318,6 +328,7 @@ struct SnapshotJudged {
     std::uint64_t size = 0;    // The chunk's size in bytes.
     std::uint64_t stored = 0;  // The bytes received of this snapshot afterwards.
     bool kept_log = false;     // kInstalled: the entries after the snapshot were retained.
+    Term current_term = 0;
 };
 
 // ---- Membership (§6; dissertation chapter 4) ----

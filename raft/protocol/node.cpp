@@ -253,8 +253,7 @@ Role Node::role() const {
 
 void Node::AdvanceCommit(Index index, CommitReason reason) {
     RAFT_CHECK(index > commit_index_ && index <= log_.last_index());
-    const bool joint = reason == CommitReason::kMajority && configuration().joint();
-    Emit(CommitAdvanced{reason, commit_index_, index, *log_.TermAt(index), joint});
+    EmitCommit(index, reason);
     commit_index_ = index;
 }
 

@@ -446,6 +446,7 @@ class Node {
                     std::optional<Index> conflict = std::nullopt);
     void EmitLogChange(LogReason reason, Index first, Index last);
     void EmitLogDeletion(Index first, Index last);
+    void EmitCommit(Index index, CommitReason reason);
     void EmitIfCommitUnmatched(const Message& message, const AppendEntries& request);
     // Emits nothing if `replicated` is committed, or if the last such event had the same index.
     void EmitCommitHeldBack(const CommitJudgement& judged, Index replicated);

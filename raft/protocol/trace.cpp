@@ -6,8 +6,26 @@
 
 namespace raft {
 
+namespace {
+
+// Returns the voters of `config` for which `included` is true.
+template <typename Predicate>
+ServerMask VotersWhere(const Configuration& config, const Predicate& included) {
+    ServerMask mask = 0;
+    for (const std::vector<NodeId>* voters : {&config.voters, &config.outgoing}) {
+        for (const NodeId id : *voters) {
+            if (!included(id)) continue;
+            if (Number(id) - 1 >= 64) return 0;
+            mask |= ServerMask{1} << (Number(id) - 1);
+        }
+    }
+    return mask;
+}
+
+}  // namespace
+
 void Node::Ignore(const Message& message, IgnoreReason reason) {
-    Emit(MessageIgnored{message.from, TypeOf(message), message.term, reason});
+    Emit(MessageIgnored{message.from, TypeOf(message), message.term, reason, current_term_});
 }
 
 // ---- Elections ----
@@ -38,6 +56,8 @@ void Node::EmitVoteCount(NodeId voter, bool granted, CountVerdict verdict, bool 
     const Configuration& config = configuration();
     VoteCounted event{voter, pre ? current_term_ + 1 : current_term_, granted, verdict};
     event.pre = pre;
+    event.granted_by = VotersWhere(
+        config, [&](NodeId id) { return votes != nullptr && votes->Of(id) == Answer::kYes; });
     event.votes = votes_in(config.voters);
     event.needed = static_cast<std::uint32_t>(MajorityOf(config.voters.size()));
     if (config.joint()) {
@@ -56,6 +76,9 @@ void Node::EmitAppend(const Message& message, const AppendEntries& request, Appe
     event.entries = static_cast<std::uint32_t>(request.entries.size());
     event.own_last = log_.last_index();
     event.outdated = message.term < current_term_;
+    event.current_term = current_term_;
+    event.commit_index = commit_index_;
+    event.leader_commit = request.leader_commit;
     if (verdict == AppendVerdict::kAccepted) {
         const Index last_kept = conflict.has_value() ? *conflict - 1 : log_.last_index();
         event.own_last =
@@ -77,6 +100,20 @@ void Node::EmitLogChange(LogReason reason, Index first, Index last) {
 void Node::EmitLogDeletion(Index first, Index last) {
     const bool unchecked = HasBug(Bug::kAlwaysTruncate);
     EmitLogChange(unchecked ? LogReason::kDropped : LogReason::kConflict, first, last);
+}
+
+// Call before commitIndex changes.
+void Node::EmitCommit(Index index, CommitReason reason) {
+    const bool joint = reason == CommitReason::kMajority && configuration().joint();
+    CommitAdvanced event{reason, commit_index_, index, *log_.TermAt(index), joint};
+    if (const Leader* const leader = leading()) {
+        event.stored_by = VotersWhere(configuration(), [&](NodeId id) {
+            if (id == id_) return saved_index_ >= index;
+            const Progress* const progress = leader->Of(id);
+            return progress != nullptr && progress->match_index >= index;
+        });
+    }
+    Emit(event);
 }
 
 // Reports that step 5 of AppendEntries left entries below leaderCommit uncommitted.
@@ -147,6 +184,7 @@ void Node::EmitChunk(const Message& message, const InstallSnapshot& request,
     event.offset = request.offset;
     event.size = request.data == nullptr ? 0 : request.data->size();
     event.stored = stored;
+    event.current_term = current_term_;
     event.kept_log = verdict == SnapshotVerdict::kInstalled && log_.Matches(request.last_included);
     Emit(event);
 }

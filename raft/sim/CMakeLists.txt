@@ -24,6 +24,8 @@ raftarium_library(raft_sim
     events/election_sentences.cpp
     events/member_and_read_sentences.cpp
     events/replication_sentences.cpp
+    events/rule_table.cpp
+    events/rule_trace.cpp
     events/story.cpp
     events/translator.cpp
     events/why_not.cpp

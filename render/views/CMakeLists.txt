@@ -40,6 +40,7 @@ raftarium_library(render_views
     panels/caption.cpp
     panels/inspector.cpp
     panels/risk_strip.cpp
+    panels/rules_panel.cpp
     panels/story_panel.cpp
     panels/timeline.cpp
     panels/timeline_data.cpp

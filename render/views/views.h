@@ -37,6 +37,14 @@ void DrawClients(const View& view, const Rect& area);
 void DrawStory(const View& view, const Rect& area);
 void DrawInspector(const View& view, const Rect& area);
 void DrawDiagram(const View& view, const Rect& area);  // The sequence diagram.
+// Shows the rules that a server applied for `AppState::focus`, or for the selected event.
+void DrawRules(const View& view, const Rect& area);
+
+// Draws the handler with this id (see `raft::sim::RuleHandlers`) without a highlight. Draws nothing
+// if there is none.
+void DrawRuleHandler(const View& view, const Rect& area, std::string_view id);
+// Makes the Rules panel show the handler with this id, until the user steps or selects an event.
+void BrowseRuleHandler(const View& view, std::string_view id);
 
 // Draws the legend for the logs of a figure. REQUIRES: `view.panel` is set.
 void DrawLogsLegend(const View& view, const Rect& area);
@@ -58,6 +66,8 @@ struct ViewSpec {
 inline constexpr ViewSpec kViewSpecs[] = {
     {"ring", _("Cluster"), _("Show the cluster"), _("Enlarge the cluster"),
      _("The servers, their links and the messages in flight."), &DrawRing},
+    {"rules", _("Rules"), _("Show the rules"), _("Enlarge the rules"),
+     _("The rule of Raft that a server has just applied, with its values."), &DrawRules},
     {"logs", _("Logs"), _("Show the logs"), _("Enlarge the logs"),
      _("The log entries of every server."), &DrawLogs},
     {"inside", _("Internals"), _("Show server internals"), _("Enlarge server internals"),
@@ -87,8 +97,8 @@ consteval ViewKind ViewById(std::string_view id) {
     return ViewKind{position};
 }
 // The views that always have a tab; the first is the default. The others are listed under "More".
-inline constexpr ViewKind kMainTabs[] = {ViewById("inspector"), ViewById("story"),
-                                         ViewById("diagram")};
+inline constexpr ViewKind kMainTabs[] = {ViewById("rules"), ViewById("inspector"),
+                                         ViewById("story"), ViewById("diagram")};
 [[nodiscard]] inline const ViewSpec& RowOf(ViewKind view) {
     return kViewSpecs[static_cast<std::size_t>(view)];
 }

@@ -9,9 +9,11 @@
 
 #include "raft/base/check.h"
 #include "raft/base/i18n.h"
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/event.h"
 #include "raft/protocol/message.h"
 #include "raft/protocol/ready.h"
+#include "raft/protocol/state_machine.h"
 #include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/time.h"
 
@@ -67,6 +69,10 @@ struct AppliedEvent {
     Index index = 0;
     Term term = 0;
     bool restored = false;
+    // The remaining fields are set unless `restored`.
+    Index commit_index = 0;
+    ApplyVerdict verdict = ApplyVerdict::kNoCommand;
+    std::uint64_t serial = 0;  // The command's serial number; 0 if it has no session.
 };
 
 enum class LifecycleChange : std::uint8_t { kCrashed, kRestarted, kPaused, kResumed, kWiped };
@@ -75,6 +81,9 @@ struct LifecycleEvent {
     LifecycleChange change = LifecycleChange::kCrashed;
     std::optional<Stage> stage{};  // For `kCrashed`: the stage, if the crash was armed for one.
     bool graceful = false;         // For `kCrashed`: a graceful shutdown by `stop`.
+    // For `kCrashed` and `kRestarted`: the state on disk.
+    HardState hard{};
+    Index last_index = 0;
 };
 
 // A server's disk was edited by hand. Holds the new state, and which parts the command named.
@@ -236,6 +245,7 @@ struct Event {
     // Describe the event without giving reasons: set when a hidden bug is active, and for messages
     // of an imported trace.
     bool plain = false;
+    BugSet bugs{};  // The bugs that were injected at the time, except for a hidden one.
 };
 
 // Calls `visit` with the event's payload, unwrapping a nested `raft::NodeEvent`. `visit` must have

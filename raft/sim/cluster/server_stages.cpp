@@ -362,7 +362,14 @@ void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
 void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
     const Entry& entry = server.node_.log().At(index);
     const ApplyResult result = server.machine_.Apply(index, entry, sim.options.sessions);
-    const EventId id = sim.Emit(server.id(), server.causes.commit, AppliedEvent{index, entry.term});
+    const EventId id = sim.Emit(server.id(), server.causes.commit, [&] {
+        const LogCommand* const command = entry.command();
+        return AppliedEvent{.index = index,
+                            .term = entry.term,
+                            .commit_index = server.node_.commit_index(),
+                            .verdict = result.verdict,
+                            .serial = command == nullptr ? 0 : command->serial};
+    });
     server.causes.applied = id;
     if (index > server.node_.commit_index()) {
         const std::size_t before = sim.safety.violations().size();

@@ -249,10 +249,16 @@ void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
         EndProcess(sim, server, {.graceful = true}, server.stopping_);
 }
 
+static LifecycleEvent WithDiskState(LifecycleEvent event, const Server& server) {
+    event.hard = server.disk().durable().hard;
+    event.last_index = server.disk().durable().log.last_index();
+    return event;
+}
+
 void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& how,
                          EventId cause) {
     sim.Begin();
-    const EventId crash = sim.Emit(server.id(), cause, how);
+    const EventId crash = sim.Emit(server.id(), cause, WithDiskState(how, server));
     server.stopping_ = 0;
     server.causes.stop = crash;
     // The requests that are pending at this server will fail.
@@ -285,7 +291,7 @@ void Servers::RestartNow(Simulation& sim, Server& server) {
     server.node_clock_ = server.clock_.At(sim.now);
     server.node_.Restart(server.disk_.durable());
     const EventId id =
-        sim.Emit(server.id(), sim.root, LifecycleEvent{LifecycleChange::kRestarted, {}});
+        sim.Emit(server.id(), sim.root, WithDiskState({LifecycleChange::kRestarted}, server));
     FlushNodeEvents(sim, server, id);
     ScheduleTimer(sim, server);
 }

@@ -182,7 +182,7 @@ void Simulation::Settle() {
 // ---- Emitting events ----
 
 void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody body) {
-    events.push_back({last_event, cause, now, server, std::move(body)});
+    events.push_back({last_event, cause, now, server, std::move(body), false, options.node.bugs});
 }
 
 EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
@@ -192,7 +192,8 @@ EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::Node
 }
 
 void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
-    events.push_back({last_event, cause, now, server, event, options.hidden_bug != 0});
+    events.push_back(
+        {last_event, cause, now, server, event, options.hidden_bug != 0, options.node.bugs});
 }
 
 EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& flight, EventId cause,
@@ -211,7 +212,7 @@ void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& flight, 
     events.push_back({last_event, cause, now, server,
                       MessageEvent{fate, flight.id, flight.message, flight.sent_at, flight.due(),
                                    loss, original},
-                      recorded.has_value()});
+                      recorded.has_value(), options.node.bugs});
 }
 
 void Simulation::CheckSafety(Server& server, const raft::NodeEvent& event, EventId id) {

@@ -1,0 +1,339 @@
+// The text of Raft's rules, and how each injectable bug alters it.
+#include <algorithm>
+#include <iterator>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "raft/sim/events/rules.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr RuleSpec kRuleSpecs[] = {
+    {Rule::kApply, "", _("Apply the entries up to commitIndex, in log order"), {2, "§5.3"}},
+    {Rule::kAdoptTerm,
+     "",
+     _("On seeing a higher term, adopt it and become a follower"),
+     {2, "§5.1"}},
+    {Rule::kIgnoreStaleReply, "", _("Ignore a reply from an earlier term"), {0, "", "§B.2"}},
+    {Rule::kCompact,
+     "",
+     _("To compact the log, replace applied entries with a snapshot"),
+     {12, "§7"}},
+
+    {Rule::kRespond, "", _("Answer the requests of candidates and leaders"), {2, "§5.2"}},
+    {Rule::kResetOnLeader,
+     "",
+     _("Reset the election timer on hearing from the current leader"),
+     {2, "§5.2"}},
+    {Rule::kResetOnVote,
+     "",
+     _("Reset it on granting a vote, but not on rejecting one"),
+     {2, "§5.2"}},
+    {Rule::kFollowerTimeout,
+     "",
+     _("If the election timer expires, become a candidate"),
+     {2, "§5.2"}},
+
+    {Rule::kStartElection,
+     "",
+     _("Start an election: increment currentTerm and vote for self"),
+     {2, "§5.2"}},
+    {Rule::kRandomTimeout, "", _("Reset the election timer to a random timeout"), {2, "§5.2"}},
+    {Rule::kRequestVotes, "", _("Send RequestVote to the other voters"), {2, "§5.2"}},
+    {Rule::kWinElection, "", _("With votes from a majority, become leader"), {2, "§5.2"}},
+    {Rule::kYieldToLeader,
+     "",
+     _("On hearing from this term's leader, become a follower"),
+     {2, "§5.2"}},
+    {Rule::kCandidateTimeout,
+     "",
+     _("If the election timer expires first, start a new election"),
+     {2, "§5.2"}},
+
+    {Rule::kHeartbeat, "", _("Send heartbeats once elected, then periodically"), {2, "§5.2"}},
+    {Rule::kNoop, "", _("Once elected, append a no-op entry"), {0, "§8"}},
+    {Rule::kAppendCommand,
+     "",
+     _("Append a client's command; reply once it is applied"),
+     {2, "§5.3"}},
+    {Rule::kReplicate, "", _("Send each follower the entries from its nextIndex on"), {2, "§5.3"}},
+    {Rule::kOnSuccess, "", _("On success, update its matchIndex and nextIndex"), {2, "§5.3"}},
+    {Rule::kOnMismatch, "", _("On a log mismatch, lower its nextIndex and retry"), {2, "§5.3"}},
+    {Rule::kSendSnapshot, "", _("If those entries are compacted, send a snapshot"), {0, "§7"}},
+    {Rule::kFindMajority, "", _("Find an N > commitIndex that a majority has stored"), {2, "§5.3"}},
+    {Rule::kCommit, "", _("Commit up to N if log[N].term = currentTerm"), {2, "§5.4.2"}},
+
+    {Rule::kVoteTerm, "1", _("Reject if term < currentTerm"), {2, "§5.1"}},
+    {Rule::kVotedFor, "2a", _("Reject if votedFor is another candidate"), {2, "§5.2"}},
+    {Rule::kUpToDate,
+     "2b",
+     _("Reject if the candidate's log is less up-to-date: compare the last terms, then the last "
+       "indexes"),
+     {2, "§5.4.1"}},
+    {Rule::kGrantVote, "2c", _("Otherwise grant the vote"), {2, "§5.2"}},
+
+    {Rule::kAppendTerm, "1", _("Reject if term < currentTerm"), {2, "§5.1"}},
+    {Rule::kConsistencyCheck,
+     "2",
+     _("Reject unless log[prevLogIndex] has prevLogTerm"),
+     {2, "§5.3"}},
+    {Rule::kDeleteConflict,
+     "3",
+     _("Delete a conflicting entry and all entries after it"),
+     {2, "§5.3"}},
+    {Rule::kAppendNew, "4", _("Append the entries that are new"), {2, "§5.3"}},
+    {Rule::kFollowCommit,
+     "5",
+     _("Raise commitIndex to leaderCommit, but not past this request's last entry"),
+     {2, "§5.3"}},
+
+    {Rule::kSnapshotTerm, "1", _("Reject if term < currentTerm"), {13, "§7"}},
+    {Rule::kFirstChunk, "2", _("If offset is 0, start a new snapshot"), {13, "§7"}},
+    {Rule::kWriteChunk, "3", _("Store the chunk at its offset"), {13, "§7"}},
+    {Rule::kAwaitChunks, "4", _("Unless this is the last chunk, reply and wait"), {13, "§7"}},
+    {Rule::kSaveSnapshot, "5", _("Save the snapshot in place of any older one"), {13, "§7"}},
+    {Rule::kKeepLog,
+     "6",
+     _("If the log has its last entry, keep the entries after it"),
+     {13, "§7"}},
+    {Rule::kDiscardLog, "7", _("Otherwise discard the whole log"), {13, "§7"}},
+    {Rule::kLoadSnapshot, "8", _("Load its state machine and configuration"), {13, "§7"}},
+
+    {Rule::kPersist, "", _("Keep currentTerm, votedFor and the log on disk"), {2}},
+    {Rule::kReplyAfterWrite, "", _("Reply to an RPC only once changes to them are on disk"), {2}},
+    {Rule::kCrash, "", _("A crash loses all other state, such as the role and commitIndex"), {2}},
+    {Rule::kRestart, "", _("Restart as a follower, with the state on disk"), {0, "§5.2"}},
+
+    {Rule::kRedirect,
+     "",
+     _("Only the leader accepts commands; other servers refer the client to it"),
+     {0, "§8"}},
+    {Rule::kRetry,
+     "",
+     _("A client may retry a command; in a session, the retry has the same serial number"),
+     {0, "§8"}},
+    {Rule::kSessionExpired,
+     "",
+     _("When applying a command, reject it if its session has expired"),
+     {0, "", "§6.3"}},
+    {Rule::kDuplicate, "", _("Skip it if its serial number was already executed"), {0, "§8"}},
+    {Rule::kExecute,
+     "",
+     _("Otherwise execute it, and save its serial number and result"),
+     {0, "§8"}},
+
+    {Rule::kAskPreVotes,
+     "",
+     _("Before incrementing currentTerm, ask for pre-votes"),
+     {0, "", "§9.6"}},
+    {Rule::kStickiness,
+     "",
+     _("While a leader may be active, reject PreVote; with CheckQuorum, also ignore RequestVote"),
+     {0, "", "§4.2.3"}},
+    {Rule::kAnswerPreVote,
+     "",
+     _("Otherwise answer PreVote like RequestVote, but change no state"),
+     {0, "", "§9.6"}},
+    {Rule::kWinPreVote,
+     "",
+     _("With pre-votes from a majority, start an election"),
+     {0, "", "§9.6"}},
+    {Rule::kCheckQuorum,
+     "",
+     _("CheckQuorum: a leader steps down if it stops hearing from a majority"),
+     {0, "", "§6.2"}},
+
+    {Rule::kStartTransfer,
+     "",
+     _("The leader stops accepting commands and brings the target's log up to date"),
+     {0, "", "§3.10"}},
+    {Rule::kSendTimeoutNow,
+     "",
+     _("Once the target has the whole log, send it TimeoutNow"),
+     {0, "", "§3.10"}},
+    {Rule::kOnTimeoutNow,
+     "",
+     _("On TimeoutNow, the target starts an election immediately"),
+     {0, "", "§3.10"}},
+    {Rule::kAbortTransfer,
+     "",
+     _("Abort a transfer that takes longer than an election timeout"),
+     {0, "", "§3.10"}},
+
+    {Rule::kReadAfterCommit,
+     "1",
+     _("The leader waits until an entry of its term is committed"),
+     {0, "", "§6.4"}},
+    {Rule::kSetReadIndex, "2", _("Set readIndex = commitIndex"), {0, "", "§6.4"}},
+    {Rule::kConfirmLeadership,
+     "3",
+     _("Confirm leadership: a majority must reply to a new heartbeat"),
+     {0, "", "§6.4"}},
+    {Rule::kServeRead,
+     "4",
+     _("Once lastApplied reaches readIndex, answer the read"),
+     {0, "", "§6.4"}},
+    {Rule::kFollowerRead,
+     "",
+     _("A follower asks the leader for readIndex, then does step 4"),
+     {0, "", "§6.4"}},
+
+    {Rule::kLeaseLength,
+     "",
+     _("A heartbeat that a majority answers starts a lease of election timeout / clock drift "
+       "bound"),
+     {0, "", "§6.4.1"}},
+    {Rule::kLeaseRead,
+     "",
+     _("The leader serves reads without a new heartbeat only while its lease is valid"),
+     {0, "", "§6.4.1"}},
+    {Rule::kFollowerLease, "",
+     _("With follower leases, a follower serves reads while it holds a lease from the leader")},
+    {Rule::kAwaitLeaseHolders, "",
+     _("The leader then commits an entry only once every lease holder has it")},
+
+    {Rule::kOneChange, "", _("The leader makes one change at a time"), {0, "", "§4.1"}},
+    {Rule::kChangeAfterCommit, "", _("It first commits an entry of its own term")},
+    {Rule::kCatchUp, "", _("A new server catches up as a learner before it votes"), {0, "§6"}},
+    {Rule::kAppendJoint,
+     "",
+     _("Append C_old,new, which needs a majority of both C_old and C_new"),
+     {11, "§6"}},
+    {Rule::kAppendNewConfiguration,
+     "",
+     _("Append C_new once C_old,new is committed, or directly in a single-server change"),
+     {0, "§6", "§4.1"}},
+    {Rule::kUseLatestConfiguration,
+     "",
+     _("A server uses the latest configuration in its log, committed or not"),
+     {0, "§6"}},
+    {Rule::kRemovedLeader, "", _("A removed leader steps down once C_new is committed"), {0, "§6"}},
+};
+
+// `RulesOf` indexes the table by enumerator.
+static_assert(std::size(kRuleSpecs) == kRuleCount &&
+              std::ranges::adjacent_find(kRuleSpecs, std::ranges::greater_equal{},
+                                         &RuleSpec::rule) == std::end(kRuleSpecs));
+
+constexpr RuleHandler kRuleHandlers[] = {
+    {"all-servers", _("Rules for all servers"), Rule::kApply, Rule::kCompact, {2}},
+    {"follower", _("Follower rules"), Rule::kRespond, Rule::kFollowerTimeout, {2, "§5.2"}},
+    {"candidate", _("Candidate rules"), Rule::kStartElection, Rule::kCandidateTimeout, {2, "§5.2"}},
+    {"leader", _("Leader rules"), Rule::kHeartbeat, Rule::kCommit, {2}},
+    {"request-vote", _("Receiving RequestVote"), Rule::kVoteTerm, Rule::kGrantVote, {2}},
+    {"append-entries", _("Receiving AppendEntries"), Rule::kAppendTerm, Rule::kFollowCommit, {2}},
+    {"install-snapshot",
+     _("Receiving InstallSnapshot"),
+     Rule::kSnapshotTerm,
+     Rule::kLoadSnapshot,
+     {13, "§7"}},
+    {"persistent-state", _("Persistent state", "rules"), Rule::kPersist, Rule::kRestart, {2}},
+    {"client-sessions",
+     _("Clients and sessions", "rules"),
+     Rule::kRedirect,
+     Rule::kExecute,
+     {0, "§8"}},
+    {"pre-vote",
+     _("Pre-vote and CheckQuorum", "rules"),
+     Rule::kAskPreVotes,
+     Rule::kCheckQuorum,
+     {},
+     true},
+    {"transfer",
+     _("Leadership transfer", "rules"),
+     Rule::kStartTransfer,
+     Rule::kAbortTransfer,
+     {0, "", "§3.10"},
+     true},
+    {"read-index",
+     _("ReadIndex reads", "rules"),
+     Rule::kReadAfterCommit,
+     Rule::kFollowerRead,
+     {0, "", "§6.4"},
+     true},
+    {"lease", _("Lease reads", "rules"), Rule::kLeaseLength, Rule::kAwaitLeaseHolders, {}, true},
+    {"membership",
+     _("Membership changes", "rules"),
+     Rule::kOneChange,
+     Rule::kRemovedLeader,
+     {},
+     true},
+};
+
+constexpr RuleEdit kRuleEdits[] = {
+    {Bug::kCountOldTerms, Rule::kCommit, _("Commit up to N, whatever its term")},
+    {Bug::kVoteWithoutLogCheck, Rule::kUpToDate},
+    {Bug::kForgetVote, Rule::kPersist, _("Keep only currentTerm and the log on disk")},
+    {Bug::kAnswerBeforeDisk, Rule::kReplyAfterWrite,
+     _("Acknowledge entries before they are on disk")},
+    {Bug::kAlwaysTruncate, Rule::kDeleteConflict, _("Delete all entries after prevLogIndex")},
+    {Bug::kIgnoreHeartbeats, Rule::kResetOnLeader},
+    {Bug::kEqualTimeouts, Rule::kRandomTimeout, _("Always use the same timeout")},
+    {Bug::kNoopAsHeartbeat, Rule::kNoop},
+    {Bug::kSwitchAtOnce, Rule::kAppendJoint},
+    {Bug::kSwitchAtOnce, Rule::kAppendNewConfiguration, _("Always append C_new directly")},
+    {Bug::kReadOwnState, Rule::kReadAfterCommit},
+    {Bug::kReadOwnState, Rule::kSetReadIndex, _("Set readIndex = lastApplied")},
+    {Bug::kReadOwnState, Rule::kConfirmLeadership},
+    {Bug::kReadOwnState, Rule::kLeaseRead},
+    {Bug::kLeaseWithoutDriftBound, Rule::kLeaseLength,
+     _("The lease lasts a whole election timeout")},
+    {Bug::kChangeBeforeCommit, Rule::kChangeAfterCommit},
+    {Bug::kApplyWhenAppended, Rule::kApply, _("Apply each entry as soon as it is in the log")},
+    {Bug::kRetryWithoutSession, Rule::kRetry, _("A client retries without a serial number")},
+    {Bug::kCommitOwnLog, Rule::kFollowCommit,
+     _("Raise it to leaderCommit, up to the end of the log")},
+    {Bug::kReadBeforeCommit, Rule::kReadAfterCommit},
+    {Bug::kHeartbeatWithoutCheck, Rule::kConsistencyCheck,
+     _("Check this only if the request has entries")},
+    {Bug::kKeepAfterConflict, Rule::kDeleteConflict,
+     _("Overwrite conflicting entries, and keep the later ones")},
+    {Bug::kCountOldAnswers, Rule::kIgnoreStaleReply},
+    {Bug::kLeaveAtOnce, Rule::kRemovedLeader, _("It steps down before C_new is committed")},
+    {Bug::kVoteForAll, Rule::kVotedFor},
+    {Bug::kLongerLogWins, Rule::kUpToDate, _("Reject only if the candidate's log is shorter")},
+    {Bug::kRefusalRestartsTimer, Rule::kResetOnVote, _("Also reset it on rejecting a vote")},
+    {Bug::kObeyOldLeader, Rule::kAppendTerm},
+};
+
+}  // namespace
+
+std::span<const RuleHandler> RuleHandlers() {
+    return kRuleHandlers;
+}
+
+const RuleHandler* FindRuleHandler(std::string_view id) {
+    const auto* const found = std::ranges::find(kRuleHandlers, id, &RuleHandler::id);
+    return found == std::end(kRuleHandlers) ? nullptr : found;
+}
+
+const RuleHandler& HandlerOf(Rule rule) {
+    return *std::ranges::lower_bound(kRuleHandlers, rule, {}, &RuleHandler::last);
+}
+
+std::span<const RuleSpec> RulesOf(const RuleHandler& handler) {
+    const auto first = static_cast<std::size_t>(handler.first);
+    return std::span(kRuleSpecs).subspan(first, static_cast<std::size_t>(handler.last) + 1 - first);
+}
+
+std::span<const RuleEdit> RuleEdits() {
+    return kRuleEdits;
+}
+
+std::string Cite(const RuleSource& source, Language language) {
+    std::string text;
+    const auto add = [&](const std::string& part) { text += text.empty() ? part : ", " + part; };
+    if (source.figure != 0)
+        add(FormatText(_("Figure {number}"), {{"number", source.figure}}).In(language));
+    if (*source.paper != '\0') add(source.paper);
+    if (*source.dissertation != '\0') {
+        add(FormatText(_("Dissertation {section}"), {{"section", source.dissertation}})
+                .In(language));
+    }
+    return text;
+}
+
+}  // namespace raft::sim

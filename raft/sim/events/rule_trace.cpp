@@ -1,0 +1,1079 @@
+// Maps the protocol's verdicts to the rules of rule_table.cpp.
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/events/rules.h"
+#include "raft/sim/events/translator.h"
+#include "raft/sim/script/protocol_commands.h"
+
+namespace raft::sim {
+
+namespace {
+
+constexpr MsgId kNoRuleNote = _("No rule runs for this event.");
+constexpr MsgId kFaultNote =
+    _("No rule detects this fault. Servers act only on the messages that arrive and on their "
+      "timers.");
+constexpr MsgId kDiskNote = _("Raft assumes that stable storage is never lost or altered.");
+constexpr MsgId kDroppedNote =
+    _("{server} drops a request that is malformed or contradicts its state.");
+
+// Returns the body of `event` if it is a protocol event of this type, or else null.
+template <class Body>
+const Body* NodeBodyOf(const Event& event) {
+    const auto* const inside = std::get_if<NodeEvent>(&event.body);
+    return inside == nullptr ? nullptr : std::get_if<Body>(inside);
+}
+
+// Whether `event` merely accompanies the verdict on an input.
+bool IsSideEffect(const Event& event) {
+    if (const auto* role = NodeBodyOf<RoleChanged>(event)) {
+        return role->reason == RoleReason::kHigherTerm ||
+               role->reason == RoleReason::kLeaderOfThisTerm;
+    }
+    if (const auto* read = NodeBodyOf<ReadJudged>(event)) {
+        return read->reason == ReadReason::kSteppedDown || read->reason == ReadReason::kLeaderLost;
+    }
+    return NodeBodyOf<TermChanged>(event) != nullptr ||
+           NodeBodyOf<LeaderChanged>(event) != nullptr ||
+           NodeBodyOf<TimerRestarted>(event) != nullptr;
+}
+
+// Formats variables: "term = 3, currentTerm = 4". Their names are the same in every language.
+std::string Variables(EventFormatter::FormatArgs variables) {
+    std::string text;
+    for (const auto& variable : variables) {
+        text.append(text.empty() ? "" : ", ")
+            .append(variable.name)
+            .append(" = ")
+            .append(variable.text);
+    }
+    return text;
+}
+
+std::string Transition(std::uint64_t from, std::uint64_t to) {
+    return std::to_string(from) + " → " + std::to_string(to);
+}
+
+std::string VotedForText(std::optional<NodeId> vote) {
+    return vote ? PrintServer(*vote) : "null";
+}
+
+// Returns "{S1 S3}", or "" for the empty mask.
+std::string MaskText(ServerMask mask) {
+    std::string text;
+    for (std::uint32_t number = 1; mask != 0; mask >>= 1U, ++number) {
+        if ((mask & 1U) != 0)
+            text.append(text.empty() ? "{" : " ").append(PrintServer(NodeId{number}));
+    }
+    return text.empty() ? text : text + "}";
+}
+
+std::string JoinValues(const std::string& first, const std::string& second) {
+    return first.empty() || second.empty() ? first + second : first + "; " + second;
+}
+
+// Builds the trace of one event. It has one `operator()` per kind of event.
+class RuleTracer {
+  public:
+    // `detours` limits how often the tracer may turn to a cause or an effect, which can form a
+    // cycle.
+    RuleTracer(Event event, const EventLookup& find, Language language, int detours = 3)
+        : event_(std::move(event)),
+          find_(find),
+          language_(language),
+          detours_(detours),
+          words_(event_, language) {}
+
+    RuleTrace Trace() && {
+        if (event_.plain) {
+            Note("follower", kNoRuleNote);
+            return std::move(trace_);
+        }
+        if (std::holds_alternative<NodeEvent>(event_.body)) {
+            CollectInput(event_.id - 1, /*forward=*/false, event_.cause);
+            std::ranges::reverse(input_);
+            input_.push_back(event_);
+            CollectInput(event_.id + 1, /*forward=*/true, event_.cause);
+        }
+        VisitBody(event_, *this);
+        if (trace_.handler == nullptr) Note("follower", kNoRuleNote);
+        return std::move(trace_);
+    }
+
+    void operator()(const RoleChanged& event);
+    void operator()(const TermChanged& event);
+    void operator()(const TimerRestarted& event);
+    void operator()(const VoteJudged& event);
+    void operator()(const VotedForSelf& /*event*/) { StartElection(Rule::kStartElection); }
+    void operator()(const VoteCounted& event);
+    void operator()(const LeaderChanged& /*event*/) { TraceVerdict(); }
+    void operator()(const AppendJudged& event);
+    void operator()(const LogChanged& event);
+    void operator()(const ProgressJudged& event);
+    void operator()(const CommitAdvanced& event);
+    void operator()(const CommitHeldBack& event);
+    void operator()(const ConfigurationChanged& event);
+    void operator()(const MessageIgnored& event);
+    void operator()(const ProposalJudged& event);
+    void operator()(const SnapshotTaken& event);
+    void operator()(const SnapshotJudged& event);
+    void operator()(const ChangeJudged& event);
+    void operator()(const CatchUpEvent& event);
+    void operator()(const TransferEvent& event);
+    void operator()(const ReadJudged& event);
+    void operator()(const LeaseTaken& event);
+    void operator()(const MessageEvent& event);
+    void operator()(const PersistEvent& event);
+    void operator()(const AppliedEvent& event);
+    void operator()(const LifecycleEvent& event);
+    void operator()(const RequestEvent& event);
+    void operator()(const CommandEvent& event);
+    void operator()(const TimerFired& event);
+    void operator()(const LinkEvent& event) {
+        if (event.change == LinkChange::kCut) Note("follower", kFaultNote);
+    }
+    void operator()(const EditEvent& /*event*/) { Note("persistent-state", kDiskNote); }
+    void operator()(const ViolationEvent& /*event*/) { NoteBugs(); }
+    void operator()(const StallEvent& /*event*/) { NoteBugs(); }
+    void operator()(const SayEvent& /*event*/) {}
+    void operator()(const ObservedEvent& /*event*/) {}
+
+  private:
+    using enum RuleOutcome;
+
+    // Adds to `input_` the protocol events of this server that have `cause`, starting at `id`. They
+    // are consecutive, except for the reports that they trigger.
+    void CollectInput(EventId id, bool forward, EventId cause) {
+        for (EventId left = kRuleTraceReach / 2 - 1; left > 0;
+             --left, id = forward ? id + 1 : id - 1) {
+            const Event* const other = find_(id);
+            if (other == nullptr) return;
+            if (std::holds_alternative<ViolationEvent>(other->body) ||
+                std::holds_alternative<StallEvent>(other->body) ||
+                std::holds_alternative<RequestEvent>(other->body))
+                continue;
+            if (!std::holds_alternative<NodeEvent>(other->body) || other->cause != cause ||
+                other->server != event_.server)
+                return;
+            input_.push_back(*other);
+        }
+    }
+    // Returns the input's first event of this type that satisfies `wanted`, or null.
+    template <class Body, class Predicate>
+    [[nodiscard]] const Body* InInput(const Predicate& wanted) const {
+        for (const Event& other : input_) {
+            const Body* const body = NodeBodyOf<Body>(other);
+            if (body != nullptr && wanted(*body)) return body;
+        }
+        return nullptr;
+    }
+    template <class Body>
+    [[nodiscard]] const Body* InInput() const {
+        return InInput<Body>([](const Body&) { return true; });
+    }
+    template <class Body, class Reason>
+    [[nodiscard]] const Body* WithReason(Reason reason) const {
+        return InInput<Body>([&](const Body& body) { return body.reason == reason; });
+    }
+
+    void TraceOther(const Event& other) {
+        if (detours_ > 0) trace_ = RuleTracer(other, find_, language_, detours_ - 1).Trace();
+    }
+    void TraceCause() {
+        if (const Event* const cause = find_(event_.cause)) TraceOther(*cause);
+    }
+    // Traces the input's verdict in place of this event.
+    void TraceVerdict() {
+        const auto verdict = std::ranges::find_if_not(input_, IsSideEffect);
+        if (verdict != input_.end() && verdict->id != event_.id) TraceOther(*verdict);
+    }
+
+    // Records that `rule` was reached.
+    void Step(Rule rule, RuleOutcome outcome, std::string values = {}) {
+        trace_.steps.push_back({rule, outcome, std::move(values)});
+    }
+    // Makes `rule`, which was reached, the deciding step.
+    void Highlight(Rule rule) {
+        trace_.handler = &HandlerOf(rule);
+        trace_.deciding = rule;
+        trace_.server = event_.server;
+        trace_.bugs = event_.bugs;
+        if (!trace_.title.empty()) return;
+        trace_.title = words_.Server(event_.server) + " · " + words_.In(trace_.handler->name);
+    }
+    void Decide(Rule rule, RuleOutcome outcome, std::string values = {}) {
+        Step(rule, outcome, std::move(values));
+        Highlight(rule);
+    }
+    // Records a check, which decides if it failed. Returns `passed`.
+    bool Check(Rule rule, bool passed, std::string values = {}) {
+        Step(rule, passed ? kPassed : kRejected, std::move(values));
+        if (!passed) Highlight(rule);
+        return passed;
+    }
+    void Note(std::string_view handler, const MsgId& note) {
+        trace_ = {.handler = FindRuleHandler(handler), .note = Text(note)};
+    }
+    void TitleRpc(MessageType type, NodeId sender) {
+        trace_.title = Text(_("{server} handles {rpc} from {sender}"),
+                            {{"rpc", NameOf(type)}, {"sender", PrintServer(sender)}});
+    }
+
+    [[nodiscard]] std::string Text(const MsgId& text, EventFormatter::FormatArgs args = {}) const {
+        return words_.FormatText(text, args);
+    }
+    // The event's own description, for uncommon verdicts that no variable explains.
+    [[nodiscard]] std::string Sentence() const { return Describe(event_, language_).text; }
+    [[nodiscard]] std::string Indexes(Index first, Index last) const {
+        if (first == last) return Text(_("index {index}", "rules"), {{"index", first}});
+        return Text(_("indexes {first} to {last}", "rules"), {{"first", first}, {"last", last}});
+    }
+    [[nodiscard]] std::string TermValues(Term term, Term current_term) const;
+    [[nodiscard]] std::string LogValues(const VoteJudged& event) const;
+    [[nodiscard]] std::string CountValues(const VoteCounted& event) const;
+    [[nodiscard]] std::string ConsistencyValues(const AppendJudged& event) const;
+    [[nodiscard]] std::string ConfigurationValues(const ConfigurationChanged& event) const;
+    [[nodiscard]] std::string LeaseValues(Micros left) const;
+    [[nodiscard]] std::string DiskValues(const HardState& hard, Index last_index) const;
+
+    void AdoptTerm();
+    void StartElection(Rule deciding);
+    void CountLastVote();
+    void AnswerPreVote(const VoteJudged& event);
+    void AcceptEntries(const AppendJudged& event);
+    void HighlightAppendStep(Rule rule);
+    void LeaderReply(const ProgressJudged& event);
+    void LeaderCommit();
+    void InstallSnapshotSteps(const SnapshotJudged& event);
+    void HighlightSnapshotStep(Rule rule);
+    void AppendConfiguration(const ConfigurationChanged& event);
+    void LeaseRead(const ReadJudged& event);
+    void Send(const Message& message);
+    void ApplyInSession(const AppliedEvent& event);
+    void Answer(const RequestEvent& event);
+    void NoteBugs();
+
+    const Event event_;
+    const EventLookup& find_;
+    const Language language_;
+    const int detours_;
+    const EventFormatter words_;
+    std::vector<Event> input_{};  // The protocol events of the same input, in order.
+    RuleTrace trace_{};
+};
+
+// ---- Terms and elections ----
+
+std::string RuleTracer::TermValues(Term term, Term current_term) const {
+    const auto* const adopted = InInput<TermChanged>();
+    return Variables({{"term", term},
+                      {"currentTerm", adopted != nullptr ? Transition(adopted->from, adopted->to)
+                                                         : std::to_string(current_term)}});
+}
+
+void RuleTracer::AdoptTerm() {
+    const auto* const term = InInput<TermChanged>();
+    if (term == nullptr) return;
+    Decide(Rule::kAdoptTerm, kPassed,
+           words_.Server(term->source) + ": " + TermValues(term->to, term->to));
+}
+
+void RuleTracer::StartElection(Rule deciding) {
+    const auto* const vote = InInput<VotedForSelf>();
+    if (vote == nullptr) return;
+    Step(Rule::kStartElection, kPassed,
+         Variables({{"currentTerm", Transition(vote->term - 1, vote->term)},
+                    {"votedFor", VotedForText(event_.server)}}));
+    const auto* const timer = WithReason<TimerRestarted>(TimerReason::kElection);
+    Step(Rule::kRandomTimeout, kPassed, timer != nullptr ? DurationText(timer->length) : "");
+    Step(Rule::kRequestVotes, kPassed);
+    Highlight(deciding);
+}
+
+// Traces the vote that made the server change its role.
+void RuleTracer::CountLastVote() {
+    if (const auto* const count = InInput<VoteCounted>()) (*this)(*count);
+}
+
+void RuleTracer::operator()(const RoleChanged& event) {
+    switch (event.reason) {
+        case RoleReason::kStarted:
+            return TraceCause();
+        case RoleReason::kElectionTimeout:
+        case RoleReason::kManualCampaign:
+            if (event.to == Role::kPreCandidate) {
+                return Decide(Rule::kAskPreVotes, kPassed,
+                              Variables({{"currentTerm", event.term}}));
+            }
+            if (event.from == Role::kCandidate && event.reason == RoleReason::kElectionTimeout)
+                Step(Rule::kCandidateTimeout, kPassed);
+            return StartElection(Rule::kStartElection);
+        case RoleReason::kTransfer:
+            return Decide(Rule::kOnTimeoutNow, kPassed,
+                          Variables({{"currentTerm", Transition(event.term - 1, event.term)}}));
+        case RoleReason::kPreVoteWon:
+        case RoleReason::kPreVoteLost:
+        case RoleReason::kWonElection:
+            return CountLastVote();
+        case RoleReason::kHigherTerm:
+            return AdoptTerm();
+        case RoleReason::kLeaderOfThisTerm: {
+            const auto* const leader = InInput<LeaderChanged>();
+            return Decide(Rule::kYieldToLeader, kPassed,
+                          Variables({{"leaderId", VotedForText(leader != nullptr ? leader->leader
+                                                                                 : std::nullopt)},
+                                     {"currentTerm", event.term}}));
+        }
+        case RoleReason::kNoQuorum:
+        case RoleReason::kQuorumTimeout:
+            return Decide(Rule::kCheckQuorum, kPassed, Sentence());
+        case RoleReason::kRemoved:
+        case RoleReason::kLeftEarly:
+            return Decide(Rule::kRemovedLeader, kPassed, Sentence());
+        case RoleReason::kGiven:
+            return;
+    }
+}
+
+void RuleTracer::operator()(const TermChanged& event) {
+    if (event.source.has_value()) return AdoptTerm();
+    StartElection(Rule::kStartElection);
+}
+
+void RuleTracer::operator()(const TimerRestarted& event) {
+    switch (event.reason) {
+        case TimerReason::kLeaderHeard:
+        case TimerReason::kVoteGranted:
+        case TimerReason::kVoteRejected:
+            Step(Rule::kRespond, kPassed);
+            return Decide(event.reason == TimerReason::kLeaderHeard ? Rule::kResetOnLeader
+                                                                    : Rule::kResetOnVote,
+                          kPassed, DurationText(event.length));
+        case TimerReason::kElection:
+            return StartElection(Rule::kRandomTimeout);
+        case TimerReason::kStarted:
+        case TimerReason::kRunsOn:
+        case TimerReason::kSteppedDown:
+        case TimerReason::kPreVote:
+            return TraceVerdict();
+        case TimerReason::kLeaderGone:
+        case TimerReason::kLastTerm:
+        case TimerReason::kFixed:
+            return;
+    }
+}
+
+void RuleTracer::operator()(const TimerFired& event) {
+    if (event.timer == Timer::kHeartbeat) return Decide(Rule::kHeartbeat, kPassed);
+    CollectInput(event_.id + 1, /*forward=*/true, event_.id);
+    const auto* const role = WithReason<RoleChanged>(RoleReason::kElectionTimeout);
+    if (role == nullptr || role->to != Role::kCandidate) return TraceVerdict();
+    Decide(role->from == Role::kCandidate ? Rule::kCandidateTimeout : Rule::kFollowerTimeout,
+           kPassed, Variables({{"currentTerm", Transition(role->term - 1, role->term)}}));
+}
+
+std::string RuleTracer::LogValues(const VoteJudged& event) const {
+    const auto end_of = [&](std::optional<NodeId> server, EntryId last) {
+        return words_.Server(server) + ": " +
+               Variables({{"lastLogTerm", last.term}, {"lastLogIndex", last.index}});
+    };
+    std::string text = end_of(event.candidacy.candidate_id, event.candidacy.last_log) + "\n" +
+                       end_of(event_.server, event.ballot.last_log);
+    if (event.verdict == VoteVerdict::kLogShorter) {
+        text += "\n" + Text(_("Unlike Raft, this system also rejects any shorter log."));
+    }
+    return text;
+}
+
+void RuleTracer::operator()(const VoteJudged& event) {
+    using enum VoteVerdict;
+    const NodeId candidate = event.candidacy.candidate_id;
+    TitleRpc(event.pre ? MessageType::kPreVote : MessageType::kRequestVote, candidate);
+    const VoteVerdict verdict = event.verdict;
+    if (verdict == kLeaderHeard || verdict == kLeaderNamed || verdict == kLeads ||
+        verdict == kRestarted) {
+        return Decide(Rule::kStickiness, kRejected, Sentence());
+    }
+    if (event.pre) return AnswerPreVote(event);
+    if (!Check(Rule::kVoteTerm, verdict != kStaleTerm,
+               TermValues(event.candidacy.term, event.ballot.current_term)))
+        return;
+    if (!Check(Rule::kVotedFor, verdict != kAlreadyVoted,
+               Variables({{"votedFor", VotedForText(event.ballot.voted_for)}})))
+        return;
+    if (!Check(Rule::kUpToDate, verdict == kGranted, LogValues(event))) return;
+    Decide(Rule::kGrantVote, kPassed,
+           Variables({{"votedFor", PrintServer(candidate)}, {"voteGranted", "true"}}));
+}
+
+void RuleTracer::AnswerPreVote(const VoteJudged& event) {
+    std::string values = TermValues(event.candidacy.term, event.ballot.current_term);
+    if (event.verdict == VoteVerdict::kAlreadyVoted) {
+        values += ", " + Variables({{"votedFor", VotedForText(event.ballot.voted_for)}});
+    } else if (event.verdict != VoteVerdict::kStaleTerm) {
+        values += "\n" + LogValues(event);
+    }
+    Decide(Rule::kAnswerPreVote, event.verdict == VoteVerdict::kGranted ? kPassed : kRejected,
+           values);
+}
+
+std::string RuleTracer::CountValues(const VoteCounted& event) const {
+    const auto count = [&](std::uint32_t votes, std::uint32_t needed) {
+        return Text(_("{votes} of {needed} required votes"),
+                    {{"votes", votes}, {"needed", needed}});
+    };
+    std::string text = count(event.votes, event.needed);
+    if (event.needed_outgoing != 0) {
+        text = "C_new: " + text + ", C_old: " + count(event.votes_outgoing, event.needed_outgoing);
+    }
+    if (event.granted_by != 0) text += " " + MaskText(event.granted_by);
+    if (event.granted) return text;
+    return JoinValues(text, Text(_("{voter} voted no"), {{"voter", PrintServer(event.voter)}}));
+}
+
+void RuleTracer::operator()(const VoteCounted& event) {
+    const Rule rule = event.pre ? Rule::kWinPreVote : Rule::kWinElection;
+    if (event.verdict == CountVerdict::kNotCandidate) {
+        return Decide(
+            rule, kNoEffect,
+            Text(_("{server} is no longer a candidate, so it ignores the reply from {voter}."),
+                 {{"voter", PrintServer(event.voter)}}));
+    }
+    const bool won = WithReason<RoleChanged>(event.pre ? RoleReason::kPreVoteWon
+                                                       : RoleReason::kWonElection) != nullptr;
+    const bool lost = WithReason<RoleChanged>(RoleReason::kPreVoteLost) != nullptr;
+    Decide(rule, won ? kPassed : lost ? kRejected : kWaiting, CountValues(event));
+}
+
+void RuleTracer::operator()(const MessageIgnored& event) {
+    const bool ignored = event.reason == IgnoreReason::kStaleTerm;
+    if (IsReply(event.type) && (ignored || event.reason == IgnoreReason::kNotIgnored)) {
+        return Decide(Rule::kIgnoreStaleReply, ignored ? kRejected : kNoEffect,
+                      PrintServer(event.from) + ": " + TermValues(event.term, event.current_term));
+    }
+    if (event.type == MessageType::kTimeoutNow)
+        return Decide(Rule::kOnTimeoutNow, kRejected, Sentence());
+    // The message may still have carried a higher term.
+    if (InInput<TermChanged>() != nullptr) return AdoptTerm();
+    trace_ = {.handler = FindRuleHandler("all-servers"), .note = Sentence()};
+}
+
+// ---- AppendEntries on the receiver ----
+
+std::string RuleTracer::ConsistencyValues(const AppendJudged& event) const {
+    const EntryId prev = event.prev_log;
+    const std::string entry = "log[" + std::to_string(prev.index) + "].term";
+    const std::string index = Variables({{"prevLogIndex", prev.index}});
+    if (event.verdict == AppendVerdict::kTooShort) {
+        return JoinValues(index,
+                          Text(_("the last log index is {index}"), {{"index", event.own_last}}));
+    }
+    if (event.verdict == AppendVerdict::kBelowCommit) {
+        return JoinValues(
+            Variables({{"prevLogIndex", prev.index}, {"commitIndex", event.commit_index}}),
+            Text(_("already committed, so it replies success and changes nothing")));
+    }
+    if (event.verdict == AppendVerdict::kUnchecked) {
+        return JoinValues(index, Text(_("the logs do not match, but it replies success")));
+    }
+    if (prev.index == 0) return JoinValues(index, Text(_("the start of the log always matches")));
+    const Term own = event.verdict == AppendVerdict::kConflict ? event.own_term_at_prev : prev.term;
+    return Variables({{entry, own}, {"prevLogTerm", prev.term}});
+}
+
+void RuleTracer::operator()(const AppendJudged& event) {
+    using enum AppendVerdict;
+    const AppendVerdict verdict = event.verdict;
+    if (verdict == kCommitted || verdict == kInvalidRequest || verdict == kFromOwnTerm) {
+        return Note("append-entries", kDroppedNote);
+    }
+    TitleRpc(MessageType::kAppendEntries, event.leader);
+    if (!Check(Rule::kAppendTerm, verdict != kStaleTerm,
+               TermValues(event.term, event.current_term)))
+        return;
+    if (!Check(Rule::kConsistencyCheck, verdict != kTooShort && verdict != kConflict,
+               ConsistencyValues(event)))
+        return;
+    Highlight(Rule::kConsistencyCheck);
+    if (verdict == kAccepted) AcceptEntries(event);
+}
+
+// Steps 3 to 5. The first of them that changed something decides.
+void RuleTracer::AcceptEntries(const AppendJudged& event) {
+    const auto* const deleted = InInput<LogChanged>([](const LogChanged& log) {
+        return log.reason == LogReason::kConflict || log.reason == LogReason::kDropped;
+    });
+    const auto* const appended = WithReason<LogChanged>(LogReason::kReplicated);
+    const auto* const commit = InInput<CommitAdvanced>();
+    if (deleted != nullptr) {
+        Step(Rule::kDeleteConflict, kPassed,
+             Indexes(deleted->first_changed, deleted->last_changed));
+    } else {
+        Step(Rule::kDeleteConflict, kNoEffect, Text(_("nothing to delete")));
+    }
+    if (appended != nullptr) {
+        Step(Rule::kAppendNew, kPassed, Indexes(appended->first_changed, appended->last_changed));
+    } else {
+        Step(Rule::kAppendNew, kNoEffect,
+             Text(event.entries == 0 ? _("a heartbeat has no entries") : _("no new entries")));
+    }
+    std::string values =
+        Variables({{"leaderCommit", event.leader_commit},
+                   {"commitIndex", commit != nullptr ? Transition(commit->from, commit->to)
+                                                     : std::to_string(event.commit_index)}});
+    if (event.leader_commit > (commit != nullptr ? commit->to : event.commit_index)) {
+        values = JoinValues(values, Text(_("the request ends at index {index}"),
+                                         {{"index", event.prev_log.index + event.entries}}));
+    }
+    Step(Rule::kFollowCommit, commit != nullptr ? kPassed : kNoEffect, values);
+    if (commit != nullptr) Highlight(Rule::kFollowCommit);
+    if (appended != nullptr) Highlight(Rule::kAppendNew);
+    if (deleted != nullptr) Highlight(Rule::kDeleteConflict);
+}
+
+void RuleTracer::HighlightAppendStep(Rule rule) {
+    if (const auto* const request = InInput<AppendJudged>()) (*this)(*request);
+    if (trace_.Find(rule) != nullptr) Highlight(rule);
+}
+
+void RuleTracer::operator()(const LogChanged& event) {
+    switch (event.reason) {
+        case LogReason::kProposed:
+            return Decide(Rule::kAppendCommand, kPassed,
+                          Variables({{"index", event.last_changed}, {"term", event.last_term}}));
+        case LogReason::kNoop:
+            return Decide(Rule::kNoop, kPassed,
+                          Variables({{"index", event.last_changed}, {"term", event.last_term}}));
+        case LogReason::kReplicated:
+            return HighlightAppendStep(Rule::kAppendNew);
+        case LogReason::kConflict:
+        case LogReason::kDropped:
+        case LogReason::kKept:
+            return HighlightAppendStep(Rule::kDeleteConflict);
+        case LogReason::kConfiguration:
+            if (const auto* const config = InInput<ConfigurationChanged>(
+                    [&](const auto& one) { return one.index == event.last_changed; })) {
+                AppendConfiguration(*config);
+            }
+            return;
+        case LogReason::kCompacted:
+            if (const auto* const taken = InInput<SnapshotTaken>()) return (*this)(*taken);
+            return HighlightSnapshotStep(Rule::kKeepLog);
+        case LogReason::kInstalled:
+            return HighlightSnapshotStep(Rule::kDiscardLog);
+        case LogReason::kGiven:
+            return;
+    }
+}
+
+// ---- Replication on the leader ----
+
+void RuleTracer::operator()(const ProposalJudged& event) {
+    if (event.accepted) {
+        return Decide(Rule::kAppendCommand, kPassed,
+                      Variables({{"index", event.entry.index}, {"term", event.entry.term}}));
+    }
+    Decide(event.transferring ? Rule::kStartTransfer : Rule::kRedirect, kRejected, Sentence());
+}
+
+// Records the step for a follower's reply.
+void RuleTracer::LeaderReply(const ProgressJudged& event) {
+    using enum ProgressReason;
+    const std::string peer = "[" + PrintServer(event.follower) + "]";
+    const std::string values = Variables(
+        {{"matchIndex" + peer, event.match_index}, {"nextIndex" + peer, event.next_index}});
+    const std::string ignored = JoinValues(Text(_("the reply changes nothing")), values);
+    switch (event.reason) {
+        case kAccepted:
+        case kInstalled:
+            return Decide(Rule::kOnSuccess, kPassed, values);
+        case kAlreadyKnown:
+        case kBeforeLoss:
+        case kImplausible:
+            return Decide(Rule::kOnSuccess, kNoEffect, ignored);
+        case kBackedOff:
+            return Decide(Rule::kOnMismatch, kPassed,
+                          Variables({{"nextIndex" + peer,
+                                      Transition(event.rejected_index + 1, event.next_index)}}));
+        case kLost:
+        case kResent:
+            return Decide(Rule::kOnMismatch, kPassed, values);
+        case kOutdatedRejection:
+        case kOldTermRejection:
+        case kAcknowledgedSince:
+            return Decide(Rule::kOnMismatch, kNoEffect, ignored);
+        case kRejectedInFlight:
+            return Decide(Rule::kOnMismatch, kWaiting, Sentence());
+        case kNeedsSnapshot:
+            return Decide(Rule::kSendSnapshot, kPassed,
+                          Variables({{"nextIndex" + peer, event.next_index},
+                                     {"lastIncludedIndex", event.last_included_index}}));
+        case kChunkStored:
+        case kChunkResent:
+            return Decide(Rule::kSendSnapshot, kPassed, Sentence());
+        case kChunkOutOfDate:
+        case kChunkKnown:
+            return Decide(Rule::kSendSnapshot, kNoEffect, ignored);
+        case kUnknownPeer:
+            trace_ = {.handler = FindRuleHandler("leader"), .note = Sentence()};
+            return;
+    }
+}
+
+// Records the two steps of the commit rule, if the input found an index on a majority.
+void RuleTracer::LeaderCommit() {
+    const auto term_at = [](Index index) { return "log[" + std::to_string(index) + "].term"; };
+    if (const auto* const commit = InInput<CommitAdvanced>()) {
+        std::string majority = Variables({{"N", commit->to}});
+        if (commit->stored_by != 0) {
+            majority = JoinValues(majority, Text(_("stored on {servers}", "rules"),
+                                                 {{"servers", MaskText(commit->stored_by)}}));
+        }
+        Step(Rule::kFindMajority, kPassed, majority);
+        std::string term = Variables({{term_at(commit->to), commit->entry_term}});
+        term += commit->reason == CommitReason::kMajority ? " = currentTerm" : " < currentTerm";
+        Step(Rule::kCommit, kPassed,
+             term + ", " + Variables({{"commitIndex", Transition(commit->from, commit->to)}}));
+    } else if (const auto* const held = WithReason<CommitHeldBack>(HoldBackReason::kOlderTerm)) {
+        Step(Rule::kFindMajority, kPassed, Variables({{"N", held->index}}));
+        Step(Rule::kCommit, kRejected,
+             Variables(
+                 {{term_at(held->index), held->entry_term}, {"currentTerm", held->current_term}}));
+    }
+}
+
+void RuleTracer::operator()(const ProgressJudged& event) {
+    LeaderReply(event);
+    if (trace_.deciding == Rule::kOnSuccess) LeaderCommit();
+}
+
+void RuleTracer::operator()(const CommitAdvanced& event) {
+    switch (event.reason) {
+        case CommitReason::kMajority:
+        case CommitReason::kAnyTerm:
+            break;
+        case CommitReason::kLeaderCommit:
+        case CommitReason::kOwnLog:
+            return HighlightAppendStep(Rule::kFollowCommit);
+        case CommitReason::kSnapshot:
+            return HighlightSnapshotStep(Rule::kLoadSnapshot);
+        case CommitReason::kGiven:
+            return;
+    }
+    if (const auto* const reply = WithReason<ProgressJudged>(ProgressReason::kAccepted))
+        LeaderReply(*reply);
+    LeaderCommit();
+    Highlight(Rule::kCommit);
+}
+
+void RuleTracer::operator()(const CommitHeldBack& event) {
+    if (event.reason == HoldBackReason::kUnmatched) return HighlightAppendStep(Rule::kFollowCommit);
+    if (event.reason != HoldBackReason::kOlderTerm) {
+        return Decide(Rule::kAwaitLeaseHolders, kWaiting, Sentence());
+    }
+    if (const auto* const reply = WithReason<ProgressJudged>(ProgressReason::kAccepted))
+        LeaderReply(*reply);
+    LeaderCommit();
+    Highlight(Rule::kCommit);
+}
+
+// ---- Snapshots ----
+
+void RuleTracer::operator()(const SnapshotTaken& event) {
+    Decide(Rule::kCompact, kPassed,
+           Variables({{"lastIncludedIndex", event.last_included.index},
+                      {"lastIncludedTerm", event.last_included.term}}));
+}
+
+void RuleTracer::operator()(const SnapshotJudged& event) {
+    using enum SnapshotVerdict;
+    const SnapshotVerdict verdict = event.verdict;
+    if (verdict == kFromOwnTerm || verdict == kInvalidRequest)
+        return Note("install-snapshot", kDroppedNote);
+    TitleRpc(MessageType::kInstallSnapshot, event.leader);
+    if (!Check(Rule::kSnapshotTerm, verdict != kStaleTerm,
+               TermValues(event.term, event.current_term)))
+        return;
+    if (verdict == kNotNeeded || verdict == kOlder) {
+        return Decide(
+            Rule::kWriteChunk, kNoEffect,
+            JoinValues(
+                Variables({{"lastIncludedIndex", event.last_included.index}}),
+                Text(verdict == kOlder ? _("a newer snapshot is being received")
+                                       : _("already committed, so the snapshot is not needed"))));
+    }
+    const std::string offset = Variables({{"offset", event.offset}});
+    if (verdict == kWrongOffset) {
+        return Decide(
+            Rule::kWriteChunk, kRejected,
+            JoinValues(offset, Text(_("expected offset {offset}"), {{"offset", event.stored}})));
+    }
+    Step(Rule::kFirstChunk, event.offset == 0 ? kPassed : kNoEffect, offset);
+    Step(Rule::kWriteChunk, kPassed, Text(_("{size} bytes", "rules"), {{"size", event.size}}));
+    if (verdict == kStored) return Decide(Rule::kAwaitChunks, kWaiting, "done = false");
+    Step(Rule::kAwaitChunks, kNoEffect, "done = true");
+    if (verdict == kUnreadable)
+        return Decide(Rule::kSaveSnapshot, kRejected, Text(_("the data cannot be parsed")));
+    InstallSnapshotSteps(event);
+}
+
+// Steps 5 to 8.
+void RuleTracer::InstallSnapshotSteps(const SnapshotJudged& event) {
+    const EntryId last = event.last_included;
+    Decide(Rule::kSaveSnapshot, kPassed,
+           Variables({{"lastIncludedIndex", last.index}, {"lastIncludedTerm", last.term}}));
+    Step(Rule::kKeepLog, event.kept_log ? kPassed : kNoEffect);
+    if (!event.kept_log) Step(Rule::kDiscardLog, kPassed);
+    const std::string applied = Variables({{"lastApplied", last.index}});
+    Step(Rule::kLoadSnapshot, kPassed,
+         event.kept_log
+             ? JoinValues(applied, Text(_("unlike in Figure 13, this step also follows step 6")))
+             : applied);
+}
+
+void RuleTracer::HighlightSnapshotStep(Rule rule) {
+    if (const auto* const request = InInput<SnapshotJudged>()) (*this)(*request);
+    if (trace_.Find(rule) != nullptr) Highlight(rule);
+}
+
+// ---- Membership and leadership transfer ----
+
+std::string RuleTracer::ConfigurationValues(const ConfigurationChanged& event) const {
+    const std::string sizes = event.outgoing != 0
+                                  ? Text(_("voters: {old} in C_old, {new} in C_new"),
+                                         {{"old", event.outgoing}, {"new", event.voters}})
+                                  : Text(_("voters: {voters}, learners: {learners}"),
+                                         {{"voters", event.voters}, {"learners", event.learners}});
+    return JoinValues(Indexes(event.index, event.index), sizes);
+}
+
+void RuleTracer::AppendConfiguration(const ConfigurationChanged& event) {
+    const auto* const change = InInput<ChangeJudged>();
+    const Rule rule = event.outgoing != 0 ? Rule::kAppendJoint
+                      : change != nullptr && change->catch_up && event.learners != 0
+                          ? Rule::kCatchUp
+                          : Rule::kAppendNewConfiguration;
+    Decide(rule, kPassed, ConfigurationValues(event));
+}
+
+void RuleTracer::operator()(const ConfigurationChanged& event) {
+    Decide(Rule::kUseLatestConfiguration, kPassed, ConfigurationValues(event));
+}
+
+void RuleTracer::operator()(const ChangeJudged& event) {
+    const ChangeVerdict verdict = event.verdict;
+    if (verdict == ChangeVerdict::kInProgress || verdict == ChangeVerdict::kNotLeader) {
+        return Decide(Rule::kOneChange, kRejected, Sentence());
+    }
+    if (verdict != ChangeVerdict::kAccepted && verdict != ChangeVerdict::kNoOwnCommit) {
+        trace_ = {.handler = FindRuleHandler("membership"), .note = Sentence()};
+        return;
+    }
+    Step(Rule::kOneChange, kPassed, Text(_("no change was in progress")));
+    if (verdict == ChangeVerdict::kNoOwnCommit)
+        return Decide(Rule::kChangeAfterCommit, kRejected, Sentence());
+    Step(Rule::kChangeAfterCommit, event.early ? kNoEffect : kPassed);
+    if (const auto* const config = InInput<ConfigurationChanged>())
+        return AppendConfiguration(*config);
+    Decide(Rule::kCatchUp, kWaiting, Sentence());
+}
+
+void RuleTracer::operator()(const CatchUpEvent& event) {
+    Decide(Rule::kCatchUp,
+           event.reason == CatchUpReason::kRoundBegun ? kWaiting
+           : event.reason == CatchUpReason::kTooSlow  ? kRejected
+                                                      : kPassed,
+           Sentence());
+}
+
+void RuleTracer::operator()(const TransferEvent& event) {
+    const std::string values = JoinValues(
+        Variables({{"matchIndex[" + PrintServer(event.target) + "]", event.match_index}}),
+        Text(_("the last log index is {index}"), {{"index", event.last}}));
+    switch (event.reason) {
+        case TransferReason::kStarted:
+            return Decide(Rule::kStartTransfer, kPassed, values);
+        case TransferReason::kTimeoutNowSent:
+            Step(Rule::kStartTransfer, kPassed);
+            return Decide(Rule::kSendTimeoutNow, kPassed, values);
+        case TransferReason::kAborted:
+            return Decide(Rule::kAbortTransfer, kPassed, values);
+        case TransferReason::kNotLeader:
+        case TransferReason::kTargetIsSelf:
+        case TransferReason::kNotAVoter:
+        case TransferReason::kInProgress:
+            return Decide(Rule::kStartTransfer, kRejected, Sentence());
+    }
+}
+
+// ---- Reads ----
+
+std::string RuleTracer::LeaseValues(Micros left) const {
+    if (left <= 0) return Text(_("no valid lease"));
+    return Text(_("the lease has {time} left"), {{"time", DurationText(left)}});
+}
+
+void RuleTracer::LeaseRead(const ReadJudged& event) {
+    // Only a follower fails the read; a leader falls back to ReadIndex.
+    const bool follower = event.reason == ReadReason::kFollowerLeaseValid ||
+                          WithReason<ReadJudged>(ReadReason::kNotLeader) != nullptr ||
+                          WithReason<ReadJudged>(ReadReason::kNoLeader) != nullptr;
+    const bool valid = event.reason == ReadReason::kLeaderLeaseValid ||
+                       event.reason == ReadReason::kFollowerLeaseValid;
+    if (valid && !follower) Step(Rule::kLeaseLength, kPassed);
+    Decide(follower ? Rule::kFollowerLease : Rule::kLeaseRead, valid ? kPassed : kRejected,
+           LeaseValues(event.left));
+}
+
+void RuleTracer::operator()(const ReadJudged& event) {
+    using enum ReadReason;
+    const std::string index = Variables({{"readIndex", event.index}});
+    switch (event.reason) {
+        case kRoundBegun:
+        case kJoinedRound:
+        case kConfirmed:
+            Step(Rule::kReadAfterCommit,
+                 event_.bugs.Has(Bug::kReadBeforeCommit) ? kNoEffect : kPassed);
+            Step(Rule::kSetReadIndex, kPassed, index);
+            if (event.reason != kConfirmed)
+                return Decide(Rule::kConfirmLeadership, kWaiting, Text(_("waiting for replies")));
+            return Decide(Rule::kConfirmLeadership, kPassed, Text(_("a majority has replied")));
+        case kWaitsForOwnTerm:
+        case kTooEarly:
+            return Decide(Rule::kReadAfterCommit, event.reason == kTooEarly ? kNoEffect : kWaiting,
+                          JoinValues(Variables({{"commitIndex", event.index}}),
+                                     Text(_("no entry of this term is committed yet"))));
+        case kOwnState:
+            return Decide(Rule::kSetReadIndex, kPassed, index);
+        case kLeaderLeaseValid:
+        case kFollowerLeaseValid:
+        case kNoLease:
+            return LeaseRead(event);
+        case kLeaseRevoked:
+        case kNoLeases:
+            return Decide(Rule::kLeaseRead, kRejected, Sentence());
+        case kForwarded:
+            return Decide(Rule::kFollowerRead, kWaiting,
+                          Variables({{"leaderId", PrintServer(event.other)}}));
+        case kIndexLearned:
+            return Decide(Rule::kFollowerRead, kPassed, index);
+        case kNoLeader:
+        case kNotLeader:
+        case kSteppedDown:
+        case kLeaderLost:
+            trace_ = {.handler = FindRuleHandler("read-index"), .note = Sentence()};
+            return;
+    }
+}
+
+void RuleTracer::operator()(const LeaseTaken& event) {
+    Decide(Rule::kFollowerLease, kPassed, LeaseValues(event.left));
+}
+
+// ---- Messages ----
+
+void RuleTracer::Send(const Message& message) {
+    const std::string to = "→ " + PrintServer(message.to) + ": ";
+    if (const auto* const vote = std::get_if<RequestVote>(&message.body)) {
+        return Decide(vote->pre ? Rule::kAskPreVotes : Rule::kRequestVotes, kPassed,
+                      to + Variables({{"term", message.term},
+                                      {"lastLogTerm", vote->last_log.term},
+                                      {"lastLogIndex", vote->last_log.index}}));
+    }
+    if (const auto* const append = std::get_if<AppendEntries>(&message.body)) {
+        const EntryId prev = append->prev_log;
+        const std::string values =
+            to + Variables({{"prevLogIndex", prev.index}, {"prevLogTerm", prev.term}});
+        if (append->entries.empty()) return Decide(Rule::kHeartbeat, kPassed, values);
+        return Decide(
+            Rule::kReplicate, kPassed,
+            JoinValues(values, Indexes(prev.index + 1, prev.index + append->entries.size())));
+    }
+    if (const auto* const install = std::get_if<InstallSnapshot>(&message.body)) {
+        return Decide(Rule::kSendSnapshot, kPassed,
+                      to + Variables({{"lastIncludedIndex", install->last_included.index},
+                                      {"offset", install->offset}}));
+    }
+    const MessageType type = TypeOf(message);
+    if (type == MessageType::kTimeoutNow)
+        return Decide(Rule::kSendTimeoutNow, kPassed, to + NameOf(type));
+    if (type == MessageType::kReadIndex)
+        return Decide(Rule::kFollowerRead, kWaiting, to + NameOf(type));
+    if (const auto* const read = std::get_if<ReadIndexReply>(&message.body)) {
+        return Decide(Rule::kFollowerRead, kPassed, to + Variables({{"readIndex", read->index}}));
+    }
+    // A reply either waited for the disk, or directly follows its request.
+    const Event* const cause = find_(event_.cause);
+    if (cause == nullptr) return;
+    if (!std::holds_alternative<PersistEvent>(cause->body)) return TraceOther(*cause);
+    Decide(Rule::kReplyAfterWrite, kPassed, to + NameOf(type));
+}
+
+void RuleTracer::operator()(const MessageEvent& event) {
+    if (event.fate == MessageFate::kSent) return Send(event.message);
+    if (event.fate == MessageFate::kInjected || event.fate == MessageFate::kReleased) return;
+    if (event.fate != MessageFate::kDelivered) return Note("follower", kFaultNote);
+    CollectInput(event_.id + 1, /*forward=*/true, event_.id);
+    if (input_.empty())
+        return Note("all-servers", _("The message waits in the input queue of {server}."));
+    TraceVerdict();
+}
+
+// ---- Disks, crashes and clients ----
+
+std::string RuleTracer::DiskValues(const HardState& hard, Index last_index) const {
+    return Variables({{"currentTerm", hard.term},
+                      {"votedFor", VotedForText(hard.vote)},
+                      {"lastLogIndex", last_index}});
+}
+
+void RuleTracer::operator()(const PersistEvent& event) {
+    Decide(Rule::kPersist, event.durable ? kPassed : kWaiting,
+           DiskValues(event.hard, event.last_index));
+}
+
+void RuleTracer::operator()(const LifecycleEvent& event) {
+    switch (event.change) {
+        case LifecycleChange::kCrashed:
+            Step(Rule::kPersist, kPassed, DiskValues(event.hard, event.last_index));
+            return Decide(Rule::kCrash, kPassed);
+        case LifecycleChange::kRestarted:
+            return Decide(Rule::kRestart, kPassed, DiskValues(event.hard, event.last_index));
+        case LifecycleChange::kPaused:
+            return Note("follower", kFaultNote);
+        case LifecycleChange::kWiped:
+            return Note("persistent-state", kDiskNote);
+        case LifecycleChange::kResumed:
+            return;
+    }
+}
+
+void RuleTracer::ApplyInSession(const AppliedEvent& event) {
+    const std::string values =
+        JoinValues(Indexes(event.index, event.index),
+                   Text(_("serial number {serial}"), {{"serial", event.serial}}));
+    if (event.verdict == ApplyVerdict::kExpired)
+        return Decide(Rule::kSessionExpired, kRejected, values);
+    Step(Rule::kSessionExpired, kPassed);
+    if (event.verdict == ApplyVerdict::kRepeated)
+        return Decide(Rule::kDuplicate, kRejected, values);
+    Step(Rule::kDuplicate, kPassed);
+    Decide(Rule::kExecute, kPassed, values);
+}
+
+void RuleTracer::operator()(const AppliedEvent& event) {
+    if (event.restored) return TraceCause();
+    if (event.verdict == ApplyVerdict::kExpired || event.verdict == ApplyVerdict::kRepeated)
+        return ApplyInSession(event);
+    Decide(Rule::kApply, kPassed,
+           Variables({{"commitIndex", event.commit_index},
+                      {"lastApplied", Transition(event.index - 1, event.index)}}));
+}
+
+// A request succeeded.
+void RuleTracer::Answer(const RequestEvent& event) {
+    if (event.read == ReadMode::kReadIndex) {
+        return Decide(Rule::kServeRead, kPassed, Variables({{"lastApplied", event.state.index}}));
+    }
+    const Event* const cause = find_(event_.cause);
+    if (cause == nullptr) return;
+    if (event.read.has_value()) {
+        if (NodeBodyOf<ReadJudged>(*cause) != nullptr) TraceOther(*cause);
+        return;
+    }
+    const auto* const applied = std::get_if<AppliedEvent>(&cause->body);
+    if (applied == nullptr || cause->server != event_.server) return;
+    if (applied->serial != 0) return ApplyInSession(*applied);
+    Decide(Rule::kAppendCommand, kPassed, Variables({{"lastApplied", applied->index}}));
+}
+
+void RuleTracer::operator()(const RequestEvent& event) {
+    const char* const handler = event.read.has_value() ? "read-index" : "leader";
+    switch (event.step) {
+        case RequestStep::kAsked:
+            return Note(handler, _("The client has sent a request. No server has handled it yet."));
+        case RequestStep::kAppended:
+            return Decide(Rule::kAppendCommand, kPassed,
+                          Variables({{"index", event.entry.index}, {"term", event.entry.term}}));
+        case RequestStep::kRetried:
+            if (event.read.has_value() || event.inner) break;
+            trace_.title = words_.In(HandlerOf(Rule::kRetry).name);
+            return Decide(Rule::kRetry, kPassed, Sentence());
+        case RequestStep::kAnswered:
+            if (event.status == RequestStatus::kDone) {
+                Answer(event);
+            } else {
+                TraceCause();
+            }
+            break;
+        case RequestStep::kRedirected:
+        case RequestStep::kForwarded:
+            TraceCause();
+            break;
+        case RequestStep::kRejectedStale:
+            break;
+    }
+    if (trace_.handler == nullptr) Note(handler, kNoRuleNote);
+}
+
+// ---- Events outside the protocol ----
+
+const RuleHandler& HandlerAlteredBy(Bug bug) {
+    return HandlerOf(std::ranges::find(RuleEdits(), bug, &RuleEdit::bug)->rule);
+}
+
+void RuleTracer::NoteBugs() {
+    if (event_.bugs.empty()) return;
+    Note(HandlerAlteredBy(event_.bugs.List().front()).id,
+         _("With a bug injected, the servers do not follow the rules of Raft."));
+}
+
+void RuleTracer::operator()(const CommandEvent& event) {
+    for (const RuleEdit& edit : RuleEdits()) {
+        if (event.text == SetBug{edit.bug}.Text()) {
+            return Note(HandlerOf(edit.rule).id, _("The injected bug alters these rules."));
+        }
+    }
+    const Event* const effect = find_(event_.id + 1);
+    if (effect != nullptr && effect->cause == event_.id) TraceOther(*effect);
+}
+
+}  // namespace
+
+const RuleStep* RuleTrace::Find(Rule rule) const {
+    const auto found = std::ranges::find(steps, rule, &RuleStep::rule);
+    return found == steps.end() ? nullptr : &*found;
+}
+
+RuleTrace TraceRules(const Event* event, const EventLookup& find, const Cluster& cluster,
+                     Language language) {
+    RuleTrace trace{.handler = FindRuleHandler("follower")};
+    if (cluster.options().hidden_bug != 0 ||
+        (event != nullptr && event->plain && !cluster.recorded())) {
+        trace.note = _("Highlighting is off, because it would reveal the hidden bug.").In(language);
+    } else if (cluster.recorded()) {
+        trace.note = _("Imported logs do not record which rules a server applied.").In(language);
+    } else if (event == nullptr) {
+        trace.note = _("Step through the run to see which rule each server applies.").In(language);
+    } else {
+        const EventLookup past = [&, last = std::max(cluster.last_event(), event->id)](EventId id) {
+            return id == 0 || id > last ? nullptr : find(id);
+        };
+        trace = RuleTracer(*event, past, language).Trace();
+    }
+    if (trace.deciding.has_value()) return trace;
+    trace.title = trace.handler->name.In(language);
+    trace.bugs = cluster.options().node.bugs;
+    return trace;
+}
+
+}  // namespace raft::sim

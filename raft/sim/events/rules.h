@@ -1,0 +1,133 @@
+// The rules of Raft as a table of handlers, and the rules that a server applied for a given event.
+//
+// This is the model of the Rules panel. It makes no protocol decision: every outcome and value is
+// copied from the verdicts that the protocol recorded in its events.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/protocol/bugs.h"
+#include "raft/protocol/types.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/cluster_event.h"
+
+namespace raft::sim {
+
+// ---- The table ----
+
+// One line of a handler. The rules of a handler are consecutive, in the order of display.
+// clang-format off
+enum class Rule : std::uint8_t {
+    kApply, kAdoptTerm, kIgnoreStaleReply, kCompact,
+    kRespond, kResetOnLeader, kResetOnVote, kFollowerTimeout,
+    kStartElection, kRandomTimeout, kRequestVotes, kWinElection, kYieldToLeader, kCandidateTimeout,
+    kHeartbeat, kNoop, kAppendCommand, kReplicate, kOnSuccess, kOnMismatch, kSendSnapshot,
+    kFindMajority, kCommit,
+    kVoteTerm, kVotedFor, kUpToDate, kGrantVote,
+    kAppendTerm, kConsistencyCheck, kDeleteConflict, kAppendNew, kFollowCommit,
+    kSnapshotTerm, kFirstChunk, kWriteChunk, kAwaitChunks, kSaveSnapshot, kKeepLog, kDiscardLog,
+    kLoadSnapshot,
+    kPersist, kReplyAfterWrite, kCrash, kRestart,
+    kRedirect, kRetry, kSessionExpired, kDuplicate, kExecute,
+    kAskPreVotes, kStickiness, kAnswerPreVote, kWinPreVote, kCheckQuorum,
+    kStartTransfer, kSendTimeoutNow, kOnTimeoutNow, kAbortTransfer,
+    kReadAfterCommit, kSetReadIndex, kConfirmLeadership, kServeRead, kFollowerRead,
+    kLeaseLength, kLeaseRead, kFollowerLease, kAwaitLeaseHolders,
+    kOneChange, kChangeAfterCommit, kCatchUp, kAppendJoint, kAppendNewConfiguration,
+    kUseLatestConfiguration, kRemovedLeader,
+};
+// clang-format on
+constexpr std::size_t kRuleCount = static_cast<std::size_t>(Rule::kRemovedLeader) + 1;
+
+// Where a rule is stated. Any part may be absent.
+struct RuleSource {
+    int figure = 0;  // A figure of the paper.
+    const char* paper = "";
+    const char* dissertation = "";
+};
+
+struct RuleSpec {
+    Rule rule{};
+    const char* number = "";  // Its step number in the source, such as "2a"; empty if it has none.
+    MsgId text{};
+    RuleSource source{};
+};
+
+// A group of rules, such as one box of Figure 2.
+struct RuleHandler {
+    const char* id = "";  // In lesson headers: "append-entries".
+    MsgId name{};
+    Rule first{};
+    Rule last{};
+    RuleSource source{};
+    bool extension = false;
+};
+
+// How an injected bug alters a rule. A bug may alter several.
+struct RuleEdit {
+    Bug bug{};
+    Rule rule{};
+    MsgId replacement{};  // Empty if the bug removes the rule.
+};
+
+[[nodiscard]] std::span<const RuleHandler> RuleHandlers();
+// Returns null if there is no handler with this id.
+[[nodiscard]] const RuleHandler* FindRuleHandler(std::string_view id);
+[[nodiscard]] const RuleHandler& HandlerOf(Rule rule);
+[[nodiscard]] std::span<const RuleSpec> RulesOf(const RuleHandler& handler);
+[[nodiscard]] std::span<const RuleEdit> RuleEdits();
+// Formats `source`: "Figure 2, §5.3" or "Dissertation §9.6". Empty if it has no parts.
+[[nodiscard]] std::string Cite(const RuleSource& source, Language language);
+
+// ---- Tracing an event ----
+
+enum class RuleOutcome : std::uint8_t {
+    kPassed,    // The check succeeded, or the action was taken.
+    kRejected,  // The check failed, or the server refused to go on.
+    kWaiting,   // The rule's condition does not hold yet.
+    kNoEffect,  // The rule was reached and had nothing to do.
+};
+
+// A rule that a server reached.
+struct RuleStep {
+    Rule rule{};
+    RuleOutcome outcome = RuleOutcome::kPassed;
+    std::string values{};  // Such as "term = 3, currentTerm = 4"; may be empty.
+};
+
+// What to show for one event. If no rule ran, `steps` is empty, `note` says why, and `handler` is a
+// related one.
+struct RuleTrace {
+    const RuleHandler* handler = nullptr;  // Never null in a result of `TraceRules`.
+    std::string title{};                   // "S3 handles AppendEntries from S1"
+    std::optional<NodeId> server{};        // The server that applied the rules.
+    std::vector<RuleStep> steps{};         // Rules of `handler`; the others were not reached.
+    std::optional<Rule> deciding{};        // The step that explains the event.
+    std::string note{};
+    BugSet bugs{};  // The bugs to display, which never include a hidden one.
+
+    // Returns null if `rule` was not reached.
+    [[nodiscard]] const RuleStep* Find(Rule rule) const;
+};
+
+// Returns the event with this id, or null. The pointer need only be valid until the next call.
+using EventLookup = std::function<const Event*(EventId)>;
+
+// A trace depends on no event that follows the traced one by more than this many ids.
+constexpr EventId kRuleTraceReach = 128;
+
+// Returns the rules behind `event`, which may be null and may lie in the past of `cluster`. `find`
+// supplies the other events of the same input. While a bug is hidden, the result is the same for
+// every event.
+[[nodiscard]] RuleTrace TraceRules(const Event* event, const EventLookup& find,
+                                   const Cluster& cluster, Language language);
+
+}  // namespace raft::sim
