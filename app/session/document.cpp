@@ -79,7 +79,7 @@ void Document::AdvancePaced(Micros real) {
     pacer_.BeginFrame(real);
     const raft::sim::FindEvent find = Finder();
     for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
-        const auto stride = pacer_.Next(history_, find, runner_.NextDue(history_));
+        const auto stride = pacer_.Next(history_, find, runner_.NextLineDue(history_));
         if (!stride) return;
         if (stride->until > history_.now()) Run(stride->until - history_.now());
         if (!stride->step || !playback_.playing()) continue;

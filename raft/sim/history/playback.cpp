@@ -168,10 +168,18 @@ void Pacer::BeginFrame(Micros real) {
 }
 
 std::optional<Pacer::Stride> Pacer::Next(const History& history, const FindEvent& find,
-                                         std::optional<Micros> due) {
+                                         std::optional<Micros> line_due) {
     if (TakeNewEvents(history, find)) return std::nullopt;
+    // The look-ahead knows neither the script nor recorded commands, so they count as moments.
+    std::optional<Micros> due = history.NextDue();
+    Micros next = due && due != history.cluster().NextDue() ? std::min(next_at_, *due) : next_at_;
+    if (line_due) {
+        const Micros line = std::max(*line_due, history.now());
+        due = std::min(due.value_or(line), line);
+        next = std::min(next, line);
+    }
     if (!leg_ || leg_->reached != history.now() || leg_->due != due)
-        leg_ = Plan(history.cluster(), due);
+        leg_ = Plan(history.cluster(), due, next);
     Leg& leg = *leg_;
     if (budget_ == 0 && leg.passed < leg.real) return std::nullopt;
     const Micros spent = std::min(budget_, leg.real - leg.passed);
@@ -200,18 +208,18 @@ bool Pacer::TakeNewEvents(const History& history, const FindEvent& find) {
     if (before == last) return false;
     leg_.reset();
     Micros dwell = 0;
-    if (const EventId moment =
-            LastMoment(find, before, last, cluster.now(), IsUnderLoad(cluster))) {
-        if (moment_at_ && cluster.now() - *moment_at_ > FocusDuration(cluster)) repeats_.clear();
-        moment_at_ = cluster.now();
-        dwell = Dwell(*find(moment));
-    }
     for (EventId id = last; id > before; --id) {
         const Event* event = find(id);
         if (event == nullptr || event->at < cluster.now()) break;
         if (std::holds_alternative<CommandEvent>(event->body)) repeats_.clear();
         if (const auto* said = std::get_if<SayEvent>(&event->body))
             dwell = std::max(dwell, ReadingTime(said->text));
+    }
+    if (const EventId moment =
+            LastMoment(find, before, last, cluster.now(), IsUnderLoad(cluster))) {
+        if (moment_at_ && cluster.now() - *moment_at_ > FocusDuration(cluster)) repeats_.clear();
+        moment_at_ = cluster.now();
+        dwell = std::max(dwell, Dwell(*find(moment)));
     }
     if (dwell == 0) return false;
     owed_ = dwell;
@@ -234,7 +242,7 @@ Micros Pacer::Dwell(const Event& moment) {
     return first * kMillisecond * share / 100;
 }
 
-Pacer::Leg Pacer::Plan(const Cluster& cluster, std::optional<Micros> due) const {
+Pacer::Leg Pacer::Plan(const Cluster& cluster, std::optional<Micros> due, Micros next) const {
     const Micros now = cluster.now();
     const ClusterOptions& options = cluster.options();
     Leg leg{.from = now,
@@ -262,9 +270,7 @@ Pacer::Leg Pacer::Plan(const Cluster& cluster, std::optional<Micros> due) const 
     leg.real =
         std::max(IdleTime(cluster, traffic, length), MulDiv(length, kFollowedFlight, latency));
 
-    // Spread the time that is owed evenly up to the next moment. The look-ahead knows neither the
-    // script nor the recorded commands, so one of those counts as a moment too.
-    const Micros next = due && due != cluster.NextDue() ? std::min(next_at_, *due) : next_at_;
+    // Spread the time that is owed evenly up to the next moment.
     leg.real = std::max(leg.real, leg.to >= next ? owed_ : MulDiv(owed_, length, next - now));
     return leg;
 }

@@ -78,9 +78,9 @@ class Pacer {
     // Adds `real` microseconds to spend. REQUIRES: `real` >= 0.
     void BeginFrame(Micros real);
     // Returns nullopt when the frame's time is spent, or at a new moment, so that each moment is
-    // drawn at least once. `due` is the time of the next event or script line, if there is one.
+    // drawn at least once. `line_due` is the time of the next script line, if there is one.
     [[nodiscard]] std::optional<Stride> Next(const History& history, const FindEvent& find,
-                                             std::optional<Micros> due);
+                                             std::optional<Micros> line_due = {});
 
   private:
     // A span of virtual time without events, which passes at a constant speed.
@@ -98,7 +98,8 @@ class Pacer {
     bool TakeNewEvents(const History& history, const FindEvent& find);
     // The real time for which `moment` is shown. Also counts it as a repetition of its kind.
     Micros Dwell(const Event& moment);
-    [[nodiscard]] Leg Plan(const Cluster& cluster, std::optional<Micros> due) const;
+    // `due` is the time of the next step, and `next` that of the next moment.
+    [[nodiscard]] Leg Plan(const Cluster& cluster, std::optional<Micros> due, Micros next) const;
 
     Micros budget_ = 0;  // Real time that has not been spent yet.
     std::optional<Leg> leg_{};

@@ -178,18 +178,12 @@ std::optional<Micros> ScriptRunner::Deadline(const State& state) {
     return std::nullopt;
 }
 
-std::optional<Micros> ScriptRunner::NextDue(const History& history) {
+std::optional<Micros> ScriptRunner::NextLineDue(const History& history) {
     Follow(history, std::nullopt);
-    std::optional<Micros> line;
-    if (const auto ahead = Ahead(history)) {
-        line = ahead->at;
-    } else if (!finished(history) && IsAtScript(history)) {
-        const State& state = Here(history).state;
-        line = state.idle() ? history.now() : Deadline(state);
-    }
-    const auto due = history.NextDue();
-    if (!line || (due && *due <= *line)) return due;
-    return std::max(*line, history.now());
+    if (const auto ahead = Ahead(history)) return ahead->at;
+    if (finished(history) || !IsAtScript(history)) return std::nullopt;
+    const State& state = Here(history).state;
+    return state.idle() ? history.now() : Deadline(state);
 }
 
 bool ScriptRunner::StepOne(History& history, Stop* stop) {

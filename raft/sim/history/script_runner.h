@@ -63,8 +63,8 @@ class ScriptRunner {
     // Advances by one event, or executes the lines that come before it. Returns false if neither an
     // event nor a line is left. If lines ran, `stop` receives the reason why they stopped.
     bool StepOne(History& history, Stop* stop = nullptr);
-    // The time of what `StepOne` would do next; nullopt if there is nothing.
-    [[nodiscard]] std::optional<Micros> NextDue(const History& history);
+    // The latest time at which the script executes its next line; nullopt if that is unknown.
+    [[nodiscard]] std::optional<Micros> NextLineDue(const History& history);
 
     // ---- Interleaving with the user's actions ----
 

@@ -1,0 +1,224 @@
+// Tests automatic speed in simulated real time, the event in focus, and Step and Back.
+#include <doctest/doctest.h>
+
+#include <cstddef>
+#include <cstdlib>
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/events/describe.h"
+#include "raft/sim/history/moments.h"
+#include "tests/app/helpers.h"
+
+namespace app::pacing_test {
+
+namespace {
+
+namespace views = render::views;
+using raft::sim::Event;
+using raft::sim::EventId;
+using raft::sim::kMillisecond;
+using raft::sim::kSecond;
+using raft::sim::Micros;
+using session::Session;
+
+EventId FocusId(Session& session) {
+    const Event* focus = session.document().Focus(!session.playing());
+    return focus == nullptr ? 0 : focus->id;
+}
+
+std::string FocusKind(Session& session) {
+    const Event* focus = session.document().Focus(!session.playing());
+    return focus == nullptr ? "none" : raft::sim::KindName(*focus);
+}
+
+// Plays until `done` and returns the real time that it took, at most two minutes.
+Micros PlayUntil(Session& session, const std::function<bool()>& done, Micros frame = kFrame) {
+    session.document().Play();
+    Micros real = 0;
+    for (; !done() && real < 120 * kSecond; real += frame) session.Advance(frame);
+    return real;
+}
+
+Micros PlayUntilTerm(Session& session, raft::Term term) {
+    return PlayUntil(session, [&] { return session.cluster().highest_term() >= term; });
+}
+
+// Plays until a leader other than the present one is elected.
+Micros PlayElection(Session& session, Micros frame = kFrame) {
+    const auto old = session.cluster().leader();
+    const auto won = [&] {
+        return session.cluster().leader() && session.cluster().leader() != old;
+    };
+    return PlayUntil(session, won, frame);
+}
+
+void Type(Session& session, const std::string& line) {
+    session.Apply(views::RunCommandText{line});
+    session.FinishWork();
+    REQUIRE_MESSAGE(session.document().notice().tone != raft::sim::Tone::kBad, line);
+}
+
+// S1 leads an idle cluster of five.
+Session Idle(const std::string& setup = "") {
+    return PlayedToEnd(setup + "timeout S1\nrun until leader\nrun 700ms\n");
+}
+
+}  // namespace
+
+TEST_CASE("automatic speed: the first election starts soon and is slow, at any latency") {
+    for (const char* setup : {"seed 2\n", "seed 3\n", "seed 3\nset latency 100us..200us\n",
+                              "seed 3\nset latency 10ms..10ms\n", "seed 3\nlike etcd\n"}) {
+        CAPTURE(std::string(setup));
+        Session session(ScriptOf(setup));
+        const Micros waited = PlayUntilTerm(session, 1);
+        const Micros election = PlayElection(session);
+        CHECK(waited < 2500 * kMillisecond);
+        CHECK(election > 5 * kSecond);
+        CHECK(election < 12 * kSecond);
+    }
+}
+
+TEST_CASE("automatic speed: the schedule is the same at any frame rate, and skips no moment") {
+    const auto watch = [](Micros frame) {
+        // With a fixed latency, several moments share one instant.
+        Session session(ScriptOf("seed 3\nset latency 10ms..10ms\n"));
+        std::vector<EventId> shown;
+        const auto committed = [&] {
+            const EventId focus = FocusId(session);
+            if (focus != 0 && (shown.empty() || shown.back() != focus)) shown.push_back(focus);
+            return FocusKind(session) == "commit";
+        };
+        const Micros real = PlayUntil(session, committed, frame);
+        return std::pair(shown, real);
+    };
+    const auto [smooth, smooth_real] = watch(4 * kMillisecond);
+    const auto [jerky, jerky_real] = watch(500 * kMillisecond);
+    CHECK(smooth == jerky);
+    CHECK(std::abs(smooth_real - jerky_real) <= kSecond);
+
+    Session stepped(ScriptOf("seed 3\nset latency 10ms..10ms\n"));
+    for (const EventId shown : smooth) {
+        stepped.Apply(views::StepForward{});
+        CHECK(FocusId(stepped) == shown);
+    }
+}
+
+TEST_CASE("automatic speed: the run is the same as at any other speed") {
+    const char* const script =
+        "seed 5\nset loss 10%\nrun until leader\nput x 1\nrun 30ms\nisolate S2\nstep 5\n"
+        "at 400ms crash S3\nrun 300ms\nheal\nrun until leader\nrun 20ms\nget x\n";
+    Session paced(ScriptOf(script));
+    const auto finished = [&] { return paced.document().runner().finished(paced.history()); };
+    PlayUntil(paced, finished, 100 * kMillisecond);
+    CHECK(EventsOf(paced) == EventsOf(PlayedToEnd(script)));
+}
+
+TEST_CASE("automatic speed: a script pauses where it asks to, and its narration can be read") {
+    Session session(
+        ScriptOf("run until leader\nsay \"There is a leader now, so pay attention.\"\n"
+                 "run 1ms\npause-here\nrun 1s\n"));
+    PlayElection(session);
+    const Micros elected = session.history().now();
+    CHECK_FALSE(session.document().notice().outdated);
+    CHECK(PlayUntil(session, [&] { return !session.playing(); }) > 3 * kSecond);
+    CHECK(session.history().now() == elected + kMillisecond);
+    PlayFor(session, kSecond);
+    CHECK(session.document().notice().outdated);
+}
+
+TEST_CASE("automatic speed: steady heartbeats come about once a second") {
+    for (const char* setup : {"", "set latency 100us..200us\n", "set heartbeat 20ms\n"}) {
+        CAPTURE(std::string(setup));
+        Session session = Idle(setup);
+        const Micros from = session.history().now();
+        PlayFor(session, 10 * kSecond);
+        const Micros rounds =
+            (session.history().now() - from) / session.cluster().options().node.heartbeat;
+        CHECK(rounds >= 6);
+        CHECK(rounds <= 12);
+        CHECK(FocusKind(session) == "none");
+    }
+}
+
+TEST_CASE("automatic speed: there is time to act between isolating the leader and its successor") {
+    Session session = Idle();
+    Type(session, "isolate S1");
+    CHECK(PlayUntilTerm(session, 2) > 3 * kSecond);
+    CHECK(PlayElection(session) > 5 * kSecond);
+}
+
+TEST_CASE("automatic speed: time keeps passing under load and in endless elections") {
+    Session loaded = Idle();
+    Type(loaded, "load 200/s");
+    Type(loaded, "run 100ms");
+    Type(loaded, "crash S1");
+    CHECK(PlayElection(loaded) < 30 * kSecond);
+
+    Session split = PlayedToEnd("crash S1\ncrash S2\ncrash S3\n");
+    CHECK(PlayUntilTerm(split, 10) < 60 * kSecond);
+}
+
+TEST_CASE("automatic speed: a fixed speed replaces it until it is chosen again") {
+    Session session(ScriptOf(""));
+    session.Apply(views::SetSpeed{1});
+    PlayFor(session, kSecond);
+    CHECK(session.history().now() == kSecond);
+    session.Apply(views::SetAutoSpeed{});
+    PlayFor(session, kSecond);
+    CHECK(session.history().now() < 1100 * kMillisecond);
+}
+
+TEST_CASE("step: each press has a new focus, and Back reverses it with or without a memory") {
+    Session session(ScriptOf("seed 3\n"));
+    Type(session, "run 10ms");
+    std::vector<raft::sim::Position> positions{session.history().position()};
+    std::vector<EventId> focused{0};
+    for (int i = 0; i < 30; ++i) {
+        session.Apply(views::StepForward{});
+        CHECK(FocusId(session) > focused.back());
+        positions.push_back(session.history().position());
+        focused.push_back(FocusId(session));
+    }
+    CHECK(FocusKind(session) == "timeout");  // The idle leader's heartbeat timer.
+    const auto back_to = [&](std::size_t first) {
+        for (std::size_t i = positions.size() - 1; i-- > first;) {
+            session.Apply(views::StepBack{});
+            CHECK(session.history().position() == positions[i]);
+            CHECK(FocusId(session) == focused[i]);
+        }
+    };
+    back_to(0);
+    Type(session, "goto end");
+    back_to(1);
+    session.Apply(views::StepBack{});
+    CHECK(session.history().now() == 0);
+}
+
+TEST_CASE("step: says so if nothing more can happen") {
+    Session session = PlayedToEnd("cluster 1\ncrash S1\n");
+    session.Apply(views::StepForward{});
+    CHECK_FALSE(session.document().notice().text.empty());
+    CHECK_FALSE(session.document().notice().outdated);
+}
+
+TEST_CASE("focus: is the deciding event, and follows undo and branches") {
+    Session session = PlayedToEnd("timeout S1\nrun until leader\n");
+    const EventId won = FocusId(session);
+    CHECK(FocusKind(session) == "role");
+    Type(session, "crash S2");
+    CHECK(FocusKind(session) == "crash");
+    Type(session, "undo");
+    CHECK(FocusId(session) == won);
+    Type(session, "redo");
+    session.Apply(views::StepBack{});
+    Type(session, "put x 1");
+    CHECK(FocusKind(session) != "crash");
+    Type(session, "switch main");
+    Type(session, "goto end");
+    CHECK(FocusKind(session) == "crash");
+}
+
+}  // namespace app::pacing_test
