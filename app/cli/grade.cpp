@@ -256,7 +256,7 @@ void Grader::Read(const std::string& file, GradedSubmission& graded) {
     const bool known = given != given_.end() || shipped.ok();
     if (known &&
         work.lesson != (given != given_.end() ? given->second : shipped.value().homework.lesson)) {
-        note(_("made with another version of the lesson"));
+        note(_("made with another version of the lesson, and graded against that version"));
     }
     const Asked& asked = AskedBy(lesson.value());
     if (!asked.problem.empty()) note(asked.problem);

@@ -529,8 +529,8 @@ static Result<Figure> DrawKnowledge(const views::UiState& ui) {
     render::ImguiCanvas metrics(list, imgui.fonts());
     Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
                   .width = 210,
-                  .title = _("What I know about Raft").In(ui.language),
-                  .description = views::KnowledgeSummary(ui).In(ui.language)};
+                  .title = _("Raft review").In(ui.language),
+                  .description = views::ReviewSummary(ui).In(ui.language)};
     render::DisplayList& paper = *figure.drawing;
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
     const render::UiContext ui_context{.theme = theme, .fonts = imgui.fonts(), .paper = &paper};

@@ -3,6 +3,7 @@ raftarium_library(app_session
     analyses.cpp
     assets.cpp
     background_save.cpp
+    demo_cluster.cpp
     document.cpp
     drive.cpp
     event_feed.cpp

@@ -5,13 +5,17 @@
 
 #include <glad/gl.h>
 #include <algorithm>
+#include <cmath>
 #include <limits>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "app/os/terminal.h"
 #include "app/session/analyses.h"
 #include "app/session/assets.h"
+#include "app/session/demo_cluster.h"
 #include "app/session/json.h"
 #include "app/session/learning.h"
 #include "app/session/link.h"
@@ -112,7 +116,7 @@ void FollowSession(Session& session, views::UiState& ui) {
     // The start page has its own message for this.
     if (lesson && session.document().continued() && !ui.start_open) {
         ui.told =
-            raft::FormatText(_("You go on where you left this lesson. {key} begins it anew."),
+            raft::FormatText(_("Resumed where you left off. Press {key} to restart the lesson."),
                              {{"key", views::ShortcutLabel(views::Action::kRestart, ui.language)}})
                 .In(ui.language);
     }
@@ -219,6 +223,30 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
             .field_guide = &FieldGuide};
 }
 
+// Returns the start page's live cluster, which is null while that page is not visible.
+std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
+    return ui.own.Of<std::shared_ptr<DemoCluster>>();
+}
+
+// Creates, plays or discards the live cluster. Returns its state for the views, if there is one.
+std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
+                                           raft::sim::Micros real) {
+    std::shared_ptr<DemoCluster>& demo = DemoOf(ui);
+    if (!ui.start_open || ui.review_open || ui.real_systems_page || ui.downloading) {
+        demo.reset();
+        return std::nullopt;
+    }
+    if (demo == nullptr) demo = std::make_shared<DemoCluster>();
+    const ImGuiIO& io = ImGui::GetIO();
+    const bool input =
+        ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
+    demo->Advance(real, input, ui.reduced_motion);
+    views::AppState state = ProgramOf(demo->session(), ui, platform);
+    // The views then draw it like a lesson's illustration: large, and without menus or a legend.
+    state.narration = {.state = raft::course::Narration::State::kWaits, .lesson = "demo"};
+    return state;
+}
+
 // Passes `intent` to the platform, the analyses, the UI state or the session.
 void Dispatch(Session& session, views::UiState& ui, const Platform& platform,
               const views::Intent& intent) {
@@ -236,6 +264,8 @@ void Dispatch(Session& session, views::UiState& ui, const Platform& platform,
         if (platform.toggle_recording) platform.toggle_recording(recorded, *toggle);
     } else if (const auto* const hand_in = std::get_if<views::HandIn>(&intent)) {
         HandInAs(session, ui, hand_in->name);
+    } else if (const auto* const demo = std::get_if<views::ToggleDemoServer>(&intent)) {
+        DemoOf(ui)->Toggle(raft::NodeId{static_cast<std::uint32_t>(demo->server + 1)});
     } else if (std::holds_alternative<views::CopyLink>(intent)) {
         CopyLink(session, ui);
     } else if (const auto* const request = std::get_if<views::OpenScenario>(&intent)) {
@@ -318,6 +348,8 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     render::ApplyStyle(theme);
     views::AppState app_state = ProgramOf(session.front(), ui, platform);
     app_state.analyses = analyses.jobs();
+    const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, real);
+    if (demo) app_state.demo = &*demo;
     const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const views::Intent& intent : intents) Dispatch(session, ui, platform, intent);

@@ -37,6 +37,7 @@ static void NoteAnswers(const Session& session, views::UiState& ui) {
             raft::course::RecordAnswer(ui.answers, KindIn(source), answer.right);
             continue;
         }
+        if (session.script().outdated) continue;
         std::string beliefs;
         for (const Scenario& lesson : Scenarios()) {
             if (lesson.id != source || answer.right || !answer.choice) continue;
@@ -101,6 +102,9 @@ void NoteLearning(const Session& session, views::UiState& ui) {
 views::OpenScenario ForStudent(const views::OpenScenario& wish, const views::UiState& ui) {
     using raft::course::kRuleLessonPrefix;
     if (wish.path.starts_with(kPracticePrefix)) return {FittingExercise(wish.path, ui)};
+    // A page saved under a lesson's former id is out of date, which following a link reports.
+    if (wish.page > 1 && raft::course::CurrentScenarioId(wish.path) != wish.path)
+        return {"#" + wish.path + "&page=" + std::to_string(wish.page)};
     if (!wish.path.starts_with(kRuleLessonPrefix)) return wish;
     const auto* const card = raft::course::FindCard(wish.path.substr(kRuleLessonPrefix.size()));
     if (card == nullptr) return wish;

@@ -147,9 +147,13 @@ raft::course::Narration LessonPlayer::narration() const {
     raft::course::Narration narration = narrator_.Present();
     narration.lesson = script.lesson;
     narration.learned = script.learned;
+    narration.section = script.section;
+    narration.rule = script.rule;
+    narration.review = script.review && !is_scene_ && narrator_.on_first_cluster();
+    narration.outdated = script.outdated;
     narration.next = script.next;
     narration.scene = is_scene_;
-    // Above an early step of a multi-step answer, "Wrong." would seem to refer to that step.
+    // Above an early step of a multi-step answer, "Incorrect." would seem to refer to that step.
     const bool early = judges_last_ && narration.page < narration.pages;
     if (is_scene_ && !early && narration.judged.verdict == raft::course::Narration::Verdict::kNone)
         narration.judged = answers_;
@@ -191,14 +195,21 @@ Homework LessonPlayer::homework() const {
 
 // ---- Commands ----
 
+bool OpensSandbox(const Command& command) {
+    const auto* const make = command.As<raft::sim::MakeCluster>();
+    return make != nullptr && make->simple;
+}
+
 raft::LocalizedText LessonPlayer::WhyNot(const Command& command) const {
+    if (OpensSandbox(command)) return {};
     if (!InLesson() || KindOf(command) == raft::sim::CommandKind::kQuestion) return {};
     if (!narrator_.waits_for_act()) {
-        return _("The lesson holds the cluster until it gives you something to do.");
+        return _(
+            "In a lesson, you can change the cluster only in a task or after choosing Experiment.");
     }
     const bool of_task = KindOf(command) != raft::sim::CommandKind::kHistory || IsJump(command);
     if (of_task && !command.Is<raft::sim::MakeCluster, raft::sim::SwitchBranch>()) return {};
-    return _("a task has one cluster and one future; \"try it yourself\" has more");
+    return _("A task cannot switch clusters or branches.");
 }
 
 raft::sim::Status LessonPlayer::Do(const Command& command) {
@@ -256,7 +267,7 @@ bool LessonPlayer::ApplyToGame(const views::Intent& intent) {
     }
     if (const auto* const found = std::get_if<views::WatchRun>(&intent)) {
         document_.Pause();
-        LoadedScript scene{.title = _("What the search found"),
+        LoadedScript scene{.title = _("Model checker counterexample"),
                            .lesson = std::string(raft::course::kFoundId)};
         for (const Command& command : found->commands)
             scene.script.lines.push_back({0, raft::sim::Print(command), command});

@@ -100,4 +100,7 @@ class LessonPlayer {
     bool judges_last_ = false;                   // Show that verdict only on the last page.
 };
 
+// Returns whether `command` creates the sandbox's cluster, which ends any lesson or scene.
+[[nodiscard]] bool OpensSandbox(const raft::sim::Command& command);
+
 }  // namespace app::session

@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/packed_text.h"
 #include "app/session/parse_values.h"
@@ -219,6 +220,16 @@ Result<Link> ParseLink(std::string_view text) {
     for (const std::string_view part : parts) {
         if (auto error = TakePart(part, link)) return *error;
     }
+    const std::string current = raft::course::CurrentScenarioId(link.scenario);
+    if (current != link.scenario && current.starts_with("lesson-")) {
+        link.outdated = link.page > 1 || link.NamesMoment();
+        link.page = std::min<std::size_t>(link.page, 1);
+        link.in_sandbox = link.in_sandbox && !link.outdated;
+        link.at.reset();
+        link.after.reset();
+        link.actions.clear();
+    }
+    link.scenario = current;
     return link;
 }
 
@@ -246,6 +257,9 @@ std::string FormatLink(const Link& link) {
 }
 
 // ---- Following a link ----
+
+constexpr raft::MsgId kLessonRewritten = _(
+    "This lesson has been rewritten since that position was saved, so it opens at the beginning.");
 
 // The empty script of the sandbox.
 static LoadedScript FreePlay() {
@@ -275,6 +289,7 @@ Result<LoadedScript> ScriptFromLink(std::string_view text) {
     const auto read = ParseLink(text);
     if (!read.ok()) return Error{read.error()};
     const Link& link = read.value();
+    if (link.outdated) LogWarning(kLessonRewritten.english());
     auto script = ScriptOf(link);
     if (!script.ok() || !link.NamesMoment()) return script;
     auto there = LinkNavigator::At(link, script.value());
@@ -318,6 +333,7 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     ui.theme = link.theme.value_or(ui.theme);
     if (link.stage) views::PutOnStage(ui, *link.stage);
     if (!link.base.empty()) ui.link_base = link.base;
+    if (link.outdated) ui.told = kLessonRewritten.In(ui.language);
     ui.start_open = false;
     ui.experiment_open = !link.experiment.empty();
     if (ui.experiment_open) ui.experiment = link.experiment;

@@ -53,6 +53,8 @@ struct Link {
     std::optional<views::ViewKind> stage{};
     std::optional<render::ThemeKind> theme{};
     std::string experiment{};
+    // The link named a position in a lesson that has since been rewritten. The position is dropped.
+    bool outdated = false;
 
     // Whether the link names a point in the run, other than by a page.
     [[nodiscard]] bool NamesMoment() const { return at || after || !actions.empty(); }

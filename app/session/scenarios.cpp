@@ -20,7 +20,6 @@
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
 #include "raft/course/review_state.h"
-#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -81,7 +80,7 @@ struct SessionParser {
         } else if (line == kActed) {
             saved.acted = true;
         } else if (Takes(line, kScenario, rest)) {
-            saved.scenario = rest;
+            saved.scenario = raft::course::CurrentScenarioId(rest);
         } else if (Takes(line, kBranch, rest)) {
             saved.rests.push_back({.branch = std::string(rest)});
         } else if (Takes(line, kThen, rest)) {
@@ -101,7 +100,7 @@ struct SessionParser {
                                     {{"line", number}, {"what", what}});
         };
         if (saved.rests.empty()) {
-            error = there(_("a line of no branch"));
+            error = there(_("this line does not belong to a branch"));
             return;
         }
         const auto parsed = raft::sim::ParseLine(text);
@@ -127,7 +126,7 @@ Result<std::optional<SavedSession>> ParseSavedSession(std::string_view text) {
     auto reading = Read(text);
     if (!reading) return std::optional<SavedSession>();
     if (!reading->ended) {
-        return Error{_("the session ends early: its last line, \"# end\", is missing")};
+        return Error{_("the session is truncated: its last line, \"# end\", is missing")};
     }
     if (!reading->error.empty()) return Error{reading->error};
     return std::optional<SavedSession>(std::move(reading->saved));
@@ -205,10 +204,7 @@ std::vector<Scenario> ReadScenarios() {
 }  // namespace
 
 std::optional<std::string_view> FindScenario(std::string_view id) {
-    // Old sessions and links say "g03-forget-vote" for "bug-forget-vote".
-    const bool legacy = id.size() > 4 && id[0] == 'g' && raft::sim::BugNamed(id.substr(4));
-    const std::string name = legacy ? "bug-" + std::string(id.substr(4)) : std::string(id);
-    return FindAsset("scenarios/" + name + ".raft");
+    return FindAsset("scenarios/" + raft::course::CurrentScenarioId(id) + ".raft");
 }
 
 const std::vector<Scenario>& Scenarios() {
@@ -255,13 +251,12 @@ Result<std::string> ReadScriptFile(const std::string& path) {
     if (!whole.ok()) return whole;
     const std::string bytes = DecodeByBom(std::move(whole.value()));
     if (bytes.empty()) {
-        return Error{raft::FormatText(_("{path} is empty; a script has one command a line"),
-                                      {{"path", path}})};
+        return Error{raft::FormatText(
+            _("{path} is empty; expected a script with one command per line"), {{"path", path}})};
     }
     if (const std::size_t line = FirstNonTextLine(bytes)) {
-        return Error{
-            raft::FormatText(_("{path} is no script: line {line} holds bytes that are no text"),
-                             {{"path", path}, {"line", line}})};
+        return Error{raft::FormatText(_("{path} is not a script: line {line} contains binary data"),
+                                      {{"path", path}, {"line", line}})};
     }
     return bytes;
 }
@@ -311,12 +306,12 @@ std::string_view WholeLines(std::string_view text) {
 
 raft::LocalizedText HowMuch(std::size_t lines, bool ends_early) {
     if (ends_early) {
-        return raft::FormatText(_("What is there of it, {n} commands, is good."), {{"n", lines}});
+        return raft::FormatText(_("The {n} commands in the file are valid."), {{"n", lines}});
     }
     if (lines == 1) {
-        return _("The command before that is good.");
+        return _("The command before it is valid.");
     }
-    return raft::FormatText(_("The {n} commands before that are good."), {{"n", lines}});
+    return raft::FormatText(_("The {n} commands before it are valid."), {{"n", lines}});
 }
 
 }  // namespace
@@ -340,6 +335,9 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
         .class_names = head.class_names,
         .view = head.view,
         .lesson = head.lesson,
+        .section = head.section,
+        .rule = head.rule,
+        .review = head.review,
         .learned = head.learned,
         .next = head.next,
         .script = std::get<raft::sim::Script>(std::move(parsed)),
@@ -436,7 +434,8 @@ std::span<const raft::course::SystemsGuideSection> FieldGuide() {
 }
 
 Result<LoadedScript> LoadBuiltin(const std::string& id) {
-    if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
+    if (const auto scenario = FindScenario(id))
+        return LoadScriptText(raft::course::CurrentScenarioId(id), *scenario);
     if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
     if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
         if (const auto text = raft::course::SystemsGuideScript(FieldGuide(), id))
@@ -444,9 +443,9 @@ Result<LoadedScript> LoadBuiltin(const std::string& id) {
     }
     const std::string game = ResolveGameId(id);
     if (const auto text = raft::course::GameScript(game)) return LoadScriptText(game, *text);
-    return Error{
-        raft::FormatText(_("there is no scenario \"{id}\"{hint}; raftarium list names them all"),
-                         {{"id", id}, {"hint", NearestTo(id)}})};
+    return Error{raft::FormatText(
+        _("there is no scenario \"{id}\"{hint}; run \"raftarium list\" to see all scenarios"),
+        {{"id", id}, {"hint", NearestTo(id)}})};
 }
 
 OpenedScript OpenScript(const std::string& source) {
@@ -462,10 +461,9 @@ OpenedScript OpenScript(const std::string& source) {
         return std::move(linked.value());
     }
     if (auto shipped = LoadBuiltin(source); shipped.ok()) return std::move(shipped.value());
-    return Error{
-        raft::FormatText(_("there is no file \"{source}\" and no scenario of that name{hint}; "
-                           "raftarium list names them all"),
-                         {{"source", source}, {"hint", NearestTo(source)}})};
+    return Error{raft::FormatText(_("there is no file or scenario \"{source}\"{hint}; run "
+                                    "\"raftarium list\" to see all scenarios"),
+                                  {{"source", source}, {"hint", NearestTo(source)}})};
 }
 
 Result<LoadedScript> LoadScript(const std::string& source) {

@@ -69,7 +69,7 @@ constexpr const char* kDefaultScenario = "first-election";
 // Returns all built-in scenarios: the default one first, the rest sorted by id.
 [[nodiscard]] const std::vector<Scenario>& Scenarios();
 
-// Returns the text of the built-in scenario `id`, or nullopt if there is none.
+// Returns the text of the built-in scenario with this current or former id, or nullopt.
 [[nodiscard]] std::optional<std::string_view> FindScenario(std::string_view id);
 
 // Returns the scenarios grouped by topic, in teaching order. Each appears once, under the first
@@ -82,9 +82,14 @@ struct LoadedScript {
     raft::LocalizedText title{};
     bool class_names = false;  // As in `Scenario`.
     std::string view{};        // The view to open in the dock; empty for no change.
-    std::string lesson{};      // This and the next two are as in `Scenario`.
+    std::string lesson{};      // This and the next five are as in `Scenario`.
+    std::string section{};
+    std::string rule{};
+    bool review = false;
     raft::LocalizedText learned{};
     raft::LocalizedText next{};
+    bool outdated =
+        false;  // An earlier version of a built-in lesson, restored from a saved session.
     raft::sim::Script script{};
     std::optional<SavedSession>
         saved{};  // Set if this is a saved session, which resumes at its end.
@@ -133,7 +138,7 @@ void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
 struct DamagedScript {
     raft::LocalizedText sentence{};  // "demo.raft: line 38, column 7: ..."
     LoadedScript good{};             // The lines before the error.
-    raft::LocalizedText how_much{};  // "The 37 commands before that are good."
+    raft::LocalizedText how_much{};  // "The 37 commands before it are valid."
 };
 
 // The outcome of opening a script: fully loaded, partly loaded, or failed.

@@ -127,6 +127,9 @@ void Session::Apply(const views::Intent& intent) {
                               std::holds_alternative<views::Restart>(intent) ||
                               std::holds_alternative<views::Quit>(intent);
     if (ends_session) return ApplyNow(intent);
+    const auto* const command = std::get_if<Command>(&intent);
+    while (command != nullptr && OpensSandbox(*command) && lesson_->scene() != nullptr)
+        lesson_->Follow({views::NarratorRequest::Wish::kLeave});
     if (Session* const scene = lesson_->scene()) return scene->Apply(intent);
     if (lesson_->ApplyToGame(intent) || ApplyToJobs(intent)) return;
     if (jobs_->done()) return ApplyNow(intent);
@@ -312,7 +315,7 @@ void Session::Open(OpenedScript opened, std::size_t page) {
 }
 
 void Session::OpenChosen(const std::string& chosen, std::size_t page) {
-    const std::string source = ResolveGameId(chosen);
+    const std::string source = raft::course::CurrentScenarioId(ResolveGameId(chosen));
     const auto lesson = FindScenario(source);
     OpenedScript opened = lesson ? OpenScriptText(source, *lesson) : OpenScript(source);
     auto* const script = std::get_if<LoadedScript>(&opened);
@@ -338,6 +341,7 @@ void Session::Restart() {
     if (files_.renewed) {
         return LoadInBackground(LoadedScript(*files_.renewed), lesson_->narrator().Present().page);
     }
+    if (script().outdated) return OpenChosen(script().source);
     if (!script().saved) {
         LoadedScript again = script();
         again.homework.number = 0;

@@ -208,10 +208,15 @@ void LeadBackToLesson(LoadedScript& script) {
         return;
     }
     if (work.lesson.empty() || work.in_sandbox) return;
-    const bool shipped = LoadBuiltin(scenario).ok();
-    auto lesson =
-        LoadScriptText(shipped ? scenario : files::path(scenario).filename().string(), work.lesson);
+    const auto shipped = LoadBuiltin(scenario);
+    auto lesson = LoadScriptText(
+        shipped.ok() ? scenario : files::path(scenario).filename().string(), work.lesson);
     if (!lesson.ok()) return;
+    if (shipped.ok() && shipped.value().homework.lesson != work.lesson) {
+        // The answers only fit the saved text. The lesson may also have been renumbered since.
+        lesson.value().outdated = true;
+        lesson.value().lesson = shipped.value().lesson;
+    }
     lesson.value().homework = std::move(work);
     script = std::move(lesson.value());
 }

@@ -16,6 +16,7 @@
 #include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/session_file.h"
+#include "raft/course/scenario.h"
 #include "render/views/screen.h"
 
 namespace app::session {
@@ -178,6 +179,7 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     ForLengths(ui,
                [&](const char* key, float& value) { take(key, NumberWithin(0, kLongest), value); });
     take("opened", WordList, ui.opened);
+    for (std::string& id : ui.opened) id = raft::course::CurrentScenarioId(id);
     take("answers", WordList, ui.answers);
     take("rules", WordList, ui.knowledge.rules);
     take("mistakes", WordList, ui.knowledge.mistakes);

@@ -244,7 +244,9 @@ EMSCRIPTEN_KEEPALIVE void resize_surface(float width, float height, float pixels
 
 // Only draws, because most of the program may still be downloading.
 EMSCRIPTEN_KEEPALIVE void draw_first_frame() {
+    page->ui.downloading = true;
     page->loop->Draw();
+    page->ui.downloading = false;
 }
 
 // Draws a frame. Returns the seconds until the next one is due; negative: only after input.

@@ -19,7 +19,7 @@ std::string TextOf(const raft::course::Narration& narration,
     const auto add = [&text](const std::string& line) {
         if (!line.empty()) text += (text.empty() ? "" : "\n") + line;
     };
-    add(translator.Say(views::WordsOf(narration.judged.verdict)));
+    add(translator.Say(views::VerdictText(narration.judged)));
     add(translator.Say(narration.missing));
     if (!narration.reply.empty()) {
         add(translator.Say(narration.reply));
@@ -34,7 +34,8 @@ std::string TextOf(const raft::course::Narration& narration,
             translator.Say(choice.detail));
     }
     for (const raft::LocalizedText& hint : narration.hints) add(translator.Say(hint));
-    if (narration.state == raft::course::Narration::State::kDone) add(translator.Say(_("Done.")));
+    if (narration.state == raft::course::Narration::State::kDone)
+        add(translator.Say(_("Task complete.")));
     if (narration.state == raft::course::Narration::State::kEnds) {
         add(translator.Say(narration.learned));
         add(translator.Say(narration.next));
@@ -82,7 +83,7 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
     session_id_ = session.document().id();
     told_ = story.last();
     if (ui.review_open) {
-        std::string rules = translator.Say(views::KnowledgeSummary(ui));
+        std::string rules = translator.Say(views::ReviewSummary(ui));
         for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
             if (!ui.knowledge.ScheduleOf(card)) continue;
             for (const raft::MsgId& words : {card.name, card.rule, card.why})
@@ -92,8 +93,8 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
         return news;
     }
     if (ui.start_open) {
-        add(text_, translator.Say(_("Raftarium. Enter opens the next lesson, the arrow keys choose "
-                                    "another one.")));
+        add(text_, translator.Say(_("Raftarium. Press Enter to open the next lesson, or use the "
+                                    "arrow keys to browse the course.")));
         return news;
     }
     if (narration.state != raft::course::Narration::State::kMoves) add(text_, text);

@@ -17,13 +17,13 @@ namespace {
 // Returns empty if there is no special wording; the caller then uses that of `expect`.
 MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
     using enum sim::Fact::Kind;
-    constexpr MsgId kNobody = _("Nobody leads yet.");
-    constexpr MsgId kNotLeader = _("{server} does not lead yet.");
+    constexpr MsgId kNobody = _("There is no leader yet.");
+    constexpr MsgId kNotLeader = _("{server} is not the leader yet.");
     const auto running = static_cast<std::uint64_t>(std::ranges::count_if(
         cluster.servers(), [](const sim::Server& one) { return one.up() && !one.paused(); }));
     if (fact.negated) {
-        return fact.kind == kAnswered ? _("A client has heard “done” too early.")
-               : fact.kind == kLeader ? _("Somebody still leads.")
+        return fact.kind == kAnswered ? _("A client's request was acknowledged too early.")
+               : fact.kind == kLeader ? _("There is still a leader.")
                : fact.kind == kHolds && cluster.Has(fact.server) ? _("{server} still has {entry}.")
                                                                  : MsgId();
     }
@@ -34,25 +34,25 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
             return kNotLeader;
         case kRole:
             return fact.role == sim::Fact::RoleWord::kLeader    ? kNotLeader
-                   : fact.role == sim::Fact::RoleWord::kCrashed ? _("{server} still runs.")
+                   : fact.role == sim::Fact::RoleWord::kCrashed ? _("{server} is still running.")
                                                                 : MsgId();
         case kLeaders:
-            return _("There are not {n} leaders at once yet.");
+            return _("There are not yet {n} leaders at the same time.");
         case kRunning:
-            return running > fact.number ? _("Too many servers run.")
-                                         : _("More servers are off than need be.");
+            return running > fact.number ? _("Too many servers are running.")
+                                         : _("More servers are down than necessary.");
         case kAnswered:
-            return _("No client has heard “done” yet.");
+            return _("No client request has been acknowledged yet.");
         case kWaiting:
-            return _("No client is kept waiting yet.");
+            return _("No client request has been waiting long enough yet.");
         case kCommit:
-            return _("Not all have committed entry {n} yet.");
+            return _("Not every running server has committed entry {n} yet.");
         case kServerCommit:
             return _("{server} has not committed entry {n} yet.");
         case kServerApplied:
             return _("{server} has not applied entry {n} yet.");
         case kLog:
-            return _("The log of {server} is not as it should be.");
+            return _("{server}'s log does not match the goal yet.");
         case kHolds:
             return cluster.Has(fact.server) ? _("{server} does not have {entry} yet.")
                    : cluster.leader()       ? _("The leader does not have {entry}.")
@@ -63,8 +63,8 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
                    : fact.name == NameOf(Property::kLeaderCompleteness)
                        ? _("No leader lacks a committed entry yet.")
                    : fact.name == NameOf(Property::kLinearizability)
-                       ? _("No client has had a wrong answer yet.")
-                       : _("Nothing has gone wrong yet.");
+                       ? _("No client has received a stale or incorrect result.")
+                       : _("The violation has not occurred yet.");
         case kSent:
         case kDelivered:
             return _("There has been no {type} yet.");
@@ -93,7 +93,7 @@ LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& clust
     LocalizedText entry;
     if (fact.kind == sim::Fact::Kind::kHolds) {
         const Entry& wanted = *fact.log.front().entry;
-        entry = wanted.configuration() != nullptr ? LocalizedText(_("the new list"))
+        entry = wanted.configuration() != nullptr ? LocalizedText(_("the new configuration"))
                                                   : LocalizedText(sim::PrintEntryContent(wanted));
     }
     return FormatText(words, {{"server", PrintServer(fact.server)},
@@ -115,12 +115,14 @@ SuggestedAction SuggestAction(const sim::Cluster& cluster) {
         const auto* const receipt = std::get_if<AppendEntriesReply>(&message.body);
         if (receipt != nullptr && receipt->success &&
             receipt->match_index > cluster.server(to).node().commit_index()) {
-            return about(to, _("Crash {server} before the receipt arrives. Is the entry lost?"),
-                         sim::Crash{to});
+            return about(
+                to, _("Crash {server} before the AppendEntries reply arrives. Is the entry lost?"),
+                sim::Crash{to});
         }
         if (TypeOf(message) == MessageType::kAppendEntries && !IsHeartbeat(message)) {
             return about(
-                to, _("Crash {server} before the entry arrives. Is it committed all the same?"),
+                to,
+                _("Crash {server} before the entry arrives. Will the entry still be committed?"),
                 sim::Crash{to});
         }
     }
@@ -128,20 +130,21 @@ SuggestedAction SuggestAction(const sim::Cluster& cluster) {
     for (const sim::Server& server : cluster.servers()) {
         const NodeId id = server.id();
         if (!server.up())
-            return about(id, _("Restart {server}. What does it still know?"), sim::Restart{id});
+            return about(id, _("Restart {server}. Which state has it kept?"), sim::Restart{id});
         if (!leader && server.node().role() == Role::kCandidate) {
-            return about(id, _("Crash {server} before it has its votes. Who leads then?"),
+            return about(id, _("Crash {server} before it wins the election. Who becomes leader?"),
                          sim::Crash{id});
         }
     }
     if (!cluster.network().cuts().empty())
-        return {_("Mend all links. Who has to give way?"), sim::Heal{}};
+        return {_("Heal all links. Does any server have to step down?"), sim::Heal{}};
     for (const sim::Server& server : cluster.servers()) {
         if (!server.node().election_timer_runs()) continue;
-        return about(server.id(), _("Let the time of {server} run out. Can it win?"),
+        return about(server.id(), _("Make {server} time out. Can it win the election?"),
                      sim::FireTimeout{server.id()});
     }
-    return about(NodeId{1}, _("Crash {server}. What is left?"), sim::Crash{NodeId{1}});
+    return about(NodeId{1}, _("Crash {server}. Can the cluster still make progress?"),
+                 sim::Crash{NodeId{1}});
 }
 
 }  // namespace raft::course

@@ -57,9 +57,7 @@ sim::HistoryLimits GradingLimits() {
 }
 
 LocalizedText LimitExceededNote() {
-    return _(
-        "too heavy: it makes more happen than any lesson needs, and what is left of it does "
-        "not count");
+    return _("simulation limit exceeded; the remaining items were not graded");
 }
 
 std::string ActionFingerprint(const Homework& work) {
@@ -102,7 +100,8 @@ void GradeHomework(const sim::Script& lesson, const std::vector<AnswerRecord>& a
         last.mark = Mark::kOpen;
         if (*limits.steps == 0) continue;
         graded.notes.push_back(
-            FormatText(_("done again, its acts do not reach “{task}”"), {{"task", item.prompt}}));
+            FormatText(_("replaying the recorded actions does not complete “{task}”"),
+                       {{"task", item.prompt}}));
     }
     if (*limits.steps == 0) graded.notes.push_back(LimitExceededNote());
 }
@@ -125,8 +124,8 @@ void FlagCopiedSubmissions(std::vector<GradedSubmission>& all) {
             if (others.empty()) return;
             all[i].notes.push_back(FormatText(words, {{"file", others}}));
         };
-        note(_("the same session as {file}"), same_session);
-        note(_("the same acts at the same moments as {file}"), actions);
+        note(_("same session as {file}"), same_session);
+        note(_("same actions at the same times as {file}"), actions);
     }
 }
 

@@ -60,6 +60,7 @@ struct Narration {
     struct Judged {
         Verdict verdict = Verdict::kNone;
         std::vector<Choice> choices{};  // `tried` is the one that was chosen.
+        LocalizedText answer{};         // The correct answer, once it may be revealed; else empty.
     };
     // The current step of the author's solution, while "show me" plays it.
     struct Shown {
@@ -74,6 +75,7 @@ struct Narration {
     std::optional<sim::Command> build{};
     std::vector<std::size_t> built{};
     std::optional<Shown> shown{};
+    bool failed = false;      // The task has failed; `reply` says why, and continuing restarts it.
     bool was_shown = false;   // The author's solution to this task has been shown.
     LocalizedText missing{};  // What the task still lacks, after some seconds without an action.
     std::optional<sim::Command> experiment{};  // In the sandbox: the action that `prompt` suggests.
@@ -105,10 +107,14 @@ struct Narration {
     // history after the current time.
     bool ran_ahead = false;
 
-    std::string lesson{};       // The lesson's number; empty if this is not a lesson.
-    bool scene = false;         // This is a scene: a short script that responds to an answer.
-    bool in_sandbox = false;    // The student has left for the sandbox and can return to the page.
-    LocalizedText learned{};    // The lesson's summary.
+    std::string lesson{};     // The lesson's number; empty if this is not a lesson.
+    bool scene = false;       // This is a scene: a short script that responds to an answer.
+    bool in_sandbox = false;  // The student has left for the sandbox and can return to the page.
+    bool review = false;      // This page reviews an earlier lesson.
+    bool outdated = false;    // The student is resuming an earlier version of a built-in lesson.
+    LocalizedText learned{};  // The rule that the lesson teaches.
+    std::string section{};    // This and the next are as in `Scenario`.
+    std::string rule{};
     LocalizedText next{};       // The question that leads to the next lesson.
     std::string next_lesson{};  // Its id; empty after the last lesson.
     // At the end of a lesson whose answers choose rules: the rules of the student's Raft.

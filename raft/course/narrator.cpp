@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "raft/course/quiz.h"
+#include "raft/protocol/configuration.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -46,6 +47,31 @@ LocalizedText SaidAbove(const sim::Script& script, std::size_t line) {
 
 bool StartsNewCluster(const sim::Script& script, std::size_t line) {
     return line < script.lines.size() && script.lines[line].command.Is<sim::MakeCluster>();
+}
+
+// Returns whether the first page after `line` has a text on the same cluster. Only such a text can
+// explain the question that ends at `line`.
+bool ExplainedNext(const sim::Script& script, std::size_t line) {
+    for (; line < script.lines.size(); ++line) {
+        const sim::Command& command = script.lines[line].command;
+        if (command.Is<sim::Say>()) return true;
+        if (command.Is<sim::MakeCluster, sim::Question, sim::Task, sim::PlayAsServer>()) break;
+    }
+    return false;
+}
+
+// Returns the text of a choice, or the objects to click: "S1, S2" or "entry 3 of S2".
+LocalizedText DescribeChoice(const sim::Choice& choice) {
+    LocalizedText all = choice.text;
+    const auto add = [&](const LocalizedText& one) {
+        all = all.empty() ? one : FormatText(_("{list}, {more}"), {{"list", all}, {"more", one}});
+    };
+    for (const NodeId server : choice.things.servers) add(LocalizedText(PrintServer(server)));
+    for (const auto& entry : choice.things.entries) {
+        add(FormatText(_("entry {index} of {server}"),
+                       {{"index", entry.index}, {"server", PrintServer(entry.server)}}));
+    }
+    return all.empty() ? LocalizedText(sim::PrintScreenTargets(choice.things)) : all;
 }
 
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
@@ -151,7 +177,7 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
         page.text = SaidAbove(script_, line);
         page.prompt = task->text;
         page.until = task->until;
-        page.passed = TaskDeadline(script_, line);
+        page.deadline = TaskDeadline(script_, line);
         page.after = page.line;
         while (page.after < script_.lines.size()) {
             const sim::Script::Line& next = script_.lines[page.after++];
@@ -411,10 +437,7 @@ void Narrator::Advance(Run run, Micros real) {
             CheckTaskDone(history);
         }
         if (running_) history.RunUntil(until);
-        if (!running_ || !here().passed || history.now() < *here().passed) return;
-        RestartTask(run);
-        reply_ = _("Too late. It begins again.");
-        back_to_question_ = true;
+        if (running_ && here().deadline && history.now() >= *here().deadline) FailTask(history);
         return;
     }
     // Reading time per character, for automatic advance.
@@ -449,6 +472,7 @@ void Narrator::GoOn(Run run) {
     if (ahead_ != nullptr) return RunAhead(run);
     if (moving_) return Finish(run);
     if (!showing_.empty()) return EndShowing(run);
+    if (TaskFailed()) return RestartTask(run);
     if (!pages_.empty()) {
         Page& page = here();
         if (over_) return;
@@ -500,6 +524,7 @@ void Narrator::JudgeBuilt(Run run) {
 
 void Narrator::GoBack(Run run) {
     if (!showing_.empty()) return EndShowing(run);
+    if (on() && TaskFailed()) return RestartTask(run);
     if (on() && !moving_ && !pages_.empty() && !here().done && !here().built.empty()) {
         here().built_changed = true;
         return here().built.pop_back();
@@ -597,7 +622,10 @@ void Narrator::Answer(Run run, std::size_t which) {
     const auto named =
         std::ranges::find(script_.scenes, choice.scene, &sim::Script::NamedScene::name);
     if (named != script_.scenes.end()) scene_ = sim::Script{.lines = named->lines};
-    if (page.done && reply_.empty()) GoOn(run);
+    if (!page.done || !reply_.empty()) return;
+    if (ExplainedNext(script_, page.line)) return GoOn(run);
+    // The next page is about something else, so the verdict is displayed with the question.
+    reply_ = page.prompt;
 }
 
 namespace {
@@ -715,7 +743,11 @@ std::optional<sim::Goal> GoalAt(const sim::Script& script, std::size_t line) {
 
 Narration::Judged Narrator::JudgedAt(const Page& page) {
     Narration::Judged judged{page.verdict};
-    if (page.verdict == Narration::Verdict::kNone || page.builds || Clicks(page)) return judged;
+    if (page.verdict == Narration::Verdict::kNone || page.builds) return judged;
+    const auto right =
+        std::ranges::find(page.choices, sim::Choice::Verdict::kRight, &sim::Choice::verdict);
+    if (page.done && right != page.choices.end()) judged.answer = DescribeChoice(*right);
+    if (Clicks(page)) return judged;
     for (std::size_t i = 0; i < page.choices.size(); ++i) {
         const sim::Choice& choice = page.choices[i];
         judged.choices.push_back(
@@ -788,8 +820,8 @@ Narration Narrator::Present() const {
     }
     // The text after a question explains its answer. A new question keeps only the verdict.
     if (moving_) narration.judged = JudgedAt(page);
-    if (!moving_ && at_ > 0 && !page.text.empty() && !pages_[at_ - 1].you &&
-        page.verdict == Narration::Verdict::kNone) {
+    if (!moving_ && at_ > 0 && !pages_[at_ - 1].you &&
+        ExplainedNext(script_, pages_[at_ - 1].line) && page.verdict == Narration::Verdict::kNone) {
         const Page& asked = pages_[at_ - 1];
         narration.judged = JudgedAt(asked);
         // A reply has already marked it wrong. Repeating that would seem to refer to this text.
@@ -816,6 +848,7 @@ Narration Narrator::Present() const {
     AddPromptTo(narration);
     if (reply_.empty()) return narration;
     narration.reply = reply_;
+    narration.failed = TaskFailed();
     narration.judged = JudgedAt(page);
     narration.state = State::kWaits;
     return narration;
@@ -1009,6 +1042,20 @@ void Narrator::CheckTaskDone(const sim::History& history) {
     here().done = true;
     running_ = false;
     Note(std::nullopt, true, sim::ScriptTo(history, history.cursor(), {here().cursor.position}));
+}
+
+void Narrator::FailTask(const sim::History& history) {
+    if (watch_->Holds(history.cluster().simulation())) return CheckTaskDone(history);
+    reply_ = FormatText(
+        _("The scheduled events have all happened, and the goal was not reached. {unmet}"),
+        {{"unmet", DescribeUnmetFact(*watch_->missing(), history.cluster())}});
+    running_ = false;
+    watch_.reset();
+    ShowHint();
+}
+
+bool Narrator::TaskFailed() const {
+    return !pages_.empty() && here().kind == Page::Kind::kTask && !reply_.empty();
 }
 
 bool Narrator::IsAbout(const AnswerRecord& one) const {

@@ -47,6 +47,10 @@ class Narrator {
     [[nodiscard]] std::optional<SuggestedAction> Proposal(const sim::Cluster& cluster) const;
     // Returns the script line (from 1) at which the current page ends, or 0 if there is no page.
     [[nodiscard]] std::size_t line() const { return pages_.empty() ? 0 : here().line; }
+    // Returns whether the current page is on the script's first cluster.
+    [[nodiscard]] bool on_first_cluster() const {
+        return !pages_.empty() && here().cluster == pages_.front().cluster;
+    }
     // Returns whether an unfinished task is waiting for the student.
     [[nodiscard]] bool waits_for_act() const {
         return on() && watch_.has_value() && !moving_ && ahead_ == nullptr && showing_.empty() &&
@@ -142,7 +146,7 @@ class Narrator {
         std::vector<sim::Command> way{};  // The author's solution.
         sim::Condition until{};
         // The time after which the task can no longer be completed.
-        std::optional<Micros> passed{};
+        std::optional<Micros> deadline{};
         std::vector<bool> tried{};  // Indexed by choice.
         bool closed = false;        // Class voting is closed.
         bool done = false;          // The question or task is finished.
@@ -223,6 +227,10 @@ class Narrator {
     [[nodiscard]] bool RanAhead() const;
     // If the task's condition holds, marks it done, pauses and records the student's commands.
     void CheckTaskDone(const sim::History& history);
+    // Stops a task that has missed its deadline, and says which part of the goal is unmet.
+    void FailTask(const sim::History& history);
+    // Returns whether the task has failed and its explanation is displayed.
+    [[nodiscard]] bool TaskFailed() const;
     // Records an answer for the current page, unless it already has one.
     void Note(std::optional<std::size_t> choice, bool right, std::vector<std::string> way = {});
     // Whether `one` records the current page's question or task.

@@ -48,7 +48,7 @@ std::uint32_t NumberOf(std::string_view name) {
 
 std::optional<std::string> GameScript(std::string_view id) {
     if (id == kChallengeId) {
-        return HeaderComments("title", _("Make one “done” a lie")) + "seed 24\ncluster 5\n" +
+        return HeaderComments("title", _("Try to break Raft")) + "seed 24\ncluster 5\n" +
                kPlayground;
     }
     if (!id.starts_with(kHiddenBugPrefix)) return std::nullopt;
@@ -56,7 +56,7 @@ std::optional<std::string> GameScript(std::string_view id) {
     const std::uint32_t seed = NumberOf(name);
     if (seed == 0) return std::nullopt;
     const std::string number = std::to_string(1 + seed % 99'991);  // The range that `set` accepts.
-    return HeaderComments("title", FormatText(_("One rule is missing: {name}"), {{"name", name}})) +
+    return HeaderComments("title", FormatText(_("Find the bug: {name}"), {{"name", name}})) +
            "seed " + std::to_string(seed) + "\ncluster 5\nset hidden-rule " + number + "\n" +
            kPlayground;
 }
@@ -244,7 +244,7 @@ sim::Script SceneOf(const WhatIf::Found& found) {
         (void)run.Do(act.command);
     }
     PassBy(run, found.until);
-    scene.Say(FormatText(_("The same once more, without this rule: {rule}"),
+    scene.Say(FormatText(_("Your actions are now replayed without this rule: {rule}"),
                          {{"rule", sim::SpecOf(found.bug).rule}}));
     const sim::EventId conflicting_event = found.violation.conflicting_event;
     const auto promised = run.Events(run.branch(), conflicting_event, conflicting_event);
@@ -293,19 +293,21 @@ bool SetsHiddenRule(const sim::Command& command) {
 // Forbids commands that are outside Raft's fault model.
 MsgId WhyNotInChallenge(const sim::Command& command) {
     if (command.Is<sim::Wipe, sim::Edit>()) {
-        return _("not in the dare: Raft counts on disks that keep what was written");
+        return _("not allowed in this challenge: Raft assumes that stable storage keeps its data");
     }
     if (command.Is<sim::SetBug>() || SetsHiddenRule(command)) {
-        return _("not in the dare: here all rules hold");
+        return _("not allowed in this challenge: all rules stay in force");
     }
     if (command.Is<sim::Inject>()) {
-        return _("not in the dare: Raft counts on servers that do not lie");
+        return _("not allowed in this challenge: Raft does not tolerate forged messages");
     }
     const auto* const read = command.As<sim::GetValue>();
     const bool trusts_clocks = read != nullptr && (read->mode == ReadMode::kLease ||
                                                    read->mode == ReadMode::kFollowerLease);
     if (trusts_clocks) {
-        return _("not in the dare: a lease trusts clocks, and yours may run as they like");
+        return _(
+            "not allowed in this challenge: leases need bounded clock drift, and you control the "
+            "clocks");
     }
     return {};
 }
@@ -330,7 +332,8 @@ LocalizedText Referee::WhyNot(const sim::Command& command) const {
     if (told_.kind == Game::Kind::kChallenge) return WhyNotInChallenge(command);
     const bool meddles = command.Is<sim::SetBug>() || SetsHiddenRule(command);
     if (told_.kind == Game::Kind::kNone || !meddles) return {};
-    return _("not in this game: one rule is missing, and you are to find out which");
+    return _(
+        "not allowed in this challenge: your task is to find the rule that is already missing");
 }
 
 void Referee::Follow(sim::History& history, const ShouldYield& enough) {

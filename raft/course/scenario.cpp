@@ -1,7 +1,11 @@
-// Parses the header comments of scenarios and orders scenarios by topic.
+// Parses the header comments of scenarios and orders, searches and renames scenarios.
 
 #include "raft/course/scenario.h"
 
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <charconv>
 #include <optional>
 #include <utility>
 
@@ -37,6 +41,112 @@ std::pair<char, int> FirstRow(const Scenario& scenario) {
     return {row.front(), number};
 }
 
+// Parses a header field that is the same in all languages. Returns false if `comment` is none.
+bool TakeField(std::string_view comment, Scenario& scenario) {
+    if (const auto covers = AfterWord("covers:", comment)) {
+        const auto words = SplitWords(*covers);
+        scenario.covers.assign(words.begin(), words.end());
+    } else if (const auto names = AfterWord("names:", comment)) {
+        scenario.class_names = *names == "class";
+    } else if (const auto source = AfterWord("source:", comment)) {
+        scenario.source = *source;
+    } else if (const auto view = AfterWord("view:", comment)) {
+        scenario.view = *view;
+    } else if (const auto lesson = AfterWord("lesson:", comment)) {
+        scenario.lesson = *lesson;
+    } else if (const auto topic = AfterWord("topic:", comment)) {
+        scenario.topic = *topic;
+    } else if (const auto section = AfterWord("section:", comment)) {
+        scenario.section = *section;
+    } else if (const auto rule = AfterWord("rule:", comment)) {
+        scenario.rule = *rule;
+    } else if (const auto core = AfterWord("core:", comment)) {
+        scenario.core = *core == "yes";
+    } else if (const auto review = AfterWord("review:", comment)) {
+        scenario.review = *review == "yes";
+    } else {
+        return false;
+    }
+    return true;
+}
+
+std::string InAllLanguages(const LocalizedText& text) {
+    std::string all;
+    for (const std::string_view code : Languages()) all += text.In(*LanguageOf(code)) + " ";
+    return all;
+}
+
+// Returns the quoted strings of a script, which include everything that its pages display.
+std::string QuotedText(std::string_view script) {
+    std::string all;
+    while (!script.empty()) {
+        std::string_view line = TakeUpTo(script, '\n');
+        for (bool quoted = false; !line.empty(); quoted = !quoted) {
+            const std::string_view part = TakeUpTo(line, '"');
+            if (quoted) all.append(part).append(" ");
+        }
+    }
+    return all;
+}
+
+// Returns whether `word` starts a word of `text`, so that "lease" does not match "release".
+// Chinese has no word boundaries and matches anywhere.
+bool ContainsWord(std::string_view text, std::string_view word) {
+    const auto latin = [](char c) {
+        return static_cast<unsigned char>(c) < 0x80 && std::isalnum(c) != 0;
+    };
+    for (auto at = text.find(word); at != text.npos; at = text.find(word, at + 1)) {
+        if (at == 0 || !latin(text[at - 1]) || !latin(word.front())) return true;
+    }
+    return false;
+}
+
+constexpr LessonTopic kLessonTopics[] = {
+    {"election", _("Leader election"), "§5.2"},
+    {"replication", _("Log replication"), "§5.3"},
+    {"safety", _("Safety and Figure 8"), "§5.4"},
+    {"persistence", _("Persistence and client sessions"), "§5.5, §8"},
+    {"snapshots", _("Snapshots"), "§7"},
+    {"reads", _("Linearizable reads and leases"), "§8"},
+    {"membership", _("Membership changes"), "§6"},
+    {"production", _("Appendix: Raft in production")},
+};
+
+// Former and current lesson ids. Links, settings and saved sessions still contain the former.
+constexpr std::pair<std::string_view, std::string_view> kRenamedLessons[] = {
+    {"lesson-01-who-is-in-charge", "lesson-01-leader-election"},
+    {"lesson-01b-who-will-be-monitor", "lesson-01b-class-election"},
+    {"lesson-02-two-hands-up", "lesson-02-split-votes"},
+    {"lesson-03-two-leaders", "lesson-03-terms"},
+    {"lesson-04-when-is-it-done", "lesson-04-log-replication"},
+    {"lesson-05-four-or-five", "lesson-05-fault-tolerance"},
+    {"lesson-06-short-beats-long", "lesson-08-election-restriction"},
+    {"lesson-07-highest-term-loses", "lesson-09-leader-completeness"},
+    {"lesson-08-every-heartbeat-asks", "lesson-06-consistency-check"},
+    {"lesson-09-a-guess-and-a-fact", "lesson-07-log-repair"},
+    {"lesson-10-on-a-majority-and-gone", "lesson-10-figure-8"},
+    {"lesson-11-the-empty-entry", "lesson-11-no-op-entry"},
+    {"lesson-12-how-far-may-i-go", "lesson-12-follower-commit"},
+    {"lesson-13-the-old-leaders-last-commit", "lesson-13-deposed-leader"},
+    {"lesson-14-what-must-not-be-forgotten", "lesson-14-persistent-state"},
+    {"lesson-15-no-answer-is-not-a-no", "lesson-15-client-sessions"},
+    {"lesson-16-a-log-without-a-beginning", "lesson-16-snapshots"},
+    {"lesson-17-an-honest-old-answer", "lesson-17-read-index"},
+    {"lesson-18-trust-with-a-deadline", "lesson-18-leases"},
+    {"lesson-19-old-on-purpose", "lesson-19-stale-reads"},
+    {"lesson-20-two-majorities", "lesson-20-joint-consensus"},
+    {"lesson-21-one-at-a-time", "lesson-21-single-server-changes"},
+    {"lesson-22-the-last-one-out", "lesson-22-removing-the-leader"},
+    {"lesson-23-may-i-interrupt", "lesson-23-pre-vote"},
+    {"lesson-24-the-last-to-notice", "lesson-24-failover-time"},
+    {"lesson-25-three-healthy-one-vote", "lesson-25-non-voters"},
+    {"lesson-26-the-repair", "lesson-26-rejoining-server"},
+    {"lesson-27-a-slow-disk", "lesson-27-slow-disk"},
+    {"lesson-28-an-error-and-done", "lesson-28-ambiguous-errors"},
+    {"lesson-29-visitors", "lesson-29-automatic-membership"},
+    {"lesson-30-nobody-can-win", "lesson-30-election-deadlock"},
+};
+
 }  // namespace
 
 Scenario ReadScenario(std::string id, std::string_view text) {
@@ -69,29 +179,8 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     };
     while (!text.empty() && text.front() == '#') {
         const std::string_view comment = Trim(TakeUpTo(text, '\n').substr(1));
-        if (take(comment)) continue;
-        if (const auto covers = AfterWord("covers:", comment)) {
-            const auto words = SplitWords(*covers);
-            scenario.covers.assign(words.begin(), words.end());
-        } else if (const auto names = AfterWord("names:", comment)) {
-            scenario.class_names = *names == "class";
-        } else if (const auto source = AfterWord("source:", comment)) {
-            scenario.source = *source;
-        } else if (const auto view = AfterWord("view:", comment)) {
-            scenario.view = *view;
-        } else if (const auto lesson = AfterWord("lesson:", comment)) {
-            scenario.lesson = *lesson;
-        } else if (const auto topic = AfterWord("topic:", comment)) {
-            scenario.topic = *topic;
-        } else if (const auto section = AfterWord("section:", comment)) {
-            scenario.section = *section;
-        } else if (const auto rule = AfterWord("rule:", comment)) {
-            scenario.rule = *rule;
-        } else if (const auto core = AfterWord("core:", comment)) {
-            scenario.core = *core == "yes";
-        } else if (!comment.empty() && summary != nullptr) {
-            Continue(*summary, comment);
-        }
+        if (take(comment) || TakeField(comment, scenario)) continue;
+        if (!comment.empty() && summary != nullptr) Continue(*summary, comment);
     }
     if (scenario.title.LiteralIn(Language::kEnglish) == nullptr) {
         scenario.title.Write(Language::kEnglish, scenario.id);
@@ -114,14 +203,14 @@ std::string HeaderComments(std::string_view field, const LocalizedText& text) {
 }
 
 std::vector<Topic> TopicsOf(const std::vector<Scenario>& all) {
-    std::vector<Topic> course = {{'A', _("Roles, terms, elections")},
+    std::vector<Topic> course = {{'A', _("Leader election")},
                                  {'B', _("Log replication")},
-                                 {'C', _("What is on disk")},
+                                 {'C', _("Persistence")},
                                  {'D', _("Snapshots")},
-                                 {'E', _("Membership")},
-                                 {'F', _("Reads")},
-                                 {'G', _("Rules that people get wrong")},
-                                 {'T', _("From the trackers: found by symptom")}};
+                                 {'E', _("Membership changes")},
+                                 {'F', _("Linearizable reads and leases")},
+                                 {'G', _("Common implementation bugs")},
+                                 {'T', _("Reported problems, by symptom")}};
     for (Topic& topic : course) {
         for (std::size_t i = 0; i < all.size(); ++i) {
             const bool here = FirstRow(all[i]).first == topic.letter && all[i].lesson.empty();
@@ -132,6 +221,51 @@ std::vector<Topic> TopicsOf(const std::vector<Scenario>& all) {
             [&](std::size_t a, std::size_t b) { return FirstRow(all[a]) < FirstRow(all[b]); });
     }
     return course;
+}
+
+std::span<const LessonTopic> LessonTopics() {
+    return kLessonTopics;
+}
+
+std::vector<std::size_t> SearchScenarios(std::span<const Scenario> all, std::string_view query) {
+    const std::string lower = ToLower(query);
+    const auto words = SplitWords(lower);
+    std::array<std::vector<std::size_t>, 3> by_rank;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const Scenario& one = all[i];
+        const std::array parts{
+            InAllLanguages(one.title) + one.id + " " + one.lesson,
+            InAllLanguages(one.summary) + InAllLanguages(one.learned) + one.section,
+            QuotedText(one.text)};
+        std::string text;
+        for (std::size_t rank = 0; rank < parts.size(); ++rank) {
+            std::string part = ToLower(parts.at(rank)) + " ";
+            text += part;
+            std::erase(part, '-');  // So that "prevote" finds "pre-vote".
+            text += part;
+            if (!std::ranges::all_of(words, [&](auto word) { return ContainsWord(text, word); }))
+                continue;
+            by_rank.at(rank).push_back(i);
+            break;
+        }
+    }
+    std::vector<std::size_t> found;
+    for (auto& group : by_rank) {
+        std::stable_partition(group.begin(), group.end(),
+                              [&](std::size_t i) { return !all[i].lesson.empty(); });
+        found.insert(found.end(), group.begin(), group.end());
+    }
+    return found;
+}
+
+std::string CurrentScenarioId(std::string_view id) {
+    // "g03-forget-vote" became "bug-forget-vote".
+    if (id.size() > 4 && id[0] == 'g' && sim::BugNamed(id.substr(4)))
+        return "bug-" + std::string(id.substr(4));
+    for (const auto& [former, current] : kRenamedLessons) {
+        if (id == former) return std::string(current);
+    }
+    return std::string(id);
 }
 
 std::string LessonAfter(const std::vector<Scenario>& all, const std::string& lesson) {

@@ -13,6 +13,7 @@
 //     # section: §5.2            (where the paper, or the dissertation, states its rule)
 //     # rule: request-vote       (the handler of the Rules panel that it ends with)
 //     # core: yes                (only if it is on the core path)
+//     # review: yes              (only if its first cluster reviews an earlier lesson)
 //     # learned: The rule that it teaches, stated precisely (also learned-zh).
 //     # next: The question that leads to the next lesson (also next-zh).
 //     # about: A description of one or two sentences, for the scenario list.
@@ -20,6 +21,8 @@
 //     # about-zh: The same in Chinese.
 #pragma once
 
+#include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -42,6 +45,7 @@ struct Scenario {
     std::string section{};     // "§5.3" or "dissertation §4.1"; empty if there is none.
     std::string rule{};        // The id of a handler in the Rules panel, or empty.
     bool core = false;         // Whether the lesson is on the core path, which covers §5.
+    bool review = false;       // Whether the pages on its first cluster review an earlier lesson.
     LocalizedText learned{};   // The rule that a lesson teaches.
     LocalizedText next{};      // The question that leads to the next lesson.
     std::string source{};      // URL of the report that it reproduces, or empty.
@@ -79,6 +83,24 @@ struct Topic {
 // Groups the scenarios that are not lessons by their first topic key, in teaching order. Those
 // with a source are grouped under 'T'.
 [[nodiscard]] std::vector<Topic> TopicsOf(const std::vector<Scenario>& all);
+
+// A group of consecutive lessons.
+struct LessonTopic {
+    std::string_view id{};  // As in `Scenario::topic`.
+    MsgId title{};
+    const char* section = "";  // In the Raft paper; empty for the appendix.
+};
+// Returns the topics of the course, in order.
+[[nodiscard]] std::span<const LessonTopic> LessonTopics();
+
+// Returns the indexes of the scenarios that contain every word of `query`, in any language and
+// ignoring case. Matches in the title come first, then in the description, then in the narration.
+[[nodiscard]] std::vector<std::size_t> SearchScenarios(std::span<const Scenario> all,
+                                                       std::string_view query);
+
+// Returns the current id of a scenario or lesson that was renamed, and any other `id` unchanged.
+[[nodiscard]] std::string CurrentScenarioId(std::string_view id);
+
 // Returns the id of the lesson after the one with this number, `kChallengeId` after the last, or ""
 // if there is no such lesson.
 // REQUIRES: the lessons in `all` are in course order.

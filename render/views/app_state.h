@@ -159,6 +159,8 @@ struct AppState {
     // All scenarios by name, and their topics in teaching order.
     std::span<const Scenario> scenarios{};
     std::span<const Topic> course{};
+    // The start page's live cluster, which is independent of the session. Null if there is none.
+    const AppState* demo = nullptr;
     // Loads the guide to real systems on first use; null if it is unavailable.
     std::span<const raft::course::SystemsGuideSection> (*field_guide)() = nullptr;
 };

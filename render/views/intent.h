@@ -267,6 +267,13 @@ struct OpenFailingRun {};
 // Returns to the question whose answer caused the failure that the fuzzer found.
 struct ChangeAnswer {};
 
+// Crashes or restarts a server of `AppState::demo`.
+struct ToggleDemoServer {
+    Slot server = 0;
+
+    bool operator==(const ToggleDemoServer&) const = default;
+};
+
 struct Quit {};
 
 // The remaining intents change only `UiState`; see `ApplyToUiState` in render/views/ui_state.h.
@@ -322,9 +329,9 @@ using AnyIntent =
                  ToggleVideoRecording, CopyLink, ResolveDamagedFile, OpenScenario, Restart,
                  CancelJob, StartFuzzing, OpenFailingRun, ChangeAnswer, NarratorRequest, GiveAnswer,
                  ReplayWithoutRule, WatchRun, OpenModelChecker, StartModelCheck, CancelModelCheck,
-                 SearchForFixes, EstimateRisk, FindTurningPoint, GuessMissingRule, Quit, Select,
-                 AskWhy, ShowBranches, CompareBranches, Explain, EditDisk, ToggleTheme,
-                 ShowExperiment, StepForward, StepBack, SetAutoSpeed>;
+                 SearchForFixes, EstimateRisk, FindTurningPoint, GuessMissingRule, ToggleDemoServer,
+                 Quit, Select, AskWhy, ShowBranches, CompareBranches, Explain, EditDisk,
+                 ToggleTheme, ShowExperiment, StepForward, StepBack, SetAutoSpeed>;
 
 // Any one intent. A struct, so that the variant's special members are compiled only once.
 struct Intent : AnyIntent {

@@ -128,7 +128,9 @@ struct UiState {
     // If set, the real-systems page replaces the start page: an index into `Profiles()`, or 0 for
     // the overview.
     std::optional<std::uint8_t> real_systems_page{};
-    bool sandbox = false;            // Show all panels while experimenting within a lesson.
+    bool sandbox = false;  // Show all panels while experimenting within a lesson.
+    bool downloading =
+        false;  // The web app lacks most of its code, so it runs no live cluster yet.
     raft::course::Day today = 0;     // Set by the app.
     std::array<char, 64> student{};  // The name on the exported review page; NUL-terminated.
     bool palette_open = false;       // The command palette.

@@ -141,7 +141,8 @@ void Choose(const View& view, std::size_t which);
 // The status strip below the stage, and the dialog with the details.
 void DrawGameStrip(const View& view, const Rect& area);
 void DrawGameDialog(const View& view, Vec2 screen);
-// Returns a line such as "Raftarium 2026-12-23: found with 3 faults."; empty until the game is won.
+// Returns a line such as "Raftarium 2026-12-23: bug found with a score of 3."; empty until the game
+// is won.
 [[nodiscard]] std::string ResultOf(const Game& game, const Translator& translator);
 // ---- Overlays ----
 // Draws the context menu for `UiState::menu_target`. Call before the panels.

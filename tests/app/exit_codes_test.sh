@@ -47,7 +47,7 @@ expect 2 run "$folder/bytes.raft"
 expect 2 run "$folder"
 printf '# raftarium session\n# title: x\nrun 10ms\nrun 2' >"$folder/early.raft"
 expect 2 run "$folder/early.raft"
-grep -q 'ends early' "$folder/err" || { echo "no word of the missing end"; failures=1; }
+grep -q 'is truncated' "$folder/err" || { echo "no word of the missing end"; failures=1; }
 expect 0 export first-election -o "$folder/way.raft"
 expect 0 run "$folder/way.raft"
 expect 0 export "$folder/good.raft" --all-branches -o "$folder/tree.raft"

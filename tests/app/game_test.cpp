@@ -190,7 +190,8 @@ TEST_CASE("challenge: faults outside Raft's model are refused, even if scheduled
         CAPTURE(std::string(line));
         session::Session session = Opened("dare");
         session.Apply(views::RunCommandText{line});
-        CHECK(session.document().notice().text.english().starts_with("not in the dare: "));
+        CHECK(session.document().notice().text.english().starts_with(
+            "not allowed in this challenge: "));
         CHECK_FALSE(session.document().modified());
     }
 }
@@ -296,7 +297,7 @@ TEST_CASE("missing rule: faults and wrong guesses are counted, and the result re
     session.Apply(views::GuessMissingRule{hidden});
     CHECK(session.lesson().referee().told().found == hidden);
     CHECK(views::ResultOf(session.lesson().referee().told(), {}) ==
-          "Raftarium 7: found with 3 faults.");
+          "Raftarium 7: bug found with a score of 3.");
     const auto link = session::LinkNavigator::LinkToCurrentState(session);
     REQUIRE(link.ok());
     CHECK(link.value().scenario == "missing:7");
@@ -309,7 +310,8 @@ TEST_CASE("missing rule: faults and wrong guesses are counted, and the result re
     CHECK(there.value().lesson().referee().told().faults == 2);
 
     session.Apply(views::RunCommandText{"fix count-old-terms"});
-    CHECK(session.document().notice().text.english().starts_with("not in this game: "));
+    CHECK(
+        session.document().notice().text.english().starts_with("not allowed in this challenge: "));
 }
 
 }  // namespace app::game_test

@@ -142,8 +142,8 @@ TEST_CASE("grade: a file that is too expensive to replay is flagged, and the oth
     REQUIRE(all.size() == 3);
     CHECK_MESSAGE(all[0].notes.empty(), Told(all));
     CHECK(all[0].items.size() == 1);
-    CHECK_MESSAGE(Has(JoinedNotes(all[1]), "too heavy"), Told(all));
-    CHECK_MESSAGE(Has(JoinedNotes(all[2]), "too heavy"), Told(all));
+    CHECK_MESSAGE(Has(JoinedNotes(all[1]), "limit exceeded"), Told(all));
+    CHECK_MESSAGE(Has(JoinedNotes(all[2]), "limit exceeded"), Told(all));
 }
 
 TEST_CASE("grade: a lesson that has no questions or cannot continue is flagged") {
@@ -164,8 +164,8 @@ TEST_CASE("grade: identical submissions are flagged with each other's names") {
     folder.Write("carl.raft", WorkOf("Carl"));
     const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({folder.At("")});
     REQUIRE(all.size() == 3);
-    CHECK(JoinedNotes(all[0]) == "the same session as bert.raft\n");
-    CHECK(JoinedNotes(all[1]) == "the same session as anna.raft\n");
+    CHECK(JoinedNotes(all[0]) == "same session as bert.raft\n");
+    CHECK(JoinedNotes(all[1]) == "same session as anna.raft\n");
     CHECK(all[2].notes.empty());
     // An edited copy must not put the original under suspicion.
     std::string changed = folder.Read("carl.raft");

@@ -11,7 +11,9 @@
 #include <vector>
 
 #include "app/cli/grade.h"
+#include "app/session/link.h"
 #include "app/session/session_file.h"
+#include "app/session/settings.h"
 #include "tests/app/session_fixtures.h"
 
 namespace app::homework_test {
@@ -217,7 +219,7 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
         CHECK(all[0].items[1].mark == raft::course::Mark::kRight);
         CHECK_MESSAGE(NotesOn(all[2]).find(says) != std::string::npos, NotesOn(all[2]));
     };
-    check("copy-2.raft", "the same session as ");
+    check("copy-2.raft", "same session as ");
     check("answer.raft", "changed since it was handed in");
     check("way.raft", "do not reach “Make S1 the leader again.”");
     check("cut.raft", "no lesson was handed in");
@@ -277,6 +279,40 @@ TEST_CASE("homework: a changed file is reported once, after it has stopped chang
     std::filesystem::rename(folder.At("new.raft"), folder.At("a.raft"));
     CHECK_FALSE(changed());
     CHECK(changed());
+}
+
+TEST_CASE(
+    "homework: progress in an earlier version of a built-in lesson is resumed in that version") {
+    session::Session before(
+        session::LoadScriptText("lesson-08-every-heartbeat-asks", kLesson).value());
+    before.Narrate();
+    ReadOn(before, State::kAsks);
+    before.Apply(views::GiveAnswer{1});
+    ReadOn(before, State::kTask);
+
+    session::Session after = Told();
+    after.Open(session::OpenScriptText("last.raft", session::SessionText(before)));
+    after.FinishWork();
+    CHECK(after.script().source == "lesson-06-consistency-check");
+    CHECK(after.narration().outdated);
+    CHECK(after.narration().state == State::kTask);
+    CHECK(after.narration().next_lesson == "lesson-07-log-repair");
+    CHECK(after.lesson().narrator().answered().at(0).right);
+    after.Apply(views::Restart{});
+    after.FinishWork();
+    CHECK_FALSE(after.narration().outdated);
+}
+
+TEST_CASE("homework: former lesson ids work in settings and links, but their positions do not") {
+    views::UiState ui;
+    CHECK(session::ApplySettings(R"({"opened": ["lesson-06-short-beats-long"]})", ui).empty());
+    CHECK(ui.opened == std::vector<std::string>{"lesson-08-election-restriction"});
+    session::Session session = Told();
+    session::OpenLink(session, ui, "#lesson-10-on-a-majority-and-gone&page=5&do=30-40");
+    session.FinishWork();
+    CHECK(session.script().source == "lesson-10-figure-8");
+    CHECK(session.narration().page == 1);
+    CHECK(ui.told.starts_with("This lesson has been rewritten"));
 }
 
 }  // namespace app::homework_test

@@ -13,6 +13,7 @@
 #include "raft/base/random.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/seeds.h"
 
@@ -140,6 +141,24 @@ TEST_CASE("lessons: each can be played to the end with one key, and back again")
         }
         CHECK(StateOf(session.cluster()) == beginning);
         GoOnToEnd(session);
+    }
+}
+
+TEST_CASE("lessons: a skipped question reveals its own answer, on its own cluster") {
+    for (const raft::course::Scenario& lesson : Lessons()) {
+        CAPTURE(lesson.id);
+        session::Session session = Told(lesson.id);
+        std::size_t cluster = 0;  // That of the latest question.
+        while (session.narration().state != State::kEnds) {
+            const Narration asked = session.narration();
+            if (asked.state == State::kAsks) cluster = session.history().beginnings();
+            Want(session, Wish::kOn);
+            const Narration::Judged judged = session.narration().judged;
+            CAPTURE(asked.prompt.english());
+            if (!judged.answer.empty()) CHECK(session.history().beginnings() == cluster);
+            if (asked.state == State::kAsks && asked.closed && !asked.build && !asked.chooses_rules)
+                CHECK_FALSE(judged.answer.empty());
+        }
     }
 }
 
@@ -356,7 +375,9 @@ TEST_CASE("lessons: a task restarts if its opportunity has passed") {
     const std::string before = StateOf(session.cluster());
     session.Apply(views::Play{});
     PlayFor(session, 60 * kSecond);
-    CHECK_FALSE(session.narration().reply.empty());
+    CHECK(session.narration().failed);
+    CHECK(session.narration().reply.english().ends_with("a stale or incorrect result."));
+    CHECK(StateOf(session.cluster()) != before);  // The failed attempt stays on screen.
     Want(session, Wish::kOn);
     CHECK(session.narration().state == State::kTask);
     CHECK(session.narration().prompt.english() == task);
@@ -405,6 +426,12 @@ TEST_CASE("lessons: experimenting creates a branch, and returning restores the s
     CHECK(StateOf(session.cluster()) == before);
     CHECK(session.narration().text.english() == text);
     GoOnToEnd(session);
+}
+
+TEST_CASE("lessons: the sandbox can be opened in the middle of a lesson") {
+    session::Session session = Told("lesson-01-leader-election");
+    session.Apply(raft::sim::Command(raft::sim::MakeCluster{.simple = true}));
+    CHECK(session.narration().lesson.empty());
 }
 
 TEST_CASE("lessons: texts advance on their own only with auto-advance") {

@@ -122,17 +122,6 @@ TEST_CASE("scenario texts: narration is translated with the same names and numbe
     }
 }
 
-TEST_CASE("scenario texts: narration fits a two-line caption") {
-    for (const raft::course::Scenario& scenario : session::Scenarios()) {
-        INFO(scenario.id);
-        for (const Say& say : SaidIn(scenario)) {
-            INFO(say.text.english());
-            CHECK(CodePoints(say.text.english()).size() <= 110);
-            CHECK(CodePoints(say.text.In(kChinese)).size() <= 64);
-        }
-    }
-}
-
 TEST_CASE("scenario texts: the checks of typography and names work") {
     CHECK(BadPair(CodePoints("S1 的日志：x = 1，{S1 S2} 已提交。")).empty());
     CHECK(BadPair(CodePoints("S1的日志")) == U"1的");

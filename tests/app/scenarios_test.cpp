@@ -187,6 +187,17 @@ TEST_CASE("scenarios: a script's header comments give its title, topics and summ
     CHECK(plain.summary.In(kChinese) == "It says");
 }
 
+TEST_CASE("scenarios: a search ranks titles first, and matches word prefixes in both languages") {
+    const std::vector<raft::course::Scenario> all{
+        raft::course::ReadScenario("a", "say \"Its lease expires.\" zh \"它的租约到期。\"\n"),
+        raft::course::ReadScenario("b", "# title: Leases and pre-vote\n"),
+        raft::course::ReadScenario("c", "say \"Release it.\"\nget x mode lease\n")};
+    using Found = std::vector<std::size_t>;
+    CHECK(raft::course::SearchScenarios(all, "LEASE") == Found{1, 0});
+    CHECK(raft::course::SearchScenarios(all, "租约") == Found{0});
+    CHECK(raft::course::SearchScenarios(all, "lease prevote") == Found{1});
+}
+
 TEST_CASE("scenarios: the chapters list each demonstration once, in topic order") {
     const std::vector<raft::course::Scenario>& all = session::Scenarios();
     const std::vector<raft::course::Topic>& course = session::Course();
@@ -237,7 +248,7 @@ TEST_CASE("scenarios: an unknown name gives an error that suggests the closest o
     REQUIRE_FALSE(loaded.ok());
     CHECK(loaded.error().english() ==
           "there is no file \"frist-election\" and no scenario of that name; did you mean "
-          "\"first-election\"?; raftarium list names them all");
+          "\"first-election\"?; run \"raftarium list\" to see all scenarios");
     CHECK_FALSE(session::LoadScript("assets").ok());  // A folder.
 }
 

@@ -171,11 +171,11 @@ TEST_CASE("session file: what is no script gets one sentence that says what it i
         CHECK(sentence.find('\n') == std::string::npos);
     };
     check("empty.raft", "is empty");
-    check("picture.png", "line 1 holds bytes that are no text");
-    check("latin.raft", "line 2 holds bytes that are no text");
+    check("picture.png", "line 1 contains binary data");
+    check("latin.raft", "line 2 contains binary data");
     check("large.raft", "is too large to be a script: 64 MB");
     check("wrong.raft", "line 2, column 1");
-    check("wrong.raft", " / The command before that is good.");
+    check("wrong.raft", " / The command before it is valid.");
     check("at-once.raft", "line 1, column 1");
     check(".", "is a folder, not a script");
     CHECK(SentenceOf(folder.At("none.raft")).find("there is no file") != std::string::npos);
@@ -193,7 +193,7 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
         REQUIRE((damaged != nullptr || error != nullptr));
         const std::string sentence =
             damaged != nullptr ? damaged->sentence.english() : error->sentence.english();
-        CHECK_MESSAGE(sentence.find("ends early") != std::string::npos, sentence);
+        CHECK_MESSAGE(sentence.find("is truncated") != std::string::npos, sentence);
         if (damaged == nullptr) continue;
         // Its last line, cut off, is never taken for another.
         session::Session part(damaged->good);

@@ -7,6 +7,7 @@
 
 #include <string>
 
+#include "app/session/demo_cluster.h"
 #include "app/session/session_file.h"
 #include "tests/app/helpers.h"
 
@@ -208,6 +209,26 @@ TEST_CASE("session: starting over and opening another scenario start from nothin
     session.Apply(views::OpenScenario{"no-such-scenario"});
     CHECK(session.script().source == "leader-crash");
     CHECK(session.document().notice().tone == raft::sim::Tone::kBad);
+}
+
+TEST_CASE("demo cluster: it pauses without input, and only jumps with reduced motion") {
+    session::DemoCluster demo;
+    const session::Session& live = demo.session();
+    demo.Advance(kFrame, false, true);
+    CHECK_FALSE(live.playing());
+    const raft::NodeId leader = live.cluster().leader().value();
+    demo.Toggle(leader);
+    demo.Advance(kFrame, false, true);
+    CHECK(live.cluster().leader().value() != leader);
+    demo.Toggle(leader);
+    CHECK(live.cluster().server(leader).up());
+
+    demo.Advance(kFrame, false, false);
+    CHECK(live.playing());
+    demo.Advance(session::DemoCluster::kIdleLimit, false, false);
+    CHECK_FALSE(live.playing());
+    demo.Advance(kFrame, true, false);
+    CHECK(live.playing());
 }
 
 }  // namespace app::session_test

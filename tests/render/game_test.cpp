@@ -29,8 +29,8 @@ struct GameScreen : HeadlessScreen {
 
 TEST_CASE("challenge: the strip counts blocking rules, and the dialog replays each") {
     GameScreen screen(raft::course::Game::Kind::kChallenge);
-    CHECK(screen.ShowsText("a lie."));  // ImGui's own font has no such quotes.
-    CHECK(screen.ShowsText("What stopped you: 0 of 12"));
+    CHECK(screen.ShowsText("You score a point for each rule"));
+    CHECK(screen.ShowsText("Score: 0 of 12 rules"));
 
     screen.app_state.game.stopped = {{Bug::kForgetVote, raft::LocalizedText("S1 and S2 lead")}};
     screen.Frame();
@@ -43,19 +43,21 @@ TEST_CASE("challenge: the strip counts blocking rules, and the dialog replays ea
 
 TEST_CASE("missing rule: a click guesses a rule, and a wrong guess cannot be repeated") {
     GameScreen screen(raft::course::Game::Kind::kMissing);
-    CHECK(screen.ShowsText("One rule is missing. Which one?"));
+    CHECK(screen.ShowsText("Find the bug: which rule is missing?"));
+    CHECK(screen.ShowsText("Score: 0. Each fault that you inject"));
     screen.Click({"###open-game"});
     CHECK(screen.Click({"###name-forget-vote"}) == Intents{GuessMissingRule{Bug::kForgetVote}});
     screen.app_state.game.kept = {Bug::kForgetVote};
     screen.app_state.game.faults = 1;
     screen.Frame();
-    CHECK(screen.ShowsText("They keep this one: A server persists its vote before it replies."));
+    CHECK(screen.ShowsText(
+        "The servers follow this rule: A server persists its vote before it replies."));
     CHECK(screen.Click({"###name-forget-vote"}).empty());
 
     screen.app_state.game.found = Bug::kRetryWithoutSession;
     screen.Frame();
     screen.Frame();
-    CHECK(screen.ShowsText("Raftarium 7: found with 1 fault."));
+    CHECK(screen.ShowsText("Raftarium 7: bug found with a score of 1."));
     CHECK(screen.Click({"###copy-result"}) == Intents{CopyLink{}});
 }
 

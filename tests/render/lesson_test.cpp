@@ -117,6 +117,17 @@ TEST_CASE("lesson: on a phone the answers leave the button below them free") {
     CHECK(FindItem(phone, upper_edge, {"###tell-on"}));
 }
 
+TEST_CASE("lesson: an injected bug and a review question are labelled") {
+    Lesson lesson(State::kWaits);
+    CHECK_FALSE(lesson.ShowsText("Bug injected"));
+    CHECK_FALSE(lesson.ShowsText("Review question"));
+    lesson.Play("break forget-vote");
+    lesson.app_state.narration.review = true;
+    lesson.Show();
+    CHECK(lesson.ShowsText("Bug injected: forget-vote"));
+    CHECK(lesson.ShowsText("Review question"));
+}
+
 TEST_CASE("lesson: choosing a task's option restarts the task with that option") {
     Lesson lesson(State::kTask);
     const raft::sim::SetOption noop{.name = raft::sim::OptionName::kNoop, .on = true};

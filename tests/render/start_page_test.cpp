@@ -6,9 +6,7 @@
 #include <fstream>
 
 #include "raft/base/i18n.h"
-#include "raft/sim/script/setup_commands.h"
 #include "tests/render/find_item.h"
-#include "tests/translation_checks.h"
 
 namespace render::views::start_page_test {
 
@@ -19,17 +17,18 @@ using Intents = std::vector<Intent>;
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
 const std::vector<raft::course::Scenario> kScenarios{
-    {.id = "first-election",
+    {.id = "first",
      .title = raft::LocalizedText("A first election"),
-     .summary = raft::LocalizedText("Five servers."),
-     .covers = {"A1"},
-     .lesson = "1"},
-    {.id = "split-vote",
+     .lesson = "1",
+     .topic = "election",
+     .core = true},
+    {.id = "second",
      .title = raft::LocalizedText("A split vote"),
-     .summary = raft::LocalizedText("Equal timeouts."),
-     .covers = {"A4", "B2"},
-     .lesson = "2"}};
-const std::vector<raft::course::Topic> kCourse{{'A', _("Roles, terms, elections"), {0, 1}}};
+     .lesson = "2",
+     .topic = "election",
+     .text = "say \"Randomized timeouts break the tie.\""},
+    {.id = "crash", .title = raft::LocalizedText("A leader crashes")}};
+const std::vector<raft::course::Topic> kCourse{{'A', _("Leader election"), {2}}};
 
 struct StartScreen : HeadlessScreen {
     StartScreen() {
@@ -40,66 +39,72 @@ struct StartScreen : HeadlessScreen {
         Frame();
     }
     Intents Click(std::initializer_list<const char*> id) { return ClickItem(*this, kScreen, id); }
-    // The search, or the path to a file.
-    void Type(std::initializer_list<const char*> tab, const char* text) {
-        Click(tab);
-        Click({"###start-field"});
-        HeadlessScreen::Type(text);
+    Intents ClickRow(const char* id) {
+        Intents intents = Click({id, "###item"});
+        Frame();
+        return intents;
     }
 };
 
 }  // namespace
 
-TEST_CASE("start page: Continue closes it and changes nothing") {
+TEST_CASE("start page: Enter starts or continues the course, without reopening an open lesson") {
     StartScreen start;
-    CHECK(start.ShowsText("Begin the course 1 · A first election"));
-    start.app_state.title = raft::LocalizedText("A leader crashes");
+    CHECK(start.ShowsText("Start the course"));
+    CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"first"}});
+    start.ui.opened = {"first"};
+    start.ui.start_open = true;
+    start.Frame();
+    CHECK(start.ShowsText("Up next: 2. A split vote"));
+    CHECK(start.ShowsText("1 of 2 done"));
+    start.ui.reading = "second";
+    start.ui.reading_page = 4;
+    CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second", 4}});
+    start.app_state.source = "second";
+    start.ui.start_open = true;
+    CHECK(start.Press(ImGuiKey_Enter).empty());
+    CHECK_FALSE(start.ui.start_open);
+}
+
+TEST_CASE("start page: a restored session is resumed unchanged") {
+    StartScreen start;
+    CHECK_FALSE(start.ShowsText("Resume"));
+    start.app_state.title = raft::LocalizedText("My run");
     start.app_state.continued = true;
     start.Frame();
-    CHECK(start.ShowsText("A leader crashes · at 0.0 ms"));
-    CHECK(start.Click({"###continue"}).empty());
+    CHECK(start.ShowsText("Resume: My run"));
+    CHECK(start.ClickRow("resume").empty());
     CHECK_FALSE(start.ui.start_open);
 }
 
-TEST_CASE("start page: free play begins a cluster of the size that was clicked") {
+TEST_CASE("start page: a topic expands to its numbered lessons, by click or by keyboard") {
     StartScreen start;
-    CHECK(start.Click({"7", "###servers"}) ==
-          Intents{raft::sim::Command{raft::sim::MakeCluster{{.voters = 7}, true}}, Play{}});
-    CHECK_FALSE(start.ui.start_open);
-}
-
-TEST_CASE("start page: a lesson opens by a click, and the one that the arrow keys reach by Enter") {
-    StartScreen start;
-    CHECK(start.Click({"split-vote", "###item"}) == Intents{OpenScenario{"split-vote"}});
-    CHECK_FALSE(start.ui.start_open);
-    // The keys stop at both ends of the list.
-    for (const auto& [key, scenario] :
-         {std::pair{ImGuiKey_DownArrow, "missing:new"}, {ImGuiKey_UpArrow, "first-election"}}) {
-        start.ui.start_open = true;
-        for (int i = 0; i < 20; ++i) start.Press(key);
-        CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{scenario}});
-    }
-}
-
-TEST_CASE("start page: the first unopened lesson is marked as next") {
-    StartScreen start;
-    start.ui.opened = {"first-election"};
+    CHECK_FALSE(start.ShowsText("A split vote"));
+    // Past the sandbox button, the search field and the core path.
+    for (int i = 0; i < 4; ++i) start.Press(ImGuiKey_DownArrow);
+    CHECK(start.Press(ImGuiKey_Enter).empty());
     start.Frame();
-    CHECK(start.ShowsText("next A split vote"));
+    CHECK(start.ShowsText("Core 1. A first election"));
+    CHECK(start.ClickRow("second") == Intents{OpenScenario{"second"}});
+    CHECK_FALSE(start.ui.start_open);
 }
 
-TEST_CASE("start page: the search matches words and topic codes, and all terms must match") {
-    for (const auto& [search, found] :
-         {std::pair{"SPLIT vote", true}, {"b2", true}, {"b2 x", false}}) {
-        StartScreen start;
-        const std::string query = search;
-        CAPTURE(query);
-        start.ui.opened = {"first-election", "split-vote"};  // None is next.
-        start.Type({"###tab-1"}, search);
-        CHECK(start.ShowsText("A split vote") == found);
-        CHECK_FALSE(start.ShowsText("A first election"));
-        CHECK(start.ShowsText("No scenario speaks of that.") != found);
-    }
+TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it") {
+    StartScreen start;
+    start.Click({"###start-field"});
+    start.Type("randomized TIE");
+    CHECK(start.ShowsText("A split vote"));
+    CHECK_FALSE(start.ShowsText("A first election"));
+    CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
+}
+
+TEST_CASE("start page: keys act on the live cluster, not on the session's") {
+    StartScreen start;
+    start.Play("cluster 3");
+    const AppState demo = start.app_state;
+    start.app_state.demo = &demo;
+    CHECK(start.Press(ImGuiKey_2) == Intents{ToggleDemoServer{1}});
+    CHECK(start.Press(ImGuiKey_4).empty());
 }
 
 TEST_CASE("start page: the file browser lists folders first, opens scripts and reports errors") {
@@ -112,53 +117,41 @@ TEST_CASE("start page: the file browser lists folders first, opens scripts and r
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder);
     StartScreen start;
-    start.Click({"###tab-2"});
-    CHECK(start.ShowsText("one folder up b-folder a.raft c.raft"));
+    start.ClickRow("file");
+    CHECK(start.ShowsText("Parent folder b-folder a.raft c.raft"));
     CHECK_FALSE(start.ShowsText("notes"));
-    CHECK(start.Click({(folder / "b-folder").c_str(), "###file"}).empty());
+    CHECK(start.Click({(folder / "b-folder").c_str(), "###item"}).empty());
     CHECK_FALSE(start.ShowsText("c.raft"));
-    CHECK(start.Click({folder.c_str(), "###file"}).empty());
-    CHECK(start.Click({(folder / "c.raft").c_str(), "###file"}) ==
+    CHECK(start.Click({folder.c_str(), "###item"}).empty());
+    CHECK(start.Click({(folder / "c.raft").c_str(), "###item"}) ==
           Intents{OpenScenario{(folder / "c.raft").string()}});
     std::filesystem::current_path(before);
     std::filesystem::remove_all(folder);
     // The folder is reread periodically.
     start.ui.start_open = true;
     for (int i = 0; i < 61; ++i) start.Frame();
-    CHECK(start.ShowsText("cannot look into"));
+    CHECK(start.ShowsText("Cannot read"));
 }
 
-TEST_CASE("start page: the language changes immediately, and the page can be disabled") {
-    StartScreen start;
-    start.Click({"###start-language"});
-    CHECK(start.ui.language == kChinese);
-    start.Click({"###greet"});
-    CHECK_FALSE(start.ui.show_start_page);
-    start.Press(ImGuiKey_Escape);
-    CHECK_FALSE(start.ui.start_open);
-}
-
-TEST_CASE("scenario picker: a click or a key opens one") {
+TEST_CASE("scenario list: scenarios are grouped by topic") {
     StartScreen screen;
     screen.ui.start_open = false;
-    screen.Press(ImGuiKey_O);
-    REQUIRE(screen.ui.scenarios_open);
-    screen.Press(ImGuiKey_UpArrow);
-    CHECK(screen.Press(ImGuiKey_Enter) == Intents{OpenScenario{"split-vote"}});
+    screen.ui.scenarios_open = true;
+    screen.Frame();
+    screen.ClickRow("A");
+    CHECK(screen.ClickRow("crash") == Intents{OpenScenario{"crash"}});
     CHECK_FALSE(screen.ui.scenarios_open);
-    screen.Press(ImGuiKey_O);
-    CHECK(screen.Click({"first-election", "###scenario"}) ==
-          Intents{OpenScenario{"first-election"}});
 }
 
 TEST_CASE("start page: a real system has a page, which starts a cluster like it") {
     StartScreen start;
-    start.Click({"###like"});
+    start.ui.real_systems_page = 0;
+    start.Frame();
     start.Click({"###etcd"});
     for (int frame = 0; frame < 10; ++frame) start.Frame();
     CHECK(start.ShowsText("etcd 3.4.23"));
-    CHECK(start.ShowsText("8 real failovers on 2026-12-23, 1.05 to 1.92 s, median 1.35 s."));
-    CHECK(start.ShowsText("200 simulated ones"));
+    CHECK(start.ShowsText("8 failovers measured on 2026-12-23, 1.05 to 1.92 s, median 1.35 s."));
+    CHECK(start.ShowsText("200 simulated failovers"));
     CHECK(start.Click({"###start-like"}) == Intents{OpenScenario{"like:etcd"}});
     CHECK_FALSE(start.ui.start_open);
 }

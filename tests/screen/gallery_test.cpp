@@ -107,10 +107,10 @@ TEST_CASE("golden: the display lists of the main screens") {
     }
 }
 
-TEST_CASE("gallery: no text of any lesson is clipped, even in the projector theme") {
-    const Look looks[] = {{{1280, 720}, render::ThemeKind::kLight, raft::Language::kEnglish},
+TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone") {
+    const Look looks[] = {{{1280, 720}, render::ThemeKind::kProjector, raft::Language::kEnglish},
                           {{1024, 768}, render::ThemeKind::kProjector, kChinese},
-                          {{1920, 1080}, render::ThemeKind::kDark, raft::Language::kEnglish}};
+                          {{390, 844}, render::ThemeKind::kDark, raft::Language::kEnglish}};
     for (const Look& look : looks) {
         auto screen = exports::OffscreenRenderer::Make(look.size);
         if (!screen.ok()) return Skip(screen.error().english());

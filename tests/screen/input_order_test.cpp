@@ -10,6 +10,7 @@
 
 #include "app/session/scenarios.h"
 #include "app/session/session_file.h"
+#include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
 namespace app::input_order_test {
@@ -97,13 +98,10 @@ TEST_CASE("input order: text typed after a click goes to the clicked field") {
     InputFixture fixture;
     fixture.ui.start_open = true;
     fixture.Settle();
-    // The tab of all scenarios, and the field of the search below it.
-    fixture.driver.Click({600, 48});
+    fixture.driver.Click(FindFrameText("Search:").value());
+    fixture.driver.Type("figure-8-committed\n");
     fixture.Settle();
-    fixture.driver.Click({900, 100});
-    fixture.driver.Type("split-vote\n");
-    fixture.Settle();
-    CHECK(fixture.session.script().source == "split-vote");
+    CHECK(fixture.session.script().source == "figure-8-committed");
 }
 
 TEST_CASE("input order: a held key repeats at a low frame rate, and stops on release") {

@@ -77,22 +77,22 @@ TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembe
     student.driver.Type("2");
     student.Wait(0);
     REQUIRE(student.now().scene);
-    CHECK(Student::Sees("Wrong."));
+    CHECK(Student::Sees("Incorrect."));
     CHECK(student.now().judged.choices.at(0).tried);
     CHECK_FALSE(student.now().judged.choices.at(1).right);  // The question comes back.
     student.ReadUpTo("How many of the five");
     student.driver.Type("3");
     student.ReadUpTo("Three: S3 leads");
-    CHECK(Student::Sees("Right."));
+    CHECK(Student::Sees("Correct."));
     CHECK(student.now().judged.choices.at(1).right);
 
     student.ReadUpTo("Now switch");
     student.ui.start_open = true;
     student.Wait(0);
-    student.Click("WhatIknow");
+    student.Click("Review");
     CHECK(Student::Sees("Leader election"));
-    CHECK(Student::Sees("I thought: 2 And then: Suppose two are enough."));
-    student.Click("See");
+    CHECK(Student::Sees("Your answer: 2 Explanation: Suppose two are enough."));
+    student.Click("Openthelesson");
     CHECK(student.now().text.english().starts_with("Three: S3 leads"));
 }
 
@@ -142,7 +142,7 @@ TEST_CASE("learning: the commit line can be dragged, and the first try schedules
     student.Wait(1);
     student.driver.Button(0, false);
     student.Wait(1);
-    student.Click("Try");
+    student.Click("Checkanswer");
     CHECK(student.now().judged.verdict == Verdict::kRight);
     CHECK(student.ui.knowledge.rules == std::vector<std::string>{"majority 20002 1"});
 }
@@ -185,7 +185,7 @@ TEST_CASE("learning: a task says what is missing, after a while") {
     CHECK(Student::Sees("The leader does not have x=2."));
 }
 
-TEST_CASE("learning: \"show me\" finds every action in a menu, and then restores the task") {
+TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then restores the task") {
     for (const raft::course::Scenario& lesson : session::Scenarios()) {
         if (!lesson.InCourse()) continue;
         CAPTURE(lesson.id);
@@ -200,11 +200,11 @@ TEST_CASE("learning: \"show me\" finds every action in a menu, and then restores
                 student.driver.DrawFrame(raft::kSecond * 3 / 2);
                 student.Wait(0);
                 if (student.now().shown)
-                    CHECK_MESSAGE(!Student::Sees("type a command"), Print(shown->command));
+                    CHECK_MESSAGE(!Student::Sees("Type a command"), Print(shown->command));
             }
             CHECK(student.now().state == State::kTask);
             CHECK(student.session.cluster().last_event() == before);
-            CHECK(Student::Sees("Now you."));
+            CHECK(Student::Sees("Now it is your turn."));
         }
         CHECK_FALSE(student.session.document().problem().has_value());
     }
@@ -226,14 +226,14 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
 TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on request") {
     Student student("lesson-04-log-replication");
     student.ReadUpTo("S2 has it, and tells");
-    student.Click("yourself");
+    student.Click("Experiment");
     CHECK(Student::Sees("arrives"));
     CHECK_FALSE(Student::Sees("Story"));
-    student.Click("Doit");
+    student.Click("Tryit");
     CHECK(student.session.document().last_command().starts_with("crash"));
     CHECK(student.session.playing());
     CHECK_FALSE(Student::Sees("arrives"));
-    student.Click("panels");
+    student.Click("Openinsandbox");
     CHECK(Student::Sees("Story"));
     student.driver.Click({24, 24});
     student.Wait(0);

@@ -59,7 +59,7 @@ void DrawPieces(const View& view, const BuildAnswer& build, const Rect& area, bo
     const bool all = build.kind == BuildAnswer::Kind::kOrder;
     const BuildColumn column(
         view, canvas, area,
-        all ? _("Click all, in the right order") : _("Click as few steps as you can"),
+        all ? _("Select all steps in the correct order") : _("Select as few steps as possible"),
         narration.choices.size());
     for (std::size_t i = 0; i < narration.choices.size(); ++i) {
         Rect box = column.Row(i);

@@ -24,54 +24,56 @@ MsgId TitleOf(BugTopic topic) {
         case BugTopic::kVotes:
             return _("Elections");
         case BugTopic::kLogs:
-            return _("Logs and disks");
+            return _("Logs and persistence");
         case BugTopic::kCommit:
             return _("Commit");
         case BugTopic::kClients:
             return _("Clients");
         case BugTopic::kMembers:
-            return _("Members", "of the cluster");
+            return _("Membership changes");
     }
     RAFT_CHECK(false);
 }
 
 // ---- Status strip text ----
 
-std::string DareLine(const View& view) {
+std::string ChallengeStatus(const View& view) {
     const Game& game = view.app_state.game;
-    if (!view.cluster.violations().empty()) {
+    if (!view.cluster.violations().empty())
         return view.Say(
-            _("You did it, and that cannot be: the fault is this program's. Please "
-              "save the run, and report it."));
-    }
-    if (game.stopped.empty()) {
-        return view.Say(_("This is correct Raft. Crash, cut, lose and delay whatever you like."));
-    }
+            _("A safety property was violated. This is a bug in Raftarium: please save the run and "
+              "report it."));
+    const std::string score = view.Say(
+        _("You score a point for each rule without which your faults would violate safety."));
+    if (game.stopped.empty()) return score;
     return view.translator.Say(
-        _("Stopped by a rule: {rule}"),
-        {{"rule", view.Say(raft::sim::SpecOf(game.stopped.back().bug).rule)}});
+        _("{score} Latest: {rule}"),
+        {{"score", score}, {"rule", view.Say(raft::sim::SpecOf(game.stopped.back().bug).rule)}});
 }
 
-std::string MissingLine(const View& view) {
+constexpr MsgId kPenaltyRule = _(
+    "Each fault that you inject, setting that you change and wrong guess adds 1. Lower is better.");
+
+std::string LastGuess(const View& view) {
     const Game& game = view.app_state.game;
-    if (game.found) return ResultOf(game, view.translator);
-    const std::string faults =
-        view.translator.Say(_("Faults so far: {n}."), {{"n", std::to_string(game.faults)}});
-    if (game.kept.empty()) {
-        return faults + " " + view.Say(_("Mending and asking cost nothing."));
-    }
-    return view.translator.Say(_("They keep this one: {rule}"),
-                               {{"rule", view.Say(raft::sim::SpecOf(game.kept.back()).rule)}}) +
-           " " + faults;
+    return view.translator.Say(_("Wrong guess. The servers follow this rule: {rule}"),
+                               {{"rule", view.Say(raft::sim::SpecOf(game.kept.back()).rule)}});
+}
+
+std::string HiddenBugStatus(const View& view) {
+    const Game& game = view.app_state.game;
+    return view.translator.Say(
+        _("Score: {n}. {explanation}"),
+        {{"n", std::to_string(game.faults)}, {"explanation", view.Say(kPenaltyRule)}});
 }
 
 std::string ButtonOf(const View& view) {
     const Game& game = view.app_state.game;
     if (game.kind == Game::Kind::kMissing) {
-        return view.Say(game.found ? _("What it is for") : _("Name the rule"));
+        return view.Say(game.found ? _("Explanation") : _("Guess the rule"));
     }
     return view.translator.Say(
-        _("What stopped you: {n} of {all}"),
+        _("Score: {n} of {all} rules"),
         {{"n", std::to_string(game.stopped.size())}, {"all", std::to_string(game.rules)}});
 }
 
@@ -87,11 +89,12 @@ void DrawStopped(TextColumn& column, std::size_t number) {
     const Game::Stopped& stopped = view.app_state.game.stopped[number];
     column.Say(view.Say(raft::sim::SpecOf(stopped.bug).rule), FontKind::kSemiBold, theme.type.body,
                theme.ink);
-    column.Say(view.translator.Say(_("Without it: {violation}."),
+    column.Say(view.translator.Say(_("Without this rule: {violation}."),
                                    {{"violation", view.translator.Say(stopped.violation_detail)}}),
                FontKind::kRegular, theme.type.small, theme.ink_soft);
     const Vec2 middle = column.at + Vec2{0, theme.type.small * 0.8F};
-    if (TextLink(view, ("###see-" + std::to_string(number)).c_str(), view.Say(_("see it")), middle,
+    if (TextLink(view, ("###see-" + std::to_string(number)).c_str(),
+                 view.Say(_("Replay without it")), middle,
                  {theme.accent, theme.type.small, FontKind::kSemiBold})
             .clicked) {
         view.PostIntent(ReplayWithoutRule{number});
@@ -104,15 +107,17 @@ void DrawAllStopped(TextColumn& column) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     const Game& game = view.app_state.game;
-    column.Say(view.Say(_("All that you do is tried again without each rule, one at a time. Where "
-                          "that makes a “done” a lie, it was this rule that stopped you.")),
-               FontKind::kRegular, theme.type.small, theme.ink_soft);
+    column.Say(
+        view.Say(
+            _("Your actions are replayed with one rule removed at a time. If a replay violates a "
+              "safety property, that rule prevented the violation, and you score a point for it.")),
+        FontKind::kRegular, theme.type.small, theme.ink_soft);
     column.at.y += theme.space.medium;
     for (std::size_t i = game.stopped.size(); i-- > 0;) DrawStopped(column, i);
 }
 
 // Draws a rule as a clickable guess, or checked off if the cluster is known to obey it.
-void DrawRuleToName(TextColumn& column, Bug bug) {
+void DrawGuess(TextColumn& column, Bug bug) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     const auto& kept = view.app_state.game.kept;
@@ -137,14 +142,14 @@ void DrawRuleToName(TextColumn& column, Bug bug) {
     column.at.y += tall;
 }
 
-void DrawRulesToName(TextColumn& whole) {
+void DrawGuesses(TextColumn& whole) {
     const View& view = whole.view;
     const Theme& theme = view.theme;
-    whole.Say(view.Say(_("All servers lack one of these rules. A wrong name costs as much as a "
-                         "fault.")),
-              FontKind::kRegular, theme.type.small, theme.ink_soft);
+    whole.SaySoftly(
+        view.Say(_("Every server ignores one of these rules. Select the one that you suspect.")));
+    whole.SaySoftly(HiddenBugStatus(view));
     if (!view.app_state.game.kept.empty()) {
-        whole.Say(MissingLine(view), FontKind::kSemiBold, theme.type.body, theme.accent);
+        whole.Say(LastGuess(view), FontKind::kSemiBold, theme.type.body, theme.accent);
     }
     whole.at.y += theme.space.small;
     const float gap = theme.space.large;
@@ -160,7 +165,7 @@ void DrawRulesToName(TextColumn& whole) {
         for (std::size_t i = 0; i < raft::kBugCount; ++i) {
             const auto bug = static_cast<Bug>(i);
             if (!raft::sim::CanBeHidden(bug)) continue;
-            if (raft::sim::SpecOf(bug).topic == topic) DrawRuleToName(column, bug);
+            if (raft::sim::SpecOf(bug).topic == topic) DrawGuess(column, bug);
         }
     }
     whole.at.y = std::max(columns[0].at.y, columns[1].at.y);
@@ -185,6 +190,7 @@ void DrawFoundRule(TextColumn& column) {
     }
     column.at.y += theme.space.large;
     column.Say(ResultOf(game, view.translator), FontKind::kRegular, theme.type.body, theme.ink);
+    column.SaySoftly(view.Say(kPenaltyRule));
     column.at.y += theme.space.medium;
     const Vec2 size{(column.width - 2 * theme.space.medium) / 3, 34 * theme.scale};
     Vec2 at = column.at;
@@ -194,12 +200,12 @@ void DrawFoundRule(TextColumn& column) {
         at.x += size.x + theme.space.medium;
         return clicked;
     };
-    if (button("###copy-result", _("Copy it, with the run"), true)) view.PostIntent(CopyLink{});
-    if (shown != all.end() && button("###show-rule", _("See it shown"), false)) {
+    if (button("###copy-result", _("Copy result"), true)) view.PostIntent(CopyLink{});
+    if (shown != all.end() && button("###show-rule", _("Open scenario"), false)) {
         view.PostIntent(OpenScenario{shown->id});
         view.ui.game_open = false;
     }
-    if (button("###another-rule", _("Another one"), false)) {
+    if (button("###another-rule", _("New challenge"), false)) {
         view.PostIntent(OpenScenario{std::string(kHiddenBugPrefix) + "new"});
         view.ui.game_open = false;
     }
@@ -210,28 +216,26 @@ void DrawFoundRule(TextColumn& column) {
 
 std::string ResultOf(const Game& game, const Translator& translator) {
     if (!game.found) return {};
-    const std::string faults =
-        translator.Count(game.faults, _("{n} fault", "a game"), _("{n} faults", "a game"));
-    return translator.Say(_("Raftarium {name}: found with {faults}."),
-                          {{"name", game.name}, {"faults", faults}});
+    return translator.Say(_("Raftarium {name}: bug found with a score of {n}."),
+                          {{"name", game.name}, {"n", std::to_string(game.faults)}});
 }
 
 void DrawGameStrip(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     const Game& game = view.app_state.game;
-    const bool dare = game.kind == Game::Kind::kChallenge;
+    const bool challenge = game.kind == Game::Kind::kChallenge;
     if (game.checking) view.ui.wants_frame = true;
     BeginPanel("###game", area, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin});
     const float room = area.width() - 2 * theme.space.large;
     Vec2 at{area.center().x, area.min.y + theme.space.medium + theme.type.title / 2};
-    const char* const head = view.Say(dare         ? _("Make one “done” a lie.")
-                                      : game.found ? _("Found.")
-                                                   : _("One rule is missing. Which one?"));
+    const char* const head = view.Say(challenge    ? _("Try to break Raft")
+                                      : game.found ? _("You found the bug")
+                                                   : _("Find the bug: which rule is missing?"));
     canvas.Text(at, head, {theme.ink, theme.type.title, FontKind::kSemiBold, Align::kCenter});
     at.y += theme.type.title * 0.7F + theme.space.tight;
-    const std::string line = dare ? DareLine(view) : MissingLine(view);
+    const std::string line = challenge ? ChallengeStatus(view) : HiddenBugStatus(view);
     const float foot = area.max.y - theme.space.small;
     const float button = 30 * theme.scale;
     float size = theme.type.body;
@@ -251,12 +255,12 @@ void DrawGameStrip(const View& view, const Rect& area) {
     const TextStyle style{theme.ink, theme.type.body, FontKind::kSemiBold};
     const float half = canvas.MeasureText(words, style).x / 2 + theme.space.large;
     const Rect box{{at.x - half, foot - button}, {at.x + half, foot}};
-    const bool wrong = dare && !view.cluster.violations().empty();
+    const bool wrong = challenge && !view.cluster.violations().empty();
     if (wrong &&
         TextButton(view, "###save-fault", view.Say(_("Save the run")), box, {.primary = true})) {
         OpenSaveDialog(view);
     }
-    if (!wrong && TextButton(view, "###open-game", words, box, {.primary = !dare})) {
+    if (!wrong && TextButton(view, "###open-game", words, box, {.primary = !challenge})) {
         view.ui.game_open = true;
     }
     EndPanel();
@@ -267,16 +271,16 @@ void DrawGameDialog(const View& view, Vec2 screen) {
     if (game.kind == Game::Kind::kNone) view.ui.game_open = false;
     if (!view.ui.game_open) return;
     const Theme& theme = view.theme;
-    const bool dare = game.kind == Game::Kind::kChallenge;
+    const bool challenge = game.kind == Game::Kind::kChallenge;
     float& height = view.ViewState<GameDialog>().height;
-    const float wide = std::min((dare || game.found ? 620.0F : 900.0F) * theme.scale,
+    const float wide = std::min((challenge || game.found ? 620.0F : 900.0F) * theme.scale,
                                 screen.x - 2 * theme.space.large);
     const float most = screen.y - 2 * theme.space.large;
     const float tall = std::min(height > 0 ? height * theme.scale : most, most);
     if (!BeginDialog(view, "###game-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {
         view.ui.game_open = false;
     }
-    const Vec2 top = DrawDialogTitle(view, dare         ? ButtonOf(view)
+    const Vec2 top = DrawDialogTitle(view, challenge    ? ButtonOf(view)
                                            : game.found ? view.Say(_("The missing rule"))
                                                         : view.Say(_("Which rule is missing?")));
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
@@ -286,12 +290,12 @@ void DrawGameDialog(const View& view, Vec2 screen) {
     TextColumn column{view, FromImgui(ImGui::GetCursorScreenPos()),
                       wide - 2 * theme.space.large - theme.space.medium};
     const float start = column.at.y;
-    if (dare) {
+    if (challenge) {
         DrawAllStopped(column);
     } else if (game.found) {
         DrawFoundRule(column);
     } else {
-        DrawRulesToName(column);
+        DrawGuesses(column);
     }
     const float used = column.at.y - start;
     ImGui::SetCursorScreenPos({top.x, start});

@@ -1,13 +1,17 @@
 // The lesson screen, and the narration strip that scenarios also use.
 //
-// A lesson shows one illustration, one sentence and one next step at a time.
+// A lesson shows one illustration, a short text and one next step at a time.
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cstdlib>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
@@ -44,131 +48,156 @@ const std::vector<Narration::Choice>& ChoicesOf(const Narration& narration) {
     return OffersChoices(narration) ? narration.choices : narration.judged.choices;
 }
 
-// Returns whether the choices are stacked vertically.
-bool Stacked(const View& view, const Rect& across) {
-    return IsNarrow(across, view.theme) && !view.app_state.narration.build;
-}
-
-// Returns the height of one choice. REQUIRES: there are choices.
-float ChoiceHeight(const View& view, bool narrow) {
-    const Narration& narration = view.app_state.narration;
-    const bool details = !ChoicesOf(narration).front().detail.empty();
-    const float height = !OffersChoices(narration) ? 38.0F : details ? 66.0F : 48.0F;
-    return height * view.theme.scale * (narrow ? 0.8F : 1.0F);
-}
-
 // Returns whether the lesson is homework that has not been handed in yet.
 bool IsToBeHandedIn(const View& view) {
     return view.app_state.narration.given && view.ui.handed_in.empty();
 }
 
+// Returns the first lesson of the core path after the open one, or null.
+const Scenario* NextCoreLesson(const View& view) {
+    const auto& all = view.app_state.scenarios;
+    const auto open = std::ranges::find(all, view.app_state.source, &Scenario::id);
+    if (open == all.end() || !open->core) return nullptr;
+    const auto next = std::ranges::find(open + 1, all.end(), true, &Scenario::core);
+    return next == all.end() ? nullptr : &*next;
+}
+
+// Lays out and draws a page's texts, its choices and the row of buttons below them.
 class NarrationStrip {
   public:
-    NarrationStrip(const View& view, const Rect& area)
+    // `area` is the preferred size. If the content does not fit at a comfortable font size, the
+    // strip grows upwards to at most `max_height`, and only then does the font shrink further.
+    NarrationStrip(const View& view, const Rect& area, float max_height)
         : view_(view),
           theme_(view.theme),
           narration_(view.app_state.narration),
-          canvas_(WindowCanvas(view)),
           area_(area.Inset(view.theme.space.medium)),
           large_(view.InLesson()),
-          texts_(Texts()) {}
+          texts_(Texts()) {
+        const float limit = std::max(max_height - 2 * theme_.space.medium, area_.height());
+        constexpr std::array kFontScales{1.3F, 1.15F, 1.05F, 0.95F, 0.87F, 0.8F, 0.72F};
+        constexpr float kComfortable = 1.05F;
+        float needed = 0;
+        for (const float scale : kFontScales) {
+            font_scale_ = scale;
+            text_height_ = TextHeight();
+            choice_height_ = ChoiceHeight();
+            needed = text_height_ + ChoicesHeight() + FootHeight();
+            if (needed <= (scale > kComfortable ? area_.height() : limit)) break;
+        }
+        area_.min.y = area_.max.y - Clamp(needed, area_.height(), limit);
+    }
+
+    // The bounds that the strip needs, including its padding.
+    [[nodiscard]] Rect bounds() const { return area_.Inset(-theme_.space.medium); }
 
     void Draw() {
-        const float room = std::min(area_.width(), 1000 * theme_.scale);
-        const float foot = !view_.controls ? 0
-                                           : (*NextWord() == '\0' ? 32
-                                              : Asks() || !large_ ? 36
-                                                                  : 46) *
-                                                 theme_.scale;
-        // Shrink the font until the answers fit.
-        const float tallest = area_.height() - foot - ChoicesHeight() - theme_.space.small;
-        while (letters_ > 0.8F && TextHeight(room) > tallest) letters_ -= 0.05F;
-        const Rect rest{{area_.center().x - room / 2, area_.min.y},
-                        {area_.center().x + room / 2, area_.max.y - foot}};
-        const float choices = ChoicesHeight();
-        float tall = TextHeight(rest.width());
-        float top = rest.min.y + std::max((rest.height() - tall - choices) / 2, 0.0F);
-        top = DrawTexts(rest, top);
-        const float wide = std::min(area_.width(), 1180 * theme_.scale) / 2;
-        if (choices > 0) {
-            DrawChoices({{area_.center().x - wide, top}, {area_.center().x + wide, rest.max.y}});
-        }
-        DrawFoot({{area_.min.x, area_.max.y - foot}, area_.max});
+        BeginPanel("###telling", bounds(), theme_.panel);
+        ImguiCanvas canvas = WindowCanvas(view_);
+        canvas_ = &canvas;
+        canvas_->Line(bounds().min, {bounds().max.x, bounds().min.y}, {theme_.border, theme_.thin});
+        const float foot = area_.max.y - FootHeight();
+        const float spare = foot - area_.min.y - text_height_ - ChoicesHeight();
+        DrawChoices(DrawTexts(area_.min.y + std::max(spare / 2, 0.0F)));
+        DrawFoot({{area_.min.x, foot}, area_.max});
+        canvas_ = nullptr;
+        EndPanel();
     }
 
   private:
-    static constexpr float kLine = 1.3F;  // Line spacing as a multiple of the font size.
+    static constexpr float kLine = 1.2F;    // Line spacing as a multiple of the font size.
+    static constexpr float kMinor = 0.85F;  // The font size of labels and hints, as `Text::factor`.
 
     struct Text {
         std::string words{};
         Color color{};
-        float factor = 1;     // Font size relative to the main sentence.
-        std::string types{};  // The command that a click runs; empty if it is not a link.
+        float factor = 1;  // Font size relative to the main text.
+        FontKind font = FontKind::kSemiBold;
+        std::string command{};  // The command that a click runs; empty if it is not a link.
     };
 
-    [[nodiscard]] std::vector<Text> Texts() const {
-        std::vector<Text> texts;
-        const auto add = [&](const raft::LocalizedText& phrase, Color color, float factor = 1) {
-            const std::string words = view_.translator.Say(phrase);
-            if (!words.empty()) texts.push_back({words, color, factor});
-        };
-        const bool moves = narration_.state == State::kMoves;
-        if (narration_.in_sandbox) {
-            add(narration_.experiment
-                    ? narration_.prompt
-                    : _("Click a server, a link or a message, and see what follows."),
-                theme_.accent);
-            return texts;
-        }
+    void Add(std::vector<Text>& texts, const raft::LocalizedText& phrase, Color color,
+             float factor = 1, FontKind font = FontKind::kSemiBold) const {
+        std::string words = view_.translator.Say(phrase);
+        if (!words.empty()) texts.push_back({std::move(words), color, factor, font});
+    }
+
+    void AddVerdict(std::vector<Text>& texts) const {
         const auto verdict = narration_.judged.verdict;
-        add(WordsOf(verdict),
+        Add(texts, VerdictText(narration_.judged),
             verdict == Narration::Verdict::kRight   ? theme_.good
             : verdict == Narration::Verdict::kWrong ? theme_.alarm
                                                     : theme_.ink_soft,
-            0.72F);
-        if (narration_.shown) {
+            kMinor);
+    }
+
+    [[nodiscard]] std::vector<Text> Texts() const {
+        std::vector<Text> texts;
+        if (narration_.in_sandbox) {
+            Add(texts,
+                narration_.experiment ? narration_.prompt
+                                      : _("Click a server, a link or a message to act on it."),
+                theme_.accent);
+        } else if (narration_.shown) {
             const bool passes = KindOf(narration_.shown->command) == raft::sim::CommandKind::kTime;
-            add(narration_.prompt, theme_.accent);
-            add(passes                                ? _("Time passes.")
+            Add(texts, narration_.prompt, theme_.accent);
+            Add(texts,
+                passes                                ? _("The simulation is running.")
                 : IsAction(narration_.shown->command) ? _("Watch the pointer.")
-                                                      : _("That does it."),
-                theme_.ink, 0.72F);
-            return texts;
-        }
-        if (!narration_.reply.empty()) {
-            add(narration_.reply, theme_.ink);
-            return texts;
-        }
-        if (narration_.state == State::kEnds && !narration_.scene) {
-            add(narration_.learned, theme_.ink);
-            add(narration_.next, theme_.accent);
-            add(view_.ui.handed_in, theme_.good, 0.6F);
-            return texts;
-        }
-        add(narration_.text, moves ? theme_.ink_soft : theme_.ink);
-        if (!moves) add(narration_.prompt, theme_.accent);
-        if (narration_.state == State::kDone) add(_("Done."), theme_.good);
-        if (narration_.state == State::kTask) {
-            add(narration_.was_shown && narration_.missing.empty() ? _("Now you.")
-                                                                   : narration_.missing,
-                theme_.ink, 0.72F);
-        }
-        if (view_.controls && TimersStand()) {
-            add(_("Election timers stand here: click a server to let its time run out."),
-                theme_.ink_soft, 0.6F);
-        }
-        for (const raft::LocalizedText& hint : narration_.hints) add(hint, theme_.ink_soft, 0.72F);
-        if (narration_.link && view_.controls) {
-            const auto& link = *narration_.link->As<raft::sim::LessonLink>();
-            texts.push_back(
-                {view_.translator.Say(link.text) + " →", theme_.accent, 0.72F, link.line});
+                                                      : _("That completes the task."),
+                theme_.ink, kMinor);
+        } else if (!narration_.reply.empty()) {
+            const bool repeats_question = narration_.reply == narration_.prompt;
+            if (!repeats_question) AddVerdict(texts);
+            Add(texts, narration_.reply, theme_.ink, 1, FontKind::kRegular);
+            if (repeats_question) AddVerdict(texts);
+        } else if (narration_.state == State::kEnds && !narration_.scene) {
+            AddVerdict(texts);
+            if (!narration_.section.empty()) {
+                Add(texts,
+                    raft::FormatText(
+                        _("The rule ({source})"),
+                        {{"source", CitationText(narration_.section, view_.ui.language)}}),
+                    theme_.ink_soft, kMinor);
+            }
+            Add(texts, narration_.learned, theme_.ink);
+            Add(texts, narration_.next, theme_.accent, kMinor, FontKind::kRegular);
+            Add(texts, view_.ui.handed_in, theme_.good, kMinor);
+        } else {
+            AddVerdict(texts);
+            AddPageTexts(texts);
         }
         return texts;
     }
 
+    void AddPageTexts(std::vector<Text>& texts) const {
+        const bool moves = narration_.state == State::kMoves;
+        Add(texts, narration_.text, moves ? theme_.ink_soft : theme_.ink, 1, FontKind::kRegular);
+        if (!moves) Add(texts, narration_.prompt, theme_.accent);
+        if (narration_.state == State::kDone) Add(texts, _("Task complete."), theme_.good);
+        if (narration_.state == State::kTask) {
+            Add(texts,
+                narration_.was_shown && narration_.missing.empty() ? _("Now it is your turn.")
+                                                                   : narration_.missing,
+                theme_.ink, kMinor);
+        }
+        const auto add_note = [&](const raft::LocalizedText& note) {
+            Add(texts, note, theme_.ink_soft, kMinor, FontKind::kRegular);
+        };
+        if (view_.controls && TimersDisabled())
+            add_note(_(
+                "Election timers are disabled in this task. Click a server to make it time out."));
+        for (const raft::LocalizedText& hint : narration_.hints) add_note(hint);
+        if (narration_.link && view_.controls) {
+            const auto& link = *narration_.link->As<raft::sim::LessonLink>();
+            texts.push_back({view_.translator.Say(link.text) + " →", theme_.accent, kMinor,
+                             FontKind::kSemiBold, link.line});
+        }
+    }
+
     // Returns whether to explain that election timers are disabled. In such tasks the student
     // decides who is elected and when, and would otherwise wait forever.
-    [[nodiscard]] bool TimersStand() const {
+    [[nodiscard]] bool TimersDisabled() const {
         constexpr raft::Micros kNobodyWaits = 100 * raft::sim::kSecond;
         if (narration_.state != State::kTask ||
             view_.cluster.options().node.election_timeout_min < kNobodyWaits) {
@@ -179,32 +208,34 @@ class NarrationStrip {
     }
 
     [[nodiscard]] float SizeOf(const Text& text) const {
-        return theme_.type.title * letters_ * text.factor;
+        return theme_.type.title * font_scale_ * text.factor;
     }
 
-    [[nodiscard]] float TextHeight(float width) const {
+    [[nodiscard]] std::vector<std::string_view> LinesOf(const Text& text) const {
+        const float width = std::min(area_.width(), 1000 * theme_.scale);
+        return WrapLines(FontOf(view_.fonts, text.font), SizeOf(text), text.words, width);
+    }
+
+    [[nodiscard]] float TextHeight() const {
         float all = 0;
-        for (const Text& text : texts_) {
-            ImFont* const font = FontOf(view_.fonts, FontKind::kSemiBold);
-            const auto lines = WrapLines(font, SizeOf(text), text.words, width).size();
-            all += static_cast<float>(lines) * SizeOf(text) * kLine + theme_.space.small;
-        }
+        for (const Text& text : texts_)
+            all += static_cast<float>(LinesOf(text).size()) * SizeOf(text) * kLine +
+                   theme_.space.small;
         return all;
     }
 
+    [[nodiscard]] float FootHeight() const { return view_.controls ? 38 * theme_.scale : 0; }
+
     // Draws the texts centered and returns the bottom y.
-    float DrawTexts(const Rect& room, float top) {
+    float DrawTexts(float top) {
         for (const Text& text : texts_) {
-            const float size = SizeOf(text);
-            const FontScope font(view_, FontKind::kSemiBold, size);
-            const TextStyle style{text.color, size, FontKind::kSemiBold, Align::kCenter};
-            const float line = size * kLine;
-            for (const std::string_view part :
-                 WrapLines(ImGui::GetFont(), size, text.words, room.width())) {
-                const Vec2 middle{room.center().x, top + line / 2};
-                canvas_.Text(middle, part, style);
-                text.types.empty() ? Explain(part, middle, style)
-                                   : OfferLine(text.types, part, middle, style);
+            const TextStyle style{text.color, SizeOf(text), text.font, Align::kCenter};
+            const float line = style.size * kLine;
+            for (const std::string_view part : LinesOf(text)) {
+                const Vec2 middle{area_.center().x, top + line / 2};
+                canvas_->Text(middle, part, style);
+                text.command.empty() ? Explain(part, middle, style)
+                                     : OfferLine(text.command, part, middle, style);
                 top += line;
             }
             top += theme_.space.small;
@@ -215,7 +246,7 @@ class NarrationStrip {
     // Makes `words` a link that runs `line` as if it were typed.
     void OfferLine(const std::string& line, std::string_view words, Vec2 middle,
                    const TextStyle& style) {
-        const Vec2 half{canvas_.MeasureText(words, style).x / 2, style.size * kLine / 2};
+        const Vec2 half{canvas_->MeasureText(words, style).x / 2, style.size * kLine / 2};
         const std::string id = "###link-" + std::string(words);
         if (InvisibleButtonAt(id.c_str(), {middle - half, middle + half})) {
             const TypedInput typed = ParseTypedInput(view_, line);
@@ -224,43 +255,82 @@ class NarrationStrip {
         }
         if (!ImGui::IsItemHovered()) return;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-        canvas_.Line(middle + Vec2{-half.x, half.y}, middle + half, {style.color, theme_.thin});
+        canvas_->Line(middle + Vec2{-half.x, half.y}, middle + half, {style.color, theme_.thin});
     }
 
     // Adds glossary tooltips to the Raft terms in `line`.
     void Explain(std::string_view line, Vec2 middle, const TextStyle& style) {
-        const float left = middle.x - canvas_.MeasureText(line, style).x / 2;
+        const float left = middle.x - canvas_->MeasureText(line, style).x / 2;
         const Vec2 half{0, style.size * 0.6F};
         for (const auto& [begin, length] : GlossaryWordsIn(line)) {
-            const float from = left + canvas_.MeasureText(line.substr(0, begin), style).x;
+            const float from = left + canvas_->MeasureText(line.substr(0, begin), style).x;
             const std::string_view word = line.substr(begin, length);
-            const float wide = canvas_.MeasureText(word, style).x;
+            const float wide = canvas_->MeasureText(word, style).x;
             GlossaryTooltip(
                 view_, {Vec2{from, middle.y} - half, Vec2{from + wide, middle.y} + half}, word);
         }
     }
 
-    [[nodiscard]] bool Asks() const { return !ChoicesOf(narration_).empty(); }
+    // Returns whether the choices are stacked vertically.
+    [[nodiscard]] bool Stacked() const { return IsNarrow(area_, theme_) && !narration_.build; }
 
-    [[nodiscard]] float ChoicesHeight() const {
-        if (!Asks()) return 0;
-        if (!Stacked(view_, area_)) return ChoiceHeight(view_, false) + theme_.space.medium;
-        return static_cast<float>(ChoicesOf(narration_).size()) *
-               (ChoiceHeight(view_, true) + theme_.space.small);
+    [[nodiscard]] float ChoiceWidth() const {
+        if (Stacked()) return area_.width();
+        const auto count = static_cast<float>(ChoicesOf(narration_).size());
+        return (std::min(area_.width(), 1180 * theme_.scale) - theme_.space.medium * (count - 1)) /
+               count;
     }
 
-    void DrawChoices(const Rect& room) {
-        const auto count = static_cast<float>(ChoicesOf(narration_).size());
-        const float gap = theme_.space.medium;
-        const bool below = Stacked(view_, area_);
-        const float wide = below ? room.width() : (room.width() - gap * (count - 1)) / count;
-        const float tall = ChoiceHeight(view_, below);
+    // Returns the wrapped label of a choice, followed by its detail in a smaller font.
+    [[nodiscard]] std::vector<Text> ChoiceLines(const Narration::Choice& choice) const {
+        // The margins hold the key cap and the check mark.
+        const float margin = narration_.build ? 0 : 26 * theme_.scale;
+        const float width = std::max(ChoiceWidth() - 2 * margin, theme_.type.title);
+        std::vector<Text> parts;
+        Add(parts, choice.text, theme_.ink, kMinor);
+        Add(parts, choice.detail, theme_.ink_soft, 0.72F, FontKind::kRegular);
+        std::vector<Text> lines;
+        for (const Text& part : parts) {
+            for (const std::string_view line :
+                 WrapLines(FontOf(view_.fonts, part.font), SizeOf(part), part.words, width))
+                lines.push_back({std::string(line), part.color, part.factor, part.font});
+        }
+        return lines;
+    }
+
+    [[nodiscard]] float HeightOf(const std::vector<Text>& lines) const {
+        float height = 0;
+        for (const Text& line : lines) height += SizeOf(line);
+        return height;
+    }
+
+    // Returns the height of the tallest choice, which all of them get.
+    [[nodiscard]] float ChoiceHeight() const {
+        float height = (OffersChoices(narration_) && !Stacked() ? 46.0F : 36.0F) * theme_.scale;
+        for (const Narration::Choice& choice : ChoicesOf(narration_)) {
+            if (IsLogChoice(choice.text.english())) continue;  // It shrinks to one line.
+            height = std::max(height, HeightOf(ChoiceLines(choice)) + theme_.space.medium);
+        }
+        return height;
+    }
+
+    [[nodiscard]] float ChoicesHeight() const {
+        const std::size_t count = ChoicesOf(narration_).size();
+        const std::size_t rows = Stacked() ? count : std::min<std::size_t>(count, 1);
+        return static_cast<float>(rows) * (choice_height_ + theme_.space.small);
+    }
+
+    void DrawChoices(float top) {
+        if (ChoicesOf(narration_).empty()) return;
+        const Vec2 size{ChoiceWidth(), choice_height_};
+        const Vec2 step = Stacked() ? Vec2{0, size.y + theme_.space.small}
+                                    : Vec2{size.x + theme_.space.medium, 0};
         const std::vector<int> digits = DigitsFor(ChoicesOf(narration_));
-        Vec2 corner = room.min;
+        Vec2 corner{area_.center().x - std::min(area_.width(), 1180 * theme_.scale) / 2, top};
         for (std::size_t i = 0; i < ChoicesOf(narration_).size(); ++i) {
             const Narration::Choice& choice = ChoicesOf(narration_)[i];
-            const Rect box{corner, corner + Vec2{wide, tall}};
-            corner = corner + (below ? Vec2{0, tall + theme_.space.small} : Vec2{wide + gap, 0});
+            const Rect box{corner, corner + size};
+            corner = corner + step;
             view_.ViewState<LessonLayout>().choices.push_back(box.center());
             if (!OffersChoices(narration_)) {
                 DrawJudged(choice, box);
@@ -269,14 +339,14 @@ class NarrationStrip {
             const std::string id = "###choice-" + std::to_string(i + 1);
             const bool clicked = InvisibleButtonAt(id.c_str(), box);
             const bool hovered = ImGui::IsItemHovered();
-            FramedRect(canvas_, box, theme_.radius, hovered ? theme_.hovered : theme_.raised,
+            FramedRect(*canvas_, box, theme_.radius, hovered ? theme_.hovered : theme_.raised,
                        {hovered ? theme_.accent : theme_.border, theme_.line});
             const bool in_force =
                 choice.sets &&
                 *choice.sets == raft::sim::ValueOf(view_.cluster.options(),
                                                    choice.sets->As<raft::sim::SetOption>()->name);
             if (in_force)
-                canvas_.FillRect(box.Inset(theme_.line), theme_.radius, theme_.accent_soft);
+                canvas_->FillRect(box.Inset(theme_.line), theme_.radius, theme_.accent_soft);
             const Color ink = choice.tried ? theme_.ink_soft : theme_.ink;
             DrawChoice(choice, box, ink);
             DrawKey(digits[i], box);
@@ -285,15 +355,14 @@ class NarrationStrip {
     }
 
     // Draws a choice of an answered question, marked as correct, wrongly chosen, or neither.
-    void DrawJudged(const Narration::Choice& choice, Rect box) {
+    void DrawJudged(const Narration::Choice& choice, const Rect& box) {
         const bool marked = choice.right || choice.tried;
         const Color rim = choice.right ? theme_.good : choice.tried ? theme_.alarm : theme_.border;
-        canvas_.StrokeRect(box, theme_.radius, {rim, marked ? theme_.line : theme_.thin});
-        const float sign = box.height() * 0.45F;
+        canvas_->StrokeRect(box, theme_.radius, {rim, marked ? theme_.line : theme_.thin});
+        const float sign = 15 * theme_.scale;
         if (marked) {
-            DrawIcon(canvas_, choice.right ? Icon::kCheck : Icon::kCross,
+            DrawIcon(*canvas_, choice.right ? Icon::kCheck : Icon::kCross,
                      {box.min.x + sign, box.center().y}, sign, rim);
-            box.min.x += sign;
         }
         DrawChoice(choice, box, marked ? theme_.ink : theme_.ink_soft);
     }
@@ -303,29 +372,32 @@ class NarrationStrip {
         if (digit == 0 || !view_.controls) return;
         const float half = theme_.type.small * 0.6F;
         const Vec2 at = box.max - Vec2{half, half} - Vec2{theme_.space.tight, theme_.space.tight};
-        canvas_.StrokeRect({at - Vec2{half, half}, at + Vec2{half, half}}, theme_.radius_small,
-                           {theme_.ink_soft, theme_.thin});
-        canvas_.Text(at, std::to_string(digit),
-                     {theme_.ink_soft, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter});
+        canvas_->StrokeRect({at - Vec2{half, half}, at + Vec2{half, half}}, theme_.radius_small,
+                            {theme_.ink_soft, theme_.thin});
+        canvas_->Text(at, std::to_string(digit),
+                      {theme_.ink_soft, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter});
     }
 
     void DrawChoice(const Narration::Choice& choice, const Rect& box, Color ink) {
-        const float room = box.width() - 2 * theme_.space.medium;
         const std::string text = view_.translator.Say(choice.text);
-        const std::string detail = view_.translator.Say(choice.detail);
-        TextStyle style{ink, large_ ? theme_.type.large : theme_.type.body, FontKind::kSemiBold,
-                        Align::kCenter};
-        while (style.size > theme_.type.small && canvas_.MeasureText(text, style).x > room) {
-            style.size -= 1;
+        if (IsLogChoice(text))
+            return DrawLogChoice(text, box,
+                                 {ink, theme_.type.large, FontKind::kSemiBold, Align::kCenter});
+        const std::vector<Text> lines = ChoiceLines(choice);
+        float top = box.center().y - HeightOf(lines) / 2;
+        for (const Text& line : lines) {
+            const Color color = line.font == FontKind::kRegular ? line.color : ink;
+            canvas_->Text({box.center().x, top + SizeOf(line) / 2}, line.words,
+                          {color, SizeOf(line), line.font, Align::kCenter});
+            top += SizeOf(line);
         }
-        const float lift = detail.empty() ? 0 : style.size * 0.6F;
-        if (text.find('[') != text.npos) return DrawLogChoice(text, box, style);
-        canvas_.Text(box.center() - Vec2{0, lift}, Ellipsize(canvas_, text, style, room), style);
-        if (detail.empty()) return;
-        const TextStyle soft{theme_.ink_soft, theme_.type.small, FontKind::kRegular,
-                             Align::kCenter};
-        canvas_.Text(box.center() + Vec2{0, style.size * 0.65F},
-                     Ellipsize(canvas_, detail, soft, room), soft);
+    }
+
+    // Returns whether `text` contains a log such as "[1:x=1 2:y=2]", unlike "matchIndex[S2]".
+    [[nodiscard]] static bool IsLogChoice(std::string_view text) {
+        const std::size_t open = text.find('[');
+        return open != text.npos &&
+               (open == 0 || std::isalpha(static_cast<unsigned char>(text[open - 1])) == 0);
     }
 
     [[nodiscard]] bool Practices() const { return narration_.lesson == "practice"; }
@@ -350,24 +422,24 @@ class NarrationStrip {
         // Shrink the text first, since the log is the answer.
         TextStyle said = style;
         while (said.size > theme_.type.tiny / 2 &&
-               canvas_.MeasureText(before, said).x + count * 18 * theme_.scale > all) {
+               canvas_->MeasureText(before, said).x + count * 18 * theme_.scale > all) {
             said.size -= 1;
         }
-        const float words = canvas_.MeasureText(before, said).x;
+        const float words = canvas_->MeasureText(before, said).x;
         const float tall = std::min(box.height() * 0.6F, 30 * theme_.scale);
         const float wide = Clamp((all - words) / count, 6.0F, tall * 1.6F);
         Vec2 at = box.center() - Vec2{(words + wide * static_cast<float>(cells.size())) / 2, 0};
-        canvas_.Text(at, before, {said.color, said.size, said.font});
+        canvas_->Text(at, before, {said.color, said.size, said.font});
         at.x += words;
         for (const Cell& cell : cells) {
             const Rect face{{at.x + 1, at.y - tall / 2}, {at.x + wide - 1, at.y + tall / 2}};
             const TermHue& hue = theme_.Term(cell.hue);
-            FramedRect(canvas_, face, theme_.radius_small, hue.fill, {hue.rim, theme_.thin});
+            FramedRect(*canvas_, face, theme_.radius_small, hue.fill, {hue.rim, theme_.thin});
             TextStyle label{theme_.ink_on_term, style.size * 0.8F, FontKind::kSemiBold,
                             Align::kCenter};
-            const float needed = canvas_.MeasureText(cell.label, label).x;
+            const float needed = canvas_->MeasureText(cell.label, label).x;
             if (needed > wide - 4) label.size *= (wide - 4) / needed;
-            canvas_.Text(face.center(), cell.label, label);
+            canvas_->Text(face.center(), cell.label, label);
             at.x += wide;
         }
     }
@@ -377,44 +449,45 @@ class NarrationStrip {
         return verdict == Narration::Verdict::kRight || verdict == Narration::Verdict::kShown;
     }
 
-    [[nodiscard]] const char* BackWord() const {
-        if (narration_.lesson == raft::course::kFoundId)
-            return view_.Say(_("Back to where you were"));
-        return view_.Say(narration_.lesson == kChallengeId ? _("Back to the dare")
+    [[nodiscard]] const char* BackLabel() const {
+        if (narration_.lesson == raft::course::kFoundId) return view_.Say(_("Close"));
+        return view_.Say(narration_.lesson == kChallengeId ? _("Back to the challenge")
                                                            : _("Back to the question"));
     }
 
     // Returns the label of the main button, or "" if there is none.
-    [[nodiscard]] const char* NextWord() const {
+    [[nodiscard]] const char* MainButtonLabel() const {
         switch (narration_.state) {
             case State::kWaits:
+                if (narration_.failed) return view_.Say(_("Try again"));
                 if (narration_.scene && narration_.page == narration_.pages && !Solved())
-                    return BackWord();
+                    return BackLabel();
                 [[fallthrough]];
             case State::kDone:
                 return view_.Say(_("Continue", "to the next text"));
             case State::kAsks:
                 if (!narration_.built.empty() &&
                     narration_.judged.verdict == Narration::Verdict::kNone)
-                    return view_.Say(_("Try it"));
+                    return view_.Say(_("Check answer"));
                 if (narration_.build && Solved())
                     return view_.Say(_("Continue", "to the next text"));
                 if (narration_.closed && narration_.chooses_rules)
-                    return view_.Say(_("As Raft does"));
-                if (narration_.closed) return view_.Say(_("Show the answer"));
-                return narration_.several && !narration_.clicked.empty() ? view_.Say(_("These"))
-                                                                         : "";
+                    return view_.Say(_("Choose as Raft does"));
+                if (narration_.closed) return view_.Say(_("Show answer"));
+                return narration_.several && !narration_.clicked.empty()
+                           ? view_.Say(_("Check answer"))
+                           : "";
             case State::kEnds:
-                if (narration_.scene) return BackWord();
-                if (narration_.yours) return view_.Say(_("Into the storms"));
+                if (narration_.scene) return BackLabel();
+                if (narration_.yours) return view_.Say(_("Test your Raft"));
                 if (IsToBeHandedIn(view_)) return view_.Say(_("Hand in"));
-                if (narration_.next_lesson.empty()) return view_.Say(_("All lessons"));
-                if (narration_.next_lesson == kChallengeId) return view_.Say(_("The last page"));
-                return view_.Say(Practices() ? _("Another one") : _("Next lesson"));
+                if (narration_.next_lesson.empty()) return view_.Say(_("Back to the course"));
+                if (narration_.next_lesson == kChallengeId) return view_.Say(_("Final challenge"));
+                return view_.Say(Practices() ? _("Next exercise") : _("Next lesson"));
             case State::kNothing:
-                return view_.Say(narration_.experiment     ? _("Do it")
-                                 : view_.app_state.playing ? _("Hold the clock")
-                                                           : _("Let time run"));
+                return view_.Say(narration_.experiment     ? _("Try it")
+                                 : view_.app_state.playing ? _("Pause")
+                                                           : _("Play"));
             case State::kMoves:
             case State::kTask:
                 return "";
@@ -432,7 +505,7 @@ class NarrationStrip {
             const bool whole = narration_.in_sandbox && !IsNarrow(area_, theme_);
             const bool erases = !narration_.built.empty() && !Solved();
             const std::string back = std::string("◀ ") + view_.Say(whole ? _("Back to the lesson")
-                                                                   : erases ? _("Take back")
+                                                                   : erases ? _("Undo")
                                                                             : _("Back"));
             if (TextLink(view_, narration_.in_sandbox ? "###tell-return" : "###tell-back", back,
                          {foot.min.x, y}, soft)
@@ -440,32 +513,32 @@ class NarrationStrip {
                 view_.PostIntent(
                     NarratorRequest{narration_.in_sandbox ? Wish::kReturn : Wish::kBack});
             }
-            free.min.x += canvas_.MeasureText(back, soft).x + theme_.space.medium;
+            free.min.x += canvas_->MeasureText(back, soft).x + theme_.space.medium;
         }
         free.max.x = DrawRightEnd({foot.max.x, y}, soft) - theme_.space.medium;
-        if (*NextWord() != '\0') DrawNext(free, soft.size);
+        if (*MainButtonLabel() != '\0') DrawNext(free, soft.size);
     }
 
     // Draws the main button, as close to the center of the strip as `free` allows.
     void DrawNext(const Rect& free, float size) {
-        const char* const next = NextWord();
+        const char* const next = MainButtonLabel();
         TextStyle style{theme_.ink_on_accent, size, FontKind::kSemiBold, Align::kCenter};
-        const float words = canvas_.MeasureText(next, style).x;
+        const float words = canvas_->MeasureText(next, style).x;
         const float wished = std::max(words / 2 + theme_.space.large, 80 * theme_.scale);
         const float half = std::min(wished, std::max(free.width() / 2, 30 * theme_.scale));
         const float x = std::max(std::min(area_.center().x, free.max.x - half), free.min.x + half);
         const Rect button{{x - half, free.min.y}, {x + half, free.max.y}};
         style.size *= std::min((button.width() - 2 * theme_.space.small) / words, 1.0F);
         if (InvisibleButtonAt("###tell-on", button)) AdvanceNarration(view_);
-        canvas_.FillRect(button, theme_.radius, theme_.accent);
+        canvas_->FillRect(button, theme_.radius, theme_.accent);
         if (ImGui::IsItemHovered()) {
-            canvas_.StrokeRect(button, theme_.radius, {theme_.ink, theme_.line});
+            canvas_->StrokeRect(button, theme_.radius, {theme_.ink, theme_.line});
         }
-        canvas_.Text(button.center(), next, style);
+        canvas_->Text(button.center(), next, style);
         if (narration_.experiment || free.max.x - button.max.x < 64 * theme_.scale) return;
         if (IsNarrow(area_, theme_)) return;
-        canvas_.Text({button.max.x + theme_.space.medium, free.center().y}, view_.Say(_("space")),
-                     {theme_.ink_soft, theme_.type.small});
+        canvas_->Text({button.max.x + theme_.space.medium, free.center().y}, view_.Say(_("Space")),
+                      {theme_.ink_soft, theme_.type.small});
     }
 
     // Draws the links at the right end, such as hint, retry or all panels. Returns their left x.
@@ -473,7 +546,7 @@ class NarrationStrip {
         float left = end.x;
         const auto clicked = [&](const char* id, const MsgId& words) {
             const char* const text = view_.Say(words);
-            left = end.x - canvas_.MeasureText(text, style).x;
+            left = end.x - canvas_->MeasureText(text, style).x;
             end.x = left - theme_.space.large * 1.5F;
             return TextLink(view_, id, text, {left, end.y}, style).clicked;
         };
@@ -482,51 +555,56 @@ class NarrationStrip {
         };
         const bool narrow = IsNarrow(area_, theme_);
         if (narration_.in_sandbox) {
-            if (clicked("###tell-laboratory", _("all panels"))) view_.ui.sandbox = true;
+            if (clicked("###tell-sandbox", _("Open in sandbox"))) view_.ui.sandbox = true;
             if (narrow) return left;
             if (!narration_.experiment)
-                link("###tell-again", _("start again"), NarratorRequest{Wish::kAgain});
+                link("###tell-again", _("Reset"), NarratorRequest{Wish::kAgain});
             if (narration_.experiment)
-                link("###tell-clock",
-                     view_.app_state.playing ? _("Hold the clock") : _("Let time run"),
+                link("###tell-clock", view_.app_state.playing ? _("Pause") : _("Play"),
                      view_.app_state.playing ? Intent{Pause{}} : Intent{Play{}});
         } else if (narration_.build && narration_.state == State::kAsks && !Solved()) {
             if (!narration_.built.empty())
-                link("###tell-again", _("start again"), NarratorRequest{Wish::kAgain});
-            if (*NextWord() == '\0')
-                link("###tell-way", _("show me"), NarratorRequest{Wish::kShow});
+                link("###tell-again", _("Reset"), NarratorRequest{Wish::kAgain});
+            if (*MainButtonLabel() == '\0')
+                link("###tell-way", _("Show solution"), NarratorRequest{Wish::kShow});
             // The initial commitIndex of 0 may be the correct answer.
-            if (*NextWord() == '\0' && narration_.built.empty() &&
+            if (*MainButtonLabel() == '\0' && narration_.built.empty() &&
                 narration_.build->As<raft::sim::BuildAnswer>()->kind ==
                     raft::sim::BuildAnswer::Kind::kCommit)
-                link("###tell-zero", _("leave it at 0"), GiveAnswer{0});
+                link("###tell-zero", _("Keep it at 0"), GiveAnswer{0});
         } else if (narration_.state == State::kTask) {
-            if (narration_.was_shown) link("###tell-skip", _("skip"), NarratorRequest{Wish::kOn});
+            if (narration_.was_shown) link("###tell-skip", _("Skip"), NarratorRequest{Wish::kOn});
             if (!narration_.was_shown || !narrow)
-                link("###tell-way", _("show me"), NarratorRequest{Wish::kShow});
-            link("###tell-again", _("start again"), NarratorRequest{Wish::kAgain});
+                link("###tell-way", _("Show solution"), NarratorRequest{Wish::kShow});
+            link("###tell-again", _("Reset"), NarratorRequest{Wish::kAgain});
             if (narration_.more_hints)
-                link("###tell-hint", _("hint"), NarratorRequest{Wish::kHint});
+                link("###tell-hint", _("Hint"), NarratorRequest{Wish::kHint});
             if (IsNarrow(area_, theme_)) return left;  // The "Back" link needs that space.
-            if (clicked("###tell-command", _("type a command"))) view_.ui.palette_open = true;
+            if (clicked("###tell-command", _("Type a command"))) view_.ui.palette_open = true;
             const bool playing = view_.app_state.playing;
-            link("###tell-clock", playing ? _("Hold the clock (space)") : _("Let time run (space)"),
+            link("###tell-clock", playing ? _("Pause (Space)") : _("Play (Space)"),
                  playing ? Intent{Pause{}} : Intent{Play{}});
         } else if (narration_.state == State::kEnds && narration_.scene) {
-            link("###tell-again", _("see it again"), NarratorRequest{Wish::kAgain});
+            link("###tell-again", _("Replay"), NarratorRequest{Wish::kAgain});
         } else if (narration_.state == State::kEnds && Practices()) {
             const std::string& source = view_.app_state.source;
-            link("###tell-more", _("more of this kind"),
+            link("###tell-more", _("More like this"),
                  OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
         } else if (narration_.state == State::kEnds && !narration_.yours &&
                    !IsToBeHandedIn(view_)) {
             const bool ours = !narration_.given;
-            if (ours && clicked("###tell-know", _("What I know")))
+            const Scenario* const core = NextCoreLesson(view_);
+            if (core != nullptr && core->id != narration_.next_lesson) {
+                link("###tell-core", _("Next core lesson"), OpenScenario{core->id});
+                if (narrow) return left;
+            }
+            if (ours && clicked("###tell-know", _("Review")))
                 view_.ui.start_open = view_.ui.review_open = true;
             if (ours && narrow) return left;
-            if (clicked("###tell-hand-in", _("hand in"))) view_.ui.hand_in_open = true;
-        } else if (narration_.state == State::kWaits && large_ && !narration_.scene) {
-            link("###tell-try", _("try it yourself"), NarratorRequest{Wish::kFreely});
+            if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.hand_in_open = true;
+        } else if (narration_.state == State::kWaits && large_ && !narration_.scene &&
+                   !narration_.failed) {
+            link("###tell-try", _("Experiment"), NarratorRequest{Wish::kFreely});
         }
         return left;
     }
@@ -534,14 +612,52 @@ class NarrationStrip {
     const View& view_;
     const Theme& theme_;
     const Narration& narration_;
-    ImguiCanvas canvas_;
-    const Rect area_;
+    Rect area_;  // Without the padding.
     const bool large_;
-    float letters_ = 1.5F;  // The sentence's font size relative to the title size.
     const std::vector<Text> texts_;
+    float font_scale_ = 1;  // The main text's font size relative to the title size.
+    float text_height_ = 0;
+    float choice_height_ = 0;
+    Canvas* canvas_ = nullptr;  // Set only during `Draw`.
 };
 
 // ---- The title bar ----
+
+// Draws the progress and the links at the right end of the bar. Returns the x left of them.
+float DrawLessonBarControls(const View& view, const Rect& bar) {
+    const Theme& theme = view.theme;
+    const Narration& narration = view.app_state.narration;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const TextStyle style{theme.ink_soft, theme.type.small, FontKind::kSemiBold};
+    Vec2 at{bar.max.x - theme.space.large, bar.center().y};
+    const auto link = [&](const char* id, const char* text) {
+        at.x -= canvas.MeasureText(text, style).x;
+        const bool clicked = TextLink(view, id, text, at, style).clicked;
+        at.x -= theme.space.large;
+        return clicked;
+    };
+    const Language other = raft::sim::NextLanguage(view.ui.language);
+    if (link("###lesson-language", raft::sim::kLanguageName.In(other))) view.ui.language = other;
+    if (narration.scene) return at.x;
+    const bool narrow = IsNarrow(bar, theme);
+    if (narration.given && !narrow && link("###lesson-hand-in", view.Say(_("Hand in"))))
+        view.ui.hand_in_open = true;
+    if (narrow) {
+        const std::string progress =
+            std::to_string(narration.page) + "/" + std::to_string(narration.pages);
+        at.x -= canvas.MeasureText(progress, style).x;
+        canvas.Text(at, progress, style);
+        return at.x - theme.space.small;
+    }
+    const auto pages = static_cast<float>(std::max<std::size_t>(narration.pages, 1));
+    const float pitch = std::min(16 * theme.scale, bar.width() * 0.25F / pages);
+    for (std::size_t page = narration.pages; page > 0; --page, at.x -= pitch) {
+        const bool reached = page <= narration.page;
+        canvas.Disc(at - Vec2{pitch / 2, 0}, pitch * (reached ? 0.3F : 0.2F),
+                    reached ? theme.accent : theme.border);
+    }
+    return at.x - theme.space.small;
+}
 
 void DrawLessonBar(const View& view, const Rect& bar) {
     const Theme& theme = view.theme;
@@ -554,48 +670,17 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     if (InvisibleButtonAt("###home", {{at.x - 4, bar.min.y}, {at.x + logo + 4, bar.max.y}})) {
         view.ui.start_open = true;
     }
-    TooltipForLastItem(view, view.Say(_("All lessons")));
+    TooltipForLastItem(view, view.Say(_("Back to the course")));
     DrawIcon(canvas, Icon::kLogo, at + Vec2{logo / 2, 0}, logo, theme.accent);
     std::string title = view.translator.Say(view.app_state.title);
     if (narration.lesson == "practice") title = view.Say(_("Practice")) + (" · " + title);
-    if (std::atoi(narration.lesson.c_str()) > 0) title.insert(0, narration.lesson + " · ");
+    title = NumberedTitle(narration.lesson, std::move(title));
     if (view.ui.slide && !view.ui.slide->title.empty()) title = view.ui.slide->title;
-    const TextStyle style{theme.ink, theme.type.large, FontKind::kSemiBold};
-    // A narrow window shows the progress as numbers instead of dots.
-    const bool narrow = IsNarrow(bar, theme);
-    const float room = bar.width() * (!view.controls ? 0.85F : narrow ? 0.56F : 0.34F);
-    DrawEllipsized(canvas, {at.x + logo + theme.space.medium, y}, title, style, room);
+    const float left = at.x + logo + theme.space.medium;
+    const float right = view.controls ? DrawLessonBarControls(view, bar) : bar.max.x;
+    const float size = IsNarrow(bar, theme) ? theme.type.body : theme.type.large;
+    DrawEllipsized(canvas, {left, y}, title, {theme.ink, size, FontKind::kSemiBold}, right - left);
     if (!view.controls) return EndPanel();
-
-    const float pitch = std::min(
-        16 * theme.scale,
-        bar.width() * 0.3F / static_cast<float>(std::max<std::size_t>(narration.pages, 1)));
-    Vec2 dot{bar.center().x - pitch * static_cast<float>(narration.pages) / 2 + pitch / 2, y};
-    for (std::size_t i = 0; i < narration.pages && !narration.scene && !narrow; ++i) {
-        canvas.Disc(dot, pitch * 0.26F, i < narration.page ? theme.accent : theme.track);
-        dot.x += pitch;
-    }
-    const char* const language = view.Say(raft::sim::kLanguageName);
-    const TextStyle soft{theme.ink_soft, theme.type.small, FontKind::kSemiBold};
-    if (narrow && !narration.scene) {
-        const std::string far =
-            std::to_string(narration.page) + "/" + std::to_string(narration.pages);
-        canvas.Text({at.x + logo + theme.space.medium + theme.space.tight + room, y}, far, soft);
-    }
-    const float wide = canvas.MeasureText(language, soft).x;
-    if (TextLink(view, "###lesson-language", language, {bar.max.x - theme.space.large - wide, y},
-                 soft)
-            .clicked) {
-        view.ui.language = raft::sim::NextLanguage(view.ui.language);
-    }
-    if (narration.given && !narration.scene && !narrow) {
-        const char* const text = view.Say(_("hand in"));
-        const float left = bar.max.x - 2 * theme.space.large - wide - theme.space.medium -
-                           canvas.MeasureText(text, soft).x;
-        if (TextLink(view, "###lesson-hand-in", text, {left, y}, soft).clicked) {
-            view.ui.hand_in_open = true;
-        }
-    }
     canvas.Line({bar.min.x, bar.max.y - 1}, {bar.max.x, bar.max.y - 1}, {theme.border, theme.thin});
     EndPanel();
 }
@@ -603,7 +688,7 @@ void DrawLessonBar(const View& view, const Rect& bar) {
 // ---- The illustration ----
 
 // Draws the latest client requests and their results, as many as fit, with the newest on the right.
-void DrawAsked(const View& view, const Rect& area) {
+void DrawRequests(const View& view, const Rect& area) {
     constexpr std::size_t kMost = 4;
     const Theme& theme = view.theme;
     BeginPanel("###asked", area, theme.stage);
@@ -616,10 +701,10 @@ void DrawAsked(const View& view, const Rect& area) {
     for (std::size_t i = requests.size(); i-- > first;) {
         const raft::sim::Request& request = requests[i];
         const bool done = request.status == raft::sim::RequestStatus::kDone;
-        const MsgId text = request.waiting() ? _("{client}: {command} … waits")
-                           : !done           ? _("{client}: {command} – no answer")
+        const MsgId text = request.waiting() ? _("{client}: {command} – waiting")
+                           : !done           ? _("{client}: {command} – no reply")
                            : request.read    ? _("{client}: {command} – {value}")
-                                             : _("{client}: {command} – “done”");
+                                             : _("{client}: {command} – acknowledged");
         const std::string words =
             view.translator.Say(text, {{"client", raft::PrintClient(request.client)},
                                        {"command", request.command()},
@@ -697,16 +782,56 @@ void DrawYou(const View& view, const Rect& area) {
                        view.translator.Say(_("You are {server}"),
                                            {{"server", view.translator.Server(server.id())}}),
                        line);
-    write(at, view.translator.Say(
-                  vote ? _("term {term}, voted for {server}") : _("term {term}, no vote given"),
-                  {{"term", std::to_string(node.current_term())},
-                   {"server", vote ? view.translator.Server(*vote) : ""}}));
+    write(at, view.translator.Say(vote ? _("currentTerm {term}, votedFor {server}")
+                                       : _("currentTerm {term}, votedFor none"),
+                                  {{"term", std::to_string(node.current_term())},
+                                   {"server", vote ? view.translator.Server(*vote) : ""}}));
     LogRowLayout row{.corner = at, .columns = std::max<raft::Index>(node.log().last_index(), 3)};
     row.height = line * 1.9F;
     row.row = row.height * 1.2F;
     FitColumns(row, cards.max.x - gap - at.x, theme.scale);
     DrawLog(view, canvas, node, row);
     EndPanel();
+}
+
+// Draws a line across the top of `area`, and removes it from `area`.
+void DrawLessonBanner(const View& view, const char* id, const std::string& text, Color fill,
+                      Color ink, Rect& area) {
+    const Theme& theme = view.theme;
+    const float width = area.width() - 2 * theme.space.medium;
+    const float size = IsNarrow(area, theme) ? theme.type.small : theme.type.body;
+    const auto lines = WrapLines(FontOf(view.fonts, FontKind::kSemiBold), size, text, width);
+    const float height = static_cast<float>(lines.size()) * size + theme.space.small;
+    BeginPanel(id, {area.min, {area.max.x, area.min.y + height}}, fill);
+    Vec2 at{area.center().x, area.min.y + (theme.space.small + size) / 2};
+    for (const std::string_view line : lines) {
+        WindowCanvas(view).Text(at, line, {ink, size, FontKind::kSemiBold, Align::kCenter});
+        at.y += size;
+    }
+    EndPanel();
+    area.min.y += height;
+}
+
+// Says what the student must know to read the illustration correctly, at the top of `area`.
+void DrawLessonBanners(const View& view, Rect& area) {
+    const Theme& theme = view.theme;
+    const Narration& narration = view.app_state.narration;
+    if (narration.outdated && view.controls) {
+        DrawLessonBanner(view, "###outdated",
+                         view.Say(_("You are resuming an earlier version of this lesson. Open it "
+                                    "from the course list for the current one.")),
+                         theme.card, theme.ink, area);
+    }
+    if (narration.review) {
+        DrawLessonBanner(view, "###review", view.Say(_("Review question from an earlier lesson")),
+                         theme.accent_soft, theme.ink, area);
+    }
+    const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
+    if (bugs.empty()) return;
+    DrawLessonBanner(view, "###bug",
+                     view.translator.Say(_("Bug injected: {bugs}. This is not correct Raft."),
+                                         {{"bugs", raft::sim::BugNames(bugs, ", ")}}),
+                     theme.alarm_soft, theme.stamp, area);
 }
 
 void DrawPicture(const View& view, Rect area) {
@@ -720,7 +845,7 @@ void DrawPicture(const View& view, Rect area) {
         return DrawTimeoutTradeoff(view, area);
     if (view.Shows(Part::kClients) && view.app_state.narration.parts) {
         const float tall = 44 * view.theme.scale;
-        DrawAsked(view, {{area.min.x, area.max.y - tall}, area.max});
+        DrawRequests(view, {{area.min.x, area.max.y - tall}, area.max});
         area.max.y -= tall;
     }
     if (view.app_state.narration.parts && view.Shows(Part::kFutures))
@@ -742,7 +867,7 @@ void DrawPicture(const View& view, Rect area) {
 }
 
 // Returns 3 for "3", "S3" or "Three", and so on up to 9; otherwise 0.
-int DigitSaid(std::string_view text) {
+int DigitNamedBy(std::string_view text) {
     constexpr std::array<std::string_view, 9> kNumbers{"One", "Two",   "Three", "Four", "Five",
                                                        "Six", "Seven", "Eight", "Nine"};
     const auto word = std::find(kNumbers.begin(), kNumbers.end(), text);
@@ -761,7 +886,7 @@ std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices) {
         return std::find(digits.begin(), digits.end(), digit) == digits.end();
     };
     for (std::size_t i = 0; i < choices.size(); ++i) {
-        const int said = DigitSaid(choices[i].text.In(raft::Language::kEnglish));
+        const int said = DigitNamedBy(choices[i].text.In(raft::Language::kEnglish));
         if (said != 0 && is_free(said)) digits[i] = said;
     }
     for (std::size_t i = 0; i < choices.size(); ++i) {
@@ -814,64 +939,79 @@ float NarrationHeight(const View& view) {
 
 void DrawNarration(const View& view, const Rect& area) {
     if (view.app_state.game.kind != Game::Kind::kNone) return DrawGameStrip(view, area);
+    if (!view.app_state.narration.in_sandbox || view.InLesson())
+        return NarrationStrip(view, area, area.height()).Draw();
     const Theme& theme = view.theme;
     BeginPanel("###telling", area, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
     canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin});
-    if (view.app_state.narration.in_sandbox && !view.InLesson()) {
-        const char* const text = view.Say(_("Back to the lesson"));
-        const float half =
-            canvas.MeasureText(text, {theme.ink, theme.type.body}).x / 2 + 2 * theme.space.large;
-        const Vec2 at = area.center();
-        if (TextButton(view, "###tell-return", text,
-                       {at - Vec2{half, 20 * theme.scale}, at + Vec2{half, 20 * theme.scale}},
-                       {.primary = true})) {
-            view.PostIntent(NarratorRequest{Wish::kReturn});
-        }
-    } else {
-        NarrationStrip(view, area).Draw();
-    }
+    const char* const text = view.Say(_("Back to the lesson"));
+    const Vec2 half{
+        canvas.MeasureText(text, {theme.ink, theme.type.body}).x / 2 + 2 * theme.space.large,
+        20 * theme.scale};
+    if (TextButton(view, "###tell-return", text, {area.center() - half, area.center() + half},
+                   {.primary = true}))
+        view.PostIntent(NarratorRequest{Wish::kReturn});
     EndPanel();
 }
 
 void DrawLesson(const View& view, Vec2 screen) {
-    const float s = view.theme.scale;
-    const float bar = 48 * s;
-    const float wished = view.controls ? 216 : 164;  // A video has no row of buttons.
-    const auto& choices = ChoicesOf(view.app_state.narration);
-    float strip = Clamp(wished * s, screen.y * 0.28F, screen.y * 0.4F);
-    if (Stacked(view, {{0, 0}, screen}) && !choices.empty()) {
-        // Stacked choices need a taller strip.
-        constexpr float kTextAndFoot = 150;
-        const float each = ChoiceHeight(view, true) + view.theme.space.small;
-        const float needed = kTextAndFoot * s + each * static_cast<float>(choices.size());
-        strip = Clamp(needed, screen.y * 0.4F, screen.y * 0.62F);
-    } else if (IsNarrow({{0, 0}, screen}, view.theme) &&
-               (view.app_state.narration.state == State::kTask ||
-                view.app_state.narration.state == State::kDone || view.app_state.narration.shown)) {
-        strip = std::max(strip, screen.y * 0.36F);  // Space for hints and task feedback.
-    }
+    const float bar = 48 * view.theme.scale;
+    const bool narrow = IsNarrow({{0, 0}, screen}, view.theme);
+    // Most pages fit this height, so the illustration rarely moves. A video has no row of buttons.
+    const float usual = (view.controls ? 216.0F : 164.0F) * view.theme.scale;
+    const float height = Clamp(usual, screen.y * (narrow ? 0.32F : 0.28F), screen.y * 0.38F);
+    NarrationStrip strip(view, {{0, screen.y - height}, screen},
+                         screen.y * (narrow ? 0.56F : 0.5F));
     DrawLessonBar(view, {{0, 0}, {screen.x, bar}});
-    const Rect picture{{0, bar}, {screen.x, screen.y - strip}};
+    Rect picture{{0, bar}, {screen.x, strip.bounds().min.y}};
+    DrawLessonBanners(view, picture);
     view.ViewState<LessonLayout>() = {picture};
     DrawPicture(view, picture);
     DrawToast(view, picture);
-    DrawNarration(view, {{0, screen.y - strip}, screen});
+    strip.Draw();
     if (view.app_state.narration.shown) DrawShownStep(view);
 }
 
-MsgId WordsOf(Narration::Verdict verdict) {
-    switch (verdict) {
+std::string NumberedTitle(std::string_view lesson, std::string title) {
+    const bool numbered = !lesson.empty() && lesson.front() >= '1' && lesson.front() <= '9';
+    return numbered ? std::string(lesson) + ". " + title : std::move(title);
+}
+
+std::string CitationText(std::string_view section, Language language) {
+    constexpr std::string_view kDissertation = "dissertation ";
+    std::string all;
+    for (std::string_view part : raft::SplitAt(section, ';')) {
+        part = raft::Trim(part);
+        const bool thesis = part.starts_with(kDissertation);
+        if (thesis) part.remove_prefix(kDissertation.size());
+        const MsgId source =
+            thesis ? _("Ongaro's dissertation, {section}") : _("Raft paper, {section}");
+        all +=
+            (all.empty() ? "" : "; ") + raft::FormatText(source, {{"section", part}}).In(language);
+    }
+    return all;
+}
+
+raft::LocalizedText VerdictText(const Narration::Judged& judged) {
+    const auto with_answer = [&](const MsgId& text) {
+        return raft::FormatText(text, {{"answer", judged.answer}});
+    };
+    // The choices, where they are displayed, mark the answer themselves.
+    const bool names_answer = !judged.answer.empty() && judged.choices.empty();
+    switch (judged.verdict) {
         case Narration::Verdict::kNone:
             return {};
         case Narration::Verdict::kRight:
-            return _("Right.");
+            return _("Correct.");
         case Narration::Verdict::kHalf:
-            return _("Half right.");
+            return _("Partly correct.");
         case Narration::Verdict::kWrong:
-            return _("Wrong.");
+            return names_answer ? with_answer(_("Incorrect. Answer: {answer}")) : _("Incorrect.");
         case Narration::Verdict::kShown:
-            return _("The answer:");
+            if (judged.answer.empty()) return _("Solution");
+            return names_answer ? with_answer(_("Answer: {answer}"))
+                                : _("The answer is marked below.");
     }
     return {};
 }

@@ -1,13 +1,15 @@
 // The parts of the lesson screen that are shared between source files.
 #pragma once
 
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "render/views/view.h"
 
 namespace render::views {
 
-// Screen positions from the last frame, used to place menus and the "show me" pointer.
+// Screen positions from the last frame, used to place menus and the "Show solution" pointer.
 struct LessonLayout {
     Rect picture{};
     std::vector<Vec2> servers{};  // Centers by slot; empty if no ring is shown.
@@ -19,13 +21,18 @@ struct LessonLayout {
     return across.width() < 640 * theme.scale;
 }
 
-// Returns the verdict's label, such as "Right." or "Wrong."; empty for `kNone`.
-[[nodiscard]] MsgId WordsOf(Narration::Verdict verdict);
+// Returns "4. Log replication" for a numbered lesson, and otherwise just `title`.
+[[nodiscard]] std::string NumberedTitle(std::string_view lesson, std::string title);
+// Returns where a rule is stated, such as "Raft paper §5.3" for "§5.3" or "Dissertation §4.1" for
+// "dissertation §4.1". Several references are separated by "; ".
+[[nodiscard]] std::string CitationText(std::string_view section, Language language);
+// Returns feedback such as "Correct." or "Answer: S1, S2"; empty if there is no verdict.
+[[nodiscard]] raft::LocalizedText VerdictText(const Narration::Judged& judged);
 // Draws the editor for a question whose answer is constructed. REQUIRES: `Narration::build` is set.
 void DrawAnswerBuilder(const View& view, const Rect& area);
 // Draws the trade-off of the election timeout (needless elections against downtime), with sliders.
 void DrawTimeoutTradeoff(const View& view, const Rect& area);
-// Animates the pointer and the menu for "show me". REQUIRES: `Narration::shown` is set.
+// Animates the pointer and the menu for "Show solution". REQUIRES: `Narration::shown` is set.
 void DrawShownStep(const View& view);
 
 }  // namespace render::views

@@ -1,4 +1,4 @@
-// The real-systems page ("In the field"): an overview, and a page per system with a histogram of
+// The Real systems page: an overview, and a page per system with a histogram of
 // its failover times.
 #include <algorithm>
 #include <array>
@@ -16,15 +16,15 @@ namespace render::views {
 
 namespace {
 
-constexpr std::size_t kFieldRuns = 200;
+constexpr std::size_t kSimulatedRuns = 200;
 
-struct FieldFailovers {
+struct SimulatedFailovers {
     std::uint8_t profile = 0;
     std::vector<int> times_ms{};  // Sorted; filled over several frames.
 };
 
 // Formats milliseconds as seconds: "11.5", or below two seconds "1.35".
-std::string FieldSeconds(int ms) {
+std::string SecondsText(int ms) {
     const int parts = ms < 2000 ? 100 : 10;
     const int rounded = (ms * parts + 500) / 1000;
     return std::to_string(rounded / parts) + "." +
@@ -32,9 +32,9 @@ std::string FieldSeconds(int ms) {
 }
 
 // Writes the page into the current panel from top to bottom.
-class FieldWriter {
+class SystemPageWriter {
   public:
-    explicit FieldWriter(const View& view)
+    explicit SystemPageWriter(const View& view)
         : view_(view),
           theme_(view.theme),
           at_(FromImgui(ImGui::GetCursorScreenPos())),
@@ -46,16 +46,16 @@ class FieldWriter {
             Text(ProfileHeading(profile), theme_.ink_soft);
             PlayButton(profile);
             Failovers(position);
-            Text(_("Below stands what the real system did. A time without a count rests on few "
-                   "tries, often one."),
+            Text(_("The results below were observed on the real system. A time without a sample "
+                   "size comes from only a few trials, often one."),
                  theme_.ink_soft);
         }
         if (view_.app_state.field_guide != nullptr) {
             for (const auto& section : view_.app_state.field_guide()) Section(section, position);
         }
         if (position != 0) {
-            Head(_("What the simulation rests on"));
-            Text(_("The names are those of this program's options; help explains each."),
+            Head(_("Sources of the simulation's settings"));
+            Text(_("The names are Raftarium options. The help command describes each one."),
                  theme_.ink_soft);
             for (const raft::LocalizedText& ground : DescribeProfileSources(profile))
                 Text(ground, theme_.ink);
@@ -88,7 +88,7 @@ class FieldWriter {
     void PlayButton(const raft::sim::Profile& profile) {
         const Vec2 size{std::min(width_, 280 * theme_.scale), 36 * theme_.scale};
         const raft::LocalizedText text =
-            raft::FormatText(_("Start a cluster like {system}"), {{"system", profile.title}});
+            raft::FormatText(_("Simulate {system}"), {{"system", profile.title}});
         if (TextButton(view_, "###start-like", text.In(view_.ui.language), {at_, at_ + size},
                        {.primary = true})) {
             Open(std::string(raft::course::kProfileScenarioPrefix) + profile.name);
@@ -115,19 +115,19 @@ class FieldWriter {
 
     void Row(const raft::course::SystemsGuideRow& row, bool paper) {
         const float size = theme_.type.body;
-        const float link = 2.4F * size;
+        const float link = 2.8F * size;
         const Color ink = paper ? theme_.ink_soft : theme_.ink;
         ImguiCanvas canvas = WindowCanvas(view_);
         canvas.Line(at_, at_ + Vec2{width_, 0}, {theme_.border, theme_.thin});
         at_.y += theme_.space.small;
-        canvas.Text(at_ + Vec2{0, size / 2}, paper ? view_.Say(_("The paper")) : row.system.c_str(),
+        canvas.Text(at_ + Vec2{0, size / 2},
+                    paper ? view_.Say(_("Raft paper")) : row.system.c_str(),
                     {ink, size, FontKind::kSemiBold});
         ImGui::PushID(row.system.c_str());
-        if (!row.plays.empty() &&
-            TextLink(view_, ("###" + row.plays).c_str(), view_.Say(_("play it")),
-                     at_ + Vec2{width_ - link, size / 2},
-                     {theme_.accent, theme_.type.small, FontKind::kSemiBold})
-                .clicked) {
+        if (!row.plays.empty() && TextLink(view_, ("###" + row.plays).c_str(), view_.Say(_("Open")),
+                                           at_ + Vec2{width_ - link, size / 2},
+                                           {theme_.accent, theme_.type.small, FontKind::kSemiBold})
+                                      .clicked) {
             Open(row.plays);
         }
         ImGui::PopID();
@@ -138,10 +138,10 @@ class FieldWriter {
 
     const std::vector<int>& Simulated(std::uint8_t position) const {
         constexpr int kRunsPerFrame = 20;
-        auto& runs = view_.ViewState<FieldFailovers>();
+        auto& runs = view_.ViewState<SimulatedFailovers>();
         if (runs.profile != position) runs = {position};
         std::vector<int>& times = runs.times_ms;
-        for (int i = 0; i < kRunsPerFrame && times.size() < kFieldRuns; ++i) {
+        for (int i = 0; i < kRunsPerFrame && times.size() < kSimulatedRuns; ++i) {
             const auto ms = static_cast<int>(
                 raft::sim::SimulatedFailover(position, times.size() + 1) / raft::kMillisecond);
             times.insert(std::ranges::upper_bound(times, ms), ms);
@@ -153,24 +153,23 @@ class FieldWriter {
     void Failovers(std::uint8_t position) {
         const raft::sim::MeasuredFailover& real = raft::sim::Profiles()[position].failover;
         const std::vector<int>& times = Simulated(position);
-        Head(_("From the leader's death to a new leader"));
+        Head(_("Failover time: from leader crash to new leader"));
         Histogram(times, real);
-        Text(raft::FormatText(
-                 _("Band and line: {n} real failovers on {day}, {least} to {most} s, median "
-                   "{median} s."),
-                 {{"day", real.day},
-                  {"n", real.tries},
-                  {"least", FieldSeconds(real.min_ms)},
-                  {"most", FieldSeconds(real.max_ms)},
-                  {"median", FieldSeconds(real.median_ms)}}),
+        Text(raft::FormatText(_("Band and line: {n} failovers measured on {day}, {least} to {most} "
+                                "s, median {median} s."),
+                              {{"day", real.day},
+                               {"n", real.tries},
+                               {"least", SecondsText(real.min_ms)},
+                               {"most", SecondsText(real.max_ms)},
+                               {"median", SecondsText(real.median_ms)}}),
              theme_.good);
         const auto inside = std::ranges::upper_bound(times, real.max_ms) -
                             std::ranges::lower_bound(times, real.min_ms);
-        Text(raft::FormatText(
-                 _("Bars: {n} simulated ones, median {median} s; {inside} lie within the band."),
-                 {{"n", times.size()},
-                  {"median", FieldSeconds(raft::MedianOfSorted(times))},
-                  {"inside", inside}}),
+        Text(raft::FormatText(_("Bars: {n} simulated failovers, median {median} s; {inside} fall "
+                                "within the band."),
+                              {{"n", times.size()},
+                               {"median", SecondsText(raft::MedianOfSorted(times))},
+                               {"inside", inside}}),
              theme_.accent);
     }
 
@@ -217,7 +216,7 @@ class FieldWriter {
 };
 
 // Draws a button for each page, wrapping as needed. Returns the bottom y.
-float DrawFieldChoice(const View& view, Vec2 corner, float width) {
+float DrawSystemTabs(const View& view, Vec2 corner, float width) {
     const Theme& theme = view.theme;
     const auto profiles = raft::sim::Profiles();
     std::size_t chosen = *view.ui.real_systems_page;
@@ -226,7 +225,7 @@ float DrawFieldChoice(const View& view, Vec2 corner, float width) {
     const float tall = 32 * theme.scale;
     Vec2 at = corner;
     for (std::size_t i = 0; i < profiles.size(); ++i) {
-        const char* const name = i == 0 ? view.Say(_("All nine")) : profiles[i].title;
+        const char* const name = i == 0 ? view.Say(_("Overview")) : profiles[i].title;
         const float wide =
             canvas.MeasureText(name, {theme.ink, theme.type.body, FontKind::kSemiBold}).x +
             theme.space.huge;
@@ -248,10 +247,10 @@ void DrawRealSystemsPage(const View& view, Vec2 screen) {
     const float width = std::min(screen.x - 2 * theme.space.large, 880 * theme.scale);
     const Vec2 head{(screen.x - width) / 2, theme.space.large + theme.type.title * 0.8F};
     ImguiCanvas canvas = WindowCanvas(view);
-    canvas.Text(head, view.Say(_("In the field")),
+    canvas.Text(head, view.Say(_("Real systems")),
                 {theme.ink, theme.type.title * 1.3F, FontKind::kSemiBold});
     const float top =
-        DrawFieldChoice(view, head + Vec2{0, theme.space.huge}, width) + theme.space.medium;
+        DrawSystemTabs(view, head + Vec2{0, theme.space.huge}, width) + theme.space.medium;
     if (top < screen.y && width > 0) {
         // A separate id gives each page its own scroll position.
         const std::string id = "###field-" + std::to_string(*view.ui.real_systems_page);
@@ -261,11 +260,11 @@ void DrawRealSystemsPage(const View& view, Vec2 screen) {
         if (pages != 0)
             ImGui::SetScrollY(ImGui::GetScrollY() +
                               static_cast<float>(pages) * 0.9F * (screen.y - top));
-        FieldWriter(view).Page(*view.ui.real_systems_page);
+        SystemPageWriter(view).Page(*view.ui.real_systems_page);
         EndPanel();
     }
     const TextStyle soft{theme.ink_soft, theme.type.body, FontKind::kSemiBold};
-    const char* const back = view.Say(_("All lessons"));
+    const char* const back = view.Say(_("Back to the course"));
     if (TextLink(view, "###lessons", back, head + Vec2{width - canvas.MeasureText(back, soft).x, 0},
                  soft)
             .clicked) {

@@ -1,9 +1,9 @@
-// The review page ("What I know"): cards of the rules that the course has covered, with links to
-// replay or practice each one.
+// The Review page: a card for each rule of the course, with links to its lesson and its exercise.
 
 #include "render/views/course/review_page.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,8 +44,8 @@ void DrawCardPicture(const Theme& theme, Canvas& canvas, const DisplayList* pict
     if (scale > 0) picture->DrawOn(canvas, room.center() - drawn.center() * scale, scale);
 }
 
-struct KnowledgePage {
-    std::vector<std::string> made_of{};  // Cache key: rules, mistakes and language.
+struct ReviewPage {
+    std::vector<std::string> cache_key{};  // Rules, mistakes and language.
     std::vector<ReviewCard> cards{};
     bool saved = false;  // The current notice is about this page's export.
 };
@@ -58,13 +58,14 @@ void LeaveFor(const View& view, std::string_view prefix, std::string_view id) {
 void DrawCardLinks(const View& view, const ReviewCard& card, Vec2 at) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.accent, theme.type.body, FontKind::kSemiBold};
-    const LinkResult run = TextLink(view, "###see", view.Say(_("See the run")), at, style);
+    const LinkResult run = TextLink(view, "###see", view.Say(_("Open the lesson")), at, style);
     if (run.clicked) LeaveFor(view, raft::course::kRuleLessonPrefix, card.rule->id);
     at.x += run.width + theme.space.large;
-    const LinkResult build = TextLink(view, "###build", view.Say(_("Build an answer")), at, style);
+    const LinkResult build = TextLink(view, "###build", view.Say(_("Practice")), at, style);
     if (build.clicked) LeaveFor(view, raft::course::kRulePuzzlePrefix, card.rule->id);
     at.x += build.width + theme.space.medium;
-    const raft::course::Day days = card.standing.due - std::min(card.standing.due, view.ui.today);
+    if (!card.schedule) return;
+    const raft::course::Day days = card.schedule->due - std::min(card.schedule->due, view.ui.today);
     const MsgId due = days == 0   ? _("due now")
                       : days == 1 ? _("due tomorrow")
                                   : _("due in {n} days");
@@ -72,7 +73,7 @@ void DrawCardLinks(const View& view, const ReviewCard& card, Vec2 at) {
                             {theme.ink_soft, theme.type.small});
 }
 
-void DrawReviewCards(const View& view, KnowledgePage& page, const Rect& area) {
+void DrawReviewCards(const View& view, ReviewPage& page, const Rect& area) {
     const Theme& theme = view.theme;
     BeginPanel("###cards", area, theme.panel, true);
     const auto keys = [](ImGuiKey down, ImGuiKey up) {
@@ -107,7 +108,7 @@ void DrawReviewCards(const View& view, KnowledgePage& page, const Rect& area) {
 }
 
 // Draws the practice button, the name field and the export buttons. Returns the bottom y.
-float DrawKnowledgeTools(const View& view, KnowledgePage& page, Vec2 at, float width) {
+float DrawReviewTools(const View& view, ReviewPage& page, Vec2 at, float width) {
     const Theme& theme = view.theme;
     const float gap = theme.space.small;
     const float tall = 34 * theme.scale;
@@ -115,7 +116,7 @@ float DrawKnowledgeTools(const View& view, KnowledgePage& page, Vec2 at, float w
     const auto due = view.ui.knowledge.Due(view.ui.today);
     const float first = narrow ? width : width * 0.3F;
     if (TextButton(view, "###due",
-                   view.Say(due.empty() ? _("Nothing is due today") : _("Practise what is due")),
+                   view.Say(due.empty() ? _("Nothing is due today") : _("Practice due cards")),
                    {at, at + Vec2{first, tall}},
                    {.primary = !due.empty(), .enabled = !due.empty()})) {
         LeaveFor(view, raft::course::kRulePuzzlePrefix, due.front()->id);
@@ -126,14 +127,14 @@ float DrawKnowledgeTools(const View& view, KnowledgePage& page, Vec2 at, float w
         const Rect box{{right - 92 * theme.scale, at.y}, {right, at.y + tall}};
         right = box.min.x - gap;
         if (!TextButton(view, id, view.Say(words), box)) return;
-        view.PostIntent(SaveFigure{{.knowledge = true}, "what-i-know", {ending}});
+        view.PostIntent(SaveFigure{{.knowledge = true}, "review", {ending}});
         page.saved = true;
     };
     save("###svg", _("Save SVG"), ".svg");
     if (view.app_state.writes_pdf) save("###pdf", _("Save PDF"), ".pdf");
     const FontScope font(view, FontKind::kRegular, theme.type.small);
     PositionNextField({at, {right, at.y + tall}}, theme.type.small, gap);
-    ImGui::InputTextWithHint("###student", view.Say(_("your name, to hand it in")),
+    ImGui::InputTextWithHint("###student", view.Say(_("Your name (optional)")),
                              view.ui.student.data(), view.ui.student.size());
     ImGui::PopStyleVar();
     return at.y + tall + gap;
@@ -147,8 +148,7 @@ std::vector<ReviewCard> ReviewCards(const raft::course::ReviewState& knowledge,
     for (const Scenario& lesson : scenarios) {
         for (const raft::course::RuleCard& rule : raft::course::RuleCards()) {
             if (rule.lesson != lesson.lesson) continue;
-            if (const auto standing = knowledge.ScheduleOf(rule))
-                cards.push_back({&rule, *standing});
+            cards.push_back({&rule, knowledge.ScheduleOf(rule)});
         }
         const auto here = [&](const std::string& line) {
             return line.starts_with(lesson.lesson + " ");
@@ -170,11 +170,12 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
     if (card.rule == nullptr) {
         CardText text{ui_context, canvas, corner + Vec2{gap, 0}, width - gap};
         text.Write(card.refuted.question.In(language), {theme.ink_soft, small});
-        text.Write(raft::FormatText(_("I thought: {thought}"), {{"thought", card.refuted.thought}})
-                       .In(language),
-                   {theme.ink, small, FontKind::kSemiBold});
         text.Write(
-            raft::FormatText(_("And then: {then}"), {{"then", card.refuted.then}}).In(language),
+            raft::FormatText(_("Your answer: {thought}"), {{"thought", card.refuted.thought}})
+                .In(language),
+            {theme.ink, small, FontKind::kSemiBold});
+        text.Write(
+            raft::FormatText(_("Explanation: {then}"), {{"then", card.refuted.then}}).In(language),
             {theme.ink, small});
         if (canvas != nullptr)
             canvas->FillRect({corner, {corner.x + 2 * theme.line, text.at.y}}, 0, theme.alarm);
@@ -190,12 +191,12 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
                {theme.accent, small * 1.15F, FontKind::kSemiBold});
     text.Write(rule.rule.In(language), {theme.ink, small * 1.1F, FontKind::kSemiBold});
     text.Write(rule.why.In(language), {theme.ink, small});
-    const MsgId source = card.standing.streak > 0
-                             ? _("Lesson {n} · {section} · answers built in a row: {right}")
-                             : _("Lesson {n} · {section}");
-    text.Write(raft::FormatText(
-                   source,
-                   {{"n", rule.lesson}, {"section", rule.section}, {"right", card.standing.streak}})
+    const std::uint32_t streak = card.schedule ? card.schedule->streak : 0;
+    const MsgId source = streak > 0 ? _("Lesson {n} · {section} · correct in a row: {right}")
+                                    : _("Lesson {n} · {section}");
+    text.Write(raft::FormatText(source, {{"n", rule.lesson},
+                                         {"section", CitationText(rule.section, language)},
+                                         {"right", streak}})
                    .In(language),
                {theme.ink_soft, small * 0.9F});
     const Vec2 top{corner.x + width - wide, below ? text.at.y : corner.y + gap};
@@ -208,42 +209,46 @@ float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCa
     return std::max(text.at.y, box.max.y) - corner.y + theme.space.small;
 }
 
-raft::LocalizedText KnowledgeSummary(const UiState& ui) {
+raft::LocalizedText ReviewSummary(const UiState& ui) {
     const auto all = raft::course::RuleCards();
     const auto met = std::ranges::count_if(
         all, [&](const auto& card) { return ui.knowledge.ScheduleOf(card).has_value(); });
-    if (met == 0) return _("Each rule that you meet in a lesson will stand here.");
     return raft::FormatText(
-        _("{met} of {all} rules, {due} due for practice"),
+        _("{met} of {all} rules studied, {due} due for practice"),
         {{"met", met}, {"all", all.size()}, {"due", ui.knowledge.Due(ui.today).size()}});
 }
 
 void DrawReviewPage(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
-    auto& page = view.SessionViewState<KnowledgePage>();
-    std::vector<std::string> made_of = ui.knowledge.rules;
-    made_of.insert(made_of.end(), ui.knowledge.mistakes.begin(), ui.knowledge.mistakes.end());
-    made_of.emplace_back(raft::CodeOf(ui.language));
-    if (made_of != page.made_of)
-        page = {made_of, ReviewCards(ui.knowledge, view.app_state.scenarios)};
+    auto& page = view.SessionViewState<ReviewPage>();
+    std::vector<std::string> cache_key = ui.knowledge.rules;
+    cache_key.insert(cache_key.end(), ui.knowledge.mistakes.begin(), ui.knowledge.mistakes.end());
+    cache_key.emplace_back(raft::CodeOf(ui.language));
+    if (cache_key != page.cache_key)
+        page = {cache_key, ReviewCards(ui.knowledge, view.app_state.scenarios)};
 
     const float width = std::min(screen.x - 2 * theme.space.large, 960 * theme.scale);
     ImguiCanvas canvas = WindowCanvas(view);
     CardText text{view, &canvas, {(screen.x - width) / 2, theme.space.large}, width};
     const TextStyle soft{theme.ink_soft, theme.type.body, FontKind::kSemiBold};
-    const char* const back = view.Say(_("All lessons"));
+    const char* const back = view.Say(_("Back to the course"));
     if (TextLink(view, "###lessons", back,
                  text.at + Vec2{width - canvas.MeasureText(back, soft).x, theme.type.title * 0.8F},
                  soft)
             .clicked) {
         ui.review_open = page.saved = false;
     }
-    text.Write(view.Say(_("What I know")),
-               {theme.ink, theme.type.title * 1.3F, FontKind::kSemiBold});
-    text.Write(KnowledgeSummary(ui).In(ui.language), {theme.ink_soft, theme.type.body});
-    if (page.cards.empty()) return;
-    text.at.y = DrawKnowledgeTools(view, page, text.at + Vec2{0, theme.space.tight}, width);
+    text.Write(view.Say(_("Review")), {theme.ink, theme.type.title * 1.3F, FontKind::kSemiBold});
+    text.Write(ReviewSummary(ui).In(ui.language), {theme.ink_soft, theme.type.body});
+    // Each recorded mistake that still matches a question has a card without a rule.
+    const auto matched = std::ranges::count(page.cards, nullptr, &ReviewCard::rule);
+    if (std::ssize(ui.knowledge.mistakes) > matched) {
+        text.Write(view.Say(_("Some of your past mistakes are not listed because their questions "
+                              "have changed. They remain in your settings.")),
+                   {theme.ink_soft, theme.type.small});
+    }
+    text.at.y = DrawReviewTools(view, page, text.at + Vec2{0, theme.space.tight}, width);
     const Notice& notice = view.app_state.notice;
     if (page.saved && notice.answers)
         text.Write(notice.text.In(ui.language),

@@ -1,7 +1,8 @@
-// The review page ("What I know"), whose cards are drawn both on screen and in exports.
+// The Review page, whose cards are drawn both on screen and in exports.
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -12,20 +13,21 @@ namespace render::views {
 // A card that shows either a rule with its figure, or a misconception that a lesson refuted.
 struct ReviewCard {
     const raft::course::RuleCard* rule = nullptr;  // Null for a misconception.
-    raft::course::ReviewState::ReviewSchedule standing{};
+    // Nullopt until the student has studied or practiced the rule.
+    std::optional<raft::course::ReviewState::ReviewSchedule> schedule{};
     raft::course::RefutedBelief refuted{};
     std::shared_ptr<const DisplayList> picture{};  // Null until rendered.
 };
 
-// Returns the cards for everything that the student has met, in course order, without figures.
+// Returns the cards for all rules and the student's mistakes, in course order, without figures.
 [[nodiscard]] std::vector<ReviewCard> ReviewCards(const raft::course::ReviewState& knowledge,
                                                   std::span<const Scenario> scenarios);
 // Draws `card` with its top left at `corner` and returns its height. Only measures if `canvas` is
 // null.
 float DrawReviewCard(const UiContext& ui_context, Canvas* canvas, const ReviewCard& card,
                      Language language, Vec2 corner, float width);
-// Returns a progress line such as "7 of 25 rules, 2 due for practice".
-[[nodiscard]] raft::LocalizedText KnowledgeSummary(const UiState& ui);
+// Returns a progress line such as "7 of 25 rules studied, 2 due for practice".
+[[nodiscard]] raft::LocalizedText ReviewSummary(const UiState& ui);
 
 // Draws the review page into the start page's window.
 void DrawReviewPage(const View& view, Vec2 screen);

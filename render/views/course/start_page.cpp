@@ -1,94 +1,275 @@
-// The start page with its lessons, scenarios and files, and the scenario picker below the top bar.
+// The start page, with a live cluster and the course by topic, and the scenario list.
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <filesystem>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <system_error>
+#include <utility>
+#include <variant>
 #include <vector>
 
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/course/scenario.h"
 #include "render/views/actions.h"
+#include "render/views/course/lesson.h"
 #include "render/views/course/review_page.h"
+#include "render/views/layout.h"
 #include "render/views/views.h"
-#include "render/widgets/fuzzy_match.h"
 
 namespace render::views {
 
 namespace {
 
-constexpr float kStartLeft = 300;
-constexpr float kStartButton = 58;
-constexpr float kStartTabs = 44;
-constexpr float kStartSideBySide = 560;  // A narrower page stacks the lists below the rest.
-constexpr float kStartAbove = 380;       // The height of that upper part.
-constexpr float kStartField = 36;
+// ---- Lists that are navigated by pointer, or by the arrow keys and Enter ----
 
-// ---- Lists navigated by mouse, or by arrow keys and Enter ----
-
-struct OpenList {
-    std::size_t row = 0;   // The row selected with the arrow keys.
-    std::size_t rows = 0;  // Counted while drawing.
-    bool moved = false;    // The selection has just moved and must be scrolled into view.
+// The state of a list between frames. Rows are numbered in the order in which they are drawn.
+struct RowList {
+    std::size_t row = 0;    // The row that Enter activates.
+    std::size_t rows = 0;   // Counted while drawing.
+    bool keyboard = false;  // The keyboard has been used, so `row` is outlined.
+    bool moved = false;     // `row` has just changed and must be scrolled into view.
     bool entered = false;
+    std::array<char, 512> text{};      // The search terms or a file path; NUL-terminated.
+    std::vector<std::size_t> found{};  // Indexes of the scenarios that match `text`.
+    std::set<std::string> expanded{};  // Ids of the expanded groups.
+    std::string reveal{};              // The group that was expanded in the previous frame.
+
+    void BeginFrame(bool has_keys) {
+        if (rows > 0) row = std::min(row, rows - 1);
+        moved = has_keys && NavigateRows(row, rows, false);
+        entered = has_keys && ImGui::IsKeyPressed(ImGuiKey_Enter, false);
+        keyboard = keyboard || moved;
+        rows = 0;
+    }
 };
 
-// Adds a row and sets `rect` to its bounds. Returns true if it was clicked or entered.
-bool NextRow(const View& view, OpenList& list, const char* id, Vec2 size, Rect& rect, bool framed) {
-    const Theme& theme = view.theme;
+// Reserves `height` across the current panel and returns its bounds.
+Rect ReserveRow(float height) {
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
-    rect = {corner, corner + size};
-    const bool clicked = ImGui::InvisibleButton(id, ToImgui(size));
-    const bool reached = list.rows++ == list.row;
-    ImguiCanvas canvas = WindowCanvas(view);
-    if (reached || ImGui::IsItemHovered()) canvas.FillRect(rect, theme.radius, theme.hovered);
-    if (reached && framed) canvas.StrokeRect(rect, theme.radius, {theme.accent, theme.thin});
-    if (reached && list.moved) ImGui::SetScrollHereY(0.5F);
-    return clicked || (reached && list.entered);
+    const Vec2 size{std::max(ImGui::GetContentRegionAvail().x, 1.0F), std::max(height, 1.0F)};
+    ImGui::Dummy(ToImgui(size));
+    return {corner, corner + size};
 }
 
-// Pseudo scenario ids for the rows that open the review and experiments pages.
-constexpr const char* kKnowledgeId = "what-i-know:";
-constexpr const char* kExperimentsId = "experiments:";
+// Makes `rect` the next row of `list`. Returns true if it was clicked or entered.
+bool RowButton(const View& view, RowList& list, const std::string& id, const Rect& rect,
+               bool primary = false) {
+    const Theme& theme = view.theme;
+    const ImVec2 cursor = ImGui::GetCursorScreenPos();
+    ImGui::PushID(id.c_str());
+    const bool clicked = InvisibleButtonAt("###item", rect);
+    ImGui::PopID();
+    const bool hovered = ImGui::IsItemHovered();
+    if (clicked) list.row = list.rows;
+    const bool current = list.rows++ == list.row;
+    if (current && list.moved) ImGui::SetScrollHereY(0.5F);
+    ImGui::SetCursorScreenPos(cursor);
+    ImGui::Dummy({0, 0});
+    ImguiCanvas canvas = WindowCanvas(view);
+    if (primary || hovered)
+        canvas.FillRect(rect, theme.radius, primary ? theme.accent : theme.hovered);
+    if ((current && list.keyboard) || (primary && hovered))
+        canvas.StrokeRect(rect.Inset(theme.line), theme.radius, {theme.ink, theme.line});
+    return clicked || (current && list.entered);
+}
 
-void OpenAndClose(const View& view, const std::string& path) {
-    if (path == kExperimentsId) return view.PostIntent(ShowExperiment{"figure-16"});
-    if (path == raft::course::kProfileScenarioPrefix) {
-        view.ui.real_systems_page = 0;
-        return;
+void DrawParagraph(const View& view, std::string_view text, const TextStyle& style, float below) {
+    const float width = std::max(ImGui::GetContentRegionAvail().x, style.size);
+    const Rect rect = ReserveRow(WrappedHeight(view, text, style.font, style.size, width) + below);
+    DrawWrappedText(view, rect.min, text, style.font, style.size, style.color, width);
+}
+
+// Draws the list's text field, which is a row too: it takes the focus when the arrow keys reach it.
+// Returns true if the text was edited.
+bool DrawListField(const View& view, RowList& list, const MsgId& hint) {
+    const Theme& theme = view.theme;
+    Rect rect = ReserveRow(36 * theme.scale + theme.space.small);
+    const ImVec2 cursor = ImGui::GetCursorScreenPos();
+    rect.max.y -= theme.space.small;
+    const FontScope font(view, FontKind::kRegular, theme.type.body);
+    PositionNextField(rect, theme.type.body, theme.space.medium);
+    if (list.rows++ == list.row && list.moved) ImGui::SetKeyboardFocusHere();
+    const bool edited = ImGui::InputTextWithHint("###start-field", view.Say(hint), list.text.data(),
+                                                 list.text.size());
+    ImGui::PopStyleVar();
+    ImGui::SetCursorScreenPos(cursor);
+    ImGui::Dummy({0, 0});
+    return edited;
+}
+
+// A one-line row of the outline.
+struct OutlineRow {
+    std::string id{};
+    std::string title{};
+    std::string section{};  // Omitted if it does not fit.
+    std::string detail{};   // At the right end.
+    bool done = false;
+};
+
+bool DrawOutlineRow(const View& view, RowList& list, const OutlineRow& row, Icon icon) {
+    const Theme& theme = view.theme;
+    const Rect rect = ReserveRow(36 * theme.scale);
+    const bool chosen = RowButton(view, list, row.id, rect);
+    ImguiCanvas canvas = WindowCanvas(view);
+    canvas.Line(rect.min, {rect.max.x, rect.min.y}, {theme.border, theme.thin});
+    const float y = rect.center().y;
+    const float left = rect.min.x + 26 * theme.scale;
+    DrawIcon(canvas, icon, {rect.min.x + 12 * theme.scale, y}, 12 * theme.scale, theme.ink_soft);
+    const TextStyle title{theme.ink, theme.type.large, FontKind::kSemiBold};
+    const TextStyle detail{row.done ? theme.good : theme.accent, theme.type.small,
+                           FontKind::kRegular, Align::kRight};
+    const float right = rect.max.x - theme.space.small;
+    const float title_end = left + canvas.MeasureText(row.title, title).x + theme.space.small;
+    const float detail_width = canvas.MeasureText(row.detail, detail).x;
+    const bool has_detail = title_end + detail_width <= right;
+    if (has_detail) canvas.Text({right, y}, row.detail, detail);
+    const TextStyle section{theme.ink_soft, theme.type.small, FontKind::kRegular, Align::kRight};
+    const float section_end =
+        right - std::max(detail_width + theme.space.medium, 104 * theme.scale);
+    if (title_end + canvas.MeasureText(row.section, section).x <= section_end)
+        canvas.Text({section_end, y}, row.section, section);
+    DrawEllipsized(canvas, {left, y}, row.title, title, right - left);
+    return chosen;
+}
+
+// Draws the heading of a collapsible group. Returns whether the group is expanded.
+bool DrawGroup(const View& view, RowList& list, const OutlineRow& row) {
+    const bool expanded = list.expanded.contains(row.id);
+    if (DrawOutlineRow(view, list, row, expanded ? Icon::kCaretDown : Icon::kCaretRight)) {
+        if (list.expanded.erase(row.id) == 0) list.reveal = *list.expanded.insert(row.id).first;
+    } else if (list.reveal == row.id) {
+        list.reveal.clear();
+        const float middle = ImGui::GetWindowPos().y + ImGui::GetWindowHeight() / 2;
+        if (ImGui::GetCursorScreenPos().y > middle) ImGui::SetScrollHereY(0.4F);
     }
-    if (path == kKnowledgeId) {
-        view.ui.review_open = true;
-        return;
-    }
-    view.PostIntent(OpenScenario{path});
+    return expanded;
+}
+
+// ---- Lessons, scenarios, exercises and challenges ----
+
+void OpenAndClose(const View& view, const OpenScenario& request) {
+    view.PostIntent(request);
     view.ui.start_open = view.ui.scenarios_open = false;
 }
 
-// A scenario's title with its summary below.
-struct ScenarioText {
-    float line = 0;   // Line height of the title.
-    float small = 0;  // Font size of the summary.
-    float room = 0;
+// Returns whether a lesson was finished, or a scenario opened.
+bool IsDone(const View& view, const Scenario& scenario) {
+    return std::ranges::count(view.ui.opened, scenario.id) > 0;
+}
 
-    [[nodiscard]] float Height(const View& view, const Scenario& scenario) const {
-        return line + 2 * view.theme.space.small +
-               WrappedHeight(view, scenario.summary.In(view.ui.language), FontKind::kRegular, small,
-                             room);
+// Draws a title with its summary. A click opens the scenario.
+void DrawScenarioRow(const View& view, RowList& list, const Scenario& scenario) {
+    const Theme& theme = view.theme;
+    const float pad = theme.space.small;
+    const float indent = 26 * theme.scale;
+    const float width = std::max(ImGui::GetContentRegionAvail().x - indent - pad, indent);
+    const char* const core = scenario.core ? view.Say(_("Core")) : "";
+    const TextStyle tag{theme.accent, theme.type.small, FontKind::kSemiBold, Align::kRight};
+    ImguiCanvas canvas = WindowCanvas(view);
+    const float title_width = width - canvas.MeasureText(core, tag).x - pad;
+    const std::string title = NumberedTitle(scenario.lesson, scenario.title.In(view.ui.language));
+    const std::string summary = scenario.summary.In(view.ui.language);
+    const float head =
+        WrappedHeight(view, title, FontKind::kSemiBold, theme.type.body, title_width) +
+        theme.space.hair;
+    const float body =
+        summary.empty() ? 0
+                        : WrappedHeight(view, summary, FontKind::kRegular, theme.type.small, width);
+    const Rect rect = ReserveRow(head + body + 2 * pad);
+    if (RowButton(view, list, scenario.id, rect)) OpenAndClose(view, {scenario.id});
+    if (!ImGui::IsRectVisible(ToImgui(rect.min), ToImgui(rect.max))) return;
+    const Vec2 at = rect.min + Vec2{indent, pad};
+    const float y = at.y + theme.type.body / 2;
+    if (IsDone(view, scenario))
+        DrawIcon(canvas, Icon::kCheck, {at.x - 14 * theme.scale, y}, 12 * theme.scale, theme.good);
+    canvas.Text({rect.max.x - pad, y}, core, tag);
+    DrawWrappedText(view, at, title, FontKind::kSemiBold, theme.type.body,
+                    scenario.id == view.app_state.source ? theme.accent : theme.ink, title_width);
+    DrawWrappedText(view, at + Vec2{0, head}, summary, FontKind::kRegular, theme.type.small,
+                    theme.ink_soft, width);
+}
+
+// Draws the search field and its results. Returns false if there are no search terms.
+bool DrawSearch(const View& view, RowList& list) {
+    if (DrawListField(view, list, _("Search: lease, nextIndex, Figure 8 …"))) {
+        list.found = raft::course::SearchScenarios(view.app_state.scenarios, list.text.data());
+        list.row = list.rows;  // Enter opens the best match.
+        list.keyboard = true;
     }
-    void Draw(const View& view, const Scenario& scenario, Vec2 at, Color color,
-              float title_room) const {
-        const Theme& theme = view.theme;
-        ImguiCanvas canvas = WindowCanvas(view);
-        DrawEllipsized(canvas, at + Vec2{0, line / 2}, scenario.title.In(view.ui.language),
-                       {color, theme.type.body, FontKind::kSemiBold}, title_room);
-        DrawWrappedText(view, at + Vec2{0, line}, scenario.summary.In(view.ui.language),
-                        FontKind::kRegular, small, theme.ink_soft, room);
+    if (raft::Trim(list.text.data()).empty()) return false;
+    for (const std::size_t i : list.found) DrawScenarioRow(view, list, view.app_state.scenarios[i]);
+    if (list.found.empty()) {
+        DrawParagraph(view, view.Say(_("No lesson or scenario matches your search.")),
+                      {view.theme.ink_soft, view.theme.type.body}, 0);
     }
-};
+    return true;
+}
+
+// Draws a group of the lessons that `belongs` accepts, with their numbers or the student's
+// progress. `row.detail`, if set, replaces the numbers. Draws nothing if there are no such lessons.
+template <class Predicate>
+void DrawLessonGroup(const View& view, RowList& list, OutlineRow row, Predicate belongs) {
+    std::vector<const Scenario*> lessons;
+    std::size_t done = 0;
+    for (const Scenario& one : view.app_state.scenarios) {
+        if (!one.InCourse() || !belongs(one)) continue;
+        lessons.push_back(&one);
+        done += IsDone(view, one) ? 1 : 0;
+    }
+    if (lessons.empty()) return;
+    row.done = done == lessons.size();
+    if (done > 0 || row.detail.empty()) {
+        const MsgId detail = done > 0              ? _("{done} of {all} done")
+                             : lessons.size() == 1 ? _("lesson {first}")
+                                                   : _("lessons {first}–{last}");
+        row.detail = view.translator.Say(detail, {{"done", std::to_string(done)},
+                                                  {"all", std::to_string(lessons.size())},
+                                                  {"first", lessons.front()->lesson},
+                                                  {"last", lessons.back()->lesson}});
+    }
+    if (!DrawGroup(view, list, row)) return;
+    for (const Scenario& one : view.app_state.scenarios) {
+        if (belongs(one)) DrawScenarioRow(view, list, one);
+    }
+}
+
+void DrawExercises(const View& view, RowList& list) {
+    if (!DrawGroup(view, list, {"exercises", view.Say(_("Exercises"))})) return;
+    DrawScenarioRow(view, list,
+                    {.id = std::string(kPracticePrefix),
+                     .title = _("Mixed practice"),
+                     .summary = _("Generated questions, chosen by your earlier answers.")});
+    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
+        const auto& kind = RowOf(static_cast<raft::course::Exercise>(i));
+        DrawScenarioRow(view, list,
+                        {.id = std::string(kPracticePrefix) + kind.id, .title = kind.title});
+    }
+}
+
+void DrawChallenges(const View& view, RowList& list) {
+    if (!DrawGroup(view, list, {"challenges", view.Say(_("Challenges"))})) return;
+    DrawScenarioRow(
+        view, list,
+        {.id = std::string(kChallengeId),
+         .title = _("Try to break Raft"),
+         .summary =
+             _("Inject any faults into a correct cluster, and see which rules keep it safe.")});
+    DrawScenarioRow(view, list,
+                    {.id = std::string(kHiddenBugPrefix) + "today",
+                     .title = _("Find the bug: daily challenge"),
+                     .summary = _("One rule is missing, the same one for everyone today. Identify "
+                                  "it with as few faults as possible.")});
+    DrawScenarioRow(view, list,
+                    {.id = std::string(kHiddenBugPrefix) + "new",
+                     .title = _("Find the bug: random challenge")});
+    for (const Scenario& one : view.app_state.scenarios) {
+        if (!one.lesson.empty() && one.topic.empty()) DrawScenarioRow(view, list, one);
+    }
+}
 
 // ---- Files ----
 
@@ -114,7 +295,7 @@ Folder ReadFolder(const std::string& name) {
     files::directory_iterator entries(path, files::directory_options::skip_permission_denied,
                                       problem);
     if (problem) {
-        folder.problem = raft::FormatText(_("cannot look into {folder}: {why}"),
+        folder.problem = raft::FormatText(_("Cannot read {folder}: {why}"),
                                           {{"folder", folder.path}, {"why", problem.message()}});
         return folder;
     }
@@ -137,537 +318,228 @@ Folder ReadFolder(const std::string& name) {
     return folder;
 }
 
-// ---- The right half of the start page ----
-
-enum class StartTab : std::size_t { kLessons, kDemonstrations, kFiles };
-
 struct StartPage {
-    StartTab tab = StartTab::kLessons;
-    OpenList list{};
-    std::array<char, 512> text{};  // The search text or path; NUL-terminated.
-    std::string wished_folder{};   // Empty for the working directory.
+    RowList list{};
+    bool browsing = false;      // The file browser replaces the course outline.
+    std::string folder_path{};  // Empty for the working directory.
     Folder folder{};
-    int folder_shown = 0;  // Frames since the folder was opened.
+    int folder_frames = 0;  // Frames since the folder was opened.
+    UiState demo_ui{};  // Keeps the live cluster's hover and selection apart from the session's.
 };
 
-void DrawStartScenario(const View& view, OpenList& list, const Scenario& scenario, bool opened,
-                       bool next) {
+void SetBrowsing(StartPage& page, bool browsing) {
+    page.browsing = browsing;
+    page.list = {};
+    page.folder_frames = 0;
+    ImGui::SetScrollY(0);
+}
+
+void DrawFileBrowser(const View& view, StartPage& page) {
     const Theme& theme = view.theme;
-    const float pad = theme.space.medium;
-    const float tick = 26 * theme.scale;
-    const float width = ImGui::GetContentRegionAvail().x;
-    const ScenarioText text{theme.type.body * 1.3F, theme.type.small, width - 2 * pad - tick};
-    Rect rect;
-    ImGui::PushID(scenario.id.c_str());
-    if (NextRow(view, list, "###item", {width, text.Height(view, scenario)}, rect, true)) {
-        OpenAndClose(view, scenario.id);
-    }
-    ImGui::PopID();
-    if (!ImGui::IsRectVisible(ToImgui(rect.min), ToImgui(rect.max))) return;
-    ImguiCanvas canvas = WindowCanvas(view);
-    const Vec2 sign{rect.min.x + pad + tick * 0.3F, rect.min.y + theme.space.small + text.line / 2};
-    if (opened) {
-        DrawIcon(canvas, Icon::kCheck, sign, 12 * theme.scale, theme.good);
-    } else {
-        canvas.Arc(sign, 4 * theme.scale, {0, 1},
-                   {next ? theme.accent : theme.ink_soft, theme.line});
-    }
-    const float left = rect.min.x + pad + tick;
-    float end = rect.max.x - pad;
-    if (next) {
-        const TextStyle pill{theme.accent, theme.type.small, FontKind::kSemiBold, Align::kRight};
-        canvas.Text({end, sign.y}, view.Say(_("next")), pill);
-        end -= canvas.MeasureText(view.Say(_("next")), pill).x + pad;
-    }
-    text.Draw(view, scenario, {left, rect.min.y + theme.space.small},
-              next ? theme.accent : theme.ink, end - left);
-}
-
-bool WasOpened(const View& view, const Scenario& scenario) {
-    const auto& opened = view.ui.opened;
-    return std::find(opened.begin(), opened.end(), scenario.id) != opened.end();
-}
-
-void DrawStartHead(const View& view, const std::string& text) {
-    const Theme& theme = view.theme;
-    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
-    const float tall = theme.type.large * 1.5F + theme.space.small;
-    ImguiCanvas canvas = WindowCanvas(view);
-    DrawEllipsized(canvas, corner + Vec2{theme.space.medium, tall / 2}, text,
-                   {theme.ink_soft, theme.type.large, FontKind::kSemiBold},
-                   ImGui::GetContentRegionAvail().x - 2 * theme.space.medium);
-    ImGui::Dummy({1, tall});
-}
-
-// Returns the first unfinished lesson, or null.
-const Scenario* NextLesson(const View& view) {
-    const auto& all = view.app_state.scenarios;
-    const auto next = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
-        return one.InCourse() && !WasOpened(view, one);
-    });
-    return next == all.end() ? nullptr : &*next;
-}
-
-// Draws the row for adaptive practice, then a row for each kind of exercise.
-void DrawPractice(const View& view, OpenList& list) {
-    const Theme& theme = view.theme;
-    DrawStartHead(view, view.Say(_("Practice without end")));
-    DrawStartScenario(view, list,
-                      {.id = std::string(kPracticePrefix),
-                       .title = _("Practise"),
-                       .summary = _("What was hard comes back, what you know can rest.")},
-                      false, false);
-    const float width = ImGui::GetContentRegionAvail().x;
-    const std::size_t columns = width < 440 * theme.scale ? 1 : 2;
-    const Vec2 size{width / static_cast<float>(columns), theme.type.small * 1.9F};
-    const float left = theme.space.medium + 26 * theme.scale;
-    for (std::size_t i = 0; i < raft::course::kExercises; ++i) {
-        const auto& row = RowOf(static_cast<raft::course::Exercise>(i));
-        const std::string id = std::string(kPracticePrefix) + row.id;
-        if (i % columns > 0) ImGui::SameLine(0, 0);
-        Rect rect;
-        ImGui::PushID(id.c_str());
-        if (NextRow(view, list, "###item", size, rect, true)) OpenAndClose(view, id);
-        ImGui::PopID();
-        ImguiCanvas canvas = WindowCanvas(view);
-        DrawEllipsized(canvas, {rect.min.x + left, rect.center().y}, view.Say(row.title),
-                       {theme.ink_soft, theme.type.small, FontKind::kSemiBold}, size.x - left);
-    }
-}
-
-void DrawGames(const View& view, OpenList& list) {
-    DrawStartHead(view, view.Say(_("Games")));
-    for (const Scenario& scenario : view.app_state.scenarios) {
-        if (scenario.lesson != "yours") continue;
-        DrawStartScenario(view, list, scenario, WasOpened(view, scenario), false);
-    }
-    const Scenario today{
-        .id = std::string(kHiddenBugPrefix) + "today",
-        .title = _("One rule is missing: today's"),
-        .summary = _("The same one for everybody. Find out which, with as few faults as you can.")};
-    const Scenario other{.id = std::string(kHiddenBugPrefix) + "new",
-                         .title = _("One rule is missing: another one"),
-                         .summary = _("As often as you like.")};
-    for (const Scenario& game : {today, other}) DrawStartScenario(view, list, game, false, false);
-}
-
-Scenario TheDare() {
-    return {.id = std::string(kChallengeId),
-            .title = _("Make one “done” a lie"),
-            .summary = _("The last page: correct Raft, and every fault that you like. No hints.")};
-}
-
-// Draws the lessons by part, followed by the challenge, practice, experiments and games.
-void DrawCourse(const View& view, OpenList& list) {
-    struct CoursePart {
-        int from;
-        MsgId title;
-    };
-    constexpr std::array<CoursePart, 7> kParts{{{1, _("One leader")},
-                                                {4, _("The promise")},
-                                                {10, _("The hard part")},
-                                                {14, _("Crashes")},
-                                                {17, _("Reading")},
-                                                {20, _("Changing the team")},
-                                                {24, _("In the field")}}};
-    const Scenario* const next = NextLesson(view);
-    if (!view.ui.knowledge.rules.empty()) {
-        DrawStartScenario(
-            view, list,
-            {.id = kKnowledgeId, .title = _("What I know"), .summary = KnowledgeSummary(view.ui)},
-            false, false);
-    }
-    std::size_t part = 0;
-    for (const Scenario& scenario : view.app_state.scenarios) {
-        const int number = std::atoi(scenario.lesson.c_str());
-        if (number == 0) continue;
-        if (part < kParts.size() && number >= kParts.at(part).from) {
-            DrawStartHead(view, view.Say(kParts.at(part++).title));
-        }
-        if (&scenario == next && ImGui::IsWindowAppearing()) list.row = list.rows;
-        DrawStartScenario(view, list, scenario, WasOpened(view, scenario), &scenario == next);
-    }
-    if (view.app_state.field_guide != nullptr) {
-        DrawStartScenario(view, list,
-                          {.id = std::string(raft::course::kProfileScenarioPrefix),
-                           .title = _("Nine real systems, measured"),
-                           .summary = _("What Vault, etcd and others do, beside the paper.")},
-                          false, false);
-    }
-    DrawStartHead(view, view.Say(_("A dare")));
-    const Scenario dare = TheDare();
-    const bool dared = WasOpened(view, dare);
-    DrawStartScenario(view, list, dare, dared, next == nullptr && !dared);
-    DrawPractice(view, list);
-    DrawStartHead(view, view.Say(_("Measure it")));
-    DrawStartScenario(
-        view, list,
-        {.id = kExperimentsId,
-         .title = _("Experiments: how often?"),
-         .summary =
-             _("Thousands of runs as curves: Figure 16 of the paper, and which timeout to set.")},
-        false, false);
-    DrawGames(view, list);
-}
-
-void DrawDemonstrations(const View& view, OpenList& list) {
-    for (const Topic& chapter : view.app_state.course) {
-        DrawStartHead(view, view.Say(chapter.title));
-        for (const std::size_t position : chapter.scenarios) {
-            const Scenario& scenario = view.app_state.scenarios[position];
-            DrawStartScenario(view, list, scenario, WasOpened(view, scenario), false);
-        }
-        ImGui::Dummy({1, view.theme.space.medium});
-    }
-}
-
-// Returns whether every word of `search` occurs in the scenario's metadata, in any language.
-bool FitsSearch(const Scenario& scenario, std::string_view search) {
-    std::string all = scenario.id;
-    for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-        const auto language = static_cast<Language>(i);
-        all += " " + scenario.title.In(language) + " " + scenario.summary.In(language);
-    }
-    for (const std::string& row : scenario.covers) all += " " + row;
-    all = raft::ToLower(all);
-    return std::ranges::all_of(raft::SplitWords(search), [&](std::string_view word) {
-        return all.find(raft::ToLower(word)) != std::string::npos;
-    });
-}
-
-void DrawFound(const View& view, StartPage& page) {
-    if (page.text[0] == '\0') return DrawDemonstrations(view, page.list);
-    bool any = false;
-    for (const Scenario& scenario : view.app_state.scenarios) {
-        if (!FitsSearch(scenario, page.text.data())) continue;
-        DrawStartScenario(view, page.list, scenario, WasOpened(view, scenario), false);
-        any = true;
-    }
-    if (any) return;
-    const FontScope font(view, FontKind::kRegular, view.theme.type.body);
-    ImGui::TextUnformatted(view.Say(_("No scenario speaks of that.")));
-}
-
-void DrawFiles(const View& view, StartPage& page) {
-    const Theme& theme = view.theme;
-    ImguiCanvas canvas = WindowCanvas(view);
-    const float width = ImGui::GetContentRegionAvail().x;
-    if (!page.folder.problem.empty()) {
-        const std::string problem = page.folder.problem.In(view.ui.language);
-        const float room = width - 2 * theme.space.medium;
-        DrawWrappedText(
-            view,
-            FromImgui(ImGui::GetCursorScreenPos()) + Vec2{theme.space.medium, theme.space.small},
-            problem, FontKind::kRegular, theme.type.small, theme.alarm, room);
-        ImGui::Dummy({1, 2 * theme.space.small + WrappedHeight(view, problem, FontKind::kRegular,
-                                                               theme.type.small, room)});
-    }
+    RowList& list = page.list;
+    // Reread periodically, since files may change while the list is shown.
+    constexpr int kRefreshFrames = 60;
+    if (page.folder_frames++ % kRefreshFrames == 0) page.folder = ReadFolder(page.folder_path);
+    // With a path in the field, Enter opens that path rather than the current row.
+    if (list.text[0] != '\0' && std::exchange(list.entered, false))
+        OpenAndClose(view, {list.text.data()});
+    if (DrawOutlineRow(view, list, {"back", view.Say(_("Back to the course"))}, Icon::kCaretLeft))
+        return SetBrowsing(page, false);
+    DrawListField(view, list, _("Path to a .raft file (or drop a real cluster's logs here)"));
+    DrawParagraph(view, page.folder.path, {theme.ink_soft, theme.type.small, FontKind::kMono},
+                  theme.space.small);
+    if (!page.folder.problem.empty())
+        DrawParagraph(view, page.folder.problem.In(view.ui.language),
+                      {theme.alarm, theme.type.small}, 0);
     for (const FileRow& file : page.folder.files) {
-        Rect rect;
-        ImGui::PushID(file.path.c_str());
-        const bool chosen =
-            NextRow(view, page.list, "###file", {width, theme.type.body * 1.9F}, rect, true);
-        ImGui::PopID();
-        const Vec2 sign{rect.min.x + theme.space.medium + 8 * theme.scale, rect.center().y};
-        DrawIcon(canvas, file.folder ? Icon::kExport : Icon::kLog, sign, 15 * theme.scale,
-                 theme.ink_soft);
-        DrawEllipsized(canvas, sign + Vec2{20 * theme.scale, 0},
-                       file.name == ".." ? view.Say(_("one folder up")) : file.name.c_str(),
-                       {theme.ink, theme.type.body}, rect.max.x - sign.x - 30 * theme.scale);
-        if (chosen && !file.folder) OpenAndClose(view, file.path);
-        if (!chosen || !file.folder) continue;
-        page.wished_folder = file.path;
-        page.folder_shown = 0;
-        page.list.row = 0;
+        const std::string name = file.name == ".." ? view.Say(_("Parent folder")) : file.name;
+        if (!DrawOutlineRow(view, list, {file.path, name},
+                            file.folder ? Icon::kCaretRight : Icon::kLog))
+            continue;
+        if (!file.folder) return OpenAndClose(view, {file.path});
+        page.folder_path = file.path;
+        page.folder_frames = 0;
     }
 }
 
-MsgId TitleOf(StartTab tab) {
-    switch (tab) {
-        case StartTab::kLessons:
-            return _("Course");
-        case StartTab::kDemonstrations:
-            return _("Demonstrations");
-        case StartTab::kFiles:
-            return _("Open a file");
-    }
-    RAFT_CHECK(false);
+// ---- The introduction and the course outline ----
+
+// What the main button does.
+struct CourseStep {
+    MsgId label{};
+    const Scenario* lesson = nullptr;  // Null once all lessons are finished.
+    OpenScenario request{};
+};
+
+// Returns the unfinished lesson, or else the first that is not done, or else the final challenge.
+CourseStep NextCourseStep(const View& view) {
+    const UiState& ui = view.ui;
+    const auto& all = view.app_state.scenarios;
+    const auto reading =
+        std::ranges::find(all, raft::course::CurrentScenarioId(ui.reading), &Scenario::id);
+    if (reading != all.end() && ui.reading_page > 1)
+        return {_("Continue the course"), &*reading, {ui.reading, ui.reading_page}};
+    const auto next = std::ranges::find_if(
+        all, [&](const Scenario& one) { return one.InCourse() && !IsDone(view, one); });
+    if (next == all.end()) return {_("Final challenge"), nullptr, {std::string(kChallengeId)}};
+    return {
+        next->lesson == "1" ? _("Start the course") : _("Continue the course"), &*next, {next->id}};
 }
 
-void DrawStartTabs(const View& view, StartPage& page, const Rect& rect) {
+bool DrawLargeButton(const View& view, RowList& list, const char* id, const MsgId& label,
+                     const Rect& rect, bool primary) {
     const Theme& theme = view.theme;
+    const bool chosen = RowButton(view, list, id, rect, primary);
     ImguiCanvas canvas = WindowCanvas(view);
-    float x = rect.min.x + theme.space.medium;
-    for (const StartTab tab : {StartTab::kLessons, StartTab::kDemonstrations, StartTab::kFiles}) {
-        const bool current = page.tab == tab;
-        const TextStyle style{current ? theme.ink : theme.ink_soft, theme.type.large,
-                              FontKind::kSemiBold};
-        const char* name = view.Say(TitleOf(tab));
-        const float width = canvas.MeasureText(name, style).x;
-        ImGui::SetCursorScreenPos({x - theme.space.small, rect.min.y});
-        if (ImGui::InvisibleButton(("###tab-" + std::to_string(static_cast<int>(tab))).c_str(),
-                                   {width + 2 * theme.space.small, rect.height()})) {
-            if (tab == StartTab::kFiles && view.app_state.choose_file) {
-                view.app_state.choose_file();
-                continue;
-            }
-            page.tab = tab;
-            page.list.row = 0;
-            page.text.fill('\0');
-        }
-        canvas.Text({x, rect.center().y}, name, style);
-        if (current) {
-            canvas.FillRect({{x, rect.max.y - theme.thick}, {x + width, rect.max.y}}, 1,
-                            theme.accent);
-        }
-        x += width + theme.space.huge;
-    }
-    canvas.Line({rect.min.x, rect.max.y}, rect.max, {theme.border, theme.thin});
+    if (!primary)
+        canvas.StrokeRect(rect.Inset(theme.thin), theme.radius, {theme.border, theme.line});
+    TextStyle style{primary ? theme.ink_on_accent : theme.ink, theme.type.title,
+                    FontKind::kSemiBold, Align::kCenter};
+    const float room = rect.width() - 2 * theme.space.small;
+    style.size *= Clamp(room / canvas.MeasureText(view.Say(label), style).x, 0.5F, 1.0F);
+    canvas.Text(rect.center(), view.Say(label), style);
+    return chosen;
 }
 
-// Draws the search or path field. Returns true on Enter.
-bool DrawStartField(const View& view, StartPage& page, const Rect& rect) {
+void DrawIntroduction(const View& view, RowList& list) {
     const Theme& theme = view.theme;
-    const FontScope font(view, FontKind::kRegular, theme.type.body);
-    PositionNextField(rect, theme.type.body, theme.space.medium);
-    const bool entered =
-        ImGui::InputTextWithHint(
-            "###start-field",
-            view.Say(page.tab == StartTab::kFiles
-                         ? _("a path to a .raft file; or drop the logs of a real cluster here")
-                         : _("search: leader, snapshot, vote …")),
-            page.text.data(), page.text.size(), ImGuiInputTextFlags_EnterReturnsTrue) ||
-        FieldMissedEnter();
-    if (ImGui::IsItemEdited()) page.list.row = 0;
-    ImGui::PopStyleVar();
-    return entered;
+    const AppState& app_state = view.app_state;
+    DrawParagraph(view, view.Say(_("See how Raft works")),
+                  {theme.ink, theme.type.title * 1.9F, FontKind::kSemiBold}, theme.space.tight);
+    DrawParagraph(view, view.Say(_("Watch a cluster elect a leader. Then try to break it.")),
+                  {theme.ink_soft, theme.type.large}, theme.space.medium);
+    const Rect row = ReserveRow(46 * theme.scale);
+    const Vec2 size{(row.width() - theme.space.medium) / 2, row.height()};
+    const CourseStep step = NextCourseStep(view);
+    // A presentation remote has no other key than Page Down.
+    const bool remote = ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && !HasOpenDialog(view.ui) &&
+                        !ImGui::GetIO().WantTextInput;
+    const bool is_open = app_state.source == step.request.path;
+    if (DrawLargeButton(view, list, "course", step.label, {row.min, row.min + size}, true) ||
+        remote) {
+        // Reopening the lesson that is already open would discard its answers.
+        if (!is_open) view.PostIntent(step.request);
+        view.ui.start_open = false;
+    }
+    if (DrawLargeButton(view, list, "sandbox", _("Open the sandbox"), {row.max - size, row.max},
+                        false))
+        Perform(view, Action::kSandbox);
+    ReserveRow(theme.space.small);
+    if (step.lesson != nullptr && (step.lesson->lesson != "1" || step.request.page > 1)) {
+        const std::string title =
+            NumberedTitle(step.lesson->lesson, step.lesson->title.In(view.ui.language));
+        DrawParagraph(view, view.translator.Say(_("Up next: {lesson}"), {{"lesson", title}}),
+                      {theme.ink_soft, theme.type.small}, theme.space.small);
+    }
+    const bool has_work = app_state.continued || app_state.modified || app_state.narration.page > 1;
+    if (has_work && !is_open) {
+        const std::string title = view.translator.Say(
+            _("Resume: {title}"), {{"title", app_state.title.In(view.ui.language)}});
+        if (DrawOutlineRow(view, list, {"resume", title, "", TimeText(view.cluster.now())},
+                           Icon::kPlay))
+            view.ui.start_open = false;
+    }
+    ReserveRow(theme.space.tight);
 }
 
-// Draws the tabs and the current tab's list.
-void DrawStartLists(const View& view, StartPage& page, const Rect& area) {
-    const Theme& theme = view.theme;
-    const Rect tabs{area.min, {area.max.x, area.min.y + kStartTabs * theme.scale}};
-    DrawStartTabs(view, page, tabs);
-    Rect body{{area.min.x, tabs.max.y + theme.space.small}, area.max};
-    if (page.tab != StartTab::kLessons) {
-        const Rect field{body.min, {body.max.x, body.min.y + kStartField * theme.scale}};
-        const bool entered = DrawStartField(view, page, field);
-        if (page.tab == StartTab::kFiles && entered && page.text[0] != '\0') {
-            OpenAndClose(view, page.text.data());
-        }
-        body.min.y = field.max.y + theme.space.small;
+void DrawOutline(const View& view, StartPage& page) {
+    RowList& list = page.list;
+    DrawLessonGroup(view, list,
+                    {"core", view.Say(_("Core path")), "§5", view.Say(_("about 1 hour"))},
+                    [](const Scenario& one) { return one.core; });
+    for (const raft::course::LessonTopic& topic : raft::course::LessonTopics()) {
+        DrawLessonGroup(view, list, {std::string(topic.id), view.Say(topic.title), topic.section},
+                        [&](const Scenario& one) { return one.topic == topic.id; });
     }
-    if (page.tab == StartTab::kFiles) {
-        // Reread periodically, since files may change while the list is shown.
-        constexpr int kRefreshFrames = 60;
-        if (page.folder_shown++ % kRefreshFrames == 0) page.folder = ReadFolder(page.wished_folder);
-        ImguiCanvas canvas = WindowCanvas(view);
-        DrawEllipsized(canvas, body.min + Vec2{theme.space.medium, theme.type.small * 0.7F},
-                       page.folder.path, {theme.ink_soft, theme.type.small, FontKind::kMono},
-                       body.width() - 2 * theme.space.medium);
-        body.min.y += theme.type.small * 1.6F;
+    DrawExercises(view, list);
+    DrawChallenges(view, list);
+    const std::size_t due = view.ui.knowledge.Due(view.ui.today).size();
+    const std::string detail =
+        due == 0 ? "" : view.translator.Say(_("{n} due"), {{"n", std::to_string(due)}});
+    if (DrawOutlineRow(view, list, {"review", view.Say(_("Review")), "", detail}, Icon::kCheck))
+        view.ui.review_open = true;
+    if (DrawOutlineRow(view, list, {"file", view.Say(_("Open file…"))}, Icon::kLog))
+        view.app_state.choose_file ? view.app_state.choose_file() : SetBrowsing(page, true);
+}
+
+void DrawCoursePanel(const View& view, StartPage& page, const Rect& area) {
+    BeginPanel("###start-list", area, view.theme.panel, true);
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    page.list.BeginFrame(!HasOpenDialog(view.ui));
+    if (page.browsing) {
+        DrawFileBrowser(view, page);
+    } else {
+        DrawIntroduction(view, page.list);
+        if (!DrawSearch(view, page.list)) DrawOutline(view, page);
     }
-    BeginPanel("###start-list", body, theme.panel, true);
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, theme.space.hair});
-    if (page.tab == StartTab::kLessons) DrawCourse(view, page.list);
-    if (page.tab == StartTab::kDemonstrations) DrawFound(view, page);
-    if (page.tab == StartTab::kFiles) DrawFiles(view, page);
     ImGui::PopStyleVar();
     EndPanel();
 }
 
-// ---- The left half ----
+// ---- The live cluster ----
 
-// Page Down starts the lesson, because a presentation remote has no other key.
-bool RemoteGoesOn(const View& view) {
-    return ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && !HasOpenDialog(view.ui) &&
-           !ImGui::GetIO().WantTextInput;
-}
-
-// Draws a large two-line button. Returns true when clicked.
-bool BigButton(const View& view, const char* id, std::string_view title, std::string_view about,
-               const Rect& rect) {
+// Draws `AppState::demo` with its caption. A click or a digit key crashes or restarts a server.
+void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     const Theme& theme = view.theme;
-    const bool clicked = InvisibleButtonAt(id, rect);
+    const AppState* const demo = view.app_state.demo;
+    BeginPanel("###demo", area, theme.stage);
+    if (demo == nullptr) return EndPanel();
+    const float hint = theme.type.body * 2;
+    const float caption = std::min(64 * theme.scale, area.height() * 0.17F);
+    const float ring_bottom = area.max.y - hint - caption;
+    const MsgId text = demo->playing || view.ui.reduced_motion
+                           ? _("This cluster is live. Click a server to crash or restart it.")
+                           : _("Paused. Click a server to crash or restart it.");
     ImguiCanvas canvas = WindowCanvas(view);
-    canvas.FillRect(rect, theme.radius_large, theme.accent);
-    if (ImGui::IsItemHovered()) {
-        canvas.StrokeRect(rect, theme.radius_large, {theme.ink, theme.line});
+    TextStyle style{theme.ink_soft, theme.type.body, FontKind::kRegular, Align::kCenter};
+    const float room = area.width() - 2 * theme.space.small;
+    style.size *= Clamp(room / canvas.MeasureText(view.Say(text), style).x, 0.5F, 1.0F);
+    canvas.Text({area.center().x, area.max.y - hint * 0.6F}, view.Say(text), style);
+
+    ui.theme = view.ui.theme;
+    ui.language = view.ui.language;
+    ui.reduced_motion = view.ui.reduced_motion;
+    ui.hovered = {};
+    std::vector<Intent> intents;
+    Theme plain = theme;
+    plain.panel = theme.stage;  // The caption shares the cluster's background.
+    const View inner{
+        {plain, view.fonts}, demo->history.cluster(), *demo, view.translator, ui, intents};
+    DrawRing(inner, {area.min, {area.max.x, ring_bottom}});
+    DrawCaption(inner, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption}});
+    EndPanel();
+    for (const Intent& intent : intents) {
+        const auto* const select = std::get_if<Select>(&intent);
+        if (select != nullptr && select->target.kind == TargetKind::kServer)
+            view.PostIntent(ToggleDemoServer{static_cast<Slot>(select->target.first)});
     }
-    const float x = rect.min.x + theme.space.large;
-    const float room = rect.width() - 2 * theme.space.large;
-    const Vec2 apart{0, theme.type.body * 0.62F};
-    const Vec2 middle{x, rect.center().y};
-    DrawEllipsized(canvas, middle - apart, title,
-                   {theme.ink_on_accent, theme.type.body, FontKind::kSemiBold}, room);
-    DrawEllipsized(canvas, middle + apart, about, {theme.ink_on_accent, theme.type.small}, room);
-    return clicked;
+    const bool has_keys = !HasOpenDialog(view.ui) && !ImGui::GetIO().WantTextInput;
+    for (Slot slot = 0; has_keys && slot < inner.cluster.servers().size(); ++slot) {
+        if (ImGui::IsKeyPressed(static_cast<ImGuiKey>(ImGuiKey_1 + static_cast<int>(slot)), false))
+            view.PostIntent(ToggleDemoServer{slot});
+    }
+    if (demo->playing) view.ui.wants_frame = true;
 }
 
-// Draws shortcuts to the end of the list, for users who have started the course.
-void DrawShortcuts(const View& view, Vec2 at, float width) {
+void DrawStartBody(const View& view, const Rect& body) {
     const Theme& theme = view.theme;
-    const std::array<std::pair<MsgId, std::string>, 2> shortcuts{
-        {{_("Practise"), std::string(kPracticePrefix)},
-         {_("One rule is missing: today's"), std::string(kHiddenBugPrefix) + "today"}}};
-    const Vec2 button{width, 36 * theme.scale};
-    for (const auto& [words, id] : shortcuts) {
-        if (TextButton(view, ("###short-" + id).c_str(), view.Say(words), {at, at + button})) {
-            OpenAndClose(view, id);
-        }
-        at.y += button.y + theme.space.small;
+    StartPage& page = view.ViewState<StartPage>();
+    Rect demo = body;
+    Rect list = body;
+    const bool stacked = body.width() < body.height() || IsNarrow(body, theme);
+    if (stacked) {
+        // Search results need the space that an on-screen keyboard leaves.
+        const bool fits = body.height() > 560 * theme.scale && page.list.text[0] == '\0';
+        demo.max.y = list.min.y = body.min.y + (fits ? body.height() * 0.47F : 0);
+    } else {
+        const float width = Clamp(580 * theme.scale, body.width() * 0.4F, body.width() * 0.55F);
+        demo.max.x = list.min.x = body.max.x - width;
     }
-}
-
-// Draws the buttons that start a sandbox cluster. Returns the bottom y.
-float DrawFreePlay(const View& view, Vec2 at, float width) {
-    constexpr std::array<std::uint32_t, 4> kSizes{3, 5, 7, 9};
-    const Theme& theme = view.theme;
-    ImguiCanvas canvas = WindowCanvas(view);
-    const float line = theme.type.body * 1.4F;
-    canvas.Text(at + Vec2{0, line / 2}, view.Say(_("Free play")),
-                {theme.ink, theme.type.body, FontKind::kSemiBold});
-    const TextStyle link{theme.accent, theme.type.small, FontKind::kSemiBold};
-    const char* const real = view.Say(_("like Vault or etcd"));
-    if (TextLink(view, "###like", real,
-                 at + Vec2{width - canvas.MeasureText(real, link).x, line / 2}, link)
-            .clicked) {
-        view.ui.real_systems_page = std::max<std::uint8_t>(view.cluster.options().like, 1);
-    }
-    DrawEllipsized(canvas, at + Vec2{0, line * 1.4F},
-                   view.Say(_("A fresh cluster of this many servers")),
-                   {theme.ink_soft, theme.type.small}, width);
-    const float gap = theme.space.small;
-    const float count = static_cast<float>(kSizes.size());
-    const Vec2 button{(width - gap * (count - 1)) / count, 36 * theme.scale};
-    at.y += line * 2.1F;
-    for (const std::uint32_t size : kSizes) {
-        const std::string name = std::to_string(size);
-        ImGui::PushID(name.c_str());
-        if (TextButton(view, "###servers", name, {at, at + button})) {
-            view.Do(raft::sim::MakeCluster{{.voters = size}, true});
-            view.PostIntent(Play{});
-            view.ui.start_open = false;
-        }
-        ImGui::PopID();
-        at.x += button.x + gap;
-    }
-    return at.y + button.y;
-}
-
-MsgId TitleOf(ThemeKind kind) {
-    switch (kind) {
-        case ThemeKind::kLight:
-            return _("Light");
-        case ThemeKind::kDark:
-            return _("Dark");
-        case ThemeKind::kProjector:
-            return _("Projector");
-    }
-    RAFT_CHECK(false);
-}
-
-// Draws the language and theme buttons and the "show at start" checkbox.
-void DrawStartFoot(const View& view, Vec2 corner, float width) {
-    const Theme& theme = view.theme;
-    UiState& ui = view.ui;
-    const Vec2 button{(width - theme.space.small) / 2, 30 * theme.scale};
-    const Language other = raft::sim::NextLanguage(ui.language);
-    if (TextButton(view, "###start-language", raft::sim::kLanguageName.In(other),
-                   {corner, corner + button})) {
-        ui.language = other;
-    }
-    const Vec2 next = corner + Vec2{button.x + theme.space.small, 0};
-    if (TextButton(view, "###start-theme", view.Say(TitleOf(ui.theme)), {next, next + button})) {
-        view.PostIntent(ToggleTheme{});
-    }
-    ImguiCanvas canvas = WindowCanvas(view);
-    const float y = corner.y + button.y + theme.space.medium + theme.type.small / 2;
-    const float box = 16 * theme.scale;
-    ImGui::SetCursorScreenPos({corner.x, y - box * 0.7F});
-    if (ImGui::InvisibleButton("###greet", {width, box * 1.4F})) {
-        ui.show_start_page = !ui.show_start_page;
-    }
-    const Rect mark{{corner.x, y - box / 2}, {corner.x + box, y + box / 2}};
-    canvas.FillRect(mark, theme.radius_small, ui.show_start_page ? theme.accent : theme.raised);
-    canvas.StrokeRect(mark, theme.radius_small, {theme.ink_soft, theme.thin});
-    if (ui.show_start_page) {
-        DrawIcon(canvas, Icon::kCheck, mark.center(), box * 0.7F, theme.ink_on_accent);
-    }
-    DrawEllipsized(canvas, {corner.x + box + theme.space.small, y},
-                   view.Say(_("show this page at the start")), {theme.ink, theme.type.small},
-                   width - box - theme.space.small);
-}
-
-// Returns the bottom y, which is below `area` if the content does not fit.
-float DrawStartLeft(const View& view, const Rect& area) {
-    const Theme& theme = view.theme;
-    ImguiCanvas canvas = WindowCanvas(view);
-    const float width = area.width();
-    Vec2 at = area.min;
-    const float logo = 44 * theme.scale;
-    DrawIcon(canvas, Icon::kLogo, at + Vec2{logo / 2, logo / 2}, logo, theme.accent);
-    canvas.Text({at.x + logo + theme.space.medium, at.y + logo / 2}, "Raftarium",
-                {theme.ink, theme.type.title * 1.5F, FontKind::kSemiBold});
-    at.y += logo + theme.space.medium;
-    const char* claim = view.Say(_("See why every vote, entry and commit happened."));
-    DrawWrappedText(view, at, claim, FontKind::kRegular, theme.type.body, theme.ink_soft, width);
-    at.y +=
-        WrappedHeight(view, claim, FontKind::kRegular, theme.type.body, width) + theme.space.large;
-
-    // The session behind the page is the restored one, or else the first scenario.
-    const AppState& app_state = view.app_state;
-    const Scenario* const next = NextLesson(view);
-    std::string title = view.Say(_("Watch an election"));
-    std::string about = view.Say(_("Five servers, and nobody leads yet"));
-    const auto& all = app_state.scenarios;
-    const auto left = std::find_if(all.begin(), all.end(), [&](const Scenario& one) {
-        return one.id == view.ui.reading && view.ui.reading_page > 1;
-    });
-    const bool course = !app_state.continued && next != nullptr;
-    if (course) {
-        title = next->lesson == "1" ? view.Say(_("Begin the course")) : view.Say(_("Next lesson"));
-        about = next->lesson + " · " + next->title.In(view.ui.language);
-    }
-    const bool dares = !app_state.continued && next == nullptr && !WasOpened(view, TheDare());
-    if (dares) {
-        title = view.Say(_("The last page"));
-        about = TheDare().title.In(view.ui.language);
-    }
-    if (app_state.continued) {
-        title = view.Say(_("Continue"));
-        about = app_state.title.In(view.ui.language) + " · " +
-                view.translator.Say(_("at {time}", "a session"),
-                                    {{"time", TimeText(view.cluster.now())}});
-    }
-    if (left != all.end()) {
-        title = view.Say(_("Continue"));
-        about = left->lesson + " · " + left->title.In(view.ui.language);
-    }
-    const Vec2 button{width, kStartButton * theme.scale};
-    if (BigButton(view, "###continue", title, about, {at, at + button}) || RemoteGoesOn(view)) {
-        view.ui.start_open = false;
-        if (app_state.continued && app_state.source == view.ui.reading) {
-            // That session is already open, with all its answers.
-        } else if (left != all.end()) {
-            view.PostIntent(OpenScenario{left->id, view.ui.reading_page});
-        } else if (course) {
-            view.PostIntent(OpenScenario{next->id});
-        } else if (dares) {
-            view.PostIntent(OpenScenario{std::string(kChallengeId)});
-        }
-    }
-    at.y += button.y + theme.space.huge;
-    const float above = DrawFreePlay(view, at, width);
-    at.y = above + theme.space.huge;
-    const float foot = 30 * theme.scale + theme.space.medium + theme.type.small * 1.4F;
-    const bool began = std::any_of(all.begin(), all.end(), [&](const Scenario& one) {
-        return one.InCourse() && WasOpened(view, one);
-    });
-    if (began && at.y + 100 * theme.scale < area.max.y - foot) DrawShortcuts(view, at, width);
-    const float end = std::max(area.max.y, above + theme.space.small + foot);
-    DrawStartFoot(view, {area.min.x, end - foot}, width);
-    return end;
+    if (demo.height() > 0) DrawDemo(view, page.demo_ui, demo);
+    const float margin = list.width() > 520 * theme.scale ? 36 * theme.scale : theme.space.large;
+    list.min = list.min + Vec2{margin, theme.space.large};
+    list.max.x -= margin;
+    if (list.width() > 0 && list.height() > 0) DrawCoursePanel(view, page, list);
 }
 
 }  // namespace
@@ -684,74 +556,42 @@ void DrawStartPage(const View& view, Vec2 screen) {
     ImGui::Begin("###start-page", nullptr, kBareWindow);
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
-
     if (view.ui.review_open) {
         DrawReviewPage(view, screen);
-        return ImGui::End();
-    }
-    if (view.ui.real_systems_page) {
+    } else if (view.ui.real_systems_page) {
         DrawRealSystemsPage(view, screen);
-        return ImGui::End();
-    }
-    StartPage& page = view.ViewState<StartPage>();
-    page.list.moved = NavigateRows(page.list.row, page.list.rows, false);
-    // In the path field, Enter opens the path rather than the selected row.
-    page.list.entered = ImGui::IsKeyPressed(ImGuiKey_Enter, false) &&
-                        (page.tab == StartTab::kDemonstrations || page.text[0] == '\0');
-    page.list.rows = 0;
-    // Center the page, with margins.
-    const Vec2 margins = Vec2{2, 2} * theme.space.huge;
-    const Vec2 size{std::min(screen.x - margins.x, 1080 * theme.scale),
-                    std::min(screen.y - margins.y, 720 * theme.scale)};
-    const Vec2 corner = (screen - size) * 0.5F;
-    if (size.x < kStartSideBySide * theme.scale) {
-        const float tall = std::min(kStartAbove * theme.scale, size.y * 0.6F);
-        const float top =
-            DrawStartLeft(view, {corner, corner + Vec2{size.x, tall}}) + theme.space.medium;
-        const Rect lists{{corner.x, top}, corner + size};
-        if (lists.height() > kStartTabs * theme.scale) DrawStartLists(view, page, lists);
     } else {
-        const float left = std::min(kStartLeft * theme.scale, size.x * 0.36F);
-        DrawStartLeft(view, {corner, corner + Vec2{left, size.y}});
-        DrawStartLists(view, page, {corner + Vec2{left + margins.x, 0}, corner + size});
+        const float bar = TopBarHeight(screen, theme.scale);
+        DrawTopBar(view, {{0, 0}, {screen.x, bar}});
+        DrawStartBody(view, {{0, bar}, screen});
     }
-    if (page.list.rows > 0) page.list.row = std::min(page.list.row, page.list.rows - 1);
     ImGui::End();
 }
 
 void DrawScenarioPicker(const View& view, float top, Vec2 screen) {
     if (!view.ui.scenarios_open) return;
     const Theme& theme = view.theme;
-    const float wide = std::min(440 * theme.scale, screen.x - 2 * theme.space.large);
-    const float row =
-        wide - theme.space.large - 2 * theme.space.small - ImGui::GetStyle().ScrollbarSize;
-    const ScenarioText text{theme.type.body, theme.type.tiny, row - 2 * theme.space.small};
-    float tall = theme.type.title + 2 * theme.space.large + theme.space.medium;
-    for (const Scenario& scenario : view.app_state.scenarios) {
-        tall += text.Height(view, scenario) + theme.space.hair;
-    }
+    const float wide = std::min(520 * theme.scale, screen.x - 2 * theme.space.small);
     top += theme.space.tight;
-    const Vec2 size{wide, std::min(tall, (screen.y - top) * 0.85F)};
+    const Vec2 size{wide, std::min(640 * theme.scale, screen.y - top - theme.space.small)};
     const Vec2 at{std::min(150 * theme.scale, screen.x - wide - theme.space.small), top};
     if (!BeginDialog(view, "###scenario-sheet", at, {0, 0}, size)) view.ui.scenarios_open = false;
     const Vec2 below = DrawDialogTitle(view, view.Say(_("Scenarios")));
-    const Rect body{below, at + size - Vec2{theme.space.small, theme.space.small}};
-    BeginPanel("###scenario-list", body, theme.raised, true);
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, theme.space.hair});
-    auto& list = view.ViewState<OpenList>();
-    if (ImGui::IsWindowAppearing()) list.row = kNoRow;
-    list.moved = NavigateRows(list.row, view.app_state.scenarios.size());
-    list.entered = ImGui::IsKeyPressed(ImGuiKey_Enter, false);
-    list.rows = 0;
-    for (const Scenario& scenario : view.app_state.scenarios) {
-        Rect rect;
-        ImGui::PushID(scenario.id.c_str());
-        if (NextRow(view, list, "###scenario", {row, text.Height(view, scenario)}, rect, false)) {
-            OpenAndClose(view, scenario.id);
+    if (DialogCloseButton(view)) view.ui.scenarios_open = false;
+    BeginPanel("###scenario-list", {below, at + size - Vec2{theme.space.large, theme.space.small}},
+               theme.raised, true);
+    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
+    auto& list = view.ViewState<RowList>();
+    // The key that opened the dialog must not also activate a row.
+    list.BeginFrame(!ImGui::IsWindowAppearing());
+    if (!DrawSearch(view, list)) {
+        for (const Topic& topic : view.app_state.course) {
+            const OutlineRow row{std::string(1, topic.letter), view.Say(topic.title), "",
+                                 std::to_string(topic.scenarios.size())};
+            if (!DrawGroup(view, list, row)) continue;
+            for (const std::size_t i : topic.scenarios)
+                DrawScenarioRow(view, list, view.app_state.scenarios[i]);
         }
-        ImGui::PopID();
-        text.Draw(view, scenario, rect.min + Vec2{theme.space.small, theme.space.small},
-                  scenario.id == view.app_state.source ? theme.accent : theme.ink, text.room);
     }
     ImGui::PopStyleVar();
     EndPanel();

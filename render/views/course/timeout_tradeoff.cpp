@@ -1,4 +1,4 @@
-// An interactive chart of the election timeout trade-off: needless elections against downtime.
+// An interactive chart of the election timeout trade-off: unnecessary elections against downtime.
 
 #include <algorithm>
 #include <array>
@@ -17,48 +17,49 @@ namespace {
 using raft::verify::TimeoutCosts;
 
 // Choices for the minimum election timeout in milliseconds; the maximum is twice that.
-constexpr std::array<raft::Micros, 8> kWaits{60, 100, 150, 300, 500, 1000, 2000, 5000};
+constexpr std::array<raft::Micros, 8> kTimeouts{60, 100, 150, 300, 500, 1000, 2000, 5000};
 
 struct Route {
     raft::Micros round_trip;  // In milliseconds.
     MsgId name;
 };
-constexpr std::array<Route, 7> kRoutes{{{1, _("one room")},
-                                        {10, _("one region")},
+constexpr std::array<Route, 7> kRoutes{{{1, _("same data center")},
+                                        {10, _("same region")},
                                         {30, _("Shanghai to Beijing")},
                                         {80, _("London to New York")},
                                         {200, _("Shanghai to Frankfurt")},
-                                        {400, _("five continents")},
-                                        {600, _("by satellite")}}};
+                                        {400, _("across five continents")},
+                                        {600, _("satellite link")}}};
 
 struct TradeoffState {
     // The cluster's {timeout, round trip} in ms. The sliders move to them when they change.
     std::pair<raft::Micros, raft::Micros> followed{};
-    std::size_t wait = 0;
+    std::size_t timeout = 0;
     std::size_t route = 0;
-    std::array<std::array<TimeoutCosts, kWaits.size()>, kRoutes.size()> prices{};
+    std::array<std::array<TimeoutCosts, kTimeouts.size()>, kRoutes.size()> costs{};
 };
 
 void FollowCluster(TradeoffState& state, const raft::sim::ClusterOptions& options) {
     const std::pair now{options.node.election_timeout_min / raft::kMillisecond,
                         (options.latency.low + options.latency.high) / raft::kMillisecond};
     if (std::exchange(state.followed, now) == now) return;
-    state.wait = state.route = 0;
-    while (state.wait + 1 < kWaits.size() && kWaits[state.wait] < now.first) state.wait += 1;
+    state.timeout = state.route = 0;
+    while (state.timeout + 1 < kTimeouts.size() && kTimeouts[state.timeout] < now.first)
+        state.timeout += 1;
     while (state.route + 1 < kRoutes.size() && kRoutes[state.route].round_trip < now.second)
         state.route += 1;
 }
 
 // Simulates one frame's share of the runs. Returns false once all are done.
-bool CountOn(TradeoffState& state) {
+bool SimulateSlice(TradeoffState& state) {
     constexpr std::uint32_t kRuns = 100;
     constexpr std::uint64_t kEventsAtOnce = 100'000;
-    auto& prices = state.prices[state.route];
+    auto& costs = state.costs[state.route];
     for (std::uint64_t events = 0;;) {
-        const auto fewest = std::ranges::min_element(prices, {}, &TimeoutCosts::runs);
+        const auto fewest = std::ranges::min_element(costs, {}, &TimeoutCosts::runs);
         if (fewest->runs == kRuns) return false;
         if (events >= kEventsAtOnce && fewest->runs > 0) return true;
-        const raft::Micros wait = kWaits[static_cast<std::size_t>(fewest - prices.begin())];
+        const raft::Micros wait = kTimeouts[static_cast<std::size_t>(fewest - costs.begin())];
         events += fewest->AddRun(kRoutes[state.route].round_trip * raft::kMillisecond,
                                  wait * raft::kMillisecond);
     }
@@ -71,30 +72,30 @@ std::string OneDecimal(float value) {
 }
 
 // Draws a bar for each timeout, labeled with its mean.
-void DrawPriceBars(const View& view, const Rect& area, const TradeoffState& state,
-                   const MsgId& title, float (*sum)(const TimeoutCosts&), float size) {
+void DrawCostBars(const View& view, const Rect& area, const TradeoffState& state,
+                  const MsgId& title, float (*sum)(const TimeoutCosts&), float size) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     DrawEllipsized(canvas, area.min + Vec2{0, size * 0.6F}, view.Say(title),
                    {theme.ink, size, FontKind::kSemiBold}, area.width());
-    const auto& prices = state.prices[state.route];
+    const auto& costs = state.costs[state.route];
     const auto mean = [&](const TimeoutCosts& one) {
         return sum(one) / static_cast<float>(one.runs);
     };
     float most = 1;
-    for (const TimeoutCosts& one : prices) most = std::max(most, mean(one));
-    const float pitch = area.width() / static_cast<float>(kWaits.size());
+    for (const TimeoutCosts& one : costs) most = std::max(most, mean(one));
+    const float pitch = area.width() / static_cast<float>(kTimeouts.size());
     const float floor = area.max.y - size * 0.4F;
-    for (std::size_t i = 0; i < prices.size(); ++i) {
-        const bool chosen = i == state.wait;
+    for (std::size_t i = 0; i < costs.size(); ++i) {
+        const bool chosen = i == state.timeout;
         const float x = area.min.x + pitch * (static_cast<float>(i) + 0.5F);
         const float top =
-            floor - theme.line - std::max(area.height() - size * 3, 0.0F) * mean(prices[i]) / most;
+            floor - theme.line - std::max(area.height() - size * 3, 0.0F) * mean(costs[i]) / most;
         canvas.FillRect({{x - pitch * 0.36F, top}, {x + pitch * 0.36F, floor}}, 0,
                         chosen ? theme.accent : theme.ink_soft.WithAlpha(0.35F));
         // If a run was cut off, the mean is only a lower bound.
         canvas.Text({x, top - size * 0.6F},
-                    (prices[i].given_up > 0 ? ">" : "") + OneDecimal(mean(prices[i])),
+                    (costs[i].given_up > 0 ? ">" : "") + OneDecimal(mean(costs[i])),
                     {chosen ? theme.accent : theme.ink_soft, chosen ? size : size * 0.8F,
                      FontKind::kSemiBold, Align::kCenter});
     }
@@ -103,7 +104,7 @@ void DrawPriceBars(const View& view, const Rect& area, const TradeoffState& stat
 // Draws a slider with `steps` positions, aligned with the bars, and `text` below it.
 void DrawStepSlider(const View& view, const char* id, const Rect& area, std::size_t steps,
                     std::size_t& step, const std::string& text, const TextStyle& style) {
-    const float margin = area.width() / static_cast<float>(kWaits.size()) / 2;
+    const float margin = area.width() / static_cast<float>(kTimeouts.size()) / 2;
     const auto last = static_cast<float>(steps - 1);
     const Rect line{{area.min.x + margin, area.min.y}, {area.max.x - margin, area.center().y}};
     if (const auto share = Slider(view, id, line, static_cast<float>(step) / last)) {
@@ -120,7 +121,7 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     auto& state = view.ViewState<TradeoffState>();
     FollowCluster(state, view.cluster.options());
-    if (CountOn(state)) view.ui.wants_frame = true;
+    if (SimulateSlice(state)) view.ui.wants_frame = true;
     BeginPanel("###waiting", area, theme.stage);
     const float half = std::min(area.width() / 2 - theme.space.medium, 440 * theme.scale);
     const float size =
@@ -131,29 +132,29 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
         return Rect{{area.center().x - half, y - height}, {area.center().x + half, y}};
     };
     const float bars = (area.height() - size * 7.6F) / 2;
-    DrawPriceBars(
-        view, row(bars), state, _("Needless elections"),
+    DrawCostBars(
+        view, row(bars), state, _("Unnecessary elections"),
         [](const TimeoutCosts& one) { return static_cast<float>(one.needless_elections); }, size);
-    DrawPriceBars(
-        view, row(bars), state, _("Seconds without a leader after a crash"),
+    DrawCostBars(
+        view, row(bars), state, _("Time without a leader after a crash (s)"),
         [](const TimeoutCosts& one) { return static_cast<float>(one.without_leader) / 1e6F; },
         size);
     const Translator& translator = view.translator;
-    const std::uint32_t runs = state.prices[state.route][state.wait].runs;
-    DrawStepSlider(view, "###wait", row(size * 2.9F), kWaits.size(), state.wait,
-                   translator.Say(_("Wait {least} to {most} ms"),
-                                  {{"least", std::to_string(kWaits[state.wait])},
-                                   {"most", std::to_string(2 * kWaits[state.wait])}}),
+    const std::uint32_t runs = state.costs[state.route][state.timeout].runs;
+    DrawStepSlider(view, "###wait", row(size * 2.9F), kTimeouts.size(), state.timeout,
+                   translator.Say(_("Election timeout: {least} to {most} ms"),
+                                  {{"least", std::to_string(kTimeouts[state.timeout])},
+                                   {"most", std::to_string(2 * kTimeouts[state.timeout])}}),
                    {theme.accent, size, FontKind::kSemiBold, Align::kCenter});
     const Route& route = kRoutes[state.route];
     DrawStepSlider(
         view, "###network", row(size * 2.9F), kRoutes.size(), state.route,
-        translator.Say(_("There and back in {n} ms: {route}"),
+        translator.Say(_("Round-trip time: {n} ms ({route})"),
                        {{"n", std::to_string(route.round_trip)}, {"route", view.Say(route.name)}}),
         {theme.ink, size * 0.9F, FontKind::kSemiBold, Align::kCenter});
     WindowCanvas(view).Text(
         row(size).center(),
-        translator.Say(_("Mean of {n} runs: 5 s, then the leader crashes. 2% of messages lost."),
+        translator.Say(_("Mean of {n} runs with 2% message loss. The leader crashes after 5 s."),
                        {{"n", std::to_string(runs)}}),
         {theme.ink_soft, size * 0.7F, FontKind::kRegular, Align::kCenter});
     EndPanel();

@@ -1,0 +1,33 @@
+// `DemoCluster`: the live cluster on the start page.
+#pragma once
+
+#include "app/session/session.h"
+#include "raft/protocol/configuration.h"
+#include "raft/sim/cluster/time.h"
+
+namespace app::session {
+
+// A cluster of five servers in a session of its own. It is never saved, and nothing that happens to
+// it affects the user's session.
+class DemoCluster {
+  public:
+    // It pauses after this much wall-clock time without input, so that an idle page uses no CPU.
+    static constexpr raft::sim::Micros kIdleLimit = 30 * raft::sim::kSecond;
+
+    DemoCluster();
+
+    // Plays for `real` microseconds of wall-clock time. `input` is whether the user was active in
+    // that time. With `reduced_motion` it stays paused, and jumps to the outcome of each change.
+    void Advance(raft::sim::Micros real, bool input, bool reduced_motion);
+    // Crashes the server if it is running, and otherwise restarts it. REQUIRES: it exists.
+    void Toggle(raft::NodeId server);
+
+    [[nodiscard]] Session& session() { return session_; }
+
+  private:
+    Session session_;
+    raft::sim::Micros idle_ = 0;  // Wall-clock time since the last input.
+    bool changed_ = true;         // Created or toggled since the last `Advance`.
+};
+
+}  // namespace app::session
