@@ -128,6 +128,15 @@ TEST_CASE("lesson: an injected bug and a review question are labelled") {
     CHECK(lesson.ShowsText("Review question"));
 }
 
+TEST_CASE("lesson: the last page cites the rule and shows its handler") {
+    Lesson lesson(State::kEnds);
+    lesson.app_state.narration.section = "dissertation 3.4";
+    lesson.app_state.narration.rule = "request-vote";
+    lesson.Show();
+    CHECK(lesson.ShowsText("The rule (Ongaro's dissertation, 3.4)"));
+    CHECK(lesson.ShowsText("votedFor"));
+}
+
 TEST_CASE("lesson: choosing a task's option restarts the task with that option") {
     Lesson lesson(State::kTask);
     const raft::sim::SetOption noop{.name = raft::sim::OptionName::kNoop, .on = true};

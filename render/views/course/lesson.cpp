@@ -687,6 +687,11 @@ void DrawLessonBar(const View& view, const Rect& bar) {
 
 // ---- The illustration ----
 
+// Returns whether a handler of the Rules panel replaces the cluster, as on a lesson's last page.
+bool ShowsRule(const Narration& narration) {
+    return narration.state == State::kEnds && !narration.scene && !narration.rule.empty();
+}
+
 // Draws the latest client requests and their results, as many as fit, with the newest on the right.
 void DrawRequests(const View& view, const Rect& area) {
     constexpr std::size_t kMost = 4;
@@ -827,11 +832,20 @@ void DrawLessonBanners(const View& view, Rect& area) {
                          theme.accent_soft, theme.ink, area);
     }
     const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
-    if (bugs.empty()) return;
+    if (bugs.empty() || ShowsRule(narration)) return;
     DrawLessonBanner(view, "###bug",
                      view.translator.Say(_("Bug injected: {bugs}. This is not correct Raft."),
                                          {{"bugs", raft::sim::BugNames(bugs, ", ")}}),
                      theme.alarm_soft, theme.stamp, area);
+}
+
+// Draws the handler that implements the lesson's rule.
+void DrawLessonRule(const View& view, const Rect& area) {
+    const Rect inner = area.Inset(view.theme.space.medium);
+    const float half = std::min(inner.width(), 760 * view.theme.scale) / 2;
+    DrawRuleHandler(
+        view, {{inner.center().x - half, inner.min.y}, {inner.center().x + half, inner.max.y}},
+        view.app_state.narration.rule);
 }
 
 void DrawPicture(const View& view, Rect area) {
@@ -840,6 +854,7 @@ void DrawPicture(const View& view, Rect area) {
     const bool logs = view.Shows(Part::kLogs) || you;
     BeginPanel("###lesson-stage", area, view.theme.stage);
     EndPanel();
+    if (ShowsRule(view.app_state.narration)) return DrawLessonRule(view, area);
     if (view.app_state.narration.build) return DrawAnswerBuilder(view, area);
     if (view.app_state.narration.parts && view.Shows(Part::kWaiting))
         return DrawTimeoutTradeoff(view, area);
