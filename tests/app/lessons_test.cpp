@@ -204,14 +204,14 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and the questio
 
 TEST_CASE("lessons: an answer of several entries is graded after all are clicked") {
     session::Session session = Told("lesson-06-consistency-check");
-    while (session.narration().prompt.english() != "What will S2 remove? Click it all.") {
+    while (!session.narration().prompt.english().starts_with("Which entries will S2 delete?")) {
         REQUIRE(session.narration().state != State::kEnds);
         Want(session, Wish::kOn);
     }
     session.lesson().AnswerByClick({raft::course::TargetKind::kEntry, 1, 2});
     session.lesson().AnswerByClick({raft::course::TargetKind::kEntry, 1, 3});
     Want(session, Wish::kOn);
-    CHECK(session.narration().text.english().starts_with("S2 takes y = 3."));
+    CHECK(session.narration().text.english().starts_with("Two entries conflict"));
 }
 
 TEST_CASE("lessons: each task accepts its alternative solution, and does not end early") {

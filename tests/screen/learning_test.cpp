@@ -82,18 +82,18 @@ TEST_CASE("learning: a wrong answer is marked beside its choices, and is remembe
     CHECK_FALSE(student.now().judged.choices.at(1).right);  // The question comes back.
     student.ReadUpTo("How many of the five");
     student.driver.Type("3");
-    student.ReadUpTo("Three: S3 leads");
+    student.ReadUpTo("Three votes are a majority");
     CHECK(Student::Sees("Correct."));
     CHECK(student.now().judged.choices.at(1).right);
 
-    student.ReadUpTo("Now switch");
+    student.ReadUpTo("Now crash the leader");
     student.ui.start_open = true;
     student.Wait(0);
     student.Click("Review");
     CHECK(Student::Sees("Leader election"));
-    CHECK(Student::Sees("Your answer: 2 Explanation: Suppose two are enough."));
+    CHECK(Student::Sees("Your answer: 2 Explanation: This is not Raft: suppose that two"));
     student.Click("Openthelesson");
-    CHECK(student.now().text.english().starts_with("Three: S3 leads"));
+    CHECK(student.now().text.english().starts_with("Three votes are a majority"));
 }
 
 TEST_CASE("learning: every rule card is reached in its lesson, and can be exported") {
@@ -167,11 +167,11 @@ TEST_CASE("learning: each puzzle can be read on a phone, answered wrongly, and s
 TEST_CASE("learning: on a phone, the things that a text mentions are visible") {
     {
         Student student("lesson-17-read-index", {390, 844});
-        student.ReadUpTo("S1 was honest");
+        student.ReadUpTo("S1 returned the latest value");
         CHECK(ClippedWords(ReadFrameText()).empty());
     }
     Student student("lesson-07-log-repair", {390, 844});
-    student.ReadUpTo("Another S2");
+    student.ReadUpTo("Here S2's log diverges");
     CHECK(Student::Sees("1 2 3 4 5 6 7 8 9 10"));
 }
 
@@ -212,20 +212,20 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
 
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
     Student student("lesson-01-leader-election");
-    student.ReadUpTo("Now switch");
+    student.ReadUpTo("Now crash the leader");
     const auto places = student.ui.own.Of<views::LessonLayout>();
     student.driver.Click(places.servers.at(3) + render::Vec2{0, 30});
     student.Wait(1);
     CHECK(Student::Sees("Crash it: switch it off Let its time run out"));
     CHECK_FALSE(Student::Sees("clock: 1.5"));
     CHECK(Student::PlaceOf("out").y < places.picture.max.y);
-    student.ReadUpTo("S3 is off");
+    student.ReadUpTo("S3 has crashed");
     CHECK_FALSE(Student::Sees("Crash it"));
 }
 
 TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on request") {
     Student student("lesson-04-log-replication");
-    student.ReadUpTo("S2 has it, and tells");
+    student.ReadUpTo("S2 stores the entry");
     student.Click("Experiment");
     CHECK(Student::Sees("arrives"));
     CHECK_FALSE(Student::Sees("Story"));

@@ -149,20 +149,20 @@ const testExceptWebKit = name === 'webkit' ? () => {} : testAll;
 const kOn = [170, 525], kS3 = [238, 286], kS5 = [86, 177];
 const kSteps = [
   {text: 'Enter opens the next lesson', clicks: [[180, 140]], keys: ['Enter']},
-  {text: 'One computer'},
-  {text: 'It dies'},
-  {text: 'So take five'},
-  {text: 'Who will speak first?', clicks: [kS3], keys: ['3']},
-  {text: 'time ran out first'},
+  {text: 'A single server'},
+  {text: 'The server fails'},
+  {text: 'Here is a cluster of five'},
+  {text: 'Which server will time out first?', clicks: [kS3], keys: ['3']},
+  {text: 'S3 times out first'},
   {text: 'How many of the five', clicks: [[180, 420]], keys: ['3']},
-  {text: 'Three: S3 leads'},
-  {text: 'Now switch S3 off', clicks: [kS3, [200, 330]], keys: ['3', 'c']},
+  {text: 'Three votes are a majority'},
+  {text: 'Now crash the leader', clicks: [kS3, [200, 330]], keys: ['3', 'c']},
   {text: 'Done.'},
-  {text: 'Who tells the others?', clicks: [[180, 475]], keys: ['3']},
-  {text: 'The silence is the message'},
+  {text: 'Who tells the other servers?', clicks: [[180, 475]], keys: ['3']},
+  {text: 'The heartbeats simply stop'},
   {text: 'Make S5 the leader', clicks: [kS5, [200, 248]], keys: ['5', 't']},
   {text: 'Done.'},
-  {text: 'Silence starts an election', clicks: [], keys: []},
+  {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
 
 // With software rendering, the animations between lesson steps dominate the run time.
@@ -279,11 +279,11 @@ testAll('an unresponsive database neither blocks startup nor is overwritten', as
 testAll('a lesson resumes after a reload', async () => {
   await visit(kLesson, {also: speedUpClock});
   await press('PageDown');
-  await waitForAnnouncement('It dies');
+  await waitForAnnouncement('The server fails');
   await run(() => { program._save_now(); draw(); });
   await waitUntilStored('lesson-01');
   await reload();
-  await waitForAnnouncement('It dies');
+  await waitForAnnouncement('The server fails');
 });
 
 testAll('Back closes a dialog, then opens the start page, then leaves', async () => {
@@ -293,7 +293,7 @@ testAll('Back closes a dialog, then opens the start page, then leaves', async ()
   await browser.go(url);
   await waitForStart();
   await click('mouse', [180, 140]);
-  await waitForAnnouncement('One computer');
+  await waitForAnnouncement('A single server');
   await press('Control+k');
   await waitInPage('the palette', () => program._wants_text());
   await run(() => { heard.length = 0; history.back(); });
@@ -328,7 +328,7 @@ testExceptWebKit('a sandboxed frame runs the app or names the missing permission
       'onmessage = ({data}) => heard.push(data.raftarium.said ?? "")</script>';
   const {url} = await site({files: {'a.html': frame('allow-scripts'), 'b.html': frame('')}});
   await browser.go(url + 'a.html');
-  await waitForAnnouncement('One computer');
+  await waitForAnnouncement('A single server');
   await browser.go(url + 'b.html');
   await browser.send('/frame', {id: 0});
   await waitForText('add allow-scripts').finally(() => browser.send('/frame', {id: null}));
@@ -375,7 +375,7 @@ testExceptWebKit('the splash screen covers the canvas during the download', asyn
 
 testExceptWebKit('the first frame needs under 500 kB, and a click on it is queued', async () => {
   const kFirstMost = 460_000;
-  for (const [language, text] of [['en-US', 'One computer'], ['zh-CN', '一台计算机']]) {
+  for (const [language, text] of [['en-US', 'A single server'], ['zh-CN', '一台计算机']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
     let sendRest;
     const there = await site({language, files: {'program.bin'(response) {
@@ -461,7 +461,7 @@ testExceptWebKit('buttons do not overlap at a width of 360 pixels', async () => 
   await visit('', {also: speedUpClock});
   assert.equal(await borders(40, 236, 318), 4);
   await press('Enter');
-  await waitForAnnouncement('One computer');
+  await waitForAnnouncement('A single server');
   await waitForFrames();
   const row = await pixels(0, 508, 360, 1);  // Above the labels.
   const end = row.findLastIndex(red => red < 100);
