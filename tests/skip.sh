@@ -22,5 +22,5 @@ require_egl() {
     scratch=$(mktemp -d)
     error=$(LC_ALL=C "$1" render first-election -o "$scratch/a.png" --size 320x240 2>&1) || true
     rm -r "$scratch"
-    [[ $error != *"cannot draw without a display"* ]] || skip "$error"
+    [[ $error != *"cannot render without a display"* ]] || skip "$error"
 }

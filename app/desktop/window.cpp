@@ -57,7 +57,7 @@ void OnGlfwError(int /*code*/, const char* text) {
 
 Error NoWindow() {
     return Error{raft::FormatText(
-        _("cannot open a window: {why} (raftarium render draws pictures without one)"),
+        _("cannot open a window: {why} (raftarium render can create images without one)"),
         {{"why", LastGlfwError()}})};
 }
 
@@ -108,7 +108,7 @@ Result<Window> OpenWindow(const cli::WindowOptions& options) {
     if (window == nullptr) return NoWindow();
     glfwMakeContextCurrent(window.get());
     if (gladLoadGL(reinterpret_cast<GLADloadfunc>(glfwGetProcAddress)) == 0) {
-        LastGlfwError() = "its OpenGL lacks functions of version 3.3";
+        LastGlfwError() = "the graphics driver does not support OpenGL 3.3";
         return NoWindow();
     }
     glfwSwapInterval(1);
@@ -267,7 +267,8 @@ class ScriptReloader {
         }
         if (!session_.ReloadScript(std::move(script))) {
             return tell(raft::FormatText(
-                _("{file} has changed; Ctrl+R shows it, without what was done"), {{"file", path}}));
+                _("{file} has changed. Press Ctrl+R to reload it and discard your actions."),
+                {{"file", path}}));
         }
         if (!problem) return;
         tell(raft::FormatText(_("{file}: {sentence}"),
@@ -331,7 +332,7 @@ int RunWindow(const cli::WindowOptions& options) {
     session::Gui gui(session::ScaleOf(SurfaceOf(drawn_on)) * ui.size_factor);
     ListenForInput(drawn_on);
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(drawn_on, true)) {
-        return ReportError(_("cannot draw here: the graphics driver refuses OpenGL 3.3"),
+        return ReportError(_("cannot initialize graphics: the driver does not support OpenGL 3.3"),
                            output_language);
     }
     if (!options.start.at && !options.start.link) session.value().Narrate();

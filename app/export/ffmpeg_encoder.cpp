@@ -83,12 +83,11 @@ class FfmpegProcess {
             if (!error) return Done{};
             if (error == std::errc::no_such_file_or_directory) {
                 return Error{
-                    _("MP4 and WebM need the program ffmpeg, which is not installed here; .gif and "
-                      ".webp work without it")};
+                    _("MP4 and WebM require ffmpeg, which is not installed; GIF and WebP work "
+                      "without it")};
             }
         }
-        return Error{raft::FormatText(_("cannot start the program ffmpeg: {why}"),
-                                      {{"why", error.message()}})};
+        return Error{raft::FormatText(_("cannot start ffmpeg: {why}"), {{"why", error.message()}})};
     }
 
     [[nodiscard]] Result<Done> Add(const Image& image, std::size_t frames) {
@@ -110,9 +109,9 @@ class FfmpegProcess {
   private:
     [[nodiscard]] Error Failed() {
         const std::string why = LastLine(ffmpeg_->errors());
-        if (why.empty()) return Error{_("the program ffmpeg ended before the film did")};
-        return Error{raft::FormatText(_("the program ffmpeg could not make the film: {why}"),
-                                      {{"why", why}})};
+        if (why.empty()) return Error{_("ffmpeg exited before the video was complete")};
+        return Error{
+            raft::FormatText(_("ffmpeg could not encode the video: {why}"), {{"why", why}})};
     }
 
     AnonymousFile output_{};

@@ -121,12 +121,13 @@ Result<std::vector<session::TimeSpec>> EachMoment(const raft::sim::Script& scrip
             if (name != nullptr) moments.push_back({.kind = moment.kind, .name = *name});
         }
         if (moments.size() > before) continue;
-        return Error{_("this script has no bookmarks; a line like bookmark \"S1 leads\" sets one")};
+        return Error{
+            _("this script has no bookmarks; add one with a line such as bookmark \"S1 elected\"")};
     }
     if (moments.size() <= kLetters) return moments;
-    return Error{
-        raft::FormatText(_("a figure has {most} moments at most, not {n}; make several figures"),
-                         {{"most", kLetters}, {"n", moments.size()}})};
+    return Error{raft::FormatText(_("a figure can show at most {most} points in time, not {n}; "
+                                    "split it into several figures"),
+                                  {{"most", kLetters}, {"n", moments.size()}})};
 }
 
 // Creates one session per time, stored in `sessions`. One would not do: a script may replace its
@@ -145,7 +146,9 @@ Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions
             return Error{went.error()};
         if (there.document().problem()) return Error{there.document().problem()->sentence};
         if (there.history().full()) {
-            return Error{_("too much happens until these moments; choose fewer or earlier ones")};
+            return Error{
+                _("reaching these points in time takes too many events; choose fewer or earlier "
+                  "ones")};
         }
         Shot& shot = shots.emplace_back(Shot{&there});
         if (!moment.name.empty()) shot.annotations = AnnotationsBefore(script, moment.name);
@@ -192,13 +195,13 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
             if (views::RoleOf(server) != views::DisplayRole::kLeader ||
                 cluster.leader() == server.id())
                 continue;
-            add(raft::FormatText(_("{server} leads, too, in term {term}."),
+            add(raft::FormatText(_("{server} is also a leader, in term {term}."),
                                  {{"server", raft::PrintServer(server.id())},
                                   {"term", server.node().current_term()}})
                     .In(language));
         }
         if (logs) {
-            add(raft::FormatText(_("The terms of the entries are {logs}."),
+            add(raft::FormatText(_("Terms of the log entries: {logs}."),
                                  {{"logs", raft::LocalizedText(TermsInLogs(cluster, language))}})
                     .In(language));
         }
@@ -349,7 +352,7 @@ class FigureLayout {
                 : 0);
         if (to <= from) {
             return Error{
-                raft::FormatText(_("--from has to be earlier than the figure's moment, {time}"),
+                raft::FormatText(_("--from must be earlier than the time of the figure, {time}"),
                                  {{"time", raft::sim::TimeText(to)}})};
         }
         ui_.stage_view = view;
@@ -364,7 +367,7 @@ class FigureLayout {
             return paper;
         }
         return Error{
-            raft::FormatText(_("no paper is high enough for all of {view}; choose a shorter time"),
+            raft::FormatText(_("{view} is too tall for a figure; choose a shorter time range"),
                              {{"view", views::RowOf(view).id}})};
     }
 
@@ -385,12 +388,12 @@ class FigureLayout {
         }
         for (const auto* line : left) {
             left_out_.push_back(line);
-            warnings_.push_back(raft::FormatText(
-                _("line {line} points at something that the figure does not show at "
-                  "{time}: {text}"),
-                {{"line", line->line},
-                 {"time", raft::sim::TimeText(shot.session->history().now())},
-                 {"text", line->text}}));
+            warnings_.push_back(
+                raft::FormatText(_("line {line} annotates something that the figure does not show "
+                                   "at {time}: {text}"),
+                                 {{"line", line->line},
+                                  {"time", raft::sim::TimeText(shot.session->history().now())},
+                                  {"text", line->text}}));
         }
         return panels;
     }
@@ -432,10 +435,10 @@ class FigureLayout {
                       AltTextOfShots(shots_, HasLogs(), left_out_, ui_.language),
                       warnings_};
         if (unlabelled_ > 0) {
-            figure.warnings.emplace_back() = raft::FormatText(
-                _("the figure has no room for {n} of its labels; choose a shorter time "
-                  "or a wider figure"),
-                {{"n", unlabelled_}});
+            figure.warnings.emplace_back() =
+                raft::FormatText(_("the figure has no room for {n} of its labels; choose a shorter "
+                                   "time range or a wider figure"),
+                                 {{"n", unlabelled_}});
         }
         return figure;
     }
@@ -477,13 +480,15 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
         {"last", std::to_string(leads ? cluster.server(*leads).node().log().last_index() : 0)},
         {"commit", std::to_string(leads ? cluster.server(*leads).node().commit_index() : 0)}};
     if (leads && cluster.recorded()) {
-        return translator.Say(_("A recording of {n} servers at {time}: {leader} leads."), gaps);
+        return translator.Say(_("A recording of {n} servers at {time}: {leader} is the leader."),
+                              gaps);
     }
-    return translator.Say(
-        leads ? _("Raft with {n} servers at {time}: {leader} leads term {term}, and has committed "
-                  "{commit} of {last} entries.")
-              : _("Raft with {n} servers at {time}: nobody leads; the highest term is {term}."),
-        gaps);
+    return translator.Say(leads
+                              ? _("A Raft cluster of {n} servers at {time}: {leader} is the leader "
+                                  "of term {term} and has committed {commit} of {last} entries.")
+                              : _("A Raft cluster of {n} servers at {time}: there is no leader, "
+                                  "and the highest term is {term}."),
+                          gaps);
 }
 
 Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,

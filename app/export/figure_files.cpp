@@ -65,7 +65,7 @@ void SaveFigure(session::Session& session, views::UiState& window, const views::
         if (files.empty()) window.figure_file = stem + own;
         files += files.empty() ? stem + own : ", " + own;
     }
-    session.Notify({raft::FormatText(_("saved as {path}"), {{"path", raft::LocalizedText(files)}}),
+    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(files)}}),
                     raft::sim::Tone::kGood});
 }
 

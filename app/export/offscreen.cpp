@@ -65,7 +65,7 @@ bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& 
 // ---- Offscreen rendering ----
 
 Error CannotDraw(const std::string& why) {
-    return Error{raft::FormatText(_("cannot draw without a display here: {why}"), {{"why", why}})};
+    return Error{raft::FormatText(_("cannot render without a display: {why}"), {{"why", why}})};
 }
 
 EGLDisplay FindDisplay() {
@@ -161,27 +161,27 @@ class OffscreenContext {
   public:
     static Result<std::unique_ptr<OffscreenContext>> Make() {
         if (gladLoaderLoadEGL(EGL_NO_DISPLAY) == 0) {
-            return CannotDraw("libEGL is missing (Debian's packages libegl1 and libgl1-mesa-dri)");
+            return CannotDraw("libEGL is missing (on Debian, install libegl1 and libgl1-mesa-dri)");
         }
         EGLDisplay display = FindDisplay();
         if (display == EGL_NO_DISPLAY || eglInitialize == nullptr ||
             eglInitialize(display, nullptr, nullptr) == EGL_FALSE) {
-            return CannotDraw("EGL finds nothing to draw with (Debian's package libgl1-mesa-dri)");
+            return CannotDraw("EGL found no graphics driver (on Debian, install libgl1-mesa-dri)");
         }
         std::unique_ptr<OffscreenContext> made(new OffscreenContext);
         made->display_ = display;
         if (gladLoaderLoadEGL(display) == 0 || eglBindAPI == nullptr ||
             eglBindAPI(EGL_OPENGL_API) == EGL_FALSE) {
-            return CannotDraw("its EGL does not know OpenGL");
+            return CannotDraw("EGL does not support OpenGL");
         }
         EGLContext context = MakeContext(display);
-        if (context == EGL_NO_CONTEXT) return CannotDraw("it has no OpenGL 3.3");
+        if (context == EGL_NO_CONTEXT) return CannotDraw("OpenGL 3.3 is not available");
         made->context_ = context;
         if (eglMakeCurrent(display, EGL_NO_SURFACE, EGL_NO_SURFACE, context) == EGL_FALSE) {
-            return CannotDraw("its EGL wants a surface");
+            return CannotDraw("EGL does not support rendering without a surface");
         }
         if (gladLoadGL(reinterpret_cast<GLADloadfunc>(eglGetProcAddress)) == 0) {
-            return CannotDraw("its OpenGL lacks functions of version 3.3");
+            return CannotDraw("some OpenGL 3.3 functions are missing");
         }
         return made;
     }
@@ -208,7 +208,7 @@ Result<Done> WritePng(const Image& image, const std::string& path, const char* m
     std::vector<png_byte> row(image.width * 3);
     const bool drawn = info != nullptr && WriteRows(png, info, &file, image, row.data(), mark);
     png_destroy_write_struct(&png, &info);
-    if (!drawn) return Error{"cannot write " + path + ": libpng has no memory for it"};
+    if (!drawn) return Error{"cannot write " + path + ": libpng ran out of memory"};
     return WriteFileAtomically(path, file);
 }
 
@@ -236,9 +236,10 @@ Result<std::unique_ptr<OffscreenRenderer>> OffscreenRenderer::Make(PixelSize siz
     parts->size = size;
     parts->context = std::move(context.value());
     parts->framebuffer = std::make_unique<Framebuffer>(size);
-    if (!parts->framebuffer->ok()) return CannotDraw("a picture of this size does not fit");
+    if (!parts->framebuffer->ok())
+        return CannotDraw("the image is too large for the graphics driver");
     parts->gui = std::make_unique<session::Gui>(SuggestedScaleOf(size));
-    if (!parts->gui->ok()) return CannotDraw("its OpenGL refuses the shaders");
+    if (!parts->gui->ok()) return CannotDraw("the shaders failed to compile");
     return std::unique_ptr<OffscreenRenderer>(new OffscreenRenderer(std::move(parts)));
 }
 

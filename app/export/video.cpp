@@ -96,7 +96,7 @@ Result<VideoPlan> GoToFirstText(session::Session& session, const VideoOptions& v
     if (video.pages) {
         if (first == 0 || first > texts) {
             return Error{raft::FormatText(
-                _("there is no page {page}: {file} has {n} texts"),
+                _("there is no page {page}; the last page of {file} is {n}"),
                 {{"page", first}, {"file", session.script().source}, {"n", texts}})};
         }
         plan.last_text = static_cast<std::size_t>(video.pages->last);
@@ -107,7 +107,7 @@ Result<VideoPlan> GoToFirstText(session::Session& session, const VideoOptions& v
         session.FinishWork();
     }
     if (TextsLeft(session)) return plan;
-    return Error{raft::FormatText(_("no text comes from {from} on; leave out --captions"),
+    return Error{raft::FormatText(_("there is no narration after {from}; omit --captions"),
                                   {{"from", raft::sim::TimeText(from)}})};
 }
 
@@ -156,15 +156,15 @@ Result<VideoPlan> GoToBeginning(session::Session& session, const VideoOptions& v
     const Micros shown = GoToFirstMoment(session, video, plan.range);
     if (shown <= 0) {
         return Error{
-            raft::FormatText(_("the script ends before there is anything to record from {from} "
-                               "on; --to says how far the film shall go"),
+            raft::FormatText(_("the script ends at or before {from}, so there is nothing to "
+                               "record; set the end of the video with --to"),
                              {{"from", raft::sim::TimeText(plan.range.from.value_or(0))}})};
     }
     const Micros end = plan.range.from.value_or(0) + shown;
     if (const auto late = plan.captions.upper_bound(end); late != plan.captions.end()) {
         return Error{
-            raft::FormatText(_("the film ends at {time}, before the caption \"{text}\"; give "
-                               "that an earlier moment"),
+            raft::FormatText(_("the video ends at {time}, before the caption \"{text}\"; give the "
+                               "caption an earlier time"),
                              {{"time", raft::sim::TimeText(end)}, {"text", late->second}})};
     }
     const auto rounded_up = [](Micros a, Micros b) { return (a + b - 1) / b; };
@@ -183,10 +183,9 @@ Result<VideoPlan> GoToBeginning(session::Session& session, const VideoOptions& v
     session.document().SetSpeed(speed);
     session.document().PlayThrough();
     if (plan.frames < kFramesMax) return plan;
-    return Error{
-        raft::FormatText(_("this film would have {frames} pictures, and {most} are the most; "
-                           "choose --from and --to, or a shorter --length"),
-                         {{"frames", plan.frames + 1}, {"most", kFramesMax}})};
+    return Error{raft::FormatText(_("this video would have {frames} frames, but the limit is "
+                                    "{most}; use --from and --to, or a shorter --length"),
+                                  {{"frames", plan.frames + 1}, {"most", kFramesMax}})};
 }
 
 // Plays the session and yields each image with the number of frames for which it is shown.
@@ -327,7 +326,7 @@ Result<Image> Encode(FrameSequence& roll, const OffscreenRenderer& screen,
         progress.Update([&] {
             const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - begin;
             const double left = passed.count() * (1 - done) / done;
-            return raft::FormatText(_("recording: {percent} %, {seconds} s left"),
+            return raft::FormatText(_("recording: {percent}%, {seconds} s left"),
                                     {{"percent", static_cast<std::size_t>(done * 100)},
                                      {"seconds", static_cast<std::size_t>(left) + 1}})
                 .In(language);
@@ -348,9 +347,11 @@ Result<Done> WritePoster(const Image& image, const std::string& video_path, Lang
     const auto before = ReadWholeFile(path);
     const bool ours = before.ok() && before.value().substr(0, 200).find(kMark) != std::string::npos;
     if (ours || !std::filesystem::exists(path, problem)) return WritePng(image, path, kMark);
-    ReportError(raft::FormatText(_("{path} is no film's last picture, so it stays as it is"),
-                                 {{"path", path}}),
-                language);
+    ReportError(
+        raft::FormatText(
+            _("{path} was not overwritten, because it is not the last frame of an earlier video"),
+            {{"path", path}}),
+        language);
     return Done{};
 }
 

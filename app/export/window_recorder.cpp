@@ -17,7 +17,8 @@ namespace app::exports {
 void WindowRecorder::Press(session::Session& session, const views::ToggleVideoRecording& looks) {
     using raft::sim::Tone;
     const raft::sim::Micros now = session.history().now();
-    if (writes()) return session.Notify({_("the last film is still being written"), Tone::kPlain});
+    if (writes())
+        return session.Notify({_("The previous video is still being written."), Tone::kPlain});
     // A lesson is recorded by page range, because its clock may pause or restart.
     const raft::course::Narration narration = session.narration();
     const std::string& lesson = session.script().homework.lesson;
@@ -32,9 +33,11 @@ void WindowRecorder::Press(session::Session& session, const views::ToggleVideoRe
         page_ = std::min(page, narration.pages);
         session_id_ = session.document().id();
         return session.Notify(
-            {raft::FormatText(told ? _("recording the lesson from this text on; F12 ends it")
-                                   : _("recording from {time} on; F12 ends it"),
-                              {{"time", raft::sim::TimeText(now)}}),
+            {raft::FormatText(
+                 told ? _("Recording the lesson from this step. To stop, choose the same command "
+                          "again.")
+                      : _("Recording from {time}. To stop, choose the same command again."),
+                 {{"time", raft::sim::TimeText(now)}}),
              Tone::kPlain});
     }
     const std::string title = session.script().title.english();
@@ -68,9 +71,9 @@ void WindowRecorder::Press(session::Session& session, const views::ToggleVideoRe
         Subprocess::Options{.arguments = words, .errors = STDERR_FILENO});
     if (renderer_->start_error()) {
         renderer_.reset();
-        return session.Notify({_("the film could not be made"), Tone::kBad});
+        return session.Notify({_("The video could not be created."), Tone::kBad});
     }
-    session.Notify({raft::FormatText(_("writing {path} …"), {{"path", raft::LocalizedText(path_)}}),
+    session.Notify({raft::FormatText(_("Writing {path}…"), {{"path", raft::LocalizedText(path_)}}),
                     Tone::kPlain});
 }
 
@@ -81,12 +84,13 @@ bool WindowRecorder::Follow(session::Session& session) {
     if (!exit) return true;
     renderer_.reset();
     if (!exit->ok()) {
-        session.Notify({_("the film could not be made"), raft::sim::Tone::kBad});
+        session.Notify({_("The video could not be created."), raft::sim::Tone::kBad});
         return false;
     }
-    session.Notify({raft::FormatText(_("saved as {path}; the script beside it makes it again"),
-                                     {{"path", raft::LocalizedText(path_)}}),
-                    raft::sim::Tone::kGood});
+    session.Notify(
+        {raft::FormatText(_("Saved as {path}. The script next to it reproduces the video."),
+                          {{"path", raft::LocalizedText(path_)}}),
+         raft::sim::Tone::kGood});
     return false;
 }
 

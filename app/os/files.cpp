@@ -166,16 +166,17 @@ Result<std::string> ReadWholeFile(const std::string& path) {
     std::string text;
     if (!file.ok() || !ReadToEnd(file.number(), text)) {
         if (errno == EISDIR) {
-            return error(_("{path} is a folder, not a script; name a file in it"));
+            return error(_("{path} is a folder, not a script; specify a file"));
         }
         return error(_("cannot read {path}: {why}"));
     }
     if (text.size() > kInputBytesMax) {
-        return error(_("{path} is too large to be a script: {most} MB are the most"));
+        return error(_("{path} is too large for a script; the limit is {most} MB"));
     }
     std::error_code problem;
     if (text.empty() && files::is_fifo(path, problem)) {
-        return error(_("nothing comes out of the pipe {path}; start what writes into it first"));
+        return error(
+            _("no data arrived from the pipe {path}; start the program that writes to it first"));
     }
     return text;
 }

@@ -289,7 +289,7 @@ bool Document::RestoreSavedPosition() {
     feed_.IgnoreJumps(history_);
     feed_.Rebuild(history_, notice_);
     if (whole) {
-        notice_ = {raft::FormatText(_("continued at {time}"),
+        notice_ = {raft::FormatText(_("Resumed your last session at {time}."),
                                     {{"time", raft::sim::TimeText(history_.now())}}),
                    raft::sim::Tone::kPlain};
     }
@@ -339,7 +339,7 @@ void Document::OnCommand(const Command& command) {
 
 void Document::OnNewCluster(const Command& command) {
     id_ = NextDocumentId();
-    script_ = {.title = _("Free play"), .view = "logs"};
+    script_ = {.title = _("Sandbox"), .view = "logs"};
     for (const Command& line : {Command{raft::sim::SetSeed{cluster().seed()}}, command}) {
         script_.script.lines.push_back({0, raft::sim::Print(line), line});
     }
@@ -380,7 +380,7 @@ bool Document::MayWrite(const std::string& path) {
     if (std::exchange(may_replace_, path) == path || !std::filesystem::exists(path, problem))
         return true;
     ReportError(
-        raft::FormatText(_("{path} is there already; save under this name once more to replace it"),
+        raft::FormatText(_("{path} already exists; save under this name again to replace it"),
                          {{"path", raft::LocalizedText(path)}}));
     return false;
 }
@@ -388,7 +388,9 @@ bool Document::MayWrite(const std::string& path) {
 void Document::SaveAs(const std::string& typed_path) {
     // A scene's script would lack the history before the scene.
     if (from_)
-        return ReportError(_("a scene begins in the middle of a run; go back, and save that"));
+        return ReportError(
+            _("this replay starts in the middle of a run and cannot be saved; return to the run "
+              "and save that"));
     const std::string path = FullPath(typed_path, ".raft");
     if (!MayWrite(path)) return;
     std::string text =
@@ -402,7 +404,7 @@ void Document::SaveAs(const std::string& typed_path) {
     const auto written = WriteFileAtomically(path, text);
     if (!written.ok()) return ReportError(written.error());
     saved_as_ = path;
-    notice_ = {raft::FormatText(_("saved as {path}; anyone can play it: raftarium run {path}"),
+    notice_ = {raft::FormatText(_("Saved as {path}. To replay it: raftarium run {path}"),
                                 {{"path", raft::LocalizedText(path)}}),
                raft::sim::Tone::kGood};
 }

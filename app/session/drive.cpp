@@ -51,7 +51,7 @@ Json HelpAnswer(TokenReader& reader) {
     const auto help = raft::sim::Help(word);
     if (help) return Json{{"ok", true}, {"help", *help}};
     reader.Fail(at,
-                raft::FormatText(_("there is no command \"{word}\"; help lists them all"),
+                raft::FormatText(_("unknown command \"{word}\"; type help to list all commands"),
                                  {{"word", word}}),
                 SyntaxError::Code::kUnknown);
     return nullptr;
@@ -116,7 +116,7 @@ EventFilter ParseEventFilter(TokenReader& reader) {
             choice.last = raft::sim::ReadCount(reader, raft::sim::kANumber);
         } else {
             reader.FailExpected(
-                _("all, none, a kind of event, a server or last N"),
+                _("all, none, an event kind, a server or last N"),
                 raft::sim::DidYouMean(raft::sim::ClosestMatch(kinds, reader.PeekWord())));
         }
     } while (!reader.AtEnd());
@@ -209,7 +209,7 @@ Json JsonDriver::State(TokenReader& reader) const {
             reader.TakeAnyWord();
             part = {range->first, range->last};
         } else {
-            reader.FailExpected(_("indices like 100..200, or none"));
+            reader.FailExpected(_("an index range such as 100..200, or none"));
         }
     }
     if (reader.failed()) return nullptr;

@@ -131,9 +131,10 @@ void FollowSession(Session& session, views::UiState& ui) {
 void HandInAs(const Session& session, views::UiState& ui, const std::string& name) {
     const auto path = HandIn(session, name);
     const raft::LocalizedText told =
-        path.ok() ? raft::FormatText(_("Your work is in {path}. Send this file to your teacher."),
-                                     {{"path", raft::LocalizedText(path.value())}})
-                  : path.error();
+        path.ok()
+            ? raft::FormatText(_("Your work was saved as {path}. Send this file to your teacher."),
+                               {{"path", raft::LocalizedText(path.value())}})
+            : path.error();
     if (path.ok()) ui.handed_in = told;
     const bool ends = session.narration().state == raft::course::Narration::State::kEnds;
     if (!path.ok() || !ends) ui.told = told.In(ui.language);

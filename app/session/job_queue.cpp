@@ -23,24 +23,24 @@ using raft::sim::StepUnit;
 namespace {
 
 raft::LocalizedText TooFarForLink() {
-    return _("more happens on the way there than a link can lead over");
+    return _("reaching the position in this link takes too many events");
 }
 
 // The message for when stepping finds no further event of this kind.
 raft::MsgId NoFurther(StepUnit unit) {
     switch (unit) {
         case StepUnit::kMessage:
-            return _("no further message that arrives came");
+            return _("No further message arrived.");
         case StepUnit::kRole:
-            return _("no further change of role came");
+            return _("No further role change occurred.");
         case StepUnit::kCommit:
-            return _("no further commit came");
+            return _("No further entry was committed.");
         case StepUnit::kTerm:
-            return _("no further new term came");
+            return _("No new term began.");
         case StepUnit::kViolation:
-            return _("no further violation came");
+            return _("No further safety violation occurred.");
         case StepUnit::kBookmark:
-            return _("no further bookmark came");
+            return _("No further bookmark was reached.");
         case StepUnit::kEvent:
         case StepUnit::kStage:
             break;  // `StepToNext` never uses these.
@@ -122,7 +122,7 @@ void JobQueue::Cancel() {
     if (runner_.is_seeking(history_)) runner_.Jump(history_, runner_.next_line(history_));
     document_.Pause();
     document_.Sync();
-    document_.SetNotice({back ? raft::LocalizedText(_("Cancelled. All is as it was."))
+    document_.SetNotice({back ? raft::LocalizedText(_("Cancelled. Nothing was changed."))
                               : raft::FormatText(_("Stopped at {time}."),
                                                  {{"time", raft::sim::TimeText(history_.now())}})});
 }

@@ -148,8 +148,8 @@ constexpr std::array<LinkPart, 9> kLinkParts{
       }}}};
 
 Error NoTextIn(std::string_view part) {
-    return Error{raft::FormatText(
-        _("the link is damaged at \"{part}\"; copy it once more, all of it"), {{"part", part}})};
+    return Error{raft::FormatText(_("the link is damaged at \"{part}\"; copy the whole link again"),
+                                  {{"part", part}})};
 }
 
 // Parses one parameter, such as "at=3.2s", into `link`.
@@ -181,16 +181,15 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
                                          [&](const LinkPart& one) { return one.key == key; });
     if (row == kLinkParts.data() + kLinkParts.size()) {
         return Error{raft::FormatText(
-            _("the link says \"{part}\", which means nothing here; it can say src, page, freely, "
-              "at, after, do, experiment, lang, stage, theme"),
+            _("the link has an unknown parameter \"{part}\"; valid parameters are src, page, "
+              "freely, at, after, do, experiment, lang, stage and theme"),
             {{"part", part}})};
     }
     if (row->take(*value, link)) return std::nullopt;
     const std::string example =
         std::string(key) + (*row->example == '\0' ? "" : "=") + row->example;
     return Error{
-        raft::FormatText(_("the link says \"{part}\", which makes no sense; write it as in "
-                           "{example}"),
+        raft::FormatText(_("the link has an invalid value in \"{part}\"; example: {example}"),
                          {{"part", part}, {"example", example}})};
 }
 
@@ -203,10 +202,9 @@ bool IsLink(std::string_view text) {
 Result<Link> ParseLink(std::string_view text) {
     const std::size_t hash = std::min(text.find('#'), text.size());
     if (hash + 1 >= text.size()) {
-        return Error{
-            raft::FormatText(_("{link} names nothing to open; a scenario stands behind a #, as "
-                               "in #figure-8"),
-                             {{"link", text}})};
+        return Error{raft::FormatText(
+            _("{link} does not say what to open; put a scenario after the #, as in #figure-8"),
+            {{"link", text}})};
     }
     Link link;
     if (IsAddress(text)) link.base = text.substr(0, hash);
@@ -263,15 +261,14 @@ constexpr raft::MsgId kLessonRewritten = _(
 
 // The empty script of the sandbox.
 static LoadedScript FreePlay() {
-    return {.title = _("Free play"), .view = "logs"};
+    return {.title = _("Sandbox"), .view = "logs"};
 }
 
 Result<LoadedScript> ScriptOf(const Link& link) {
     if (!link.src.empty()) {
-        return Error{
-            raft::FormatText(_("the link names a script at {url}, and this program fetches "
-                               "nothing: download it, and open the file"),
-                             {{"url", link.src}})};
+        return Error{raft::FormatText(_("the link refers to a script at {url}, but this program "
+                                        "does not download files; download the script and open it"),
+                                      {{"url", link.src}})};
     }
     if (!link.story.empty()) {
         auto script = LoadScriptText("link", link.story);
@@ -303,8 +300,7 @@ Result<LoadedScript> ScriptFromLink(std::string_view text) {
 
 Result<std::string> EmbeddedScriptLink(const std::string& source, const std::string& base) {
     if (!base.empty() && (!IsAddress(base) || base.find_first_of("# ") != std::string::npos)) {
-        return Error{
-            _("--base is the address of the program's page, like https://example.org/raft/")};
+        return Error{_("--base must be the URL of the web app, such as https://example.org/raft/")};
     }
     std::error_code problem;
     const bool is_file = std::filesystem::exists(source, problem);
@@ -322,10 +318,9 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
             FormatLink({.base = base, .story = text.value().empty() ? "\n" : text.value()});
         if (link.size() < kLinkLengthMax) return link;
     }
-    return Error{
-        raft::FormatText(_("{source} does not fit into a link of {most} letters; shorten it, or "
-                           "put it on the web and write #src=ADDRESS"),
-                         {{"source", source}, {"most", kLinkLengthMax}})};
+    return Error{raft::FormatText(_("{source} does not fit in a link of {most} characters; shorten "
+                                    "it, or publish it and use #src=URL"),
+                                  {{"source", source}, {"most", kLinkLengthMax}})};
 }
 
 void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
@@ -366,7 +361,7 @@ Result<Done> LinkNavigator::Open(Session& self, const Link& link, LoadedScript s
         next.jobs().AppendAction([&document] { document.RestoreSavedPosition(); });
     }
     Follow(next, link);
-    next.jobs().SetStatus({.what = _("Following the link")});
+    next.jobs().SetStatus({.what = _("Opening the link")});
     next.RunInitialSlices();
     if (const auto failure = next.jobs().failure()) {
         self.next_.reset();
@@ -418,10 +413,9 @@ void LinkNavigator::Follow(Session& self, const Link& link) {
 void LinkNavigator::SeekAfterAction(Session& self, std::size_t count) {
     const auto actions = ActionsTo(self.history(), self.history().cursor());
     if (count > actions.size()) {
-        return self.jobs().Fail(
-            raft::FormatText(_("the link begins behind command {n} of its scenario, which has only "
-                               "{all}"),
-                             {{"n", count}, {"all", actions.size()}}));
+        return self.jobs().Fail(raft::FormatText(
+            _("the link starts after command {n} of its scenario, which has only {all}"),
+            {{"n", count}, {"all", actions.size()}}));
     }
     const Position position = count == 0 ? Position{} : actions[count - 1]->after;
     self.history().Go({self.history().branch(), position});
@@ -433,7 +427,7 @@ void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
                                      const std::vector<raft::sim::Script::Line>& lines) {
     JobQueue& jobs = self.jobs();
     const JobQueue::OnError fail = [&jobs, act](const raft::LocalizedText& why) {
-        jobs.Fail(raft::FormatText(_("the link says \"{act}\", which cannot be done: {why}"),
+        jobs.Fail(raft::FormatText(_("the command \"{act}\" in the link failed: {why}"),
                                    {{"act", act}, {"why", why}}));
     };
     if (const auto length = ParseDuration(act))
@@ -522,7 +516,7 @@ Result<Link> LinkNavigator::LinkToCurrentState(Session& self) {
     // Each candidate link is verified by replaying it, which costs as much as the run so far.
     constexpr raft::sim::EventId kEventsMax = 300'000;
     const raft::MsgId too_much =
-        _("no link leads here: too much has happened; save it as a script instead");
+        _("this run has too many events for a link; save it as a script instead");
     if (self.cluster().last_event() > kEventsMax) return Error{too_much};
     Link link;
     const std::string& source =
@@ -612,10 +606,9 @@ void CopyLink(Session& session, views::UiState& ui) {
     if (session.script().lesson.empty() && !ui.experiment_open) link.stage = ui.stage_view;
     std::string text = FormatLink(link);
     if (text.size() > kLinkLengthMax) {
-        return tell(
-            raft::FormatText(_("too much was done for a link: {n} letters of {most}; save it as "
-                               "a script instead (Ctrl+S)"),
-                             {{"n", text.size()}, {"most", kLinkLengthMax}}));
+        return tell(raft::FormatText(_("the link would have {n} characters, but the limit is "
+                                       "{most}; save the run as a script instead (Ctrl+S)"),
+                                     {{"n", text.size()}, {"most", kLinkLengthMax}}));
     }
     const bool command = link.base.empty();
     if (command) text = "raftarium '" + text + "'";
@@ -623,10 +616,10 @@ void CopyLink(Session& session, views::UiState& ui) {
                                                raft::sim::Translator(ui.language, ui.class_names));
     if (!result.empty()) text = result + " " + text;
     ImGui::SetClipboardText(text.c_str());
-    if (ui.experiment_open) return tell(_("copied: it opens this experiment"));
+    if (ui.experiment_open) return tell(_("Copied a link to this experiment."));
     const std::string time = raft::sim::TimeText(session.cluster().now());
-    tell(raft::FormatText(command ? _("copied: a command that opens this moment, {time}, paused")
-                                  : _("link copied: it opens this moment, {time}, paused"),
+    tell(raft::FormatText(command ? _("Copied a command that opens this run, paused at {time}.")
+                                  : _("Copied a link that opens this run, paused at {time}."),
                           {{"time", time}}));
 }
 

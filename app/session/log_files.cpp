@@ -51,10 +51,9 @@ LogFiles::LogFiles(const std::vector<std::string>& paths)
             paths_.push_back(path);
         }
     }
-    if (paths_.empty())
-        error_ = _("there is no file in this folder; name the log files of the servers");
+    if (paths_.empty()) error_ = _("this folder contains no files; specify the servers' log files");
     if (paths_.size() > kLogFilesMax)
-        error_ = _("these are more than a thousand files; name the log files of the servers");
+        error_ = _("there are more than 1,000 files; specify the servers' log files");
     std::string_view folder = paths_.empty() ? std::string_view() : paths_[0];
     for (const std::string& path : paths_)
         folder = {folder.begin(), std::ranges::mismatch(folder, path).in1};
@@ -111,12 +110,12 @@ void LogFiles::RunSlice(std::int64_t /*events*/) {
     read_ = nullptr;
     if (size == 0) return;
     caveats_.push_back(raft::FormatText(
-        _("{file}: only its first {n} bytes were read; there it is damaged, or no log"),
+        _("{file}: only the first {n} bytes were read; the rest is damaged or is not a log"),
         {{"file", paths_[next_ - 1]}, {"n", bytes_}}));
 }
 
 raft::LocalizedText LogFiles::ProgressText() const {
-    return raft::FormatText(_("Reading file {i} of {n}: {size} MB. Nothing leaves this machine."),
+    return raft::FormatText(_("Reading file {i} of {n} ({size} MB). No data leaves this computer."),
                             {{"i", next_}, {"n", paths_.size()}, {"size", bytes_ / 1'000'000}});
 }
 
@@ -127,13 +126,13 @@ Result<raft::logs::LogImport> LogFiles::TakeResult() {
     if (!reading.traces.empty()) return reading;
     if (reading.caveats.size() < paths_.size()) {
         return Error{
-            _("no line in these logs is about an election, so no leader changed while they were "
-              "written; older logs tell of earlier changes")};
+            _("these logs mention no election, so they show no leader change; for earlier changes, "
+              "use older logs")};
     }
-    return Error{
-        raft::FormatText(_("{sentence}; give logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB or "
-                           "RabbitMQ at level info, or JSON lines as in raftarium explain --help"),
-                         {{"sentence", reading.caveats[0]}})};
+    return Error{raft::FormatText(
+        _("{sentence}; provide info-level logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB or "
+          "RabbitMQ, or JSON lines as described in raftarium explain --help"),
+        {{"sentence", reading.caveats[0]}})};
 }
 
 bool LooksLikeLog(const std::string& path) {

@@ -212,7 +212,8 @@ bool Session::ApplyToJobs(const views::Intent& intent) {
     if (request == nullptr) return false;
     document_->Pause();
     if (cluster().options().hidden_bug != 0) {
-        document_->ReportError(_("random runs would give away which rule is missing"));
+        document_->ReportError(
+            _("fuzzing is disabled here, because it would reveal the hidden bug"));
         return true;
     }
     // With three servers, a wrong rule causes a violation soonest and the run is easy to follow.
@@ -281,7 +282,7 @@ void Session::FinishWork() {
 void Session::CancelJob() {
     if (next_) {
         next_.reset();
-        document_->SetNotice({_("Cancelled. All is as it was."), raft::sim::Tone::kPlain});
+        document_->SetNotice({_("Cancelled. Nothing was changed."), raft::sim::Tone::kPlain});
     } else if (!jobs_->done()) {
         deferred_.clear();
         jobs_->Cancel();

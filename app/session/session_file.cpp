@@ -141,7 +141,7 @@ void SessionFile::Flush(const Session& session) {
 
 raft::LocalizedText SessionFile::why_not() const {
     if (!path_.empty()) return saving_.why_not();
-    return _("nothing can be saved: neither HOME nor XDG_STATE_HOME names a folder");
+    return _("cannot save: neither HOME nor XDG_STATE_HOME is set to a folder");
 }
 
 void SessionFile::Begin(const Session& session) {
@@ -158,7 +158,7 @@ Result<Done> SessionFile::Write(std::size_t session_id, const std::string& text)
     files::create_directories(files::path(path_).parent_path(), problem);
     if (holds_ != session_id) {
         if (const std::error_code why = RotateSessions(path_)) {
-            return Error{raft::FormatText(_("cannot move {path} out of the way: {why}"),
+            return Error{raft::FormatText(_("cannot rename {path}: {why}"),
                                           {{"path", path_}, {"why", why.message()}})};
         }
     }
@@ -354,23 +354,23 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
     for (const std::string& one : read) {
         if (!files::equivalent(one, path, problem)) continue;
         return stays(
-            _("{path} is what is to be read, so it stays as it is; write to another file, "
-              "like {example}"));
+            _("{path} is an input file and was not overwritten; choose another name, such as "
+              "{example}"));
     }
     const bool was_kept = old.find(raft::course::kSessionFileHeader) != std::string::npos;
     const auto saved = was_kept ? SavedSessionIn(path) : std::nullopt;
     const bool of_lesson = !saved || saved->homework.number != 0;
     if (was_kept && (of_lesson || !bytes.starts_with(raft::course::kSessionFileHeader))) {
         return stays(
-            _("{path} holds what was kept or handed in, so it stays as it is; write to "
-              "another file, like {example}"));
+            _("{path} contains a saved session or homework and was not overwritten; choose another "
+              "name, such as {example}"));
     }
     const bool named = raft::EqualsIgnoreCase(files::canonical(path, problem).extension().string(),
                                               files::path(example).extension().string());
     if (named || old.substr(0, kNarration) == bytes.substr(0, kNarration)) return Done{};
     return stays(
-        _("{path} is a file of another kind, so it stays as it is; write to another file, "
-          "like {example}"));
+        _("{path} is a different type of file and was not overwritten; choose another name, such "
+          "as {example}"));
 }
 
 Result<std::string> HandIn(const Session& session, const std::string& name) {
@@ -454,8 +454,8 @@ Result<Session> StartNamed(const StartOptions& options) {
 void SetAside(Session& session, SessionFile& file) {
     const std::string aside = file.MoveAside();
     if (aside.empty()) return;
-    session.AppendToError(
-        raft::FormatText(_("; it is kept as {aside}"), {{"aside", raft::LocalizedText(aside)}}));
+    session.AppendToError(raft::FormatText(_("; the file was moved to {aside}"),
+                                           {{"aside", raft::LocalizedText(aside)}}));
 }
 
 // Opens the autosaved session, if there is one.

@@ -56,7 +56,7 @@ Result<raft::sim::EventId> EventOf(const raft::sim::History& history, const Time
     }
     if (moment.kind == TimeSpec::Kind::kTerm) {
         if (marks.reached.contains(moment.number)) return marks.reached.at(moment.number);
-        return none(_("no server comes to term {n}; the highest one in this run is {most}"),
+        return none(_("no server reaches term {n}; the highest term in this run is {most}"),
                     history.cluster().highest_term());
     }
     if (moment.number > marks.stood.size()) {
@@ -126,7 +126,7 @@ Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
         } else if (std::ranges::count_if(session.script().script.lines, BeginsCluster) > 1) {
             return Error{
                 _("this script has several clusters, each with its own elections, terms and "
-                  "crashes; name the moment by a bookmark")};
+                  "crashes; use a bookmark to specify the time")};
         }
         if (!session.script().saved) session.document().FinishScript();
         if (session.document().problem()) return Error{session.document().problem()->sentence};
@@ -158,7 +158,7 @@ Result<ResolvedTimeRange> RangeOf(const LoadedScript& script, const std::optiona
     if (!first.ok()) return Error{first.error()};
     const auto last = TimeOf(script, to.value_or(TimeSpec()), Edge::kEnd);
     if (!last.ok()) return Error{last.error()};
-    if (to && last.value() <= first.value()) return Error{_("--to has to be later than --from")};
+    if (to && last.value() <= first.value()) return Error{_("--to must be later than --from")};
     ResolvedTimeRange range;
     if (from) range.from = first.value();
     if (to) range.to = last.value();

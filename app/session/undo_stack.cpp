@@ -26,7 +26,7 @@ using raft::sim::Status;
 constexpr std::size_t kUndoStepsMax = 1000;
 
 Status NameIsTaken() {
-    return Refused(_("another branch has its name by now"));
+    return Refused(_("another branch now has that name"));
 }
 
 bool SameCursor(const HistoryCursor& a, const HistoryCursor& b) {
@@ -154,7 +154,7 @@ Status UndoStack::Undo(History& history) {
 }
 
 Status UndoStack::Redo(History& history) {
-    if (undone_.empty()) return Refused(_("there is nothing to do again"));
+    if (undone_.empty()) return Refused(_("there is nothing to redo"));
     UndoStep& step = undone_.back();
     Status status;
     switch (step.kind) {

@@ -15,22 +15,22 @@ function fatal(english, inChinese) {
 }
 
 function reportMissingFile(name) {
-  fatal(`The file ${name} did not come whole: load the page again, and if that does not help, ` +
-            'its owner has to copy all files of the folder once more.',
-        `文件 ${name} 没有完整载入：请重新载入网页；如果还不行，请网页的主人把文件夹里的文件全部重新复制一遍。`);
+  fatal(`The file ${name} did not load completely. Reload the page. If that does not help, ` +
+            "the site's owner must upload the whole folder again.",
+        `文件 ${name} 未能完整加载。请刷新页面；如果问题仍然存在，请网站管理员重新上传整个文件夹。`);
 }
 
 function reportBlockedByPolicy() {
   const needs = "default-src 'self' blob: data: 'wasm-unsafe-eval'; style-src 'unsafe-inline'";
-  fatal("This site's Content-Security-Policy forbids Raftarium; its owner has to allow, for " +
-            `this folder: ${needs}`,
-        `本站的 Content-Security-Policy 不允许 Raftarium 运行；请网站的主人为这个文件夹放行：${needs}`);
+  fatal("This site's Content-Security-Policy blocks Raftarium. The site's owner must allow the " +
+            `following for this folder: ${needs}`,
+        `本站的 Content-Security-Policy 阻止了 Raftarium。请网站管理员为此文件夹允许以下内容：${needs}`);
 }
 
 function reportCrash(error) {
   console.error(error);
-  fatal(`Raftarium has stopped (${error.message}); please load the page again.`,
-        `Raftarium 停止了运行（${error.message}）；请重新载入网页。`);
+  fatal(`Raftarium has stopped (${error.message}). Please reload the page.`,
+        `Raftarium 已停止运行（${error.message}）。请刷新页面。`);
 }
 
 const runScript = src => new Promise((onload, onerror) => {
@@ -88,9 +88,9 @@ async function* programParts() {
 // shows an error. Also creates the WebGL context while the program downloads.
 async function canRun() {
   if (!window.WebAssembly || !window.DecompressionStream) {
-    return fatal('This browser is too old for Raftarium, or has WebAssembly switched off; ' +
-                     'please use one of 2023 or later.',
-                 '这个浏览器太旧，或者关闭了 WebAssembly；请换用 2023 年以后的浏览器。');
+    return fatal('This browser is too old for Raftarium, or WebAssembly is disabled. ' +
+                     'Please use a browser from 2023 or later.',
+                 '此浏览器版本过旧，或已禁用 WebAssembly。请使用 2023 年及以后发布的浏览器。');
   }
   try {
     new WebAssembly.Module(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0));  // An empty module.
@@ -100,9 +100,9 @@ async function canRun() {
   }
   if (getComputedStyle(canvas).position !== 'fixed') return reportBlockedByPolicy();
   return canvas.getContext('webgl2', {alpha: false, depth: false, antialias: false}) ??
-      fatal('Raftarium draws by WebGL 2, which is off in this browser: switch on graphics ' +
-                'acceleration in its settings, or try another browser.',
-            'Raftarium 用 WebGL 2 绘图，而这个浏览器没有启用它：请在设置里打开图形加速（硬件加速），或者换一个浏览器。');
+      fatal('Raftarium needs WebGL 2, which is disabled in this browser. Turn on graphics ' +
+                'acceleration in the browser settings, or try another browser.',
+            'Raftarium 需要 WebGL 2，但此浏览器未启用该功能。请在浏览器设置中开启图形加速（硬件加速），或换用其他浏览器。');
 }
 
 async function load() {

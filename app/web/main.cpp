@@ -45,8 +45,8 @@ app::Result<app::session::Session> Linked(const app::session::Link& link, const 
     const auto text = app::ReadWholeFile(wish.fetched);
     if (!text.ok()) {
         return app::Error{
-            raft::FormatText(raft::_("nothing came from {source}; is the address right, "
-                                     "and may other pages read it?"),
+            raft::FormatText(raft::_("cannot load {source}; check the URL, and that its server "
+                                     "allows cross-origin requests (CORS)"),
                              {{"source", link.src}})};
     }
     auto script = app::session::LoadScriptText(link.src, text.value());

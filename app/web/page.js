@@ -268,8 +268,8 @@ async function copy(text) {
   } catch {
     // The Clipboard API is unavailable over plain HTTP. Fall back to copying a selection.
   }
-  notify('This browser lets the page copy nothing; please copy it from here:',
-         '浏览器不允许本页复制；请从这里手动复制：', text);
+  notify('The browser blocked access to the clipboard. Please copy the text from here:',
+         '浏览器禁止访问剪贴板。请从这里手动复制：', text);
   const focused = document.activeElement;
   getSelection().selectAllChildren(aside.querySelector('output'));
   if (document.execCommand('copy')) {
@@ -315,9 +315,9 @@ let store = null;  // Null if nothing is persisted, as in an embedded page.
 let changed = false;
 
 function reportStorageFailure() {
-  notify("The browser's storage does not answer, so what you do now is not kept; what was kept " +
-             'before stays, and a new tab may find it.',
-         '浏览器的存储没有响应，现在做的事不会保存；以前保存的还在，可以换一个标签页再试。');
+  notify("The browser's storage is not responding, so new work will not be saved. Earlier work " +
+             'is unaffected; try opening a new tab.',
+         '浏览器存储没有响应，新的进度不会保存。之前保存的内容不受影响，可以打开新标签页再试。');
 }
 
 // Returns all files below `folder` as [relative path, bytes].
@@ -467,8 +467,8 @@ async function updateLanguage() {
   translations = fetchTranslations();
   const bytes = await translations;
   if (!bytes) {
-    return notify('The Chinese words (chinese.bin) did not come; please load the page again.',
-                  '中文文本（chinese.bin）没有载入；请重新载入网页。');
+    return notify('The Chinese translation (chinese.bin) failed to load. Please reload the page.',
+                  '中文翻译（chinese.bin）加载失败。请刷新页面。');
   }
   installTranslations(program, bytes);
   wake();
@@ -529,8 +529,8 @@ const page = {
     chooser.click();
   },
   end() {
-    fatal('What was done is kept. This page can be closed; load it again to go on.',
-          '做过的事都已保存。可以关闭网页；再次打开即可继续。');
+    fatal('Your work is saved. You can close this page, or reload it to continue.',
+          '进度已保存。你可以关闭此页面，或刷新页面以继续。');
   },
   cursor(name) { canvas.style.cursor = name; },
   copied: copy,
@@ -685,8 +685,8 @@ window.addEventListener('error', ({error}) => {
   if (error instanceof WebAssembly.RuntimeError) reportCrash(error);
 });
 canvas.addEventListener('webglcontextlost', () => {
-  fatal('The browser has taken the graphics away; please load the page again: nothing is lost.',
-        '浏览器收回了绘图能力；请重新载入网页，什么都没有丢。');
+  fatal('The browser lost its graphics context. Your work is saved; please reload the page.',
+        '浏览器的图形上下文已丢失。进度已保存，请刷新页面。');
 });
 window.addEventListener('hashchange', () => {
   if (/[#&]src=/.test(location.hash)) return location.reload();

@@ -67,7 +67,7 @@ void DownloadFigure(session::Session& session, views::UiState& window,
         }
         files += files.empty() ? path : ", " + ending;
     }
-    session.Notify({raft::FormatText(_("saved as {path}"), {{"path", raft::LocalizedText(files)}}),
+    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(files)}}),
                     raft::sim::Tone::kGood});
 }
 
@@ -78,17 +78,18 @@ void ToggleCanvasRecording(session::Session& session, bool& recording) {
         path.replace(path.rfind('.'), std::string::npos, ".webm");
         EndCanvasRecording(path.c_str());
         return session.Notify(
-            {raft::FormatText(_("saved as {path}"), {{"path", path}}), Tone::kGood});
+            {raft::FormatText(_("Saved as {path}"), {{"path", path}}), Tone::kGood});
     }
     const raft::sim::Micros now = session.history().now();
     if (!BeginCanvasRecording()) {
         return session.Notify(
-            {_("this browser records no films; the program itself does"), Tone::kBad});
+            {_("This browser cannot record video. Use the desktop app instead."), Tone::kBad});
     }
     recording = true;
-    session.Notify({raft::FormatText(_("recording from {time} on; F12 ends it"),
-                                     {{"time", raft::sim::TimeText(now)}}),
-                    Tone::kPlain});
+    session.Notify(
+        {raft::FormatText(_("Recording from {time}. To stop, choose the same command again."),
+                          {{"time", raft::sim::TimeText(now)}}),
+         Tone::kPlain});
 }
 
 }  // namespace

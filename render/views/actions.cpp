@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/cluster_actions.h"
 #include "render/views/cluster_display.h"
@@ -126,6 +127,12 @@ ActionSpec Within(ActionScope reach, ActionSpec row) {
 
 // ---- Playback ----
 
+// The speed that Faster and Slower start from.
+double FixedSpeed(const View& view) {
+    const sim::Speed usual = sim::Profiles()[view.cluster.options().like].speed;
+    return sim::ToDouble(view.app_state.auto_speed ? usual : view.app_state.speed);
+}
+
 std::vector<ActionSpec> PlaybackActions() {
     using sim::StepUnit;
     const auto play = [](const View& view) {
@@ -172,10 +179,10 @@ std::vector<ActionSpec> PlaybackActions() {
     rows.push_back(Row(_("Go to the end"), _("Go to the latest point of this branch."),
                        {ImGuiKey_End}, Does(sim::GoTo{.kind = sim::GoTo::Kind::kEnd})));
     rows.push_back(Row(_("Faster"), _("Increase the playback speed."), {'+'}, [](const View& view) {
-        view.PostIntent(SetSpeed{raft::sim::Faster(raft::sim::ToDouble(view.app_state.speed))});
+        view.PostIntent(SetSpeed{raft::sim::Faster(FixedSpeed(view))});
     }));
     rows.push_back(Row(_("Slower"), _("Decrease the playback speed."), {'-'}, [](const View& view) {
-        view.PostIntent(SetSpeed{raft::sim::Slower(raft::sim::ToDouble(view.app_state.speed))});
+        view.PostIntent(SetSpeed{raft::sim::Slower(FixedSpeed(view))});
     }));
     rows.push_back(Row(_("Automatic speed"),
                        _("Pass quickly over waiting, and slow down for events."), {},

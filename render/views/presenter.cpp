@@ -1,6 +1,7 @@
 // Presentation aids: the toast and the pointer trail.
 #include <algorithm>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "render/views/views.h"
@@ -10,20 +11,27 @@ namespace render::views {
 void DrawToast(const View& view, const Rect& stage) {
     std::string& told = view.ui.told;
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) told.clear();
-    // A lesson has no notice area above the ring, so results of requests are shown here.
+    // The caption shows the results of requests, unless it is hidden or narration takes its place.
     const Notice& notice = view.app_state.notice;
-    const std::string answer =
-        view.InLesson() && notice.answers ? view.translator.Say(notice.text) : "";
-    if (told.empty() && answer.empty()) return;
+    const bool captioned = !view.InLesson() && view.ui.caption_open && NarrationHeight(view) == 0;
+    const bool answers = notice.answers && !notice.outdated && !captioned;
+    if (told.empty() && !answers) return;
     const Theme& theme = view.theme;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
     const TextStyle style{theme.tooltip_ink, theme.type.small, FontKind::kSemiBold, Align::kCenter};
-    const std::string text = Ellipsize(canvas, told.empty() ? answer : told, style,
-                                       stage.width() - 2 * theme.space.large);
-    const Vec2 half{canvas.MeasureText(text, style).x / 2 + theme.space.medium, theme.type.small};
-    const Vec2 at{stage.center().x, stage.max.y - theme.space.huge * 2};
+    const std::string text = told.empty() ? view.translator.Say(notice.text) : told;
+    const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
+                                 stage.width() - 4 * theme.space.large);
+    Vec2 half{0, style.size * static_cast<float>(lines.size() + 1) / 2};
+    for (const std::string_view line : lines)
+        half.x = std::max(half.x, canvas.MeasureText(line, style).x / 2 + theme.space.medium);
+    Vec2 at{stage.center().x, stage.max.y - theme.space.huge * 2 + style.size - half.y};
     canvas.FillRect({at - half, at + half}, theme.radius, theme.tooltip_fill);
-    canvas.Text(at, text, style);
+    at.y -= half.y - style.size;
+    for (const std::string_view line : lines) {
+        canvas.Text(at, line, style);
+        at.y += style.size;
+    }
 }
 
 // ---- The pointer's trail ----

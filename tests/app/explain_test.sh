@@ -63,9 +63,9 @@ echo "expect term 1" >>no-faults.raft
 says "led before, and its log is missing" explain "$logs"/etcd-text/s[12].log.gz
 says "no leader was elected in these terms" explain plain --terms 900
 says "cannot read the log nothing.log" explain nothing.log
-says "give logs of etcd" explain /dev/zero
+says "provide info-level logs of etcd" explain /dev/zero
 head -c 2000 "$logs/etcd/s1.log.gz" >half.gz
-says "half.gz: only its first" explain half.gz "$logs/etcd/s2.log.gz"
+says "half.gz: only the first" explain half.gz "$logs/etcd/s2.log.gz"
 "$program" explain plain -o night.raft >/dev/null
 says "does not know enough" drive < <(cat night.raft; echo why not leader)
 says "do not say what this view shows" render night.raft --figure logs -o logs.svg

@@ -253,7 +253,7 @@ TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark them
                             "bookmark \"five\"\n";
     const std::string svg = DrawnAs(two, {.moments = {At("bookmarks")}});
     CHECK(Has(svg, "(a) Raft with 3 servers"));
-    CHECK(Has(svg, " leads, too, in term 1."));
+    CHECK(Has(svg, " is also a leader, in term 1."));
     CHECK(Has(TriedAs(two, {.moments = {At("election:1")}}), "several clusters"));
     session::Session session = PlayedToEnd(kRun);
     views::UiState ui;
@@ -282,7 +282,7 @@ TEST_CASE("figure: an annotation appears at its own moment, in the chosen langua
     const auto warnings =
         exports::DrawFigure(session, ui, exports::FigureOptions()).value().warnings;
     REQUIRE(warnings.size() == 1);
-    CHECK(warnings[0].english().starts_with("line 2 points at something"));
+    CHECK(warnings[0].english().starts_with("line 2 annotates something"));
 }
 
 TEST_CASE("figure: an SVG has no ids or styles that could clash, and names common fonts") {

@@ -25,7 +25,7 @@ ln -s /dev/zero zero.raft
 refuses 'too large' run zero.raft
 refuses 'line is too long' drive <zero.raft
 mkfifo pipe
-refuses 'nothing comes out of the pipe' run pipe
+refuses 'no data arrived from the pipe' run pipe
 (sleep 0.3 && cat good.raft >pipe) &
 timeout 20 "$program" run pipe | grep -q piped || fail "a pipe with a late writer was not read"
 timeout 20 "$program" run <(cat good.raft; sleep 0.3; echo 'say "late"') | grep -q late ||

@@ -87,7 +87,7 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
     CHECK(session::SessionText(opened.value()) == session::SessionText(session));
     CHECK_FALSE(opened.value().document().playback().playing());
     CHECK(opened.value().document().notice().text.english() ==
-          "continued at " + raft::sim::TimeText(session.cluster().now()));
+          "Resumed your last session at " + raft::sim::TimeText(session.cluster().now()) + ".");
     opened.value().Apply(views::RunCommandText{"crash S3"});
     again.Flush(opened.value());
     CHECK(folder.Read("last.raft").find("crash S3") != std::string::npos);
@@ -173,7 +173,7 @@ TEST_CASE("session file: what is no script gets one sentence that says what it i
     check("empty.raft", "is empty");
     check("picture.png", "line 1 contains binary data");
     check("latin.raft", "line 2 contains binary data");
-    check("large.raft", "is too large to be a script: 64 MB");
+    check("large.raft", "is too large for a script; the limit is 64 MB");
     check("wrong.raft", "line 2, column 1");
     check("wrong.raft", " / The command before it is valid.");
     check("at-once.raft", "line 1, column 1");
@@ -223,7 +223,7 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
         REQUIRE(damaged.has_value());
         const std::string aside = folder.At(refused ? "damaged-2.raft" : "damaged-1.raft");
         INFO(damaged->sentence.english());
-        CHECK(damaged->sentence.english().ends_with("; it is kept as " + aside));
+        CHECK(damaged->sentence.english().ends_with("; the file was moved to " + aside));
         CHECK(damaged->sentence.english().find(refused ? "S2" : "no server S9") !=
               std::string::npos);
         CHECK(damaged->good.english().find("good") != std::string::npos);
@@ -283,7 +283,7 @@ TEST_CASE("session file: another file is replaced only by whoever says it twice"
     folder.Write("notes.raft", "cluster 3\n");
     session::Session session = SessionWithHistory();
     session.Apply(views::SaveScript{folder.At("notes.raft")});
-    CHECK(session.document().notice().text.english().find("is there already") != std::string::npos);
+    CHECK(session.document().notice().text.english().find("already exists") != std::string::npos);
     CHECK(folder.Read("notes.raft") == "cluster 3\n");
     session.Apply(views::SaveScript{folder.At("notes.raft")});
     CHECK(folder.Read("notes.raft").starts_with("# title: "));

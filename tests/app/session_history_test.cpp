@@ -178,7 +178,7 @@ TEST_CASE("session: what was done is taken back and done again, and nothing is l
     CHECK_FALSE(session.cluster().servers()[1].up());
     CHECK(session.cluster().servers()[2].up());
     session.Apply(views::RunCommandText{"redo"});
-    CHECK(session.document().notice().text.english() == "there is nothing to do again");
+    CHECK(session.document().notice().text.english() == "there is nothing to redo");
 }
 
 TEST_CASE("session: names, bookmarks and branches are taken back by their opposite") {

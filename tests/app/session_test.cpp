@@ -177,7 +177,7 @@ TEST_CASE("session: stepping towards what never comes ends with a notice") {
     session::Session session = Started("set clock manual\n");
     session.Apply(views::StepToNext{raft::sim::StepUnit::kCommit});
     CHECK(session.document().at_end());
-    CHECK(session.document().notice().text.english() == "no further commit came");
+    CHECK(session.document().notice().text.english() == "No further entry was committed.");
 }
 
 TEST_CASE("session: starting over with `cluster` forgets all that was") {

@@ -60,24 +60,24 @@ refuses() {
 }
 mkdir programs
 refuse_without() { PATH=$folder/programs video old.mp4; }
-refuses "need the program ffmpeg, which is not installed" refuse_without
+refuses "require ffmpeg, which is not installed" refuse_without
 # ffmpeg's error message is passed on.
 printf '#!/bin/sh\n/usr/bin/head -c 999999 >/dev/null\necho "it: is broken" >&2\nexit 1\n' >programs/ffmpeg
 chmod +x programs/ffmpeg
-refuses "could not make the film: it: is broken" refuse_without
+refuses "could not encode the video: it: is broken" refuse_without
 # A killed ffmpeg leaves no partial video.
 printf '#!/bin/sh\n/usr/bin/head -c 999999 >/dev/null\nkill -9 $$\n' >programs/ffmpeg
-refuses "ended before the film did" refuse_without
+refuses "exited before the video was complete" refuse_without
 refuses "before the caption" video old.mp4 --caption '@9s Never'
 refuses "No such file" video none/a.gif
 # The PNG of the last frame overwrites only an earlier such PNG.
 video a.gif && [ ! -s err ] || fail "a video in place of itself: $(cat err)"
 echo mine >a.png
-video a.gif && grep -q "a.png is no film's last picture, so it stays" err || fail "it says: $(cat err)"
+video a.gif && grep -q "a.png was not overwritten" err || fail "it says: $(cat err)"
 [ "$(cat a.png)" = mine ] || fail "a video has replaced a picture that was not its own"
-refuses "the script ends before" "$program" render first-election -o old.mp4 --from 100s 2>err
+refuses "the script ends at or before" "$program" render first-election -o old.mp4 --from 100s 2>err
 printf 'run 1s\n' >mute.raft
-refuses "no text comes" "$program" render mute.raft -o old.mp4 --captions 2>err
+refuses "there is no narration" "$program" render mute.raft -o old.mp4 --captions 2>err
 
 # An interrupted export prints no error and leaves no partial video.
 echo old >old.gif

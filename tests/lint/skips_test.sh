@@ -25,8 +25,8 @@ expect_skip() {
     [ $? = "$3" ] || fail "$1: the exit status under CI=true is not $3"
 }
 
-expect_skip screen "cannot draw" 1 "$no_egl \"$build/screen_tests\" \"-tc=golden*,gallery*,language*\""
-expect_skip app/render "cannot draw" 1 "$no_egl bash tests/app/render_test.sh \"$program\""
+expect_skip screen "cannot render" 1 "$no_egl \"$build/screen_tests\" \"-tc=golden*,gallery*,language*\""
+expect_skip app/render "cannot render" 1 "$no_egl bash tests/app/render_test.sh \"$program\""
 expect_skip blackbox/etcd "go is not installed" 1 \
     "env \"PATH=$folder/no-go\" $BASH tests/blackbox/etcd_test.sh \"$program\""
 expect_skip app/privileged "no permission" 0 'bash -c ". tests/skip.sh && skip no permission"'

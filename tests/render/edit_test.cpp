@@ -46,8 +46,8 @@ std::string CommandIn(const std::vector<Intent>& intents) {
 TEST_CASE("edit: opens with the disk's contents and no changes") {
     HeadlessScreen screen;
     Begin(screen);
-    for (const char* said :
-         {"Edit the disk of S3", "1:x=1 4:y=2", "y=2", "t4", "nobody", "Nothing is changed yet."}) {
+    for (const char* said : {"Edit the persistent state of S3", "1:x=1 4:y=2", "y=2", "t4",
+                             "nobody", "No changes yet."}) {
         CHECK_MESSAGE(screen.ShowsText(said), std::string(said));
     }
     CHECK(ClickItem(screen, kScreen, {"###edit-apply"}).empty());
@@ -76,7 +76,7 @@ TEST_CASE("edit: an invalid state shows an error in the dialog") {
     CHECK(screen.ShowsText("the log contains term 4, so currentTerm must be at least that"));
     CHECK(ClickItem(screen, kScreen, {"###edit-apply"}).empty());
     Retype(screen, "###edit-log", "1:x=1 oops");
-    CHECK_FALSE(screen.ShowsText("Nothing is changed yet."));
+    CHECK_FALSE(screen.ShowsText("No changes yet."));
 }
 
 TEST_CASE("edit: a running server is paused first, and an unknown one opens no dialog") {
@@ -101,7 +101,7 @@ TEST_CASE("edit: Enter applies, Escape and Cancel leave") {
     CHECK_FALSE(screen.ui.editing.has_value());
     Open(screen);
     // What was typed before is forgotten.
-    CHECK(screen.ShowsText("Nothing is changed yet."));
+    CHECK(screen.ShowsText("No changes yet."));
     ClickItem(screen, kScreen, {"###edit-cancel"});
     CHECK_FALSE(screen.ui.editing.has_value());
     Open(screen);

@@ -32,9 +32,9 @@ constexpr const char* kClash =
 TEST_CASE("evidence: a property that holds shows its statement and how often it was checked") {
     HeadlessScreen screen;
     Open(screen, "run until leader\n", "Election Safety");
-    CHECK(screen.ShowsText("At most one leader can be elected in a term."));
-    CHECK(screen.ShowsText("paper Fig. 3, §5.2"));
-    CHECK(screen.ShowsText("Holds: judged after every event, "));
+    CHECK(screen.ShowsText("No term has more than one elected leader."));
+    CHECK(screen.ShowsText("Raft paper, Fig. 3, §5.2"));
+    CHECK(screen.ShowsText("Holds. Checked after every event ("));
     ClickItem(screen, kScreen, {"###sheet-cross"});
     CHECK(screen.ui.evidence_of.empty());
 }

@@ -5,6 +5,7 @@
 
 #include <cstring>
 
+#include "raft/sim/history/moments.h"
 #include "raft/sim/script/script.h"
 #include "render/views/screen.h"
 #include "render/widgets/theme.h"
@@ -24,6 +25,7 @@ void HeadlessScreen::Play(std::string_view script) {
         story.Add(history.cluster().events());
         history.ClearEvents();
     }
+    app_state.focus = story.Find(raft::sim::FocusOf(app_state.find, history.cluster(), true));
 }
 
 std::vector<Intent> HeadlessScreen::Frame() {

@@ -31,7 +31,8 @@ class HeadlessScreen {
     UiState ui{};
     app::session::Analyses analyses{};
 
-    // Runs the commands in `script`, one per line, and adds their events to `story`.
+    // Runs the commands in `script`, one per line, and adds their events to `story`. Sets the
+    // focus.
     void Play(std::string_view script);
 
     // Draws one frame and returns the intents that it produced, except those for `analyses`.

@@ -25,20 +25,20 @@ TEST_CASE("job dialog: the fuzzer shows its progress and its result") {
     screen.app_state.fuzz_progress = &runs;
     screen.Frame();
     screen.Frame();
-    CHECK(screen.ShowsText("Checking random runs"));
+    CHECK(screen.ShowsText("Fuzzing with random faults"));
     CHECK(screen.ShowsText("812 of 2,000 runs, 1,100,000 events"));
     CHECK(ClickInDialog(screen, "###end-work") == Intents{CancelJob{}});
 
     runs.failure = "Log Matching";
     screen.Frame();
-    CHECK(screen.ShowsText("Run 812 found: Log Matching."));
+    CHECK(screen.ShowsText("Run 812 failed: Log Matching."));
     CHECK(ClickInDialog(screen, "###open-found") == Intents{OpenFailingRun{}});
     runs = {.all = 2000, .done = 2000, .events = 7};
     screen.Frame();
-    CHECK(screen.ShowsText("2,000 runs, 7 events: nothing that Raft rules out."));
+    CHECK(screen.ShowsText("No failure was found in 2,000 runs (7 events)."));
     runs = {.all = 2000, .done = 9, .events = 7, .cancelled = true};
     screen.Frame();
-    CHECK(screen.ShowsText("Stopped after 9 runs: nothing found so far."));
+    CHECK(screen.ShowsText("Stopped after 9 runs. No failure was found."));
 }
 
 TEST_CASE("job dialog: Escape cancels the job, and other shortcuts are blocked") {
@@ -46,7 +46,7 @@ TEST_CASE("job dialog: Escape cancels the job, and other shortcuts are blocked")
     screen.app_state.at_work = &screen.history.cluster();
     screen.Frame();
     screen.Frame();
-    CHECK(screen.ShowsText("Living the session again"));
+    CHECK(screen.ShowsText("Restoring the session"));
     CHECK(screen.Press(ImGuiKey_P).empty());
     CHECK(screen.Press(ImGuiKey_Escape) == Intents{CancelJob{}});
 }

@@ -17,17 +17,46 @@ void Frames(HeadlessScreen& screen, int count) {
 
 }  // namespace
 
-TEST_CASE("caption: shows the last major event, without requesting more frames") {
+TEST_CASE("caption: shows the event in focus, without requesting more frames") {
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");
-    screen.ui.caption_open = false;
-    const std::string last = raft::sim::Translator().Tell(*screen.story.last_major_event()).text;
+    screen.ui.dock_open = false;
     Frames(screen, 3);
-    CHECK_FALSE(screen.ShowsText(last));
-    screen.ui.caption_open = true;
-    Frames(screen, 3);
-    CHECK(screen.ShowsText(last));
+    CHECK(screen.ShowsText(raft::sim::Translator().Tell(*screen.app_state.focus).text));
     CHECK_FALSE(screen.ui.wants_frame);
+}
+
+TEST_CASE("caption: summarizes the state when nothing has happened for a while") {
+    HeadlessScreen screen;
+    const auto after = [&](const char* script) {
+        screen.Play(script);
+        std::string text;
+        screen.Draw([&](const View& view) { text = CaptionText(view); });
+        return text;
+    };
+    CHECK(after("run 1ms") == "There is no leader. Election timers are running.");
+    CHECK(after("timeout S1\nrun 400ms") == "S1 is the leader of term 1.");
+    CHECK(after("isolate S1\nrun 110ms") ==
+          "S1 is the leader of term 1, but cannot reach a majority.");
+    CHECK(after("timeout S2\nrun 400ms") ==
+          "S2 is the leader of term 2. S1 still considers itself the leader of term 1.");
+}
+
+TEST_CASE("caption: a long error is shown in full on a phone, and also without the caption") {
+    HeadlessScreen screen({390, 844});
+    std::string text;
+    for (int i = 0; i < 25; ++i) text += "word" + std::to_string(i) + " ";
+    screen.app_state.notice = {raft::LocalizedText(text), Tone::kBad, true};
+    for (const bool open : {true, false}) {
+        screen.ui.caption_open = open;
+        screen.app_state.notice.outdated = false;
+        Frames(screen, 3);
+        CHECK(screen.ShowsText("word0"));
+        CHECK(screen.ShowsText("word24"));
+        screen.app_state.notice.outdated = true;
+        Frames(screen, 1);
+        CHECK_FALSE(screen.ShowsText("word0"));
+    }
 }
 
 TEST_CASE("trail: follows the pointer, fades, and then stops requesting frames") {

@@ -86,14 +86,4 @@ TEST_CASE("speed: one between two steps goes to the neighbours") {
     CHECK(Slower(0.3) == doctest::Approx(0.2));
 }
 
-TEST_CASE("speed: the slider spans the whole range and preserves every step") {
-    CHECK(SpeedToSlider(kSlowest) == doctest::Approx(0));
-    CHECK(SpeedToSlider(kFastest) == doctest::Approx(1));
-    CHECK(SliderToSpeed(-1) == doctest::Approx(kSlowest));
-    CHECK(SliderToSpeed(2) == doctest::Approx(kFastest));
-    for (double speed = kSlowest; speed < kFastest; speed = Faster(speed)) {
-        CHECK(SliderToSpeed(SpeedToSlider(speed)) == doctest::Approx(speed));
-    }
-}
-
 }  // namespace raft::sim::playback_test

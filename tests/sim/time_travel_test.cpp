@@ -172,13 +172,14 @@ TEST_CASE("time travel: nested branches, and a fork before the parent's own fork
     REQUIRE(history.branches().size() == 4);
     CHECK(history.branches()[3].parent == BranchId{0});
     CHECK(history.PathTo(2) == std::vector<BranchId>{0, 1, 2});
-    CHECK(ErrorFrom(history, "prune first") == "the branch second leaves first; prune that first");
-    CHECK(ErrorFrom(history, "prune main") ==
-          "main is where everything began; it cannot be pruned");
-    CHECK(ErrorFrom(history, "prune branch-4") == "you are on branch-4; switch to another first");
+    CHECK(ErrorFrom(history, "prune first") ==
+          "branch second forks from first; prune second first");
+    CHECK(ErrorFrom(history, "prune main") == "main is the root branch and cannot be pruned");
+    CHECK(ErrorFrom(history, "prune branch-4") ==
+          "you are on branch branch-4; switch to another branch first");
     DoKeepingEvents(history,
                     {"prune second", "prune first", "rename other", "switch main", "prune other"});
-    CHECK(ErrorFrom(history, "switch other") == "no branch other");
+    CHECK(ErrorFrom(history, "switch other") == "there is no branch named other");
     CHECK(history.Unprune(3));
     DoKeepingEvents(history, {"switch other"});
     CHECK(!history.cluster().server(NodeId{1}).up());
@@ -218,9 +219,9 @@ TEST_CASE("time travel: back by events, stages, roles, commits, terms, messages"
     CHECK(history.cluster().servers()[0].node().commit_index() < committed);
     DoKeepingEvents(history, {"goto end", "back term 50"});
     CHECK(history.cluster().highest_term() == 0);
-    CHECK(ErrorFrom(history, "back violation") == "no violation lies before here");
+    CHECK(ErrorFrom(history, "back violation") == "there is no violation before this point");
     DoKeepingEvents(history, {"goto start"});
-    CHECK(ErrorFrom(history, "back") == "this is the beginning");
+    CHECK(ErrorFrom(history, "back") == "this is the start of the run");
 
     // Into the middle of a step, and out of it again.
     DoKeepingEvents(history, {"goto end", "back 5"});
@@ -252,12 +253,12 @@ TEST_CASE("time travel: bookmarks can be visited, stepped to and removed") {
     DoKeepingEvents(
         history, {"run 100ms", "bookmark \"one\"", "run 100ms", "bookmark \"two\"", "run 100ms"});
     CHECK(ErrorFrom(history, "bookmark \"one\"") ==
-          "there is a bookmark \"one\" already, at 100ms");
+          "a bookmark named \"one\" already exists, at 100ms");
     DoKeepingEvents(history, {"back bookmark"});
     CHECK(history.now() == 200 * kMillisecond);
     DoKeepingEvents(history, {"back bookmark"});
     CHECK(history.now() == 100 * kMillisecond);
-    CHECK(ErrorFrom(history, "back bookmark") == "no bookmark lies before here");
+    CHECK(ErrorFrom(history, "back bookmark") == "there is no bookmark before this point");
     DoKeepingEvents(history, {"step bookmark"});
     CHECK(history.now() == 200 * kMillisecond);
     // Going to a bookmark of another branch switches to that branch.
@@ -372,7 +373,7 @@ TEST_CASE("time travel: \"goto event\" stops right after the step that emitted i
         DoKeepingEvents(history, {"back"});
         CHECK(history.cluster().last_event() < id);
     }
-    CHECK(ErrorFrom(history, "goto event 99999999").find("no event 99999999") == 0);
+    CHECK(ErrorFrom(history, "goto event 99999999").find("there is no event 99999999") == 0);
 }
 
 }  // namespace raft::sim::time_travel_test

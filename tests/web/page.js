@@ -266,7 +266,7 @@ testAll('an unresponsive database neither blocks startup nor is overwritten', as
   await waitUntilStored('precious');
   await run(() => { sessionStorage.silent = 1; });
   await reload();
-  await waitForText('is not kept');
+  await waitForText('will not be saved');
   await waitInPage('the question to the database', () => !!window.answerAtLast);
   await run(() => answerAtLast());
   const before = await stored();
@@ -338,7 +338,7 @@ testExceptWebKit('under a strict CSP, the error suggests a policy that works', a
   const under = async policy =>
       browser.go((await serve(folder, {headers: {'Content-Security-Policy': policy}})).url);
   await under("default-src 'none'");
-  await waitForText('Content-Security-Policy forbids it');
+  await waitForText('Content-Security-Policy blocks it');
   await under("default-src 'self'");
   await waitForText('for this folder: ');
   await under(/for this folder: (.*)/.exec(await pageText())[1]);
@@ -348,7 +348,7 @@ testExceptWebKit('under a strict CSP, the error suggests a policy that works', a
 testExceptWebKit('a missing file is named', async () => {
   for (const [file, language, sentence] of [
     ['load.js', 'en', 'load.js is missing'], ['program.bin', 'en', 'program.bin did not come'],
-    ['program.bin', 'zh', 'program.bin 没有'], ['chinese.bin', 'zh', '（chinese.bin）没有']]) {
+    ['program.bin', 'zh', 'program.bin 未能'], ['chinese.bin', 'zh', '（chinese.bin）加载失败']]) {
     await browser.go((await site({language, files: {[file]: null}})).url);
     await waitForText(sentence);
   }
@@ -357,7 +357,7 @@ testExceptWebKit('a missing file is named', async () => {
 testExceptWebKit('without WebGL, the error says what to enable', async () => {
   await browser.go(
       (await site({also: () => HTMLCanvasElement.prototype.getContext = () => null})).url);
-  await waitForText('switch on graphics acceleration');
+  await waitForText('Turn on graphics acceleration');
 });
 
 // ---- Download size ----

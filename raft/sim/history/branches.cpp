@@ -23,20 +23,20 @@ LocalizedText Named(const MsgId& words, const std::string& name) {
 }
 
 Status IsThere(const std::string& name) {
-    return Refused(Named(_("there is a branch {name} already"), name));
+    return Refused(Named(_("a branch named {name} already exists"), name));
 }
 
 Status NoBranch(const std::string& name) {
-    return {Status::Code::kUnknown, Named(_("no branch {name}"), name)};
+    return {Status::Code::kUnknown, Named(_("there is no branch named {name}"), name)};
 }
 
 Status BadName(const std::string& name) {
     if (name.empty()) {
-        return Refused(_("a name has at least one letter"));
+        return Refused(_("the name must not be empty"));
     }
     if (Utf8Chars(name).size() > kNameLengthMax) {
-        return Refused(
-            FormatText(_("a name has at most {most} letters"), {{"most", kNameLengthMax}}));
+        return Refused(FormatText(_("the name must not exceed {most} characters"),
+                                  {{"most", kNameLengthMax}}));
     }
     return Status::Ok();
 }
@@ -119,7 +119,7 @@ Status History::DoOne(const SwitchBranch& command) {
     const auto branch = Find(command.name);
     if (!branch.has_value()) return NoBranch(command.name);
     if (*branch == here_.branch) {
-        return Refused(Named(_("this is {name} already"), command.name));
+        return Refused(Named(_("you are already on branch {name}"), command.name));
     }
     Go({*branch, branches_[*branch].visited});
     return Status::Ok();
@@ -138,16 +138,16 @@ Status History::DoOne(const PruneBranch& command) {
     const auto branch = Find(command.name);
     if (!branch.has_value()) return NoBranch(command.name);
     if (!branches_[*branch].parent.has_value()) {
-        return Refused(
-            Named(_("{name} is where everything began; it cannot be pruned"), command.name));
+        return Refused(Named(_("{name} is the root branch and cannot be pruned"), command.name));
     }
     if (*branch == here_.branch) {
-        return Refused(Named(_("you are on {name}; switch to another first"), command.name));
+        return Refused(
+            Named(_("you are on branch {name}; switch to another branch first"), command.name));
     }
     for (const Branch& other : branches_) {
         if (other.pruned || other.parent != branch) continue;
         return Refused(
-            FormatText(_("the branch {other} leaves {name}; prune that first"),
+            FormatText(_("branch {other} forks from {name}; prune {other} first"),
                        {{"other", PrintName(other.name)}, {"name", PrintName(command.name)}}));
     }
     Branch& pruned = branches_[*branch];
@@ -187,11 +187,11 @@ std::optional<HistoryCursor> History::FindBookmark(const std::string& text) cons
 
 Status History::DoOne(const SetBookmark& command) {
     if (command.text.empty()) {
-        return Refused(_("a bookmark has at least one letter"));
+        return Refused(_("the bookmark's name must not be empty"));
     }
     if (const auto there = FindBookmark(command.text)) {
         return Refused(FormatText(
-            _("there is a bookmark {text} already, at {time}"),
+            _("a bookmark named {text} already exists, at {time}"),
             {{"text", PrintText(command.text)}, {"time", PrintDuration(there->position.at)}}));
     }
     std::vector<Bookmark>& marks = branches_[OwnerOf(cursor())].bookmarks;
@@ -215,11 +215,11 @@ Status History::DoOne(const RemoveBookmark& command) {
 }
 
 Status History::DoOne(const Undo& /*command*/) {
-    return Refused(_("only whoever keeps what was done last can undo it: the window, or drive"));
+    return Refused(_("undo is available only in the window and in raftarium drive"));
 }
 
 Status History::DoOne(const Redo& /*command*/) {
-    return Refused(_("only whoever keeps what was undone last can redo it: the window, or drive"));
+    return Refused(_("redo is available only in the window and in raftarium drive"));
 }
 
 // ---- Extending a branch ----
@@ -489,8 +489,8 @@ Index LongestLog(const Cluster& cluster) {
 
 Status TooMuchToHold() {
     return Refused(
-        _("this would take more than 2 GB of memory; let less time pass at once, lower the load, "
-          "or begin anew, as with \"cluster 5\""));
+        _("this would need more than 2 GB of memory; run for a shorter time, reduce the load, or "
+          "start over with a command such as \"cluster 5\""));
 }
 
 }  // namespace

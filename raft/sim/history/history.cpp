@@ -83,19 +83,19 @@ MsgId NoneBefore(StepUnit unit) {
     switch (unit) {
         case StepUnit::kEvent:
         case StepUnit::kStage:
-            return _("this is the beginning");
+            return _("this is the start of the run");
         case StepUnit::kMessage:
-            return _("no message that arrived lies before here");
+            return _("no message arrived before this point");
         case StepUnit::kRole:
-            return _("no change of role lies before here");
+            return _("no role changed before this point");
         case StepUnit::kCommit:
-            return _("no commit lies before here");
+            return _("no entry was committed before this point");
         case StepUnit::kTerm:
-            return _("no new term lies before here");
+            return _("no new term began before this point");
         case StepUnit::kViolation:
-            return _("no violation lies before here");
+            return _("there is no violation before this point");
         case StepUnit::kBookmark:
-            return _("no bookmark lies before here");
+            return _("there is no bookmark before this point");
     }
     RAFT_CHECK(false);
 }
@@ -286,7 +286,7 @@ Status History::StepToBookmark() {
             return Status::Ok();
         }
     }
-    return Refused(_("no bookmark lies ahead on this branch"));
+    return Refused(_("there is no later bookmark on this branch"));
 }
 
 // ---- Stepping backwards ----
@@ -408,7 +408,7 @@ Status History::DoOne(const GoTo& command) {
                 return Status{
                     Status::Code::kUnknown,
                     FormatText(
-                        _("no event {event} on this branch; its last one is {last}"),
+                        _("there is no event {event} on this branch; its last event is {last}"),
                         {{"event", command.event}, {"last", branches_[here_.branch].end_event}})};
             }
             Go(*cursor);

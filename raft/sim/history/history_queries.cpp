@@ -255,13 +255,13 @@ BranchPair ReadBranchPair(TokenReader& reader, const History& history) {
     std::vector<BranchId> two;
     do {
         const std::size_t at = reader.Offset();
-        const std::string name = reader.TakeName(_("the name of a branch"));
+        const std::string name = reader.TakeName(_("a branch name"));
         const auto branch = history.Find(name);
         if (!branch) {
-            reader.Fail(
-                at,
-                FormatText(_("no branch {name}; branches lists them"), {{"name", PrintName(name)}}),
-                SyntaxError::Code::kUnknown);
+            reader.Fail(at,
+                        FormatText(_("there is no branch named {name}; type branches to list them"),
+                                   {{"name", PrintName(name)}}),
+                        SyntaxError::Code::kUnknown);
             return {};
         }
         two.push_back(*branch);
@@ -273,10 +273,11 @@ BranchPair ReadBranchPair(TokenReader& reader, const History& history) {
 
 EventId ReadEvent(TokenReader& reader, History& history) {
     const std::size_t at = reader.Offset();
-    const EventId event = ReadNumber(reader, _("the number of an event"));
+    const EventId event = ReadNumber(reader, _("an event number"));
     reader.TakeEnd();
     if (!reader.failed() && !history.FindIndexed(history.branch(), event)) {
-        reader.Fail(at, FormatText(_("no event {event} on this branch"), {{"event", event}}),
+        reader.Fail(at,
+                    FormatText(_("there is no event {event} on this branch"), {{"event", event}}),
                     SyntaxError::Code::kUnknown);
     }
     return event;

@@ -291,20 +291,4 @@ double Slower(double speed) {
     return kSlowest;
 }
 
-float SpeedToSlider(double speed) {
-    const double bounded = std::clamp(speed, kSlowest, kFastest);
-    return static_cast<float>(std::log(bounded / kSlowest) / std::log(kFastest / kSlowest));
-}
-
-double SliderToSpeed(float fraction) {
-    double nearest = kSlowest;
-    for (const double step : kSpeedSteps) {
-        if (std::abs(SpeedToSlider(step) - fraction) <
-            std::abs(SpeedToSlider(nearest) - fraction)) {
-            nearest = step;
-        }
-    }
-    return nearest;
-}
-
 }  // namespace raft::sim

@@ -125,8 +125,4 @@ inline constexpr double kFastest = 10;
 [[nodiscard]] double Faster(double speed);
 [[nodiscard]] double Slower(double speed);
 
-// Convert a speed to a logarithmic slider position in [0, 1], and a position to the nearest preset.
-[[nodiscard]] float SpeedToSlider(double speed);
-[[nodiscard]] double SliderToSpeed(float fraction);
-
 }  // namespace raft::sim

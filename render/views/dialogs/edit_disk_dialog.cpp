@@ -96,7 +96,8 @@ Verdict Judge(const View& view, const sim::Server& server, const std::string& te
     const auto servers = static_cast<std::uint32_t>(view.cluster.servers().size());
     const auto parsed = sim::ParseLine(text, {.servers = servers});
     if (!parsed) {
-        return {translator.Say(_("Nothing is changed yet. An entry is written like 1:x=1 2:noop.")),
+        return {translator.Say(_(
+                    "No changes yet. Write each log entry as term:command, such as 1:x=1 2:noop.")),
                 FontKind::kRegular, theme.ink_soft};
     }
     if (const auto* error = std::get_if<sim::SyntaxError>(&*parsed)) {
@@ -233,16 +234,16 @@ void BeginEditing(const raft::DiskState& disk, Slot server, EditState& state) {
 
 std::string AboutEditing(const sim::Server& server, const Translator& translator) {
     const raft::DiskState& disk = server.disk().durable();
-    const MsgId runs = _(
-        "It runs, and will be paused first. All but its disk is forgotten: role, commit index, and "
-        "what waits to be written or sent.");
-    std::string about =
-        translator.Say(HasToPause(server) ? runs
-                                          : _("It stands still, and stays so. All but its disk is "
-                                              "forgotten: role, commit index, and "
-                                              "what waits to be written or sent."));
+    const MsgId runs =
+        _("The server will be paused first. It loses all volatile state: its role, its "
+          "commitIndex, and anything not yet written or sent.");
+    std::string about = translator.Say(
+        HasToPause(server)
+            ? runs
+            : _("The server is not running and will stay that way. It loses all volatile state: "
+                "its role, its commitIndex, and anything not yet written or sent."));
     if (disk.log.base().index == 0) return about;
-    return about + translator.Say(_(" The log begins behind the snapshot, with index {n}."),
+    return about + translator.Say(_(" The log starts after the snapshot, at index {n}."),
                                   {{"n", std::to_string(disk.log.first_index())}});
 }
 
@@ -279,7 +280,7 @@ void DrawEditDiskDialog(const View& view, Vec2 screen) {
     if (!BeginDialog(view, "###edit-sheet", screen * 0.5F, {0.5F, 0.5F}, size)) close();
     const std::string name = view.translator.Server(server->id());
     Vec2 at = DrawDialogTitle(
-        view, view.translator.Say(_("Edit the disk of {server}"), {{"server", name}}));
+        view, view.translator.Say(_("Edit the persistent state of {server}"), {{"server", name}}));
     DrawWrappedText(view, at, text, FontKind::kRegular, theme.type.small, theme.ink_soft, inner);
     at.y += about + theme.space.medium;
     bool entered = false;

@@ -49,11 +49,11 @@ void DrawEventLinks(TextColumn& column, const std::string& id, raft::sim::EventI
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
     const Vec2 at = column.at + Vec2{0, theme.type.small * 0.7F};
     ImGui::PushID(id.c_str());
-    const LinkResult there = TextLink(view, "###go-there", view.Say(_("go there")), at, style);
+    const LinkResult there = TextLink(view, "###go-there", view.Say(_("Go to event")), at, style);
     if (there.clicked) view.PostIntent(GoToEvent{event});
-    TooltipForLastItem(view, view.Say(_("Go to this moment")));
+    TooltipForLastItem(view, view.Say(_("Go to the time of this event")));
     const Vec2 next = at + Vec2{there.width + theme.space.large, 0};
-    if (TextLink(view, "###why", view.Say(_("why?")), next, style).clicked) {
+    if (TextLink(view, "###why", view.Say(_("Why?")), next, style).clicked) {
         view.PostIntent(AskWhy{event});
         view.ui.evidence_of.clear();
     }
@@ -73,7 +73,7 @@ void DrawViolation(TextColumn& column, const raft::Violation& violation, std::si
                              ? nullptr
                              : view.app_state.find(violation.conflicting_event);
     if (other == nullptr) return;
-    column.SaySoftly(view.Say(_("clashes with")));
+    column.SaySoftly(view.Say(_("Conflicts with:")));
     column.Say(TimeText(other->at) + "  " + view.translator.Tell(*other).text, FontKind::kRegular,
                theme.type.small, theme.ink);
     DrawEventLinks(column, "other" + std::to_string(number), violation.conflicting_event);
@@ -90,7 +90,7 @@ std::size_t DrawViolations(TextColumn& column, Property property) {
     }
     if (count > kDrawnMax) {
         column.SaySoftly("+ " + std::to_string(count - kDrawnMax) + " " +
-                         column.view.Say(_("more like it")));
+                         column.view.Say(_("more of the same kind")));
     }
     return count;
 }
@@ -176,7 +176,7 @@ void DrawEvidenceVerdict(TextColumn& column, Property property) {
                       [&](const auto& violation) { return violation.property == property; });
     const bool holds = count == 0;
     const std::string text = view.translator.Say(
-        holds        ? _("Holds: judged after every event, {n} so far.")
+        holds        ? _("Holds. Checked after every event ({n} so far).")
         : count == 1 ? _("Violated once.")
                      : _("Violated {n} times."),
         {{"n",
@@ -201,9 +201,11 @@ void DrawBugs(TextColumn& column, bool violated) {
     const Theme& theme = view.theme;
     const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
     if (bugs.empty()) {
-        if (violated) {
+        if (violated && view.cluster.options().hidden_bug == 0) {
             column.SaySoftly(
-                view.Say(_("No rule is broken on purpose: this would be a fault of the program.")));
+                view.Say(_("No bug is injected now. Possible causes are an earlier bug, an edited "
+                           "or wiped disk, excessive clock drift, an unsafe option, or an error in "
+                           "Raftarium itself.")));
         }
         return;
     }
@@ -214,7 +216,7 @@ void DrawBugs(TextColumn& column, bool violated) {
         FontKind::kSemiBold, theme.type.small, theme.ink);
     if (!one) return;
     const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
-    if (TextButton(view, "###fix", view.Say(_("Mend the rule")), button)) {
+    if (TextButton(view, "###fix", view.Say(_("Fix the bug")), button)) {
         view.Do(raft::sim::SetBug{bugs[0], false});
     }
     column.at.y += button.height() + theme.space.small;
@@ -225,18 +227,19 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     const Theme& theme = view.theme;
     const PropertyStatement& promise = PropertyStatementOf(property);
     column.Say(view.translator.Say(promise.text), FontKind::kRegular, theme.type.body, theme.ink);
-    column.SaySoftly(view.translator.Say(_("paper {section}"), {{"section", promise.source}}));
+    column.SaySoftly(
+        view.translator.Say(_("Raft paper, {section}"), {{"section", promise.source}}));
     if (property == Property::kLinearizability) {
-        column.SaySoftly(view.Say(
-            _("Judged are commands, and reads that promise the newest value. Reads by local, "
-              "snapshot or validated do not: they may return an old one.")));
+        column.SaySoftly(
+            view.Say(_("The check covers commands and linearizable reads. It excludes local, "
+                       "snapshot and validated reads, which may return stale values.")));
     }
     column.at.y += theme.space.small;
     DrawEvidenceVerdict(column, property);
     const bool violated = DrawViolations(column, property) > 0;
     if (violated) {
         const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
-        if (TextButton(view, "###when-lost", view.Say(_("When was it lost?")), button)) {
+        if (TextButton(view, "###when-lost", view.Say(_("Risk over time")), button)) {
             view.ui.risk_open = true;
             view.ui.evidence_of.clear();
         }
@@ -253,23 +256,24 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
 PropertyStatement PropertyStatementOf(Property property) {
     switch (property) {
         case Property::kElectionSafety:
-            return {_("At most one leader can be elected in a term."), "Fig. 3, §5.2"};
+            return {_("No term has more than one elected leader."), "Fig. 3, §5.2"};
         case Property::kLeaderAppendOnly:
-            return {_("A leader never removes or replaces entries of its own log."),
+            return {_("A leader only adds entries to its log; it never removes or replaces any."),
                     "Fig. 3, §5.3"};
         case Property::kLogMatching:
-            return {_("Two logs with an entry of the same index and term are the same up to it."),
+            return {_("If two logs have an entry with the same index and term, they are identical "
+                      "up to that entry."),
                     "Fig. 3, §5.3"};
         case Property::kLeaderCompleteness:
-            return {_("What is committed in a term is in the logs of all leaders of later terms."),
+            return {_("An entry that is committed in one term is in the log of every leader of a "
+                      "later term."),
                     "Fig. 3, §5.4"};
         case Property::kStateMachineSafety:
             return {_("No two servers apply different entries at the same index."),
                     "Fig. 3, §5.4.3"};
         case Property::kLinearizability:
-            return {_("To its clients the cluster is one machine that does every operation once, "
-                      "in one "
-                      "order."),
+            return {_("To its clients, the cluster behaves like a single machine: each operation "
+                      "takes effect once, at some point between its request and its response."),
                     "§8"};
     }
     RAFT_CHECK(false);

@@ -115,8 +115,9 @@ class StudyChart {
     void Draw(const Rect& area) {
         area_ = area;
         pen_ = area.min + Vec2{0, line_ / 2};
-        const MsgId title = content_.kind == ChartKind::kElections ? _("Needless elections a day")
-                                                                   : RowOf(measure_).axis;
+        const MsgId title = content_.kind == ChartKind::kElections
+                                ? _("Unnecessary elections per day")
+                                : RowOf(measure_).axis;
         if (content_.kind == ChartKind::kDistribution) {
             DrawDistributions(title.In(language_));
         } else {
@@ -204,15 +205,15 @@ class StudyChart {
             std::string label = content_.group ? verify::ShortValue(series.value)
                                                : GroupLabel(study_, series.group).In(language_);
             if (series.runs.front().value == verify::kTimedOutValue)
-                label += std::string(" (") + _("given up").In(language_) + ")";
+                label += std::string(" (") + _("timed out").In(language_) + ")";
             AddToLegend(label, StrokeOf(n));
         }
-        if (study_.plan().paper) AddToLegend(_("the paper, Figure 16").In(language_), of_paper);
+        if (study_.plan().paper) AddToLegend(_("Raft paper, Figure 16").In(language_), of_paper);
         const std::string group =
             content_.group ? GroupLabel(study_, *content_.group).In(language_) : "";
         const std::string& varied = series_.front()->varied;
         if (varied.empty() || !group.starts_with(varied + " ")) AddToLegend(group);
-        AddToLegend(_("↑ share of runs with this or less").In(language_));
+        AddToLegend(_("↑ cumulative percentage of runs").In(language_));
         if (!PlacePlot(title, 1)) return;
         const int step = plot_.height() < 5 * line_ ? 50 : 25;
         for (int percent = 0; percent <= 100; percent += step)
@@ -283,7 +284,7 @@ class StudyChart {
         const bool advice = measure_ == verify::Metric::kAdvice;
         for (std::size_t n = 0; n < groups; ++n)
             AddToLegend(GroupLabel(study_, n).In(language_), StrokeOf(n));
-        if (!advice) AddToLegend(_("medians, with bars from 5% to 95% of the runs").In(language_));
+        if (!advice) AddToLegend(_("medians; bars span the 5th to 95th percentile").In(language_));
         std::vector<std::string> columns;
         std::vector<double> values;
         std::string varied;

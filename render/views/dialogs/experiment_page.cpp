@@ -56,38 +56,38 @@ struct KnobSlider {
 };
 
 constexpr KnobSlider kKnobSliders[] = {
-    {"like", _("like a real system"), ""},
+    {"like", _("System preset"), ""},
     {"read",
-     _("kind of read"),
+     _("Read mode"),
      "readindex lease follower-lease validated snapshot local",
      {},
      MeasureBit(Metric::kReadLatency)},
-    {"election-timeout", _("election timeout"),
+    {"election-timeout", _("Election timeout"),
      "12ms 25ms 50ms 75ms 100ms 150ms 200ms 300ms 500ms 1s 2s 5s 10s", KnobSlider::Part::kLow},
-    {"election-timeout", _("… and its spread"), "0% 1% 2% 3% 5% 10% 20% 33% 50% 75% 100% 150% 200%",
+    {"election-timeout", _("Random spread"), "0% 1% 2% 3% 5% 10% 20% 33% 50% 75% 100% 150% 200%",
      KnobSlider::Part::kSpread},
-    {"heartbeat", _("heartbeat"), "5ms 10ms 25ms 50ms 75ms 100ms 250ms 500ms 1s"},
-    {"latency", _("latency, one way"),
+    {"heartbeat", _("Heartbeat interval"), "5ms 10ms 25ms 50ms 75ms 100ms 250ms 500ms 1s"},
+    {"latency", _("One-way latency"),
      "100us 200us 500us 1ms 2ms 3ms 5ms 10ms 15ms 20ms 30ms 50ms 100ms", KnobSlider::Part::kLow},
-    {"latency", _("… and its spread"), "0% 10% 25% 50% 100% 200% 400% 900% 1900%",
+    {"latency", _("Random spread"), "0% 10% 25% 50% 100% 200% 400% 900% 1900%",
      KnobSlider::Part::kSpread},
-    {"loss", _("messages lost"), "0% 0.1% 1% 2% 5% 10% 20% 30% 40%"},
-    {"servers", _("servers"), "1 2 3 4 5 6 7 8 9"},
-    {"down", _("followers that are down"), "0 1 2 3 4"},
-    {"logs", _("lengths of the logs"), "equal unequal", {}, kOfElections},
-    {"prevote", _("pre-votes"), "off on log-only"},
+    {"loss", _("Message loss"), "0% 0.1% 1% 2% 5% 10% 20% 30% 40%"},
+    {"servers", _("Servers"), "1 2 3 4 5 6 7 8 9"},
+    {"down", _("Crashed followers"), "0 1 2 3 4"},
+    {"logs", _("Log lengths"), "equal unequal", {}, kOfElections},
+    {"prevote", _("Pre-vote"), "off on log-only"},
     {"load",
-     _("writes of clients"),
+     _("Client writes"),
      "0/s 2/s 10/s 50/s 100/s 500/s 1000/s 2000/s 5000/s",
      {},
      ~kOfElections},
-    {"max-entries", _("entries a message (0: any)"), "0 1 2 4 8 16 32 64 128", {}, ~kOfElections},
-    {"inflight", _("unanswered (0: any)"), "0 1 2 4 8", {}, ~kOfElections},
-    {"fsync", _("a write to disk"), "0ms 100us 500us 1ms 2ms 5ms 10ms 20ms 50ms"},
-    {"stall", _("each disk stalls for"), "0ms 20ms 50ms 100ms 200ms 500ms 1s 2s 5s"},
-    {"pause", _("each process pauses for"), "0ms 20ms 50ms 100ms 200ms 500ms 1s 2s 5s"},
-    {"every", _("… once in"), "1s 10s 60s 600s 3600s"},
-    {"crashes", _("crashes a month"), "0 1 2 10 30", {}, MeasureBit(Metric::kAdvice)},
+    {"max-entries", _("Batch size (0: no limit)"), "0 1 2 4 8 16 32 64 128", {}, ~kOfElections},
+    {"inflight", _("In-flight RPCs (0: no limit)"), "0 1 2 4 8", {}, ~kOfElections},
+    {"fsync", _("Disk write time"), "0ms 100us 500us 1ms 2ms 5ms 10ms 20ms 50ms"},
+    {"stall", _("Disk stall length"), "0ms 20ms 50ms 100ms 200ms 500ms 1s 2s 5s"},
+    {"pause", _("Process pause length"), "0ms 20ms 50ms 100ms 200ms 500ms 1s 2s 5s"},
+    {"every", _("Stall or pause every"), "1s 10s 60s 600s 3600s"},
+    {"crashes", _("Crashes per month"), "0 1 2 10 30", {}, MeasureBit(Metric::kAdvice)},
 };
 
 std::vector<std::string> SliderSteps(const KnobSlider& slider) {
@@ -261,10 +261,11 @@ class ExperimentPage {
         if (back.clicked) view_.ui.experiment_open = false;
         ImguiCanvas canvas = WindowCanvas(view_);
         const float taken = back.width + theme_.space.huge;
-        DrawEllipsized(canvas, at + Vec2{taken, 0}, view_.Say(_("Experiments: how often?")),
+        DrawEllipsized(canvas, at + Vec2{taken, 0}, view_.Say(_("Experiments")),
                        {theme_.ink, theme_.type.title, FontKind::kSemiBold}, width_ - taken);
         if (width_ < 22 * row_) return;
-        canvas.Text({head.max.x, at.y}, view_.Say(_("Each point is a run: click it to watch.")),
+        canvas.Text({head.max.x, at.y},
+                    view_.Say(_("Each point is one run. Click a point to replay it.")),
                     {theme_.ink_soft, theme_.type.small, FontKind::kRegular, Align::kRight});
     }
 
@@ -294,7 +295,7 @@ class ExperimentPage {
         canvas.Arc(at, theme_.space.small, {}, {theme_.ink, theme_.line});
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         const std::string lines[] = {SummaryOfRun(study().plan().measure, *run).In(language),
-                                     view_.Say(_("click: watch this very run"))};
+                                     view_.Say(_("Click to replay this run"))};
         DrawTooltip({theme_, view_.fonts}, lines);
         if (!clicked) return;
         view_.PostIntent(
@@ -305,14 +306,15 @@ class ExperimentPage {
     void DrawButtons() {
         NextRow(theme_.space.small);
         std::vector<verify::ExperimentConfig>& settings = plan_.settings;
-        if (NextButton(_("Pin this setting"), {.enabled = settings.size() < verify::kSettingsMax}))
+        if (NextButton(_("Pin these settings"),
+                       {.enabled = settings.size() < verify::kSettingsMax}))
             settings.push_back(settings.front());
         if (NextButton(_("Unpin"), {.enabled = settings.size() > 1})) settings.pop_back();
         const bool advice = plan_.measure == Metric::kAdvice;
         if (!advice && NextButton(_("Medians"), {.on = plan_.medians}))
             plan_.medians = !plan_.medians;
         if ((advice || RowOf(plan_.measure).is_time) &&
-            NextButton(_("Log axis"), {.on = !plan_.linear}))
+            NextButton(_("Log scale"), {.on = !plan_.linear}))
             plan_.linear = !plan_.linear;
         if (NextButton(_("More runs"), {.enabled = plan_.runs < sim::kCountMax}))
             plan_.runs = std::min(4 * plan_.runs, sim::kCountMax);
@@ -370,7 +372,7 @@ class ExperimentPage {
         const std::vector<std::string> steps = SliderSteps(slider);
         const std::string value = SliderValue(slider, shown, state_.setup);
         const bool varied = shown.varied() != nullptr && shown.varied()->name == slider.knob;
-        DrawPair(slider.name, varied               ? view_.Say(_("several"))
+        DrawPair(slider.name, varied               ? view_.Say(_("varied"))
                               : value == "default" ? "–"
                                                    : verify::ShortValue(value));
         const Rect row = NextRow(row_ * 0.6F);
@@ -384,8 +386,7 @@ class ExperimentPage {
             const auto wanted = static_cast<std::size_t>(std::lround(*share * last));
             if (wanted != step || varied) Turn(slider, {steps[wanted]});
         }
-        if (!TextLink(view_, (id + "-vary").c_str(),
-                      view_.Say(varied ? _("just one") : _("vary it")),
+        if (!TextLink(view_, (id + "-vary").c_str(), view_.Say(varied ? _("Single") : _("Vary")),
                       {end + theme_.space.small, row.center().y}, {theme_.accent, theme_.type.tiny})
                  .clicked)
             return;

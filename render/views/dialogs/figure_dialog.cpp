@@ -82,13 +82,13 @@ void ChooseFigure(const View& view, FigureDialog& dialog, const Rect& area) {
             dialog.wish.view = kind;
         }
     }
-    choices.Head(_("Width on paper"));
+    choices.Head(_("Printed width"));
     for (const auto& [name, width] :
          {std::pair(_("Column"), kColumnWidth), std::pair(_("Page"), kPageWidth)}) {
         const bool on = dialog.wish.width == width;
         if (choices.Offer(name.english(), view.Say(name), on)) dialog.wish.width = width;
     }
-    choices.Head(_("Files"));
+    choices.Head(_("Formats"));
     for (std::size_t i = 0; i < kFigureFiles.size(); ++i) {
         bool& on = dialog.files.at(i);
         if (i == kPdf && !view.app_state.writes_pdf) {
@@ -171,10 +171,10 @@ void DrawFigureFoot(const View& view, FigureDialog& dialog, const Rect& area) {
     };
     const std::string& file = view.ui.figure_file;
     if (!file.empty()) {
-        if (view.app_state.shows_folders && link("###folder", _("open the folder"))) {
+        if (view.app_state.shows_folders && link("###folder", _("Open folder"))) {
             view.PostIntent(ShowFigureFolder{});
         }
-        if (link("###copy", _("copy the path"))) ImGui::SetClipboardText(file.c_str());
+        if (link("###copy", _("Copy path"))) ImGui::SetClipboardText(file.c_str());
     }
     const Notice& notice = view.app_state.notice;
     DrawEllipsized(canvas, {area.min.x, y}, view.translator.Say(notice.text),
@@ -205,7 +205,7 @@ void DrawFigureDialog(const View& view, Vec2 screen) {
     const Vec2 size{std::min(940 * theme.scale, screen.x - 2 * theme.space.large),
                     std::min(600 * theme.scale, screen.y - 2 * theme.space.large)};
     bool open = BeginDialog(view, "###figure-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Save a figure")));
+    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Export a figure")));
     if (DialogCloseButton(view) || EscapePressed()) open = false;
     const Vec2 end =
         FromImgui(ImGui::GetWindowPos()) + size - Vec2{theme.space.large, theme.space.large};

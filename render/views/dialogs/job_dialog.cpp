@@ -44,15 +44,16 @@ MsgId ViolatedStatement(const FuzzProgress& check) {
         if (raft::NamesOf(property).english() == check.failure)
             return PropertyStatementOf(property).text;
     }
-    return _("When all is calm again, a leader is elected, and commits.");
+    return _("Once the faults stop, the cluster elects a leader and commits entries.");
 }
 
 std::string OwnRulesFuzzTitle(const View& view, const FuzzProgress& check) {
     if (!check.failure.empty()) {
-        return view.translator.Say(_("Your Raft fell in storm {n}"),
+        return view.translator.Say(_("Your Raft failed in run {n}"),
                                    {{"n", GroupDigits(check.done)}});
     }
-    return view.Say(check.over() ? _("Your Raft lives") : _("Your Raft in the storms"));
+    return view.Say(check.over() ? _("No failure found")
+                                 : _("Testing your Raft with random faults"));
 }
 
 std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
@@ -61,43 +62,45 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
                                {"all", GroupDigits(check.all)},
                                {"lived", LivedText(view, check.lived)}};
     if (!check.failure.empty()) {
-        std::string text = translator.Say(_("It lived for {lived}. Then this was broken:"), gaps) +
-                           "\n" + view.Say(ViolatedStatement(check));
+        std::string text =
+            translator.Say(_("After {lived} of simulated time, it violated this property:"), gaps) +
+            "\n" + view.Say(ViolatedStatement(check));
         if (check.blamed.empty()) return text;
-        return text + "\n\n" + view.Say(_("What it died of:")) + "\n" +
+        return text + "\n\n" + view.Say(_("Cause:")) + "\n" +
                view.Say(raft::sim::SpecOf(check.blamed.front()).description);
     }
     if (!check.over() || check.cancelled) {
         return translator.Say(
-            _("{done} of {all} storms: {lived} of crashes, cuts and lost messages"), gaps);
+            _("{done} of {all} runs: {lived} of crashes, partitions and message loss"), gaps);
     }
     const auto& yours = view.app_state.narration.yours;
     const std::string text =
-        translator.Say(_("{all} storms, {lived} of crashes, cuts and lost messages."), gaps) + "\n";
+        translator.Say(_("{all} runs: {lived} of crashes, partitions and message loss."), gaps) +
+        "\n";
     if (!yours || yours->empty()) {
-        return text + view.Say(_("Nothing was ever lost: your answers are Raft."));
+        return text + view.Say(_("No property was violated, and your answers match Raft's rules."));
     }
-    return text + view.Say(_("That was luck. One answer is not Raft's:")) + "\n" +
+    return text + view.Say(_("No run exposed it, but this answer differs from Raft:")) + "\n" +
            view.Say(raft::sim::SpecOf(yours->List().front()).description);
 }
 
 std::string TitleOfWork(const View& view) {
     if (view.app_state.at_work != nullptr) {
         const raft::LocalizedText& what = view.app_state.work.what;
-        return view.translator.Say(what.empty() ? raft::LocalizedText(_("Living the session again"))
+        return view.translator.Say(what.empty() ? raft::LocalizedText(_("Restoring the session"))
                                                 : what);
     }
     const FuzzProgress& check = *view.app_state.fuzz_progress;
     if (check.yours) return OwnRulesFuzzTitle(view, check);
-    return view.Say(check.over() ? _("Random runs checked") : _("Checking random runs"));
+    return view.Say(check.over() ? _("Fuzzing finished") : _("Fuzzing with random faults"));
 }
 
 std::string DetailOfWork(const View& view) {
     if (!view.app_state.work.detail.empty()) return view.translator.Say(view.app_state.work.detail);
     if (const raft::sim::Cluster* at_work = view.app_state.at_work) {
         const raft::sim::Micros until = view.app_state.work.until;
-        return view.translator.Say(until > 0 ? _("{events} events so far, up to {time} of {until}")
-                                             : _("{events} events so far, up to {time}"),
+        return view.translator.Say(until > 0 ? _("Simulated {time} of {until} ({events} events)")
+                                             : _("Simulated {time} ({events} events)"),
                                    {{"events", GroupDigits(at_work->last_event())},
                                     {"time", TimeText(at_work->now())},
                                     {"until", TimeText(until)}});
@@ -105,9 +108,9 @@ std::string DetailOfWork(const View& view) {
     const FuzzProgress& check = *view.app_state.fuzz_progress;
     if (check.yours) return OwnRulesFuzzDetail(view, check);
     return view.translator.Say(
-        !check.failure.empty() ? _("Run {done} found: {name}.")
-        : check.cancelled      ? _("Stopped after {done} runs: nothing found so far.")
-        : check.over()         ? _("{done} runs, {events} events: nothing that Raft rules out.")
+        !check.failure.empty() ? _("Run {done} failed: {name}.")
+        : check.cancelled      ? _("Stopped after {done} runs. No failure was found.")
+        : check.over()         ? _("No failure was found in {done} runs ({events} events).")
                                : _("{done} of {all} runs, {events} events"),
         {{"done", GroupDigits(check.done)},
          {"all", GroupDigits(check.all)},
@@ -162,7 +165,7 @@ void DrawJobDialog(const View& view, Vec2 screen) {
         at.x += button + theme.space.medium;
         const float most = room - button - theme.space.medium;
         if (TextButton(view, "###open-found",
-                       view.Say(fell ? _("See how it fell") : _("Open it as a script")),
+                       view.Say(fell ? _("Replay the failure") : _("Open as a script")),
                        {at, at + Vec2{std::min(200 * theme.scale, most), line}},
                        {.primary = true})) {
             view.PostIntent(OpenFailingRun{});

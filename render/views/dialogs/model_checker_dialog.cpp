@@ -100,15 +100,15 @@ class ModelCheckerDialog {
     void DrawRule(raft::Bug bug) {
         Paragraph(view_.translator.Say(raft::sim::SpecOf(bug).rule), theme_.type.body, theme_.ink);
         const std::string name = raft::sim::BugName(bug);
-        Offer("break " + name, _("Harm without this rule?"));
+        Offer("break " + name, _("Check without this rule"));
         // Not offered for liveness rules, where finding no cycle would prove little.
-        if (!raft::sim::SpecOf(bug).liveness) Offer("fix " + name, _("Harm with it?"));
+        if (!raft::sim::SpecOf(bug).liveness) Offer("fix " + name, _("Check with this rule"));
     }
 
     void DrawQuestion() {
         if (state_.query == nullptr)
-            Paragraph(view_.Say(_("Choose or type a condition. Every run from here is tried, the "
-                                  "shortest first.")),
+            Paragraph(view_.Say(_("Choose or type a condition. The model checker searches the runs "
+                                  "from the current state, shortest first, within its bounds.")),
                       theme_.type.small, theme_.ink_soft);
         if (ImGui::IsWindowAppearing() && state_.query == nullptr) ImGui::SetKeyboardFocusHere();
         if (TextField(view_, "###sought", Position(width_), state_.typed, FontKind::kMono))
@@ -121,7 +121,7 @@ class ModelCheckerDialog {
             Offer("entry " + std::to_string(index) + " lost",
                   raft::FormatText(_("entry {index} lost"), {{"index", index}}));
         }
-        Offer("violation", _("a property is violated"));
+        Offer("violation", _("a safety property is violated"));
         EndRow();
         for (const raft::sim::Server& server : servers) {
             if (server.node().leading() != nullptr ||
@@ -149,7 +149,7 @@ class ModelCheckerDialog {
         if (found) DrawWaysOn(*found);
         if (!job.done() && Button("stop", view_.Say(_("Stop searching"))))
             view_.PostIntent(CancelModelCheck{});
-        if (Button("bounds", view_.Say(_("Other bounds")), {.on = state_.shows_bounds}))
+        if (Button("bounds", view_.Say(_("Change bounds")), {.on = state_.shows_bounds}))
             state_.shows_bounds = !state_.shows_bounds;
         EndRow();
         if (state_.shows_bounds) DrawBounds();
@@ -163,11 +163,12 @@ class ModelCheckerDialog {
             return all;
         };
         if (!found.steps.empty() &&
-            Button("watch", view_.Say(_("Watch the run")), {.primary = true})) {
+            Button("watch", view_.Say(_("Replay the run")), {.primary = true})) {
             view_.PostIntent(WatchRun{commands(true), !OfRule()});
             view_.ui.search_open = false;
         }
-        if (OfRule() || view_.InLesson() || !Button("branch", view_.Say(_("Do it in a branch"))))
+        if (OfRule() || view_.InLesson() ||
+            !Button("branch", view_.Say(_("Apply in a new branch"))))
             return;
         if (view_.app_state.narration.state != Narration::State::kNothing)
             view_.PostIntent(NarratorRequest{NarratorRequest::Wish::kFreely});
@@ -224,7 +225,7 @@ void DrawModelCheckerDialog(const View& view, Vec2 screen) {
     const Vec2 size{std::min(660 * theme.scale, screen.x - 2 * margin),
                     std::min(tall, screen.y - top - margin)};
     bool open = BeginDialog(view, "###search", {screen.x / 2, top}, {0.5F, 0}, size);
-    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Can this happen?")));
+    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Model checker")));
     if (DialogCloseButton(view)) open = false;
     const Vec2 end =
         FromImgui(ImGui::GetWindowPos()) + size - Vec2{theme.space.tight, theme.space.small};

@@ -32,8 +32,7 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
     if (word == "explore") return OpenModelChecker{std::string(reader.TakeRest())};
     if (word == "why" && reader.TakeWord("not")) {
         if (view.InLesson())
-            reader.Fail(
-                0, _("why not is answered in the laboratory; \"try it yourself\" leads there"));
+            reader.Fail(0, _("why not is unavailable during a lesson; use it in the sandbox"));
         return sim::Command(sim::AskWhyNot{sim::ReadGoal(reader)});
     }
     if (word == "why") return AskWhy{sim::ReadEvent(reader, history)};
@@ -52,8 +51,9 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
     const std::string about(sim::ReadHelpTopic(reader));
     reader.TakeEnd();
     if (!about.empty() && !sim::Help(about)) {
-        reader.Fail(at, raft::FormatText(_("there is no command \"{word}\"; help lists them all"),
-                                         {{"word", about}}));
+        reader.Fail(
+            at, raft::FormatText(_("unknown command \"{word}\"; type help to list all commands"),
+                                 {{"word", about}}));
     }
     return Explain{"help " + about};
 }

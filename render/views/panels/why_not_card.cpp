@@ -64,7 +64,7 @@ void DrawNeed(TextColumn& column, const raft::sim::Precondition& need) {
     }
     if (need.obstacles.size() > kObstaclesMax) {
         column.SaySoftly("+ " + std::to_string(need.obstacles.size() - kObstaclesMax) + " " +
-                         view.Say(_("more like it")));
+                         view.Say(_("more of the same kind")));
     }
     if (!met && !need.source.rule.empty()) {
         column.Say(
@@ -94,7 +94,7 @@ void DrawFix(TextColumn& column, const raft::verify::SuggestedFix& fix) {
     }
     canvas.FillRect(box, theme.radius_small,
                     ImGui::IsItemHovered() ? theme.hovered : theme.accent_soft);
-    TooltipForLastItem(view, view.Say(_("Do it in a new branch; this one stays as it is")));
+    TooltipForLastItem(view, view.Say(_("Apply in a new branch; the current branch is unchanged")));
     DrawWrappedText(view, box.min + pad, text, FontKind::kMono, theme.type.small, theme.accent,
                     room);
     canvas.Text({box.max.x - pad.x, box.center().y}, after, aside);
@@ -106,8 +106,7 @@ void DrawFixes(TextColumn& column, WhyNotState& state) {
     column.Say(view.Say(raft::verify::kSuggestedFixesTitle), FontKind::kSemiBold,
                view.theme.type.body, view.theme.ink);
     // Fixes become outdated while the simulation runs.
-    if (view.app_state.playing)
-        return column.SaySoftly(view.Say(_("Hold the clock to have it tried.")));
+    if (view.app_state.playing) return column.SaySoftly(view.Say(_("Pause to search for fixes.")));
     const raft::verify::FixSearch* const search = view.app_state.analyses.fix_search;
     const bool starts = std::exchange(state.fixes_outdated, false) || search == nullptr;
     if (starts) view.PostIntent(SearchForFixes{state.card.goal});
