@@ -48,7 +48,7 @@ expect 2 'from 0 to 7' --terms any
 expect 2 'no condition' --for pigs
 expect 2 'set pigs' --set pigs=on
 expect 2 'write them there' here.raft --break count-old-terms
-expect 2 'stays as it is' here.raft -o here.raft
+expect 2 'was not overwritten' here.raft -o here.raft
 echo 'explore S2 leads' | "$program" drive | grep -q '"timeout S2"' || fail "drive does not answer"
 
 # On a terminal, the progress line is rewritten in place: its control codes are not escaped.

@@ -115,7 +115,7 @@ TEST_CASE("palette: a query opens the view that answers it") {
         CHECK(palette.Enter() == Intents{AskWhy{last}});
     }
     CHECK(OpenPalette("why 99999").ShowsText("no event 99999 on this branch"));
-    CHECK(OpenPalette("compare nobody").ShowsText("no branch nobody"));
+    CHECK(OpenPalette("compare nobody").ShowsText("no branch named nobody"));
 }
 
 TEST_CASE("palette: help explains a command, and Enter inserts it") {

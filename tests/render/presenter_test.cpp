@@ -59,6 +59,18 @@ TEST_CASE("caption: a long error is shown in full on a phone, and also without t
     }
 }
 
+TEST_CASE("speed control: offers automatic and fixed speeds, and closes after a choice") {
+    HeadlessScreen screen;
+    Frames(screen, 2);
+    const auto choose = [&](const char* id) {
+        ClickItem(screen, screen.Layout().transport, {"###speed"});
+        Frames(screen, 2);
+        return ClickItem(screen, WindowRect("###speed-menu"), {id});
+    };
+    CHECK(choose("###speed-auto") == std::vector<Intent>{SetAutoSpeed{}});
+    CHECK(choose("###speed-1000") == std::vector<Intent>{SetSpeed{1}});
+}
+
 TEST_CASE("trail: follows the pointer, fades, and then stops requesting frames") {
     HeadlessScreen screen;
     screen.ui.trail_open = true;

@@ -347,7 +347,7 @@ testExceptWebKit('under a strict CSP, the error suggests a policy that works', a
 
 testExceptWebKit('a missing file is named', async () => {
   for (const [file, language, sentence] of [
-    ['load.js', 'en', 'load.js is missing'], ['program.bin', 'en', 'program.bin did not come'],
+    ['load.js', 'en', 'load.js is missing'], ['program.bin', 'en', 'program.bin did not load'],
     ['program.bin', 'zh', 'program.bin 未能'], ['chinese.bin', 'zh', '（chinese.bin）加载失败']]) {
     await browser.go((await site({language, files: {[file]: null}})).url);
     await waitForText(sentence);
