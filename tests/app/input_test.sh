@@ -35,7 +35,7 @@ timeout 20 "$program" run /dev/stdin <good.raft | grep -q piped || fail "no scri
 # ---- Long words ----
 
 head -c 5000000 /dev/zero | tr '\0' a >word.raft
-refuses 'line 1, column 1: "aaa.*aaa" is no command' run word.raft
+refuses 'line 1, column 1: unknown command "aaa.*aaa"' run word.raft
 for line in "" "help " "compare " "why " "crash " "run " "set " "cancel 9" "seed " "switch "; do
     { echo -n "$line"; head -c 100000 word.raft; echo; } | "$program" drive >out 2>&1
     [ "$(wc -c <out)" -lt 1000 ] && grep -q '"ok":false' out ||

@@ -29,7 +29,7 @@ ends 2 "cannot start ./nothing" ./nothing
 ) || fail "too few file descriptors"
 ends 2 "elections, log, disk or snapshots" --stage votes cat
 printf '# test-plan: log 1 3\n# step: 1 wait 4\n' >damaged.raft
-ends 2 "line 2 of the storm" --replay damaged.raft cat
+ends 2 "line 2 of the saved run" --replay damaged.raft cat
 ends 1 "exit code 3" -- sh -c 'exit 3'
 ends 1 "| last words" -- sh -c 'printf "last words \377\"\n" >&2'
 ends 1 "longer than 100 kB" cat /dev/zero

@@ -32,7 +32,7 @@ finds() {
     detail=${verdict#*: }
     [[ ! $verdict =~ Safety|Completeness|Matching ]] || says "${detail%.}"
 }
-finds heartbeat log 20 '(§5.3): AppendEntries of the present term succeeds'
+finds heartbeat log 20 '(§5.3): An AppendEntries of the current term'
 finds truncate log 20 '(§5.3): Entries are removed only'
 finds length log 20 '(§5.4.1): A vote goes only'
 finds old-term log 30 '(§5.4.2): A leader commits by counting'

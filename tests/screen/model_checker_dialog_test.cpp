@@ -53,7 +53,7 @@ TEST_CASE("model checker: a link leads to the shortest run, and its last page le
         told += session.front().narration().text.english();
         session.Apply(views::NarratorRequest{});
     }
-    CHECK(told.find("With the right rule, instead") != told.npos);
+    CHECK(told.find("In correct Raft:") != told.npos);
     CHECK(told.find("Election Safety was violated") != told.npos);
     CHECK(session.front().narration().page == page);
 }

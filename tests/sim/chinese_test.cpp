@@ -268,7 +268,7 @@ TEST_CASE("chinese: the exact text of syntax errors") {
 
 TEST_CASE("chinese: the help explains every command and every option") {
     const std::string all = Help(kChinese);
-    CHECK(all.starts_with("设置\n"));
+    CHECK(all.starts_with("初始设置\n"));
     for (const CommandSpec& row : CommandSpecs()) {
         CAPTURE(row.word);
         const auto help = Help(row.word, kChinese);

@@ -149,8 +149,9 @@ TEST_CASE("log import: without timestamps, events are ordered by term") {
               "aa became leader at term 2\naa stepped down to follower since quorum\n"});
     const ClusterTrace& trace = reading.traces.at(0);
     const std::string text = AnalysisReporter(trace).Text(AnalyzeTrace(trace), Language::kEnglish);
-    CHECK_MESSAGE(
-        text.find("\nbb leads term 3, since aa had heard no majority") != std::string::npos, text);
+    CHECK_MESSAGE(text.find("\nbb leads term 3, because aa had not heard from a majority") !=
+                      std::string::npos,
+                  text);
 }
 
 TEST_CASE("log import: a replay shows only what the logs contain, and is read-only") {

@@ -77,7 +77,7 @@ TEST_CASE("hold and release: held messages continue when the last matching hold 
     CHECK(cluster.network().size() == 2);
     CHECK_FALSE(cluster.network().InFlight()[0]->due().has_value());
     CHECK(ErrorFrom(cluster, "release RequestVote S1 -> S2") ==
-          "RequestVote covers no active hold S1 -> S2");
+          "RequestVote S1 -> S2 covers no active hold");
     Do(cluster, {"release", "run 50ms", "expect leader S1"});
     CHECK(ErrorFrom(cluster, "release") == "no hold is active");
 }

@@ -80,15 +80,15 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
     const bool heard = !for_leader.empty();
     const bool vote = !heard && message.term >= term && !other && good;
 
-    std::string right = higher ? "No vote, but term " + Text(message.term) : "No vote";
-    if (heard && higher) right = "No vote, and I stay in term " + Text(term);
+    std::string right = higher ? "I reject, but move to term " + Text(message.term) : "I reject";
+    if (heard && higher) right = "I reject, and stay in term " + Text(term);
     if (vote) right = "I vote for " + name;
     const std::string text = right;
     right += " / ";
     if (heard) {
         right += for_leader;
     } else if (message.term < term) {
-        right += "term " + Text(message.term) + " is over, I am in term " + Text(term);
+        right += "term " + Text(message.term) + " is stale, and I am in term " + Text(term);
     } else if (other) {
         const bool self = voter.voted_for() == voter.id();
         right += "I voted for " + (self ? "myself" : PrintServer(*voter.voted_for())) +
@@ -105,8 +105,10 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
         right += "the last terms are equal, and " + std::string(longer ? "its" : "my") +
                  " log is longer";
     } else {
-        right += (vote ? "its last term, " + Text(theirs.term) + ", beats " + Text(own.term)
-                       : "my last term, " + Text(own.term) + ", beats " + Text(theirs.term));
+        right += (vote ? "its last log term, " + Text(theirs.term) + ", is higher than my " +
+                             Text(own.term)
+                       : "my last log term, " + Text(own.term) + ", is higher than its " +
+                             Text(theirs.term));
     }
     CHECK(Answer(asked, kWhy).value_or("") == right);
 
@@ -120,7 +122,7 @@ void JudgeVote(const Node& voter, const Message& message, const std::string& for
     }
     const auto timer = Answer(asked, kTimer);
     CHECK(timer.has_value() == (voter.role() != Role::kLeader));
-    if (timer.has_value()) CHECK(*timer == (vote ? "It is reset" : "It runs on"));
+    if (timer.has_value()) CHECK(*timer == (vote ? "It is reset" : "It keeps running"));
 }
 
 // `shown` must be the whole log, or "…" followed by at least its last `least` entries.
@@ -141,13 +143,13 @@ std::string WhyRefused(const Node& follower, const Message& message) {
     const EntryId prev = std::get<AppendEntries>(message.body).prev_log;
     const Log& log = follower.log();
     if (message.term < follower.current_term()) {
-        return "term " + Text(message.term) + " is over, I am in term " +
+        return "term " + Text(message.term) + " is stale, and I am in term " +
                Text(follower.current_term());
     }
     if (prev.index > log.last_index()) return "my log ends before entry " + Text(prev.index);
     const auto own_term = log.TermAt(prev.index);
     if (!own_term.has_value() || *own_term == prev.term) return "";
-    return "my entry " + Text(prev.index) + " is of term " + Text(*own_term) + ", not " +
+    return "my entry " + Text(prev.index) + " has term " + Text(*own_term) + ", not " +
            Text(prev.term);
 }
 
@@ -156,7 +158,7 @@ void JudgeRefused(const Node& follower, const Message& message,
     const bool stale = message.term < follower.current_term();
     const Index leaders = std::get<AppendEntries>(message.body).leader_commit;
     const bool tempts = !stale && leaders > follower.commit_index();
-    CHECK(Answer(asked, kWhy).value_or("") == "I refuse / " + WhyRefused(follower, message));
+    CHECK(Answer(asked, kWhy).value_or("") == "I reject / " + WhyRefused(follower, message));
     CHECK_FALSE(Answer(asked, kLog).has_value());
     CHECK(Answer(asked, kCommit).value_or("") == (tempts ? "No further than before" : ""));
     // No wrong choice may give a reason that is true.
@@ -169,7 +171,7 @@ void JudgeRefused(const Node& follower, const Message& message,
         CHECK(prev.index <= follower.log().last_index());
     }
     const bool timer = stale && follower.role() != Role::kLeader;
-    CHECK(Answer(asked, kTimer).value_or("") == (timer ? "It runs on" : ""));
+    CHECK(Answer(asked, kTimer).value_or("") == (timer ? "It keeps running" : ""));
 }
 
 void JudgeAccepted(const Node& follower, const Message& message,
@@ -415,17 +417,18 @@ TEST_CASE("lesson 9: six requests for a vote, and what each does to the timer") 
     };
     CHECK(asks("S3") == Answers{{"I vote for S3 / the last terms are equal, and its log is longer",
                                  "It is reset"}});
-    CHECK(asks("S4") == Answers{{"No vote / I voted for S3 in term 5", "It runs on"}});
+    CHECK(asks("S4") == Answers{{"I reject / I voted for S3 in term 5", "It keeps running"}});
     CHECK(asks("S5") ==
           Answers{{"I vote for S5 / our logs end with the same entry", "It is reset"}});
     CHECK(lesson.Wrong(0) == Texts{"I vote for S5, but stay in term 5 / only a leader can change "
                                    "my term",
                                    "I reject, and stay in term 5 / its term differs from mine",
                                    "I reject, but move to term 8 / I voted for S3 in term 5"});
-    CHECK(asks("S4") == Answers{{"No vote / term 6 is stale, and I am in term 8", "It runs on"}});
+    CHECK(asks("S4") ==
+          Answers{{"I reject / term 6 is stale, and I am in term 8", "It keeps running"}});
     CHECK(asks("S1") ==
           Answers{{"I reject, but move to term 9 / my last log term, 3, is higher than its 2",
-                   "It runs on"}});
+                   "It keeps running"}});
     CHECK(lesson.Wrong(0) == Texts{"I vote for S1 / its log is longer",
                                    "I vote for S1 / its term is higher",
                                    "I reject, and stay in term 8 / my log is more up-to-date"});
@@ -445,10 +448,10 @@ TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed dup
                         "given S1 term 5 vote S1 role leader log [1:a=1 1:b=1 3:c=3 3:d=3]",
                         "given S2 term 5 vote S1 log [1:a=1 1:b=1 2:c=2 2:d=2 2:e=2]",
                         "given S3 term 5 vote S1 log [1:a=1 1:b=1 3:c=3 3:d=3]", "heartbeat S1"});
-    CHECK(lesson.Run(27 * kMillisecond) == Answers{{"I refuse / my entry 4 has term 2, not 3"}});
+    CHECK(lesson.Run(27 * kMillisecond) == Answers{{"I reject / my entry 4 has term 2, not 3"}});
     CHECK(lesson.Wrong(0) == Texts{"I accept / my log is long enough",
                                    "I accept / the request has no entries",
-                                   "I refuse / my log ends before entry 4"});
+                                   "I reject / my log ends before entry 4"});
     CHECK(lesson.Reason(0) ==
           "The consistency check requires an entry with term 3 at index 4, and S2 has no such "
           "entry. §5.3");
@@ -483,7 +486,7 @@ TEST_CASE("lesson 12: five messages and the commitIndex after each") {
               "given S2 term 3 vote S1 log [1:a=1 1:b=2 3:c=3 3:d=4] commit 4",
               "given S3 term 3 log [1:a=1 1:b=2 2:x=7 2:y=8 2:z=9]", "crash S2", "heartbeat S1"});
     CHECK(lesson.Run(25 * kMillisecond) ==
-          Answers{{"I refuse / my entry 5 has term 2, not 3", "No further than before"}});
+          Answers{{"I reject / my entry 5 has term 2, not 3", "No further than before"}});
     CHECK(lesson.Wrong(1) == Texts{"Up to entry 4", "Up to entry 5"});
     lesson.Then("drop AppendEntries S1 -> S3");
     lesson.Then("heartbeat S1");

@@ -52,13 +52,13 @@ constexpr Row kWords[] = {
     {"at 5ms cluster 3", 8,
      "\"cluster\" cannot be scheduled with \"at\", because it changes the time"},
     {"break G25", 7,
-     "no bug G25; the bugs are count-old-terms, vote-without-log-check, forget-vote, "
+     "unknown bug G25; the bugs are count-old-terms, vote-without-log-check, forget-vote, "
      "answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, noop-as-heartbeat, "
      "switch-at-once, read-own-state, lease-without-drift-bound, change-before-commit, "
      "apply-when-appended, retry-without-session, commit-own-log, read-before-commit, "
      "heartbeat-without-check, keep-after-conflict, count-old-answers, leave-at-once, "
      "vote-for-all, longer-log-wins, refusal-restarts-timer or obey-old-leader"},
-    {"fix forget-votes", 6, "no bug forget-votes; did you mean \"forget-vote\"?"},
+    {"fix forget-votes", 5, "unknown bug forget-votes; did you mean \"forget-vote\"?"},
     {"break", 6,
      "expected a bug: count-old-terms, vote-without-log-check, "
      "forget-vote, answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, "

@@ -222,7 +222,7 @@ TEST_CASE("help: the History section follows the Time section") {
     CHECK(all.find("\nFaults\n") > all.find("\n  redo "));
     CHECK(Contains(*Help("goto"), "event N"));
     CHECK(Contains(*Help("branch"), "60"));
-    CHECK(Contains(*Help("why"), "Answers with"));
+    CHECK(Contains(*Help("why"), "Explains what caused"));
 }
 
 TEST_CASE("help: every rule that can be broken is named") {

@@ -385,7 +385,7 @@ TEST_CASE("script: scenes are parsed separately, and lesson structure is validat
           "line 2, column 1: the previous task has no done");
     // A scene has the servers of the main script, regardless of other scenes.
     CHECK(error_of("cluster 3\nscene \"a\"\ncluster 9\nscene \"b\"\ncrash S9")
-              .starts_with("line 5, column 7: no server S9"));
+              .starts_with("line 5, column 7: there is no server S9"));
     // More precisely, it has the servers that exist at its question.
     CHECK(error_of("cluster 9\nask \"?\"\nchoice \"Yes\" right shows \"a\"\ncluster 3\n"
                    "scene \"a\"\ncrash S9")
