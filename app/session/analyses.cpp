@@ -5,6 +5,8 @@
 #include <utility>
 #include <variant>
 
+#include "imgui.h"
+
 namespace app::session {
 
 bool Analyses::Apply(const views::Intent& intent, raft::sim::History& history) {
@@ -22,6 +24,8 @@ bool Analyses::Apply(const views::Intent& intent, raft::sim::History& history) {
         risk_request_ = *risk;
     } else if (const auto* const point = std::get_if<views::FindTurningPoint>(&intent)) {
         if (risk_) risk_->FindTurningPoint(point->between);
+    } else if (const auto* const steer = std::get_if<views::SteerWhatIf>(&intent)) {
+        if (what_if_) Steer(*steer);
     } else {
         return false;
     }
@@ -33,6 +37,7 @@ void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState
         if (ui.still) return job.Finish();
         job.Step(budget);
     };
+    AdvanceWhatIf(history, ui);
     if (!ui.search_open) model_check_.reset();
     if (model_check_) step(*model_check_);
     // Fixes become outdated while the simulation runs.
@@ -47,6 +52,42 @@ void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState
     if (!experiment_ || ui.experiment != experiment_line_) RestartExperiment(ui);
     // The page covers the cluster, so the experiment may take most of the frame.
     step(*experiment_, {.events = 120'000});
+}
+
+void Analyses::AdvanceWhatIf(const raft::sim::History& history, views::UiState& ui) {
+    if (!ui.what_if_open || ui.start_open) {
+        if (what_if_) ui.selected = {};  // The selection referred to a copy.
+        what_if_.reset();
+        ui.compare_with.reset();
+        ui.what_if_open = false;
+        return;
+    }
+    // The request is consumed, so that a later one replaces the runs while the page is open.
+    if (const auto right =
+            history.Find(std::exchange(ui.compare_with, std::nullopt).value_or(""))) {
+        const auto left = history.Find(ui.compare_left).value_or(history.branch());
+        what_if_ = std::make_unique<raft::sim::WhatIfRun>(history, left, *right);
+    }
+    if (!what_if_) what_if_ = std::make_unique<raft::sim::WhatIfRun>(history);
+    if (!what_if_error_.empty()) ui.told = std::exchange(what_if_error_, {}).In(ui.language);
+    if (!ui.menu_shown) what_if_->Advance(ImGui::GetIO().DeltaTime);
+    while (ui.still && what_if_->playing()) what_if_->Advance(1);
+}
+
+void Analyses::Steer(const views::SteerWhatIf& request) {
+    switch (request.kind) {
+        case views::SteerWhatIf::Kind::kBack:
+            return what_if_->Back(request.stops);
+        case views::SteerWhatIf::Kind::kForward:
+            return what_if_->Forward(request.stops);
+        case views::SteerWhatIf::Kind::kSeek:
+            if (!what_if_->diverged()) what_if_->first().GoUntil(request.at_us);
+            return;
+        case views::SteerWhatIf::Kind::kDo:
+            if (const auto status = what_if_->Do(request.command); !status.ok())
+                what_if_error_ = status.error();
+            return;
+    }
 }
 
 void Analyses::RestartExperiment(views::UiState& ui) {
@@ -66,10 +107,11 @@ void Analyses::ForgetHistory() {
     fix_search_.reset();
     risk_.reset();
     risk_request_.reset();
+    what_if_.reset();
 }
 
 views::AnalysisJobs Analyses::jobs() const {
-    return {model_check_.get(), fix_search_.get(), risk_.get(), experiment_};
+    return {model_check_.get(), fix_search_.get(), risk_.get(), experiment_, what_if_.get()};
 }
 
 }  // namespace app::session

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "raft/sim/history/what_if_run.h"
 #include "raft/verify/experiment/experiment_runner.h"
 #include "raft/verify/fuzz/fix_search.h"
 #include "raft/verify/model_check/model_check_job.h"
@@ -16,8 +17,9 @@ namespace app::session {
 
 namespace views = render::views;
 
-// Owns the jobs behind the model checker dialog, the "why not?" card, the risk strip and the
-// experiments page. They work on copies of the cluster, and run only while their view is open.
+// Owns the jobs behind the model checker dialog, the "why not?" card, the risk strip, and the
+// what-if and experiments pages. They work on copies of the cluster, and run only while their view
+// is open.
 class Analyses {
   public:
     // Starts or cancels a job for the current position of `history`. Returns false if `intent` is
@@ -35,6 +37,9 @@ class Analyses {
   private:
     // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets `ui.told`.
     void RestartExperiment(views::UiState& ui);
+    // Creates, plays or discards `what_if_`, depending on whether its page is open.
+    void AdvanceWhatIf(const raft::sim::History& history, views::UiState& ui);
+    void Steer(const views::SteerWhatIf& request);
 
     std::unique_ptr<raft::verify::ModelCheckJob> model_check_{};
     std::unique_ptr<raft::verify::FixSearch> fix_search_{};
@@ -42,6 +47,8 @@ class Analyses {
     std::optional<views::EstimateRisk> risk_request_{};  // Posted in the previous frame.
     std::shared_ptr<raft::verify::ExperimentRunner> experiment_{};
     std::string experiment_line_{};  // The text that `experiment_` was built from.
+    std::unique_ptr<raft::sim::WhatIfRun> what_if_{};
+    raft::LocalizedText what_if_error_{};  // Why its last action was refused, until that is shown.
 };
 
 }  // namespace app::session

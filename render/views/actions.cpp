@@ -621,10 +621,10 @@ bool IsModalOpen(const View& view) {
 
 bool HasOpenDialog(const UiState& ui) {
     return ui.palette_open || ui.actions_open || ui.tools_open || ui.settings_open ||
-           ui.game_open || !ui.evidence_of.empty() || ui.editing || ui.compare_with ||
-           ui.search_open || ui.help_open || ui.scenarios_open || ui.branches_open ||
-           ui.bookmark_open || ui.save_open || ui.hand_in_open || ui.figure_open ||
-           ui.what_if_open || ui.experiment_open;
+           ui.game_open || !ui.evidence_of.empty() || ui.editing || ui.search_open ||
+           ui.help_open || ui.scenarios_open || ui.branches_open || ui.bookmark_open ||
+           ui.save_open || ui.hand_in_open || ui.figure_open || ui.what_if_open ||
+           ui.experiment_open;
 }
 
 void CloseDialogs(UiState& ui) {

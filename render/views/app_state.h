@@ -18,7 +18,9 @@
 #include "render/views/intent.h"
 #include "render/widgets/display_list.h"
 
-namespace raft::sim {}  // namespace raft::sim
+namespace raft::sim {
+class WhatIfRun;
+}
 
 namespace raft::verify {
 class FixSearch;
@@ -89,6 +91,8 @@ struct AnalysisJobs {
     const raft::verify::RiskAnalysis* risk = nullptr;
     std::shared_ptr<const raft::verify::ExperimentRunner>
         experiment{};  // Of `UiState::experiment`.
+    raft::sim::WhatIfRun* what_if =
+        nullptr;  // Not const for the reason given at `AppState::history`.
 };
 
 // A rendered figure, or null and the reason why it cannot be rendered.

@@ -254,6 +254,17 @@ struct FindTurningPoint {
     bool operator==(const FindTurningPoint&) const = default;
 };
 
+// Controls `AnalysisJobs::what_if`; see the methods of `WhatIfRun`.
+struct SteerWhatIf {
+    enum class Kind : std::uint8_t { kBack, kForward, kSeek, kDo };
+    Kind kind = Kind::kDo;
+    std::vector<std::uint64_t> stops{};  // For `kBack` and `kForward`: event ids.
+    std::int64_t at_us = 0;              // For `kSeek`.
+    raft::sim::Command command{};        // For `kDo`.
+
+    bool operator==(const SteerWhatIf&) const = default;
+};
+
 // In the missing-rule game, guesses that `bug` is the hidden one.
 struct GuessMissingRule {
     raft::Bug bug{};
@@ -290,7 +301,7 @@ struct AskWhy {
     bool operator==(const AskWhy&) const = default;
 };
 
-// Open the list of branches, or two named branches side by side.
+// Open the list of branches, or the what-if page with two named branches.
 struct ShowBranches {};
 struct CompareBranches {
     std::string left{};  // Empty means the current branch.
@@ -329,9 +340,9 @@ using AnyIntent =
                  ToggleVideoRecording, CopyLink, ResolveDamagedFile, OpenScenario, Restart,
                  CancelJob, StartFuzzing, OpenFailingRun, ChangeAnswer, NarratorRequest, GiveAnswer,
                  ReplayWithoutRule, WatchRun, OpenModelChecker, StartModelCheck, CancelModelCheck,
-                 SearchForFixes, EstimateRisk, FindTurningPoint, GuessMissingRule, ToggleDemoServer,
-                 Quit, Select, AskWhy, ShowBranches, CompareBranches, Explain, EditDisk,
-                 ToggleTheme, ShowExperiment, StepForward, StepBack, SetAutoSpeed>;
+                 SearchForFixes, EstimateRisk, FindTurningPoint, SteerWhatIf, GuessMissingRule,
+                 ToggleDemoServer, Quit, Select, AskWhy, ShowBranches, CompareBranches, Explain,
+                 EditDisk, ToggleTheme, ShowExperiment, StepForward, StepBack, SetAutoSpeed>;
 
 // Any one intent. A struct, so that the variant's special members are compiled only once.
 struct Intent : AnyIntent {

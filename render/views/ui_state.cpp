@@ -74,6 +74,7 @@ bool ApplyToUiState(UiState& ui, const Intent& intent) {
     if (const auto* two = std::get_if<CompareBranches>(&intent)) {
         ui.compare_left = two->left;
         ui.compare_with = two->right;
+        ui.what_if_open = true;
         return true;
     }
     if (const auto* explain = std::get_if<Explain>(&intent)) {

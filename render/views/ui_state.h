@@ -177,8 +177,8 @@ struct UiState {
     std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
 
     bool branches_open = false;                 // The list of branches and bookmarks.
-    std::optional<std::string> compare_with{};  // The right branch of the comparison dialog.
-    std::string compare_left{};                 // The left one; empty for the current branch.
+    std::optional<std::string> compare_with{};  // If set, the what-if page shows this branch.
+    std::string compare_left{};                 // The branch beside it; empty for the current one.
     bool what_if_open = false;        // The what-if page covers the screen and the session.
     bool save_open = false;           // The dialog that saves the run as a script.
     bool hand_in_open = false;        // The dialog that asks for the student's name.

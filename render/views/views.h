@@ -173,8 +173,6 @@ void OpenBookmarkDialog(const View& view);
 void OpenSaveDialog(const View& view);
 // In a lesson, draws the logs at the end of the first branch beside the current logs.
 void DrawFutures(const View& view, const Rect& area);
-// Draws the dialog that compares two branches, if `UiState::compare_with` names a branch.
-void DrawComparison(const View& view, Vec2 screen);
 // Draws the full-screen what-if page. Returns false, drawing nothing, if it is closed.
 bool DrawWhatIf(const View& view, Vec2 screen);
 // Draws the full-screen experiments page. Returns false, drawing nothing, if it is closed.

@@ -102,10 +102,10 @@ TEST_CASE("classroom: four keys show what if S2 had crashed there") {
     room.Press(ImGuiKey_C);
     room.Wait(15);
     CHECK(Reads("What if: crash S2"));
-    CHECK(Reads("S2 leads"));
-    CHECK((Reads("S3 leads") || Reads("S4 leads") || Reads("S5 leads")));
+    CHECK(Reads("S2 is the leader"));
+    CHECK((Reads("S3 is the leader") || Reads("S4 is the leader") || Reads("S5 is the leader")));
     room.Press(ImGuiKey_PageUp);
-    CHECK(Reads("Nobody leads."));
+    CHECK(Reads("There is no leader."));
     CHECK_FALSE(Reads("crash S2"));
 }
 
@@ -121,7 +121,7 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
             CHECK(Reads("What if: "));
             CHECK(session::SessionText(room.session) == before);
             room.Press(ImGuiKey_Escape);
-            CHECK_FALSE(Reads("Unchanged"));
+            CHECK_FALSE(Reads("Original run"));
         }
     }
 }

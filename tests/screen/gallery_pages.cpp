@@ -83,7 +83,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         Do(session, "goto 100ms");
         Do(session, "crash S2");
         Do(session, "run 300ms");
-        ui.compare_with = "main";
+        views::ApplyToUiState(ui, views::CompareBranches{.right = "main"});
     });
     add("evidence", "first-election",
         [](session::Session&, UiState& ui) { ui.evidence_of = "Election Safety"; });

@@ -441,7 +441,6 @@ std::string Trial::InTheWay() const {
         {ui_.bookmark_open, "the bookmark's name"},
         {!ui_.evidence_of.empty(), "the evidence"},
         {ui_.editing.has_value(), "the edit sheet"},
-        {ui_.compare_with.has_value(), "the comparison"},
         {ui_.experiment_open, "the experiments"},
         {ui_.what_if_open, "the two futures"},
         {ui_.start_open, "the start page"},

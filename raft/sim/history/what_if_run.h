@@ -1,10 +1,11 @@
-// What-if comparison: the original run, and beside it the same run with additional actions.
+// Two runs side by side: the original and a what-if alternative, or two branches of one history.
 //
 // Both are copies, so the source history (for example, a lesson in progress) is not affected.
 #pragma once
 
 #include <deque>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "raft/sim/history/history.h"
@@ -13,35 +14,61 @@ namespace raft::sim {
 
 class WhatIfRun {
   public:
-    // Both runs start at the cursor of `history`.
-    explicit WhatIfRun(const History& history) : first_(history) {}
+    // Both runs start at the cursor of `history`, and are the same until the first `Do`.
+    explicit WhatIfRun(const History& history);
+    // Plays two existing branches from the point where they diverge. Past its end, a branch
+    // continues without further actions.
+    WhatIfRun(const History& history, BranchId left, BranchId right);
 
-    // The original run. Until the first action, moving its cursor chooses where the runs diverge.
+    // The original run, or the left branch.
     [[nodiscard]] History& first() { return first_; }
-    // The alternative run, at the same time.
-    [[nodiscard]] const Cluster& second() const { return second_ ? *second_ : first_.cluster(); }
+    // The other run, at the same time.
+    [[nodiscard]] const Cluster& second() const;
+    // The right branch; null unless two branches are compared.
+    [[nodiscard]] const History* other_branch() const { return other_ ? &*other_ : nullptr; }
     // The actions executed only in the alternative run, in order.
     [[nodiscard]] const std::vector<Command>& actions() const { return actions_; }
+    [[nodiscard]] bool diverged() const { return other_ || !actions_.empty(); }
+    // The time at which the runs diverge. REQUIRES: `diverged()`.
+    [[nodiscard]] Micros fork_time() const { return fork_.position.at; }
+    // Where the source history was when this was created.
+    [[nodiscard]] const HistoryCursor& origin() const { return origin_; }
+    [[nodiscard]] bool playing() const { return diverged() && second().now() < until_; }
 
-    // Executes an action in the alternative run. A refused action changes nothing.
+    // Executes an action in the alternative run and starts playback. A refused action changes
+    // nothing. Two branches accept no actions.
     Status Do(const Command& command);
+    // Before the runs diverge, goes to the previous or next of the events `stops`, which are in
+    // order. Afterwards, `Back` discards the actions or replays the branches, and `Forward` pauses
+    // or continues playback.
+    void Back(std::span<const EventId> stops);
+    void Forward(std::span<const EventId> stops);
+    // Lets `seconds` of real time pass, if playback is running.
+    void Advance(float seconds);
     // Advances both runs to `t`. Later actions of the original run are repeated in the alternative
     // at the same time, where possible, so that only the added actions make a difference. REQUIRES:
-    // `actions()` is not empty.
+    // `diverged()`.
     void RunUntil(Micros t);
-    // Discards the actions and returns to the point of divergence. REQUIRES: `actions()` is not
-    // empty.
-    void TakeBack();
 
   private:
+    void Play();
+    void ReturnToFork();
     // Repeats the actions in `later_` that were executed at time `at`.
     void RepeatActionsAt(Micros at);
 
     History first_;
+    HistoryCursor origin_;
     std::optional<Cluster> second_{};
+    std::optional<History> other_{};
     HistoryCursor fork_{};
+    BranchId other_id_ = 0;
     std::vector<Command> actions_{};
     std::deque<HistoryAction> later_{};  // Actions of the original run that are still to come.
+    Micros until_ = 0;                   // Playback runs until this time.
+    Micros length_ = 0;                  // The virtual duration of that playback.
 };
+
+// Returns whether election timers are disabled, as in lessons where the student starts elections.
+[[nodiscard]] bool NobodyTimesOut(const Cluster& cluster);
 
 }  // namespace raft::sim

@@ -58,31 +58,31 @@ class HistoryBar {
         const Rect close = Right(sign);
         const Rect zoom_in = Right(sign);
         const Rect zoom_out = Right(sign);
-        const Rect follow = Right(Width(view_.Say(_("follow")), false));
-        const Rect fit = Right(Width(view_.Say(_("fit")), false));
+        const Rect follow = Right(Width(view_.Say(_("Follow")), false));
+        const Rect fit = Right(Width(view_.Say(_("Fit")), false));
         ChooseWords();
         DrawPresentBranch();
         if (InThePast(view_)) DrawPast();
-        DrawDone("###undo", Icon::kUndo, view_.app_state.undo, _("take back: {command}"),
-                 _(" (ctrl Z)"), _("nothing to take back"), raft::sim::Undo{});
-        DrawDone("###redo", Icon::kRedo, view_.app_state.redo, _("do again: {command}"),
-                 _(" (ctrl Y)"), _("nothing to do again"), raft::sim::Redo{});
-        const Rect bookmark = Left(Width(Label(_("bookmark")), true));
+        DrawDone("###undo", Icon::kUndo, view_.app_state.undo, _("Undo: {command}"), _(" (Ctrl Z)"),
+                 _("Nothing to undo."), raft::sim::Undo{});
+        DrawDone("###redo", Icon::kRedo, view_.app_state.redo, _("Redo: {command}"), _(" (Ctrl Y)"),
+                 _("Nothing to redo."), raft::sim::Redo{});
+        const Rect bookmark = Left(Width(Label(_("Bookmark")), true));
         view_.ViewState<BranchState>().bookmark_at = bookmark.min;
-        if (Item("###bookmark", Icon::kStar, Label(_("bookmark")), bookmark,
-                 _("Give this moment a name (b)"))) {
+        if (Item("###bookmark", Icon::kStar, Label(_("Bookmark")), bookmark,
+                 _("Add a bookmark at the current time"))) {
             OpenBookmarkDialog(view_);
         }
-        if (Item("###export", Icon::kExport, Label(_("save as a script")),
-                 Left(Width(Label(_("save as a script")), true)),
-                 _("The way to here as a script that anyone can run"))) {
+        if (Item("###export", Icon::kExport, Label(_("Save as a script")),
+                 Left(Width(Label(_("Save as a script")), true)),
+                 _("Save the run up to this point as a script"))) {
             OpenSaveDialog(view_);
         }
         DrawRange(fit, follow, zoom_out, zoom_in);
         if (IconButton(view_, "###timeline-close", Icon::kCross, close, {.bare = true})) {
             view_.ui.timeline_open = false;
         }
-        TooltipForLastItem(view_, view_.Say(_("Close the timeline (g)")));
+        TooltipForLastItem(view_, view_.Say(_("Close the detailed timeline")));
     }
 
   private:
@@ -96,7 +96,7 @@ class HistoryBar {
     [[nodiscard]] float WidthOfBranch() {
         const float named =
             Width(BranchHere(view_).name, true) +
-            canvas_.MeasureText(view_.Say(_("branch: ")), BranchWordStyle(theme_)).x;
+            canvas_.MeasureText(view_.Say(_("Branch: ")), BranchWordStyle(theme_)).x;
         return std::min(named, 190 * theme_.scale);
     }
     [[nodiscard]] const char* Label(const MsgId& word) const {
@@ -116,12 +116,13 @@ class HistoryBar {
     // Shortens or drops the labels until the bar fits; icons always stay.
     void ChooseWords() {
         for (const bool labels : {true, false}) {
-            for (const MsgId& past : {_("in the past: acting begins a branch"), _("in the past")}) {
+            for (const MsgId& past :
+                 {_("In the past: an action starts a new branch"), _("In the past")}) {
                 labels_ = labels;
                 past_ = view_.Say(past);
                 float all = WidthOfBranch() + 2 * Width("", true) +
-                            Width(Label(_("bookmark")), true) +
-                            Width(Label(_("save as a script")), true) + 5 * theme_.space.tight;
+                            Width(Label(_("Bookmark")), true) +
+                            Width(Label(_("Save as a script")), true) + 5 * theme_.space.tight;
                 if (InThePast(view_)) {
                     all += Width(past_, false) + theme_.space.small + theme_.space.tight;
                 }
@@ -154,7 +155,7 @@ class HistoryBar {
         UiState& ui = view_.ui;
         const Rect rect = Left(WidthOfBranch());
         view_.ViewState<BranchState>().menu_at = rect.min;
-        if (Item("###branch", std::nullopt, "", rect, _("Branches and bookmarks (m)"),
+        if (Item("###branch", std::nullopt, "", rect, _("Branches and bookmarks"),
                  ui.branches_open)) {
             ui.branches_open = !ui.branches_open;
             ui.bookmark_open = false;
@@ -162,8 +163,8 @@ class HistoryBar {
         const float y = rect.center().y;
         float x = rect.min.x + theme_.space.tight;
         const TextStyle label{theme_.ink_soft, theme_.type.small};
-        canvas_.Text({x, y}, view_.Say(_("branch: ")), label);
-        x += canvas_.MeasureText(view_.Say(_("branch: ")), label).x;
+        canvas_.Text({x, y}, view_.Say(_("Branch: ")), label);
+        x += canvas_.MeasureText(view_.Say(_("Branch: ")), label).x;
         const float size = kBranchSign * theme_.scale;
         const float caret = rect.max.x - theme_.space.tight - size / 2;
         TextStyle name = BranchWordStyle(theme_);
@@ -176,8 +177,7 @@ class HistoryBar {
         const Rect rect = Left(Width(past_, false) + theme_.space.small);
         InvisibleButtonAt("###past", rect);
         TooltipForLastItem(
-            view_,
-            view_.Say(_("What you do here begins another future; the one that is there stays.")));
+            view_, view_.Say(_("An action here starts a new branch. The current branch is kept.")));
         const Rect pill = rect.Inset(theme_.scale);
         canvas_.FillRect(pill, pill.height() / 2, theme_.accent_soft);
         canvas_.Text(pill.center(), past_,
@@ -194,23 +194,23 @@ class HistoryBar {
     }
 
     void DrawRange(const Rect& fit, const Rect& follow, const Rect& zoom_out, const Rect& zoom_in) {
-        if (Item("###fit", std::nullopt, view_.Say(_("fit")), fit, _("The whole run"))) {
+        if (Item("###fit", std::nullopt, view_.Say(_("Fit")), fit, _("Show the whole run"))) {
             ShowWholeRun(view_);
         }
         bool& follows = TimelineFollows(view_);
-        if (Item("###follow", std::nullopt, view_.Say(_("follow")), follow,
-                 _("Keep the present in view"), follows)) {
+        if (Item("###follow", std::nullopt, view_.Say(_("Follow")), follow,
+                 _("Keep the playhead in view"), follows)) {
             follows = !follows;
         }
         constexpr double kStep = 1.6;
         if (IconButton(view_, "###zoom-out", Icon::kMinus, zoom_out, {.bare = true})) {
             ZoomTimeline(view_, kStep);
         }
-        TooltipForLastItem(view_, view_.Say(_("Further away (wheel)")));
+        TooltipForLastItem(view_, view_.Say(_("Zoom out (mouse wheel)")));
         if (IconButton(view_, "###zoom-in", Icon::kPlus, zoom_in, {.bare = true})) {
             ZoomTimeline(view_, 1 / kStep);
         }
-        TooltipForLastItem(view_, view_.Say(_("Closer (wheel)")));
+        TooltipForLastItem(view_, view_.Say(_("Zoom in (mouse wheel)")));
     }
 
     const View& view_;
@@ -325,21 +325,20 @@ const char* WhyNotPruned(const View& view, const BranchPlace& position) {
         return !one.pruned && one.parent == position.id;
     };
     if (position.id == history.branch()) {
-        return view.Say(_("You are on it: switch to another one first."));
+        return view.Say(_("Switch to another branch before deleting this one."));
     }
-    if (position.depth == 0) return view.Say(_("The first branch stays."));
+    if (position.depth == 0) return view.Say(_("The first branch cannot be deleted."));
     const auto& branches = history.branches();
     if (std::none_of(branches.begin(), branches.end(), leaves_it)) return nullptr;
-    return view.Say(_("Branches leave from it: delete those first."));
+    return view.Say(_("Delete its child branches first."));
 }
 
 std::string SummaryOf(const View& view, const Branch& branch) {
     const std::string length = DurationText(branch.end.at - branch.fork.at);
     if (!branch.parent) {
-        return view.translator.Say(_("where everything begins · {length} long"),
-                                   {{"length", length}});
+        return view.translator.Say(_("first branch · {length} long"), {{"length", length}});
     }
-    return view.translator.Say(_("leaves {parent} at {time} · {length} long"),
+    return view.translator.Say(_("forks from {parent} at {time} · {length} long"),
                                {{"parent", view.app_state.history.branches()[*branch.parent].name},
                                 {"time", TimeText(branch.fork.at)},
                                 {"length", length}});
@@ -378,19 +377,17 @@ void DrawBranch(const View& view, const BranchPlace& position, float width) {
         ui.branches_open = false;
     }
     const char* const stays = WhyNotPruned(view, position);
-    if (row.Sign(
-            "###prune", Icon::kBin,
-            stays != nullptr ? stays : view.Say(_("Delete it, with what happened on it alone")),
-            stays == nullptr)) {
+    if (row.Sign("###prune", Icon::kBin,
+                 stays != nullptr ? stays : view.Say(_("Delete this branch")), stays == nullptr)) {
         view.Do(raft::sim::PruneBranch{branch.name});
     }
     if (current) {
-        if (row.Sign("###rename", Icon::kPencil, view.Say(_("Give it another name")))) {
+        if (row.Sign("###rename", Icon::kPencil, view.Say(_("Rename this branch")))) {
             SetFieldText(own.name, branch.name);
             own.renaming = true;
         }
     } else if (row.Sign("###compare", Icon::kCompare,
-                        view.Say(_("Compare it with the branch you are on")))) {
+                        view.Say(_("Compare with the current branch")))) {
         view.PostIntent(CompareBranches{.right = branch.name});
         ui.branches_open = false;
     }
@@ -462,8 +459,7 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
     ImGui::PopID();
     if (bookmarks.empty()) {
         BranchRow row(view, width);
-        row.Word(view.Say(_("None yet. The key b gives a moment a name.")),
-                 {theme.ink_soft, theme.type.small});
+        row.Word(view.Say(_("No bookmarks yet.")), {theme.ink_soft, theme.type.small});
         row.End();
     }
     ImGui::PopStyleVar();
@@ -509,17 +505,17 @@ void DrawPromptDialogs(const View& view, Vec2 screen) {
     BranchState& own = view.ViewState<BranchState>();
     if (ui.bookmark_open) {
         const auto text =
-            AskForLine(view, screen, _("Name this moment"), 340, own.name, ui.bookmark_open);
+            AskForLine(view, screen, _("Add a bookmark"), 340, own.name, ui.bookmark_open);
         if (text) view.Do(raft::sim::SetBookmark{*text});
     }
     if (ui.save_open) {
         const auto path =
-            AskForLine(view, screen, _("Save the way to here as"), 620, own.path, ui.save_open);
+            AskForLine(view, screen, _("Save as a script"), 620, own.path, ui.save_open);
         if (path) view.PostIntent(SaveScript{*path});
     }
     if (ui.hand_in_open) {
-        const auto name =
-            AskForLine(view, screen, _("Hand in: your name"), 340, own.reader, ui.hand_in_open);
+        const auto name = AskForLine(view, screen, _("Enter your name to hand in"), 340, own.reader,
+                                     ui.hand_in_open);
         if (name) view.PostIntent(HandIn{*name});
     }
 }
@@ -555,7 +551,7 @@ void DrawDamagedFileDialog(const View& view, Vec2 screen) {
                          theme.space.small + 2 * theme.space.large + tall(good);
     DrawDamagedVeil(view, screen);
     BeginDialog(view, "###damaged-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, height});
-    Vec2 at = DrawDialogTitle(view, view.Say(_("This file cannot be read to its end")));
+    Vec2 at = DrawDialogTitle(view, view.Say(_("This file is damaged")));
     const auto paragraph = [&](const std::string& text, Color color) {
         if (text.empty()) return;
         DrawWrappedText(view, at, text, FontKind::kRegular, theme.type.body, color, width);
@@ -566,13 +562,13 @@ void DrawDamagedFileDialog(const View& view, Vec2 screen) {
     at.y += theme.space.small;
     const float button = 170 * theme.scale;
     if (!good.empty()) {
-        if (TextButton(view, "###open-good", view.Say(_("Open the good part")),
+        if (TextButton(view, "###open-good", view.Say(_("Open the readable part")),
                        {at, at + Vec2{button, line}}, {.primary = true})) {
             view.PostIntent(ResolveDamagedFile{true});
         }
         at.x += button + theme.space.small;
     }
-    if (TextButton(view, "###leave-it", view.Say(_("Leave it")),
+    if (TextButton(view, "###leave-it", view.Say(_("Cancel")),
                    {at, at + Vec2{button * 0.6F, line}})) {
         view.PostIntent(ResolveDamagedFile{false});
     }
@@ -608,7 +604,6 @@ void DrawHistoryDialogs(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
     if (!ui.branches_open) view.ViewState<BranchState>().renaming = false;
     if (view.app_state.damage != nullptr) return DrawDamagedFileDialog(view, screen);
-    DrawComparison(view, screen);
     if (ui.branches_open) DrawBranchMenu(view, screen);
     DrawPromptDialogs(view, screen);
 }
@@ -621,8 +616,7 @@ bool CloseHistoryDialog(const View& view) {
     }
     return std::exchange(ui.bookmark_open, false) || std::exchange(ui.save_open, false) ||
            std::exchange(ui.hand_in_open, false) || std::exchange(ui.figure_open, false) ||
-           std::exchange(ui.branches_open, false) ||
-           std::exchange(ui.compare_with, std::nullopt).has_value();
+           std::exchange(ui.branches_open, false);
 }
 
 }  // namespace render::views

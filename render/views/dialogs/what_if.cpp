@@ -1,15 +1,17 @@
-// The what-if page: go back, issue a command, and watch the original and the new future side by
-// side.
+// The what-if page: two runs side by side. The second is either the first with the user's added
+// actions, or another branch.
 //
-// It covers the screen and works on copies, so the session is not affected.
+// It covers the screen and shows copies, so the session is not affected.
 #include <algorithm>
-#include <memory>
+#include <initializer_list>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/what_if_run.h"
+#include "raft/sim/script/script.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
@@ -19,101 +21,36 @@ namespace render::views {
 
 namespace {
 
-// Returns whether election timers are disabled, as in lessons where the student starts elections.
-bool NobodyTimesOut(const raft::sim::Cluster& cluster) {
-    return cluster.options().node.election_timeout_min >= 100 * raft::sim::kSecond;
-}
+using raft::sim::WhatIfRun;
 
-// Returns the events at which the arrow keys stop: narration steps if there is a narration, else
-// role changes and commits.
-std::vector<raft::sim::Event> MomentsToAskAbout(const AppState& app_state) {
+// Text and stops that are too costly to compute in every frame.
+struct WhatIfPage {
+    // The events at which the arrow keys stop: narration steps if there is a narration, else role
+    // changes and commits.
+    std::vector<raft::sim::Event> stops{};
+    std::string branches{};  // The names that `difference` describes.
+    std::string difference{};
+    int drawn_in = -2;  // The last frame in which the page was drawn.
+};
+
+std::vector<raft::sim::Event> WhatIfStops(const AppState& app_state) {
     const bool texts = app_state.narration.state != Narration::State::kNothing;
-    std::vector<raft::sim::Event> moments;
+    std::vector<raft::sim::Event> stops;
     for (const raft::sim::Event& event : app_state.story.told()) {
         const bool turns = IsStep(event, StepUnit::kRole) || IsStep(event, StepUnit::kCommit);
         if (texts ? !std::holds_alternative<raft::sim::SayEvent>(event.body) : !turns) continue;
         // A text and the question after it are one step.
-        if (!moments.empty() && moments.back().id + 1 == event.id) moments.pop_back();
-        moments.push_back(event);
+        if (!stops.empty() && stops.back().id + 1 == event.id) stops.pop_back();
+        stops.push_back(event);
     }
-    return moments;
+    return stops;
 }
 
-// ---- The fork point, and the clock shared by both futures ----
+const std::string& CurrentBranchName(const raft::sim::History& history) {
+    return history.branches()[history.branch()].name;
+}
 
-struct WhatIfState {
-    raft::sim::WhatIfRun futures;
-    raft::sim::HistoryCursor asked;  // The session's position.
-    std::vector<raft::sim::Event> moments;
-    Micros until = 0;   // Playback runs until this time.
-    Micros length = 0;  // The duration of that playback.
-
-    explicit WhatIfState(const AppState& app_state)
-        : futures(app_state.history),
-          asked(app_state.history.cursor()),
-          moments(MomentsToAskAbout(app_state)) {}
-
-    [[nodiscard]] bool parted() const { return !futures.actions().empty(); }
-    [[nodiscard]] Micros now() const { return futures.second().now(); }
-    [[nodiscard]] bool plays() const { return parted() && now() < until; }
-
-    void Back() {
-        if (parted()) return futures.TakeBack();
-        raft::sim::History& history = futures.first();
-        for (auto one = moments.rbegin(); one != moments.rend(); ++one) {
-            if (one->id >= history.cluster().last_event()) continue;
-            const auto cursor = history.CursorOf(asked.branch, one->id);
-            if (cursor && cursor->position < history.position())
-                return history.Go({asked.branch, cursor->position});
-        }
-    }
-
-    // Goes to the next stop or, once the futures have diverged, toggles playback.
-    void On() {
-        if (plays()) {
-            until = now();
-            return;
-        }
-        if (parted()) return LetRun();
-        raft::sim::History& history = futures.first();
-        for (const raft::sim::Event& one : moments) {
-            if (one.id <= history.cluster().last_event()) continue;
-            const auto cursor = history.CursorOf(asked.branch, one.id);
-            if (cursor) return history.Go({asked.branch, cursor->position});
-        }
-        history.Go(asked);
-    }
-
-    // Plays up to the session's time, and at least long enough for an election and a retry.
-    void LetRun() {
-        const raft::sim::Cluster& cluster = futures.second();
-        const Micros enough = NobodyTimesOut(cluster)
-                                  ? raft::sim::kSecond / 2
-                                  : 3 * cluster.options().node.election_timeout_max;
-        length = std::max(enough, asked.position.at - now());
-        until = now() + length;
-    }
-
-    void Pass(float seconds) {
-        constexpr double kSecondsOfAll = 3;  // Real duration, as between two lesson steps.
-        constexpr float kMaxFrameSeconds = 0.25F;
-        // Limits the work per frame; a busy cluster plays more slowly.
-        constexpr raft::sim::EventId kEventsMost = 10'000;
-        const auto events = [&] {
-            return futures.first().cluster().last_event() + futures.second().last_event();
-        };
-        const double fraction = std::min(seconds, kMaxFrameSeconds) / kSecondsOfAll;
-        const Micros to = std::min(
-            until, now() + 1 + static_cast<Micros>(fraction * static_cast<double>(length)));
-        const raft::sim::EventId last = events() + kEventsMost;
-        for (Micros at = now(); at < to && events() < last;) {
-            at = std::min(to, at + 10 * raft::sim::kMillisecond);
-            futures.RunUntil(at);
-        }
-    }
-};
-
-// ---- One future ----
+// ---- One run ----
 
 // Draws `text` centered in `room`, in a lesson's font size or smaller if it does not fit.
 void SayLarge(const View& view, const std::string& text, const Rect& room, Color color) {
@@ -132,19 +69,40 @@ void SayLarge(const View& view, const std::string& text, const Rect& room, Color
     }
 }
 
-// Returns a one-sentence outcome, for an audience that cannot read the logs.
-std::string UpshotOf(const View& view) {
+// Returns the result of the latest client request since `since`, or an empty text.
+std::string ClientOutcome(const View& view, Micros since) {
+    const auto& requests = view.cluster.requests();
+    const auto latest = std::find_if(requests.rbegin(), requests.rend(),
+                                     [](const auto& one) { return !one.inner && !one.load; });
+    if (latest == requests.rend() || (latest->asked_at < since && !latest->waiting())) return {};
+    using enum raft::sim::RequestStatus;
+    const MsgId text = latest->waiting()            ? _("{request}: no reply yet.")
+                       : latest->status == kRefused ? _("{request}: rejected.")
+                       : latest->status != kDone    ? _("{request}: not acknowledged.")
+                       : !latest->read              ? _("{request}: acknowledged.")
+                       : latest->stale              ? _("{request}: stale value {value}.")
+                                                    : _("{request}: returned {value}.");
+    return view.translator.Say(
+        text, {{"request", latest->command()},
+               {"value", latest->value.value_or(view.Say(_("(none)", "a value")))}});
+}
+
+// Returns the outcome in words, for an audience that cannot read the logs.
+std::string OutcomeOf(const View& view, Micros since) {
     const raft::sim::Cluster& cluster = view.cluster;
     if (!cluster.violations().empty())
         return view.translator.Say(cluster.violations().front().detail);
+    const std::string client = ClientOutcome(view, since);
+    const std::string rest = client.empty() ? "" : "\n" + client;
     const auto leader = cluster.leader();
-    if (!leader) return view.translator.Say(_("Nobody leads."));
+    if (!leader) return view.Say(_("There is no leader.")) + rest;
     const bool commits = view.Shows(raft::sim::ScreenPart::kCommit);
     const raft::Index commit = cluster.server(*leader).node().commit_index();
     return view.translator.Say(
-        commits && commit > 0 ? _("{server} leads; committed up to entry {index}.")
-                              : _("{server} leads."),
-        {{"server", view.translator.Server(*leader)}, {"index", std::to_string(commit)}});
+               commits && commit > 0 ? _("{server} is the leader, with commitIndex {index}.")
+                                     : _("{server} is the leader."),
+               {{"server", view.translator.Server(*leader)}, {"index", std::to_string(commit)}}) +
+           rest;
 }
 
 // Draws the last entries of every server.
@@ -182,35 +140,46 @@ void DrawLogEnds(const View& view, const Rect& area) {
     }
 }
 
-void DrawOneFuture(const View& view, const char* id, const std::string& title, Color color,
-                   const Rect& area) {
+void DrawOneRun(const View& view, const char* id, const std::string& title, Color color,
+                Micros since, const Rect& area) {
     const Theme& theme = view.theme;
     BeginPanel(id, area, theme.stage);
     const float line = std::min(42 * theme.scale, area.height() / 6);
-    Rect ring{area.min + Vec2{0, line}, area.max - Vec2{0, line * 0.7F}};
+    Rect ring{area.min + Vec2{0, line}, area.max - Vec2{0, line * 1.2F}};
     SayLarge(view, title, {area.min, {area.max.x, ring.min.y}}, color);
-    SayLarge(view, UpshotOf(view), {{area.min.x, ring.max.y}, area.max},
+    SayLarge(view, OutcomeOf(view, since), {{area.min.x, ring.max.y}, area.max},
              view.cluster.violations().empty() ? theme.ink : theme.alarm);
     if (view.Shows(raft::sim::ScreenPart::kLogs)) {
         Rect logs = ring;
-        ring.max.x = logs.min.x = area.min.x + area.width() * 0.52F;
+        ring.max.x = logs.min.x = area.min.x + area.width() * 0.64F;
         DrawLogEnds(view, logs.Inset(theme.space.small));
     }
     DrawRing(view, ring);
     EndPanel();
 }
 
-// ---- Both futures and the controls ----
+// ---- Both runs and the controls ----
 
-// `view` holds the second future; `told` is the narration of the underlying session.
-void DrawBothFutures(const View& view, const Narration& told, WhatIfState& what, const Rect& area) {
+std::string SecondTitle(const View& view, const WhatIfRun& runs) {
+    if (runs.other_branch() != nullptr) return CurrentBranchName(*runs.other_branch());
+    std::string actions;
+    for (const raft::sim::Command& action : runs.actions()) {
+        actions += (actions.empty() ? "" : view.Say(_(", "))) + Print(action);
+    }
+    return view.translator.Say(actions.empty() ? _("What if…?") : _("What if: {commands}"),
+                               {{"commands", actions}});
+}
+
+// `view` holds the second run; `narration` is that of the underlying session.
+void DrawBothRuns(const View& view, const Narration& narration, WhatIfRun& runs, const Rect& area) {
     using enum raft::sim::ScreenPart;
     // Draw them like a lesson's task: large, uncluttered, and a click opens a server's menu.
     AppState as_lesson = view.app_state;
     as_lesson.narration.lesson = "what-if";
     as_lesson.narration.parts = {kRing, kLogs, kTimers, kLinks, kVotes, kTerms, kCommit};
-    if (told.parts && std::ranges::count(*told.parts, kRing) > 0)
-        as_lesson.narration.parts = told.parts;
+    if (narration.parts && std::ranges::count(*narration.parts, kRing) > 0)
+        as_lesson.narration.parts = narration.parts;
+    as_lesson.narration.parts->push_back(kClients);
     const auto of = [&](const raft::sim::Cluster& cluster, bool actions) {
         as_lesson.narration.state = actions ? Narration::State::kTask : Narration::State::kWaits;
         return View{view, cluster, as_lesson, view.translator, view.ui, view.intents};
@@ -222,118 +191,155 @@ void DrawBothFutures(const View& view, const Narration& told, WhatIfState& what,
     first.max.*along = area.center().*along - view.theme.thin;
     second.min.*along = area.center().*along + view.theme.thin;
     WindowCanvas(view).FillRect(area.Inset(-view.theme.thin), 0, view.theme.border);
-    std::string actions;
-    for (const raft::sim::Command& act : what.futures.actions()) {
-        actions += (actions.empty() ? "" : view.Say(_(", "))) + Print(act);
-    }
-    const std::string title = view.translator.Say(
-        actions.empty() ? _("What if…?") : _("What if: {commands}"), {{"commands", actions}});
-    DrawOneFuture(of(what.futures.first().cluster(), !what.parted()), "###as-it-was",
-                  view.Say(_("Unchanged")), view.theme.ink_soft, first);
-    DrawOneFuture(of(view.cluster, true), "###what-if", title, view.theme.accent, second);
+    const bool branches = runs.other_branch() != nullptr;
+    const Micros since = runs.diverged() ? runs.fork_time() : view.cluster.now();
+    DrawOneRun(of(runs.first().cluster(), !runs.diverged()), "###original",
+               branches ? CurrentBranchName(runs.first()) : view.Say(_("Original run")),
+               view.theme.ink_soft, since, first);
+    DrawOneRun(of(view.cluster, !branches), "###what-if", SecondTitle(view, runs),
+               view.theme.accent, since, second);
 }
 
-std::string SentenceBelowFutures(const View& view, const WhatIfState& what) {
-    if (what.parted()) {
-        return view.Say(NobodyTimesOut(view.cluster) && !view.cluster.leader()
-                            ? _("Election timers stand here: click a server to let its timer fire.")
-                            : _("All else is done alike on both sides, where it can be."));
+// Returns when two branches diverge, and the first few actions on each after that.
+std::string BranchDifference(const View& view, const raft::sim::History& left,
+                             const raft::sim::History& right) {
+    constexpr std::size_t kListed = 3;
+    const auto list = [&](const std::vector<raft::sim::HistoryAction>& actions) {
+        std::string text = actions.empty() ? view.Say(_("no actions")) : "";
+        for (std::size_t i = 0; i < std::min(actions.size(), kListed); ++i) {
+            text += (i == 0 ? "" : view.Say(_(", "))) + Print(actions[i].command);
+        }
+        return actions.size() > kListed ? text + "…" : text;
+    };
+    const auto fork = raft::sim::DivergenceOf(left, left.branch(), right.branch());
+    return view.translator.Say(
+        _("The branches diverge at {time}. {left}: {first}. {right}: {second}."),
+        {{"time", TimeText(fork.position.at)},
+         {"left", CurrentBranchName(left)},
+         {"first", list(fork.left)},
+         {"right", CurrentBranchName(right)},
+         {"second", list(fork.right)}});
+}
+
+std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
+    if (const raft::sim::History* const right = runs.other_branch()) {
+        const std::string names =
+            CurrentBranchName(runs.first()) + view.Say(_(", ")) + CurrentBranchName(*right);
+        if (std::exchange(page.branches, names) != names)
+            page.difference = BranchDifference(view, runs.first(), *right);
+        return page.difference;
     }
-    for (auto one = what.moments.rbegin(); one != what.moments.rend(); ++one) {
+    if (runs.diverged()) {
+        return view.Say(
+            NobodyTimesOut(view.cluster) && !view.cluster.leader()
+                ? _("Election timers are off here. Click a server to force a timeout.")
+                : _("Later actions of the original run are repeated in both runs where possible."));
+    }
+    for (auto one = page.stops.rbegin(); one != page.stops.rend(); ++one) {
         if (one->id <= view.cluster.last_event()) return view.translator.Tell(*one).text;
     }
     return {};
 }
 
 // Draws the clock, and a slider for choosing times between the arrow keys' stops.
-void DrawMomentChooser(const View& view, WhatIfState& what, const Rect& room) {
+void DrawForkChooser(const View& view, WhatIfRun& runs, const Rect& room) {
     const Theme& theme = view.theme;
-    const float clock = std::min(110 * theme.scale, room.width() / 2);
-    WindowCanvas(view).Text({room.min.x, room.center().y}, TimeText(what.now()),
-                            {theme.ink, theme.type.large, FontKind::kSemiBold});
-    raft::sim::History& history = what.futures.first();
-    const Micros start = history.StartOf(what.asked.branch).at;
-    const auto whole = static_cast<float>(what.asked.position.at - start);
-    if (what.parted() || whole <= 0) return;
+    const Micros now = runs.second().now();
+    const float clock = 90 * theme.scale;
+    ImguiCanvas canvas = WindowCanvas(view);
+    DrawEllipsized(canvas, {room.min.x, room.center().y}, TimeText(now),
+                   {theme.ink, theme.type.large, FontKind::kSemiBold}, room.width());
+    const Micros start = runs.first().StartOf(runs.origin().branch).at;
+    const auto whole = static_cast<float>(runs.origin().position.at - start);
+    if (runs.diverged() || whole <= 0 || room.width() < 1.5F * clock) return;
     const auto fraction = Slider(view, "###what-if-when", {room.min + Vec2{clock, 0}, room.max},
-                                 static_cast<float>(what.now() - start) / whole);
-    if (fraction) history.GoUntil(start + static_cast<Micros>(*fraction * whole));
+                                 static_cast<float>(now - start) / whole);
+    if (!fraction) return;
+    view.PostIntent(SteerWhatIf{.kind = SteerWhatIf::Kind::kSeek,
+                                .at_us = start + static_cast<Micros>(*fraction * whole)});
 }
 
 // Draws the buttons and handles their keys, including those of a presentation remote.
-void SteerFutures(const View& view, WhatIfState& what, const Rect& row) {
+void DrawWhatIfControls(const View& view, WhatIfRun& runs, const WhatIfPage& page,
+                        const Rect& row) {
     const float gap = view.theme.space.small;
-    const Vec2 size{std::min(130 * view.theme.scale, row.width() / 4.4F), row.height()};
-    const auto wants = [&](const char* id, const MsgId& words, float x,
-                           std::initializer_list<ImGuiKey> keys) {
+    const Vec2 size{std::min(130 * view.theme.scale, row.width() / 4.6F), row.height()};
+    const auto button = [&](const char* id, const MsgId& label, float x,
+                            std::initializer_list<ImGuiKey> keys) {
         const Vec2 at{x, row.min.y};
         const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
-        return TextButton(view, id, view.Say(words), {at, at + size}) ||
-               (!view.ui.menu_shown && std::ranges::any_of(keys, pressed));
+        return TextButton(view, id, view.Say(label), {at, at + size}) ||
+               (!view.ui.menu_shown && !view.ui.palette_open && std::ranges::any_of(keys, pressed));
     };
-    const MsgId back = what.parted() ? _("← Undo") : _("← Earlier");
-    const MsgId on = !what.parted() ? _("Later →") : what.plays() ? _("Hold →") : _("Run on →");
-    if (wants("###what-if-back", back, row.min.x, {ImGuiKey_LeftArrow, ImGuiKey_PageUp}))
-        what.Back();
-    if (wants("###what-if-on", on, row.min.x + size.x + gap,
-              {ImGuiKey_RightArrow, ImGuiKey_PageDown, ImGuiKey_Space}))
-        what.On();
-    if (wants("###what-if-close", _("Close (Esc)"), row.max.x - size.x, {}))
+    const auto steer = [&](SteerWhatIf::Kind kind) {
+        SteerWhatIf request{kind};
+        for (const raft::sim::Event& stop : page.stops) request.stops.push_back(stop.id);
+        view.PostIntent(std::move(request));
+    };
+    const MsgId back = runs.other_branch() != nullptr ? _("← Replay")
+                       : runs.diverged()              ? _("← Undo")
+                                                      : _("← Earlier");
+    const MsgId on = !runs.diverged() ? _("Later →")
+                     : runs.playing() ? _("Pause", "what if")
+                                      : _("Continue →");
+    if (button("###what-if-back", back, row.min.x, {ImGuiKey_LeftArrow, ImGuiKey_PageUp}))
+        steer(SteerWhatIf::Kind::kBack);
+    if (button("###what-if-on", on, row.min.x + size.x + gap,
+               {ImGuiKey_RightArrow, ImGuiKey_PageDown, ImGuiKey_Space}))
+        steer(SteerWhatIf::Kind::kForward);
+    if (button("###what-if-close", _("Close (Esc)"), row.max.x - size.x, {}))
         view.ui.what_if_open = false;
-    DrawMomentChooser(
-        view, what, {row.min + Vec2{2 * size.x + 3 * gap, 0}, row.max - Vec2{size.x + 2 * gap, 0}});
+    DrawForkChooser(view, runs,
+                    {row.min + Vec2{2 * (size.x + gap), 0}, row.max - Vec2{size.x + gap, 0}});
 }
 
-// Applies commands to the second future, never to the session.
-void Suppose(const View& view, WhatIfState& what, const Intent& intent) {
+// Redirects commands to the second run, so that they never reach the session.
+void RedirectToWhatIf(const View& view, const Intent& intent) {
     if (std::holds_alternative<ToggleTheme>(intent)) return view.PostIntent(intent);
     const auto* const command = std::get_if<raft::sim::Command>(&intent);
     if (command == nullptr || KindOf(*command) > raft::sim::CommandKind::kSilentAction) {
-        view.ui.told = view.Say(_("Not here: that belongs to the laboratory."));
-    } else if (const auto status = what.futures.Do(*command); !status.ok()) {
-        view.ui.told = view.translator.Say(status.error());
-    } else {
-        view.ui.selected = {};
-        what.LetRun();
+        view.ui.told = view.Say(_("This is not available on the what-if page."));
+        return;
     }
+    view.PostIntent(SteerWhatIf{.command = *command});
+    view.ui.selected = {};
 }
 
 }  // namespace
 
 bool DrawWhatIf(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    auto& kept = view.SessionViewState<std::shared_ptr<WhatIfState>>();
-    if (!ui.what_if_open || ui.start_open) {
-        if (kept != nullptr) ui.selected = {};  // The selection referred to a copy.
-        kept.reset();
-        return ui.what_if_open = false;
-    }
-    if (kept == nullptr) kept = std::make_shared<WhatIfState>(view.app_state);
-    WhatIfState& what = *kept;
-    if (what.plays() && !ui.menu_shown) what.Pass(ImGui::GetIO().DeltaTime);
-    const Theme& theme = view.theme;
-    const float unit = std::min(theme.scale, screen.y / 400);
-    const Rect row{{0, screen.y - 50 * unit}, screen};
-    const Rect help{{0, row.min.y - 22 * unit}, {screen.x, row.min.y}};
-    const Rect stage{{0, 0}, {screen.x, help.min.y - 54 * unit}};
-    SteerFutures(view, what, row.Inset(8 * unit));
+    if (!ui.what_if_open || view.app_state.analyses.what_if == nullptr) return false;
+    WhatIfRun& runs = *view.app_state.analyses.what_if;
+    auto& page = view.SessionViewState<WhatIfPage>();
+    if (page.drawn_in + 1 < ImGui::GetFrameCount()) page = {.stops = WhatIfStops(view.app_state)};
+    page.drawn_in = ImGui::GetFrameCount();
 
     Story untold;
-    const AppState app_state{.history = what.futures.first(), .story = untold};
+    const AppState app_state{.history = runs.first(), .story = untold};
     std::vector<Intent> intents;
-    const View second{view, what.futures.second(), app_state, view.translator, ui, intents};
+    const View second{view, runs.second(), app_state, view.translator, ui, intents};
+    const Theme& theme = view.theme;
+    const float unit = std::min(theme.scale, screen.y / 400);
+    const bool has_bar = runs.other_branch() == nullptr && screen.y >= 450 * theme.scale;
+    const Rect bar{{0, 0}, {screen.x, has_bar ? ActionBarHeight(second, screen.x) : 0}};
+    const Rect row{{0, screen.y - 50 * unit}, screen};
+    const Rect hint{{0, row.min.y - (runs.diverged() ? 0 : 22) * unit}, {screen.x, row.min.y}};
+    const Rect stage{{0, bar.max.y}, {screen.x, row.min.y - 60 * unit}};
+    DrawWhatIfControls(view, runs, page, row.Inset(8 * unit));
     DrawMenu(second);
-    DrawBothFutures(second, view.app_state.narration, what, stage);
-    SayLarge(view, SentenceBelowFutures(second, what), {{0, stage.max.y}, {screen.x, help.min.y}},
-             what.parted() ? theme.ink_soft : theme.ink);
-    if (!what.parted())
-        SayLarge(view, view.Say(_("Click a server; or its digit, then C to crash it.")), help,
-                 theme.accent);
+    if (bar.height() > 0) DrawActionBar(second, bar);
+    DrawBothRuns(second, view.app_state.narration, runs, stage);
+    SayLarge(view, WhatIfCaption(second, runs, page), {{0, stage.max.y}, {screen.x, hint.min.y}},
+             runs.diverged() ? theme.ink_soft : theme.ink);
+    if (!runs.diverged())
+        SayLarge(view, view.Say(_("Choose a moment, then take an action to see what it changes.")),
+                 hint, theme.accent);
     DrawToast(second, stage);
-    HandleWhatIfKeys(second);
-    for (const Intent& intent : intents) Suppose(view, what, intent);
+    if (!ui.palette_open) HandleWhatIfKeys(second);
+    for (const Intent& intent : intents) RedirectToWhatIf(view, intent);
     ui.hovered = {};
-    ui.wants_frame = ui.wants_frame || what.plays();
+    ui.wants_frame = ui.wants_frame || runs.playing();
     return true;
 }
 

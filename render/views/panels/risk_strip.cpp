@@ -1,6 +1,8 @@
-// The risk strip ("When was it lost?"): for each point of the timeline, the fraction of random
+// Risk over time: for each point of the timeline, the fraction of random
 // rollouts that fail.
 
+#include <algorithm>
+#include <array>
 #include <cmath>
 #include <utility>
 
@@ -22,17 +24,18 @@ using raft::verify::RiskSample;
 struct RiskStripState {
     FailureKind failure_kind = FailureKind::kViolation;
     EstimateRisk request{};  // The last one posted.
-    int drawn_in = -2;       // The last frame in which it was drawn.
+    bool wanted = false;  // The run has gone wrong, or the user has asked for an estimate anyway.
+    int drawn_in = -2;    // The last frame in which it was drawn.
 };
 
 MsgId HazardName(FailureKind failure_kind) {
     switch (failure_kind) {
         case FailureKind::kViolation:
-            return _("a property is violated");
+            return _("safety is violated");
         case FailureKind::kNoLeader:
-            return _("no leader comes");
+            return _("no leader is elected");
         case FailureKind::kWaiting:
-            return _("the client waits in vain");
+            return _("a client gets no reply");
     }
     RAFT_CHECK(false);
 }
@@ -49,6 +52,7 @@ class RiskStrip {
         DrawHead();
         if (view_.cluster.options().hidden_bug != 0)
             return Line(0, view_.Say(raft::sim::kHiddenBugText), theme_.ink);
+        if (!state_.wanted) return DrawNothingWrong();
         raft::sim::Range range{static_cast<raft::Micros>(std::max(range_.from, 0.0)),
                                static_cast<raft::Micros>(range_.to)};
         if (view_.app_state.narration.ran_ahead) range.high = std::min(range.high, history_.now());
@@ -59,7 +63,7 @@ class RiskStrip {
         if (changed || risk == nullptr || !risk->done()) view_.ui.wants_frame = true;
         if (risk == nullptr) return;
         if (risk->searching()) {
-            Line(0, view_.Say(_("Looking for the event that made the difference…")),
+            Line(0, view_.Say(_("Searching for the event that changed the risk…")),
                  theme_.ink_soft);
         } else {
             risk->turning_point() ? DrawTurn(*risk->turning_point()) : DrawMeaning();
@@ -88,18 +92,24 @@ class RiskStrip {
         canvas_.Line(area_.min, {area_.max.x, area_.min.y}, {theme_.border, theme_.thin});
         Vec2 at = area_.min + Vec2{theme_.space.large, 12 * theme_.scale};
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
-        const char* const title = view_.Say(_("When was it lost?"));
+        const char* const title = view_.Say(_("Risk over time"));
         canvas_.Text(at, title, style);
         at.x += canvas_.MeasureText(title, style).x + theme_.space.large;
         const float half = 10 * theme_.scale;
-        for (const FailureKind failure_kind :
-             {FailureKind::kViolation, FailureKind::kNoLeader, FailureKind::kWaiting}) {
+        constexpr std::array kKinds{FailureKind::kViolation, FailureKind::kNoLeader,
+                                    FailureKind::kWaiting};
+        // A narrow strip shows only the current kind, and a click cycles through them.
+        const bool narrow = area_.width() < 620 * theme_.scale;
+        const FailureKind current = state_.failure_kind;
+        for (std::size_t i = 0; i < kKinds.size() && state_.wanted; ++i) {
+            const FailureKind failure_kind = kKinds[i];
+            if (narrow && failure_kind != current) continue;
             const std::string name = view_.translator.Say(HazardName(failure_kind));
             const float wide = canvas_.MeasureText(name, style).x + 2 * theme_.space.medium;
             const std::string id = std::string("###") + HazardName(failure_kind).english();
             if (TextButton(view_, id.c_str(), name, {at - Vec2{0, half}, at + Vec2{wide, half}},
                            {.on = failure_kind == state_.failure_kind, .bare = true})) {
-                state_.failure_kind = failure_kind;
+                state_.failure_kind = kKinds[narrow ? (i + 1) % kKinds.size() : i];
                 view_.PostIntent(FindTurningPoint{});
             }
             at.x += wide + theme_.space.tight;
@@ -110,18 +120,32 @@ class RiskStrip {
             view_.ui.risk_open = false;
     }
 
+    // For a run without failures the curve is almost always flat, so explain the tool instead.
+    void DrawNothingWrong() {
+        const Vec2 button{130 * theme_.scale, 30 * theme_.scale};
+        const Vec2 corner{area_.min.x + theme_.space.large, plot_.min.y};
+        const Vec2 right{std::min(plot_.max.x, corner.x + 760 * theme_.scale) - button.x, corner.y};
+        DrawWrappedText(view_, corner,
+                        view_.Say(_("This run has no safety violation or stall. After one, this "
+                                    "chart shows when it became likely.")),
+                        FontKind::kRegular, theme_.type.body, theme_.ink,
+                        right.x - corner.x - theme_.space.small);
+        state_.wanted = TextButton(view_, "###risk-anyway", view_.Say(_("Estimate anyway")),
+                                   {right, right + button});
+    }
+
     void DrawMeaning() {
         Line(0,
              view_.translator.Say(
-                 _("From each moment, {n} futures of {time} with random faults and repairs; the "
-                   "height is the share in which {hazard}."),
+                 _("From each moment, {n} runs of {time} are simulated with random faults and "
+                   "repairs. The height is the fraction in which {hazard}."),
                  {{"n", std::to_string(raft::verify::kRolloutsPerSample)},
                   {"time", DurationText(raft::verify::Rollout::DurationFor(view_.cluster))},
                   {"hazard", view_.translator.Say(HazardName(state_.failure_kind))}}),
              theme_.ink_soft);
         Line(1,
-             view_.Say(_("It shows what is likely, not what is wrong: 0% proves nothing. A dot "
-                         "marks a jump; click it for its event.")),
+             view_.Say(_("This is an estimate: 0% does not prove correctness. Click a dot to find "
+                         "the event behind a jump.")),
              theme_.ink_soft);
     }
 
@@ -136,7 +160,7 @@ class RiskStrip {
                 .clicked;
         };
         if (turn.after().failures > before.failures && !before.passing_commands.empty() &&
-            link("###saved", _("play a future that goes well")))
+            link("###saved", _("Play a run without the failure")))
             PlaySaved(before);
         static_assert(raft::verify::kRolloutsPerSample == 100, "counts are told as percent");
         const std::string head =
@@ -144,10 +168,10 @@ class RiskStrip {
             "% · " + TimeText(turn.event() ? turn.event()->at : turn.after().cluster.now()) + " · ";
         if (!turn.event() || !IsSignificantChange(before, turn.after())) {
             return Line(
-                0, head + view_.Say(_("No single event makes this jump: it comes step by step.")),
+                0, head + view_.Say(_("The risk changes gradually here, not at a single event.")),
                 theme_.ink, taken);
         }
-        if (link("###turn-why", _("why?"))) view_.PostIntent(AskWhy{turn.event()->id});
+        if (link("###turn-why", _("Why?"))) view_.PostIntent(AskWhy{turn.event()->id});
         const raft::sim::EventDescription told = view_.translator.Tell(*turn.event());
         Line(0, head + told.text, theme_.ink, taken);
         const raft::sim::RuleCitation source{{}, told.paper.c_str(), told.dissertation.c_str()};
@@ -200,7 +224,7 @@ class RiskStrip {
             ImGui::PopID();
             if (ImGui::IsWindowHovered() && Rect{{x, plot_.min.y}, {right, plot_.max.y}}.Contains(
                                                 FromImgui(ImGui::GetMousePos()))) {
-                tip_ = view_.translator.Say(_("{time}: {lost} of {n} futures go wrong"),
+                tip_ = view_.translator.Say(_("{time}: {lost} of {n} runs fail"),
                                             {{"time", TimeText(one->first)},
                                              {"lost", std::to_string(here.failures)},
                                              {"n", std::to_string(here.completed)}});
@@ -215,19 +239,17 @@ class RiskStrip {
     void DrawMarks(const raft::verify::RiskMarks& marks) {
         using raft::verify::RiskMarks;
         if (const auto at = marks.can_be_lost()) {
-            DrawMark(
-                *at, 0, _("from here it can be lost"),
-                raft::FormatText(_("A run to a violation is known: a random one, or one of up to "
-                                   "{steps} steps."),
-                                 {{"steps", RiskMarks::kSteps}}));
+            DrawMark(*at, 0, _("violation possible from here"),
+                     raft::FormatText(_("A run from here to a violation was found, either at "
+                                        "random or by a search of up to {steps} steps."),
+                                      {{"steps", RiskMarks::kSteps}}));
         }
         if (const auto at = marks.cannot_be_saved()) {
             const raft::verify::Bounds bounds = RiskMarks::SavingBounds(view_.cluster);
-            DrawMark(*at, 1, _("from here it cannot be saved"),
-                     raft::FormatText(
-                         _("No run of up to {terms} new terms commits anything more without "
-                           "a violation."),
-                         {{"terms", bounds.terms}}));
+            DrawMark(*at, 1, _("no safe progress found from here"),
+                     raft::FormatText(_("Within {terms} new terms, no run commits another entry "
+                                        "without a violation."),
+                                      {{"terms", bounds.terms}}));
         }
     }
 
@@ -270,6 +292,10 @@ class RiskStrip {
     std::string tip_{};
 };
 
+bool HasGoneWrong(const raft::sim::Cluster& cluster) {
+    return !cluster.violations().empty() || !cluster.stalls().empty() || OverdueGoal(cluster);
+}
+
 }  // namespace
 
 float RiskStripHeight(const View& view, Vec2 screen) {
@@ -284,6 +310,10 @@ void DrawRiskStrip(const View& view, const Rect& area) {
     // When newly opened, show the whole run and select the kind of failure that it has.
     if (std::exchange(state.drawn_in, ImGui::GetFrameCount()) + 1 < ImGui::GetFrameCount()) {
         if (view.cluster.now() > 0) ShowWholeRun(view);
+        // The failure may lie ahead of the playhead.
+        raft::sim::History& history = view.app_state.history;
+        state.wanted =
+            HasGoneWrong(history.At({history.branch(), history.branches()[history.branch()].end}));
         const auto overdue = OverdueGoal(view.cluster);
         view.PostIntent(FindTurningPoint{});
         state.failure_kind =
@@ -291,6 +321,7 @@ void DrawRiskStrip(const View& view, const Rect& area) {
             : overdue->kind == raft::sim::Goal::Kind::kAnswered ? FailureKind::kWaiting
                                                                 : FailureKind::kNoLeader;
     }
+    state.wanted = state.wanted || HasGoneWrong(view.cluster);
     BeginPanel("###lost", area, view.theme.panel);
     RiskStrip(view, area).Draw();
     EndPanel();
