@@ -59,13 +59,13 @@ struct ActionFixture : HeadlessScreen {
                                   static_cast<double>(ui.arrangement),
                                   static_cast<double>(ui.places.size())};
         for (const bool on :
-             {ui.class_names,    ui.reduced_motion, ui.auto_advance,  ui.timeline_open,
-              ui.legend_open,    ui.trail_open,     ui.presenting,    ui.fullscreen,
-              ui.start_open,     ui.palette_open,   ui.settings_open, ui.editing.has_value(),
-              ui.help_open,      ui.scenarios_open, ui.branches_open, ui.bookmark_open,
-              ui.save_open,      ui.figure_open,    ui.actions_open,  ui.tools_open,
-              !ui.told.empty(),  ui.what_if_open,   ui.search_open,   ui.risk_open,
-              ui.experiment_open}) {
+             {ui.class_names,     ui.reduced_motion, ui.auto_advance,  ui.timeline_open,
+              ui.legend_open,     ui.trail_open,     ui.presenting,    ui.fullscreen,
+              ui.start_open,      ui.palette_open,   ui.settings_open, ui.editing.has_value(),
+              ui.help_open,       ui.scenarios_open, ui.branches_open, ui.bookmark_open,
+              ui.save_open,       ui.figure_open,    ui.actions_open,  ui.tools_open,
+              !ui.told.empty(),   ui.what_if_open,   ui.search_open,   ui.risk_open,
+              ui.experiment_open, ui.menu_shown}) {
             looks.push_back(on ? 1 : 0);
         }
         return {std::move(intents), std::move(looks)};
@@ -172,12 +172,12 @@ TEST_CASE("actions: the main menu works by keyboard") {
 TEST_CASE("actions: a disabled action shows its reason until the next action") {
     ActionFixture fixture;
     fixture.ui.selected = {};
-    CHECK(fixture.Press(ImGuiKey_C).empty());
+    CHECK(fixture.Press(ImGuiKey_T).empty());
     CHECK(fixture.ShowsText("Select a server first"));
     CHECK(fixture.Press(ImGuiKey_1) == Intents{Select{{raft::course::TargetKind::kServer, 0, 0}}});
     CHECK_FALSE(fixture.ShowsText("Select a server first"));
     CHECK(fixture.Press(ImGuiKey_T).empty());
-    CHECK(fixture.ShowsText("already the leader"));
+    CHECK(fixture.ShowsText("A leader has no election timer"));
     fixture.ui.language = kChinese;
     fixture.app_state.undo.clear();
     CHECK(fixture.Press(ImGuiKey_Z, false, true).empty());
@@ -191,13 +191,6 @@ TEST_CASE("actions: the selected server is crashed or restarted") {
     CHECK(fixture.Press(ImGuiKey_C) == Command("crash S3"));
     fixture.Play("crash S3\n");
     CHECK(fixture.Press(ImGuiKey_C) == Command("restart S3"));
-}
-
-TEST_CASE("actions: a proposal goes to the selected server if it leads, else to whoever leads") {
-    ActionFixture fixture;
-    CHECK(fixture.Press(ImGuiKey_P) == Command("put x 2"));
-    fixture.ui.selected.first = 0;
-    CHECK(fixture.Press(ImGuiKey_P) == Command("put x 2 to S1"));
 }
 
 TEST_CASE("actions: only global shortcuts work while a dialog is open") {

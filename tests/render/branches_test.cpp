@@ -177,7 +177,7 @@ TEST_CASE("branches: the menu shows each fork, and a click switches to the branc
     HeadlessScreen screen;
     screen.Play(kBranched);
     OpenMenu(screen);
-    CHECK(screen.ShowsText("where everything begins · 900 ms long"));
+    CHECK(screen.ShowsText("first branch · 900 ms long"));
     CHECK(screen.ShowsText("leaves main at 300.0 ms · 200 ms long"));
     CHECK(screen.ShowsText("leaves what-if at"));
     CHECK(ClickInMenu(screen, {"branches", "a \"second\" try", "###switch"}) ==

@@ -190,11 +190,11 @@ TEST_CASE("lesson: in a task, a server's context menu is reduced") {
     CHECK(lesson.ShowsText("Crash"));
     CHECK_FALSE(lesson.ShowsText("snapshot"));
     CHECK_FALSE(lesson.ShowsText("learner"));
-    CHECK_FALSE(lesson.ShowsText("Slow disk"));
+    CHECK_FALSE(lesson.ShowsText("Slow the disk"));
     // It does include the commands of the author's solution.
     lesson.app_state.narration.way = {raft::sim::SetServerFsync{}};
     lesson.Show();
-    CHECK(lesson.ShowsText("Slow disk"));
+    CHECK(lesson.ShowsText("Slow the disk"));
 }
 
 TEST_CASE("lesson: however many texts there are, they end above the button") {

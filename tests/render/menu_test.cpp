@@ -1,187 +1,232 @@
-// Tests context menus: every enabled item's command succeeds on a copy of the cluster, and every
-// disabled item gives a reason.
+// Tests the action bar and the menus: targets, reasons, and the sandbox's simple client behavior.
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <string>
+#include <variant>
+#include <vector>
 
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
+#include "render/views/dialogs/menu_content.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::menu_test {
 
 namespace {
 
-void Open(HeadlessScreen& screen, const raft::course::Target& target) {
+constexpr Rect kWholeScreen{{0, 0}, {1280, 720}};
+constexpr Target kCluster{TargetKind::kRing, 0, 0};
+
+constexpr Target Server(std::uint64_t slot) {
+    return {TargetKind::kServer, slot, 0};
+}
+
+void Open(HeadlessScreen& screen, const Target& target, MenuPage page = MenuPage::kMain) {
+    screen.ui.own.Of<ClusterMenuRequest>().page = page;
     screen.ui.menu_target = target;
     screen.ui.menu_at = {300, 60};
     screen.ui.menu_shown = false;
-    screen.ui.editing.reset();  // An earlier choice opened it.
     screen.Frame();
     screen.Frame();
 }
 
-// Returns the intents of the item that `row` presses of the down arrow select.
-std::vector<Intent> Choose(HeadlessScreen& screen, const raft::course::Target& target,
-                           std::size_t row) {
-    Open(screen, target);
-    REQUIRE(screen.ui.menu_shown);
-    for (std::size_t i = 0; i < row; ++i) screen.Press(ImGuiKey_DownArrow);
-    auto intents = screen.Press(ImGuiKey_Enter);
-    CHECK_FALSE(screen.ui.menu_shown);
-    return intents;
-}
-
-// Returns the intent of every enabled item.
-std::vector<Intent> AllOf(HeadlessScreen& screen, const raft::course::Target& target) {
-    std::vector<Intent> all;
-    for (std::size_t row = 1;; ++row) {
-        const auto intents = Choose(screen, target, row);
-        REQUIRE(intents.size() == 1);
-        // The selection wraps around.
-        if (!all.empty() && intents[0] == all[0]) return all;
-        all.push_back(intents[0]);
+// A sandbox in which S1 leads.
+struct Sandbox : HeadlessScreen {
+    explicit Sandbox(Vec2 size = {1280, 720}) : HeadlessScreen(size) {
+        Play("cluster 5 simple\ntimeout S1\nrun until leader S1\nrun 100ms\n");
+        Frame();
     }
-}
-
-bool Offers(const std::vector<Intent>& all, raft::sim::Command command) {
-    return std::find(all.begin(), all.end(), Intent{std::move(command)}) != all.end();
-}
-
-constexpr raft::course::Target Server(std::uint64_t slot) {
-    return {raft::course::TargetKind::kServer, slot, 0};
-}
+    // Executes the commands among `intents`, and returns their text.
+    std::string Run(const std::vector<Intent>& intents) {
+        std::string text;
+        for (const Intent& intent : intents) {
+            const auto* const command = std::get_if<raft::sim::Command>(&intent);
+            if (command == nullptr) continue;
+            REQUIRE(history.Do(*command).ok());
+            text += Print(*command);
+        }
+        return text;
+    }
+    std::string Key(ImGuiKey key) { return Run(Press(key)); }
+    std::string Button(const char* id) { return Run(ClickItem(*this, Layout().actions, {id})); }
+    std::string Row(const char* label) { return Run(ClickItem(*this, kWholeScreen, {label})); }
+    const raft::sim::Request& Request(std::size_t index) {
+        return history.cluster().requests().at(index);
+    }
+    std::string Leader() { return raft::PrintServer(history.cluster().leader().value()); }
+};
 
 }  // namespace
 
-TEST_CASE("menu: every item's command succeeds") {
-    HeadlessScreen screen;
-    screen.Play("set latency 10ms\nrun until leader\ncrash S4\nrun 3ms\n");
-    const raft::sim::Cluster& cluster = screen.history.cluster();
-    REQUIRE_FALSE(cluster.network().empty());
-    const auto message = cluster.network().InFlight().front()->id;
-    std::size_t commands = 0;
-    for (const raft::course::Target& target :
-         {Server(0), Server(3), Server(4),
-          raft::course::Target{raft::course::TargetKind::kLink, 0, 1},
-          raft::course::Target{raft::course::TargetKind::kMessage, message, 0},
-          raft::course::Target{raft::course::TargetKind::kRing, 0, 0}}) {
-        for (const Intent& intent : AllOf(screen, target)) {
-            // Some items open a dialog instead.
-            const auto* command = std::get_if<raft::sim::Command>(&intent);
-            if (command == nullptr) continue;
-            commands += 1;
-            raft::sim::Cluster copy = cluster;
-            const auto status = copy.Do(*command);
-            CHECK_MESSAGE(status.ok(), status.error().english());
-        }
-    }
-    CHECK(commands > 25);
+TEST_CASE("sandbox: a write to an isolated leader waits, and the next goes to the new leader") {
+    Sandbox box;
+    box.Key(ImGuiKey_X);
+    CHECK(box.Key(ImGuiKey_Enter) == "isolate S1");
+    box.Play("run 1s\n");
+    REQUIRE(box.Leader() != "S1");
+    CHECK(box.Key(ImGuiKey_P) == "put x 1 to S1");
+    CHECK(box.ShowsText("Press Play or Step"));
+    box.Play("run 2s\n");
+    CHECK(box.Key(ImGuiKey_P) == "put x 2 to " + box.Leader() + " as C2");
+    box.Play("run 1s\n");
+    CHECK(box.Request(0).waiting());
+    CHECK(box.Request(1).status == raft::sim::RequestStatus::kDone);
+    // Two no-op entries and one write: no session entry, and no copy of the first write.
+    const raft::sim::Cluster& cluster = box.history.cluster();
+    CHECK(cluster.server(*cluster.leader()).node().log().last_index() == 3);
+
+    CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C2");
+    box.Play("run 1s\n");
+    CHECK(box.Request(2).waiting());
+    Open(box, kCluster, MenuPage::kOptions);
+    CHECK(box.Row("Read mode: leader's local state") == "set default-read leader");
+    CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C3");
+    box.Play("run 100ms\n");
+    CHECK(box.Request(3).stale);
 }
 
-TEST_CASE("menu: in every state it offers only what can be done") {
-    const std::string led = "cluster 3 learners 1\ntimeout S1\nrun until leader S1\nrun 100ms\n";
-    for (const std::string state :
-         {"crash S2\n", "crash S4\n", "pause S1\n", "pause S2\n", "crash S1\n", "isolate S1\n",
-          "set persist manual\nset apply manual\nset clock manual\n",
-          "hold S1 -> S2\nheartbeat S1\nrun 1ms\ncut S1 S2\n"}) {
+TEST_CASE("sandbox: retries and sessions are off only if asked, also for typed commands") {
+    const auto after = [](const std::string& setup) {
+        HeadlessScreen screen;
+        screen.Play(setup + "\ntimeout S1\nrun 100ms\nisolate S1\nput x 1\nrun 2s\n");
+        const auto& requests = screen.history.cluster().requests();
+        return std::to_string(requests.size()) +
+               (requests.front().waiting() ? " waiting" : " done");
+    };
+    CHECK(after("cluster 5 simple") == "1 waiting");
+    CHECK(after("cluster 5 simple\nset client-retry on") == "1 done");
+    CHECK(after("cluster 5") == "2 done");
+}
+
+TEST_CASE("sandbox: a saved script keeps the simple settings") {
+    const Sandbox box;
+    CHECK(std::ranges::count(ScriptTo(box.history, box.history.cursor()), "cluster 5 simple") == 1);
+}
+
+TEST_CASE("action bar: the main actions need no selection, on a desktop and on a phone") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        Sandbox box(size);
+        CHECK(box.ShowsText("to S1"));
+        CHECK(box.Button("###heal").empty());
+        CHECK(box.ui.told == "No link is cut.");
+        CHECK(box.Button("###snapshot") == "snapshot S1");
+        CHECK(box.Button("###add-server") == "add S6");
+        CHECK(box.Button("###crash") == "crash S1");
+        CHECK(box.Button("###propose").empty());
+        CHECK(box.ui.told == "There is no leader.");
+        CHECK(box.Button("###crash") == "restart S1");
+    }
+}
+
+TEST_CASE("action bar: a click on a server opens its menu, which blocks neither bar nor keys") {
+    Sandbox box;
+    const Vec2 crash = FindItem(box, box.Layout().actions, {"###crash"}).value();
+    box.Click(box.Ring().nodes[2]);
+    CHECK(box.ShowsText("Force an election timeout"));
+    CHECK_FALSE(box.ShowsText("Demote to learner"));
+    CHECK(box.Run(box.Click(crash)) == "crash S3");
+    box.Click(box.Ring().nodes[2]);
+    REQUIRE(box.ui.menu_shown);
+    CHECK(box.Key(ImGuiKey_C) == "restart S3");
+    Open(box, Server(2));
+    box.Press(ImGuiKey_UpArrow);
+    box.Press(ImGuiKey_Enter);
+    CHECK(box.ShowsText("Demote to learner"));
+}
+
+TEST_CASE("action bar: a second click on More closes its menu") {
+    Sandbox box;
+    const Vec2 more = FindItem(box, box.Layout().actions, {"###more-actions"}).value();
+    for (const bool open : {true, false, true}) {
+        box.Click(more);
+        CHECK(box.ui.menu_shown == open);
+    }
+}
+
+TEST_CASE("menu: groups are chosen by keyboard, for a partition and for joint consensus") {
+    Sandbox box;
+    Open(box, kCluster, MenuPage::kVoters);
+    for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_7}) box.Press(key);
+    CHECK(box.Key(ImGuiKey_Enter).empty());
+    CHECK(box.ui.told == "Add new servers in numerical order.");
+    box.Press(ImGuiKey_6);
+    CHECK(box.Key(ImGuiKey_Enter) == "change {S1 S3 S4 S5 S6 S7}");
+    for (const ImGuiKey key : {ImGuiKey_X, ImGuiKey_4, ImGuiKey_2}) box.Press(key);
+    CHECK(box.Key(ImGuiKey_Enter) == "partition {S2 S4} {S1 S3 S5 S6 S7}");
+}
+
+TEST_CASE("menu: the palette finds partition and joint consensus") {
+    for (const auto& [query, shown] : {std::pair{"partition the", "Or choose the servers"},
+                                       std::pair{"joint consensus", "Choose the voters"}}) {
+        Sandbox box;
+        box.Press(ImGuiKey_K, false, true);
+        box.Type(query);
+        const std::string expected = shown;
+        CHECK(box.Key(ImGuiKey_Enter).empty());
+        CHECK(box.ShowsText(expected));
+    }
+}
+
+TEST_CASE("menu: in every state, each enabled row's command succeeds") {
+    const std::string led =
+        "cluster 3 learners 1 spare 1\ntimeout S1\nrun until leader S1\nrun 100ms\n";
+    std::size_t commands = 0;
+    for (const std::string state : {"", "crash S2\n", "crash S4\n", "pause S1\n", "pause S2\n",
+                                    "crash S1\n", "isolate S1\n", "transfer S2\n", "remove S3\n",
+                                    "set persist manual\nset apply manual\nset clock manual\n",
+                                    "hold S1 -> S2\nheartbeat S1\nrun 1ms\ncut S1 S2\n"}) {
         CAPTURE(state);
         HeadlessScreen screen;
         screen.Play(led + state);
         const raft::sim::Cluster& cluster = screen.history.cluster();
-        for (const raft::course::Target& target :
-             {Server(0), Server(1), Server(3),
-              raft::course::Target{raft::course::TargetKind::kLink, 0, 1},
-              raft::course::Target{raft::course::TargetKind::kRing, 0, 0}}) {
-            for (const Intent& intent : AllOf(screen, target)) {
-                const auto* command = std::get_if<raft::sim::Command>(&intent);
-                if (command == nullptr) continue;
-                raft::sim::Cluster copy = cluster;
-                const auto status = copy.Do(*command);
-                CHECK_MESSAGE(status.ok(), status.error().english());
-            }
+        std::vector<MenuRow> rows;
+        screen.Draw([&](const View& view) {
+            const auto add = [&](const Target& target, MenuPage page) {
+                for (const MenuRow& row :
+                     MenuOf(view, target, {page, {}, {NodeAt(0), NodeAt(1)}}).rows)
+                    rows.push_back(row);
+            };
+            for (Slot slot = 0; slot < 5; ++slot) add(Server(slot), MenuPage::kAll);
+            for (const auto* flight : cluster.network().InFlight())
+                add({TargetKind::kMessage, flight->id, 0}, MenuPage::kAll);
+            add({TargetKind::kLink, 0, 1}, MenuPage::kAll);
+            for (int page = 0; page <= static_cast<int>(MenuPage::kBugs); ++page)
+                add(kCluster, static_cast<MenuPage>(page));
+        });
+        for (const MenuRow& row : rows) {
+            const auto* const command = std::get_if<raft::sim::Command>(&row.does);
+            if (command == nullptr || row.opens || !row.why_not.empty()) continue;
+            raft::sim::Cluster copy = cluster;
+            CHECK_MESSAGE(copy.Do(*command).ok(), row.label);
+            commands += 1;
         }
     }
+    CHECK(commands > 500);
 }
 
-TEST_CASE("menu: a crashed or paused server has its other actions disabled") {
-    HeadlessScreen screen;
-    screen.Play(
-        "cluster 3 learners 1\ntimeout S1\nrun until leader S1\nrun 100ms\ncrash S2\n"
-        "pause S3\ncrash S4\n");
-    const auto promote = raft::sim::ChangeMembers{{raft::ChangeKind::kPromote, NodeAt(3), {}}};
-    CHECK_FALSE(Offers(AllOf(screen, Server(1)), raft::sim::TransferLeadershipCommand{NodeAt(1)}));
-    Open(screen, Server(1));
-    CHECK(screen.ShowsText("Hand leadership over to it"));
-    CHECK(screen.ShowsText("it is down"));
-    const auto paused = AllOf(screen, Server(2));
-    CHECK_FALSE(Offers(paused, raft::sim::TransferLeadershipCommand{NodeAt(2)}));
-    CHECK_FALSE(Offers(paused, raft::sim::FireTimeout{NodeAt(2)}));
-    CHECK(Offers(paused, raft::sim::Resume{NodeAt(2)}));
-    CHECK_FALSE(Offers(AllOf(screen, Server(3)), promote));
+TEST_CASE("menu: a disabled row shows its reason and stays open") {
+    Sandbox box;
+    box.Play("crash S1\n");
+    Open(box, Server(1), MenuPage::kAll);
+    CHECK(box.Row("Remove from the cluster").empty());
+    CHECK(box.ui.told == "There is no leader.");
+    CHECK(box.ui.menu_shown);
 }
 
-TEST_CASE("menu: it offers to change the members and to hand over, if a leader can") {
-    using Kind = raft::ChangeKind;
-    HeadlessScreen screen;
-    screen.Play("cluster 3 spare 1\ntimeout S1\nrun until leader S1\nrun 100ms\n");
-    const auto change = [](Kind kind, std::uint64_t slot) {
-        return raft::sim::ChangeMembers{{kind, NodeAt(slot), {}}};
-    };
-    CHECK(Offers(AllOf(screen, Server(0)), raft::sim::TakeSnapshot{NodeAt(0)}));
-    CHECK_FALSE(Offers(AllOf(screen, Server(0)), raft::sim::TransferLeadershipCommand{NodeAt(0)}));
-    const auto follower = AllOf(screen, Server(1));
-    CHECK(Offers(follower, raft::sim::TransferLeadershipCommand{NodeAt(1)}));
-    CHECK(Offers(follower, change(Kind::kDemote, 1)));
-    CHECK(Offers(follower, change(Kind::kRemove, 1)));
-    CHECK_FALSE(Offers(follower, change(Kind::kAdd, 1)));
-    const auto outside = AllOf(screen, Server(3));
-    CHECK(Offers(outside, change(Kind::kAdd, 3)));
-    CHECK_FALSE(Offers(outside, raft::sim::TransferLeadershipCommand{NodeAt(3)}));
+TEST_CASE("menu: a network slider posts one command when it is released") {
+    Sandbox box;
+    Open(box, kCluster, MenuPage::kNetwork);
+    const Vec2 knob = FindItem(box, {{300, 60}, {800, 200}}, {"###Message loss"}).value();
+    CHECK(box.Run(box.Drag(knob, knob + Vec2{400, 0})) == "set loss 75%");
 }
 
-TEST_CASE("menu: a disabled item shows its reason and ignores clicks") {
-    HeadlessScreen screen;
-    screen.Play("cluster 3\nset clock manual\n");
-    Open(screen, Server(1));
-    CHECK(screen.ShowsText("Remove it from the members"));
-    CHECK(screen.ShowsText("nobody leads now"));
-    CHECK(screen.ShowsText("only a leader sends them"));
-    constexpr Rect kScreen{{0, 0}, {1280, 720}};
-    CHECK(ClickItem(screen, kScreen, {"Remove it from the members"}).empty());
-    CHECK(screen.ui.menu_shown);
-    CHECK(ClickItem(screen, kScreen, {"Crash"}) ==
-          std::vector<Intent>{raft::sim::Command(raft::sim::Crash{NodeAt(1)})});
-}
-
-TEST_CASE("menu: the cluster menu adds a server and has sliders for the network") {
-    HeadlessScreen screen;
-    screen.Play("cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\n");
-    const raft::course::Target ring{raft::course::TargetKind::kRing, 0, 0};
-    CHECK(Offers(AllOf(screen, ring),
-                 raft::sim::ChangeMembers{{raft::ChangeKind::kAdd, NodeAt(3), {}}}));
-    Open(screen, ring);
-    const Rect all{{300, 60}, {1000, 600}};
-    const auto line = FindItem(screen, all, {"###Messages lost"});
-    REQUIRE(line.has_value());
-    const auto intents = screen.Drag(*line, *line + Vec2{400, 0});
-    // To the right end, as one command.
-    REQUIRE(intents.size() == 1);
-    const auto* command = std::get_if<raft::sim::Command>(&intents[0]);
-    REQUIRE(command != nullptr);
-    const auto* set = command->As<raft::sim::SetOption>();
-    REQUIRE(set != nullptr);
-    CHECK(set->name == raft::sim::OptionName::kLoss);
-    CHECK(set->share == raft::sim::kRatioOne * 3 / 4);
-}
-
-TEST_CASE("menu: an event can be asked about and gone to") {
-    HeadlessScreen screen;
-    screen.Play("run until leader\n");
-    const raft::course::Target event{raft::course::TargetKind::kEvent, 5, 0};
-    CHECK(AllOf(screen, event) == std::vector<Intent>{AskWhy{5}, GoToEvent{5}, Select{event}});
+TEST_CASE("menu: an event's menu shows its causes") {
+    Sandbox box;
+    Open(box, {TargetKind::kEvent, 5, 0});
+    box.Press(ImGuiKey_DownArrow);
+    CHECK(box.Press(ImGuiKey_Enter) == std::vector<Intent>{AskWhy{5}});
 }
 
 TEST_CASE("menu: Escape closes it and does nothing else") {

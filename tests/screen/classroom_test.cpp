@@ -26,6 +26,10 @@ struct Classroom {
         if (page > 0) session.GoToPage(page);
         Wait(3);
     }
+    void OpenWhatIf() {
+        ui.what_if_open = true;
+        Wait(3);
+    }
     void Wait(int pictures) {
         for (int i = 0; i < pictures; ++i) driver.DrawFrame(raft::sim::kSecond / 5);
     }
@@ -93,9 +97,9 @@ TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
     }
 }
 
-TEST_CASE("classroom: four keys show what if S2 had crashed there") {
+TEST_CASE("classroom: three keys show what if S2 had crashed there") {
     Classroom room("leader-crash", 5);
-    room.Press(ImGuiKey_Q);
+    room.OpenWhatIf();
     room.Press(ImGuiKey_LeftArrow);
     CHECK(Reads("S1 has crashed."));
     room.Press(ImGuiKey_2);
@@ -114,7 +118,7 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
         for (std::size_t page = 0; page < 12; ++page) {
             Classroom room(id, page);
             room.session.document().Play();
-            room.Press(ImGuiKey_Q);
+            room.OpenWhatIf();
             const std::string before = session::SessionText(room.session);
             for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_1, ImGuiKey_C, ImGuiKey_PageDown})
                 room.Press(key);

@@ -1,6 +1,9 @@
 // Lists every panel and page, each with a scenario that populates it.
 #include "tests/screen/gallery.h"
 
+#include <utility>
+
+#include "render/views/cluster_actions.h"
 #include "render/views/views.h"
 #include "tests/translation_checks.h"
 
@@ -109,6 +112,15 @@ void AddMenus(std::vector<GalleryPage>& pages) {
     add("menu-server-low", {TargetKind::kServer, 1, 0}, {1180, 660});
     add("menu-link", {TargetKind::kLink, 0, 1}, {560, 300});
     add("menu-ring", {TargetKind::kRing, 0, 0}, {500, 300});
+    for (const auto& one : {std::pair{"menu-partition", views::MenuPage::kPartition},
+                            std::pair{"menu-voters", views::MenuPage::kVoters},
+                            std::pair{"menu-options", views::MenuPage::kOptions}}) {
+        pages.push_back({one.first, "leader-crash", 0, [=](session::Session&, UiState& ui) {
+                             ui.own.Of<views::ClusterMenuRequest>().page = one.second;
+                             ui.menu_target = {TargetKind::kRing, 0, 0};
+                             ui.menu_at = {300, 100};
+                         }});
+    }
 }
 
 void AddStage(std::vector<GalleryPage>& pages) {

@@ -403,7 +403,10 @@ void DrawPointer(const View& view, Vec2 tip, bool presses) {
 
 void DrawMenu(const View& view) {
     UiState& ui = view.ui;
-    if (ui.menu_target.kind == TargetKind::kNone) return;
+    if (ui.menu_target.kind == TargetKind::kNone) {
+        ui.menu_shown = false;
+        return;
+    }
     auto& state = view.ViewState<MenuState>();
     auto& request = view.ViewState<ClusterMenuRequest>();
     if (!ui.menu_shown) {

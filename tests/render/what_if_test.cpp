@@ -1,0 +1,60 @@
+// Tests the what-if page, with an added action and with two branches.
+#include <doctest/doctest.h>
+
+#include "raft/sim/history/what_if_run.h"
+#include "tests/render/headless.h"
+
+namespace render::views::what_if_test {
+
+namespace {
+
+// Lets both runs play to their end.
+void Finish(HeadlessScreen& screen) {
+    screen.ui.still = true;
+    screen.Frame();
+    screen.Frame();
+    screen.ui.still = false;
+}
+
+}  // namespace
+
+TEST_CASE("what if: a read from a deposed leader shows in the second run only") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 3 simple\nset default-read leader\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n"
+        "isolate S1\nrun 1s\nput x 2\nrun 100ms\n");
+    screen.ui.what_if_open = true;
+    screen.Frame();
+    CHECK_FALSE(screen.ShowsText("stale value"));
+    CHECK(screen.Press(ImGuiKey_R).empty());
+    Finish(screen);
+    CHECK(screen.ShowsText("What if: get x from S1"));
+    CHECK(screen.ShowsText("get x: stale value 1."));
+    CHECK(screen.app_state.analyses.what_if->first().cluster().requests().size() == 2);
+    CHECK_FALSE(screen.ui.wants_frame);
+    screen.Press(ImGuiKey_LeftArrow);
+    CHECK_FALSE(screen.ShowsText("stale value"));
+}
+
+TEST_CASE("what if: two branches play from their fork, each with its own later actions") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 5\ntimeout S1\nrun 100ms\nbookmark \"fork\"\ncrash S1\nrun 50ms\ncrash S5\n"
+        "run 600ms\ngoto \"fork\"\nbranch other\npause S2\nrun 200ms\n");
+    ApplyToUiState(screen.ui, CompareBranches{.right = "main"});
+    Finish(screen);
+    CHECK(screen.ShowsText("other: pause S2. main: crash S1, crash S5."));
+    raft::sim::WhatIfRun& runs = *screen.app_state.analyses.what_if;
+    CHECK(runs.first().now() == runs.second().now());
+    CHECK(runs.first().cluster().servers()[1].paused());
+    CHECK(runs.first().cluster().servers()[4].up());
+    CHECK_FALSE(runs.second().servers()[4].up());
+    screen.Press(ImGuiKey_C);
+    CHECK(screen.ui.told == "Close the comparison to change a branch.");
+    screen.Press(ImGuiKey_LeftArrow);
+    CHECK(runs.playing());
+    screen.Press(ImGuiKey_Escape);
+    CHECK(screen.app_state.analyses.what_if == nullptr);
+}
+
+}  // namespace render::views::what_if_test
