@@ -82,10 +82,10 @@ TEST_CASE("branches: the bar shows a warning only in the past") {
     HeadlessScreen screen;
     screen.Play("run 300ms\n");
     screen.Frame();
-    CHECK_FALSE(screen.ShowsText("in the past"));
+    CHECK_FALSE(screen.ShowsText("In the past"));
     screen.Play("back 3\n");
     screen.Frame();
-    CHECK(screen.ShowsText("in the past"));
+    CHECK(screen.ShowsText("In the past"));
 }
 
 TEST_CASE("branches: undo and redo are enabled only when they are possible") {
@@ -97,7 +97,7 @@ TEST_CASE("branches: undo and redo are enabled only when they are possible") {
     const ImVec2 pointer = ImGui::GetMousePos();
     screen.MoveTo({pointer.x + 1, pointer.y});
     for (int i = 0; i < 30; ++i) screen.Frame();
-    CHECK(screen.ShowsText("take back: crash S3 (ctrl Z)"));
+    CHECK(screen.ShowsText("Undo: crash S3 (Ctrl Z)"));
     screen.app_state.redo = "crash S3";
     CHECK(ClickItem(screen, Bar(screen), {"###redo"}) == Does(raft::sim::Redo{}));
     screen.app_state.save_as = [](const std::string&) { return std::string("/tmp/a.raft"); };
@@ -144,7 +144,8 @@ TEST_CASE("branches: the bookmark button asks for a name, and suggests the curre
 TEST_CASE("branches: a bookmark needs a name; Escape or a click outside cancels") {
     HeadlessScreen screen;
     screen.Frame();
-    screen.Press(ImGuiKey_B);
+    screen.Draw(OpenBookmarkDialog);
+    for (int i = 0; i < 5; ++i) screen.Frame();
     screen.Frame();
     screen.Type("   ");
     CHECK(screen.Press(ImGuiKey_Enter).empty());
@@ -152,7 +153,8 @@ TEST_CASE("branches: a bookmark needs a name; Escape or a click outside cancels"
     screen.Frame();
     CHECK(screen.Press(ImGuiKey_Escape).empty());
     CHECK_FALSE(screen.ui.bookmark_open);
-    screen.Press(ImGuiKey_B);
+    screen.Draw(OpenBookmarkDialog);
+    for (int i = 0; i < 5; ++i) screen.Frame();
     screen.Click({640, 30});
     CHECK_FALSE(screen.ui.bookmark_open);
 }
@@ -178,8 +180,8 @@ TEST_CASE("branches: the menu shows each fork, and a click switches to the branc
     screen.Play(kBranched);
     OpenMenu(screen);
     CHECK(screen.ShowsText("first branch · 900 ms long"));
-    CHECK(screen.ShowsText("leaves main at 300.0 ms · 200 ms long"));
-    CHECK(screen.ShowsText("leaves what-if at"));
+    CHECK(screen.ShowsText("forks from main at 300.0 ms · 200 ms long"));
+    CHECK(screen.ShowsText("forks from what-if at"));
     CHECK(ClickInMenu(screen, {"branches", "a \"second\" try", "###switch"}) ==
           Does(raft::sim::SwitchBranch{"a \"second\" try"}));
     CHECK_FALSE(screen.ui.branches_open);

@@ -130,6 +130,8 @@ TEST_CASE("action bar: a click on a server opens its menu, which blocks neither 
     box.Click(box.Ring().nodes[2]);
     REQUIRE(box.ui.menu_shown);
     CHECK(box.Key(ImGuiKey_C) == "restart S3");
+    box.Click(box.Ring().nodes[2], ImGuiMouseButton_Right);
+    CHECK(box.ShowsText("Demote to learner"));
     Open(box, Server(2));
     box.Press(ImGuiKey_UpArrow);
     box.Press(ImGuiKey_Enter);

@@ -29,7 +29,7 @@ TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a
     ClickItem(screen, screen.Layout().top, {"stall", "###badge"});
     Settle(screen);
     CHECK(screen.ShowsText("The link S1"));
-    for (const Intent& intent : ClickItem(screen, screen.Layout().story, {"###restart S2"})) {
+    for (const Intent& intent : ClickItem(screen, screen.Layout().dock, {"###restart S2"})) {
         CHECK(screen.history.Do(std::get<raft::sim::Command>(intent)).ok());
     }
     Settle(screen);

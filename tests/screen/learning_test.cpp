@@ -216,11 +216,11 @@ TEST_CASE("learning: a server's menu is short, and stays above the task") {
     const auto places = student.ui.own.Of<views::LessonLayout>();
     student.driver.Click(places.servers.at(3) + render::Vec2{0, 30});
     student.Wait(1);
-    CHECK(Student::Sees("Crash it: switch it off Let its time run out"));
-    CHECK_FALSE(Student::Sees("clock: 1.5"));
-    CHECK(Student::PlaceOf("out").y < places.picture.max.y);
+    CHECK(Student::Sees("Crash Force an election timeout"));
+    CHECK_FALSE(Student::Sees("1.5 times"));
+    CHECK(Student::PlaceOf("timeout").y < places.picture.max.y);
     student.ReadUpTo("S3 has crashed");
-    CHECK_FALSE(Student::Sees("Crash it"));
+    CHECK_FALSE(Student::Sees("Force an election timeout"));
 }
 
 TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on request") {

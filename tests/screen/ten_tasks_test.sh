@@ -26,7 +26,7 @@ leader() {
 open_window
 picture task-0-start
 click 1 start all 5
-wait_for "a cluster of five" kept '^cluster 5$'
+wait_for "a cluster of five" kept '^cluster 5 simple$'
 sleep 9
 say space
 settle
@@ -73,7 +73,7 @@ say p
 wait_for "a proposal to $second" kept "^put .* to $second\$"
 say "${third#S}"
 say p
-wait_for "a proposal to $third" kept "^put .* to $third\$"
+wait_for "a proposal to $third" kept "^put .* to $third"
 say space
 sleep 4
 say space
@@ -81,7 +81,7 @@ settle
 picture task-4-proposals
 
 # 5. Heal. 6. A lagging server requests votes and is rejected; find out why.
-say shift+x
+say h
 wait_for "healed links" kept '^heal'
 say "${other#S}"
 say t

@@ -411,7 +411,10 @@ void DrawMenu(const View& view) {
     auto& request = view.ViewState<ClusterMenuRequest>();
     if (!ui.menu_shown) {
         state.opened_on = std::exchange(request.page, MenuPage::kMain);
-        GoToMenuPage(view, state, state.opened_on);
+        const bool right_click = ImGui::IsMouseDown(ImGuiMouseButton_Right) ||
+                                 ImGui::IsMouseReleased(ImGuiMouseButton_Right);
+        const bool all = right_click && !view.InLesson();
+        GoToMenuPage(view, state, all ? MenuPage::kAll : state.opened_on);
         ImGui::OpenPopup(kMenuId);
         ui.menu_shown = true;
         // Otherwise the message would arrive before the user has chosen.

@@ -31,7 +31,7 @@ struct StallSummary {
 // to `name` if it is taken.
 void DoInBranch(const View& view, const std::string& name, std::span<const raft::sim::Command> way);
 
-// The risk strip ("When was it lost?") below the timeline. Its height is 0 while it is hidden.
+// The "Risk over time" strip below the timeline. Its height is 0 while it is hidden.
 [[nodiscard]] float RiskStripHeight(const View& view, Vec2 screen);
 // When newly opened, also shows the whole run in the timeline and resets the turning point.
 void DrawRiskStrip(const View& view, const Rect& area);
