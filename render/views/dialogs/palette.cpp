@@ -262,7 +262,6 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     UiState& ui = view.ui;
     ui.palette_open = false;
     if (row.action != nullptr) return Perform(view, *row.action);
-    // Add it to the history shared with the command line.
     std::string text = row.kind == PaletteKind::kRun ? row.title : "";
     if (const auto* typed = std::get_if<RunCommandText>(&*row.intent)) text = typed->text;
     if (const auto* command = std::get_if<raft::sim::Command>(&*row.intent)) {
@@ -314,7 +313,7 @@ bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect)
     if (!ImGui::IsAnyItemActive() && !EscapePressed()) ImGui::SetKeyboardFocusHere();
     const bool entered =
         ImGui::InputTextWithHint(
-            "###palette-text", view.Say(_("A command, or what you want to do")),
+            "###palette-text", view.Say(_("Search, or type a command: crash S3")),
             typing.palette.text.data(), typing.palette.text.size(),
             ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_CallbackHistory |
                 ImGuiInputTextFlags_CallbackCompletion | ImGuiInputTextFlags_CallbackEdit |
@@ -333,7 +332,7 @@ void DrawPaletteError(const View& view, const Palette& palette, const Rect& fiel
     const auto error = ParseTypedInput(view, text).error;
     if (!error) {
         canvas.Text({field.min.x, field.max.y + kPaletteRow * theme.scale / 2},
-                    view.Say(_("Nothing fits. Esc closes.")), {theme.ink_soft, theme.type.small});
+                    view.Say(_("No results.")), {theme.ink_soft, theme.type.small});
         return;
     }
     const TextStyle letters{theme.ink, theme.type.body, FontKind::kMono};
@@ -423,7 +422,7 @@ float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect)
     const float size = theme.type.tiny;
     const float line = size * 1.4F;
     canvas.Text({rect.min.x, rect.max.y - line / 2},
-                view.Say(_("↑ ↓ choose   Tab complete   Enter do   Esc close")),
+                view.Say(_("↑ ↓ select   Tab complete   Enter run   Esc close")),
                 {theme.ink_soft, size});
     float top = rect.max.y - line - theme.space.small;
     if (row == nullptr) return top;

@@ -54,15 +54,14 @@ std::vector<Setting> SettingsOf(UiState& ui) {
     }
     return {
         {_("Language"), languages},
-        {_("Names"),
-         {pick(_("Servers"), ui.class_names, false),
-          pick(_("School class"), ui.class_names, true)}},
+        {_("Server names"),
+         {pick(_("S1, S2, …"), ui.class_names, false), pick(_("Classroom"), ui.class_names, true)}},
         {_("Theme"),
          {pick(_("Light"), ui.theme, ThemeKind::kLight),
           pick(_("Dark"), ui.theme, ThemeKind::kDark),
           pick(_("Projector"), ui.theme, ThemeKind::kProjector)}},
         {_("Size"), sizes},
-        {_("Motion"),
+        {_("Animation"),
          {pick(_("Full"), ui.reduced_motion, false), pick(_("Reduced"), ui.reduced_motion, true)}},
         {_("Show"), {turn(_("Legend"), ui.legend_open), turn(_("Pointer trail"), ui.trail_open)}},
         {_("On startup"),

@@ -22,8 +22,8 @@ using sim::Cluster;
 using sim::InFlightMessage;
 using sim::Server;
 
-constexpr float kInspectorHead = 38;
-constexpr float kInspectorRow = 22;
+constexpr float kInspectorHead = 32;
+constexpr float kInspectorRow = 21;
 constexpr float kInspectorLeastRows = 3;
 
 // Badges for persistent and volatile state.
@@ -33,10 +33,6 @@ constexpr MsgId kTermNumber{_("term {term}")};
 
 std::string Digits(std::uint64_t number) {
     return std::to_string(number);
-}
-
-std::string EntryIdText(raft::EntryId id) {
-    return "(" + Digits(id.index) + ", t" + Digits(id.term) + ")";
 }
 
 // Returns the server whose log contains the entry `target`, or null.
@@ -191,8 +187,8 @@ class Fields {
 
 // ---- A server ----
 
-std::string NameOrNobody(std::optional<NodeId> id, const Translator& translator) {
-    return id ? translator.Server(*id) : translator.Say(_("nobody"));
+std::string NameOrNone(std::optional<NodeId> id, const Translator& translator) {
+    return id ? translator.Server(*id) : translator.Say(_("none"));
 }
 
 std::string LogText(const raft::Log& log, const Translator& translator) {
@@ -203,23 +199,23 @@ std::string LogText(const raft::Log& log, const Translator& translator) {
                             {"term", Digits(log.last().term)}};
     const bool one = log.last_index() - log.base().index == 1;
     std::string text = translator.Say(one ? _("{n} entry") : _("{n} entries"), gaps);
-    if (log.base().index != 0) text += translator.Say(_(" behind index {base}"), gaps);
-    return text + translator.Say(_(", last ({index}, t{term})"), gaps);
+    if (log.base().index != 0) text += translator.Say(_(" after index {base}"), gaps);
+    return text + translator.Say(_(", last index {index} in term {term}"), gaps);
 }
 
 // Returns the countdown message for a leader's next timer.
 MsgId WordsOf(raft::Timer timer) {
     switch (timer) {
         case raft::Timer::kElection:
-            return _("election in {length}");
+            return _("election timeout in {length}");
         case raft::Timer::kHeartbeat:
             return _("heartbeat in {length}");
         case raft::Timer::kQuorum:
-            return _("look for a quorum in {length}");
+            return _("quorum check in {length}");
         case raft::Timer::kTransfer:
-            return _("end of the transfer in {length}");
+            return _("transfer times out in {length}");
         case raft::Timer::kLeases:
-            return _("end of leases in {length}");
+            return _("leases expire in {length}");
     }
     RAFT_CHECK(false);
 }
@@ -230,10 +226,10 @@ std::string TimerText(const View& view, const Server& server) {
     if (node.leading() != nullptr) {
         const auto left = server.UntilTimer(now);
         const auto next = node.NextTimer();
-        if (!left || !next) return view.translator.Say(_("stands still"));
+        if (!left || !next) return view.translator.Say(_("not running"));
         return view.translator.Say(WordsOf(next->timer), {{"length", DurationText(*left)}});
     }
-    if (!node.election_timer_runs()) return view.translator.Say(_("stands still"));
+    if (!node.election_timer_runs()) return view.translator.Say(_("not running"));
     const sim::Micros all = node.election_timeout();
     return view.translator.Say(
         _("{left} left of {all}"),
@@ -251,23 +247,25 @@ std::string ValuesText(const Server& server, const Translator& translator) {
 std::string DiskText(const Server& server, const Translator& translator) {
     const auto& disk = server.disk();
     const raft::DiskState& durable = disk.durable();
-    std::string text = translator.Say(_("term {term}, vote {vote}, log to {last}"),
+    std::string text = translator.Say(_("currentTerm {term}, votedFor {vote}, last index {last}"),
                                       {{"term", Digits(durable.hard.term)},
-                                       {"vote", NameOrNobody(durable.hard.vote, translator)},
+                                       {"vote", NameOrNone(durable.hard.vote, translator)},
                                        {"last", Digits(durable.log.last_index())}});
     if (disk.outstanding()) {
-        text += translator.Count(disk.waiting().size(), _("; {n} write under way"),
-                                 _("; {n} writes under way"));
+        text += translator.Count(disk.waiting().size(), _("; {n} write pending"),
+                                 _("; {n} writes pending"));
     }
     return text;
 }
 
-std::string ProgressText(const raft::Leader& leader, const Translator& translator) {
+// Lists each follower's nextIndex and snapshot transfer if `next` is set, or else its matchIndex.
+std::string ProgressText(const raft::Leader& leader, const Translator& translator, bool next) {
     std::string text;
     for (const raft::Progress& progress : leader.progress) {
-        text += (text.empty() ? "" : "  ") + translator.Server(progress.id) + " " +
-                Digits(progress.next_index) + "/" + Digits(progress.match_index);
-        if (progress.state != raft::ProgressState::kSnapshot || !progress.sending) continue;
+        text += (text.empty() ? "" : ", ") + translator.Server(progress.id) + ": " +
+                Digits(next ? progress.next_index : progress.match_index);
+        if (!next || progress.state != raft::ProgressState::kSnapshot || !progress.sending)
+            continue;
         text += translator.Say(_(" snapshot {stored}/{size}"),
                                {{"stored", Digits(progress.stored)},
                                 {"size", Digits(progress.sending->data->size())}});
@@ -280,7 +278,8 @@ std::string ChangeText(const raft::PendingChange& change, const Translator& tran
         translator.Say(_("to ")) + translator.Relabel(raft::PrintConfiguration(change.target));
     for (const raft::CatchUp& newcomer : change.newcomers) {
         text += translator.Say(
-            newcomer.caught_up ? _(", {server} caught up") : _(", {server} in round {round}"),
+            newcomer.caught_up ? _(", {server} caught up")
+                               : _(", {server} in catch-up round {round}"),
             {{"server", translator.Server(newcomer.server)}, {"round", Digits(newcomer.round)}});
     }
     return text;
@@ -308,7 +307,7 @@ MsgId WordsOf(DisplayRole mark) {
         case DisplayRole::kDown:
             return _("crashed");
         case DisplayRole::kUnknown:
-            return _("not known");
+            return _("unknown");
     }
     RAFT_CHECK(false);
 }
@@ -322,17 +321,17 @@ std::string ServerTitle(const Server& server, const Translator& translator) {
 }
 
 // Adds the optional fields: snapshot, lease, leadership transfer and membership change.
-void AddChapters(const Node& node, const Translator& translator, Fields& fields) {
+void AddOptionalFields(const Node& node, const Translator& translator, Fields& fields) {
     if (const auto& snapshot = node.snapshot()) {
         fields.Add(_("snapshot"),
-                   translator.Say(_("up to ({index}, t{term}), "),
+                   translator.Say(_("through index {index} (term {term}), "),
                                   {{"index", Digits(snapshot->last_included.index)},
                                    {"term", Digits(snapshot->last_included.term)}}) +
                        translator.Count(snapshot->data->size(), _("{n} byte"), _("{n} bytes")),
                    kDisk);
     }
     if (const auto stored = node.stored_chunks()) {
-        fields.Add(_("snapshot coming"),
+        fields.Add(_("incoming snapshot"),
                    translator.Count(*stored, _("{n} byte stored"), _("{n} bytes stored")), kMemory);
     }
     if (const auto left = node.LeaseLeft()) {
@@ -343,28 +342,28 @@ void AddChapters(const Node& node, const Translator& translator, Fields& fields)
     const raft::Leader* leader = node.leading();
     if (leader != nullptr && leader->transfer) {
         const std::string target = translator.Server(leader->transfer->target);
-        fields.Add(_("hands over"), translator.Say(_("to {server}"), {{"server", target}}),
+        fields.Add(_("leadership transfer"), translator.Say(_("to {server}"), {{"server", target}}),
                    kMemory);
     }
     if (leader != nullptr && leader->change) {
-        fields.Add(_("change"), ChangeText(*leader->change, translator), kMemory);
+        fields.Add(_("pending change"), ChangeText(*leader->change, translator), kMemory);
     }
 }
 
 // Adds the fields for queued inputs, clock drift and a scheduled crash.
-void AddTroubles(const Server& server, const Translator& translator, Fields& fields) {
+void AddFaultFields(const Server& server, const Translator& translator, Fields& fields) {
     if (server.queued() > 0) {
         fields.Add(
-            _("queue"),
+            _("input queue"),
             translator.Count(server.queued(), _("{n} input waiting"), _("{n} inputs waiting")),
             kMemory);
     }
     if (server.clock().rate() != sim::kRatioOne) {
-        fields.Add(_("clock"), translator.Say(_("{rate} × time"),
-                                              {{"rate", sim::PrintRate(server.clock().rate())}}));
+        fields.Add(_("clock rate"),
+                   translator.Say(_("{rate}×"), {{"rate", sim::PrintRate(server.clock().rate())}}));
     }
     if (server.crash_at()) {
-        fields.Add(_("will crash"),
+        fields.Add(_("scheduled crash"),
                    translator.Say(_("at {stage}"), {{"stage", NameOf(*server.crash_at())}}));
     }
 }
@@ -372,8 +371,8 @@ void AddTroubles(const Server& server, const Translator& translator, Fields& fie
 void AddRecordedFields(const View& view, const Server& server, Fields& fields) {
     const sim::TraceInfo& recorded = *view.cluster.recorded();
     const Node& node = server.node();
-    const std::string unknown = view.Say(_("not known"));
-    fields.Add(_("in its logs"), recorded.names[SlotOf(view.cluster, server.id())]);
+    const std::string unknown = view.Say(_("unknown"));
+    fields.Add(_("name in log files"), recorded.names[SlotOf(view.cluster, server.id())]);
     fields.Add("currentTerm", node.current_term() > 0 ? Digits(node.current_term()) : unknown,
                kDisk);
     fields.Add("votedFor", node.voted_for() ? view.translator.Server(*node.voted_for()) : unknown,
@@ -387,11 +386,11 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
     const Translator& translator = view.translator;
     const Node& node = server.node();
     fields.Add("currentTerm", Digits(node.current_term()), kDisk);
-    fields.Add("votedFor", NameOrNobody(node.voted_for(), translator), kDisk);
+    fields.Add("votedFor", NameOrNone(node.voted_for(), translator), kDisk);
     fields.Add(_("log"), LogText(node.log(), translator), kDisk);
     fields.Add("commitIndex", Digits(node.commit_index()), kMemory);
     fields.Add("lastApplied", Digits(node.last_applied()), kMemory);
-    fields.Add(_("leader"), NameOrNobody(node.leader(), translator), kMemory);
+    fields.Add(_("leader"), NameOrNone(node.leader(), translator), kMemory);
     if (const auto* asking = node.precandidate()) {
         fields.Add(_("pre-votes"), VotesText(asking->granted, translator), kMemory);
     }
@@ -399,32 +398,34 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
         fields.Add(_("votes"), VotesText(candidate->granted, translator), kMemory);
     }
     if (const auto* leader = node.leading()) {
-        fields.Add("next / match", ProgressText(*leader, translator), kMemory);
+        fields.Add("nextIndex", ProgressText(*leader, translator, true), kMemory);
+        fields.Add("matchIndex", ProgressText(*leader, translator, false), kMemory);
     }
     if (server.up()) fields.AddTime(_("timer"), TimerText(view, server), kMemory);
     fields.Add(_("state machine"), ValuesText(server, translator), kMemory);
     const std::string joint = node.configuration().joint() ? translator.Say(_(" (joint)")) : "";
-    fields.Add(_("config"),
+    fields.Add(_("configuration"),
                translator.Relabel(raft::PrintConfiguration(node.configuration())) + joint, kDisk);
-    AddChapters(node, translator, fields);
+    AddOptionalFields(node, translator, fields);
     fields.Add(_("on disk"), DiskText(server, translator), kDisk);
-    AddTroubles(server, translator, fields);
+    AddFaultFields(server, translator, fields);
 }
 
 // ---- Messages, events, entries and links ----
 
-// Returns the selected item's JSON fields after `last_said`; the earlier ones are in the title.
-std::vector<JsonField> FieldsBehind(const View& view, std::string_view last_said) {
+// Returns the selected item's JSON fields after `last_in_title`; the earlier ones are in the title.
+std::vector<JsonField> FieldsAfter(const View& view, std::string_view last_in_title) {
     std::vector<JsonField> fields = view.app_state.fields(view.ui.selected);
-    const auto said = std::find_if(fields.begin(), fields.end(),
-                                   [&](const JsonField& field) { return field.name == last_said; });
+    const auto said = std::find_if(fields.begin(), fields.end(), [&](const JsonField& field) {
+        return field.name == last_in_title;
+    });
     if (said != fields.end()) fields.erase(fields.begin(), said + 1);
     return fields;
 }
 
 void AddMessageFields(const View& view, const InFlightMessage& flight, Fields& fields) {
     const Translator& translator = view.translator;
-    for (const JsonField& field : FieldsBehind(view, "to")) {
+    for (const JsonField& field : FieldsAfter(view, "to")) {
         const auto* append = std::get_if<raft::AppendEntries>(&flight.message.body);
         if (field.name == "sent_us") {
             fields.Add(_("sent"), TimeText(flight.sent_at));
@@ -434,14 +435,14 @@ void AddMessageFields(const View& view, const InFlightMessage& flight, Fields& f
                 _("arrives"),
                 due ? translator.Say(_("in {length}"),
                                      {{"length", DurationText(*due - view.cluster.now())}})
-                    : translator.Say(_("waits")));
+                    : translator.Say(_("not scheduled")));
         } else if (field.name == "entries" && append != nullptr) {
             std::string entries;
             for (const raft::Entry& entry : append->entries) {
                 entries += (entries.empty() ? "" : "  ") + sim::PrintEntry(entry);
             }
             fields.Add(field.name,
-                       entries.empty() ? translator.Say(_("none: a heartbeat")) : entries);
+                       entries.empty() ? translator.Say(_("none (heartbeat)")) : entries);
         } else if (!view.cluster.recorded() || field.name == "term") {
             fields.Add(field.name, field.value);
         }
@@ -449,9 +450,9 @@ void AddMessageFields(const View& view, const InFlightMessage& flight, Fields& f
 }
 
 void AddEventFields(const View& view, const sim::Event& event, Fields& fields) {
-    for (const JsonField& field : FieldsBehind(view, "id")) {
+    for (const JsonField& field : FieldsAfter(view, "id")) {
         if (field.name == "at_us") {
-            fields.Add(_("at"), TimeText(event.at));
+            fields.Add(_("time"), TimeText(event.at));
         } else if (!view.cluster.recorded() || !event.plain) {
             fields.Add(field.name, field.value);
         }
@@ -462,32 +463,32 @@ void AddEntryFields(const View& view, const Server& server, Fields& fields) {
     const Translator& translator = view.translator;
     const Node& node = server.node();
     const raft::Index index = view.ui.selected.second;
-    for (const JsonField& field : FieldsBehind(view, "index")) fields.Add(field.name, field.value);
+    for (const JsonField& field : FieldsAfter(view, "index")) fields.Add(field.name, field.value);
     std::vector<NodeId> holders;
     for (const Server& other : view.cluster.servers()) {
         const bool same = other.node().log().TermAt(index) == node.log().At(index).term;
         if (same) holders.push_back(other.id());
     }
-    fields.Add(_("held by"), translator.Servers(holders));
+    fields.Add(_("stored on"), translator.Servers(holders));
     const auto yes_or_no = [&](bool yes) { return translator.Say(yes ? _("yes") : _("not yet")); };
     fields.Add(_("committed"), yes_or_no(view.cluster.IsCommitted(node.log(), index)));
-    fields.Add(_("known here"), yes_or_no(index <= node.commit_index()), kMemory);
+    fields.Add(_("≤ commitIndex"), yes_or_no(index <= node.commit_index()), kMemory);
     const bool saved = index <= node.saved_index();
-    fields.Add(_("on this disk"), translator.Say(saved ? _("yes") : _("being written")), kDisk);
+    fields.Add(_("persisted"), translator.Say(saved ? _("yes") : _("being written")), kDisk);
 }
 
 std::string DirectionText(const View& view, NodeId from, NodeId to) {
     const Translator& translator = view.translator;
     const sim::Network& network = view.cluster.network();
-    std::string text = translator.Say(network.IsCut(from, to) ? _("cut") : _("whole"));
+    std::string text = translator.Say(network.IsCut(from, to) ? _("cut") : _("connected"));
     for (const auto& own : network.settings()) {
         if (own.from != from || own.to != to) continue;
         if (own.loss) {
-            text += translator.Say(_(", loses {share}"), {{"share", sim::PrintPercent(*own.loss)}});
+            text += translator.Say(_(", loss {share}"), {{"share", sim::PrintPercent(*own.loss)}});
         }
         if (own.latency) {
             text +=
-                translator.Say(_(", takes {range}"), {{"range", sim::PrintRange(*own.latency)}});
+                translator.Say(_(", latency {range}"), {{"range", sim::PrintRange(*own.latency)}});
         }
     }
     const auto flights = network.InFlight();
@@ -521,7 +522,7 @@ std::string TitleOfSelected(const View& view) {
         return "#" + Digits(flight->id) + " · " + MessageName(translator, flight->message);
     }
     if (target.kind == TargetKind::kMessage) {
-        return translator.Say(_("#{id} · no longer on its way"), {{"id", Digits(target.first)}});
+        return translator.Say(_("#{id} · no longer in flight"), {{"id", Digits(target.first)}});
     }
     if (target.kind == TargetKind::kEvent) {
         const sim::Event* event = view.app_state.story.Find(target.first);
@@ -580,7 +581,7 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
     const bool still = server != nullptr && (!server->up() || server->paused());
     if (still && !view.cluster.recorded() && link("###edit-disk", _("Edit…")))
         view.PostIntent(EditDisk{static_cast<Slot>(ui.selected.first)});
-    if (shows_json && link("###copy", _("copy"))) ImGui::SetClipboardText(json.c_str());
+    if (shows_json && link("###copy", _("Copy"))) ImGui::SetClipboardText(json.c_str());
     DrawEllipsized(canvas, {rect.min.x + theme.space.large, y}, title,
                    {theme.ink, theme.type.large, FontKind::kSemiBold},
                    x - rect.min.x - theme.space.large);
@@ -616,9 +617,31 @@ void DrawInspectorBody(const View& view, const Rect& body, std::string& json) {
                               ImGuiInputTextFlags_ReadOnly);
 }
 
+// Draws the prompt for an empty selection and, if `with_buttons` is set, a button for each server.
+void DrawNoSelection(const View& view, const Rect& rect, bool with_buttons) {
+    const Theme& theme = view.theme;
+    TextColumn column{view, rect.min + Vec2{theme.space.large, theme.space.medium},
+                      rect.width() - 2 * theme.space.large, theme.space.medium};
+    column.SaySoftly(
+        view.Say(view.controls ? _("Select a server, message, link or log entry to see its state.")
+                               : _("Nothing is selected.")));
+    const Vec2 size = Vec2{view.ui.class_names ? 76.0F : 46.0F, 32} * theme.scale;
+    Vec2 at = column.at;
+    for (Slot slot = 0; with_buttons && slot < view.cluster.servers().size(); ++slot) {
+        if (at.x + size.x > rect.max.x) at = {column.at.x, at.y + size.y + theme.space.small};
+        if (at.y + size.y > rect.max.y) break;
+        ImGui::PushID(static_cast<int>(slot));
+        if (TextButton(view, "###pick", view.translator.Server(NodeAt(slot)), {at, at + size})) {
+            view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
+        }
+        ImGui::PopID();
+        at.x += size.x + theme.space.small;
+    }
+}
+
 // ---- Hover tooltips ----
 
-std::vector<std::string> HintAbout(const View& view, const InFlightMessage& flight) {
+std::vector<std::string> TooltipFor(const View& view, const InFlightMessage& flight) {
     const Translator& translator = view.translator;
     std::vector<std::string> lines{
         MessageName(translator, flight.message),
@@ -630,13 +653,13 @@ std::vector<std::string> HintAbout(const View& view, const InFlightMessage& flig
     }
     const auto due = flight.due();
     const std::string left = due ? DurationText(*due - view.cluster.now()) : "";
-    lines.push_back(flight.held ? translator.Say(_("held: release it to let it go on"))
-                    : !due      ? translator.Say(_("waits for deliver"))
+    lines.push_back(flight.held ? translator.Say(_("held until you release it"))
+                    : !due      ? translator.Say(_("waiting for a deliver command"))
                                 : translator.Say(_("arrives in {length}"), {{"length", left}}));
     return lines;
 }
 
-std::vector<std::string> HintAbout(const View& view, const Server& server) {
+std::vector<std::string> TooltipFor(const View& view, const Server& server) {
     const Translator& translator = view.translator;
     const Node& node = server.node();
     if (const auto& recorded = view.cluster.recorded()) {
@@ -647,29 +670,30 @@ std::vector<std::string> HintAbout(const View& view, const Server& server) {
     std::vector<std::string> lines{
         translator.Server(server.id()) + " · " + RoleTitle(DisplayRoleOf(server), translator),
         translator.Say(
-            vote ? _("term {term}, voted for {server}") : _("term {term}, no vote given"),
+            vote ? _("term {term}, voted for {server}") : _("term {term}, has not voted"),
             {{"term", Digits(node.current_term())},
              {"server", vote ? translator.Server(*vote) : ""}}),
-        translator.Say(
-            _("log ends at {id}, committed to {commit}"),
-            {{"id", EntryIdText(node.log().last())}, {"commit", Digits(node.commit_index())}})};
-    if (!server.up()) lines.push_back(translator.Say(_("only its disk is left: restart it")));
+        translator.Say(_("last index {index} in term {term}, commitIndex {commit}"),
+                       {{"index", Digits(node.log().last().index)},
+                        {"term", Digits(node.log().last().term)},
+                        {"commit", Digits(node.commit_index())}})};
+    if (!server.up()) lines.push_back(translator.Say(_("only its persistent state survives")));
     return lines;
 }
 
-std::vector<std::string> HintAboutLink(const View& view, NodeId a, NodeId b) {
+std::vector<std::string> LinkTooltip(const View& view, NodeId a, NodeId b) {
     const Translator& translator = view.translator;
     const Placeholders there{{"a", translator.Server(a)}, {"b", translator.Server(b)}};
     const Placeholders back{{"a", translator.Server(b)}, {"b", translator.Server(a)}};
     const bool ab = view.cluster.network().IsCut(a, b);
     const bool ba = view.cluster.network().IsCut(b, a);
     return {translator.Say(_("Link {a} – {b}"), there),
-            ab && ba   ? translator.Say(_("cut both ways: nothing arrives"))
+            ab && ba   ? translator.Say(_("cut in both directions"))
             : ab || ba ? translator.Say(_("cut from {a} to {b}"), ab ? there : back)
-                       : translator.Say(_("whole; right-click to cut it"))};
+                       : translator.Say(_("connected; click for actions"))};
 }
 
-std::vector<std::string> HintAboutEntry(const View& view, const Node& node, raft::Index index) {
+std::vector<std::string> EntryTooltip(const View& view, const Node& node, raft::Index index) {
     const Translator& translator = view.translator;
     const raft::Entry& entry = node.log().At(index);
     return {translator.Say(_("Entry {index} of {server}"),
@@ -699,16 +723,8 @@ void DrawInspector(const View& view, const Rect& rect) {
     }
     if (title.empty()) {
         if (view.panel != nullptr)
-            view.panel->fit_error =
-                _("the inspector shows what is selected; select a server first, as by --select S3");
-        DrawWrappedText(
-            view, rect.min + Vec2{theme.space.large, theme.space.large},
-            view.Say(!view.controls
-                         ? _("Nothing is selected.")
-                         : _("Click a server, a message, a link, an entry or a line of the story "
-                             "to look inside.")),
-            FontKind::kRegular, theme.type.small, theme.ink_soft,
-            rect.width() - 2 * theme.space.large);
+            view.panel->fit_error = _("the inspector view needs a selection, such as --select S3");
+        DrawNoSelection(view, rect, why == 0);
         return EndPanel();
     }
     std::string json = view.ui.inspector_json ? view.app_state.json(view.ui.selected) : "";
@@ -725,13 +741,13 @@ void DrawHoverTooltip(const View& view, const Target& hovered_before) {
     // Skip items that the pointer only passes over, and lessons, which have their own text.
     if (ui.cut || target != hovered_before || view.InLesson()) return;
     if (const Server* server = ServerAt(view.cluster, target)) {
-        DrawTooltip(view, HintAbout(view, *server));
+        DrawTooltip(view, TooltipFor(view, *server));
     } else if (const InFlightMessage* flight = FlightAt(view.cluster, target)) {
-        DrawTooltip(view, HintAbout(view, *flight));
+        DrawTooltip(view, TooltipFor(view, *flight));
     } else if (const Server* holder = HolderOfEntry(view.cluster, target)) {
-        DrawTooltip(view, HintAboutEntry(view, holder->node(), target.second));
+        DrawTooltip(view, EntryTooltip(view, holder->node(), target.second));
     } else if (IsLink(view.cluster, target)) {
-        DrawTooltip(view, HintAboutLink(view, NodeAt(target.first), NodeAt(target.second)));
+        DrawTooltip(view, LinkTooltip(view, NodeAt(target.first), NodeAt(target.second)));
     }
 }
 

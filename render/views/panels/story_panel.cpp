@@ -1,4 +1,4 @@
-// The story panel and the "why?" card.
+// The Events view and the "why?" card.
 
 #include <algorithm>
 #include <string>
@@ -102,8 +102,9 @@ raft::Term TermToldBy(const Event& event) {
 
 // ---- The panel: a list that follows the newest line until the user scrolls up ----
 
-constexpr float kStoryHead = 46;
-constexpr float kStoryTimeRow = 18;
+constexpr float kStoryHead = 26;
+constexpr float kStoryTimeWidth = 104;  // The column with the icon and the time.
+constexpr float kStoryWhyWidth = 56;    // The column with the "Why?" link.
 
 Color StoryInk(const Theme& theme, const Event& event, Tone tone) {
     switch (tone) {
@@ -123,19 +124,29 @@ FontKind StoryFont(const StoryLine& line) {
     return line.tone != Tone::kPlain ? FontKind::kSemiBold : FontKind::kRegular;
 }
 
-void DrawStoryHead(const View& view, Canvas& canvas, const Rect& rect) {
+// Draws the number of `earlier` events that are not listed, and the switch for minor events.
+void DrawStoryHead(const View& view, Canvas& canvas, const Rect& rect, std::size_t earlier) {
     const Theme& theme = view.theme;
     const float y = rect.min.y + kStoryHead * theme.scale / 2;
-    canvas.Text({rect.min.x + theme.space.large, y}, view.Say(_("Story")),
-                {theme.ink, theme.type.large, FontKind::kSemiBold});
+    if (earlier > 0) {
+        canvas.Text({rect.min.x + theme.space.large, y},
+                    view.translator.Count(earlier, _("{n} earlier event"), _("{n} earlier events")),
+                    {theme.ink_soft, theme.type.tiny});
+    }
     bool& all = view.ui.story_shows_all;
-    const char* other = view.Say(all ? _("show turning points") : _("show everything"));
+    const char* other = view.Say(all ? _("Show major events only") : _("Show all events"));
     const TextStyle link{theme.accent, theme.type.small, FontKind::kSemiBold};
     const float width = canvas.MeasureText(other, link).x;
-    const Vec2 at{rect.max.x - theme.space.medium - width, y};
+    const Vec2 at{rect.max.x - theme.space.large - width, y};
     if (TextLink(view, "###story-detail", other, at, link).clicked) all = !all;
-    const float base = rect.min.y + (kStoryHead - 2) * theme.scale;
-    canvas.Line({rect.min.x, base}, {rect.max.x, base}, {theme.border, theme.thin});
+}
+
+// Returns the width for the text of a line. A narrow list has no room for the "Why?" link.
+float StoryTextWidth(const View& view, float width) {
+    const float scale = view.theme.scale;
+    const bool link = view.controls && width >= 440 * scale;
+    return width - kStoryTimeWidth * scale -
+           (link ? kStoryWhyWidth * scale : view.theme.space.small);
 }
 
 void DrawStoryLine(const View& view, const StoryLine& line, const std::string& text,
@@ -153,18 +164,19 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
                         theme.accent);
     }
     const float left = box.min.x + theme.space.medium;
-    const float time_y = box.min.y + theme.space.tight + kStoryTimeRow * theme.scale / 2;
+    const float time_y = box.min.y + theme.space.tight + theme.type.small / 2;
     DrawIcon(canvas, std::visit(StoryIconOf{}, line.event.body), {left + 6 * theme.scale, time_y},
              12 * theme.scale, StoryInk(theme, line.event, line.tone));
-    canvas.Text({left + 20 * theme.scale, time_y}, line.time,
+    canvas.Text({left + 18 * theme.scale, time_y}, line.time,
                 {theme.ink_soft, theme.type.tiny, FontKind::kMono});
-    if (asked || hovered) {
-        canvas.Text({box.max.x - theme.space.small, time_y}, view.Say(_("why?")),
+    const float room = StoryTextWidth(view, box.width());
+    const float text_x = box.min.x + kStoryTimeWidth * theme.scale;
+    if ((asked || hovered) && box.max.x - text_x - room > theme.space.huge) {
+        canvas.Text({box.max.x - theme.space.small, time_y}, view.Say(_("Why?")),
                     {theme.accent, theme.type.tiny, FontKind::kSemiBold, Align::kRight});
     }
-    DrawWrappedText(view, {left, time_y + kStoryTimeRow * theme.scale / 2}, text, StoryFont(line),
-                    theme.type.small, line.tone == Tone::kBad ? theme.alarm : theme.ink,
-                    box.max.x - theme.space.small - left);
+    DrawWrappedText(view, {text_x, box.min.y + theme.space.tight}, text, StoryFont(line),
+                    theme.type.small, line.tone == Tone::kBad ? theme.alarm : theme.ink, room);
 }
 
 // Caches wrapped line heights. Recomputing them would take a quarter of each frame.
@@ -197,13 +209,13 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
     UiState& ui = view.ui;
     const bool at_newest = ImGui::GetScrollY() >= ImGui::GetScrollMaxY() - 1;
     const float width = ImGui::GetContentRegionAvail().x;
-    const float room = width - theme.space.medium - theme.space.small;
+    const float room = StoryTextWidth(view, width);
     bool moved = false;
     StoryHeights& heights = view.ViewState<StoryHeights>();
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
     const auto draw = [&](const StoryLine& line, const std::string& text) {
-        const float height = kStoryTimeRow * theme.scale + 2 * theme.space.tight +
-                             theme.space.hair + heights.Of(view, text, StoryFont(line), room);
+        const float height = 2 * theme.space.tight + theme.space.hair +
+                             heights.Of(view, text, StoryFont(line), room);
         const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
         const Rect box{corner, corner + Vec2{width, height}};
         if (ui.story_to_asked && ui.asked_event == line.event.id) {
@@ -265,7 +277,8 @@ void DrawStory(const View& view, const Rect& rect) {
     const std::deque<StoryLine>& lines = on_paper ? *on_paper : known;
     BeginPanel("###story", rect, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
-    DrawStoryHead(view, canvas, rect);
+    DrawStoryHead(view, canvas, rect,
+                  view.app_state.story.Earlier(all) + known.size() - lines.size());
     Rect body{{rect.min.x, rect.min.y + kStoryHead * theme.scale}, rect.max - Vec2{2, 0}};
     const float margin = theme.space.medium;
     const float why =
@@ -276,29 +289,16 @@ void DrawStory(const View& view, const Rect& rect) {
         body.max.y = top - theme.space.small;
     }
     if (lines.empty()) {
-        DrawWrappedText(
-            view, body.min + Vec2{theme.space.large, theme.space.medium},
-            view.Say(view.app_state.playing || !view.controls
-                         ? _("Nothing has happened yet.")
-                         : _("Nothing has happened yet. Press space to start the clock.")),
-            FontKind::kRegular, theme.type.small, theme.ink_soft,
-            body.width() - 2 * theme.space.large);
+        DrawWrappedText(view, body.min + Vec2{theme.space.large, theme.space.medium},
+                        view.Say(view.app_state.playing || !view.controls
+                                     ? _("Nothing has happened yet.")
+                                     : _("Nothing has happened yet. Press Play to start.")),
+                        FontKind::kRegular, theme.type.small, theme.ink_soft,
+                        body.width() - 2 * theme.space.large);
     } else {
-        if (const std::size_t earlier =
-                view.app_state.story.Earlier(all) + known.size() - lines.size();
-            earlier > 0) {
-            canvas.Text({body.min.x + theme.space.large, body.min.y + 10 * theme.scale},
-                        std::to_string(earlier) + " " + view.Say(_("earlier events")),
-                        {theme.ink_soft, theme.type.tiny});
-            body.min.y += 20 * theme.scale;
-        }
         BeginPanel("###story-lines", body, theme.panel, true);
         DrawStoryLines(view, lines, body);
         EndPanel();
-    }
-    if (view.controls) {
-        canvas.Line({rect.max.x - 1, rect.min.y}, {rect.max.x - 1, rect.max.y},
-                    {theme.border, theme.thin});
     }
     EndPanel();
 }
@@ -421,7 +421,7 @@ void DrawWhyLink(const View& view, const WhyLink& link, const Rect& line) {
         std::max(kWhyTime * theme.scale, canvas.MeasureText(link.time, time).x + theme.space.small);
     float right = line.max.x - side - theme.space.tight;
     if (link.root) {
-        const char* root = view.Say(_("root"));
+        const char* root = view.Say(_("root cause"));
         const TextStyle word{theme.accent, theme.type.tiny, FontKind::kSemiBold, Align::kCenter};
         const float width = canvas.MeasureText(root, word).x + theme.space.medium;
         const float half = theme.type.tiny * 0.68F;
@@ -465,7 +465,7 @@ void DrawWhyTitle(const View& view, const WhyAnswer& answer, Vec2 at, float widt
     if (IconButton(view, "###why-cross", Icon::kCross, cross, {.bare = true})) {
         view.ui.asked_event.reset();
     }
-    const char* there = view.Say(_("go there"));
+    const char* there = view.Say(_("Go to event"));
     const float go = cross.min.x - theme.space.small - canvas.MeasureText(there, link).x;
     DrawEllipsized(canvas, at, answer.title, link, go - theme.space.medium - at.x);
     if (TextLink(view, "###go-there", there, {go, at.y}, link).clicked) {

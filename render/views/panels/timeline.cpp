@@ -227,12 +227,12 @@ class TimelinePanel {
         if (event == nullptr) return {};
         std::string time = TimeText(event->at);
         if (data_->effects > 0) {
-            time += " · " + translator.Say(data_->effects == 1 ? _("{n} event follows from it")
-                                                               : _("{n} events follow from it"),
+            time += " · " + translator.Say(data_->effects == 1 ? _("caused {n} event")
+                                                               : _("caused {n} events"),
                                            {{"n", GroupDigits(data_->effects)}});
         }
         return {translator.Tell(*event).text, std::move(time),
-                translator.Say(_("click: go there"))};
+                translator.Say(_("Click to go to this event"))};
     }
 
     // Returns the hovered event, or 0.
@@ -650,14 +650,13 @@ class TimelinePanel {
     // Returns a note about loading or merged messages; empty if there is nothing to say.
     [[nodiscard]] std::string Note() const {
         const Translator& translator = view_.translator;
-        if (!data_->complete) return translator.Say(_("looking up what happened …"));
+        if (!data_->complete) return translator.Say(_("Loading events…"));
         const std::string messages = GroupDigits(data_->messages);
         if (!data_->density.empty()) {
-            return translator.Say(_("{n} messages: zoom in to see them one by one"),
-                                  {{"n", messages}});
+            return translator.Say(_("{n} messages; zoom in to see each one"), {{"n", messages}});
         }
         if (data_->lines.size() == data_->messages) return "";
-        return translator.Say(_("{n} messages in {lines} lines"),
+        return translator.Say(_("{n} messages merged into {lines} lines"),
                               {{"n", messages}, {"lines", GroupDigits(data_->lines.size())}});
     }
 
