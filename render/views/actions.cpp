@@ -247,7 +247,7 @@ std::vector<ActionSpec> HistoryActions() {
 std::vector<ActionSpec> ToolActions() {
     ActionSpec what_if =
         DialogAction(_("What if…?"), _("Change one action and compare the two runs side by side."),
-                     {}, &UiState::what_if_open, Action::kWhatIf);
+                     {ImGuiKey_W}, &UiState::what_if_open, Action::kWhatIf);
     what_if.why_not = [](const View& view) {
         const bool counts =
             view.app_state.game.kind == Game::Kind::kMissing && !view.ui.what_if_open;

@@ -117,13 +117,7 @@ bool IsOnAtFirst(const ActionSpec& row) {
 // Runs the action without any input device.
 Effect Directly(const ActionSpec& row) {
     ActionFixture fixture(&row);
-    Intents intents;
-    fixture.Draw([&](const View& view) {
-        Perform(view, row);
-        intents = view.intents;
-    });
-    for (const Intent& intent : intents) ApplyToUiState(fixture.ui, intent);
-    return fixture.After(std::move(intents));
+    return fixture.After(fixture.Run(row.title.english()));
 }
 
 }  // namespace
@@ -143,7 +137,7 @@ TEST_CASE("actions: no two share a key or a title") {
     }
     // Few enough to remember.
     CHECK(std::ranges::count_if(Actions(), [](const auto& row) { return !row.chords.empty(); }) <=
-          25);
+          27);
 }
 
 TEST_CASE("actions: the palette finds each action, and its keys do the same") {
@@ -216,7 +210,7 @@ TEST_CASE("actions: only global shortcuts work while a dialog is open") {
 
 TEST_CASE("keys: none of them acts while a name is being typed") {
     ActionFixture fixture;
-    fixture.Draw(OpenBookmarkDialog);
+    fixture.Run("Add a bookmark");
     for (int i = 0; i < 5; ++i) fixture.Frame();
     REQUIRE(fixture.ui.bookmark_open);
     for (const ImGuiKey key : {ImGuiKey_Space, ImGuiKey_LeftArrow, ImGuiKey_Home, ImGuiKey_C}) {

@@ -34,7 +34,7 @@ TEST_CASE("figures: the selection is previewed, then saved") {
         return FigurePreview();
     };
     screen.Frame();
-    screen.Press(ImGuiKey_F9);
+    screen.Run("Export a figure");
     const FigureRequest ring{.view = ViewById("ring"), .width = 88.9};
     REQUIRE_FALSE(shown.empty());
     CHECK(shown.back() == ring);
@@ -60,7 +60,7 @@ TEST_CASE("figures: opening the dialog pauses playback") {
     HeadlessScreen screen;
     screen.app_state.playing = true;
     screen.Frame();
-    CHECK(screen.Press(ImGuiKey_F9) == Intents{Pause{}});
+    CHECK(screen.Run("Export a figure") == Intents{Pause{}});
 }
 
 TEST_CASE("figures: a display list replays identically, also at twice the size") {

@@ -3,10 +3,12 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cstring>
 
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/script.h"
+#include "render/views/actions.h"
 #include "render/views/screen.h"
 #include "render/widgets/theme.h"
 #include "tests/screen/digest.h"
@@ -121,6 +123,20 @@ std::vector<Intent> HeadlessScreen::Press(ImGuiKey key, bool shift, bool ctrl) {
 std::vector<Intent> HeadlessScreen::Type(const char* text) {
     std::vector<Intent> all;
     ImGui::GetIO().AddInputCharactersUTF8(text);
+    Append(all, 2);
+    return all;
+}
+
+std::vector<Intent> HeadlessScreen::Run(std::string_view title) {
+    const auto row = std::ranges::find_if(
+        Actions(), [&](const ActionSpec& one) { return one.title.english() == title; });
+    REQUIRE(row != Actions().end());
+    std::vector<Intent> all;
+    Draw([&](const View& view) {
+        Perform(view, *row);
+        all = view.intents;
+    });
+    for (const Intent& intent : all) ApplyToUiState(ui, intent);
     Append(all, 2);
     return all;
 }

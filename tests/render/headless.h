@@ -50,6 +50,8 @@ class HeadlessScreen {
     std::vector<Intent> Drag(Vec2 from, Vec2 to);
     std::vector<Intent> Press(ImGuiKey key, bool shift = false, bool ctrl = false);
     std::vector<Intent> Type(const char* text);
+    // Runs the action with this English title, as its menu item would, and draws two frames.
+    std::vector<Intent> Run(std::string_view title);
 
     [[nodiscard]] ScreenLayout Layout() const { return ui.layout; }  // Of the last frame.
     [[nodiscard]] RingLayout Ring() const;

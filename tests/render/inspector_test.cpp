@@ -27,8 +27,9 @@ TEST_CASE("inspector: a server shows its fields, its log and what its disk holds
     HeadlessScreen screen;
     Look(screen, kCustom, {raft::course::TargetKind::kServer, 0, 0});
     for (const char* said :
-         {"S1 · leader", "currentTerm", "1 entry behind index 2, last (3, t4)", "up to (2, t1), ",
-          "next / match", "z = 3", "term 4, vote S1, log to 3"}) {
+         {"S1 · leader", "currentTerm", "1 entry after index 2, last index 3 in term 4",
+          "through index 2 (term 1), ", "matchIndex", "z = 3",
+          "currentTerm 4, votedFor S1, last index 3"}) {
         CHECK_MESSAGE(screen.ShowsText(said), std::string(said));
     }
     CHECK_FALSE(screen.ShowsText("Edit…"));
@@ -53,7 +54,7 @@ TEST_CASE("inspector: links, entries, events and messages have their titles") {
     CHECK(screen.ShowsText("held by"));
     screen.ui.selected = {raft::course::TargetKind::kMessage, 999, 0};
     screen.Frame();
-    CHECK(screen.ShowsText("#999 · no longer on its way"));
+    CHECK(screen.ShowsText("#999 · no longer in flight"));
     screen.ui.selected = {raft::course::TargetKind::kServer, 7, 0};
     screen.Frame();
     CHECK(screen.ShowsText("to look inside."));

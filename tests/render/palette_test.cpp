@@ -134,6 +134,15 @@ TEST_CASE("palette: commands that would do nothing here are not offered") {
     CHECK_FALSE(palette.ShowsText("other right"));
 }
 
+TEST_CASE("palette: a Raft term finds the action for it, in both languages") {
+    for (const auto& [query, title] : {std::pair{"partition", "Partition"},
+                                       {"分区", "Partition"},
+                                       {"joint consensus", "Change voters by joint consensus"},
+                                       {"联合共识", "Change voters by joint consensus"}}) {
+        CHECK_MESSAGE(OpenPalette(query).ShowsText(title), std::string(query));
+    }
+}
+
 TEST_CASE("palette: the slash key opens it, without typing a slash") {
     HeadlessScreen screen;
     screen.Frame();

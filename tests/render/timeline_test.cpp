@@ -110,7 +110,7 @@ TEST_CASE("timeline: a click on a message's line goes to its event") {
     CHECK(AllOf<GoToTime>(fixture.Wait(kPastDoubleClick)).empty());
     fixture.screen.MoveTo({640, 300});
     fixture.Wait(2);
-    CHECK_FALSE(fixture.screen.ShowsText("click: go there"));
+    CHECK_FALSE(fixture.screen.ShowsText("Click to go to this event"));
 }
 
 TEST_CASE("timeline: a click on a mark goes to its event, its bookmark or its branch") {

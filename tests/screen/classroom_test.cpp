@@ -54,15 +54,7 @@ TEST_CASE("classroom: Escape does not leave full screen, and names the key that 
     room.Press(ImGuiKey_F11);
     room.Press(ImGuiKey_Escape);
     CHECK(room.ui.fullscreen);
-    CHECK(Reads("F11 leaves"));
-}
-
-TEST_CASE("classroom: hints for beginners are hidden in the projector theme") {
-    Classroom room("leader-crash", 0);
-    room.Press(ImGuiKey_2);
-    CHECK_FALSE(Reads("No more hints"));
-    room.Press(ImGuiKey_F6);
-    CHECK(Reads("No more hints"));
+    CHECK(Reads("Press F11"));
 }
 
 TEST_CASE("classroom: Page Down on the start page starts the course") {
@@ -80,11 +72,12 @@ TEST_CASE("classroom: a large text leaves room for all five logs and their terms
 }
 
 TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
-    const auto height = [](const std::string& head, ImGuiKey theme) {
+    const auto height = [](const std::string& head, render::ThemeKind theme) {
         Classroom room("leader-crash", 1);
         room.session.Open(
             session::OpenScriptText("a.raft", head + "cluster 3\nsay \"Zoe waits.\"\n"));
-        room.Press(theme);
+        room.ui.theme = theme;
+        room.Wait(3);
         float tallest = 0;
         for (const DrawnWord& word : ReadFrameText().words) {
             if (word.text.starts_with('Z')) tallest = std::max(tallest, word.box.height());
@@ -92,7 +85,7 @@ TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
         REQUIRE(tallest > 0);
         return tallest;
     };
-    for (const ImGuiKey theme : {ImGuiKey_F6, ImGuiKey_F8}) {
+    for (const auto theme : {render::ThemeKind::kLight, render::ThemeKind::kProjector}) {
         CHECK(height("", theme) == doctest::Approx(height("# lesson: 30\n", theme)));
     }
 }

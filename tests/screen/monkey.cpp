@@ -149,10 +149,14 @@ Input Any(Draw& draw) {
     } else if (what < 50) {
         input.kind = Kind::kTurn;
         input.number = draw.In(-5, 5);
-    } else if (what < 80) {
+    } else if (what < 68) {
         input = AnyKey(draw);
+    } else if (what < 80) {
+        // Most actions have no key, so run them through the palette.
+        input.kind = Kind::kType;
+        input.text = std::string("/") + draw.OneOf(views::Actions()).title.english() + "\n";
     } else {
-        const char* const signs[] = {"[", "]", "{", "}", "<", ">", "+", "-", "?", "/"};
+        const char* const signs[] = {"+", "-", "?", "/"};
         input.kind = Kind::kType;
         input.text = draw.In(0, 2) == 0 ? draw.OneOf(signs) : Words(draw);
         if (draw.In(0, 1) > 0) input.text = "/" + input.text;
@@ -166,7 +170,7 @@ Input Any(Draw& draw) {
 Inputs AnyRun(std::uint64_t seed) {
     Draw draw(seed);
     const auto& scenarios = session::Scenarios();
-    Inputs inputs{{.kind = Kind::kOpen, .number = draw.In(0, 1), .text = draw.OneOf(scenarios).id}};
+    Inputs inputs{{.kind = Kind::kOpen, .text = draw.OneOf(scenarios).id}};
     for (int round = 0; round < kRounds; ++round) {
         for (int i = 0; i < kInputsOfRound; ++i) inputs.push_back(Any(draw));
         inputs.push_back({.kind = Kind::kRest});

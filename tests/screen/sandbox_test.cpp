@@ -1,11 +1,50 @@
-// Tests that leaving a lesson for the sandbox keeps the lesson's view, even after a scenario that
-// asked for another.
+// Tests the sandbox's layout with the real fonts, and the view that it shows after a lesson.
 #include <doctest/doctest.h>
 
+#include <string>
+
+#include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
+#include "render/views/views.h"
+#include "tests/harness.h"
+#include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
+#include "tests/translation_checks.h"
 
 namespace app::sandbox_test {
+
+TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all text is whole") {
+    auto screen = exports::OffscreenRenderer::Make({1280, 720});
+    if (!screen.ok()) return Skip(screen.error().english());
+    const auto area = [](const render::Rect& rect) { return rect.width() * rect.height(); };
+    for (const std::string servers : {"3", "5", "7", "9"}) {
+        session::Session session{session::LoadScript("first-election").value()};
+        for (const std::string& line :
+             {"cluster " + servers, std::string("run until leader"), std::string("put x 1"),
+              std::string("run 200ms"), std::string("isolate S2"), std::string("put x 2"),
+              std::string("run 5ms")}) {
+            session.Apply(views::RunCommandText{line});
+        }
+        for (unsigned look = 0; look < 12; ++look) {
+            views::UiState ui{.theme = render::kThemeKinds[look % 3],
+                              .language = look / 3 % 2 == 0 ? raft::Language::kEnglish : kChinese,
+                              .presenting = look >= 6};
+            INFO(servers, " servers, look ", look);
+            for (int i = 0; i < 3; ++i) screen.value()->Frame(session, ui);
+            REQUIRE(session.cluster().servers().size() == std::stoul(servers));
+            REQUIRE(Shows(ui, views::ViewById("logs")));
+            const views::ScreenLayout& layout = ui.layout;
+            CHECK(area(layout.stage) + area(layout.compact ? layout.dock : layout.logs) >=
+                  1280 * 720 / 2);
+            const FrameText text = ReadFrameText();
+            for (const std::string& word : ClippedWords(text)) FAIL_CHECK(word);
+            for (const std::string& pair : OverlappingWords(text)) FAIL_CHECK(pair);
+            for (const DrawnWord& word : text.words) {
+                if (word.text.ends_with("...")) FAIL_CHECK(word.text);
+            }
+        }
+    }
+}
 
 TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
     session::Session session{session::LoadScript("first-election").value()};
