@@ -8,7 +8,7 @@ program=$1
 . "$(dirname "$0")/window.sh"
 state=$folder/state/raftarium
 mkdir -p "$state"
-echo '{"no-hints": true, "start-page": false}' >"$settings"
+echo '{"start-page": false}' >"$settings"
 
 # press X : clicks at every height where a centered dialog can have a button at X.
 press() {
@@ -22,9 +22,9 @@ is_kept() {
     for file in "$state"/*.raft; do cmp -s "$file" "$folder/$1" && return; done
     false
 }
-# Opens a lesson, and crashes a server in it.
+# Opens a scenario, and crashes a server in it.
 play_lesson() {
-    say o Down Down Return
+    palette leader-crash
     say 3 c
     wait_for "a crash in the lesson" kept '^crash S3$'
 }

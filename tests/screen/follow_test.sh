@@ -6,7 +6,7 @@
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
-echo '{"no-hints": true, "start-page": false}' >"$settings"
+echo '{"start-page": false}' >"$settings"
 lesson=$folder/lesson.raft
 write() {
     printf '%s\n' '# title: Mine' '# lesson: X' 'cluster 3' 'run until leader' 'say "One."' \

@@ -8,7 +8,7 @@ set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
 size=700x450
-echo '{"no-hints": true, "start-page": false}' >"$settings"
+echo '{"start-page": false}' >"$settings"
 kills=${RAFTARIUM_KILLS:-6}
 
 now() { echo "${EPOCHREALTIME/[.,]/}"; }

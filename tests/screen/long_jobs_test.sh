@@ -7,7 +7,7 @@ set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
 size=1280x720
-echo '{"no-hints": true, "start-page": false}' >"$settings"
+echo '{"start-page": false}' >"$settings"
 printf 'cluster 9\nload 100000/s\nrun 3600s\nsay "At last."\n' >"$folder/late.raft"
 printf '# lesson: 90\n# title: Late\ncluster 9\nload 100000/s\ngoto 3600s\nsay "At last."\n' \
     >"$folder/lesson.raft"

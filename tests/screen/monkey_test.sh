@@ -40,7 +40,7 @@ at_random() {
         }'
 }
 
-echo '{"no-hints": true, "start-page": false}' >"$settings"
+echo '{"start-page": false}' >"$settings"
 open_window first-election
 at_random >"$folder/inputs"
 timeout 300 xdotool - <"$folder/inputs" || fail "xdotool does not come to an end"

@@ -6,7 +6,7 @@
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
-echo '{"no-hints": true, "start-page": false}' >"$settings"
+echo '{"start-page": false}' >"$settings"
 
 # at_once COMMAND... : runs xdotool commands so that all input arrives between two frames.
 at_once() {
@@ -18,14 +18,14 @@ commands() { grep -v '^#' "$saved"; }
 
 open_window first-election --speed 10
 read_to_end
-wait_for "the election" kept '^say .*Your turn'
+wait_for "the election" kept '^say .*Try it'
 at_once key 1
 settle
 commands >"$folder/before"
 
 at_once key slash type 'crash S2'
-at_once key Return type 'put cup 1'
-at_once key Return key Escape key ctrl+k type 'crash S4'
+at_once key Return key slash type 'put cup 1'
+at_once key Return key ctrl+k type 'crash S4'
 at_once key Return key 5 key c
 wait_for "the last key" kept '^crash S5$'
 commands | tail -n "+$(($(wc -l <"$folder/before") + 1))" >"$folder/done"

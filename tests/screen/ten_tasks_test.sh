@@ -10,7 +10,6 @@ program=$1
 require python3
 here=$folder/here
 mkdir "$here"
-echo '{"no-hints": true}' >"$settings"
 cd "$here" || exit 1
 
 # asked EXPRESSION : evaluates EXPRESSION on the saved session; `s` is the cluster state as JSON.
@@ -22,29 +21,34 @@ leader() {
     asked "max([(v['term'],v['id']) for v in s['servers'] if v['role']=='leader' and v['up']],default=(0,'none'))[1]"
 }
 
-# 1. Watch an election: the start page offers a fresh cluster of five, and time runs.
+leads_other_than() { [[ " none $* " != *" $(leader) "* ]]; }
+# play_until WHAT COMMAND... : plays in short stretches until COMMAND succeeds, and stays paused.
+play_until() {
+    for _ in $(seq 15); do
+        say space
+        sleep 3
+        say space
+        settle
+        "${@:2}" && return
+    done
+    fail "played in vain for $1"
+}
+
+# 1. Watch an election: the top bar opens the sandbox, and time runs.
 open_window
 picture task-0-start
-click 1 start all 5
+click 1 start top Sandbox
 wait_for "a cluster of five" kept '^cluster 5 simple$'
-sleep 9
 say space
-settle
+play_until "a leader" leads_other_than
 first=$(leader)
-[ "$first" != none ] || fail "nobody was elected while somebody watched"
 picture task-1-election
 
-# 2. Crash the leader from its context menu; another leader is elected.
-place=$("$locate_text" "$saved" $size stage "$first")
-click 3 "$saved" stage "$first"
-click 1 "$saved" menu Crash "$first@${place/ /,}"
+# 2. Crash the leader with the action bar; another leader is elected.
+click 1 "$saved" actions Crash
 wait_for "the crash of $first" kept "^crash $first\$"
-say space
-sleep 12
-say space
-settle
+play_until "a successor of $first" leads_other_than "$first"
 second=$(leader)
-[ "$second" != none ] && [ "$second" != "$first" ] || fail "nobody followed $first"
 picture task-2-crash
 # Restart it.
 say "${first#S}"
@@ -54,29 +58,20 @@ wait_for "the return of $first" kept "^restart $first\$"
 # 3. Partition the leader and one follower with a typed command.
 other=$(for s in S1 S2 S3 S4 S5; do [ $s != "$first" ] && [ $s != "$second" ] && echo $s; done | head -1)
 rest=$(for s in S1 S2 S3 S4 S5; do [ $s != "$other" ] && [ $s != "$second" ] && echo -n "$s "; done)
-say ctrl+k
-xdotool type --delay 60 "partition {$second $other} {${rest% }}"
-sleep 0.8
-say Return
+palette "partition {$second $other} {${rest% }}"
 wait_for "the partition" kept "^partition "
 picture task-3-partition
-say space
-sleep 14
-say space
-settle
+play_until "a leader of the majority" leads_other_than "$second"
 third=$(leader)
-[ "$third" != "$second" ] || fail "the majority has no leader of its own"
 
 # 4. Propose on both sides.
 say "${second#S}"
 say p
-wait_for "a proposal to $second" kept "^put .* to $second\$"
+wait_for "a proposal to $second" kept "^put .* to $second"
 say "${third#S}"
 say p
 wait_for "a proposal to $third" kept "^put .* to $third"
-say space
-sleep 4
-say space
+palette "run 50ms"
 settle
 picture task-4-proposals
 
@@ -86,24 +81,21 @@ wait_for "healed links" kept '^heal'
 say "${other#S}"
 say t
 wait_for "the election timer of $other" kept "^timeout $other\$"
-# Step message by message until the event list shows a rejection.
+# Step until the event list shows a rejection, and once more, so that there is a way back.
 for _ in $(seq 20); do
-    say shift+Right
+    say Right
     settle
-    "$program" run "$saved" | tail -4 | grep -q 'refused its vote' && break
+    "$program" run "$saved" | sed -n "/timeout $other/,\$p" | grep -q 'rejected.*RequestVote' && break
 done
-# A little further, so that there is a way back.
-for _ in $(seq 8); do
-    say shift+Right
-    settle
-    "$program" run "$saved" | tail -2 | grep -q 'refused' || break
-done
+say Right
+settle
 picture task-5-healed
-click 1 "$saved" story refused
+click 1 "$saved" dock Events
+click 1 "$saved" story rejected
 picture task-6-why
 
 # 7. Go back to it.
-click 1 "$saved" inspector there refused
+click 1 "$saved" story Go rejected
 wait_for "the way back" kept '^goto '
 picture task-7-back
 
@@ -127,18 +119,18 @@ exported=$(find "$here" -name '*.raft' | head -1)
 "$program" run "$exported" >/dev/null || fail "what was exported cannot be played"
 
 # And as a figure, and as a video of what happens next.
-say F9
+palette "Export a figure"
 settle
 say Return
 has() { ls "$here"/*."$1" >/dev/null 2>&1; }
 wait_for "a figure" has svg
 has pdf || fail "the figure has no PDF"
 say Escape
-say F12
+palette "Start or stop recording"
 say space
 sleep 3
 say space
-say F12
+palette "Start or stop recording"
 wait_for "a video" has gif
 
 # 10. Kill the program and reopen the session.
@@ -147,7 +139,7 @@ kill_window
 open_window
 picture task-10-start
 say Escape
-say b
+palette "Add a bookmark"
 say Return
 # A branch has a bookmark already, so count the lines instead.
 has_grown() { [ "$(grep -vc '^#' "$saved")" -gt "$before" ]; }

@@ -64,6 +64,13 @@ kill_window() {
     wait "$window" 2>/dev/null
 }
 say() { xdotool key --delay 150 "$@"; sleep 0.5; }
+# palette TEXT : runs the command or action that the command palette lists first for TEXT.
+palette() {
+    say ctrl+k
+    xdotool type --delay 60 "$1"
+    sleep 0.8
+    say Return
+}
 # click_at BUTTON X Y : lets the program draw a frame between the move and the click.
 click_at() {
     xdotool mousemove "$2" "$3"

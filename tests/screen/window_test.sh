@@ -7,13 +7,13 @@
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
-echo '{"no-hints": true, "start-page": false}' >"$settings"
+echo '{"start-page": false}' >"$settings"
 done_is() { grep -qx "$1" "$saved"; }
 
 open_window first-election --speed 1
 # The scenario pauses at each text; at its end S3 leads.
 read_to_end
-wait_for "the election" done_is 'say .*Your turn.*'
+wait_for "the election" done_is 'say .*Try it.*'
 
 # A key on the selected server, and one for a proposal.
 say 3
@@ -22,14 +22,16 @@ wait_for "crash S3 by key" done_is 'crash S3'
 say c
 wait_for "restart S3 by key" done_is 'restart S3'
 
-# The context menu: its first item crashes the server under the pointer.
-click_at 3 672 150
+# The context menu of a server.
+read -r x1 y1 < <("$locate_text" "$saved" $size stage S1)
+read -r x2 y2 < <("$locate_text" "$saved" $size stage S2)
+click_at 3 "$x1" "$y1"
 sleep 1
-click 1 "$saved" menu Crash S1@672,150
+click 1 "$saved" menu Crash "S1@$x1,$y1"
 wait_for "crash S1 by menu" done_is 'crash S1'
 
-# A line dragged across links cuts them.
-xdotool mousemove 615 225
+# A line dragged across the link between S1 and S2 cuts it.
+xdotool mousemove $(((x1 + x2) / 2)) $(((y1 + y2) / 2 - 60))
 sleep 0.3
 xdotool mousedown 1
 for _ in 1 2 3 4 5 6; do xdotool mousemove_relative -- 0 25; sleep 0.1; done
@@ -44,13 +46,13 @@ sleep 1
 say space
 
 # Go back on the timeline and act there: the old future remains as a branch.
-click_at 1 900 712
+click_at 1 900 868
 wait_for "a jump on the timeline" grep -q '^goto ' "$saved"
 say 5
 say c
 wait_for "a branch" done_is 'branch branch-2'
 grep -qx 'crash S5' "$saved" || fail "the branch lacks what began it"
-say b
+palette "Add a bookmark"
 say Return
 wait_for "a bookmark" grep -q '^bookmark ' "$saved"
 

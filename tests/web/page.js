@@ -78,6 +78,13 @@ async function press(...chords) {
   }
 }
 
+// Runs the action that the command palette lists first for `words`.
+async function palette(words) {
+  await press('Control+k');
+  await waitInPage('the palette', () => program._wants_text());
+  await press(...[...words].map(letter => letter === ' ' ? 'Space' : letter), 'Enter');
+}
+
 async function click(kind, at) {
   if (kind === 'touch' && name === 'webkit') {
     // WebKit's driver turns touches into mouse events, so dispatch the touch events directly.
@@ -535,7 +542,8 @@ for (const host of ['127.0.0.1', 'plain.test']) {
               }));
     const link = await until('the link', async () => {
       await run(() => canvas.focus());
-      await press('Shift+L', 'Control+k', 'Control+v', 'Escape');
+      await palette('copy link');
+      await press('Control+k', 'Control+v', 'Escape');
       return run(base => window.link?.startsWith(base) && link, url);
     });
     await visit(new URL(link).hash);
@@ -548,13 +556,13 @@ testExceptWebKit('a link that cannot be copied is shown', async () => {
     delete Navigator.prototype.clipboard;
     document.execCommand = () => false;
   }});
-  await press('Shift+L');
+  await palette('copy link');
   await waitForText(`${url}#first-election`);
 });
 
 testExceptWebKit('pinyin is seen while it is typed', async () => {
   await visit(kMoment);
-  await press('b');
+  await palette('add a bookmark');
   await waitInPage('a field', () => document.activeElement === textInput);
   // Only Chromium's driver can emulate an input method.
   const real = name === 'chromium';
