@@ -142,14 +142,12 @@ std::vector<ActionSpec> PlaybackActions() {
     std::vector<ActionSpec> rows{
         Named(Action::kPlay,
               Row(_("Play or pause"), _("Start or pause the simulation."), {ImGuiKey_Space}, play)),
-        Named(Action::kStep,
-              Row(_("Step forward"), _("Go to the next event."),
-                  {Held(ImGuiKey_RightArrow), Held(ImGuiKey_PageDown), Held(ImGuiKey_DownArrow)},
-                  PostsIntent(StepForward{}))),
+        Named(Action::kStep, Row(_("Step forward"), _("Go to the next event."),
+                                 {Held(ImGuiKey_RightArrow), Held(ImGuiKey_PageDown)},
+                                 PostsIntent(StepForward{}))),
         Named(Action::kBack,
               Row(_("Step back"), _("Go to the previous event."),
-                  {Held(ImGuiKey_LeftArrow), Held(ImGuiKey_PageUp), Held(ImGuiKey_UpArrow)},
-                  PostsIntent(StepBack{}))),
+                  {Held(ImGuiKey_LeftArrow), Held(ImGuiKey_PageUp)}, PostsIntent(StepBack{}))),
     };
     const auto add_steps = [&](StepUnit unit, MsgId next, MsgId about, MsgId previous) {
         rows.push_back(Row(next, about, {}, PostsIntent(StepToNext{unit})));
@@ -689,6 +687,11 @@ void HandleKeys(const View& view) {
     if (!IsModalOpen(view) && !view.ui.start_open && HandleNarrationKeys(view)) return;
     HandleActions(view);
     if (ImGui::GetIO().WantTextInput) return;
+    // Some clickers send up and down, which outside present mode belong to lists and menus.
+    if (view.ui.presenting && !IsModalOpen(view)) {
+        if (IsPressed(Held(ImGuiKey_DownArrow))) Perform(view, Action::kStep);
+        if (IsPressed(Held(ImGuiKey_UpArrow))) Perform(view, Action::kBack);
+    }
     if (EscapePressed()) HandleEscape(view);
     const bool task = view.ReaderActs();
     if (IsModalOpen(view) || (view.InLesson() && !task)) return;

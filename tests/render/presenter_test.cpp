@@ -115,6 +115,7 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
 
     CHECK(screen.Press(ImGuiKey_PageDown) == forward);
     CHECK(screen.Press(ImGuiKey_PageUp) == back);
+    CHECK(screen.Press(ImGuiKey_DownArrow) == forward);
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);
