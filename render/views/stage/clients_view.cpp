@@ -72,13 +72,13 @@ MsgId WordsOf(raft::sim::RequestStatus status) {
         case raft::sim::RequestStatus::kWaiting:
             return MsgId();
         case raft::sim::RequestStatus::kDone:
-            return _("done");
+            return _("acknowledged");
         case raft::sim::RequestStatus::kRefused:
-            return _("refused");
+            return _("rejected");
         case raft::sim::RequestStatus::kLost:
             return _("lost");
         case raft::sim::RequestStatus::kFailed:
-            return _("failed");
+            return _("outcome unknown");
         case raft::sim::RequestStatus::kExpired:
             return _("session expired");
     }
@@ -214,7 +214,7 @@ MsgId WordsOf(raft::sim::Client::SessionState session) {
         case raft::sim::Client::SessionState::kNone:
             return _("no session");
         case raft::sim::Client::SessionState::kOpening:
-            return _("session opens");
+            return _("opening session");
         case raft::sim::Client::SessionState::kOpen:
             return _("session · serial {n}");
         case raft::sim::Client::SessionState::kExpired:
@@ -237,28 +237,30 @@ std::vector<std::string> OperationHint(const View& view, const Operation& operat
     };
     std::vector<std::string> lines{raft::PrintClient(operation.client) + "  " + operation.command};
     if (operation.read) {
-        lines.push_back(say(_("reads by {mode}"), {{"mode", raft::NameOf(*operation.read)}}));
+        lines.push_back(say(_("Read mode: {mode}"), {{"mode", raft::NameOf(*operation.read)}}));
     }
     const std::string server = operation.server ? view.translator.Server(*operation.server) : "?";
-    lines.push_back(say(_("asked at {time}, of {server}"),
+    lines.push_back(say(_("Sent at {time}; server: {server}"),
                         {{"time", TimeText(operation.asked_at)}, {"server", server}}));
     if (!operation.asked_again.empty()) {
         const std::string times = std::to_string(operation.asked_again.size() + 1);
-        lines.push_back(say(_("asked {n} times"), {{"n", times}}));
+        lines.push_back(say(_("Sent {n} times"), {{"n", times}}));
     }
     if (operation.status == RequestStatus::kWaiting) {
         const Micros length = view.cluster.now() - operation.asked_at;
-        lines.push_back(say(_("waits for {length} so far"), {{"length", DurationText(length)}}));
+        lines.push_back(say(_("Waiting for {length}"), {{"length", DurationText(length)}}));
     } else {
-        lines.push_back(say(_("ended at {time}: {answer}"), {{"time", TimeText(operation.ended_at)},
-                                                             {"answer", operation.answer}}));
+        lines.push_back(
+            say(_("Finished at {time}: {answer}"),
+                {{"time", TimeText(operation.ended_at)}, {"answer", operation.answer}}));
     }
     if (operation.clashes) {
-        lines.push_back(say(_("clashes: no order of the operations explains this answer"), {}));
+        lines.push_back(
+            say(_("Not linearizable: no order of the operations explains this result"), {}));
     }
     if (!operation.newer.empty()) {
         lines.push_back(
-            say(_("an old value: it was {value} already, but this read promises nothing"),
+            say(_("Stale read: the value was already {value}. This read mode allows that."),
                 {{"value", operation.newer}}));
     }
     return lines;
@@ -390,7 +392,7 @@ void DrawOperationLabel(const ClientsFrame& frame, Canvas& canvas, const Operati
     const std::string mode =
         operation.read ? std::string(" · ") + raft::NameOf(*operation.read) : "";
     const std::string old =
-        operation.newer.empty() ? "" : std::string(" ") + frame.view.Say(_("(old)"));
+        operation.newer.empty() ? "" : std::string(" ") + frame.view.Say(_("(stale)"));
     const std::string answer = operation.answer.empty() ? "" : " → " + operation.answer + old;
     for (const std::string& shown :
          {operation.command + mode + answer, operation.command + answer, operation.command}) {
@@ -522,9 +524,9 @@ void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
     };
     sample(_("command"), false, RequestStatus::kDone, false);
     sample(_("read"), true, RequestStatus::kDone, false);
-    sample(_("no answer yet"), false, RequestStatus::kWaiting, false);
-    sample(_("no answer any more"), false, RequestStatus::kLost, false);
-    sample(_("asked again"), false, RequestStatus::kDone, true);
+    sample(_("waiting"), false, RequestStatus::kWaiting, false);
+    sample(_("not acknowledged"), false, RequestStatus::kLost, false);
+    sample(_("retry"), false, RequestStatus::kDone, true);
 }
 
 // ---- Leases ----
@@ -590,7 +592,7 @@ std::vector<const sim::Request*> LastAsked(const sim::Cluster& cluster) {
 std::string WhatItWasTold(const View& view, const sim::Request& request) {
     if (request.waiting()) {
         const Micros length = view.cluster.now() - request.asked_at;
-        return view.translator.Say(_("waits {length}"), {{"length", DurationText(length)}});
+        return view.translator.Say(_("waiting {length}"), {{"length", DurationText(length)}});
     }
     const bool read = request.read.has_value();
     const bool done = request.status == RequestStatus::kDone;
@@ -652,7 +654,7 @@ void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
                 view.PostIntent(AskWhy{request->cause});
             }
         }
-        TooltipForLastItem(view, view.Say(_("What this client asked last, and what it was told")));
+        TooltipForLastItem(view, view.Say(_("This client's latest request and its result")));
         at.y += pitch;
     }
 }
@@ -675,13 +677,13 @@ void DrawClients(const View& view, const Rect& area) {
                    {area.max.x - theme.space.large, bottom}};
     const std::vector<ClientLane> lanes = LanesWithin(view, frame.from, frame.to);
     if (lanes.empty()) {
-        DrawWrappedText(view, area.min + Vec2{theme.space.large, theme.space.large},
-                        view.Say(view.cluster.requests().empty() && view.controls
-                                     ? _("No client has asked anything yet. The key p proposes a "
-                                         "command.")
-                                     : _("In this time no client asked anything.")),
-                        FontKind::kRegular, theme.type.small, theme.ink_soft,
-                        area.width() - 2 * theme.space.large);
+        DrawWrappedText(
+            view, area.min + Vec2{theme.space.large, theme.space.large},
+            view.Say(view.cluster.requests().empty() && view.controls
+                         ? _("No client has sent a request yet. Use Propose to send a command.")
+                         : _("There are no client requests in this time range.")),
+            FontKind::kRegular, theme.type.small, theme.ink_soft,
+            area.width() - 2 * theme.space.large);
     } else {
         DrawClientsAxis(frame, canvas, area.min.y + kClientsAxis * s / 2, bottom);
         if (foot > 0 && (view.panel == nullptr || view.panel->legend)) {

@@ -74,10 +74,9 @@ std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
               [](const Arrow& a, const Arrow& b) { return a.sent < b.sent; });
     if (arrows.size() <= kArrowsMost) return arrows;
     if (view.panel != nullptr) {
-        view.panel->fit_error =
-            raft::FormatText(_("the diagram would have {n} messages, and {most} are "
-                               "the most; choose a shorter time"),
-                             {{"n", arrows.size()}, {"most", kArrowsMost}});
+        view.panel->fit_error = raft::FormatText(_("the diagram would have {n} messages, but the "
+                                                   "limit is {most}; choose a shorter time range"),
+                                                 {{"n", arrows.size()}, {"most", kArrowsMost}});
     }
     arrows.erase(arrows.begin(), arrows.end() - kArrowsMost);
     return arrows;
@@ -161,7 +160,7 @@ class Diagram {
             canvas_.Line({left, y}, {right, y},
                          {theme_.alarm, theme_.line, 3 * theme_.scale, 2 * theme_.scale});
             const std::array middle{Vec2{(left + right) / 2, y + theme_.type.tiny * 0.7F}};
-            Write(middle, view_.Say(_("cut off")));
+            Write(middle, view_.Say(_("link cut")));
         };
         sim::IndexedPath(history, history.branch())
             .Each(1, view_.cluster.last_event(),
@@ -205,7 +204,7 @@ class Diagram {
             const bool down = band.state == DisplayRole::kDown;
             if (down) DrawIcon(canvas_, Icon::kCross, {from, y}, 11 * theme_.scale, theme_.alarm);
             happenings_.emplace_back(Vec2{from, y}, view_.Say(!down      ? _("paused")
-                                                              : recorded ? _("ended")
+                                                              : recorded ? _("stopped")
                                                                          : _("crash")));
             return;
         }
@@ -329,10 +328,10 @@ class Diagram {
         switch (arrow.type) {
             case MessageType::kRequestVoteReply:
             case MessageType::kPreVoteReply:
-                return view_.Say(arrow.empty ? _("refused", "a vote") : _("vote"));
+                return view_.Say(arrow.empty ? _("rejected", "a vote") : _("granted"));
             case MessageType::kAppendEntriesReply:
             case MessageType::kInstallSnapshotReply:
-                return arrow.empty ? view_.Say(_("refused", "an append")) : "";
+                return arrow.empty ? view_.Say(_("rejected", "an append")) : "";
             case MessageType::kAppendEntries:
                 if (arrow.empty) return {};
                 break;

@@ -39,50 +39,39 @@ struct InsideStage {
 InsideStage WordsOf(Stage stage) {
     switch (stage) {
         case Stage::kTake:
-            return {_("The first input leaves the queue."),
-                    _("One input at a time: what it changes is complete before the next one is "
-                      "looked at. A crash "
-                      "here loses the input, and nothing else; to whoever sent it, it looks like a "
-                      "lost message."),
-                    _("Raft copes with lost messages: §2.1, §3.3"),
-                    _("Crash {server} here, before it takes")};
+            return {_("The server takes the next input from its queue."),
+                    _("A server finishes one input before it takes the next. A crash here loses "
+                      "the queued inputs; to their senders, it looks like message loss."),
+                    _("dissertation §2.1, §3.3"), _("Crash {server} before take")};
         case Stage::kStep:
-            return {_("The Raft state machine judges it, in memory alone."),
-                    _("Higher terms first, then the message itself. All that changes is memory: "
-                      "until it is on "
-                      "disk, nobody else may rely on it, so nothing of it has left yet."),
-                    _("Fig. 3.1, Rules for Servers"), _("Crash {server} here, before the step")};
+            return {
+                _("The Raft node handles the input, changing only its memory."),
+                _("The node checks the term, then runs the handler. Its changes are only in "
+                  "memory, so no other server may rely on them yet, and nothing has been sent."),
+                _("paper Fig. 2 · dissertation Fig. 3.1"), _("Crash {server} before step")};
         case Stage::kPersist:
-            return {_("HardState, Entries and Snapshot go to the disk."),
-                    _("An answer promises that a vote or an entry survives a crash. Were it sent "
-                      "before the write "
-                      "and the power failed, a server could vote twice, or a leader could commit "
-                      "an entry that "
-                      "only a minority holds."),
-                    _("§3.8; Fig. 3.1: persistent before answering"),
-                    _("Crash {server} here, before the write")};
+            return {_("HardState, Entries and Snapshot are written to disk."),
+                    _("A reply promises that a vote or an entry will survive a crash. If it were "
+                      "sent before the write, a crash could let a server vote twice in one term, "
+                      "or leave a committed entry on only a minority."),
+                    _("paper Fig. 2 · dissertation §3.8"), _("Crash {server} before persist")};
         case Stage::kSend:
-            return {_("Messages leave; promises wait for the disk."),
-                    _("A leader's AppendEntries promise nothing about its own disk, so they leave "
-                      "while it "
-                      "writes. Votes and acknowledgements do, so they are held until the write is "
-                      "done."),
-                    _("§10.2.1: writing to the disk in parallel"),
-                    _("Crash {server} here, before it sends")};
+            return {_("Messages are sent, except those that must wait for the disk."),
+                    _("A leader's AppendEntries does not depend on its own disk, so it can be sent "
+                      "during the write. Votes and acknowledgements are held until the write is "
+                      "durable."),
+                    _("dissertation §10.2.1"), _("Crash {server} before send")};
         case Stage::kApply:
-            return {_("Committed entries go to the key-value machine."),
-                    _("Only what is committed is sure to stay: an entry that is applied too early "
-                      "could still be "
-                      "replaced by another leader's. The client hears now, after its command was "
-                      "executed."),
-                    _("§3.5; Fig. 3.2: State Machine Safety"),
-                    _("Crash {server} here, before it applies")};
+            return {_("Committed entries are applied to the state machine."),
+                    _("Only committed entries are applied, because an uncommitted entry may still "
+                      "be overwritten by another leader. The client gets its reply after its "
+                      "command has been applied."),
+                    _("paper §5.3, Fig. 3 · dissertation §3.5"), _("Crash {server} before apply")};
         case Stage::kAdvance:
-            return {_("The input is done; the next one can come."),
-                    _("Advance tells the state machine that its Ready was taken care of. A write "
-                      "may go on "
-                      "meanwhile: its end comes back as an input of its own."),
-                    _("§10.2.1; etcd: Advance"), _("Crash {server} here, before Advance")};
+            return {_("The input is finished, and the server can take the next one."),
+                    _("Advance ends the processing of this Ready. A disk write may still be in "
+                      "progress; its completion arrives as a separate input."),
+                    _("dissertation §10.2.1 · etcd: Advance"), _("Crash {server} before advance")};
     }
     RAFT_CHECK(false);
 }
@@ -95,14 +84,16 @@ struct InsideInput {
     Color Theme::*ink = &Theme::ink_soft;
     Color Theme::*fill = &Theme::track;
 };
-constexpr InsideInput kInsideTick{_("Tick"), _("Tick"), _("its clock: a timer is due"),
-                                  &Theme::tick, &Theme::tick_soft};
+constexpr InsideInput kInsideTick{_("Tick"), _("Tick"), _("from the server's clock"), &Theme::tick,
+                                  &Theme::tick_soft};
 constexpr InsideInput kInsideMessage{_("Msg"), _("Message"), _("from another server"),
                                      &Theme::message_in, &Theme::message_in_soft};
 constexpr InsideInput kInsideRequest{_("Req"), _("Request"), _("from a client"), &Theme::request,
                                      &Theme::request_soft};
-constexpr InsideInput kInsideWritten{_("Disk"), _("Own"), _("a write is done, or by hand")};
-constexpr InsideInput kInsideByHand{_("Hand"), _("Own"), _("a write is done, or by hand")};
+constexpr InsideInput kInsideWritten{_("Disk"), _("Local input"),
+                                     _("a finished disk write, or another local action")};
+constexpr InsideInput kInsideByHand{_("Local"), _("Local input"),
+                                    _("a finished disk write, or another local action")};
 
 const InsideInput& KindOf(const Input& input) {
     using enum Input::Kind;
@@ -368,7 +359,7 @@ class InsideServer {
         return view_.translator.Say(words, gaps);
     }
     [[nodiscard]] std::string NameOf(std::optional<raft::NodeId> id) const {
-        return id ? view_.translator.Server(*id) : Say(_("nobody"));
+        return id ? view_.translator.Server(*id) : Say(_("none"));
     }
     static std::string Text(std::uint64_t number) { return std::to_string(number); }
     // Returns whether the server is processing an input and `stage` is next.
@@ -395,23 +386,23 @@ class InsideServer {
     [[nodiscard]] std::string Status() const {
         std::string status;
         if (next_) {
-            status =
-                Say(_("step {n} of 6: {stage}"), {{"n", Text(static_cast<std::size_t>(*next_) + 1)},
-                                                  {"stage", raft::sim::NameOf(*next_)}});
+            status = Say(_("stage {n} of 6: {stage}"),
+                         {{"n", Text(static_cast<std::size_t>(*next_) + 1)},
+                          {"stage", raft::sim::NameOf(*next_)}});
         } else {
-            status = Say(!server_.up()      ? _("crashed: only its disk is left")
-                         : server_.paused() ? _("paused: its process stands still")
-                                            : _("rests: nothing is in its queue"));
+            status = Say(!server_.up()      ? _("crashed: only the disk remains")
+                         : server_.paused() ? _("paused: not processing inputs")
+                                            : _("idle: the queue is empty"));
         }
         if (const auto stage = server_.crash_at()) {
-            status += Say(_("; crashes at {stage}"), {{"stage", raft::sim::NameOf(*stage)}});
+            status += Say(_("; will crash at {stage}"), {{"stage", raft::sim::NameOf(*stage)}});
         }
         return status;
     }
 
     void DrawTitle() {
         const Rect& rect = places_.title;
-        const std::string title = Say(_("{server} inside"), {{"server", NameOf(server_.id())}});
+        const std::string title = Say(_("Inside {server}"), {{"server", NameOf(server_.id())}});
         const TextStyle style{theme_.ink, places_.drawn ? theme_.type.title : theme_.type.body,
                               FontKind::kSemiBold};
         const float y = rect.center().y;
@@ -459,12 +450,12 @@ class InsideServer {
         DrawEllipsized(canvas_, {in.min.x, in.min.y + line / 2}, Say(_("Why this order?")),
                        {theme_.accent, line, FontKind::kSemiBold}, in.width());
         const auto stage = next_ ? std::optional(WordsOf(*next_)) : std::nullopt;
-        const std::string text = Say(
-            stage ? stage->why
-                  : _("A server works off one input after the other, in six stages: take, step, "
-                      "persist, send, apply, advance. Every stage is a point at which it can "
-                      "crash."));
-        const std::string source = Say(stage ? stage->source : _("§10.2.1; etcd: RawNode's loop"));
+        const std::string text =
+            Say(stage ? stage->why
+                      : _("A server processes one input at a time, in six stages: take, step, "
+                          "persist, send, apply and advance. It can crash at any stage."));
+        const std::string source =
+            Say(stage ? stage->source : _("dissertation §10.2.1 · etcd: RawNode"));
         const Rect body{{in.min.x, in.min.y + line + theme_.space.tight}, in.max};
         // The text scrolls in a low box.
         BeginPanel("###why-order", body, theme_.accent_soft, true);
@@ -500,7 +491,7 @@ class InsideServer {
     void DrawQueue() {
         const Rect& rect = places_.queue;
         const TextStyle label{theme_.ink_soft, theme_.type.small, FontKind::kSemiBold};
-        const std::string title = Say(_("Inputs, first in first out"));
+        const std::string title = Say(_("Input queue"));
         const float middle = rect.center().y;
         float x = rect.min.x;
         if (places_.drawn) {
@@ -517,12 +508,11 @@ class InsideServer {
             const std::string empty = Say(_("empty"));
             DrawEllipsized(canvas_, {x, middle}, places_.drawn ? empty : title + ": " + empty,
                            {theme_.ink_soft, theme_.type.small}, rect.max.x - x);
-            return TooltipOver(
-                view_, "###queue", rect,
-                {title,
-                 Say(_("Everything that reaches a server waits here, and is worked off "
-                       "one after the other.")),
-                 Say(_("One loop, as around etcd's RawNode"))});
+            return TooltipOver(view_, "###queue", rect,
+                               {title,
+                                Say(_("Messages, client requests and timer ticks wait here, and "
+                                      "are processed in order of arrival.")),
+                                Say(_("A single event loop, as with etcd's RawNode"))});
         }
         const float tail = canvas_.MeasureText("+999", label).x + theme_.space.small;
         std::size_t drawn = 0;
@@ -612,10 +602,10 @@ class InsideServer {
         if (node_.leading() != nullptr) {
             const auto left = server_.UntilTimer(now);
             return left ? Say(_("next timer in {left}"), {{"left", DurationText(*left)}})
-                        : Say(_("no timer runs"));
+                        : Say(_("no timer is running"));
         }
-        if (!server_.up() || !node_.election_timer_runs()) return Say(_("no timer runs"));
-        if (Done<raft::TimerRestarted>() != nullptr) return Say(_("election timer begins anew"));
+        if (!server_.up() || !node_.election_timer_runs()) return Say(_("no timer is running"));
+        if (Done<raft::TimerRestarted>() != nullptr) return Say(_("election timer reset"));
         return Say(
             _("election timer: {left} left"),
             {{"left", DurationText(node_.election_timeout() - server_.ElectionElapsed(now))}});
@@ -624,12 +614,10 @@ class InsideServer {
     // Lines changed by the current step are highlighted.
     [[nodiscard]] InsideCard NodeCard() const {
         InsideCard card{
-            .title = _("Raft state machine"),
-            .meaning =
-                _("The protocol itself: a function of its state and one input. It touches no "
-                  "disk, no network and no clock; what it wants of the world it says in "
-                  "Ready."),
-            .source = _("Fig. 3.1; etcd: RawNode"),
+            .title = _("Raft node"),
+            .meaning = _("The protocol logic: a function of its state and one input. It does no "
+                         "I/O, and lists what to persist, send and apply in a Ready."),
+            .source = _("paper Fig. 2 · etcd: RawNode"),
             .lit = Before(Stage::kStep),
             .note = Say(_("Step(msg) · Tick() · Propose()"))};
         const auto add = [&](std::string text, bool lit) {
@@ -646,7 +634,7 @@ class InsideServer {
         add(alone            ? Role()
             : node_.leader() ? Say(_("{role} of {server}"),
                                    {{"role", Role()}, {"server", NameOf(node_.leader())}})
-                             : Say(_("{role}, knows no leader"), {{"role", Role()}}),
+                             : Say(_("{role}, leader unknown"), {{"role", Role()}}),
             Done<raft::RoleChanged>() != nullptr || Done<raft::LeaderChanged>() != nullptr);
 
         const auto* log = Done<raft::LogChanged>();
@@ -657,12 +645,12 @@ class InsideServer {
                               log->reason == raft::LogReason::kDropped;
             before = gone ? log->last_changed : log->first_changed - 1;
         }
-        add(Say(before != last ? _("log {from} → {n} entries") : _("log {n} entries"),
+        add(Say(before != last ? _("last index {from} → {n}") : _("last index {n}"),
                 {{"from", Text(before)}, {"n", Text(last)}}),
             log != nullptr);
 
         const auto* commit = Done<raft::CommitAdvanced>();
-        add(Say(commit != nullptr ? _("commit {from} → {n}") : _("commit {n}"),
+        add(Say(commit != nullptr ? _("commitIndex {from} → {n}") : _("commitIndex {n}"),
                 {{"from", Text(commit != nullptr ? commit->from : 0)},
                  {"n", Text(node_.commit_index())}}),
             commit != nullptr);
@@ -688,7 +676,7 @@ class InsideServer {
     [[nodiscard]] std::string EntriesToSave() const {
         if (!ready_.first_changed) return {};
         if (ready_.entries.empty()) {
-            return Say(_("removes from {n} on"), {{"n", Text(*ready_.first_changed)}});
+            return Say(_("delete from index {n}"), {{"n", Text(*ready_.first_changed)}});
         }
         std::string text;
         Index index = *ready_.first_changed;
@@ -712,10 +700,10 @@ class InsideServer {
     [[nodiscard]] InsideCard ReadyCard() const {
         InsideCard card{
             .title = _("Ready"),
-            .meaning = _("What one step asks the world to do: first save, then send, then apply."),
-            .source = _("§3.8, §10.2.1; etcd: Ready"),
-            .note = Say(_("asks the world to do this, in order")),
-            .foot = Say(_("Advance() when all is done")),
+            .meaning = _("The output of one step: what to persist, then send, then apply."),
+            .source = _("dissertation §3.8, §10.2.1 · etcd: Ready"),
+            .note = Say(_("the node's output, in order")),
+            .foot = Say(_("then Advance()")),
             .foot_lit = Before(Stage::kAdvance)};
         const auto add = [&](const char* label, Stage stage, const std::string& text,
                              const MsgId& none = {}) {
@@ -728,7 +716,7 @@ class InsideServer {
         const auto& hard = ready_.hard_state;
         add("1 HardState", Stage::kPersist,
             !hard ? ""
-                  : Say(_("term {term}, vote {vote}"),
+                  : Say(_("term {term}, votedFor {vote}"),
                         {{"term", Text(hard->term)}, {"vote", NameOf(hard->vote)}}));
         add("1 Entries", Stage::kPersist, EntriesToSave());
         const auto& snapshot = ready_.snapshot;
@@ -739,7 +727,7 @@ class InsideServer {
         add("3 CommittedEntries", Stage::kApply,
             ready_.apply_last == 0
                 ? ""
-                : Say(_("index {first} to {last}"),
+                : Say(_("indexes {first} to {last}"),
                       {{"first", Text(ready_.apply_first)}, {"last", Text(ready_.apply_last)}}),
             _("none yet"));
         card.lines.push_back({.label = "SoftState",
@@ -751,17 +739,16 @@ class InsideServer {
     [[nodiscard]] InsideCard DiskCard() const {
         const raft::sim::Disk& disk = server_.disk();
         const raft::DiskState& held = disk.durable();
-        InsideCard card{
-            .title = _("Disk"),
-            .meaning = _("What a restart finds: term, vote, log and snapshot. One write is under "
-                         "way at a time."),
-            .source = _("Fig. 3.1 (persistent state), §3.8"),
-            .lit = disk.under_way() || (Before(Stage::kPersist) && ready_.must_save())};
+        InsideCard card{.title = _("Disk"),
+                        .meaning = _("The state that survives a crash: currentTerm, votedFor, the "
+                                     "log and the snapshot. One fsync runs at a time."),
+                        .source = _("paper Fig. 2 · dissertation §3.8"),
+                        .lit = disk.under_way() || (Before(Stage::kPersist) && ready_.must_save())};
         if (disk.under_way()) {
             const auto left = std::max<raft::Micros>(0, disk.done_at() - view_.cluster.now());
-            card.note = Say(_("writes: {left} left"), {{"left", DurationText(left)}});
+            card.note = Say(_("writing: {left} left"), {{"left", DurationText(left)}});
         } else if (disk.outstanding()) {
-            card.note = Say(_("{n} wait for persist"), {{"n", Text(disk.waiting().size())}});
+            card.note = Say(_("pending writes: {n}"), {{"n", Text(disk.waiting().size())}});
         } else {
             const auto [low, high] = server_.fsync().value_or(view_.cluster.options().fsync);
             card.note = Say(_("fsync {length}"),
@@ -771,11 +758,11 @@ class InsideServer {
             card.lines.push_back({.text = Say(words, gaps)});
         };
         add(_("term {n}"), {{"n", Text(held.hard.term)}});
-        add(_("vote {vote}"), {{"vote", NameOf(held.hard.vote)}});
+        add(_("votedFor {vote}"), {{"vote", NameOf(held.hard.vote)}});
         add(held.log.empty() ? _("log empty") : _("log {first}..{last}"),
             {{"first", Text(held.log.first_index())}, {"last", Text(held.log.last_index())}});
         const Index base = held.log.base().index;
-        if (base > 0) add(_("snapshot to {n}"), {{"n", Text(base)}});
+        if (base > 0) add(_("snapshot up to {n}"), {{"n", Text(base)}});
         return card;
     }
 
@@ -783,13 +770,12 @@ class InsideServer {
         const auto& held = server_.promises();
         InsideCard card{
             .title = _("Network"),
-            .meaning = _("Messages leave at once, unless they promise something about the disk: "
-                         "votes and acknowledgements are held until the write is done."),
-            .source = _("§3.8, §10.2.1"),
+            .meaning = _("Messages are sent immediately unless they depend on the disk. Votes and "
+                         "acknowledgements are held until the write is durable."),
+            .source = _("dissertation §3.8, §10.2.1"),
             .lit = Before(Stage::kSend) &&
                    !(ready_.messages.empty() && ready_.messages_after_persist.empty()),
-            .note = Say(held.empty() ? _("nothing is held", "messages")
-                                     : _("held until the disk is done"))};
+            .note = Say(held.empty() ? _("none held", "messages") : _("waiting for the disk"))};
         for (const raft::sim::DeferredMessage& promise : held) {
             if (card.lines.size() == kInsideLinesMax) break;
             card.lines.push_back({.text = MessageText(promise.message)});
@@ -804,9 +790,9 @@ class InsideServer {
 
     [[nodiscard]] InsideCard ApplyCard() const {
         InsideCard card{.title = _("Apply queue"),
-                        .meaning = _("Committed entries that the key-value machine has not taken "
-                                     "yet, in the order of the log."),
-                        .source = _("§3.5; lastApplied in Fig. 3.1")};
+                        .meaning = _("Committed entries that have not been applied to the state "
+                                     "machine yet, in log order."),
+                        .source = _("paper §5.3, Fig. 2 · dissertation §3.5")};
         const raft::Log& log = node_.log();
         const auto add = [&](Index first, Index last, bool lit) {
             for (Index index = first; index <= std::min(last, log.last_index()); ++index) {
@@ -825,11 +811,11 @@ class InsideServer {
 
     [[nodiscard]] InsideCard MachineCard() const {
         const auto& machine = server_.machine();
-        InsideCard card{.title = _("Key-value"),
-                        .meaning = _("The state machine that the log is for: the same entries in "
-                                     "the same order give the same state on every server."),
-                        .source = _("§2.1"),
-                        .note = Say(_("applied to {n}"), {{"n", Text(machine.last_applied())}})};
+        InsideCard card{.title = _("State machine"),
+                        .meaning = _("A key-value store. Applying the same entries in the same "
+                                     "order produces the same state on every server."),
+                        .source = _("paper §2 · dissertation §2.1"),
+                        .note = Say(_("lastApplied {n}"), {{"n", Text(machine.last_applied())}})};
         for (const auto& [key, value] : machine.values()) {
             if (card.lines.size() == kInsideLinesMax) break;
             card.lines.push_back({.text = key + " = " + value});
@@ -839,19 +825,19 @@ class InsideServer {
 
     [[nodiscard]] InsideCard ClientCard() const {
         InsideCard card{.title = _("Client"),
-                        .meaning = _("Whoever asked this server and waits. It is answered when its "
-                                     "entry is applied."),
-                        .source = _("§6.3, §6.4")};
+                        .meaning = _("The requests that are waiting at this server. A command is "
+                                     "answered once its entry has been applied."),
+                        .source = _("paper §8 · dissertation §6.3, §6.4")};
         const auto add = [&](raft::sim::RequestId id) {
             const Request* const request = RequestAt(view_.cluster, id);
             if (request == nullptr || card.lines.size() == kInsideLinesMax) return;
-            card.lines.push_back({.text = Say(_("{client} waits: {command}"),
+            card.lines.push_back({.text = Say(_("{client}: {command}"),
                                               {{"client", raft::PrintClient(request->client)},
                                                {"command", request->command()}})});
         };
         for (const auto& pending : server_.pending()) add(pending.request);
         for (const auto& read : server_.reads()) add(read.request);
-        if (card.lines.empty()) card.note = Say(_("nobody waits here"));
+        if (card.lines.empty()) card.note = Say(_("no requests"));
         return card;
     }
 
@@ -961,7 +947,8 @@ class InsideServer {
 
     [[nodiscard]] std::string WhyNothingIsDue() const {
         return view_.cluster.NextDue() ? ""
-                                       : Say(_("Nothing is due: deliver, tick or ask by hand."));
+                                       : Say(_("Nothing is scheduled. Deliver a message, tick a "
+                                               "clock or send a request."));
     }
 
     [[nodiscard]] Button NextStage() const {
@@ -969,7 +956,7 @@ class InsideServer {
         const bool other = at_work != nullptr && at_work->id() != server_.id();
         return {.label = Say(_("Next stage")),
                 .command = raft::sim::StepOnce{raft::sim::StepUnit::kStage},
-                .tip = other ? Say(_("The next stage is one of {server}."),
+                .tip = other ? Say(_("The next stage runs on {server}."),
                                    {{"server", NameOf(at_work->id())}})
                              : WhyNothingIsDue(),
                 .enabled = view_.cluster.NextDue().has_value(),
@@ -1013,21 +1000,21 @@ class InsideServer {
     // Toggles the injectable bug that belongs to the current stage.
     [[nodiscard]] Button SetBug() const {
         Bug bug = Bug::kAnswerBeforeDisk;
-        MsgId label = _("Break it: answer before the write");
+        MsgId label = _("Inject bug: reply before the write");
         if (Before(Stage::kStep)) {
             bug = Bug::kVoteWithoutLogCheck;
-            label = _("Break it: vote without a look at logs");
+            label = _("Inject bug: skip the vote's log check");
         } else if (Before(Stage::kApply)) {
             bug = Bug::kApplyWhenAppended;
-            label = _("Break it: apply when appended");
+            label = _("Inject bug: apply before commit");
         }
         const bool broken = view_.cluster.options().node.bugs.Has(bug);
         const std::string name = raft::sim::BugName(bug);
-        return {.label = broken ? Say(_("Mend the rule: {rule}"), {{"rule", name}}) : Say(label),
+        return {.label = broken ? Say(_("Fix bug {rule}"), {{"rule", name}}) : Say(label),
                 .command = raft::sim::SetBug{bug, !broken},
                 .tip = name + "\n" +
-                       Say(_("On every server, until it is mended. The monitors say what comes of "
-                             "it.")),
+                       Say(_("The bug affects every server until you fix it. Any safety violation "
+                             "is reported.")),
                 .destructive = !broken};
     }
 

@@ -27,35 +27,33 @@ struct Fact {
     MsgId text;
     MsgId source;
 };
-constexpr Fact kMajority{
-    _("Of the voters more than half must agree: to elect a leader, to commit an entry."),
-    _("paper §5.2, §5.3 · dissertation §3.4, §3.5")};
-constexpr Fact kJoint{
-    _("Between the old and the new configuration every decision needs a majority of each, so the "
-      "two can never decide apart."),
-    _("paper §6, Fig. 11 · dissertation §4.3")};
+constexpr Fact kMajority{_("Electing a leader or committing an entry requires a majority: more "
+                           "than half of the voters."),
+                         _("paper §5.2, §5.3 · dissertation §3.4, §3.5")};
+constexpr Fact kJoint{_("In joint consensus, every election and commit needs a majority of both "
+                        "C_old and C_new, so neither can decide alone."),
+                      _("paper §6, Fig. 11 · dissertation §4.3")};
 constexpr Fact kAtOnce{_("A server uses the latest configuration in its log, committed or not."),
                        _("paper §6 · dissertation §4.1")};
-constexpr Fact kCatchUp{
-    _("A newcomer gets the log before it may vote, in rounds; when a round takes less than an "
-      "election timeout, the change goes on."),
-    _("paper §6 · dissertation §4.2.1")};
-constexpr Fact kMembersOutside{_("Who is in no configuration has no vote and receives nothing."),
+constexpr Fact kCatchUp{_("A new server receives the log in rounds before it becomes a voter. It "
+                          "has caught up once a round takes less than an election timeout."),
+                        _("paper §6 · dissertation §4.2.1")};
+constexpr Fact kMembersOutside{_("A server outside the configuration does not count toward a "
+                                 "majority, and the leader sends it no entries."),
                                _("paper §6 · dissertation §4.1")};
 constexpr Fact kTransfer{
-    _("The leader stops taking commands, brings the target up to date and tells it to stand at "
-      "once. After an election timeout it gives up and goes on."),
+    _("The leader stops accepting commands, brings the target's log up to date, and sends it "
+      "TimeoutNow to start an election. It aborts the transfer after an election timeout."),
     _("dissertation §3.10")};
-constexpr Fact kLeaderGoes{
-    _("A leader that is removed leads on until C_new is committed, without counting itself."),
-    _("paper §6 · dissertation §4.2.2")};
+constexpr Fact kLeaderGoes{_("A removed leader keeps leading until C_new is committed, but does "
+                             "not count itself in C_new's majority."),
+                           _("paper §6 · dissertation §4.2.2")};
 constexpr Fact kDisturbs{
-    _("A removed server hears no heartbeats and stands for election again and again."),
+    _("A removed server receives no heartbeats, so its election timer expires again and again."),
     _("paper §6 · dissertation §4.2.3, §9.6")};
-constexpr Fact kApart{
-    _("Switched at once, servers use the old and the new configuration side by side: two leaders "
-      "can be elected in one term."),
-    _("paper §6, Fig. 10 · dissertation §4.3, Fig. 4.2")};
+constexpr Fact kApart{_("After a direct switch, some servers use C_old and others C_new. If their "
+                        "majorities are disjoint, two leaders can be elected in one term."),
+                      _("paper §6, Fig. 10 · dissertation §4.3, Fig. 4.2")};
 
 std::string Text(std::uint64_t number) {
     return std::to_string(number);
@@ -96,12 +94,11 @@ std::string WhatIsCounted(const View& view, const Node& holder) {
     const bool leads = holder.leading() != nullptr;
     const bool done = holder.log().last_index() <= holder.commit_index();
     return view.translator.Say(
-        leads && done ? _("Everything is committed; counted: who stores entry {i}")
-        : leads       ? _("Counted: who stores entry {i}")
-        : holder.candidate() != nullptr ? _("Counted: votes for {server} in term {t}")
-        : holder.precandidate() != nullptr
-            ? _("Counted: pre-votes for {server}")
-            : _("Nobody leads and nobody stands: nothing is counted."),
+        leads && done                      ? _("Counting replicas of entry {i}, which is committed")
+        : leads                            ? _("Counting replicas of entry {i}")
+        : holder.candidate() != nullptr    ? _("Counting votes for {server} in term {t}")
+        : holder.precandidate() != nullptr ? _("Counting pre-votes for {server}")
+                                           : _("There is no active leader or candidate."),
         gaps);
 }
 
@@ -109,11 +106,11 @@ std::string Title(const View& view, const Node& holder) {
     const Index index = holder.configuration_index();
     const Placeholders gaps{{"server", view.translator.Server(holder.id())}, {"i", Text(index)}};
     if (index == 0) {
-        return view.translator.Say(_("{server}'s configuration, from the beginning"), gaps);
+        return view.translator.Say(_("{server}'s configuration: initial"), gaps);
     }
     return view.translator.Say(view.cluster.IsCommitted(holder.log(), index)
-                                   ? _("{server}'s configuration, from entry {i}: committed")
-                                   : _("{server}'s configuration, from entry {i}: not committed"),
+                                   ? _("{server}'s configuration: entry {i}, committed")
+                                   : _("{server}'s configuration: entry {i}, not committed"),
                                gaps);
 }
 
@@ -203,11 +200,11 @@ void DrawHull(const View& view, Canvas& canvas, const Node& holder,
     const std::size_t needed = raft::MajorityOf(voters.size());
     const bool full = have >= needed;
     const std::string name = view.translator.Say(phrase);
-    const std::string text =
-        view.translator.Say(full ? _("{n} of {all} · majority") : _("{n} of {all} · {more} more"),
-                            {{"n", Text(have)},
-                             {"all", Text(voters.size())},
-                             {"more", Text(full ? 0 : needed - have)}});
+    const std::string text = view.translator.Say(
+        full ? _("{n} of {all} · majority") : _("{n} of {all} · needs {more} more"),
+        {{"n", Text(have)},
+         {"all", Text(voters.size())},
+         {"more", Text(full ? 0 : needed - have)}});
     FramedRect(canvas, hull, theme.radius_large, color.WithAlpha(0.07F),
                full ? Stroke{color, theme.thick}
                     : Stroke{color, theme.line, 6 * theme.scale, 4 * theme.scale});
@@ -314,8 +311,7 @@ class Notes {
         AboutLearners();
         for (const Server& server : view_.cluster.servers()) AboutOwnView(server);
         if (number_ > 0 || !view_.controls) return;
-        DrawWrappedText(view_, at_,
-                        view_.translator.Say(_("Click a server: what can be done with it.")),
+        DrawWrappedText(view_, at_, view_.translator.Say(_("Click a server to see its actions.")),
                         FontKind::kRegular, view_.theme.type.tiny, view_.theme.ink_soft, width_);
     }
 
@@ -378,8 +374,7 @@ class Notes {
                 const bool plain = !a.joint() && !b.joint() && a.voters < b.voters;
                 const bool both_vote = a.IsVoter(one.id()) && b.IsVoter(other.id());
                 if (!plain || !both_vote || !CanDecideApart(a.voters, b.voters)) continue;
-                return Note(Tone::kBad,
-                            _("{a} and {b} could decide apart: their majorities need not meet"),
+                return Note(Tone::kBad, _("{a} and {b} can form disjoint majorities"),
                             {{"a", Set(a.voters)}, {"b", Set(b.voters)}}, kApart);
             }
         }
@@ -392,7 +387,7 @@ class Notes {
              index > holder_.commit_index()
                  ? _("Both majorities are needed. Once entry {i} is committed, the leader "
                      "appends C_new.")
-                 : _("Both majorities are needed, for votes and for entries."),
+                 : _("Both majorities are needed, for elections and for commits."),
              {{"i", Text(index)}}, kJoint);
     }
 
@@ -401,8 +396,7 @@ class Notes {
         if (leader == nullptr) return;
         if (!holder_.configuration().IsVoter(holder_.id())) {
             Note(Tone::kNotable,
-                 _("{server} leads without a vote of its own, and steps down once entry {i} is "
-                   "committed"),
+                 _("{server} is no longer a voter, and steps down once entry {i} is committed"),
                  {{"server", view_.translator.Server(holder_.id())},
                   {"i", Text(holder_.configuration_index())}},
                  kLeaderGoes);
@@ -411,8 +405,9 @@ class Notes {
         const Index match = MatchOf(leader->transfer->target);
         const Index last = holder_.log().last_index();
         Note(Tone::kNotable,
-             leader->transfer->told ? _("Leadership goes to {server}: TimeoutNow is sent")
-                                    : _("Leadership goes to {server}: entry {n} of {all}"),
+             leader->transfer->told
+                 ? _("Transferring leadership to {server}: TimeoutNow sent")
+                 : _("Transferring leadership to {server}: {n} of {all} entries replicated"),
              {{"server", view_.translator.Server(leader->transfer->target)},
               {"n", Text(match)},
               {"all", Text(last)}},
@@ -431,9 +426,9 @@ class Notes {
             }
             const Index all = round != nullptr ? round->target : holder_.log().last_index();
             const MsgId phrase =
-                round == nullptr    ? _("{server} learns without a vote: entry {n} of {all}")
-                : !round->caught_up ? _("{server} catches up: round {r}, entry {n} of {all}")
-                                    : _("{server} has caught up, and waits for its vote");
+                round == nullptr    ? _("Learner {server}: {n} of {all} entries replicated")
+                : !round->caught_up ? _("{server} is catching up: round {r}, {n} of {all} entries")
+                                    : _("{server} has caught up and is waiting to be promoted");
             Note(Tone::kPlain, phrase,
                  {{"server", view_.translator.Server(id)},
                   {"r", Text(round == nullptr ? 0 : round->round)},
@@ -456,20 +451,22 @@ class Notes {
             const auto& options = view_.cluster.options().node;
             const bool asks = options.prevote != raft::PreVote::kOff;
             const bool kept_off = asks || options.check_quorum;
-            const MsgId more = asks ? _("PreVote: it asks first, and its term stays.")
-                               : options.check_quorum
-                                   ? _("CheckQuorum: who hears a leader does not listen to it.")
-                                   : _("It can depose leaders with higher terms.");
-            return Note(kept_off ? Tone::kNotable : Tone::kBad,
-                        _("{server} is removed and does not know it: its timer runs"), gaps,
-                        kDisturbs, -1, &more);
+            const MsgId more =
+                asks ? _("With pre-vote, it increments its term only if it could win.")
+                : options.check_quorum
+                    ? _("With CheckQuorum, servers that hear from a leader ignore its RequestVote.")
+                    : _("Its higher terms can force the leader to step down.");
+            return Note(
+                kept_off ? Tone::kNotable : Tone::kBad,
+                _("{server} does not know that it was removed, and its election timer is running"),
+                gaps, kDisturbs, -1, &more);
         }
         if (!shown.IsMember(server.id()) && !own.IsMember(server.id())) return;
         if (own.voters.empty()) return;  // A new server that has no configuration yet.
         Note(Tone::kPlain,
              node.configuration_index() < holder_.configuration_index()
                  ? _("{server} still uses {members} (entry {i})")
-                 : _("{server} already uses {members} (entry {i})"),
+                 : _("{server} uses {members} instead (entry {i})"),
              gaps, kAtOnce);
     }
 
@@ -509,7 +506,7 @@ void DrawMembers(const View& view, const Rect& area) {
     }
     room.min.y =
         DrawGroup(view, canvas, _("Learners"), kCatchUp, holder.configuration().learners, room);
-    room.min.y = DrawGroup(view, canvas, _("Outside"), kMembersOutside, outside, room);
+    room.min.y = DrawGroup(view, canvas, _("Non-members"), kMembersOutside, outside, room);
     if (!wide) notes.min.y = room.min.y + theme.space.tight;
     if (notes.height() >= theme.type.small) {
         BeginPanel("###member-notes", notes, theme.panel, true);

@@ -53,68 +53,64 @@ RoleTransitionText WordsOf(RoleTransition way) {
     switch (way) {
         case RoleTransition::kTimeout:
             return {_("times out, starts election"), _("timeout"),
-                    _("A follower that hears from no leader for an election timeout becomes a "
-                      "candidate: it "
-                      "raises "
-                      "its term, votes for itself and asks the others. TimeoutNow, with which a "
-                      "leader hands "
-                      "over, makes it do so at once."),
+                    _("If its election timer expires, a follower becomes a candidate: it "
+                      "increments its term, votes for itself and sends RequestVote. In a "
+                      "leadership transfer, TimeoutNow makes it do so immediately."),
                     _("paper §5.2, Fig. 4 · dissertation §3.4, Fig. 3.3")};
         case RoleTransition::kAsk:
-            return {_("times out, asks first"), _("timeout"),
-                    _("With PreVote a server first asks whether it could win. Its term stays as it "
-                      "is."),
+            return {_("times out, starts pre-vote"), _("timeout"),
+                    _("With pre-vote, a server first asks whether it could win an election. Its "
+                      "term does not change."),
                     _("dissertation §9.6")};
         case RoleTransition::kPreWon:
-            return {_("a majority would vote for it"), _("majority"),
-                    _("Only now does the term rise, and the election begins."),
+            return {_("wins the pre-vote"), _("majority"),
+                    _("Once a majority has granted its pre-vote, the server increments its term "
+                      "and starts the election."),
                     _("dissertation §9.6")};
         case RoleTransition::kPreLost:
-            return {_("majority refuses, or a leader is heard"), _("refused, or leader"),
-                    _("Who cannot win disturbs nobody: its term has not risen."),
+            return {_("loses the pre-vote or finds a leader"), _("loses, or finds leader"),
+                    _("A server that cannot win does not increment its term, so it does not "
+                      "disrupt the leader."),
                     _("dissertation §9.6")};
         case RoleTransition::kWin:
             return {_("receives votes from a majority"), _("majority"),
-                    _("Votes of a majority in one term make a leader. Each server votes once in a "
-                      "term, so at "
-                      "most one can win it."),
+                    _("A candidate with votes from a majority becomes leader. Each server votes at "
+                      "most once per term, so a term has at most one leader."),
                     _("paper §5.2, Fig. 4 · dissertation §3.4, Fig. 3.3")};
         case RoleTransition::kAgain:
-            return {_("times out, new election (split vote)"), _("split vote"),
-                    _("When nobody gets a majority, the candidates time out and begin again in a "
-                      "higher term. "
-                      "Random timeouts make this rare."),
+            return {_("times out, starts a new election"), _("new election"),
+                    _("If a candidate's timer expires before it wins, for example after a split "
+                      "vote, it tries again. Randomized timeouts make split votes rare."),
                     _("paper §5.2, Fig. 4 · dissertation §3.4, Fig. 3.3")};
         case RoleTransition::kStepBack:
             return {_("discovers current leader or higher term"), _("leader or higher term"),
-                    _("Another one has won this term, or a higher term has begun: the candidate "
-                      "follows."),
+                    _("A candidate becomes a follower when it hears from this term's leader or "
+                      "sees a higher term."),
                     _("paper §5.2, Fig. 4 · dissertation §3.4, Fig. 3.3")};
         case RoleTransition::kDepose:
             return {_("discovers server with higher term"), _("higher term"),
-                    _("Who meets a higher term adopts it and becomes a follower. A leader also "
-                      "steps down when it "
-                      "hears no majority (CheckQuorum), or when it has been removed."),
+                    _("A leader that sees a higher term adopts it and becomes a follower. It also "
+                      "steps down if it stops hearing from a majority (with CheckQuorum), or once "
+                      "its removal is committed."),
                     _("paper §5.1, Fig. 4 · dissertation §3.3, §6.2, §4.2.2")};
         case RoleTransition::kCrash:
             return {_("crashes"), _("crashes"),
-                    _("Only what is on its disk stays: term, vote and log."),
+                    _("Only the state on disk survives: currentTerm, votedFor, the log and any "
+                      "snapshot."),
                     _("paper §5.5, Fig. 2 · dissertation §3.7, §3.8")};
         case RoleTransition::kRestart:
             return {_("restarts"), _("restarts"),
-                    _("Every server starts as a follower, in the term that is on its disk."),
+                    _("A server restarts as a follower, with the term that is on its disk."),
                     _("paper §5.2 · dissertation §3.4, §3.8")};
         case RoleTransition::kPromote:
             return {_("becomes a voter"), _("voter"),
-                    _("A learner receives the log and counts for nothing, until a configuration "
-                      "makes it a "
-                      "voter."),
+                    _("A learner receives the log but does not count toward a majority until a "
+                      "configuration makes it a voter."),
                     _("paper §6 · dissertation §4.2.1")};
         case RoleTransition::kDemote:
-            return {_("becomes a learner"), _("learns"),
-                    _("A newcomer learns before it may vote: it receives the log and counts for "
-                      "nothing. A voter "
-                      "can be made a learner, too."),
+            return {_("becomes a learner"), _("learner"),
+                    _("A new server first catches up as a learner, which receives the log but does "
+                      "not vote. A voter can also be demoted to a learner."),
                     _("paper §6 · dissertation §4.2.1")};
     }
     RAFT_CHECK(false);
@@ -435,12 +431,13 @@ class RoleMachine {
                                 {"server", view_.translator.Server(NodeAt(count.server))},
                                 {"time", TimeText(count.last.at)}};
         lines.push_back(view_.translator.Say(
-            count.times == 0   ? _("It has not happened yet.")
-            : count.times == 1 ? _("Once, {server} at {time}. Click: why?")
-                               : _("{n} times, last {server} at {time}. Click: why?"),
+            count.times == 0 ? _("This transition has not occurred yet.")
+            : count.times == 1
+                ? _("Occurred once: {server} at {time}. Click to see why.")
+                : _("Occurred {n} times, most recently on {server} at {time}. Click to see why."),
             gaps));
         if (way == RoleTransition::kDepose && count.same_term > 0) {
-            lines.push_back(view_.translator.Say(_("{n} of them without a higher term."),
+            lines.push_back(view_.translator.Say(_("In {n} of these, the term did not change."),
                                                  {{"n", std::to_string(count.same_term)}}));
         }
         DrawTooltip(view_, lines);

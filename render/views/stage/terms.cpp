@@ -309,7 +309,7 @@ class TermStrip {
         const float y = head.center().y;
         const float side = Px(22);
         float right = head.max.x;
-        const char* const other = view_.Say(looks_.whole ? _("newest") : _("whole run"));
+        const char* const other = view_.Say(looks_.whole ? _("Latest terms") : _("Whole run"));
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         const float wide = canvas_.MeasureText(other, style).x + 2 * theme_.space.small;
         if (TextButton(view_, "###terms-whole", other,
@@ -318,15 +318,17 @@ class TermStrip {
             looks_.until.reset();
         }
         TooltipForLastItem(
-            view_, view_.Say(looks_.whole ? _("The last terms, each wide enough to read")
-                                          : _("All terms at once, as long as they lasted")));
+            view_,
+            view_.Say(looks_.whole
+                          ? _("Show only the latest terms, wide enough to read")
+                          : _("Show all terms, with widths proportional to their duration")));
         if (view_.controls) right -= wide + theme_.space.tight;
         if (!looks_.whole && blocks_.back().last + 1 < terms_.size()) {
             if (IconButton(view_, "###terms-later", Icon::kCaretRight,
                            {{right - side, y - side / 2}, {right, y + side / 2}}, {.bare = true})) {
                 LookBack(-1);
             }
-            TooltipForLastItem(view_, view_.Say(_("Later terms (wheel)")));
+            TooltipForLastItem(view_, view_.Say(_("Show later terms")));
             right -= side + theme_.space.tight;
         }
         float x = head.min.x;
@@ -352,7 +354,7 @@ class TermStrip {
                        {corner, corner + Vec2{side, side}}, {.bare = true})) {
             LookBack(1);
         }
-        TooltipForLastItem(view_, view_.Say(_("Earlier terms (wheel)")));
+        TooltipForLastItem(view_, view_.Say(_("Show earlier terms")));
     }
 
     // Scrolls back by `by` terms, or forward if negative. Reaching the newest resumes following it.
@@ -414,11 +416,11 @@ class TermStrip {
                          : _("It has been the highest term for {length}."),
                     {{"length", DurationText(static_cast<Micros>(block.to - block.from))}}));
             lines.push_back(
-                Say(_("Terms are a logical clock: each begins with an election, and a "
-                      "server that meets a higher one adopts it.")));
+                Say(_("Terms act as a logical clock. Each begins with an election, and a server "
+                      "that sees a higher term adopts it.")));
         }
         lines.push_back(Say(_("paper §5.1, Fig. 5 · dissertation §3.3, Fig. 3.4")));
-        lines.push_back(Say(_("Click: go to its beginning.")));
+        lines.push_back(Say(_("Click to go to the start of this term.")));
         return lines;
     }
 
@@ -438,12 +440,10 @@ class TermStrip {
             if (!votes.empty()) lines.push_back(votes);
             if (static_cast<double>(term.elected.at) > block.to) {
                 lines.push_back(
-                    Say(_("Its leader was elected when a higher term had begun elsewhere.")));
+                    Say(_("By then, another server had already started a higher term.")));
             }
         } else if (block.last + 1 < terms_.size()) {
-            lines.push_back(
-                Say(_("It ended without a leader: nobody got a majority of the votes "
-                      "before the next election began.")));
+            lines.push_back(Say(_("No candidate won a majority before the next election began.")));
         }
     }
 
@@ -456,14 +456,14 @@ class TermStrip {
         const auto* const counted =
             event == nullptr ? nullptr : RaftEventAs<raft::VoteCounted>(*event);
         if (counted == nullptr) return {};
-        return Say(counted->needed_outgoing > 0
-                       ? _("Votes for it: {n} of the new members ({needed} needed), {m} of the old "
-                           "ones ({wanted} needed).")
-                       : _("Votes for it: {n}, {needed} were needed."),
-                   {{"n", std::to_string(counted->votes)},
-                    {"needed", std::to_string(counted->needed)},
-                    {"m", std::to_string(counted->votes_outgoing)},
-                    {"wanted", std::to_string(counted->needed_outgoing)}});
+        return Say(
+            counted->needed_outgoing > 0
+                ? _("Votes: {n} in C_new ({needed} required) and {m} in C_old ({wanted} required).")
+                : _("Votes: {n} ({needed} required)."),
+            {{"n", std::to_string(counted->votes)},
+             {"needed", std::to_string(counted->needed)},
+             {"m", std::to_string(counted->votes_outgoing)},
+             {"wanted", std::to_string(counted->needed_outgoing)}});
     }
 
     // Draws a term: the hatched election, the period with a leader, and its name above.
