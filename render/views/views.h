@@ -62,14 +62,15 @@ struct ViewSpec {
 };
 
 // All views. Each can be a tab of the dock or the main view. The first two are the defaults of
-// `UiState::stage_view` and `UiState::dock_view`.
+// `UiState::stage_view` and `UiState::dock_view`. Where the logs have a panel of their own, the
+// dock shows `kMainTabs[0]` instead of them.
 inline constexpr ViewSpec kViewSpecs[] = {
     {"ring", _("Cluster"), _("Show the cluster"), _("Enlarge the cluster"),
      _("The servers, their links and the messages in flight."), &DrawRing},
-    {"rules", _("Rules"), _("Show the rules"), _("Enlarge the rules"),
-     _("The rule of Raft that a server has just applied, with its values."), &DrawRules},
     {"logs", _("Logs"), _("Show the logs"), _("Enlarge the logs"),
      _("The log entries of every server."), &DrawLogs},
+    {"rules", _("Rules"), _("Show the rules"), _("Enlarge the rules"),
+     _("The rule of Raft that a server has just applied, with its values."), &DrawRules},
     {"inside", _("Internals"), _("Show server internals"), _("Enlarge server internals"),
      _("How one server processes an input, stage by stage."), &DrawInside},
     {"roles", _("Roles"), _("Show the roles"), _("Enlarge the roles"),

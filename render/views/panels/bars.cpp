@@ -135,7 +135,7 @@ class TopBar {
             }
             if (navigation || view_.ui.start_open) DrawLanguages();
         }
-        DrawPills(std::min(Measure(title) + theme_.space.huge, (right_ - left_) * 0.45F));
+        DrawPills(std::min(Measure(title) + 32 * theme_.scale, (right_ - left_) * 0.45F));
         DrawTitle(title);
     }
 
@@ -289,11 +289,16 @@ class TopBar {
     }
 
     void DrawTitle(const std::string& title) {
+        const float divider = Left(view_.ui.presenting ? 0 : theme_.space.medium).center().x;
         const Rect box = Left(right_ - left_);
         const float room = box.width() - 2 * theme_.space.small;
         if (title.empty() || room < theme_.space.huge) return;
         const TextStyle style{theme_.ink, theme_.type.body,
                               view_.ui.presenting ? FontKind::kSemiBold : FontKind::kRegular};
+        if (!view_.ui.presenting) {
+            canvas_.Line({divider, box.min.y + theme_.space.medium},
+                         {divider, box.max.y - theme_.space.medium}, {theme_.border, theme_.thin});
+        }
         const std::string shown = Ellipsize(canvas_, title, style, room);
         canvas_.Text({box.min.x + theme_.space.small, box.center().y}, shown, style);
         if (InvisibleButtonAt("###title", box) && shown != title) view_.ui.told = title;

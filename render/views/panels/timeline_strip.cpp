@@ -89,7 +89,7 @@ class TimelineStrip {
         DrawActions();
         const float x = XAt(view_.app_state.history.now());
         // Dim the future.
-        canvas_.FillRect({{x, area_.min.y + theme_.thin}, area_.max + Vec2{theme_.line, 0}}, 0,
+        canvas_.FillRect({{x, track_.min.y - theme_.thin}, area_.max + Vec2{theme_.line, 0}}, 0,
                          theme_.panel.WithAlpha(0.55F));
         const float top = track_.min.y - 3 * theme_.scale;
         canvas_.Line({x, top}, {x, track_.max.y + 3 * theme_.scale},
@@ -189,7 +189,7 @@ class TimelineStrip {
     }
 
     // A shorter run fills only part of the strip.
-    static constexpr double kShortestLength = 500'000;
+    static constexpr double kShortestLength = 100'000;
 
     const View& view_;
     const Theme& theme_ = view_.theme;
