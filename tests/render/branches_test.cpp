@@ -61,6 +61,7 @@ TEST_CASE("branches: the bar fits into any window, with any name, in either lang
     for (const float width : {1024.0F, 1280.0F, 1920.0F}) {
         for (const char* name : {"main", "what would have happened without the second crash"}) {
             HeadlessScreen screen({width, 768});
+            screen.ui.timeline_open = true;
             screen.ui.language = width > 1100 ? kChinese : raft::Language::kEnglish;
             screen.Play("run 300ms\nrename \"" + std::string(name) + "\"\nback\n");
             screen.Frame();
@@ -80,6 +81,7 @@ TEST_CASE("branches: the bar fits into any window, with any name, in either lang
 
 TEST_CASE("branches: the bar shows a warning only in the past") {
     HeadlessScreen screen;
+    screen.ui.timeline_open = true;
     screen.Play("run 300ms\n");
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("In the past"));
@@ -90,6 +92,7 @@ TEST_CASE("branches: the bar shows a warning only in the past") {
 
 TEST_CASE("branches: undo and redo are enabled only when they are possible") {
     HeadlessScreen screen;
+    screen.ui.timeline_open = true;
     screen.app_state.undo = "crash S3";
     screen.Frame();
     CHECK(ClickItem(screen, Bar(screen), {"###redo"}).empty());
@@ -107,6 +110,7 @@ TEST_CASE("branches: undo and redo are enabled only when they are possible") {
 
 TEST_CASE("branches: the fit, zoom, follow and close buttons") {
     HeadlessScreen screen;
+    screen.ui.timeline_open = true;
     screen.Play("run 1s\n");
     screen.Frame();
     ClickItem(screen, Bar(screen), {"###fit"});
@@ -130,6 +134,7 @@ TEST_CASE("branches: the fit, zoom, follow and close buttons") {
 
 TEST_CASE("branches: the bookmark button asks for a name, and suggests the current time") {
     HeadlessScreen screen;
+    screen.ui.timeline_open = true;
     screen.Play("run 300ms\n");
     screen.Frame();
     ClickItem(screen, Bar(screen), {"###bookmark"});

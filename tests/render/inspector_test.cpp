@@ -57,7 +57,7 @@ TEST_CASE("inspector: links, entries, events and messages have their titles") {
     CHECK(screen.ShowsText("#999 · no longer in flight"));
     screen.ui.selected = {raft::course::TargetKind::kServer, 7, 0};
     screen.Frame();
-    CHECK(screen.ShowsText("to look inside."));
+    CHECK(screen.ShowsText("to see its state."));
 }
 
 TEST_CASE("inspector: what a step has changed is marked, with the old value") {
@@ -66,14 +66,14 @@ TEST_CASE("inspector: what a step has changed is marked, with the old value") {
     CHECK_FALSE(screen.ShowsText("was 0"));
     screen.Play("timeout S1\n");
     screen.Frame();
-    CHECK(screen.ShowsText("was nobody"));
+    CHECK(screen.ShowsText("was none"));
     CHECK(screen.ShowsText("was 0"));
     // It stays until the next step, which has other changes.
     screen.Frame();
-    CHECK(screen.ShowsText("was nobody"));
+    CHECK(screen.ShowsText("was none"));
     screen.Play("put x 1 to S2\n");
     screen.Frame();
-    CHECK_FALSE(screen.ShowsText("was nobody"));
+    CHECK_FALSE(screen.ShowsText("was none"));
     screen.ui.selected = {raft::course::TargetKind::kServer, 1, 0};
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("was 0"));
@@ -82,7 +82,7 @@ TEST_CASE("inspector: what a step has changed is marked, with the old value") {
 TEST_CASE("inspector: the disk of a paused server can be edited from here") {
     HeadlessScreen screen;
     Look(screen, "cluster 3\npause S3\n", {raft::course::TargetKind::kServer, 2, 0});
-    ClickItem(screen, screen.Layout().inspector, {"###edit-disk"});
+    ClickItem(screen, screen.Layout().stage, {"###edit-disk"});
     CHECK(screen.ui.editing == std::optional<Slot>(2));
 }
 
@@ -93,9 +93,9 @@ TEST_CASE("tooltip: appears when the pointer rests on an object") {
     screen.MoveTo(screen.Ring().nodes[3]);
     screen.Frame();
     CHECK(screen.ui.hovered == raft::course::Target{raft::course::TargetKind::kServer, 3, 0});
-    CHECK_FALSE(screen.ShowsText("only its disk is left"));
+    CHECK_FALSE(screen.ShowsText("only its persistent state"));
     screen.Frame();
-    CHECK(screen.ShowsText("only its disk is left"));
+    CHECK(screen.ShowsText("only its persistent state"));
 }
 
 TEST_CASE("tooltip: closes after a timeout, on a click, and when a dialog opens") {
@@ -106,15 +106,15 @@ TEST_CASE("tooltip: closes after a timeout, on a click, and when a dialog opens"
     const auto says = [&](float move) {
         screen.MoveTo(at + Vec2{move, 0});
         for (int i = 0; i < 3; ++i) screen.Frame();
-        return screen.ShowsText("only its disk is left");
+        return screen.ShowsText("only its persistent state");
     };
     CHECK(says(0));
     for (int i = 0; i < 60 * 9; ++i) screen.Frame();
-    CHECK_FALSE(screen.ShowsText("only its disk is left"));
+    CHECK_FALSE(screen.ShowsText("only its persistent state"));
     CHECK(says(1));
     screen.Click(at);
     for (int i = 0; i < 70; ++i) screen.Frame();
-    CHECK_FALSE(screen.ShowsText("only its disk is left"));
+    CHECK_FALSE(screen.ShowsText("only its persistent state"));
     CHECK(says(2));
     screen.ui.settings_open = true;
     CHECK_FALSE(says(3));

@@ -36,7 +36,7 @@ TEST_CASE("logs: a click selects an entry, or left of them its server") {
     HeadlessScreen screen;
     Show(screen, "run until leader\nrun until commit 1\n");
     // Below the panel's head and the indices.
-    const Vec2 row = screen.Layout().stage.min + Vec2{0, 46 + 22 + 20};
+    const Vec2 row = screen.Layout().stage.min + Vec2{0, 38 + 22 + 20};
     screen.Click(row + Vec2{68 + 30, 0});
     CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kEntry, 0, 1});
     screen.Click(row + Vec2{30, 0});

@@ -139,7 +139,9 @@ TEST_CASE("palette: a Raft term finds the action for it, in both languages") {
                                        {"分区", "Partition"},
                                        {"joint consensus", "Change voters by joint consensus"},
                                        {"联合共识", "Change voters by joint consensus"}}) {
-        CHECK_MESSAGE(OpenPalette(query).ShowsText(title), std::string(query));
+        const std::string typed = query;
+        const bool found = OpenPalette(query).ShowsText(title);
+        CHECK_MESSAGE(found, typed);
     }
 }
 

@@ -17,7 +17,7 @@ void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
     // Use the widest panel, so that no text is truncated.
     screen.ui.stage_view = ViewById("inspector");
-    screen.ui.timeline_open = false;
+    screen.ui.caption_open = false;
     screen.Frame();
     screen.Frame();
 }
@@ -73,12 +73,14 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
 TEST_CASE("event list: a click on a line asks why, on the stage and in the panel") {
     HeadlessScreen screen;
     Show(screen, kTwoLeaders);
-    screen.ui.stage_view = ViewById("story");
-    screen.Frame();
-    const ScreenLayout layout = screen.Layout();
-    for (const Rect& panel : {layout.stage, layout.story}) {
+    screen.ui.dock_view = ViewById("story");
+    for (const bool enlarged : {false, true}) {
+        screen.ui.stage_view = enlarged ? ViewById("story") : ViewById("ring");
         screen.ui.asked_event.reset();
-        const auto intents = screen.Click({panel.center().x, panel.max.y - 40});
+        screen.Frame();
+        screen.Frame();
+        const Rect panel = enlarged ? screen.Layout().stage : screen.Layout().dock;
+        const auto intents = screen.Click({panel.center().x, panel.min.y + 90});
         REQUIRE(intents.size() == 1);
         CHECK(std::holds_alternative<Select>(intents[0]));
         CHECK(screen.ui.asked_event.has_value());
@@ -87,6 +89,7 @@ TEST_CASE("event list: a click on a line asks why, on the stage and in the panel
 
 TEST_CASE("event list: without events, it explains how to start") {
     HeadlessScreen screen;
+    screen.ui.dock_view = ViewById("story");
     screen.Frame();
     CHECK(screen.ShowsText("Nothing has happened yet."));
 }

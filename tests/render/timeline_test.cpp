@@ -35,6 +35,7 @@ struct TimelineFixture {
 
     explicit TimelineFixture(const char* script = kRun) {
         screen.Play(script);
+        screen.ui.timeline_open = true;
         screen.ui.timeline_height = 200;
         screen.Frame();
         screen.Frame();

@@ -25,8 +25,8 @@ TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a
     HeadlessScreen screen;
     screen.Play(kStuck);
     Settle(screen);
-    CHECK(screen.ShowsText("Why is C1 not answered? S2 is down (since 100ms)."));
-    ClickItem(screen, screen.Layout().top, {"stall", "###badge"});
+    CHECK(screen.ShowsText("No progress: why?"));
+    ClickItem(screen, screen.Layout().top, {"###badge"});
     Settle(screen);
     CHECK(screen.ShowsText("The link S1"));
     for (const Intent& intent : ClickItem(screen, screen.Layout().dock, {"###restart S2"})) {
@@ -52,7 +52,7 @@ TEST_CASE("why not: opens from the crown, a client, an entry, an empty slot or a
     ClickItem(screen, screen.Layout().stage, {"###client 1"});
     CHECK(std::exchange(screen.ui.why_not, {}) ==
           Goal{.kind = kAnswered, .client = raft::ClientId{1}});
-    const Vec2 first = screen.Layout().dock.min + Vec2{95, 85};
+    const Vec2 first = screen.Layout().logs.min + Vec2{95, 39};
     screen.Click(first);
     CHECK_FALSE(screen.ui.why_not);
     screen.Click(first + Vec2{54, 0});
