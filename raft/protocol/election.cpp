@@ -61,7 +61,7 @@ CountVerdict Node::RecordVote(VoteReplies& votes, NodeId voter, bool granted) co
 void Node::BecomeLeader() {
     RAFT_CHECK(role() == Role::kCandidate);
     InitLeaderState();
-    Emit(RoleChanged{Role::kCandidate, Role::kLeader, current_term_, RoleReason::kWonElection});
+    EmitElectionWon();
     SetLeader(id_);
     if (!options_.noop || HasBug(Bug::kNoopAsHeartbeat)) return Heartbeat();
 

@@ -52,6 +52,10 @@ struct RoleChanged {
     Role to = Role::kFollower;
     Term term = 0;
     RoleReason reason = RoleReason::kStarted;
+    std::uint32_t votes = 0;           // kWonElection: the votes granted by Configuration::voters.
+    std::uint32_t voters = 0;          // kWonElection: the number of those voters.
+    std::uint32_t votes_outgoing = 0;  // The same two for C_old if joint; otherwise 0.
+    std::uint32_t voters_outgoing = 0;
 };
 
 // currentTerm increased, and votedFor was reset (§5.1).

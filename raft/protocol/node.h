@@ -440,6 +440,7 @@ class Node {
 
     // trace.cpp: builds the events that take more than one line.
     void Ignore(const Message& message, IgnoreReason reason);  // Only emits MessageIgnored.
+    void EmitElectionWon();
     void EmitVote(const Message& message, const RequestVote& request, VoteVerdict verdict);
     void EmitVoteCount(NodeId voter, bool granted, CountVerdict verdict, bool pre);
     void EmitAppend(const Message& message, const AppendEntries& request, AppendVerdict verdict,

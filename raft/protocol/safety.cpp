@@ -157,15 +157,14 @@ void SafetyMonitor::CheckCompleteness(const Node& leader) {
     if (!term.has_value()) return;
     const EntryId id{*term, earlier->index};
     if (leader.log().Matches(id)) return;
-    Report(
-        Property::kLeaderCompleteness, leader.id(),
-        FormatText(
-            _("{server} leads term {term} without {entry}, which was committed in term {earlier}"),
-            {{"server", PrintServer(leader.id())},
-             {"term", leader.current_term()},
-             {"entry", NameOf(id)},
-             {"earlier", earlier->term}}),
-        EventOfCommit(id.index));
+    Report(Property::kLeaderCompleteness, leader.id(),
+           FormatText(_("{server} is leader of term {term} but lacks {entry}, which was committed "
+                        "in term {earlier}"),
+                      {{"server", PrintServer(leader.id())},
+                       {"term", leader.current_term()},
+                       {"entry", NameOf(id)},
+                       {"earlier", earlier->term}}),
+           EventOfCommit(id.index));
 }
 
 void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& change) {
@@ -174,14 +173,13 @@ void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& chan
     if (change.reason == LogReason::kCompacted || change.reason == LogReason::kInstalled) return;
     if (change.reason == LogReason::kConflict || change.reason == LogReason::kDropped) {
         if (node.role() == Role::kLeader) {
-            Report(
-                Property::kLeaderAppendOnly, node.id(),
-                FormatText(
-                    _("{server} removed entries from index {index} on while leading term {term}"),
-                    {{"server", PrintServer(node.id())},
-                     {"index", change.first_changed},
-                     {"term", node.current_term()}}),
-                0);
+            Report(Property::kLeaderAppendOnly, node.id(),
+                   FormatText(_("{server} deleted entries from index {index} onward while it was "
+                                "leader of term {term}"),
+                              {{"server", PrintServer(node.id())},
+                               {"index", change.first_changed},
+                               {"term", node.current_term()}}),
+                   0);
         }
         return;
     }
@@ -218,7 +216,7 @@ bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, con
         const Entry& known = committed_.At(index);
         if (known.term == entry.term && SameContent(known, entry)) return true;
         Report(Property::kStateMachineSafety, context.node.id(),
-               FormatText(_("{server} commits {entry} where {first} committed {other}"),
+               FormatText(_("{server} committed {entry} where {first} committed {other}"),
                           {{"server", PrintServer(context.node.id())},
                            {"entry", Contrast(index, entry, known)},
                            {"first", PrintServer(FirstToCommit(index))},
@@ -231,15 +229,14 @@ bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, con
     for (const EarlyApply& early : early_) {
         if (early.index != index) continue;
         if (early.entry.term == entry.term && SameContent(early.entry, entry)) continue;
-        Report(
-            Property::kStateMachineSafety, early.server,
-            FormatText(_("{early} applied {applied} before it was committed, and {server} commits "
-                         "{entry} there"),
-                       {{"early", PrintServer(early.server)},
-                        {"applied", Contrast(index, early.entry, entry)},
-                        {"server", PrintServer(context.node.id())},
-                        {"entry", Contrast(index, entry, early.entry)}}),
-            early.number);
+        Report(Property::kStateMachineSafety, early.server,
+               FormatText(_("{early} applied {applied} before it was committed, and {server} "
+                            "committed {entry} at that index"),
+                          {{"early", PrintServer(early.server)},
+                           {"applied", Contrast(index, early.entry, entry)},
+                           {"server", PrintServer(context.node.id())},
+                           {"entry", Contrast(index, entry, early.entry)}}),
+               early.number);
     }
     return true;
 }
@@ -251,7 +248,7 @@ void SafetyMonitor::CheckInstalled(const EventContext& context, Index index) {
     if (!known.has_value() || *known == last.term) return;
     Report(
         Property::kStateMachineSafety, context.node.id(),
-        FormatText(_("{server} installs a snapshot up to {last} where {first} committed {other}"),
+        FormatText(_("{server} installed a snapshot up to {last} where {first} committed {other}"),
                    {{"server", PrintServer(context.node.id())},
                     {"last", NameOf(last)},
                     {"first", PrintServer(FirstToCommit(index))},
@@ -267,7 +264,7 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
     const bool known = index >= committed_.first_index() && index <= committed_.last_index();
     if (known && clashes(committed_.At(index))) {
         Report(Property::kStateMachineSafety, server,
-               FormatText(_("{server} applies {entry} where {first} committed {other}"),
+               FormatText(_("{server} applied {entry} where {first} committed {other}"),
                           {{"server", PrintServer(server)},
                            {"entry", Contrast(index, entry, committed_.At(index))},
                            {"first", PrintServer(FirstToCommit(index))},
@@ -277,7 +274,7 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
     for (const EarlyApply& early : early_) {
         if (early.index != index || early.server == server || !clashes(early.entry)) continue;
         Report(Property::kStateMachineSafety, server,
-               FormatText(_("{server} applies {entry} where {early} applied {other}"),
+               FormatText(_("{server} applied {entry} where {early} applied {other}"),
                           {{"server", PrintServer(server)},
                            {"entry", Contrast(index, entry, early.entry)},
                            {"early", PrintServer(early.server)},

@@ -30,6 +30,19 @@ void Node::Ignore(const Message& message, IgnoreReason reason) {
 
 // ---- Elections ----
 
+// Call after InitLeaderState.
+void Node::EmitElectionWon() {
+    const auto votes_in = [&](const std::vector<NodeId>& voters) {
+        return static_cast<std::uint32_t>(std::ranges::count_if(
+            leader_state().votes, [&](NodeId id) { return Contains(voters, id); }));
+    };
+    const Configuration& config = configuration();
+    Emit(RoleChanged{Role::kCandidate, Role::kLeader, current_term_, RoleReason::kWonElection,
+                     votes_in(config.voters), static_cast<std::uint32_t>(config.voters.size()),
+                     votes_in(config.outgoing),
+                     static_cast<std::uint32_t>(config.outgoing.size())});
+}
+
 // Call before the vote is recorded.
 void Node::EmitVote(const Message& message, const RequestVote& request, VoteVerdict verdict) {
     VoteJudged event{{message.from, message.term, request.last_log}, verdict, ballot()};

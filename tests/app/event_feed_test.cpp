@@ -126,7 +126,8 @@ TEST_CASE("text: classroom labels preserve plurals, capitals, property names and
     };
     CHECK(said("Leaders of two terms: S3's logs, S12's log.", raft::Language::kEnglish) ==
           "Class monitors of two school terms: Charlie's notebooks, S12's notebook.");
-    const std::string same = "Leader Completeness holds in currentTerm; \"crash S3\"";
+    const std::string same =
+        "Leader Completeness holds in currentTerm; bug commit-own-log; \"crash S3\"";
     CHECK(said(same.c_str(), raft::Language::kEnglish) == same);
     CHECK(said("S3 当选任期 4 的领导者，S1 的日志更旧", kChinese) ==
           "查理当选学期 4 的班长，爱丽丝的笔记本更旧");

@@ -67,7 +67,7 @@ says "provide info-level logs of etcd" explain /dev/zero
 head -c 2000 "$logs/etcd/s1.log.gz" >half.gz
 says "half.gz: only the first" explain half.gz "$logs/etcd/s2.log.gz"
 "$program" explain plain -o night.raft >/dev/null
-says "does not know enough" drive < <(cat night.raft; echo why not leader)
+says "does not contain enough" drive < <(cat night.raft; echo why not leader)
 says "do not say what this view shows" render night.raft --figure logs -o logs.svg
 "$program" render night.raft --figure diagram -o night.svg >/dev/null
 for word in ">cut off<" ">ended<" ">?<"; do grep -qF "$word" night.svg || fail "no $word in the diagram"; done

@@ -79,7 +79,7 @@ TEST_CASE("script runner: a failure reports its line and the actual state") {
     CHECK(ProblemOf("run 10ms\nexpect leader\n").starts_with("line 2: expected \"leader\""));
     CHECK(ProblemOf("crash S1\n\ncrash S1\n").starts_with("line 3: "));
     CHECK(ProblemOf("run until S1 term 9 within 50ms\n") ==
-          "line 1: \"S1 term 9\" did not come true within 50ms: S1 is in term 0");
+          "line 1: \"S1 term 9\" did not become true within 50ms: S1 is in term 0");
     CHECK(ProblemOf("at 5ms restart S1\nrun 10ms\n") ==
           "line 2: \"at 5ms restart S1\": S1 is running; crash it first");
     CHECK(ProblemOf("set clock manual\nstep\n") == "line 2: nothing is left to happen");

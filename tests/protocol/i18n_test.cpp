@@ -67,9 +67,9 @@ TEST_CASE("i18n: an argument is either language-independent or translated") {
 
     const LocalizedText differs =
         FormatText(_("expected \"{condition}\", but {found}"),
-                   {{"condition", "leader"}, {"found", _("no server leads")}});
-    CHECK(differs.english() == "expected \"leader\", but no server leads");
-    CHECK(differs.In(kChinese) == "应为“leader”，但是没有领导者");
+                   {{"condition", "leader"}, {"found", _("there is no leader")}});
+    CHECK(differs.english() == "expected \"leader\", but there is no leader");
+    CHECK(differs.In(kChinese) == "应为“leader”，但是当前没有领导者");
 }
 
 TEST_CASE("i18n: a formatted text can be an argument, and is not expanded again") {

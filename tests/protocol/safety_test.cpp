@@ -133,7 +133,7 @@ TEST_CASE("leader completeness: a leader that lacks a committed entry is a viola
     servers.ShowElected(S3);
     REQUIRE(servers.Violated() == Violated{Property::kLeaderCompleteness});
     CHECK(servers.monitor.violations()[0].detail.english() ==
-          "S3 leads term 3 without entry 2 (term 1), which was committed in term 1");
+          "S3 is leader of term 3 but lacks entry 2 (term 1), which was committed in term 1");
 }
 
 TEST_CASE("leader completeness: applies only to leaders of later terms") {
@@ -174,7 +174,7 @@ TEST_CASE("state machine safety: another entry committed at the same index is a 
     servers.ShowCommit(S2, 1, 2);
     REQUIRE(servers.Violated() == Violated{Property::kStateMachineSafety});
     CHECK(servers.monitor.violations()[0].detail.english() ==
-          "S2 commits entry 2 (term 3) where S1 committed entry 2 (term 2)");
+          "S2 committed entry 2 (term 3) where S1 committed entry 2 (term 2)");
 }
 
 TEST_CASE("violation: names the server that first committed the entry") {
@@ -192,9 +192,9 @@ TEST_CASE("violation: names the server that first committed the entry") {
     const auto& violations = servers.monitor.violations();
     REQUIRE(violations.size() == 2);
     CHECK(violations[0].detail.english() ==
-          "S3 commits entry 2 (term 2) where S2 committed entry 2 (term 1)");
+          "S3 committed entry 2 (term 2) where S2 committed entry 2 (term 1)");
     CHECK(violations[1].detail.english() ==
-          "S4 commits entry 3 (term 3) where S1 committed entry 3 (term 1)");
+          "S4 committed entry 3 (term 3) where S1 committed entry 3 (term 1)");
 }
 
 TEST_CASE("violation: shows how two entries with the same index and term differ") {
@@ -238,11 +238,11 @@ TEST_CASE("violation: shows how two entries with the same index and term differ"
         }
         REQUIRE(details.size() == 6);
         CHECK(details[0] == "S2 holds " + second + " where S1 holds " + first);
-        CHECK(details[1] == "S3 applied " + second + " before it was committed, and S1 commits " +
-                                first + " there");
-        CHECK(details[2] == "S2 commits " + second + " where S1 committed " + first);
-        CHECK(details[3] == "S4 applies " + second + " where S1 committed " + first);
-        CHECK(details[4] == "S5 applies " + first + " where S3 applied " + second);
+        CHECK(details[1] == "S3 applied " + second + " before it was committed, and S1 committed " +
+                                first + " at that index");
+        CHECK(details[2] == "S2 committed " + second + " where S1 committed " + first);
+        CHECK(details[3] == "S4 applied " + second + " where S1 committed " + first);
+        CHECK(details[4] == "S5 applied " + first + " where S3 applied " + second);
     }
 }
 

@@ -62,11 +62,11 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     screen.ui.stage_view = ViewById("story");
     screen.Frame();
     screen.Frame();
-    CHECK(screen.ShowsText("The same went to S3."));
+    CHECK(screen.ShowsText("Also sent to S3."));
     screen.ui.asked_event = sent.alike.front().event.id;
     screen.Frame();
     screen.Frame();
-    CHECK_FALSE(screen.ShowsText("The same went to S3."));
+    CHECK_FALSE(screen.ShowsText("Also sent to S3."));
     CHECK(screen.ShowsText("to S3"));
 }
 
@@ -99,7 +99,7 @@ TEST_CASE("why: the chain leads through vote, request and timer to the command, 
     Show(screen, kTwoLeaders);
     screen.ui.asked_event = LastElection(screen);
     screen.Frame();
-    for (const char* said : {"received RequestVoteReply", "election timer ran out", "S1 crashed.",
+    for (const char* said : {"received RequestVoteReply", "election timer expired", "S1 crashed.",
                              "Command: crash S1", "root", "paper §5.", "dissertation §3."}) {
         CHECK_MESSAGE(screen.ShowsText(said), std::string(said));
     }

@@ -186,8 +186,8 @@ TEST_CASE("client: under set requests manual a request arrives only when it is d
     CHECK(ErrorFrom(cluster, "deliver request 1 to S1").ends_with("requests manual\" first"));
 
     Do(cluster, {"set requests manual", "run 100ms", "expect log S1 [1]"});
-    CHECK(ErrorFrom(cluster, "deliver request 1 to S2") == "request 1 is not on its way to S2");
-    CHECK(ErrorFrom(cluster, "deliver request 3 to S1") == "request 3 is not on its way to S1");
+    CHECK(ErrorFrom(cluster, "deliver request 1 to S2") == "request 1 is not in flight to S2");
+    CHECK(ErrorFrom(cluster, "deliver request 3 to S1") == "request 3 is not in flight to S1");
     Do(cluster, {"deliver request 2 to S1", "run 100ms", "expect log S1 [1 1:y=2@C1]"});
     CHECK(Last(cluster).status == RequestStatus::kDone);
 

@@ -219,7 +219,7 @@ TEST_CASE("given: sets a server's state, including its disk and state machine") 
           std::string::npos);
 }
 
-TEST_CASE("time: run, step and at advance it exactly, and step fails if nothing is due") {
+TEST_CASE("time: run, step and at advance it exactly, and step fails if no event is scheduled") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run 12500us"});
     CHECK(cluster.now() == 12'500);
@@ -232,8 +232,8 @@ TEST_CASE("time: run, step and at advance it exactly, and step fails if nothing 
     CHECK_FALSE(cluster.server(kS1).up());
     CHECK(All<LifecycleEvent>(cluster).size() == 1);
     Cluster still = ManualCluster(3);
-    CHECK(ErrorFrom(still, "step") == "nothing is due");
-    CHECK(ErrorFrom(still, "step stage") == "nothing is due");
+    CHECK(ErrorFrom(still, "step") == "no event is scheduled");
+    CHECK(ErrorFrom(still, "step stage") == "no event is scheduled");
     const auto run_later = At{kSecond, RunFor{kSecond}};
     CHECK(still.Do(run_later).error().english().find("cannot wait") != std::string::npos);
 }

@@ -48,12 +48,13 @@ TEST_CASE("conditions: each kind evaluates correctly") {
 TEST_CASE("expect: a failure reports the actual state") {
     Cluster cluster = WithLeader();
     const EventId last = cluster.last_event();
-    CHECK(ErrorFrom(cluster, "expect leader S2") == "expected \"leader S2\", but S1 leads term 1");
+    CHECK(ErrorFrom(cluster, "expect leader S2") ==
+          "expected \"leader S2\", but S1 is the leader of term 1");
     CHECK(ErrorFrom(cluster, "expect S2 candidate") ==
           "expected \"S2 candidate\", but S2 is a follower");
     CHECK(ErrorFrom(cluster, "expect S2 term 3") == "expected \"S2 term 3\", but S2 is in term 1");
-    CHECK(ErrorFrom(cluster, "expect log S2 [1 2]") == "the log of S2 is [1]");
-    CHECK(ErrorFrom(cluster, "expect log S2 [1:x=1]") == "the log of S2 is [1:noop]");
+    CHECK(ErrorFrom(cluster, "expect log S2 [1 2]") == "S2's log is [1]");
+    CHECK(ErrorFrom(cluster, "expect log S2 [1:x=1]") == "S2's log is [1:noop]");
     CHECK(ErrorFrom(cluster, "expect state S1 x=1") == "x is none in the state machine of S1");
     CHECK(ErrorFrom(cluster, "expect members S1 {S1 S2}") ==
           "the configuration of S1 is {S1 S2 S3}");
@@ -81,7 +82,7 @@ TEST_CASE("expect log: compares the contents of entries if they are given") {
     Do(cluster, {"put x 1 no-session", "increment n 5 no-session", "delete x no-session",
                  "expect log S1 [1 1 1 1]", "expect log S1 [1:noop 1:x=1 1:n+=5 1:-x]"});
     CHECK(ErrorFrom(cluster, "expect log S1 [1 1:x=2 1 1]") ==
-          "the log of S1 is [1:noop 1:x=1 1:n+=5 1:-x]");
+          "S1's log is [1:noop 1:x=1 1:n+=5 1:-x]");
 }
 
 TEST_CASE("run until: stops at the first event after which the condition holds") {
@@ -101,7 +102,7 @@ TEST_CASE("run until sent: counts only messages that are sent from now on") {
     Do(cluster, {"run until sent AppendEntries"});
     CHECK(cluster.now() > before);
     CHECK(cluster.now() <= before + 50 * kMillisecond);
-    CHECK(ErrorFrom(cluster, "run until sent RequestVote within 1s").find("did not come true") !=
+    CHECK(ErrorFrom(cluster, "run until sent RequestVote within 1s").find("did not become true") !=
           std::string::npos);
     // It also works with recording off.
     cluster.SetRecording(false);
@@ -114,8 +115,8 @@ TEST_CASE("run until: a failure leaves the cluster unchanged") {
     Cluster cluster({.voters = 3, .learners = 0, .spare = 0});
     Do(cluster, {"run 200ms", "isolate S1", "isolate S2"});
     const std::string before = Trace(cluster);
-    CHECK(ErrorFrom(cluster, "run until commit 9 within 2s").find("within 2s: committed are S1") !=
-          std::string::npos);
+    CHECK(ErrorFrom(cluster, "run until commit 9 within 2s")
+              .find("within 2s: the commitIndex values are S1") != std::string::npos);
     CHECK(Trace(cluster) == before);
     Cluster led({.voters = 3, .learners = 0, .spare = 0});
     Do(led, {"run until leader", "run 200ms"});
@@ -124,7 +125,7 @@ TEST_CASE("run until: a failure leaves the cluster unchanged") {
     CHECK(Trace(led) == trace_before);
     Cluster still = ManualCluster(3);
     CHECK(ErrorFrom(still, "run until leader") ==
-          "\"leader\" did not come true and nothing is left to happen: no server leads");
+          "\"leader\" did not become true, and no more events are scheduled: there is no leader");
 }
 
 TEST_CASE("violation: is recorded with its cause, and can be expected") {

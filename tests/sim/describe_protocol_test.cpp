@@ -46,42 +46,41 @@ std::vector<Row> ElectionRows() {
     own.pre = true;
     return {
         {MakeNodeEvent(S3, ForLeader(VoteVerdict::kLeaderHeard)), "vote-refused",
-         "S3 refused its vote to S5: it heard its leader 12ms ago, less than the minimum election "
-         "timeout.",
+         "S3 ignored S5's RequestVote: it heard from a leader 12ms ago, within the minimum "
+         "election timeout.",
          "§6", "§4.2.3"},
         {MakeNodeEvent(S3, ForLeader(VoteVerdict::kLeads, true)), "prevote-refused",
-         "S3 would not vote for S5: it led term 3 itself.", "", "§9.6"},
+         "S3 rejected S5's PreVote: it was itself the leader of term 3.", "", "§9.6"},
         {MakeNodeEvent(S3, ForLeader(VoteVerdict::kRestarted)), "vote-refused",
-         "S3 refused its vote to S5: it had restarted 12ms ago, and may have promised a leader "
-         "before that to vote for nobody now.",
+         "S3 ignored S5's RequestVote: it restarted 12ms ago, and a leader's lease might still "
+         "depend on it.",
          "§8", "§6.4.1"},
         {MakeNodeEvent(S3, Asked(true, false, {1, 1})), "prevote",
-         "S3 would vote for S5 in term 3: both logs ended at (term 1, index 1).", "", "§9.6"},
+         "S3 granted S5 a pre-vote for term 3: both logs ended at (term 1, index 1).", "", "§9.6"},
         {MakeNodeEvent(S3, Asked(false, true, {1, 1})), "vote",
-         "S3 granted its vote of term 3 to S5, though it heard a leader: that leader had asked for "
-         "this election itself, and both logs ended at (term 1, index 1).",
-         "", "§3.10"},
+         "S3 voted for S5 in term 3 despite a recent heartbeat: this was a leadership transfer, "
+         "and both logs ended at (term 1, index 1).",
+         "", "§3.10, §4.2.3"},
         {MakeNodeEvent(S3, Asked(false, false, {})), "vote",
-         "S3 granted its vote of term 3 to S5 without a look at the logs: S5's log was empty, its "
-         "own ended at (term 1, index 1), which was of a later term.",
+         "S3 voted for S5 in term 3 although S5's log was less up-to-date (lastLogTerm 0 < 1). "
+         "This is an injected bug.",
          "§5.4.1", "§3.6.1"},
         {MakeNodeEvent(S1, joint), "vote-counted",
-         "S1 counted the vote of S3 in term 2: 2 of the 3 that it needed, and 1 of 2 of the old "
-         "voters.",
+         "S1 received S3's vote in term 2: 2 of 3 required votes in the new configuration, 1 of 2 "
+         "in the old.",
          "§5.2", "§3.4"},
         {MakeNodeEvent(S1, own), "prevote-counted",
-         "S1 would vote for itself in term 2: 1 of the 3 that it needed.", "", "§9.6"},
+         "S1 counted its own pre-vote for term 2: 1 of 3 required pre-votes.", "", "§9.6"},
         {MakeNodeEvent(S1, RoleChanged{Role::kFollower, Role::kPreCandidate, 2,
                                        RoleReason::kElectionTimeout}),
          "role",
-         "S1 heard from no leader for an election timeout and became a pre-candidate: still in "
-         "term "
-         "2, it asked who would vote for it.",
+         "S1's election timeout elapsed, so it became a pre-candidate and requested pre-votes, "
+         "still in term 2.",
          "", "§9.6"},
         {MakeNodeEvent(S1, RoleChanged{Role::kLeader, Role::kFollower, 2, RoleReason::kNoQuorum}),
          "role",
-         "S1 had heard from no majority of the voters for an election timeout, so it gave up "
-         "leading term 2 and became a follower.",
+         "S1 stepped down as leader of term 2: it had not heard from a majority for an election "
+         "timeout.",
          "", "§6.2"},
     };
 }
@@ -97,36 +96,31 @@ std::vector<Row> SnapshotRows() {
     write.snapshot_index = 5;
     return {
         {MakeNodeEvent(S1, SnapshotTaken{{1, 5}, 300}), "snapshot",
-         "S1 took a snapshot of its state machine after (term 1, index 5), 300 bytes, in place of "
-         "the log up to there.",
+         "S1 took a snapshot of its state machine up to (term 1, index 5), 300 bytes in size.",
          "§7", "§5.1"},
         {MakeNodeEvent(S3, out), "snapshot-chunk",
-         "S3 did not take the chunk of S1's snapshot up to (term 1, index 5): it began at byte "
-         "128, but S3 had 64 bytes of it.",
+         "S3 rejected a chunk of S1's snapshot up to (term 1, index 5): its offset was 128, but S3 "
+         "expected 64.",
          "Fig. 13", "Fig. 5.3"},
         {MakeNodeEvent(S3, kept), "snapshot-installed",
-         "S3 installed the snapshot of S1 up to (term 1, index 5); its log held that entry, so "
-         "what follows it stayed, and was not committed by this.",
+         "S3 installed S1's snapshot up to (term 1, index 5). Its log contained that entry, so it "
+         "kept any entries after it.",
          "§7", "§5.1"},
         {MakeNodeEvent(S1, needs), "progress",
-         "S1 had compacted away index 2, which S3 needs next, and began to send it the snapshot up "
-         "to index 5, 300 bytes.",
+         "S1 had already discarded entry 2, so it began sending S3 its snapshot up to index 5 (300 "
+         "bytes).",
          "§7", "§5.1"},
         {MakeNodeEvent(S3, LogChanged{LogReason::kCompacted, 1, 5, 6, 7, 2}), "log",
-         "A snapshot took the place of indices 1 to 5 in S3's log, which began at index 6 now.",
+         "S3 discarded entries 1 to 5, now covered by its snapshot. Its log starts at index 6.",
          "§7", "§5.1"},
         {MakeNodeEvent(S3, LogChanged{LogReason::kInstalled, 1, 0, 6, 5, 1}), "log",
-         "The leader's snapshot took the place of S3's whole log, no entry: it begins at index 6 "
-         "now.",
-         "§7", "§5.1"},
+         "S3 replaced its entire log with the leader's snapshot. Its log starts at index 6.", "§7",
+         "§5.1"},
         {MakeSimEvent(S3, AppliedEvent{5, 1, true}), "applied",
-         "S3 took the state of the snapshot up to index 5, an entry of term 1, in place of its "
-         "own.",
-         "§7", "§5.1"},
+         "S3 restored its state machine from the snapshot up to index 5 (term 1).", "§7", "§5.1"},
         {MakeSimEvent(S1, write), "persist",
-         "S1's disk held term 2, a vote for S1 and the log up to index 7 (with the snapshot up to "
-         "index "
-         "5) from here on.",
+         "S1 persisted currentTerm = 2, votedFor = S1 and its log up to index 7 (with a snapshot "
+         "up to index 5).",
          "Fig. 2", "§3.8"},
     };
 }
@@ -134,85 +128,84 @@ std::vector<Row> SnapshotRows() {
 std::vector<Row> MembershipRows() {
     return {
         {MakeNodeEvent(S1, ChangeJudged{ChangeKind::kAdd, ChangeVerdict::kAccepted, S3, true}),
-         "change", "S1 began to add S3; whoever is new catches up first, as a learner.", "§6",
+         "change",
+         "S1 started a membership change to add S3; new servers first catch up as learners.", "§6",
          "§4.1, §4.3"},
         {MakeNodeEvent(S1, ChangeJudged{ChangeKind::kRemove, ChangeVerdict::kNoOwnCommit, S3}),
          "change-refused",
-         "S1 refused to remove S3: it had committed no entry of its own term yet.", "", "§4.1"},
+         "S1 refused to remove S3: it had not yet committed an entry from its own term.", "",
+         "§4.1"},
         {MakeNodeEvent(S1, CatchUpEvent{S3, CatchUpReason::kRoundBegun, 1, 7, 0}), "catch-up",
-         "S1 began round 1 of bringing S3 up to date, up to index 7.", "§6", "§4.2.1"},
+         "S1 started catch-up round 1 for S3, up to index 7.", "§6", "§4.2.1"},
         {MakeNodeEvent(S1, CatchUpEvent{S3, CatchUpReason::kRoundBegun, 2, 9, 200'000}), "catch-up",
-         "S1 began round 2 of bringing S3 up to date, up to index 9; the one before took 200ms.",
-         "§6", "§4.2.1"},
+         "S1 started catch-up round 2 for S3, up to index 9; the previous round took 200ms.", "§6",
+         "§4.2.1"},
         {MakeNodeEvent(S1, ConfigurationChanged{4, ConfigurationReason::kAppended, 3, 5, 0}),
          "config",
-         "S1 used the configuration of its entry at index 4 from here on: 3 voters, joint with the "
-         "5 of before.",
+         "S1 switched to the configuration in entry 4: 3 voters, in joint consensus with the "
+         "previous 5.",
          "§6", "§4.3"},
         {MakeNodeEvent(S1, ConfigurationChanged{0, ConfigurationReason::kReturned, 1, 0, 2}),
          "config",
-         "S1 went back to the configuration that it had started with, since a later one was "
-         "removed from its log: 1 voter, 2 learners.",
+         "S1 reverted to the initial configuration because a later one was deleted from its log: 1 "
+         "voter, 2 learners.",
          "§6", "§4.1"},
         {MakeNodeEvent(S1, TransferEvent{S3, TransferReason::kStarted, 4, 7}), "transfer",
-         "S1 began to hand over to S3, which held its log up to index 4 of 7.", "", "§3.10"},
+         "S1 began transferring leadership to S3: matchIndex[S3] = 4, last index 7.", "", "§3.10"},
         {MakeNodeEvent(S1, TransferEvent{S3, TransferReason::kNotAVoter, 0, 7}), "transfer-refused",
-         "S1 did not hand over to S3, which was no voter.", "", "§3.10"},
+         "S1 could not transfer leadership to S3: S3 was not a voter in the newest configuration.",
+         "", "§3.10"},
         {MakeNodeEvent(S1, ProposalJudged{false, {}, {}, true}), "proposal",
-         "S1 refused a client's command: it was handing over its leadership.", "", "§3.10"},
+         "S1 rejected a client command: a leadership transfer was in progress.", "", "§3.10"},
     };
 }
 
 std::vector<Row> ReadRows() {
     return {
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kRoundBegun, 4, 6}), "read",
-         "S1 noted index 4 for read 9 and began round 6 of heartbeats, to learn whether it still "
-         "led.",
+         "S1 set readIndex = 4 for read 9 and started heartbeat round 6 to confirm that it is "
+         "still leader.",
          "§8", "§6.4"},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kConfirmed, 4, 6, S3}), "read",
-         "S1 still led when it was asked: a majority answered round 6 of heartbeats, so read 9 of "
-         "S3 may be answered as of index 4.",
+         "A majority answered S1's heartbeat round 6, so read 9 from S3 can be served at readIndex "
+         "4.",
          "§8", "§6.4"},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kNoLease, 4, 0, {}, -5'000}), "read",
-         "S1 could not answer read 9 by a lease: it held none for 5ms.", "§8", "§6.4.1"},
+         "S1 had no valid lease for read 9: its lease had expired 5ms earlier.", "§8", "§6.4.1"},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kNoLease, 4, 0, {}, kDistantPast}), "read",
-         "S1 could not answer read 9 by a lease: it held none.", "§8", "§6.4.1"},
+         "S1 had no valid lease for read 9.", "§8", "§6.4.1"},
         {MakeNodeEvent(S3, ReadJudged{9, ReadReason::kFollowerLeaseValid, 4, 0, {}, 20'000}),
          "read",
-         "S3 could answer read 9 itself once it has applied index 4, the last of its log: its "
-         "lease held for another 20ms.",
+         "S3's lease had 20ms left, so it could serve read 9 itself after applying its last entry, "
+         "4.",
          "", ""},
         {MakeNodeEvent(S1, ReadJudged{9, ReadReason::kOwnState, 4}), "read",
-         "S1 answered read 9 from its own state, as of index 4, without asking anybody whether it "
-         "still led.",
+         "S1 served read 9 at index 4 without confirming that it is still leader (bug "
+         "read-own-state).",
          "§8", "§6.4"},
         {MakeNodeEvent(S3, LeaseTaken{LeaseReason::kGranted, 100'000, 2}), "lease",
-         "S3 took a lease from its leader of term 2: for 100ms it can answer reads from its own "
-         "log.",
-         "", ""},
+         "S3 received a lease from the leader of term 2: it can serve reads locally for 100ms.", "",
+         ""},
         {MakeNodeEvent(S1, CommitHeldBack{4, 2, 2, HoldBackReason::kLeaseHolder, S3, 80'000}),
          "commit-held",
-         "S1 did not commit index 4 yet, though a majority held it: S3 did not, and may answer "
-         "reads by its lease for another 80ms at most.",
+         "S1 delayed committing entry 4: S3 had not acknowledged it and held a lease for up to "
+         "80ms more.",
          "", ""},
         {MakeNodeEvent(S3, CommitHeldBack{3, 1, 2, HoldBackReason::kUnmatched, {}, 0, 2}),
          "commit-held",
-         "S3 committed only up to index 2, though its leader had committed up to index 3: this "
-         "message had shown their logs to agree only so far. S3's next entry, of term 1, could be "
-         "another one than the leader's.",
+         "S3's commitIndex stopped at 2, below leaderCommit 3: its next entry (term 1) was not "
+         "known to match the leader's.",
          "§5.3", "§3.5"},
         {MakeSimEvent(S3, MakeGetEvent(ReadMode::kFollowerLease, RequestStep::kAsked)), "request",
-         "C1 asked S3: get x (follower-lease).", "", ""},
+         "C1 sent \"get x\" (follower-lease) to S3.", "", ""},
         {MakeSimEvent(
              S3, MakeGetEvent(ReadMode::kReadIndex, RequestStep::kAnswered, RequestStatus::kDone)),
-         "request",
-         "C1 got the answer to get x (readindex) from S3: the value was 1, as of (term 2, index "
-         "4).",
-         "§8", "§6.4"},
+         "request", "C1's \"get x\" (readindex) returned the value 1 from S3, as of index 4.", "§8",
+         "§6.4"},
         {MakeSimEvent(S3, MakeGetEvent(ReadMode::kValidated, RequestStep::kRejectedStale)),
          "request",
-         "C1 did not take S3's answer to get x: its state ended at (term 2, index 4), and C1 had "
-         "seen a newer one.",
+         "C1 discarded S3's stale reply to \"get x\": it reflected index 4, and C1 had seen newer "
+         "state.",
          "", ""},
     };
 }
@@ -232,34 +225,33 @@ std::vector<Row> MessageRows() {
     whole.done = true;
     return {
         {sent(RequestVote{.last_log = {1, 4}, .pre = true}), "sent",
-         "S1 sent PreVote #17 of term 2 to S3: its log ended at (term 1, index 4).", "", "§9.6"},
+         "S1 sent PreVote #17 (term 2) to S3: lastLogIndex 4, lastLogTerm 1.", "", "§9.6"},
         {sent(RequestVote{.last_log = {1, 4}, .transfer = true}), "sent",
-         "S1 sent RequestVote #17 of term 2 to S3: its log ended at (term 1, index 4), and its "
-         "leader wants it to lead.",
+         "S1 sent RequestVote #17 (term 2) to S3: lastLogIndex 4, lastLogTerm 1, leadership "
+         "transfer.",
          "§5.2", "§3.4"},
         {sent(RequestVoteReply{.vote_granted = true, .pre = true}), "sent",
-         "S1 sent PreVoteReply #17 of term 2 to S3: it would vote so.", "", "§9.6"},
-        {sent(leased), "sent", "S1 sent Heartbeat #17 of term 2 to S3: with a lease of 100ms.",
+         "S1 sent PreVoteReply #17 (term 2) to S3: pre-vote granted.", "", "§9.6"},
+        {sent(leased), "sent", "S1 sent Heartbeat #17 (term 2) to S3: grants a lease of 100ms.",
          "§5.2", "§3.4"},
         {sent(chunk), "sent",
-         "S1 sent InstallSnapshot #17 of term 2 to S3: bytes 64 to 96 of the snapshot up to (term "
+         "S1 sent InstallSnapshot #17 (term 2) to S3: bytes 64 to 96 of the snapshot up to (term "
          "1, index 5).",
          "§7", "§5.1"},
         {sent(whole), "sent",
-         "S1 sent InstallSnapshot #17 of term 2 to S3: all 32 bytes of the snapshot up to (term 1, "
+         "S1 sent InstallSnapshot #17 (term 2) to S3: all 32 bytes of the snapshot up to (term 1, "
          "index 5).",
          "§7", "§5.1"},
         {sent(InstallSnapshotReply{.last_included_index = 5, .stored = 64}), "sent",
-         "S1 sent InstallSnapshotReply #17 of term 2 to S3: refused, go on from byte 64 of the "
+         "S1 sent InstallSnapshotReply #17 (term 2) to S3: rejected, expected offset 64 of the "
          "snapshot up to index 5.",
          "Fig. 2", "§3.8"},
         {sent(TimeoutNow{}), "sent",
-         "S1 sent TimeoutNow #17 of term 2 to S3: stand for election now.", "", "§3.10"},
+         "S1 sent TimeoutNow #17 (term 2) to S3: start an election now.", "", "§3.10"},
         {sent(ReadIndex{9}), "sent",
-         "S1 sent ReadIndex #17 of term 2 to S3: asks which index read 9 must wait for.", "",
-         "§6.4"},
+         "S1 sent ReadIndex #17 (term 2) to S3: requests a readIndex for read 9.", "", "§6.4"},
         {sent(ReadIndexReply{9, 4}), "sent",
-         "S1 sent ReadIndexReply #17 of term 2 to S3: read 9 must wait for index 4.", "", "§6.4"},
+         "S1 sent ReadIndexReply #17 (term 2) to S3: readIndex 4 for read 9.", "", "§6.4"},
     };
 }
 
@@ -269,28 +261,28 @@ std::vector<Row> FaultRows() {
         Bilingual("S1 and S3 both lead term 2.", "S1 和 S3 都是任期 2 的领导者。"), 41};
     return {
         {MakeSimEvent(S1, conflicting_event), "violation",
-         "Election Safety was violated: S1 and S3 both lead term 2. (It clashes with event 41.)",
+         "Election Safety was violated: S1 and S3 both lead term 2. (conflicts with event 41)",
          "Fig. 3", "Fig. 3.2"},
         {MakeSimEvent(S1, ViolationEvent{"Linearizability",
                                          Bilingual("C1 read x=1 from S3.", "C1 从 S3 读到 x=1。")}),
          "violation", "Linearizability was violated: C1 read x=1 from S3.", "§8", "§6.3"},
         {MakeSimEvent({},
                       StallEvent{Stall::kNoLeader, StallCause::kTooFewRunning, 2 * kSecond, 2, 3}),
-         "stall", "There was no leader for 2s: only 2 of the voters ran, and 3 are a majority.",
+         "stall",
+         "There was no leader for 2s: only 2 of the voters were running, and a majority is 3.",
          "§5.6", "§3.9"},
         {MakeSimEvent(S1, StallEvent{Stall::kNoCommit, StallCause::kNoOwnEntry, 2 * kSecond, 0, 0}),
          "stall",
-         "For 2s the leader could neither commit old entries nor answer reads: it had no entry of "
-         "its own term to count.",
+         "For 2s, the leader could neither commit entries from earlier terms nor serve "
+         "linearizable reads: it had no entry from its current term.",
          "§8", "§6.4"},
         {MakeSimEvent(S1, StallEvent{Stall::kAlone, StallCause::kUnheard, 2 * kSecond, 1, 2}),
          "stall",
-         "For 2s the leader got nothing done of what waited: too few answers reached it; with "
-         "itself "
-         "it had 1 of the voters, and 2 are a majority.",
-         "§5.3", "§3.9"},
+         "For 2s, the leader could not complete any pending request: it heard from only 1 of the "
+         "voters, itself included, and a majority is 2.",
+         "§5.3", "§3.5"},
         {MakeSimEvent(S1, TimerFired{Timer::kQuorum}), "timeout",
-         "S1 had to look whether it still hears a majority.", "", "§6.2"},
+         "S1 checked whether it could still reach a majority (CheckQuorum).", "", "§6.2"},
     };
 }
 
@@ -302,43 +294,46 @@ std::vector<Row> BrokenRows() {
     obeyed.outdated = true;
     return {
         {MakeNodeEvent(S3, LogChanged{LogReason::kDropped, 3, 5, 1, 2, 1}), "log",
-         "S3 removed indices 3 to 5 from its log without a look whether the leader had other "
-         "entries there.",
+         "S3 deleted entries 3 to 5 from its log without checking for a conflict (bug "
+         "always-truncate).",
          "§5.3", "§3.5"},
         {MakeNodeEvent(S3, AppendJudged{S1, 2, AppendVerdict::kUnchecked, {2, 4}, 0, 0, 0, 3}),
          "append",
-         "S3 said yes to the heartbeat of S1 without a look at its log: the logs did not agree at "
-         "(term 2, index 4).",
+         "S3 accepted S1's heartbeat although its log did not match at prevLogIndex 4, prevLogTerm "
+         "2 (bug heartbeat-without-check).",
          "§5.3", "§3.5"},
         {MakeNodeEvent(S3, LogChanged{LogReason::kKept, 3, 5, 1, 5, 1}), "log",
-         "S3 kept indices 3 to 5 in its log, behind the entry that gave way to the leader's.",
+         "S3 kept entries 3 to 5 after overwriting an earlier, conflicting entry (bug "
+         "keep-after-conflict).",
          "§5.3", "§3.5"},
         {MakeNodeEvent(
              S1, MessageIgnored{S3, MessageType::kRequestVoteReply, 1, IgnoreReason::kNotIgnored}),
          "ignored",
-         "S1 took the RequestVoteReply of S3 for an answer of its own term, though it was of term "
-         "1, which was over.",
+         "S1 processed S3's RequestVoteReply although its term 1 was stale (bug "
+         "count-old-answers).",
          "§5.1", "§3.3"},
         {MakeNodeEvent(S1, RoleChanged{Role::kLeader, Role::kFollower, 2, RoleReason::kLeftEarly}),
          "role",
-         "S1 did not vote in the latest configuration of its log, so it gave up leading term 2 at "
-         "once and became a follower.",
+         "S1 stepped down as leader of term 2 as soon as its log held a configuration in which it "
+         "has no vote (bug leave-at-once).",
          "§6", "§4.2.2"},
         {MakeNodeEvent(S3, second), "vote",
-         "S3 granted its vote of term 3 to S5, though it had voted for S1 in that term.", "§5.2",
-         "§3.4"},
+         "S3 voted for S5 although it had already voted for S1 in term 3 (bug vote-for-all).",
+         "§5.2", "§3.4"},
         {MakeNodeEvent(S3, Vote(VoteVerdict::kGranted, {1, 3}, {2, 2})), "vote",
-         "S3 granted its vote of term 3 to S5, whose log was no shorter: S5's log ended at (term "
-         "1, index 3), its own ended at (term 2, index 2), which was of a later term.",
+         "S3 voted for S5 in term 3 although S5's log was less up-to-date (lastLogTerm 1 < 2). "
+         "This is an injected bug.",
          "§5.4.1", "§3.6.1"},
         {MakeNodeEvent(S3, Vote(VoteVerdict::kLogBehind, {2, 2}, {1, 3})), "vote-refused",
-         "S3 refused its vote to S5, whose log was shorter: S5's log ended at (term 2, index 2), "
-         "its own ended at (term 1, index 3).",
+         "S3 rejected S5's RequestVote: S5's log was shorter (lastLogIndex 2 < 3), despite its "
+         "later last term.",
          "§5.4.1", "§3.6.1"},
         {MakeNodeEvent(S3, TimerRestarted{200'000, TimerReason::kVoteRejected}), "timer",
-         "S3 set its election timer to 200ms, though it had refused its vote.", "§5.2", "§3.4"},
+         "S3 reset its election timer to 200ms although it denied its vote (bug "
+         "refusal-restarts-timer).",
+         "§5.2", "§3.4"},
         {MakeNodeEvent(S3, obeyed), "append",
-         "S3 took 2 entries of S1 after (term 1, index 3), though S1 led term 1, which was over.",
+         "S3 accepted S1's AppendEntries although its term 1 was stale (bug obey-old-leader).",
          "§5.1", "§3.3"},
     };
 }
@@ -373,11 +368,10 @@ TEST_CASE("describe: their Chinese texts fill every placeholder and name the sam
         CAPTURE(chinese.text);
         CHECK(chinese.text.find('{') == std::string::npos);
         CHECK_FALSE(chinese.rule.empty());
-        for (const char* name : {"S1", "S3", "S5", "C1", "#17", "ms", "ind"}) {
+        for (const char* name : {"S1", "S3", "S5", "C1", "#17", "0ms", "2ms"}) {
             CAPTURE(name);
             const bool named = std::string(row.text).find(name) != std::string::npos;
-            const bool word = std::string(name) == "ind";  // index, indices
-            CHECK((chinese.text.find(word ? "索引" : name) != std::string::npos) == named);
+            CHECK((chinese.text.find(name) != std::string::npos) == named);
         }
     }
 }

@@ -198,10 +198,11 @@ TEST_CASE("edit: the event describes the new contents of the disk") {
     CHECK(edit.server == kS3);
     CHECK(KindName(edit) == std::string("edit"));
     CHECK(Describe(edit).text ==
-          "S3's disk was edited by hand: term 4, a vote for S1; its log ended at (term 2, index "
+          "S3's disk was edited manually: currentTerm = 4, votedFor = S1, and its log ended at "
+          "(term 2, index "
           "2).");
     CHECK(Describe(edit, kChinese).text ==
-          "S3 的磁盘被手工修改：任期 4，给 S1 的投票；日志结束于（任期 2，索引 2）。");
+          "S3 的磁盘被手动修改：currentTerm = 4，votedFor = S1，日志止于（任期 2，索引 2）。");
     for (const RoleChanged& role : AllNodeEvents<RoleChanged>(cluster)) CHECK(role.term == 4);
 }
 

@@ -83,7 +83,8 @@ TEST_CASE("linearizability: a stale read conflicts with the put that it missed")
 
     REQUIRE(conflicting_event.has_value());
     CHECK(conflicting_event->detail.english() ==
-          "C2 read x=1 from S5 (asked at 300ms), but C1's put x 2 had been answered at 250ms.");
+          "C2 read x=1 from S5 (request sent at 300ms), but C1's put x 2 had already completed at "
+          "250ms.");
     CHECK(conflicting_event->event == 310);
     CHECK(conflicting_event->other == 250);
 }
@@ -113,7 +114,8 @@ TEST_CASE("linearizability: reads of two clients agree on the order of two puts"
 
     const OperationId read = history.Read(4, 30);
     CHECK(Detail(history.Return(read, "1", 40)) ==
-          "C4 read x=1 from S1 (asked at 30ms), but C2's put x 2 had been answered at 20ms.");
+          "C4 read x=1 from S1 (request sent at 30ms), but C2's put x 2 had already completed at "
+          "20ms.");
 }
 
 TEST_CASE("linearizability: a command that is executed twice shows in its answer") {
@@ -121,8 +123,8 @@ TEST_CASE("linearizability: a command that is executed twice shows in its answer
     history.key = "n";
     const OperationId increment = history.Increment(1, 5, 10);
     CHECK(Detail(history.Return(increment, "10", 20)) ==
-          "The answer 10 of S1 to C1's increment n 5 (asked at 10ms) cannot be: only 5 was added "
-          "in all.");
+          "S1's reply 10 to C1's increment n 5 (sent at 10ms) is impossible: all increments "
+          "together add up to only 5.");
 }
 
 TEST_CASE("linearizability: a command that is executed twice shows in a later read") {
@@ -132,7 +134,8 @@ TEST_CASE("linearizability: a command that is executed twice shows in a later re
     const OperationId read = history.Read(2, 30);
     const auto conflicting_event = history.Return(read, "10", 40, 3);
     CHECK(Detail(conflicting_event) ==
-          "C2 read x=10 from S3 (asked at 30ms), but only 5 was added in all.");
+          "C2 read x=10 from S3 (request sent at 30ms), but all increments together add up to only "
+          "5.");
     CHECK(conflicting_event->other == 20);
 }
 
@@ -160,22 +163,24 @@ TEST_CASE("linearizability: a deleted key reads as absent") {
     CHECK(history.Fits(right, std::nullopt, 60));
     const OperationId wrong = history.Read(2, 70);
     CHECK(Detail(history.Return(wrong, "1", 80)) ==
-          "C2 read x=1 from S1 (asked at 70ms), but C1's delete x had been answered at 40ms.");
+          "C2 read x=1 from S1 (request sent at 70ms), but C1's delete x had already completed at "
+          "40ms.");
 }
 
 TEST_CASE("linearizability: reading a key as absent after a put is a violation") {
     History history = AfterPut("1");
     const OperationId read = history.Read(2, 50);
     CHECK(Detail(history.Return(read, std::nullopt, 60)) ==
-          "C2 read no x from S1 (asked at 50ms), but C1's put x 1 had been answered at 20ms.");
+          "C2 read no value for x from S1 (request sent at 50ms), but C1's put x 1 had already "
+          "completed at 20ms.");
 }
 
 TEST_CASE("linearizability: a put must return the value that it wrote") {
     History history;
     const OperationId put = history.Put(1, "1", 10);
     CHECK(Detail(history.Return(put, "2", 20)) ==
-          "The answer 2 of S1 to C1's put x 1 (asked at 10ms) cannot be: it is not what the "
-          "command leaves behind.");
+          "S1's reply 2 to C1's put x 1 (sent at 10ms) is impossible: the command does not produce "
+          "that value.");
 }
 
 TEST_CASE("linearizability: keys are independent") {

@@ -33,14 +33,15 @@ TEST_CASE("why not: for an imported trace, uses only its terms, votes and logs")
                      "seen S2 follower term 2 sends RequestVoteReply S3 5ms {term=2} \"b\"",
                      "seen S3 candidate term 3 vote S3 \"c\""});
 
-    CHECK(AnswerHas(cluster, {kVote, NodeId{1}, 0, NodeId{3}}, "S1 refuses: its log ends at"));
-    CHECK(AnswerHas(cluster, {kVote, NodeId{2}, 0, NodeId{3}}, "No rule is in the way"));
-    CHECK(AnswerHas(cluster, {kLeader, NodeId{3}}, "S2 may, but has not."));
-    CHECK(AnswerHas(cluster, {kCommit, NodeId{1}, 1}, "an entry of its own term, 2"));
+    CHECK(AnswerHas(cluster, {kVote, NodeId{1}, 0, NodeId{3}},
+                    "S1 denies its vote: its log ends at"));
+    CHECK(AnswerHas(cluster, {kVote, NodeId{2}, 0, NodeId{3}}, "No Raft rule prevents it"));
+    CHECK(AnswerHas(cluster, {kLeader, NodeId{3}}, "S2 is allowed to vote for it, but has not."));
+    CHECK(AnswerHas(cluster, {kCommit, NodeId{1}, 1}, "an entry from its current term, 2"));
     CHECK(AnswerHas(cluster, {kCommit, NodeId{1}, 1}, "S2 does not have it."));
     CHECK(!AnswerHas(cluster, {kCommit, NodeId{1}, 1}, "matchIndex"));
-    CHECK(AnswerHas(cluster, {kStable}, "does not know enough"));
-    CHECK(AnswerHas(RecordingOf({"recorded"}), {kLeader}, "does not know enough"));
+    CHECK(AnswerHas(cluster, {kStable}, "does not contain enough"));
+    CHECK(AnswerHas(RecordingOf({"recorded"}), {kLeader}, "does not contain enough"));
 }
 
 }  // namespace raft::sim::recorded_why_not_test

@@ -38,7 +38,7 @@ TEST_CASE("stall: a cluster that works has none") {
        {"run until leader", "load 20/s", "run 30s", "crash S1", "run 5s", "restart S1", "run 20s"});
 
     CHECK(cluster.stalls().empty());
-    CHECK(ErrorFrom(cluster, "expect violation \"Liveness\"").find("nothing has stood still") !=
+    CHECK(ErrorFrom(cluster, "expect violation \"Liveness\"").find("no stall was detected") !=
           std::string::npos);
 }
 

@@ -311,7 +311,7 @@ TEST_CASE("time travel: a failed \"run until\" leaves no history") {
     DoKeepingEvents(history, {"run until leader", "run 50ms"});
     const std::string state = StateAndFutureOf(history.cluster());
     const Position end = history.position();
-    CHECK(ErrorFrom(history, "run until term 99 within 2s").find("did not come true") !=
+    CHECK(ErrorFrom(history, "run until term 99 within 2s").find("did not become true") !=
           std::string::npos);
     CHECK(history.position() == end);
     CHECK(history.branches()[0].end == end);

@@ -43,7 +43,7 @@ TEST_CASE("cancel: leaves nothing due, and no event") {
     CHECK_FALSE(cluster.NextDue().has_value());
     // Scheduling emits one event, and canceling emits none.
     CHECK(cluster.last_event() <= last + 1);
-    CHECK(ErrorFrom(cluster, "step") == "nothing is due");
+    CHECK(ErrorFrom(cluster, "step") == "no event is scheduled");
 }
 
 TEST_CASE("step violation: stops at the next violation or stall") {
@@ -55,7 +55,8 @@ TEST_CASE("step violation: stops at the next violation or stall") {
     CHECK(broken.now() == 2 * kSecond);
     REQUIRE(broken.violations().size() == 1);
     CHECK(broken.violations()[0].property == Property::kLeaderCompleteness);
-    CHECK(ErrorFrom(broken, "step violation") == "it did not happen, and nothing is due");
+    CHECK(ErrorFrom(broken, "step violation") ==
+          "it did not happen, and no more events are scheduled");
     CHECK(broken.now() == 2 * kSecond);
 
     Cluster stuck({.voters = 3, .learners = 0, .spare = 0});

@@ -331,14 +331,15 @@ TEST_CASE("why not: a slow disk is named, and crashing or restarting its server 
     CheckExamples({
         {"like vault; run 1s; put y 1; run 1s; fsync S1 1000s; put x 1; run 60s",
          "answered C1",
-         {"S1 has waited 59.999s for a disk write", "only after saving them", "\n  crash S1  #"}},
+         {"S1 has waited 59.999s for a disk write", "only after persisting them",
+          "\n  crash S1  #"}},
         {first + "fsync S1 8s; put x 1 no-session; run 1s",
          "answered C1",
          {"Waiting works, but there are faster fixes", "\n  crash S1  #"}},
         {"set leader-disk blocks; fsync S1 1000s; put x 1; run 50ms",
          "S2 leader",
-         {"The election timer of S2"},
-         {"keep restarting"}},
+         {"S2's election timer expires"},
+         {"keep resetting"}},
         {"crash S3; fsync S1 1000s; put x 1; run 9s",
          "answered C1",
          {"S1 has waited", "restart S3"}},
@@ -346,7 +347,10 @@ TEST_CASE("why not: a slow disk is named, and crashing or restarting its server 
          "answered C1",
          {"S2 has waited", "S3 has waited", "fsync S2 1ms; crash S2; restart S2"},
          {"set election-timeout"}},
-        {"fsync S2 1000s; timeout S2; run 10ms", "S2 leader", {"S2 has waited"}, {"An answer of"}},
+        {"fsync S2 1000s; timeout S2; run 10ms",
+         "S2 leader",
+         {"S2 has waited"},
+         {"A round trip to"}},
         {"fsync S3 1000s; put x 1; run 1s", "stable", {}, {"disk"}},
         {"add S4 learner; run 1s; fsync S4 1000s; put x 1; run 1s; promote S4; run 1s",
          "S4 member",
@@ -369,14 +373,14 @@ TEST_CASE("why not: a follower that never catches up") {
          {"S1 is sending S3 a snapshot", "will need another snapshot"}},
         {"set inflight 1; set max-entries 1; latency S1 S3 60ms; load 30/s; run 20s",
          "S3 commit 550",
-         {"at most 1 per round trip", "set max-entries 0"}},
+         {"per round trip to S3 is 1.", "set max-entries 0"}},
         {"put x 1; run 1s; isolate S3; wipe S1; wipe S2; restart S1; restart S2; run 1s; put y 1; "
          "run 1s; heal; run 1s; put z 1; run 1s",
          "S3 commit 5",
-         {"S3 has committed a different entry at index 3"}},
+         {"S3 has committed an entry at index 3 that differs"}},
         {"set prevote on; latency S1 S3 9s; run 100ms; latency S1 S3 5ms; put x 1; run 1s",
          "S3 commit 3",
-         {"A message from S1 to S3 arrives only in 7."}},
+         {"A message from S1 to S3 will not arrive for another 7."}},
         {"hold InstallSnapshot; hold TimeoutNow; put x 1", "S3 commit 2", {}, {"are held"}},
     });
     Cluster cluster = WithLeader({"set prevote on", "cut S1 -> S3", "put x 1", "run 5s"});
@@ -391,27 +395,27 @@ TEST_CASE("why not: state from an earlier term, or lost in a crash, does not dec
         {"set prevote on; set checkquorum on; crash S3; cut S2 -> S1; run until not leader S1; "
          "heal; timeout S1; run 40ms",
          "S2 vote S1",
-         {"S2 refuses: it heard a leader", "in term 1, but that election is over"}},
+         {"S2 denies its vote: it heard from a leader", "in term 1, but that election is over"}},
         {"crash S1", "S2 vote S1", {"S1 is down", "that election is over"}},
         {"set checkquorum on; crash S2",
          "S2 vote S3",
          {"S2 is down"},
-         {"it restarted", "if the req"}},
+         {"it restarted", "RequestVote arrived now"}},
         {"fsync S3 1000s; timeout S2; run 20ms",
          "S3 vote S2",
-         {"not on its disk", "S3 has waited"}},
+         {"has not persisted it", "S3 has waited"}},
         {"isolate S1; run 5s", "S1 leader", {"Another server was elected in term", "heal"}},
         {"isolate S1; run 5s; crash S2; crash S3", "leader", {"Another server was elected"}},
         {"isolate S1; run 5s; crash S2; crash S3", "stable", {"Another server was elected"}},
         {"remove S3; run 1s; crash S1; crash S2; crash S3",
          "S3 member",
-         {"S3 is not in the configuration", " add S3"}},
+         {"S3 is not in S", " add S3"}},
         {"add S4; run 1s; crash S1; crash S2; crash S3; crash S4", "S4 member", {kHolds}},
     });
 }
 
 TEST_CASE("why not: a goal that already holds is reported as reached") {
-    std::vector<Example> examples{{"run 1s", "stable", {"S1 has led for 1.0", "run 19"}}};
+    std::vector<Example> examples{{"run 1s", "stable", {"S1 has been leader for 1.0", "run 19"}}};
     for (const char* goal : {"leader", "S1 leader", "stable", "S2 commit 3", "S3 applied 3",
                              "S2 vote S1", "answered C1", "S2 member"})
         examples.push_back({"put x 1; run 20s", goal, {"Nothing is missing"}});
@@ -425,7 +429,7 @@ TEST_CASE("why not: examples of explanations and minimal fixes") {
         CHECK_MESSAGE(told.find(part) != std::string::npos, told);
     };
     says({}, "leader", "Nothing is missing");
-    says({}, "answered C2", "C2 has asked nothing yet.");
+    says({}, "answered C2", "C2 has not sent any request yet.");
     says({}, "S9 member", "no server S9");
     says({}, "S3 leader", "transfer S3");
     says({}, "S1 commit 99", "None of the fixes that were tried worked within 10s.");
@@ -433,11 +437,12 @@ TEST_CASE("why not: examples of explanations and minimal fixes") {
     says({"crash S1", "crash S2", "crash S3", "pause S4"}, "leader",
          "together:\n  restart S1; restart S2  #");
     says({"crash S1", "set loss 100%"}, "leader", "enough:\n  set loss 0%");
-    says({"crash S1", "set latency 400ms"}, "leader", "800ms on the way and 2ms for disks");
+    says({"crash S1", "set latency 400ms"}, "leader",
+         "800ms on the network and 2ms for disk writes");
     says({"crash S1", "hold RequestVote"}, "leader", "enough:\n  release RequestVote");
-    says({"crash S1", "set clock manual"}, "leader", "The option clock is manual");
+    says({"crash S1", "set clock manual"}, "leader", "The option clock is set to manual");
     says({"crash S3", "put x 1 to S3", "run 50ms"}, "answered", "enough:\n  retry C1");
-    says({"set hidden-rule 3", "crash S1"}, "leader", "would give it away");
+    says({"set hidden-rule 3", "crash S1"}, "leader", "would reveal it");
     CHECK(AnswerText(WithLeader({"crash S1"}), {}).find("is down") ==
           std::string::npos);  // Four are enough.
 }

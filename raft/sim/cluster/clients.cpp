@@ -347,7 +347,7 @@ Status Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
     const Request* const last = RequestOf(client.last);
     if (last == nullptr) {
         return Refused(
-            FormatText(_("{client} has sent no command yet, so there is none to send again"),
+            FormatText(_("{client} has not sent a command yet, so there is nothing to retry"),
                        {{"client", PrintClient(as)}}));
     }
     // The request is still pending and retries automatically: just retry it now.
@@ -358,7 +358,7 @@ Status Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
     }
     if (last->waiting() && !last->asked) {
         return Refused(FormatText(
-            _("{client} has not sent its last command yet: it waits for its session to open"),
+            _("{client} has not sent its last command yet: it is waiting for its session to open"),
             {{"client", PrintClient(as)}}));
     }
     Request again;
@@ -392,8 +392,8 @@ Status Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
 Status Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optional<Micros> length) {
     constexpr std::uint32_t kPerSecondMax = 100'000;
     if (per_second > kPerSecondMax) {
-        return Refused(
-            FormatText(_("at most {most} commands a second"), {{"most", kPerSecondMax}}));
+        return Refused(FormatText(_("the load is limited to {most} commands per second"),
+                                  {{"most", kPerSecondMax}}));
     }
     load_.per_second = per_second;
     load_.began_at = sim.now;
@@ -412,12 +412,13 @@ Status Clients::SetLoad(Simulation& sim, std::uint32_t per_second, std::optional
 Status Clients::Deliver(Simulation& sim, RequestId id, NodeId to) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     if (sim.options.requests != DriveMode::kManual)
-        return Refused(_("requests arrive by themselves; use \"set requests manual\" first"));
+        return Refused(
+            _("requests are delivered automatically; use \"set requests manual\" first"));
     Request* const request = RequestOf(id);
     const auto find_held = [&] { return std::ranges::find(held_, HeldRequest{id, to}); };
     if (request == nullptr || !request->asked || (request->once && find_held() == held_.end())) {
         return {Status::Code::kUnknown,
-                FormatText(_("request {number} is not on its way to {server}"),
+                FormatText(_("request {number} is not in flight to {server}"),
                            {{"number", id}, {"server", PrintServer(to)}})};
     }
     if (find_held() == held_.end() && request->waiting()) {

@@ -22,7 +22,7 @@ Command::~Command() = default;
 
 Status Command::DoOn(Simulation& sim) const {
     if (type_->kind == CommandKind::kHistory) {
-        return Refused(_("this cluster keeps no history to move in"));
+        return Refused(_("this cluster has no history to navigate"));
     }
     return type_->act(one_.get(), sim);
 }

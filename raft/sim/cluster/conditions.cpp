@@ -46,7 +46,7 @@ MsgId FoundRole(Fact::RoleWord word) {
         case Fact::RoleWord::kFollower:
             return _("{server} is a follower");
         case Fact::RoleWord::kPreCandidate:
-            return _("{server} is a precandidate");
+            return _("{server} is a pre-candidate");
         case Fact::RoleWord::kCandidate:
             return _("{server} is a candidate");
         case Fact::RoleWord::kLeader:
@@ -54,7 +54,7 @@ MsgId FoundRole(Fact::RoleWord word) {
         case Fact::RoleWord::kLearner:
             return _("{server} is a learner");
         case Fact::RoleWord::kCrashed:
-            return _("{server} is crashed");
+            return _("{server} is down");
     }
     RAFT_CHECK(false);
 }
@@ -236,10 +236,10 @@ namespace {
 LocalizedText FoundLog(const Simulation& sim, const Fact& fact) {
     const auto whose =
         sim.servers.Has(fact.server) ? std::optional(fact.server) : sim.servers.leader();
-    if (!whose) return _("no server leads");
+    if (!whose) return _("there is no leader");
     const bool contents = std::any_of(fact.log.begin(), fact.log.end(),
                                       [](const LogItem& item) { return item.entry.has_value(); });
-    return FormatText(_("the log of {server} is {log}"),
+    return FormatText(_("{server}'s log is {log}"),
                       {{"server", PrintServer(*whose)},
                        VerbatimArg("log", TermsOf(sim.servers[*whose].node().log(), contents))});
 }
@@ -251,8 +251,8 @@ LocalizedText FoundServers(const Simulation& sim, const Fact& fact) {
         if (fact.kind == Fact::Kind::kLeaders && one.node().leading() == nullptr) continue;
         found += (found.empty() ? "" : " ") + PrintServer(one.id());
     }
-    return found.empty() ? LocalizedText(_("there is none"))
-                         : FormatText(_("there are {servers}"), {{"servers", found}});
+    return found.empty() ? LocalizedText(_("there are none"))
+                         : FormatText(_("found {servers}"), {{"servers", found}});
 }
 
 // Handles facts about votes, follower progress and timers.
@@ -260,22 +260,22 @@ LocalizedText FoundIn(const Server& server, const Fact& fact, Micros now) {
     const FormatArg name = {"server", PrintServer(server.id())};
     if (fact.kind == Fact::Kind::kVoted) {
         const auto voted = server.node().voted_for();
-        if (!voted) return FormatText(_("{server} has not voted in its term"), {name});
+        if (!voted) return FormatText(_("{server} has not voted in its current term"), {name});
         return FormatText(_("{server} has voted for {candidate}"),
                           {name, {"candidate", PrintServer(*voted)}});
     }
     if (fact.kind == Fact::Kind::kTimer) {
         const auto left = server.UntilTimer(now);
-        if (!left) return FormatText(_("{server} runs no timer"), {name});
+        if (!left) return FormatText(_("{server} has no timer running"), {name});
         return FormatText(_("{server}'s timer has {time} left"),
                           {name, {"time", PrintDuration(*left)}});
     }
     const Progress* const known = KnownBy(server, *fact.to);
     if (known == nullptr) {
-        return FormatText(_("{server} keeps no progress of {follower}"),
+        return FormatText(_("{server} has no nextIndex or matchIndex for {follower}"),
                           {name, {"follower", PrintServer(*fact.to)}});
     }
-    return FormatText(_("nextIndex is {next}, and matchIndex {match}"),
+    return FormatText(_("nextIndex is {next} and matchIndex is {match}"),
                       {{"next", known->next_index}, {"match", known->match_index}});
 }
 
@@ -290,8 +290,8 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
         case Fact::Kind::kLeader:
         case Fact::Kind::kLeaderIs: {
             const auto leads = sim.servers.leader();
-            if (!leads.has_value()) return _("no server leads");
-            return FormatText(_("{leader} leads term {term}"),
+            if (!leads.has_value()) return _("there is no leader");
+            return FormatText(_("{leader} is the leader of term {term}"),
                               {{"leader", PrintServer(*leads)},
                                {"term", sim.servers[*leads].node().current_term()}});
         }
@@ -321,12 +321,13 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
                 indices += (indices.empty() ? "" : " ") + PrintServer(one.id()) + " " +
                            std::to_string(one.node().commit_index());
             }
-            return indices.empty()
-                       ? LocalizedText(_("no server runs"))
-                       : FormatText(_("committed are {indices}"), {{"indices", indices}});
+            return indices.empty() ? LocalizedText(_("no server is running"))
+                                   : FormatText(_("the commitIndex values are {indices}"),
+                                                {{"indices", indices}});
         }
         case Fact::Kind::kAnswered:
-            return fact.negated ? _("a client was told so") : _("no client was told so");
+            return fact.negated ? _("a client received such a reply")
+                                : _("no client received such a reply");
         case Fact::Kind::kLog:
         case Fact::Kind::kHolds:
             return FoundLog(sim, fact);
@@ -334,18 +335,19 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
         case Fact::Kind::kRunning:
             return FoundServers(sim, fact);
         case Fact::Kind::kWaiting:
-            return fact.negated ? _("a client waits") : _("no client waits that long");
+            return fact.negated ? _("a client is waiting")
+                                : _("no client has been waiting that long");
         case Fact::Kind::kIdle:
             return FormatText(_("{count} messages are in flight"), {{"count", sim.network.size()}});
         case Fact::Kind::kSent:
         case Fact::Kind::kDelivered:
-            return fact.negated ? _("there was one") : _("there was none");
+            return fact.negated ? _("there was such a message") : _("there was no such message");
         case Fact::Kind::kViolation:
             if (fact.name == kLivenessName) {
-                return sim.stalls.all().empty() ? _("nothing has stood still")
-                                                : _("something has stood still");
+                return sim.stalls.all().empty() ? _("no stall was detected")
+                                                : _("a stall was detected");
             }
-            if (sim.safety.violations().empty()) return _("nothing is violated");
+            if (sim.safety.violations().empty()) return _("no property is violated");
             const Violation& first = sim.safety.violations().front();
             return FormatText(_("{name} is violated: {detail}"),
                               {{"name", NamesOf(first.property)}, {"detail", first.detail}});
@@ -412,8 +414,8 @@ Condition ConditionWatch::Remaining() const {
 Status ConditionTimeoutError(const ConditionWatch& watch, Micros within, const Simulation& sim) {
     const bool quiet = !sim.NextDue().has_value();
     const MsgId never =
-        _("\"{condition}\" did not come true and nothing is left to happen: {found}");
-    const MsgId late = _("\"{condition}\" did not come true within {length}: {found}");
+        _("\"{condition}\" did not become true, and no more events are scheduled: {found}");
+    const MsgId late = _("\"{condition}\" did not become true within {length}: {found}");
     return {Status::Code::kExpect,
             FormatText(quiet ? never : late,
                        {VerbatimArg("condition", PrintCondition(watch.condition())),

@@ -49,12 +49,12 @@ LocalizedText Shown(const Value& value) {
 // "C2 read x=1 from S5 (asked at 300ms)".
 MsgId Claiming(const CompletedOperation& answer) {
     if (answer.kind.has_value()) {
-        return _("The answer {value} of {server} to {operation} (asked at {asked}) cannot be");
+        return _("{server}'s reply {value} to {operation} (sent at {asked}) is impossible");
     }
     if (answer.value.has_value()) {
-        return _("{client} read {key}={value} from {server} (asked at {asked})");
+        return _("{client} read {key}={value} from {server} (request sent at {asked})");
     }
-    return _("{client} read no {key} from {server} (asked at {asked})");
+    return _("{client} read no value for {key} from {server} (request sent at {asked})");
 }
 
 LocalizedText ClaimOf(const std::string& key, const CompletedOperation& answer) {
@@ -133,18 +133,19 @@ LinearizabilityViolation RecentOperations::Explain(const std::string& key,
         return LinearizabilityViolation{std::move(sentence), answer.event, other};
     };
     if (command && *answer.kind != Operation::Kind::kIncrement) {
-        return clash_with(_("it is not what the command leaves behind."), 0);
+        return clash_with(_("the command does not produce that value."), 0);
     }
     // A value above the sum of all increments is best explained as a duplicate execution.
     if (total_.has_value() && NumberIn(answer.value) > *total_) {
         const CompletedOperation* const last =
             kept_.empty() ? nullptr : &kept_[(oldest_ + kept_.size() - 1) % kept_.size()];
-        return clash_with(FormatText(_("only {total} was added in all."), {{"total", *total_}}),
-                          last == nullptr ? 0 : last->event);
+        return clash_with(
+            FormatText(_("all increments together add up to only {total}."), {{"total", *total_}}),
+            last == nullptr ? 0 : last->event);
     }
     if (const CompletedOperation* const other = Contradicting(answer)) {
-        constexpr MsgId kAnswered = _("{operation} had been answered at {time}.");
-        constexpr MsgId kAnsweredWith = _("{operation} had been answered {value} at {time}.");
+        constexpr MsgId kAnswered = _("{operation} had already completed at {time}.");
+        constexpr MsgId kAnsweredWith = _("{operation} had already returned {value} at {time}.");
         const bool told = !other->kind.has_value() || other->kind == Operation::Kind::kIncrement;
         return clash_with(FormatText(told ? kAnsweredWith : kAnswered,
                                      {{"operation", OperationNamed(key, *other)},
@@ -152,8 +153,9 @@ LinearizabilityViolation RecentOperations::Explain(const std::string& key,
                                       {"time", PrintDuration(other->answered_at)}}),
                           other->event);
     }
-    return clash_with(
-        FormatText(_("no order of the operations on {key} explains that."), {{"key", key}}), 0);
+    return clash_with(FormatText(_("no ordering of the operations on {key} explains that result."),
+                                 {{"key", key}}),
+                      0);
 }
 
 // ---- The possible states of one key ----

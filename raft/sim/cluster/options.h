@@ -202,55 +202,61 @@ constexpr Micros kTimerMin = 100;
 // One entry for each `OptionName`.
 inline constexpr OptionSpec kOptions[] = {
     {"election-timeout", OptionName::kElectionTimeout, &ElectionTimeoutField, OptionKind::kRange,
-     "150ms..300ms", _("How long a follower waits for a leader before it stands for election."),
+     "150ms..300ms",
+     _("How long a follower waits without hearing from a leader before it starts an election."),
      kTimerMin},
     {"heartbeat", OptionName::kHeartbeat, &NodeField<&NodeOptions::heartbeat>,
-     OptionKind::kDuration, "50ms", _("How often a leader says that it is there."), kTimerMin},
+     OptionKind::kDuration, "50ms", _("The interval between a leader's heartbeats."), kTimerMin},
     {"latency", OptionName::kLatency, &ClusterField<&ClusterOptions::latency>, OptionKind::kRange,
-     "5ms..15ms", _("How long a message takes, one way.")},
+     "5ms..15ms", _("The one-way network latency of a message.")},
     {"loss", OptionName::kLoss, &ClusterField<&ClusterOptions::loss>, OptionKind::kFraction, "5%",
-     _("How many messages are lost by chance.")},
+     _("The fraction of messages that are lost at random.")},
     {"duplicate", OptionName::kDuplicate, &ClusterField<&ClusterOptions::duplicate>,
-     OptionKind::kFraction, "5%", _("How many messages arrive twice.")},
+     OptionKind::kFraction, "5%", _("The fraction of messages that are delivered twice.")},
     {"reorder", OptionName::kReorder, &ClusterField<&ClusterOptions::reorder>, OptionKind::kOnOff,
-     "on|off", _("Whether a message may overtake an earlier one on its link.")},
+     "on|off", _("Whether messages on the same link can arrive out of order.")},
     {"fsync", OptionName::kFsync, &ClusterField<&ClusterOptions::fsync>, OptionKind::kRange,
-     "1ms..5ms", _("How long a write takes to reach the disk.")},
+     "1ms..5ms", _("How long a disk write takes to become durable.")},
     {"prevote", OptionName::kPreVote, &NodeField<&NodeOptions::prevote>, OptionKind::kPreVote,
      "off|on|log-only",
-     _("Whether a server asks if it could win before it raises its term; with on, voters also say "
-       "no while they hear a leader, with log-only they look at term and log alone.")},
+     _("Whether a server collects pre-votes before it increments its term. With on, a server that "
+       "has a current leader denies pre-votes; with log-only, it checks only the term and the "
+       "log.")},
     {"checkquorum", OptionName::kCheckQuorum, &NodeField<&NodeOptions::check_quorum>,
      OptionKind::kOnOff, "on|off",
-     _("Whether a leader that hears no majority for an election timeout steps down, and voters "
-       "refuse their vote for that long after they heard a leader, or restarted.")},
+     _("Whether a leader steps down after an election timeout without hearing from a majority. "
+       "Servers then also ignore RequestVote for that long after hearing from a leader or "
+       "restarting.")},
     {"noop", OptionName::kNoop, &NodeField<&NodeOptions::noop>, OptionKind::kOnOff, "on|off",
-     _("Whether a new leader appends an empty entry of its term.")},
+     _("Whether a new leader appends a no-op entry at the start of its term.")},
     {"backoff", OptionName::kBackoff, &NodeField<&NodeOptions::backoff>, OptionKind::kBackoff,
      "naive|fast",
-     _("How a leader finds where a follower's log and its own meet: one index, or one term at a "
-       "time.")},
+     _("How a leader moves nextIndex back after a rejection: one entry at a time (naive) or one "
+       "term at a time (fast).")},
     {"membership", OptionName::kMembership, &NodeField<&NodeOptions::membership>,
      OptionKind::kMembership, "joint|single",
-     _("How voters are changed: through a joint configuration, or one server at a time.")},
+     _("How the voters are changed: by joint consensus, or one server at a time.")},
     {"snapshot-every", OptionName::kSnapshotEvery, &ClusterField<&ClusterOptions::snapshot_every>,
      OptionKind::kCount, "20",
-     _("After how many applied entries a server compacts its log by itself; 0 is never.")},
+     _("The number of applied entries after which a server takes a snapshot automatically (0: "
+       "never).")},
     {"chunk", OptionName::kChunk, &NodeField<&NodeOptions::chunk>, OptionKind::kCount, "64",
-     _("The most bytes of a snapshot in one message; 0 sends it whole.")},
+     _("The maximum number of snapshot bytes in one InstallSnapshot (0: no limit).")},
     {"max-entries", OptionName::kMaxEntries, &NodeField<&NodeOptions::max_entries>,
-     OptionKind::kCount, "8", _("The most entries in one AppendEntries; 0 is no limit.")},
+     OptionKind::kCount, "8",
+     _("The maximum number of entries in one AppendEntries (0: no limit).")},
     {"inflight", OptionName::kInflight, &NodeField<&NodeOptions::inflight>, OptionKind::kCount, "4",
-     _("The most unanswered AppendEntries to one follower; 0 is no limit.")},
+     _("The maximum number of unacknowledged AppendEntries per follower (0: no limit).")},
     {"lease", OptionName::kLease, &NodeField<&NodeOptions::lease>, OptionKind::kDuration, "50ms",
-     _("How long a follower's lease lasts; 0ms: none are granted. Needs checkquorum.")},
+     _("The duration of a follower lease (0ms: no follower leases). Requires checkquorum.")},
     {"clock-drift-bound", OptionName::kClockDriftBound, &NodeField<&NodeOptions::clock_drift_bound>,
      OptionKind::kRatio, "1.25",
-     _("How many times as fast one clock may run as another; a leader's lease is the election "
-       "timeout divided by it, and needs checkquorum.")},
+     _("The assumed maximum ratio between the speeds of two clocks. A leader's lease lasts for the "
+       "minimum election timeout divided by this ratio, and requires checkquorum.")},
     {"sessions", OptionName::kSessions, &ClusterField<&ClusterOptions::sessions>,
      OptionKind::kCount, "2",
-     _("How many client sessions stay open, the last used ones; 0 keeps all.")},
+     _("The maximum number of client sessions; the least recently used one expires first (0: no "
+       "limit).")},
     {"client-sessions", OptionName::kClientSessions,
      &ClusterField<&ClusterOptions::client_sessions>, OptionKind::kOnOff, "on|off",
      _("Whether a client registers a session and numbers its writes, so that a retried write is "
@@ -260,106 +266,109 @@ inline constexpr OptionSpec kOptions[] = {
      _("Whether a client follows redirects and resends a request after a timeout.")},
     {"hidden-rule", OptionName::kHiddenRule, &ClusterField<&ClusterOptions::hidden_bug>,
      OptionKind::kCount, "7",
-     _("One rule, drawn by this number, is broken and nowhere named; 0: none.")},
+     _("Injects one bug, selected by this number, without revealing which one (0: none).")},
     {"tick", OptionName::kTick, &ClusterField<&ClusterOptions::tick>, OptionKind::kDuration, "1ms",
-     _("The length of one tick told by hand, on the server's own clock."), 1},
+     _("The duration of one manual tick, on the server's own clock."), 1},
     {"clock", OptionName::kClock, &ClusterField<&ClusterOptions::clock>, OptionKind::kAutoManual,
-     "auto|manual", _("Whether servers' clocks run, or move only when told (tick).")},
+     "auto|manual",
+     _("Whether the servers' clocks advance automatically or only with the tick command.")},
     {"delivery", OptionName::kDelivery, &ClusterField<&ClusterOptions::delivery>,
      OptionKind::kAutoManual, "auto|manual",
-     _("Whether messages arrive by themselves, or only when told (deliver).")},
+     _("Whether messages are delivered automatically or only with the deliver command.")},
     {"persist", OptionName::kPersist, &ClusterField<&ClusterOptions::persist>,
      OptionKind::kAutoManual, "auto|manual",
-     _("Whether writes reach the disk by themselves, or only when told (persist).")},
+     _("Whether disk writes complete automatically or only with the persist command.")},
     {"apply", OptionName::kApply, &ClusterField<&ClusterOptions::apply>, OptionKind::kAutoManual,
      "auto|manual",
-     _("Whether committed entries are applied by themselves, or only when told (apply).")},
+     _("Whether committed entries are applied automatically or only with the apply command.")},
     {"requests", OptionName::kRequests, &ClusterField<&ClusterOptions::requests>,
      OptionKind::kAutoManual, "auto|manual",
-     _("Whether client requests reach servers by themselves, or only when told (deliver request); "
-       "then answers reach clients at once.")},
+     _("Whether client requests are delivered automatically or only with the deliver request "
+       "command. In manual mode, replies reach clients immediately.")},
     {"trust", OptionName::kTrust, &NodeField<&NodeOptions::trust>, OptionKind::kTrust,
      "minimum|own-timer|never",
-     _("How long checkquorum and prevote refuse votes for a leader's sake: for the minimum "
-       "election timeout, until the own timer has run out, or to a voter never (then there are no "
-       "leases)."),
+     _("With checkquorum or prevote, how long a server withholds its vote after hearing from a "
+       "leader: for the minimum election timeout, until its own timer expires, or never if the "
+       "candidate is a voter (which disables leases)."),
      0, "§4.2.3; hashicorp/raft: requestVote"},
     {"election-timer", OptionName::kElectionTimer, &NodeField<&NodeOptions::timer_runs_on>,
      OptionKind::kElectionTimer, "restarts|runs-on",
-     _("Whether a heartbeat restarts the election timer, or the timer runs on and looks only at "
-       "its end whether the leader was heard lately."),
+     _("Whether a heartbeat resets the election timer, or the timer keeps running and checks on "
+       "expiry whether the leader was heard from recently."),
      0, "§3.4; hashicorp/raft: runFollower"},
     {"suspect-after", OptionName::kSuspectAfter, &NodeField<&NodeOptions::suspect_after>,
      OptionKind::kDuration, "7s",
-     _("How much longer a follower waits for a silent leader than for one whose process has ended "
-       "and closed its connections."),
+     _("How much longer a follower waits for an unresponsive leader than for one whose process has "
+       "exited and closed its connections."),
      0, "rabbitmq/ra: ra_server_proc.erl"},
     {"quorum-timeout", OptionName::kQuorumTimeout, &NodeField<&NodeOptions::quorum_timeout>,
      OptionKind::kDuration, "500ms",
-     _("With checkquorum, how long a leader goes on that hears no majority; 0ms: an election "
-       "timeout."),
+     _("With checkquorum, how long a leader stays in office without hearing from a majority (0ms: "
+       "an election timeout)."),
      0, "§6.2; hashicorp/raft: checkLeaderLease"},
     {"quorum-check", OptionName::kQuorumCheck, &NodeField<&NodeOptions::quorum_periodic>,
      OptionKind::kQuorumCheck, "always|periodic",
-     _("Whether a leader looks for its majority always, or once in each quorum timeout, which can "
-       "take twice as long."),
+     _("Whether a leader checks its quorum continuously or once per quorum timeout, in which case "
+       "stepping down can take twice as long."),
      0, "§6.2; etcd-io/raft: tickHeartbeat"},
     {"vote", OptionName::kVote, &NodeField<&NodeOptions::vote_needs_both>, OptionKind::kVote,
      "last-term|both",
-     _("Whether a later last term wins a vote, or the candidate's log must also be as long as the "
-       "voter's."),
+     _("Whether a later last term is enough to win a vote, or the candidate's log must also be at "
+       "least as long as the voter's."),
      0, "§3.6.1; nats-server 2.9.10: processVoteRequest"},
     {"leader-disk", OptionName::kLeaderDisk, &NodeField<&NodeOptions::leader_disk>,
      OptionKind::kLeaderDisk, "with|first|blocks",
-     _("Whether a leader sends entries while it writes them, writes them first, or sends them and "
-       "then nothing, not even heartbeats, until they are written."),
+     _("When a leader sends entries: in parallel with its own disk write (with), after the write "
+       "(first), or in parallel, but then nothing more, not even heartbeats, until the write "
+       "finishes (blocks)."),
      0, "§10.2.1"},
     {"start-entries", OptionName::kStartEntries, &NodeField<&NodeOptions::start_entries>,
      OptionKind::kCount, "2",
-     _("With noop, how many empty entries a new leader appends: 1 to 100."), 0, "§6.4"},
+     _("With noop, the number of no-op entries that a new leader appends (1 to 100)."), 0, "§6.4"},
     {"evict-after", OptionName::kEvictAfter, &ClusterField<&ClusterOptions::evict_after>,
      OptionKind::kDuration, "45s",
-     _("After how long a silence a leader removes a member that no third server reaches either; "
-       "0ms is never."),
+     _("How long a member must be unresponsive before the leader removes it, provided that no "
+       "other server can reach it either (0ms: never)."),
      0, "§4.4; hashicorp/raft-autopilot"},
     {"rejoin-after", OptionName::kRejoinAfter, &ClusterField<&ClusterOptions::rejoin_after>,
      OptionKind::kDuration, "30s",
-     _("How long a removed server must be within reach until the leader takes it in again; 0ms is "
-       "never."),
+     _("How long a removed server must be reachable before the leader adds it again (0ms: never)."),
      0, "§4.4"},
     {"admit-after", OptionName::kAdmitAfter, &ClusterField<&ClusterOptions::admit_after>,
      OptionKind::kDuration, "10s",
-     _("Who is added is a learner, and the leader gives the vote to each learner that has answered "
-       "for this long; 0ms: neither."),
+     _("New servers join as learners, and the leader promotes each learner that has been "
+       "responsive for this long (0ms: disabled)."),
      0, "§4.2.1; hashicorp/raft-autopilot"},
     {"auto-join", OptionName::kAutoJoin, &ClusterField<&ClusterOptions::auto_join>,
      OptionKind::kOnOff, "on|off",
-     _("Whether a leader adds every spare server that it reaches, unasked."), 0, "§4.4"},
+     _("Whether the leader automatically adds every spare server that it can reach."), 0, "§4.4"},
     {"catch-up", OptionName::kCatchUp, &ClusterField<&ClusterOptions::catch_up>, OptionKind::kOnOff,
-     "on|off", _("Whether a server that is added gets the log before it votes."), 0, "§4.2.1"},
+     "on|off", _("Whether a new server catches up on the log before it becomes a voter."), 0,
+     "§4.2.1"},
     {"forward", OptionName::kForward, &ClusterField<&ClusterOptions::forward>, OptionKind::kOnOff,
-     "on|off", _("Whether a follower passes a request on to its leader, instead of refusing it."),
-     0, "§6.2"},
+     "on|off",
+     _("Whether a follower forwards client requests to the leader instead of rejecting them."), 0,
+     "§6.2"},
     {"default-read", OptionName::kDefaultRead, &ClusterField<&ClusterOptions::default_read>,
      OptionKind::kDefaultRead, "readindex|leader|local",
-     _("How get reads without a mode: by readIndex, from the state of whoever believes that it "
-       "leads, or from any server's. The last two can be out of date."),
+     _("The default mode of get: ReadIndex, the local state of a server that believes it is "
+       "leader, or the local state of any server. The last two can return stale data."),
      0, "§6.4"},
     {"dirty-reads", OptionName::kDirtyReads, &ClusterField<&ClusterOptions::dirty_reads>,
      OptionKind::kOnOff, "on|off",
-     _("Whether a local read shows all that is in the log, also what is not committed and may be "
-       "taken back."),
-     0, "MongoDB: read concern local"},
+     _("Whether local reads also see uncommitted entries, which may be overwritten later."), 0,
+     "MongoDB: read concern local"},
     {"error-at-step-down", OptionName::kErrorAtStepDown,
      &ClusterField<&ClusterOptions::error_at_step_down>, OptionKind::kOnOff, "on|off",
-     _("Whether a leader that steps down answers all waiting commands with an error."), 0,
+     _("Whether a leader that steps down returns an error for all pending commands."), 0,
      "hashicorp/raft: ErrLeadershipLost"},
     {"hand-over", OptionName::kHandOver, &ClusterField<&ClusterOptions::hand_over>,
      OptionKind::kOnOff, "on|off",
-     _("Whether a leader that is told to stop hands leadership over first."), 0, "§3.10"},
+     _("Whether a leader transfers leadership before it shuts down gracefully."), 0, "§3.10"},
     {"restart-fresh", OptionName::kRestartFresh, &ClusterField<&ClusterOptions::restart_fresh>,
      OptionKind::kOnOff, "on|off",
-     _("Whether a server throws away log, term and vote when it starts again, which is not safe."),
+     _("Whether a server discards its log, currentTerm and votedFor when it restarts. This is "
+       "unsafe."),
      0, "§3.8; SeaweedFS: raft_server.go"},
 };
 

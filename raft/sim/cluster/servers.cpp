@@ -36,8 +36,8 @@ Term Servers::highest_term() const {
 
 Status Servers::CheckExists(std::optional<NodeId> id) const {
     if (!id.has_value() || Has(*id)) return Status::Ok();
-    const MsgId one = _("no server {server}; this cluster has only S1");
-    const MsgId more = _("no server {server}; this cluster has S1 to S{last}");
+    const MsgId one = _("there is no server {server}; this cluster has only S1");
+    const MsgId more = _("there is no server {server}; this cluster has S1 to S{last}");
     return {Status::Code::kUnknown,
             FormatText(servers_.size() == 1 ? one : more,
                        {{"server", PrintServer(*id)}, {"last", servers_.size()}})};

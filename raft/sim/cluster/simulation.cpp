@@ -238,8 +238,8 @@ Status Simulation::Do(const Command& command) {
     if (recorded && KindOf(command) <= CommandKind::kSilentAction &&
         !command.type().allowed_on_trace) {
         return Refused(
-            _("this is a recording, and stays as it was; raftarium explain --as-script makes a "
-              "cluster to play with"));
+            _("an imported trace is read-only; use raftarium explain --as-script to get a cluster "
+              "that you can change"));
     }
     const EventId outer = root;
     const bool actions = KindOf(command) == CommandKind::kAction;

@@ -17,21 +17,22 @@ FormatArg VerbatimArg(std::string_view gap, std::string text) {
 }
 
 Status DurationTooLong() {
-    return Refused(_("time moves by at most an hour at once"));
+    return Refused(_("time can advance by at most one hour per command"));
 }
 
 Status TooManySteps(std::uint32_t most) {
-    return Refused(FormatText(_("at most {most} steps at once"), {{"most", most}}));
+    return Refused(FormatText(_("a command can take at most {most} steps"), {{"most", most}}));
 }
 
 Status NothingDue(bool moved) {
-    if (!moved) return Refused(_("nothing is due"));
-    return Refused(_("it did not happen, and nothing is due"));
+    if (!moved) return Refused(_("no event is scheduled"));
+    return Refused(_("it did not happen, and no more events are scheduled"));
 }
 
 Status NotReached(std::uint32_t events) {
-    return Refused(FormatText(_("it did not happen within an hour, nor within {events} events"),
-                              {{"events", events}}));
+    return Refused(
+        FormatText(_("it did not happen within the limit of one hour or {events} events"),
+                   {{"events", events}}));
 }
 
 Status NoBookmark(const std::string& text) {

@@ -15,88 +15,91 @@ namespace {
 
 // ---- Commands ----
 
-constexpr RuleCitation kAskTheLeader = {
-    _("A client sends its commands to the leader; another server tells it whom it takes for the "
-      "leader, and without an answer the client asks again."),
+constexpr RuleCitation kFindLeaderRule = {
+    _("A client sends its commands to the leader. Any other server redirects it to the leader that "
+      "it knows of, and a client that gets no reply can retry."),
     "§8", "§6.2"};
-constexpr RuleCitation kAnswered = {
-    _("A leader answers a command once its entry is committed and applied."), "§5.3", "§3.5"};
+constexpr RuleCitation kAnswered = {_("The leader replies to a client once the command's entry is "
+                                      "committed and applied to its state machine."),
+                                    "§5.3", "§3.5"};
 constexpr RuleCitation kSessions = {
-    _("A session and serial numbers let the state machine execute a repeated command only once; a "
-      "session that went unused for long is closed."),
+    _("Client sessions and serial numbers let the state machine execute a retried command only "
+      "once. Once a session has expired, its commands are rejected."),
     "§8", "§6.3"};
 
-constexpr RuleCitation kAppends = {
-    _("The leader appends a command to its own log and sends it to all others."), "§5.3", "§3.5"};
+constexpr RuleCitation kAppends = {_("The leader appends a client's command to its own log and "
+                                     "replicates it to the followers with AppendEntries."),
+                                   "§5.3", "§3.5"};
 
 // The wording for `kAnswered` depends on the request's status.
 DescriptionTemplate TemplateFor(RequestStep step) {
     switch (step) {
         case RequestStep::kAsked:
-            return {_("{client} asked {server}: {command}."), kAskTheLeader, Tone::kPlain};
+            return {_("{client} sent \"{command}\" to {server}."), kFindLeaderRule, Tone::kPlain};
         case RequestStep::kAppended:
-            return {_("{server} put the command of {client}, {command}, into its log as the entry "
-                      "{entry}."),
+            return {_("{server} appended {client}'s \"{command}\" to its log as entry {index} in "
+                      "term {term}."),
                     kAppends, Tone::kPlain};
         case RequestStep::kRedirected:
-            return {_("{server} did not lead; it sent {client} on to {leader}."), kAskTheLeader,
-                    Tone::kPlain};
+            return {_("{server} was not the leader and redirected {client} to {leader}."),
+                    kFindLeaderRule, Tone::kPlain};
         case RequestStep::kForwarded:
-            return {_("{server} did not lead; it passed {command} on to {leader} for {client}."),
-                    {_("A server that does not lead may pass a request on, instead of sending the "
-                       "client away."),
+            return {_("{server} was not the leader and forwarded {client}'s \"{command}\" to "
+                      "{leader}."),
+                    {_("Instead of redirecting the client, a follower may forward the request to "
+                       "the leader."),
                      "", "§6.2"},
                     Tone::kPlain};
         case RequestStep::kRetried:
-            return {_("{client} asked again, {server} this time: {command}."), kAskTheLeader,
+            return {_("{client} retried \"{command}\" at {server}."), kFindLeaderRule,
                     Tone::kNotable};
         case RequestStep::kAnswered:
             return {};
         case RequestStep::kRejectedStale:
-            return {_("{client} did not take {server}'s answer to {command}: its state ended at "
-                      "{state}, and "
-                      "{client} had seen a newer one."),
-                    kAskTheLeader, Tone::kNotable};
+            return {_("{client} discarded {server}'s stale reply to \"{command}\": it reflected "
+                      "index {state}, and {client} had seen newer state."),
+                    kFindLeaderRule, Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
-
-constexpr MsgId kRedirectedNowhere =
-    _("{server} did not lead and named no leader to {client}, which had to look elsewhere.");
 
 DescriptionTemplate TemplateFor(RequestStatus status) {
     switch (status) {
         case RequestStatus::kWaiting:
-            return {_("{client} still waited for the answer to {command}."), kAskTheLeader,
+            return {_("{client} was still waiting for a reply to \"{command}\"."), kFindLeaderRule,
                     Tone::kPlain};
         case RequestStatus::kDone:
-            return {_("{client} got the answer to {command}: it was done{value}."), kAnswered,
-                    Tone::kGood};
+            return {_("{client}'s \"{command}\" succeeded: {server} applied entry {index} and "
+                      "replied{value}."),
+                    kAnswered, Tone::kGood};
         case RequestStatus::kRefused:
-            return {_("{client} was refused {command}: {server} did not lead{instead}."),
-                    kAskTheLeader, Tone::kNotable};
+            return {_("{server} rejected {client}'s \"{command}\": it was not the leader, and "
+                      "named {leader} instead."),
+                    kFindLeaderRule, Tone::kNotable};
         case RequestStatus::kLost:
-            return {_("{client}'s {command} was lost: its entry gave way to another and was never "
-                      "executed."),
-                    {_("An entry that is not committed can be replaced by a later leader's."),
-                     "§5.3", "§3.5"},
-                    Tone::kBad};
+            return {
+                _("{client}'s \"{command}\" was not acknowledged: a later leader removed its entry "
+                  "from {server}'s log."),
+                {_("A later leader can overwrite an uncommitted entry. The command then takes "
+                   "effect only if the entry survives on another server and is committed later."),
+                 "§5.3", "§3.5"},
+                Tone::kBad};
         case RequestStatus::kFailed:
-            return {_("{client} got no answer to {command}: it could not know whether it was "
-                      "executed."),
+            return {_("{client} got no reply to \"{command}\" from {server} and cannot tell "
+                      "whether it was executed."),
                     kSessions, Tone::kBad};
         case RequestStatus::kExpired:
-            return {_("{client} was told that its session was over: {command} was not executed."),
-                    kSessions, Tone::kNotable};
+            return {_("{client}'s \"{command}\" was rejected: its session had expired."), kSessions,
+                    Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
 
-constexpr MsgId kValueNow = _(", and the value was {value}");
-constexpr MsgId kLeaderInstead = _(", {leader} did as far as it knew");
+constexpr MsgId kWithValue = _(" with the value {value}");
+constexpr MsgId kLeaderInstead = _(" and named {leader} as the leader");
 // The server may still be the leader: one that is transferring leadership also rejects commands.
-constexpr MsgId kRefusedNowhere =
-    _("{client} was refused {command}: {server} did not take it, and named no leader.");
+constexpr MsgId kRejectedWithoutHint =
+    _("{server} rejected {client}'s \"{command}\" and named no leader to try instead.");
 
 // ---- Reads ----
 
@@ -104,109 +107,100 @@ constexpr MsgId kRefusedNowhere =
 RuleCitation SourceOf(ReadMode mode) {
     switch (mode) {
         case ReadMode::kReadIndex:
-            return {_("Like any operation, a read by readIndex sees all that was answered before "
-                      "it was asked."),
+            return {_("A ReadIndex read is linearizable: it sees every write that completed before "
+                      "the read began."),
                     "§8", "§6.4"};
         case ReadMode::kLease:
-            return {
-                _("A leader with a lease need not ask anybody: nobody else can have been elected."),
-                "§8", "§6.4.1"};
+            return {_("A lease lets the leader serve reads without contacting other servers. It is "
+                      "safe only while clock drift is bounded."),
+                    "§8", "§6.4.1"};
         case ReadMode::kFollowerLease:
-            return {_("A follower with a lease answers from its own log; its leader commits "
-                      "nothing that is not "
-                      "in there. This is in neither text; quorum leases work in this manner."),
+            return {_("A follower with a lease serves reads from its own log, because the leader "
+                      "commits no entry that a lease holder lacks. Follower leases resemble quorum "
+                      "leases; they are in neither the paper nor the dissertation."),
                     "", ""};
         case ReadMode::kValidated:
-            return {_("A validated read promises that what a client sees never goes back; it can "
-                      "be out of date."),
+            return {_("A validated read never returns older state than the client has already "
+                      "seen, but it may be stale."),
                     "", ""};
         case ReadMode::kSnapshot:
-            return {_("A snapshot read is answered by any server, from one state that was true "
-                      "once; it can be "
-                      "out of date."),
+            return {_("Any server can serve a snapshot read, from a state that was current at some "
+                      "earlier time. The result may be stale."),
                     "", ""};
         case ReadMode::kLocal:
-            return {_("A local read takes what this server has applied and promises nothing more: "
-                      "it can be out "
-                      "of date."),
+            return {_("A local read returns the server's own state without any check, so the "
+                      "result may be stale."),
                     "", ""};
     }
     RAFT_CHECK(false);
 }
 
-// A read is never appended to the log.
+// The wording of a read also names its mode.
 DescriptionTemplate ReadTemplateFor(RequestStep step) {
     switch (step) {
         case RequestStep::kAsked:
-            return {_("{client} asked {server}: {command} ({mode})."), kNoRule, Tone::kPlain};
-        case RequestStep::kAppended:
-            return {_("{server} took the read of {client}, {command}, into its log as the entry "
-                      "{entry}."),
-                    kNoRule, Tone::kPlain};
+            return {_("{client} sent \"{command}\" ({mode}) to {server}."), kNoRule, Tone::kPlain};
+
         case RequestStep::kRedirected:
-            return {
-                _("{server} could not answer the read itself; it sent {client} on to {leader}."),
-                kNoRule, Tone::kPlain};
-        case RequestStep::kForwarded:
-            return TemplateFor(step);
+            return {_("{server} could not serve the read and redirected {client} to {leader}."),
+                    kNoRule, Tone::kPlain};
+
         case RequestStep::kRetried:
-            return {_("{client} asked again, {server} this time: {command} ({mode})."), kNoRule,
+            return {_("{client} retried \"{command}\" ({mode}) at {server}."), kNoRule,
                     Tone::kNotable};
+        case RequestStep::kAppended:
+        case RequestStep::kForwarded:
         case RequestStep::kAnswered:
-            return {};
         case RequestStep::kRejectedStale:
-            return {_("{client} did not take {server}'s answer to {command}: its state ended at "
-                      "{state}, and "
-                      "{client} had seen a newer one."),
-                    kNoRule, Tone::kNotable};
+            return TemplateFor(step);
     }
     RAFT_CHECK(false);
 }
-
-constexpr MsgId kReadNowhere =
-    _("{server} could not answer the read itself and named no leader to {client}.");
 
 DescriptionTemplate ReadTemplateFor(RequestStatus status) {
     switch (status) {
         case RequestStatus::kWaiting:
-            return {_("{client} still waited for the answer to {command} ({mode})."), kNoRule,
+            return {_("{client} was still waiting for a reply to \"{command}\" ({mode})."), kNoRule,
                     Tone::kPlain};
         case RequestStatus::kDone:
-            return {_("{client} got the answer to {command} ({mode}) from {server}: {found}, as of "
-                      "{state}."),
+            return {_("{client}'s \"{command}\" ({mode}) returned {found} from {server}, as of "
+                      "index {state}."),
                     kNoRule, Tone::kGood};
         case RequestStatus::kRefused:
-            return {_("{client} was refused {command} ({mode}): {server} could not answer "
-                      "it{instead}."),
+            return {_("{server} could not serve {client}'s \"{command}\" ({mode}){instead}."),
                     kNoRule, Tone::kNotable};
         case RequestStatus::kLost:
-            return {_("{client}'s {command} ({mode}) was lost."), kNoRule, Tone::kBad};
+            return {_("{client}'s \"{command}\" ({mode}) was lost."), kNoRule, Tone::kBad};
         case RequestStatus::kFailed:
-            return {_("{client} got no answer to {command} ({mode})."), kNoRule, Tone::kBad};
+            return {_("{client} got no reply to \"{command}\" ({mode}) from {server}."), kNoRule,
+                    Tone::kBad};
         case RequestStatus::kExpired:
-            return {_("{client} was told that its session was over: {command} ({mode}) was not "
-                      "answered."),
+            return {_("{client}'s \"{command}\" ({mode}) was rejected: its session had expired."),
                     kNoRule, Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
 
-constexpr MsgId kFound = _("the value was {value}");
-constexpr MsgId kNotFound = _("there was no such key");
-constexpr MsgId kEmptyState = _("the empty state");
+constexpr MsgId kFound = _("the value {value}");
+constexpr MsgId kNotFound = _("no value");
+
+constexpr DescriptionTemplate kStaleRead = {
+    _("{client}'s \"{command}\" ({mode}) was a stale read: {server} returned {found}, but a newer "
+      "write was already committed."),
+    kNoRule, Tone::kBad};
 
 DescriptionTemplate WordingOfCommand(const RequestEvent& event) {
     DescriptionTemplate wording = TemplateFor(event.step);
     if (event.step == RequestStep::kAnswered) wording = TemplateFor(event.status);
-    if (event.step == RequestStep::kRedirected && !event.leader) wording.text = kRedirectedNowhere;
+
     const bool refused =
         event.step == RequestStep::kAnswered && event.status == RequestStatus::kRefused;
-    if (refused && !event.leader) wording.text = kRefusedNowhere;
+    if (refused && !event.leader) wording.text = kRejectedWithoutHint;
     if (event.step == RequestStep::kAnswered && event.status == RequestStatus::kFailed &&
         event.leader) {
         wording.text =
-            _("{client} got an error for {command}: {leader} led no more. The entry stayed in its "
-              "log, and could still be executed.");
+            _("{client} got an error for \"{command}\" because {leader} stepped down. The entry "
+              "may still be committed.");
     }
     return wording;
 }
@@ -214,7 +208,7 @@ DescriptionTemplate WordingOfCommand(const RequestEvent& event) {
 DescriptionTemplate WordingOfRead(const RequestEvent& event) {
     DescriptionTemplate wording = ReadTemplateFor(event.step);
     if (event.step == RequestStep::kAnswered) wording = ReadTemplateFor(event.status);
-    if (event.step == RequestStep::kRedirected && !event.leader) wording.text = kReadNowhere;
+    if (event.step == RequestStep::kAnswered && event.stale) wording = kStaleRead;
     wording.source = SourceOf(*event.read);
     return wording;
 }
@@ -224,7 +218,7 @@ DescriptionTemplate WordingOfRead(const RequestEvent& event) {
 EventDescription DescribeBody(const EventFormatter& formatter, const RequestEvent& event) {
     const std::string leader = formatter.Server(event.leader);
     const std::string value =
-        event.value ? formatter.FormatText(kValueNow, {{"value", *event.value}}) : "";
+        event.value ? formatter.FormatText(kWithValue, {{"value", *event.value}}) : "";
     const std::string found = event.value ? formatter.FormatText(kFound, {{"value", *event.value}})
                                           : std::string(formatter.In(kNotFound));
     return formatter.Say(
@@ -232,9 +226,9 @@ EventDescription DescribeBody(const EventFormatter& formatter, const RequestEven
         {{"client", PrintClient(event.client)},
          {"command", event.command},
          {"mode", event.read ? NameOf(*event.read) : ""},
-         {"entry", formatter.Entry(event.entry)},
-         {"state",
-          event.state.index == 0 ? formatter.In(kEmptyState) : formatter.Entry(event.state)},
+         {"index", event.entry.index},
+         {"term", event.entry.term},
+         {"state", event.state.index},
          {"leader", leader},
          {"instead",
           event.leader ? formatter.FormatText(kLeaderInstead, {{"leader", leader}}) : ""},
@@ -246,9 +240,9 @@ EventDescription DescribeBody(const EventFormatter& formatter, const RequestEven
 
 namespace {
 
-constexpr RuleCitation kNoDelivery = {
-    _("Raft counts on no message to arrive: whoever gets no answer sends again, and a message that "
-      "arrives twice, late or out of order does no harm."),
+constexpr RuleCitation kUnreliableNetwork = {
+    _("Raft does not assume a reliable network. Servers retry, and a duplicated, delayed or "
+      "reordered message is harmless."),
     "§5.5", "§3.7"};
 
 // For `kSent` the rule depends on the message type; for `kLost` the text depends on the reason.
@@ -257,27 +251,25 @@ DescriptionTemplate TemplateFor(MessageFate fate) {
         case MessageFate::kSent:
             return {_("{from} sent {message} to {to}{content}."), kNoRule, Tone::kPlain};
         case MessageFate::kInjected:
-            return {_("{message} from {from} to {to} was made up by hand{content}."), kNoRule,
+            return {_("{message} from {from} to {to} was injected manually{content}."), kNoRule,
                     Tone::kNotable};
         case MessageFate::kDuplicated:
-            return {
-                _("{message} from {from} to {to} was put on its link a second time, as a copy of "
-                  "#{original}."),
-                kNoDelivery, Tone::kNotable};
+            return {_("{message} from {from} to {to} was created as a duplicate of #{original}."),
+                    kUnreliableNetwork, Tone::kNotable};
         case MessageFate::kDelivered:
             return {_("{to} received {message} from {from}{content}."), kNoRule, Tone::kPlain};
         case MessageFate::kLost:
-            return {{}, kNoDelivery, Tone::kBad};
+            return {{}, kUnreliableNetwork, Tone::kBad};
         case MessageFate::kDropped:
-            return {_("{message} from {from} to {to} was dropped by hand."), kNoDelivery,
+            return {_("{message} from {from} to {to} was dropped manually."), kUnreliableNetwork,
                     Tone::kBad};
         case MessageFate::kHeld:
-            return {_("{message} from {from} to {to} was held on its link."), kNoDelivery,
+            return {_("{message} from {from} to {to} was held in the network."), kUnreliableNetwork,
                     Tone::kNotable};
         case MessageFate::kReleased:
             return {_("{message} from {from} to {to} was released."), kNoRule, Tone::kPlain};
         case MessageFate::kDelayed:
-            return {_("{message} from {from} to {to} was delayed{due}."), kNoDelivery,
+            return {_("{message} from {from} to {to} was delayed{due}."), kUnreliableNetwork,
                     Tone::kNotable};
     }
     RAFT_CHECK(false);
@@ -288,13 +280,14 @@ MsgId WordsOf(LossReason reason) {
         case LossReason::kNone:
             return _("{message} from {from} to {to} was lost.");
         case LossReason::kChance:
-            return _("{message} from {from} to {to} was lost by chance.");
+            return _("{message} from {from} to {to} was lost to random packet loss.");
         case LossReason::kCut:
             return _("{message} from {from} to {to} was lost: the link was cut.");
         case LossReason::kReceiverDown:
-            return _("{message} from {from} to {to} was lost: {to} was not running.");
+            return _("{message} from {from} to {to} was lost: {to} was down.");
         case LossReason::kSenderStopped:
-            return _("{message} from {from} to {to} was lost: {from} stopped before it had left.");
+            return _(
+                "{message} from {from} to {to} was lost: {from} stopped before it could be sent.");
     }
     RAFT_CHECK(false);
 }
@@ -302,32 +295,33 @@ MsgId WordsOf(LossReason reason) {
 constexpr MsgId kDueAt = _(" until {due_at}");
 
 constexpr RuleCitation kVoteRequests = {
-    _("A candidate asks all voters for their votes, in parallel, and says where its log ends."),
+    _("A candidate sends RequestVote to every other voter. lastLogIndex and lastLogTerm let each "
+      "voter compare the two logs."),
     "§5.2", "§3.4"};
-constexpr RuleCitation kAnswers = {_("An answer leaves only when what it promises is on disk."),
-                                   "Fig. 2", "§3.8"};
+constexpr RuleCitation kPersistBeforeReply = {
+    _("A server replies only after the state that the reply depends on is on disk."), "Fig. 2",
+    "§3.8"};
 constexpr RuleCitation kHeartbeats = {
-    _("A leader sends heartbeats, AppendEntries without entries, to "
-      "keep its followers from standing for election."),
+    _("The leader sends periodic heartbeats (AppendEntries with no entries), so that its followers "
+      "do not time out and start an election."),
     "§5.2", "§3.4"};
 constexpr RuleCitation kReplication = {
-    _("The leader sends new entries to all others, and goes on until "
-      "each of them has stored them."),
+    _("The leader sends new entries to every follower, and retries until each has stored them."),
     "§5.3", "§3.5"};
 
 constexpr RuleCitation kPreVotes = {
-    _("A pre-vote asks who would vote in the next term; no term rises, "
-      "nothing is written, and the answer promises nothing."),
+    _("A pre-vote asks whether a server would vote for the sender in the next term. The receiver "
+      "changes no state, and its reply is not binding."),
     "", "§9.6"};
-constexpr RuleCitation kSnapshots = {
-    _("A leader sends its snapshot to a follower that needs entries which are compacted away."),
-    "§7", "§5.1"};
-constexpr RuleCitation kHandOver = {
-    _("TimeoutNow tells the target of a leadership transfer to stand for election at once."), "",
+constexpr RuleCitation kSnapshots = {_("The leader sends its snapshot to a follower that needs "
+                                       "entries which the leader has already discarded."),
+                                     "§7", "§5.1"};
+constexpr RuleCitation kTimeoutNowRule = {
+    _("TimeoutNow tells the target of a leadership transfer to start an election immediately."), "",
     "§3.10"};
 constexpr RuleCitation kFollowerReads = {
-    _("A follower can serve a read once it has applied what was "
-      "committed when it asked its leader."),
+    _("A follower can serve a read by asking the leader for a readIndex and waiting until it has "
+      "applied that index."),
     "", "§6.4"};
 
 RuleCitation SourceOf(MessageType type) {
@@ -335,20 +329,20 @@ RuleCitation SourceOf(MessageType type) {
         case MessageType::kRequestVote:
             return kVoteRequests;
         case MessageType::kRequestVoteReply:
-            return kAnswers;
+            return kPersistBeforeReply;
         case MessageType::kPreVote:
         case MessageType::kPreVoteReply:
             return kPreVotes;
         case MessageType::kAppendEntries:
             return kReplication;
         case MessageType::kAppendEntriesReply:
-            return kAnswers;
+            return kPersistBeforeReply;
         case MessageType::kInstallSnapshot:
             return kSnapshots;
         case MessageType::kInstallSnapshotReply:
-            return kAnswers;
+            return kPersistBeforeReply;
         case MessageType::kTimeoutNow:
-            return kHandOver;
+            return kTimeoutNowRule;
         case MessageType::kReadIndex:
         case MessageType::kReadIndexReply:
             return kFollowerReads;
@@ -358,31 +352,31 @@ RuleCitation SourceOf(MessageType type) {
 
 // ---- Message contents ----
 
-constexpr MsgId kMessageName = _("{type} #{id} of term {term}");
+constexpr MsgId kMessageName = _("{type} #{id} (term {term})");
 constexpr MsgId kHeartbeat = _("Heartbeat");
 constexpr MsgId kGranted = _(": vote granted");
-constexpr MsgId kRefused = _(": vote refused");
-constexpr MsgId kWouldGrant = _(": it would vote so");
-constexpr MsgId kWouldRefuse = _(": it would not vote so");
-constexpr MsgId kLogEnds = _(": its log {end}");
-constexpr MsgId kForLeader = _(", and its leader wants it to lead");
-constexpr MsgId kEntriesAfter = _(": {count} {after}");
-constexpr MsgId kLeaseAlone = _(": with a lease of {length}");
-constexpr MsgId kLeaseToo = _(", with a lease of {length}");
-constexpr MsgId kAgreed = _(": agreed up to index {index}");
-constexpr MsgId kNotAgreed = _(": refused after index {index}");
+constexpr MsgId kRefused = _(": vote denied");
+constexpr MsgId kPreVoteGranted = _(": pre-vote granted");
+constexpr MsgId kPreVoteDenied = _(": pre-vote denied");
+constexpr MsgId kLastLog = _(": lastLogIndex {index}, lastLogTerm {term}");
+constexpr MsgId kForTransfer = _(", leadership transfer");
+constexpr MsgId kEntriesAfter = _(": {count}, {prev}");
+constexpr MsgId kLeaseAlone = _(": grants a lease of {length}");
+constexpr MsgId kLeaseToo = _(", grants a lease of {length}");
+constexpr MsgId kMatched = _(": success, logs match up to index {index}");
+constexpr MsgId kMismatched = _(": rejected, no match at prevLogIndex {index}");
 constexpr MsgId kWholeSnapshot = _(": all {size} bytes of the snapshot up to {last}");
 constexpr MsgId kLastChunk =
-    _(": bytes {from} to {to}, the last ones, of the snapshot up to {last}");
+    _(": bytes {from} to {to} (the last chunk) of the snapshot up to {last}");
 constexpr MsgId kChunk = _(": bytes {from} to {to} of the snapshot up to {last}");
-constexpr MsgId kInstalled = _(": the snapshot up to index {index} is done with");
-constexpr MsgId kStored = _(": {stored} bytes of the snapshot up to index {index} are stored");
-constexpr MsgId kGoOnFrom =
-    _(": refused, go on from byte {stored} of the snapshot up to index {index}");
-constexpr MsgId kTermIsOver = _(": refused, that term is over");
-constexpr MsgId kStandNow = _(": stand for election now");
-constexpr MsgId kAsksIndex = _(": asks which index read {read} must wait for");
-constexpr MsgId kTellsIndex = _(": read {read} must wait for index {index}");
+constexpr MsgId kInstalled = _(": done with the snapshot up to index {index}");
+constexpr MsgId kStored = _(": received {stored} bytes of the snapshot up to index {index}");
+constexpr MsgId kWrongOffset =
+    _(": rejected, expected offset {stored} of the snapshot up to index {index}");
+constexpr MsgId kStaleTerm = _(": rejected, stale term");
+constexpr MsgId kCampaignNow = _(": start an election now");
+constexpr MsgId kReadIndexRequest = _(": requests a readIndex for read {read}");
+constexpr MsgId kReadIndexReply = _(": readIndex {index} for read {read}");
 
 // A reply to a leader of an earlier term has zeros in its echoed fields.
 bool IsToOldLeader(const AppendEntriesReply& reply) {
@@ -397,13 +391,13 @@ struct ContentOf {
     const EventFormatter& formatter;
 
     std::string operator()(const RequestVote& request) const {
-        std::string text =
-            formatter.FormatText(kLogEnds, {{"end", formatter.LogEnd(request.last_log)}});
-        if (request.transfer) text += formatter.In(kForLeader);
+        std::string text = formatter.FormatText(
+            kLastLog, {{"index", request.last_log.index}, {"term", request.last_log.term}});
+        if (request.transfer) text += formatter.In(kForTransfer);
         return text;
     }
     std::string operator()(const RequestVoteReply& reply) const {
-        if (reply.pre) return formatter.In(reply.vote_granted ? kWouldGrant : kWouldRefuse);
+        if (reply.pre) return formatter.In(reply.vote_granted ? kPreVoteGranted : kPreVoteDenied);
         return formatter.In(reply.vote_granted ? kGranted : kRefused);
     }
     std::string operator()(const AppendEntries& append) const {
@@ -411,7 +405,7 @@ struct ContentOf {
         if (!append.entries.empty()) {
             text = formatter.FormatText(kEntriesAfter,
                                         {{"count", formatter.EntryCount(append.entries.size())},
-                                         {"after", formatter.After(append.prev_log)}});
+                                         {"prev", formatter.PrevLog(append.prev_log)}});
         }
         if (append.lease > 0) {
             text += formatter.FormatText(text.empty() ? kLeaseAlone : kLeaseToo,
@@ -421,10 +415,10 @@ struct ContentOf {
     }
     std::string operator()(const AppendEntriesReply& reply) const {
         if (reply.success) {
-            return formatter.FormatText(kAgreed, {{"index", reply.match_index}});
+            return formatter.FormatText(kMatched, {{"index", reply.match_index}});
         }
-        if (IsToOldLeader(reply)) return formatter.In(kTermIsOver);
-        return formatter.FormatText(kNotAgreed, {{"index", reply.prev_log_index}});
+        if (IsToOldLeader(reply)) return formatter.In(kStaleTerm);
+        return formatter.FormatText(kMismatched, {{"index", reply.prev_log_index}});
     }
     std::string operator()(const InstallSnapshot& install) const {
         const std::uint64_t size = install.data == nullptr ? 0 : install.data->size();
@@ -439,46 +433,50 @@ struct ContentOf {
     }
     std::string operator()(const InstallSnapshotReply& reply) const {
         return formatter.FormatText(
-            IsToOldLeader(reply) ? kTermIsOver
+            IsToOldLeader(reply) ? kStaleTerm
             : reply.done         ? kInstalled
             : reply.success      ? kStored
-                                 : kGoOnFrom,
+                                 : kWrongOffset,
             {{"stored", reply.stored}, {"index", reply.last_included_index}});
     }
-    std::string operator()(const TimeoutNow& /*told*/) const { return formatter.In(kStandNow); }
+    std::string operator()(const TimeoutNow& /*request*/) const {
+        return formatter.In(kCampaignNow);
+    }
     std::string operator()(const ReadIndex& asked) const {
-        return formatter.FormatText(kAsksIndex, {{"read", asked.read}});
+        return formatter.FormatText(kReadIndexRequest, {{"read", asked.read}});
     }
     std::string operator()(const ReadIndexReply& reply) const {
-        return formatter.FormatText(kTellsIndex, {{"read", reply.read}, {"index", reply.index}});
+        return formatter.FormatText(kReadIndexReply,
+                                    {{"read", reply.read}, {"index", reply.index}});
     }
 };
 
-// The first-person paraphrases of messages start here.
-std::string Id(EntryId id) {
-    return "(" + std::to_string(id.index) + ", t" + std::to_string(id.term) + ")";
+// ---- Message summaries ----
+
+LocalizedText WithEntryId(const MsgId& text, EntryId id) {
+    return FormatText(text, {{"index", id.index}, {"term", id.term}});
 }
 
-struct SaysItself {
+struct SummaryOf {
     using Lines = std::vector<LocalizedText>;
 
     Lines operator()(const RequestVote& vote) const {
-        Lines lines{FormatText(_("my log ends at {id}"), {{"id", Id(vote.last_log)}})};
-        if (vote.pre) lines.emplace_back(_("would you vote for me? no term has risen yet"));
-        if (vote.transfer) lines.emplace_back(_("our leader wants me to take over"));
+        Lines lines{WithEntryId(_("lastLogIndex {index}, lastLogTerm {term}"), vote.last_log)};
+        if (vote.pre) lines.emplace_back(_("pre-vote: does not change any term"));
+        if (vote.transfer) lines.emplace_back(_("part of a leadership transfer"));
         return lines;
     }
     Lines operator()(const RequestVoteReply& reply) const {
         if (reply.pre) {
-            return {reply.vote_granted ? _("I would vote for you") : _("I would not vote for you")};
+            return {reply.vote_granted ? _("pre-vote granted") : _("pre-vote denied")};
         }
-        return {reply.vote_granted ? _("vote granted") : _("vote refused")};
+        return {reply.vote_granted ? _("vote granted") : _("vote denied")};
     }
     Lines operator()(const AppendEntries& append) const {
-        Lines lines{FormatText(_("prev {prev} · commit {commit}"),
-                               {{"prev", Id(append.prev_log)}, {"commit", append.leader_commit}})};
+        Lines lines{WithEntryId(_("prevLogIndex {index}, prevLogTerm {term}"), append.prev_log),
+                    FormatText(_("leaderCommit {index}"), {{"index", append.leader_commit}})};
         if (append.lease > 0) {
-            lines.push_back(FormatText(_("with a lease of {length}"),
+            lines.push_back(FormatText(_("grants a lease of {length}"),
                                        {{"length", PrintDuration(append.lease)}}));
         }
         constexpr std::size_t kShown = 4;
@@ -488,46 +486,47 @@ struct SaysItself {
             const raft::Entry& entry = append.entries[i];
             text += "  " + PrintEntryContent(entry) + " (t" + std::to_string(entry.term) + ")";
         }
-        lines.push_back(count == 0       ? LocalizedText(_("no entries: a heartbeat"))
-                        : count > kShown ? FormatText(_("entries{entries}  and {n} more"),
+        lines.push_back(count == 0       ? LocalizedText(_("no entries (heartbeat)"))
+                        : count > kShown ? FormatText(_("entries:{entries}  and {n} more"),
                                                       {{"entries", text}, {"n", count - kShown}})
-                                         : FormatText(_("entries{entries}"), {{"entries", text}}));
+                                         : FormatText(_("entries:{entries}"), {{"entries", text}}));
         return lines;
     }
     Lines operator()(const AppendEntriesReply& reply) const {
         if (reply.success) {
-            return {FormatText(_("success · our logs agree up to {match}"),
+            return {FormatText(_("success: logs match up to index {match}"),
                                {{"match", reply.match_index}})};
         }
-        if (IsToOldLeader(reply)) return {_("refused · your term is over")};
-        return {FormatText(_("refused at prev {prev} · my log ends at {last}"),
+        if (IsToOldLeader(reply)) return {_("rejected: stale term")};
+        return {FormatText(_("rejected at prevLogIndex {prev}; last index {last}"),
                            {{"prev", reply.prev_log_index}, {"last", reply.last_log_index}})};
     }
     Lines operator()(const InstallSnapshot& install) const {
         const std::uint64_t size = install.data == nullptr ? 0 : install.data->size();
-        return {FormatText(_("snapshot up to {id}"), {{"id", Id(install.last_included)}}),
-                FormatText(
-                    install.done ? _("bytes {from} to {to}, the last") : _("bytes {from} to {to}"),
-                    {{"from", install.offset}, {"to", install.offset + size}})};
+        return {WithEntryId(_("lastIncludedIndex {index}, lastIncludedTerm {term}"),
+                            install.last_included),
+                FormatText(install.done ? _("bytes {from} to {to} (last chunk)")
+                                        : _("bytes {from} to {to}"),
+                           {{"from", install.offset}, {"to", install.offset + size}})};
     }
     Lines operator()(const InstallSnapshotReply& reply) const {
         if (reply.done) {
-            return {FormatText(_("snapshot up to index {index} done with"),
+            return {FormatText(_("done with the snapshot up to index {index}"),
                                {{"index", reply.last_included_index}})};
         }
-        if (IsToOldLeader(reply)) return {_("refused · your term is over")};
-        return {
-            FormatText(reply.success ? _("bytes stored: {n}") : _("refused · bytes stored: {n}"),
-                       {{"n", reply.stored}})};
+        if (IsToOldLeader(reply)) return {_("rejected: stale term")};
+        return {FormatText(
+            reply.success ? _("bytes received: {n}") : _("rejected: expected offset {n}"),
+            {{"n", reply.stored}})};
     }
-    Lines operator()(const TimeoutNow& /*told*/) const {
-        return {_("stand for election now: I hand over to you")};
+    Lines operator()(const TimeoutNow& /*request*/) const {
+        return {_("leadership transfer: start an election now")};
     }
     Lines operator()(const ReadIndex& asked) const {
-        return {FormatText(_("which index must read {read} wait for?"), {{"read", asked.read}})};
+        return {FormatText(_("requests a readIndex for read {read}"), {{"read", asked.read}})};
     }
     Lines operator()(const ReadIndexReply& reply) const {
-        return {FormatText(_("read {read} must wait for index {index}"),
+        return {FormatText(_("readIndex {index} for read {read}"),
                            {{"read", reply.read}, {"index", reply.index}})};
     }
 };
@@ -535,7 +534,7 @@ struct SaysItself {
 }  // namespace
 
 std::vector<LocalizedText> ParaphraseMessage(const Message& message) {
-    return std::visit(SaysItself{}, message.body);
+    return std::visit(SummaryOf{}, message.body);
 }
 
 std::string EventFormatter::Named(const MessageEvent& message) const {
@@ -576,64 +575,64 @@ namespace {
 // ---- Disk, state machine, timers ----
 
 constexpr DescriptionTemplate kDurable = {
-    _("{server}'s disk held term {term}, {vote} and the log up to index {last}{snapshot} from here "
-      "on."),
-    {_("Term, vote and log must be on disk before an answer that rests on them leaves: a restart "
-       "must not make the server forget what it promised."),
+    _("{server} persisted currentTerm = {term}, votedFor = {vote} and its log up to index "
+      "{last}{snapshot}."),
+    {_("currentTerm, votedFor and the log must be on disk before a reply that depends on them is "
+       "sent, so that a restart cannot undo a vote or an acknowledgement."),
      "Fig. 2", "§3.8"},
     Tone::kPlain};
 constexpr DescriptionTemplate kWriting = {
-    _("{server} began to write term {term}, {vote} and the log up to index {last}{snapshot} to its "
-      "disk."),
-    {_("A write takes time; answers that rest on it wait, a leader's AppendEntries need not."),
+    _("{server} began writing currentTerm = {term}, votedFor = {vote} and its log up to index "
+      "{last}{snapshot} to disk."),
+    {_("Replies that depend on a disk write wait for it to finish. The leader may send "
+       "AppendEntries in parallel with its own write."),
      "Fig. 2", "§10.2.1"},
     Tone::kPlain};
-constexpr MsgId kVoteFor = _("a vote for {voted}");
-constexpr MsgId kWithSnapshot = _(" (with the snapshot up to index {index})");
-constexpr MsgId kNoVote = _("no vote");
+
+constexpr MsgId kWithSnapshot = _(" (with a snapshot up to index {index})");
 
 constexpr DescriptionTemplate kApplied = {
-    _("{server} applied index {index}, an entry of term {term}, to its state machine."),
-    {_("Committed entries are applied in the order of the log, so all state machines go through "
-       "the same states."),
+    _("{server} applied entry {index} (term {term}) to its state machine."),
+    {_("Every server applies committed entries in log order, so all state machines go through the "
+       "same sequence of states."),
      "§5.3", "§3.5"},
     Tone::kGood};
 
 constexpr DescriptionTemplate kRestored = {
-    _("{server} took the state of the snapshot up to index {index}, an entry of term {term}, in "
-      "place of its own."),
-    {_("A snapshot holds the state that the entries before it lead to, client sessions included."),
+    _("{server} restored its state machine from the snapshot up to index {index} (term {term})."),
+    {_("A snapshot contains the state that results from applying the entries it covers, including "
+       "client sessions."),
      "§7", "§5.1"},
     Tone::kGood};
 
 DescriptionTemplate TemplateFor(Timer timer) {
     switch (timer) {
         case Timer::kElection:
-            return {_("{server}'s election timer ran out."),
-                    {_("It had heard from no leader, and voted for nobody, for as long as its "
-                       "timer was set."),
+            return {_("{server}'s election timer expired."),
+                    {_("The election timer expires unless a message from the current leader or a "
+                       "granted vote resets it in time."),
                      "§5.2", "§3.4"},
                     Tone::kNotable};
         case Timer::kHeartbeat:
-            return {_("{server}'s heartbeat was due."), kHeartbeats, Tone::kPlain};
+            return {_("{server}'s heartbeat timer expired."), kHeartbeats, Tone::kPlain};
         case Timer::kQuorum:
-            return {_("{server} had to look whether it still hears a majority."),
-                    {_("With CheckQuorum a leader that hears no majority for too long, usually an "
-                       "election timeout, steps down."),
+            return {_("{server} checked whether it could still reach a majority (CheckQuorum)."),
+                    {_("With CheckQuorum, a leader steps down if it has not heard from a majority "
+                       "for too long (by default, an election timeout)."),
                      "", "§6.2"},
                     Tone::kPlain};
         case Timer::kTransfer:
-            return {_("{server}'s time to hand over its leadership ran out."),
-                    {_("A leadership transfer that does not succeed within an election timeout is "
-                       "given up."),
+            return {_("{server}'s leadership transfer timed out."),
+                    {_("The leader aborts a leadership transfer that does not complete within an "
+                       "election timeout."),
                      "", "§3.10"},
                     Tone::kNotable};
         case Timer::kLeases:
-            return {
-                _("{server} had waited long enough for follower leases to end."),
-                {_("What a leased follower does not hold may be committed once its lease is over."),
-                 "", ""},
-                Tone::kPlain};
+            return {_("{server} finished waiting for a follower lease to expire."),
+                    {_("Once a follower's lease has expired, the leader may commit entries that "
+                       "this follower lacks."),
+                     "", ""},
+                    Tone::kPlain};
     }
     RAFT_CHECK(false);
 }
@@ -641,8 +640,8 @@ DescriptionTemplate TemplateFor(Timer timer) {
 // ---- Servers and links ----
 
 constexpr RuleCitation kCrashes = {
-    _("A crash loses what is not on disk: role, commit index, what was applied, and what a leader "
-      "knows of its followers. Term, vote and log stay."),
+    _("A crash loses the volatile state: the role, commitIndex, lastApplied, nextIndex and "
+      "matchIndex. The persistent state survives on disk: currentTerm, votedFor and the log."),
     "§5.5, Fig. 2", "§3.7, §3.8"};
 
 DescriptionTemplate TemplateFor(LifecycleChange change) {
@@ -650,44 +649,44 @@ DescriptionTemplate TemplateFor(LifecycleChange change) {
         case LifecycleChange::kCrashed:
             return {_("{server} crashed."), kCrashes, Tone::kBad};
         case LifecycleChange::kRestarted:
-            return {_("{server} restarted from its disk."), kCrashes, Tone::kGood};
+            return {_("{server} restarted with only the state on its disk."), kCrashes,
+                    Tone::kGood};
         case LifecycleChange::kPaused:
-            return {_("{server} paused: its process stood still."),
-                    {_("A process that stands still loses nothing but time; to the others it looks "
-                       "crashed."),
+            return {_("{server} was paused: it keeps its state but does nothing until it resumes."),
+                    {_("A paused process, as in a long garbage collection, loses no state. To the "
+                       "other servers it looks like a crash."),
                      "§5.5", "§3.7"},
                     Tone::kBad};
         case LifecycleChange::kResumed:
-            return {_("{server} went on."), kNoRule, Tone::kGood};
+            return {_("{server} resumed."), kNoRule, Tone::kGood};
         case LifecycleChange::kWiped:
-            return {_("{server} lost everything on its disk."),
-                    {_("Raft takes it that disks keep what they hold. A server that forgot its "
-                       "vote and its log "
-                       "can undo what it promised. So remove it from the cluster and add it anew: "
-                       "then it votes "
-                       "again only when it has caught up."),
+            return {_("{server}'s disk was wiped: it lost its currentTerm, votedFor and log."),
+                    {_("Raft assumes that stable storage does not lose data. A server that forgets "
+                       "its vote and log can vote twice in a term or lose committed entries. "
+                       "Remove it and add it again, so that it catches up before it votes."),
                      "Fig. 2", "§3.8"},
                     Tone::kBad};
     }
     RAFT_CHECK(false);
 }
 
-constexpr MsgId kCrashedAt = _("{server} crashed at its stage {stage}.");
+constexpr MsgId kCrashedAt = _("{server} crashed at the {stage} stage.");
 
 constexpr DescriptionTemplate kEdited = {
-    _("{server}'s disk was edited by hand: term {term}, {vote}; its log {end}."),
-    {_("Raft takes it that disks keep what they hold. From here on its promises hold only as far "
-       "as this server's past was not needed for them."),
+    _("{server}'s disk was edited manually: currentTerm = {term}, votedFor = {vote}, and its log "
+      "{end}."),
+    {_("Raft assumes that only the server itself changes its stable storage. After an edit, the "
+       "safety properties are no longer guaranteed."),
      "Fig. 2", "§3.8"},
     Tone::kBad};
 
 constexpr DescriptionTemplate kCut = {
     _("The link from {from} to {to} was cut."),
-    {_("A minority that is cut off can elect no leader and commit nothing: "
-       "for both a majority is needed."),
+    {_("Electing a leader and committing an entry both require a majority, so the minority side of "
+       "a partition can do neither."),
      "§5.2", "§3.4"},
     Tone::kBad};
-constexpr DescriptionTemplate kHealed = {_("The link from {from} to {to} was mended."), kNoRule,
+constexpr DescriptionTemplate kHealed = {_("The link from {from} to {to} was healed."), kNoRule,
                                          Tone::kGood};
 
 // ---- Other events ----
@@ -695,18 +694,19 @@ constexpr DescriptionTemplate kHealed = {_("The link from {from} to {to} was men
 constexpr DescriptionTemplate kCommand = {_("Command: {text}"), kNoRule, Tone::kNotable};
 constexpr DescriptionTemplate kViolation = {
     _("{name} was violated: {detail}{clash}"),
-    {_("Raft guarantees this property as long as every server keeps to the rules; where it fails, "
-       "a rule is broken on purpose, or a disk has lost what it held."),
+    {_("Raft guarantees this property as long as every server follows the protocol and no disk "
+       "loses data. A violation means that one of these assumptions was broken, for example by an "
+       "injected bug."),
      "Fig. 3", "Fig. 3.2"},
     Tone::kBad};
 constexpr DescriptionTemplate kNotLinearizable = {
     _("Linearizability was violated: {detail}{clash}"),
-    {_("To its clients the cluster looks like one machine: every operation takes effect at once, "
-       "between its asking and its answer, and only once. Where this fails, a rule is broken on "
-       "purpose, or a disk has lost what it held."),
+    {_("Linearizability means that each operation appears to take effect exactly once, at some "
+       "instant between its request and its reply. It can fail if a bug is injected, a disk loses "
+       "data, or clock drift exceeds the bound that a lease assumes."),
      "§8", "§6.3"},
     Tone::kBad};
-constexpr MsgId kClash = _(" (It clashes with event {clash}.)");
+constexpr MsgId kConflictingEvent = _(" (conflicts with event {clash})");
 
 // ---- Stalls ----
 
@@ -714,45 +714,41 @@ DescriptionTemplate TemplateFor(Stall stall) {
     switch (stall) {
         case Stall::kNoLeader:
             return {_("There was no leader for {length}: {cause}."),
-                    {_("Only a leader takes commands, so without one the cluster stands still; it "
-                       "needs a "
-                       "majority that runs and reaches one another, and election timeouts that are "
-                       "long and "
-                       "random enough."),
+                    {_("The cluster accepts commands only while it has a leader. Electing one "
+                       "requires a majority that is running and connected, and election timeouts "
+                       "that are long enough and randomized."),
                      "§5.6", "§3.9"},
                     Tone::kBad};
         case Stall::kLeaderChurn:
             return {
-                _("One leader followed the other for {length}, though none had failed: {cause}."),
-                {_("A leader keeps its place by its heartbeats; a cluster that elects without end "
-                   "gets "
-                   "nothing else done."),
+                _("Leadership kept changing for {length} although no leader had failed: {cause}."),
+                {_("A leader stays in office only if its heartbeats arrive before the followers "
+                   "time out. A cluster that keeps holding elections makes little progress."),
                  "§5.6", "§3.9"},
                 Tone::kBad};
         case Stall::kNoCommit:
-            return {_("For {length} the leader could neither commit old entries nor answer reads: "
-                      "{cause}."),
-                    {_("A new leader's no-op is an entry of its own term: once it is committed, "
-                       "what came before "
-                       "it is. Without it, older entries wait for the next command."),
+            return {_("For {length}, the leader could neither commit entries from earlier terms "
+                      "nor serve linearizable reads: {cause}."),
+                    {_("A new leader's no-op gives it an entry from its own term, and committing "
+                       "that entry commits all earlier ones. Without a no-op, they wait for the "
+                       "next client command."),
                      "§8", "§6.4"},
                     Tone::kBad};
         case Stall::kAlone:
-            return {_("For {length} the leader got nothing done of what waited: {cause}."),
-                    {_("A leader needs the receipts of a majority. Without one nothing is lost, "
-                       "and nothing gets "
-                       "done."),
-                     "§5.3", "§3.9"},
+            return {_("For {length}, the leader could not complete any pending request: {cause}."),
+                    {_("A leader needs acknowledgements from a majority to commit. Without them "
+                       "the cluster stays safe, but makes no progress."),
+                     "§5.3", "§3.5"},
                     Tone::kBad};
         case Stall::kNoProgress:
-            return {_("A request or log entry made no progress for {length}, although {server} is "
-                      "leader and hears a majority: {cause}."),
+            return {_("A request or log entry made no progress for {length}, although {server} was "
+                      "leader and in contact with a majority: {cause}."),
                     {_("Heartbeats show that a leader is running, not that it makes progress. Raft "
                        "does not replace a leader that keeps sending them."),
                      "§5.2", "§3.4"},
                     Tone::kBad};
         case Stall::kLagging:
-            return {_("{server} did not catch up for {length}, although it is running and "
+            return {_("{server} did not catch up for {length}, although it was running and "
                       "connected to the cluster: {cause}."),
                     {_("A leader commits without its slowest followers. Until they catch up, the "
                        "cluster tolerates fewer failures."),
@@ -765,35 +761,33 @@ DescriptionTemplate TemplateFor(Stall stall) {
 MsgId WordsOf(StallCause cause) {
     switch (cause) {
         case StallCause::kTooFewRunning:
-            return _("only {count} of the voters ran, and {needed} are a majority");
+            return _("only {count} of the voters were running, and a majority is {needed}");
         case StallCause::kCutOff:
             return _(
-                "no server reached a majority of the voters, {needed}; the best one reached "
-                "{count}");
+                "no server could reach more than {count} of the voters, itself included, and a "
+                "majority is {needed}");
         case StallCause::kSplitVotes:
-            return _("nobody won {count} elections in a row");
+            return _("{count} elections in a row had no winner");
         case StallCause::kDeposed:
-            return _(
-                "{count} leaders that ran and were reached were deposed by timeouts of others");
+            return _("{count} running leaders were deposed by other servers' elections");
         case StallCause::kLeftEarly:
-            return _("{count} leaders gave up at once, since they had been removed");
+            return _("{count} leaders stepped down immediately because they were being removed");
         case StallCause::kNoOwnEntry:
-            return _("it had no entry of its own term to count");
+            return _("it had no entry from its current term");
         case StallCause::kUnheard:
             return _(
-                "too few answers reached it; with itself it had {count} of the voters, and "
-                "{needed} are a "
-                "majority");
+                "it heard from only {count} of the voters, itself included, and a majority is "
+                "{needed}");
         case StallCause::kSlowDisks:
             return _(
                 "only {count} of the connected voters could finish a disk write within an election "
-                "timeout, and {needed} are a majority");
+                "timeout, and a majority is {needed}");
         case StallCause::kOwnDisk:
             return _("a write to its disk can take longer than an election timeout");
         case StallCause::kLeaderDisk:
             return _("the leader was waiting for its own disk before sending entries");
         case StallCause::kLeaderCut:
-            return _("its link to the leader is cut");
+            return _("its link to the leader was cut");
         case StallCause::kSnapshots:
             return _(
                 "it needed {count} snapshots in a row, because the leader compacted its log during "
@@ -801,7 +795,7 @@ MsgId WordsOf(StallCause cause) {
         case StallCause::kNoRetry:
             return _("the client sent its request to another server and does not retry");
         case StallCause::kNotKnown:
-            return _("the reason is not known");
+            return _("the cause is unknown");
     }
     RAFT_CHECK(false);
 }
@@ -816,9 +810,8 @@ std::string PropertyName(const EventFormatter& formatter, const ViolationEvent& 
     return event.name;
 }
 
-std::string VoteOf(const EventFormatter& formatter, const HardState& hard) {
-    return hard.vote ? formatter.FormatText(kVoteFor, {{"voted", PrintServer(*hard.vote)}})
-                     : formatter.In(kNoVote);
+std::string VotedFor(const HardState& hard) {
+    return hard.vote ? PrintServer(*hard.vote) : "null";
 }
 
 }  // namespace
@@ -828,11 +821,10 @@ EventDescription DescribeBody(const EventFormatter& formatter, const PersistEven
         event.snapshot_index == 0
             ? ""
             : formatter.FormatText(kWithSnapshot, {{"index", event.snapshot_index}});
-    return formatter.Say(event.durable ? kDurable : kWriting,
-                         {{"term", event.hard.term},
-                          {"vote", VoteOf(formatter, event.hard)},
-                          {"last", event.last_index},
-                          {"snapshot", snapshot}});
+    return formatter.Say(event.durable ? kDurable : kWriting, {{"term", event.hard.term},
+                                                               {"vote", VotedFor(event.hard)},
+                                                               {"last", event.last_index},
+                                                               {"snapshot", snapshot}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEvent& event) {
@@ -842,7 +834,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEven
 
 EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEvent& event) {
     if (event.graceful)
-        return formatter.Say({_("{server} was stopped in good order."), kNoRule, Tone::kNotable},
+        return formatter.Say({_("{server} was shut down gracefully."), kNoRule, Tone::kNotable},
                              {});
     DescriptionTemplate wording = TemplateFor(event.change);
     if (event.change == LifecycleChange::kCrashed && event.stage) wording.text = kCrashedAt;
@@ -851,7 +843,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEv
 
 EventDescription DescribeBody(const EventFormatter& formatter, const EditEvent& event) {
     return formatter.Say(kEdited, {{"term", event.hard.term},
-                                   {"vote", VoteOf(formatter, event.hard)},
+                                   {"vote", VotedFor(event.hard)},
                                    {"end", formatter.LogEnd(event.last)}});
 }
 
@@ -873,7 +865,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEv
     const std::string conflicting_event =
         event.conflicting_event == 0
             ? ""
-            : formatter.FormatText(kClash, {{"clash", event.conflicting_event}});
+            : formatter.FormatText(kConflictingEvent, {{"clash", event.conflicting_event}});
     return formatter.Say(linearizability ? kNotLinearizable : kViolation,
                          {{"name", PropertyName(formatter, event)},
                           {"detail", formatter.In(event.detail)},

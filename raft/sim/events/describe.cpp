@@ -17,13 +17,11 @@ constexpr MsgId kNobodyWord = _("nobody");
 constexpr MsgId kEntry = _("(term {term}, index {index})");
 constexpr MsgId kEndedAt = _("ended at {entry}");
 constexpr MsgId kWasEmpty = _("was empty");
-constexpr MsgId kAfter = _("after {entry}");
-constexpr MsgId kFromBeginning = _("from the log's beginning");
+constexpr MsgId kPrevLog = _("prevLogIndex {index}, prevLogTerm {term}");
 constexpr MsgId kOneEntry = _("1 entry");
 constexpr MsgId kEntries = _("{count} entries");
-constexpr MsgId kOneIndex = _("index {first}");
-constexpr MsgId kNoIndex = _("no entry");
-constexpr MsgId kIndices = _("indices {first} to {last}");
+constexpr MsgId kSingleEntry = _("entry {first}");
+constexpr MsgId kEntryRange = _("entries {first} to {last}");
 
 MsgId WordsOf(Role role) {
     switch (role) {
@@ -41,18 +39,18 @@ MsgId WordsOf(Role role) {
 
 }  // namespace
 
-std::string EventFormatter::FormatText(const MsgId& text, FormatArgs gaps) const {
-    const auto filling = [&](std::string_view name) -> std::optional<std::string> {
-        for (const auto& [gap, value] : gaps) {
-            if (gap == name) return value;
+std::string EventFormatter::FormatText(const MsgId& text, FormatArgs args) const {
+    const auto lookup = [&](std::string_view name) -> std::optional<std::string> {
+        for (const auto& [placeholder, value] : args) {
+            if (placeholder == name) return value;
         }
         return name == "server" ? std::optional(Server(event_.server)) : std::nullopt;
     };
-    return FormatPattern(In(text), language_, filling);
+    return FormatPattern(In(text), language_, lookup);
 }
 
-EventDescription EventFormatter::Say(const DescriptionTemplate& wording, FormatArgs gaps) const {
-    return {.text = FormatText(wording.text, gaps),
+EventDescription EventFormatter::Say(const DescriptionTemplate& wording, FormatArgs args) const {
+    return {.text = FormatText(wording.text, args),
             .rule = In(wording.source.rule),
             .paper = wording.source.paper,
             .dissertation = wording.source.dissertation,
@@ -71,17 +69,17 @@ std::string EventFormatter::LogEnd(EntryId last) const {
     return last.index == 0 ? In(kWasEmpty) : FormatText(kEndedAt, {{"entry", Entry(last)}});
 }
 
-std::string EventFormatter::After(EntryId prev) const {
-    return prev.index == 0 ? In(kFromBeginning) : FormatText(kAfter, {{"entry", Entry(prev)}});
+std::string EventFormatter::PrevLog(EntryId prev) const {
+    return FormatText(kPrevLog, {{"index", prev.index}, {"term", prev.term}});
 }
 
 std::string EventFormatter::EntryCount(std::size_t count) const {
     return FormatText(count == 1 ? kOneEntry : kEntries, {{"count", count}});
 }
 
-std::string EventFormatter::Indices(Index first, Index last) const {
-    if (last < first) return In(kNoIndex);
-    return FormatText(first == last ? kOneIndex : kIndices, {{"first", first}, {"last", last}});
+std::string EventFormatter::EntryRange(Index first, Index last) const {
+    return FormatText(first == last ? kSingleEntry : kEntryRange,
+                      {{"first", first}, {"last", last}});
 }
 
 std::string EventFormatter::RoleName(Role role) const {
@@ -94,8 +92,8 @@ namespace {
 struct DescribeWithoutReasons {
     const EventFormatter& formatter;
 
-    [[nodiscard]] EventDescription Say(const MsgId& text, EventFormatter::FormatArgs gaps) const {
-        return formatter.Say({text, kNoRule, Tone::kPlain}, gaps);
+    [[nodiscard]] EventDescription Say(const MsgId& text, EventFormatter::FormatArgs args) const {
+        return formatter.Say({text, kNoRule, Tone::kPlain}, args);
     }
     EventDescription operator()(const RoleChanged& event) const {
         return Say(_("{server} became a {role} in term {term}."),
@@ -106,34 +104,35 @@ struct DescribeWithoutReasons {
                    {{"length", PrintDuration(event.length)}});
     }
     EventDescription operator()(const VoteJudged& event) const {
-        const MsgId text = event.verdict == VoteVerdict::kGranted
-                               ? _("{server} said yes to {candidate}, which stood for term {term}.")
-                               : _("{server} said no to {candidate}, which stood for term {term}.");
+        const MsgId text =
+            event.verdict == VoteVerdict::kGranted
+                ? _("{server} granted {candidate}'s vote request for term {term}.")
+                : _("{server} did not grant {candidate}'s vote request for term {term}.");
         return Say(text, {{"candidate", PrintServer(event.candidacy.candidate_id)},
                           {"term", event.candidacy.term}});
     }
     EventDescription operator()(const AppendJudged& event) const {
-        return Say(_("{server} looked at {entries} of {leader} {after}."),
+        return Say(_("{server} handled {leader}'s AppendEntries: {entries}, {prev}."),
                    {{"entries", formatter.EntryCount(event.entries)},
                     {"leader", PrintServer(event.leader)},
-                    {"after", formatter.After(event.prev_log)}});
+                    {"prev", formatter.PrevLog(event.prev_log)}});
     }
     EventDescription operator()(const LogChanged& event) const {
         return Say(_("{server} changed its log, which then {end}."),
                    {{"end", formatter.LogEnd({event.last_term, event.last_index})}});
     }
     EventDescription operator()(const CommitAdvanced& event) const {
-        return Say(_("{server} committed up to index {index}."), {{"index", event.to}});
+        return Say(_("{server} set commitIndex = {index}."), {{"index", event.to}});
     }
     EventDescription operator()(const MessageIgnored& event) const {
-        return Say(_("{server} got a message of {sender} from term {term}."),
+        return Say(_("{server} received a message from {sender} with term {term}."),
                    {{"sender", PrintServer(event.from)}, {"term", event.term}});
     }
     EventDescription operator()(const ChangeJudged& /*event*/) const {
-        return Say(_("{server} was asked to change the members."), {});
+        return Say(_("{server} received a membership change request."), {});
     }
     EventDescription operator()(const ReadJudged& event) const {
-        return Say(_("{server} went on with read {read}."), {{"read", event.read}});
+        return Say(_("{server} processed read {read}."), {{"read", event.read}});
     }
     // No other description depends on an injectable bug.
     EventDescription operator()(const auto& event) const { return DescribeBody(formatter, event); }
@@ -195,9 +194,9 @@ EventClass ClassifyEvent(const TimerRestarted& event) {
 }
 // Normal acceptance is a detail: the log change reports the new entries.
 EventClass ClassifyEvent(const AppendJudged& event) {
-    const bool smooth = event.verdict == AppendVerdict::kAccepted && !event.outdated &&
-                        event.appended == event.entries;
-    return {Kind("append"), smooth ? kDetail : kNormal, EventIcon::kLog};
+    const bool routine = event.verdict == AppendVerdict::kAccepted && !event.outdated &&
+                         event.appended == event.entries;
+    return {Kind("append"), routine ? kDetail : kNormal, EventIcon::kLog};
 }
 // Appending a client's command is a detail: the request event reports it.
 EventClass ClassifyEvent(const LogChanged& event) {
@@ -357,21 +356,21 @@ EventClass ClassifyEvent(const EditEvent&) {
 }  // namespace
 
 EventClass ClassifyEvent(const Event& event) {
-    EventClass sort = VisitBody(event, [](const auto& body) { return ClassifyEvent(body); });
+    EventClass result = VisitBody(event, [](const auto& body) { return ClassifyEvent(body); });
     const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
     const auto* const leader = inside == nullptr ? nullptr : std::get_if<LeaderChanged>(inside);
     // The new leader's own event is a detail: its role change reports the win.
-    if (leader != nullptr && leader->leader == event.server) sort.weight = kDetail;
-    return sort;
+    if (leader != nullptr && leader->leader == event.server) result.weight = kDetail;
+    return result;
 }
 
 LocalizedText DescribeInAllLanguages(const Event& event) {
-    LocalizedText told(Describe(event).text);
+    LocalizedText text(Describe(event).text);
     for (std::size_t i = 1; i < Languages().size(); ++i) {
         const auto language = static_cast<Language>(i);
-        told.Write(language, Describe(event, language).text);
+        text.Write(language, Describe(event, language).text);
     }
-    return told;
+    return text;
 }
 
 }  // namespace raft::sim

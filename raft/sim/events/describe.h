@@ -26,9 +26,9 @@ enum class Tone : std::uint8_t { kPlain, kGood, kNotable, kBad };
 
 // The description of one event in one language.
 struct EventDescription {
-    std::string text{};          // What happened, as a complete past-tense sentence.
-    std::string rule{};          // The Raft rule that explains it; empty if none applies.
-    std::string paper{};         // Section of the paper, such as "§5.4.1"; may be empty.
+    std::string text{};   // What happened and why, as a past-tense sentence that makes sense alone.
+    std::string rule{};   // The Raft rule that explains it; empty if none applies.
+    std::string paper{};  // Section of the paper, such as "§5.4.1"; may be empty.
     std::string dissertation{};  // Section of the dissertation, such as "§3.6.1"; may be empty.
     Tone tone = Tone::kPlain;
 };
@@ -38,7 +38,7 @@ struct EventDescription {
 // Returns the `text` of `Describe` in every language.
 [[nodiscard]] LocalizedText DescribeInAllLanguages(const Event& event);
 
-// Paraphrases a message in the sender's voice, in a line or two.
+// Summarizes a message's fields, other than its term, in up to four short lines.
 [[nodiscard]] std::vector<LocalizedText> ParaphraseMessage(const Message& message);
 
 // How important an event is. Views filter by it so that heartbeats do not bury an election.
@@ -106,10 +106,10 @@ class EventFormatter {
         std::string_view name;
         std::string text;
 
-        FormatArg(std::string_view gap, std::string filling)
-            : name(gap), text(std::move(filling)) {}
-        FormatArg(std::string_view gap, std::integral auto number)
-            : FormatArg(gap, std::to_string(number)) {}
+        FormatArg(std::string_view placeholder, std::string value)
+            : name(placeholder), text(std::move(value)) {}
+        FormatArg(std::string_view placeholder, std::integral auto number)
+            : FormatArg(placeholder, std::to_string(number)) {}
     };
     using FormatArgs = std::initializer_list<FormatArg>;
 
@@ -119,21 +119,20 @@ class EventFormatter {
     [[nodiscard]] const char* In(const MsgId& words) const { return words.In(language_); }
     [[nodiscard]] std::string In(const LocalizedText& phrase) const { return phrase.In(language_); }
 
-    // Substitutes `gaps` for the placeholders in `text`. {server} defaults to the event's server.
-    [[nodiscard]] std::string FormatText(const MsgId& text, FormatArgs gaps) const;
-    [[nodiscard]] EventDescription Say(const DescriptionTemplate& wording, FormatArgs gaps) const;
+    // Substitutes `args` for the placeholders in `text`. {server} defaults to the event's server.
+    [[nodiscard]] std::string FormatText(const MsgId& text, FormatArgs args) const;
+    [[nodiscard]] EventDescription Say(const DescriptionTemplate& wording, FormatArgs args) const;
 
     [[nodiscard]] std::string Server(std::optional<NodeId> id) const;  // "S1", or "nobody".
     [[nodiscard]] std::string Entry(EntryId id) const;                 // "(term 2, index 3)"
     // "ended at (term 2, index 3)", or "was empty".
     [[nodiscard]] std::string LogEnd(EntryId last) const;
-    // "after (term 2, index 3)", or "from the log's beginning".
-    [[nodiscard]] std::string After(EntryId prev) const;
-    [[nodiscard]] std::string EntryCount(std::size_t count) const;     // "2 entries"
-    [[nodiscard]] std::string Indices(Index first, Index last) const;  // "indices 3 to 5"
+    [[nodiscard]] std::string PrevLog(EntryId prev) const;  // "prevLogIndex 3, prevLogTerm 2"
+    [[nodiscard]] std::string EntryCount(std::size_t count) const;        // "2 entries"
+    [[nodiscard]] std::string EntryRange(Index first, Index last) const;  // "entries 3 to 5"
     [[nodiscard]] std::string RoleName(Role role) const;
-    [[nodiscard]] std::string Named(const MessageEvent& message) const;  // "heartbeat #7 of term 2"
-    [[nodiscard]] std::string Content(const Message& message) const;     // ": 2 entries", or empty.
+    [[nodiscard]] std::string Named(const MessageEvent& message) const;  // "Heartbeat #7 (term 2)"
+    [[nodiscard]] std::string Content(const Message& message) const;  // ": vote granted", or empty.
 
   private:
     const Event& event_;

@@ -21,11 +21,11 @@ MsgId WordsOf(ChangeKind kind) {
         case ChangeKind::kAddLearner:
             return _("to add {whom} as a learner");
         case ChangeKind::kAddNow:
-            return _("to add {whom} as a voter at once");
+            return _("to add {whom} as a voter immediately");
         case ChangeKind::kPromote:
-            return _("to make {whom} a voter");
+            return _("to promote {whom} to voter");
         case ChangeKind::kDemote:
-            return _("to make {whom} a learner");
+            return _("to demote {whom} to learner");
         case ChangeKind::kRemove:
             return _("to remove {whom}");
         case ChangeKind::kReplace:
@@ -35,152 +35,150 @@ MsgId WordsOf(ChangeKind kind) {
 }
 
 constexpr RuleCitation kOneAtATime = {
-    _("Only one change at a time: majorities of two configurations in "
-      "a row share a server, of three in a row they need not."),
+    _("Only one membership change may be in progress at a time. The majorities of consecutive "
+      "configurations overlap, but those of configurations further apart may not."),
     "§6", "§4.1"};
 constexpr RuleCitation kLeaderChanges = {
-    _("A change of the members is an entry of the log like any "
-      "other, so only a leader can make it."),
-    "§6", "§4.1"};
-constexpr RuleCitation kTransferStops = {
-    _("A leader that hands over takes nothing new into its log, so that the target can catch up."),
-    "", "§3.10"};
+    _("A membership change is a log entry, so only the leader can start one."), "§6", "§4.1"};
+constexpr RuleCitation kTransferStops = {_("During a leadership transfer the leader appends no new "
+                                           "entries, so that the target can catch up."),
+                                         "", "§3.10"};
 
 constexpr DescriptionTemplate kTooEarly = {
-    _("{server} began {change}{first}, though no entry of its own term was committed."),
-    {_("Bug change-before-commit is injected: a change of an earlier leader that is not committed "
-       "can "
-       "come back, and the two can have disjoint majorities."),
+    _("{server} started a membership change {change} before committing an entry from its own term "
+      "(bug change-before-commit){first}."),
+    {_("Bug change-before-commit is injected. An earlier leader's uncommitted change can still "
+       "take effect, and its majority may not overlap with this one's."),
      "", "§4.1"},
     Tone::kBad};
 
 DescriptionTemplate TemplateFor(ChangeVerdict verdict) {
     switch (verdict) {
         case ChangeVerdict::kAccepted:
-            return {_("{server} began {change}{first}."),
-                    {_("Voters change through a configuration of the old and the new ones "
-                       "together, or one server "
-                       "at a time; in both, no two majorities can decide apart from each other."),
-                     "§6", "§4.1, §4.3"},
-                    Tone::kNotable};
+            return {
+                _("{server} started a membership change {change}{first}."),
+                {_("The voters change either through joint consensus or one server at a time. Both "
+                   "methods prevent two disjoint majorities from making decisions independently."),
+                 "§6", "§4.1, §4.3"},
+                Tone::kNotable};
         case ChangeVerdict::kNotLeader:
-            return {_("{server} refused {change}: it did not lead."), kLeaderChanges,
+            return {_("{server} refused {change}: it was not the leader."), kLeaderChanges,
                     Tone::kNotable};
         case ChangeVerdict::kTransferring:
-            return {_("{server} refused {change}: it was handing over its leadership."),
+            return {_("{server} refused {change}: a leadership transfer was in progress."),
                     kTransferStops, Tone::kNotable};
         case ChangeVerdict::kInProgress:
-            return {_("{server} refused {change}: another change was not complete."), kOneAtATime,
-                    Tone::kNotable};
+            return {_("{server} refused {change}: another membership change was in progress."),
+                    kOneAtATime, Tone::kNotable};
         case ChangeVerdict::kNoOwnCommit:
-            return {_("{server} refused {change}: it had committed no entry of its own term yet."),
-                    {_("A new leader first commits an entry of its own term (the correction of "
-                       "2015): else a "
-                       "change of an earlier leader, not committed, could come back and meet this "
-                       "one in "
-                       "majorities that share no server."),
+            return {_("{server} refused {change}: it had not yet committed an entry from its own "
+                      "term."),
+                    {_("A new leader must commit an entry from its own term before it changes the "
+                       "membership (Ongaro's 2015 correction). Otherwise an earlier leader's "
+                       "uncommitted change could still take effect, with a majority that does not "
+                       "overlap with this one's."),
                      "", "§4.1"},
                     Tone::kNotable};
         case ChangeVerdict::kAlreadyVoter:
-            return {_("{server} refused {change}: {whom} voted already."), kNoRule, Tone::kNotable};
+            return {_("{server} refused {change}: {whom} was already a voter."), kNoRule,
+                    Tone::kNotable};
         case ChangeVerdict::kAlreadyLearner:
-            return {_("{server} refused {change}: {whom} was a learner already."), kNoRule,
+            return {_("{server} refused {change}: {whom} was already a learner."), kNoRule,
                     Tone::kNotable};
         case ChangeVerdict::kNotAMember:
-            return {_("{server} refused {change}: {whom} was no member."), kNoRule, Tone::kNotable};
+            return {_("{server} refused {change}: {whom} was not a member."), kNoRule,
+                    Tone::kNotable};
         case ChangeVerdict::kNotALearner:
-            return {_("{server} refused {change}: {whom} was no learner."), kNoRule,
+            return {_("{server} refused {change}: {whom} was not a learner."), kNoRule,
                     Tone::kNotable};
         case ChangeVerdict::kLastVoter:
-            return {_("{server} refused {change}: nobody would be left to vote."), kNoRule,
+            return {_("{server} refused {change}: no voter would remain."), kNoRule,
                     Tone::kNotable};
         case ChangeVerdict::kSameVoters:
-            return {_("{server} refused {change}: it would have stayed the same."), kNoRule,
-                    Tone::kNotable};
+            return {_("{server} refused {change}: the new set was the same as the current one."),
+                    kNoRule, Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
 
-constexpr MsgId kCatchesUpFirst = _("; whoever is new catches up first, as a learner");
+constexpr MsgId kCatchesUpFirst = _("; new servers first catch up as learners");
 
 // ---- Catching up ----
 
 constexpr RuleCitation kRounds = {
-    _("A new server gets the log in rounds before it votes; each round brings what came while the "
-      "one before was sent. It votes once a round was shorter than an election timeout: else "
-      "commits would have to wait for it."),
+    _("A new server catches up in rounds before it becomes a voter, so that commits do not have to "
+      "wait for it. Each round replicates the entries that the leader had when the round began. "
+      "The server has caught up once a round takes less than an election timeout."),
     "§6", "§4.2.1"};
 
 DescriptionTemplate TemplateFor(CatchUpReason reason) {
     switch (reason) {
         case CatchUpReason::kRoundBegun:
-            return {_("{server} began round {round} of bringing {whom} up to date, up to index "
+            return {_("{server} started catch-up round {round} for {whom}, up to index "
                       "{target}{lasted}."),
                     kRounds, Tone::kPlain};
         case CatchUpReason::kCaughtUp:
-            return {_("{server} found {whom} caught up: round {round} took {length}, less than an "
-                      "election "
-                      "timeout."),
+            return {_("{server} found that {whom} had caught up: round {round} took {length}, less "
+                      "than an election timeout."),
                     kRounds, Tone::kGood};
         case CatchUpReason::kHasWholeLog:
-            return {_("{server} found {whom} caught up: round {round} had taken {length}, but by "
-                      "then {whom} held "
-                      "all of the log."),
+            return {_("{server} found that {whom} had caught up: round {round} took {length}, but "
+                      "{whom} then had the entire log."),
                     kRounds, Tone::kGood};
         case CatchUpReason::kTooSlow:
-            return {_("{server} gave up the change, since {whom} was too slow: round {round} had "
-                      "taken {length}."),
+            return {_("{server} aborted the membership change because {whom} was too slow to catch "
+                      "up: round {round} had taken {length}."),
                     kRounds, Tone::kBad};
     }
     RAFT_CHECK(false);
 }
 
-constexpr MsgId kLasted = _("; the one before took {length}");
+constexpr MsgId kLasted = _("; the previous round took {length}");
 
 // ---- Configurations ----
 
 constexpr RuleCitation kLatestConfiguration = {
-    _("A server uses the latest configuration in its log, committed or not.", "a rule"), "§6",
-    "§4.1"};
+    _("A server uses the latest configuration in its log, even before that entry is committed.",
+      "a rule"),
+    "§6", "§4.1"};
 constexpr RuleCitation kJoint = {
-    _("In between, every decision needs a majority of the old voters and a majority of the new "
-      "ones; whoever leads when this is committed appends the new configuration."),
+    _("During joint consensus, elections and commits need a majority of the old voters and a "
+      "separate majority of the new voters. Once the joint configuration is committed, the leader "
+      "appends the new configuration."),
     "§6", "§4.3"};
 
 DescriptionTemplate TemplateFor(ConfigurationReason reason) {
     switch (reason) {
         case ConfigurationReason::kStarted:
-            return {_("{server} started with the latest configuration on its disk: {members}."),
+            return {_("{server} loaded the latest configuration from its disk: {members}."),
                     kLatestConfiguration, Tone::kNotable};
         case ConfigurationReason::kAppended:
-            return {_("{server} used the configuration of its entry at index {index} from here on: "
-                      "{members}."),
+            return {_("{server} switched to the configuration in entry {index}: {members}."),
                     kLatestConfiguration, Tone::kNotable};
         case ConfigurationReason::kReturned:
-            return {_("{server} went back to the configuration of before, since a later one was "
-                      "removed from its "
-                      "log: {members}."),
+            return {_("{server} reverted to an earlier configuration because a later one was "
+                      "deleted from its log: {members}."),
                     kLatestConfiguration, Tone::kNotable};
         case ConfigurationReason::kSnapshot:
-            return {
-                _("{server} used the configuration of the snapshot from here on: {members}."),
-                {_("A snapshot holds the latest configuration of the entries that it stands for."),
-                 "§7", "§5.1"},
-                Tone::kNotable};
+            return {_("{server} switched to the configuration from the snapshot: {members}."),
+                    {_("A snapshot includes the configuration that was in effect at its last "
+                       "included index."),
+                     "§7", "§5.1"},
+                    Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
 
 constexpr MsgId kReturnedToFirst =
-    _("{server} went back to the configuration that it had started with, since a later one was "
-      "removed from its log: {members}.");
-constexpr MsgId kFirst = _("{server} used the configuration that it had started with: {members}.");
+    _("{server} reverted to the initial configuration because a later one was deleted from its "
+      "log: {members}.");
+constexpr MsgId kFirst = _("{server} used the initial configuration: {members}.");
 
 constexpr MsgId kOneVoter = _("1 voter");
 constexpr MsgId kVoters = _("{count} voters");
 constexpr MsgId kOneLearner = _(", 1 learner");
 constexpr MsgId kLearners = _(", {count} learners");
-constexpr MsgId kOutgoing = _(", joint with the {count} of before");
+constexpr MsgId kOutgoing = _(", in joint consensus with the previous {count}");
 
 std::string Members(const EventFormatter& formatter, const ConfigurationChanged& event) {
     std::string text =
@@ -197,58 +195,60 @@ std::string Members(const EventFormatter& formatter, const ConfigurationChanged&
 
 // ---- Leadership transfer ----
 
-constexpr RuleCitation kHandingOver = {
-    _("To hand over, a leader takes no more proposals, brings the target's log up to its own, and "
-      "tells it to stand for election at once. If that does not work out within an election "
-      "timeout, it goes on as the leader."),
+constexpr RuleCitation kTransferRule = {
+    _("To transfer leadership, the leader stops accepting commands, brings the target's log up to "
+      "date and sends it TimeoutNow. If the transfer does not complete within an election timeout, "
+      "the leader aborts it."),
     "", "§3.10"};
 
 DescriptionTemplate TemplateFor(TransferReason reason) {
     switch (reason) {
         case TransferReason::kStarted:
-            return {_("{server} began to hand over to {target}, which held its log up to index "
-                      "{match} of "
-                      "{last}."),
-                    kHandingOver, Tone::kNotable};
+            return {_("{server} began transferring leadership to {target}: matchIndex[{target}] = "
+                      "{match}, last index {last}."),
+                    kTransferRule, Tone::kNotable};
         case TransferReason::kTimeoutNowSent:
-            return {_("{server} told {target} to stand for election now: it held the log up to the "
-                      "last index, "
-                      "{last}."),
-                    kHandingOver, Tone::kNotable};
+            return {_("{server} sent TimeoutNow to {target}, whose log was complete up to the last "
+                      "index, {last}."),
+                    kTransferRule, Tone::kNotable};
         case TransferReason::kAborted:
-            return {_("{server} gave up handing over to {target} after an election timeout, and "
-                      "went on as the "
-                      "leader: {target} was known to hold the log up to index {match} of {last}."),
-                    kHandingOver, Tone::kBad};
+            return {_("{server} aborted the transfer to {target} after an election timeout and "
+                      "remained leader: matchIndex[{target}] = {match}, last index {last}."),
+                    kTransferRule, Tone::kBad};
         case TransferReason::kNotLeader:
-            return {_("{server} could not hand over to {target}: it did not lead."), kHandingOver,
-                    Tone::kNotable};
+            return {_("{server} could not transfer leadership to {target}: it was not the leader."),
+                    kTransferRule, Tone::kNotable};
         case TransferReason::kTargetIsSelf:
-            return {_("{server} had no need to hand over to {target}: it led already."),
-                    kHandingOver, Tone::kNotable};
+            return {_("{server} did not transfer leadership: {target} was already the leader."),
+                    kTransferRule, Tone::kNotable};
         case TransferReason::kNotAVoter:
-            return {_("{server} did not hand over to {target}, which was no voter."), kHandingOver,
-                    Tone::kNotable};
+            return {_("{server} could not transfer leadership to {target}: {target} was not a "
+                      "voter in the newest configuration."),
+                    kTransferRule, Tone::kNotable};
         case TransferReason::kInProgress:
-            return {_("{server} did not begin to hand over to {target}: a transfer was under way "
-                      "already."),
-                    kHandingOver, Tone::kNotable};
+            return {_("{server} could not transfer leadership to {target}: another transfer was in "
+                      "progress."),
+                    kTransferRule, Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
 
-DescriptionTemplate UnaskedWording(ChangeKind kind) {
+DescriptionTemplate AutopilotWording(ChangeKind kind) {
     constexpr RuleCitation kAutopilot{
-        _("Raft leaves it to a person who is a member. With evict-after, rejoin-after, admit-after "
-          "and auto-join the leader decides by itself."),
+        _("Raft leaves membership decisions to an operator. With the options evict-after, "
+          "rejoin-after, admit-after and auto-join, the leader makes them automatically."),
         "", "§4.4"};
-    MsgId text = _("{server} took {whom} in by itself, as a voter.");
+    MsgId text = _("{server} automatically began adding {whom} as a voter.");
     if (kind == ChangeKind::kAddLearner)
-        text = _("{server} took {whom} in by itself, without a vote.");
+        text = _("{server} automatically began adding {whom} as a learner.");
     if (kind == ChangeKind::kPromote)
-        text = _("{server} gave {whom} the vote by itself: it had answered for long enough.");
+        text =
+            _("{server} automatically began promoting {whom} to voter: {whom} had been responsive "
+              "for long enough.");
     if (kind == ChangeKind::kRemove)
-        text = _("{server} removed {whom} by itself: it had been silent for too long.");
+        text =
+            _("{server} automatically began removing {whom}, which had been unreachable for too "
+              "long.");
     return {text, kAutopilot, Tone::kNotable};
 }
 
@@ -256,7 +256,7 @@ DescriptionTemplate UnaskedWording(ChangeKind kind) {
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudged& event) {
     const std::string whom = PrintServer(event.server);
-    if (event.unasked) return formatter.Say(UnaskedWording(event.kind), {{"whom", whom}});
+    if (event.unasked) return formatter.Say(AutopilotWording(event.kind), {{"whom", whom}});
     const MsgId& change = WordsOf(event.kind);
     return formatter.Say(event.early ? kTooEarly : TemplateFor(event.verdict),
                          {{"change", formatter.FormatText(change, {{"whom", whom}})},
@@ -298,143 +298,129 @@ EventDescription DescribeBody(const EventFormatter& formatter, const TransferEve
 namespace {
 
 constexpr RuleCitation kReadIndex = {
-    _("A leader answers a read without an entry like this: it notes its commit index, learns from "
-      "a majority, in a round of heartbeats sent later, that it still leads, and waits until this "
-      "much is applied."),
+    _("ReadIndex serves a read without a log entry. The leader records its commitIndex as the "
+      "readIndex, confirms with a new round of heartbeats that a majority still follows it, and "
+      "replies once it has applied that index."),
     "§8", "§6.4"};
 constexpr RuleCitation kOwnTermFirst = {
-    _("A new leader holds all that is committed, but does not know how far that goes until an "
-      "entry of its own term is committed: its no-op."),
+    _("A new leader has every committed entry, but does not know which entries are committed until "
+      "it commits one from its own term, usually its no-op."),
     "§8", "§6.4"};
 constexpr RuleCitation kLease = {
-    _("While a majority has answered a round not longer than an election "
-      "timeout ago, divided by the bound on clock drift, nobody else can "
-      "have been elected: the leader may answer at once."),
+    _("Once a majority acknowledges a round of heartbeats, the leader holds a lease from the start "
+      "of that round for the minimum election timeout divided by the clock drift bound. If clocks "
+      "stay within that bound, no other leader can be elected during the lease."),
     "§8", "§6.4.1"};
 constexpr RuleCitation kFollowerLease = {
-    _("While a follower holds a lease, its leader commits nothing that this follower does not have "
-      "in its log, so it may answer once all of that is applied. This is in neither text; quorum "
-      "leases work in this manner."),
+    _("The leader commits no entry that a lease holder lacks, so a follower with a lease can serve "
+      "a read once it has applied its whole log. Follower leases resemble quorum leases; they are "
+      "in neither the paper nor the dissertation."),
     "", ""};
-constexpr RuleCitation kAskLeader = {
-    _("A follower can serve a read, too: it asks its leader for the index to wait for."), "",
-    "§6.4"};
-constexpr RuleCitation kReadBroken = {_("Bug read-own-state is injected: a leader that was deposed "
-                                        "without knowing it answers from an old state."),
-                                      "§8", "§6.4"};
-constexpr RuleCitation kReadTooEarly = {_("Bug read-before-commit is injected: a new leader does "
-                                          "not know yet how far its predecessor had "
-                                          "committed, so its answer can be old."),
-                                        "§8", "§6.4"};
+constexpr RuleCitation kAskLeader = {_("A follower can serve a read by asking the leader for a "
+                                       "readIndex and waiting until it has applied that index."),
+                                     "", "§6.4"};
+constexpr RuleCitation kReadOwnStateBug = {
+    _("Bug read-own-state is injected. A leader that has been "
+      "deposed without knowing it can return stale data."),
+    "§8", "§6.4"};
+constexpr RuleCitation kReadBeforeCommitBug = {
+    _("Bug read-before-commit is injected. A new leader's commitIndex may be behind its "
+      "predecessor's, so the read can return stale data."),
+    "§8", "§6.4"};
 
 // NOLINTNEXTLINE(readability-function-size): a table.
 DescriptionTemplate TemplateFor(ReadReason reason) {
     switch (reason) {
         case ReadReason::kRoundBegun:
-            return {_("{server} noted index {index} for read {read}{asker} and began round {round} "
-                      "of heartbeats, "
-                      "to learn whether it still led."),
+            return {_("{server} set readIndex = {index} for read {read}{asker} and started "
+                      "heartbeat round {round} to confirm that it is still leader."),
                     kReadIndex, Tone::kPlain};
         case ReadReason::kJoinedRound:
-            return {_("{server} noted index {index} for read {read}{asker}; it waits for round "
-                      "{round} of "
-                      "heartbeats, the first that begins later."),
+            return {_("{server} set readIndex = {index} for read {read}{asker} and queued it for "
+                      "the next heartbeat round, {round}."),
                     kReadIndex, Tone::kPlain};
         case ReadReason::kWaitsForOwnTerm:
-            return {_("{server} let read {read}{asker} wait: no entry of its own term was "
-                      "committed yet, and its "
-                      "commit index, {index}, might lag."),
+            return {_("{server} deferred read {read}{asker}: until it commits an entry from its "
+                      "own term, its commitIndex {index} may be stale."),
                     kOwnTermFirst, Tone::kNotable};
         case ReadReason::kConfirmed:
-            return {_("{server} still led when it was asked: a majority answered round {round} of "
-                      "heartbeats, so "
-                      "read {read}{asker} may be answered as of index {index}."),
+            return {_("A majority answered {server}'s heartbeat round {round}, so read "
+                      "{read}{asker} can be served at readIndex {index}."),
                     kReadIndex, Tone::kGood};
         case ReadReason::kLeaderLeaseValid:
-            return {_("{server} could answer read {read}{asker} at once, as of index {index}: its "
-                      "lease held for "
-                      "another {left}."),
+            return {_("{server} needed no heartbeats for read {read}{asker} at index {index}: its "
+                      "lease had {left} left."),
                     kLease, Tone::kGood};
         case ReadReason::kNoLease:
-            return {
-                _("{server} could not answer read {read}{asker} by a lease: it held none{since}."),
-                kLease, Tone::kNotable};
+            return {_("{server} had no valid lease for read {read}{asker}{since}."), kLease,
+                    Tone::kNotable};
         case ReadReason::kLeaseRevoked:
-            return {_("{server} could not answer read {read}{asker} by a lease: it had given its "
-                      "own up to hand "
-                      "over its leadership."),
-                    {_("A transfer brings about an election that no promise to the leader "
-                       "prevents, and "
-                       "TimeoutNow "
-                       "can arrive late: the leader's lease ends with it."),
+            return {_("{server} had no lease for read {read}{asker}: it had given up its lease for "
+                      "a leadership transfer."),
+                    {_("A leadership transfer lets the target be elected during the lease, and "
+                       "TimeoutNow can arrive late, so the leader must give up its lease."),
                      "", "§3.10, §6.4.1"},
                     Tone::kNotable};
         case ReadReason::kNoLeases:
-            return {_("{server} could not answer read {read}{asker} by a lease: without "
-                      "CheckQuorum, or with trust never, no leader holds one."),
-                    {_("A lease rests on this: whoever answers a leader elects nobody else for an "
-                       "election "
-                       "timeout. Servers keep to that only with CheckQuorum."),
+            return {_("{server} had no lease for read {read}{asker}: leases are disabled without "
+                      "CheckQuorum or with \"trust never\"."),
+                    {_("A lease relies on followers not voting for another server for an election "
+                       "timeout after they hear from the leader. Here they do so only with "
+                       "CheckQuorum."),
                      "", "§6.4.1"},
                     Tone::kNotable};
         case ReadReason::kFollowerLeaseValid:
-            return {_("{server} could answer read {read} itself once it has applied index {index}, "
-                      "the last of "
-                      "its log: its lease held for another {left}."),
+            return {_("{server}'s lease had {left} left, so it could serve read {read} itself "
+                      "after applying its last entry, {index}."),
                     kFollowerLease, Tone::kGood};
         case ReadReason::kForwarded:
-            return {_("{server} asked its leader {other} up to which index it must wait to answer "
-                      "read {read}."),
+            return {_("{server} asked the leader {other} for a readIndex for read {read}."),
                     kAskLeader, Tone::kPlain};
         case ReadReason::kIndexLearned:
-            return {_("{server} learned from {other} that read {read} can be answered once index "
-                      "{index} is "
-                      "applied."),
+            return {_("{server} received readIndex {index} from {other}, and can serve read {read} "
+                      "once it has applied that index."),
                     kAskLeader, Tone::kGood};
         case ReadReason::kOwnState:
-            return {_("{server} answered read {read}{asker} from its own state, as of index "
-                      "{index}, without "
-                      "asking anybody whether it still led."),
-                    kReadBroken, Tone::kBad};
+            return {_("{server} served read {read}{asker} at index {index} without confirming that "
+                      "it is still leader (bug read-own-state)."),
+                    kReadOwnStateBug, Tone::kBad};
         case ReadReason::kTooEarly:
-            return {_("{server} went on with read {read}{asker} at its commit index {index}, "
-                      "though no entry of "
-                      "its own term was committed yet."),
-                    kReadTooEarly, Tone::kBad};
+            return {_("{server} used commitIndex {index} for read {read}{asker} before committing "
+                      "an entry from its own term (bug read-before-commit)."),
+                    kReadBeforeCommitBug, Tone::kBad};
         case ReadReason::kNoLeader:
-            return {_("{server} could not answer read {read}: it neither led nor knew who did."),
+            return {_("{server} could not serve read {read}: it was not the leader and did not "
+                      "know of one."),
                     kAskLeader, Tone::kNotable};
         case ReadReason::kNotLeader:
-            return {_("{server} could not answer read {read} itself, but its leader {other} could, "
-                      "as far as it "
-                      "knew."),
+            return {_("{server} could not serve read {read}: it was not the leader, and named "
+                      "{other} instead."),
                     kAskLeader, Tone::kNotable};
         case ReadReason::kSteppedDown:
-            return {
-                _("{server} gave up read {read}: it led no more."),
-                {_("A leader that steps down can no longer say what is committed: its reads fail."),
-                 "§8", "§6.4"},
-                Tone::kNotable};
+            return {_("{server} abandoned read {read}: it had stepped down as leader."),
+                    {_("A leader that steps down can no longer confirm a readIndex, so its pending "
+                       "reads fail."),
+                     "§8", "§6.4"},
+                    Tone::kNotable};
         case ReadReason::kLeaderLost:
-            return {_("{server} gave up read {read}: it no longer followed the leader that it had "
-                      "asked."),
+            return {_("{server} abandoned read {read}: it no longer followed the leader that it "
+                      "had asked for a readIndex."),
                     kAskLeader, Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
 
-constexpr MsgId kAsker = _(" of {other}");
-constexpr MsgId kSince = _(" for {length}");
+constexpr MsgId kAsker = _(" from {other}");
+constexpr MsgId kSince = _(": its lease had expired {length} earlier");
 
 DescriptionTemplate TemplateFor(LeaseReason reason) {
     switch (reason) {
         case LeaseReason::kGranted:
-            return {_("{server} took a lease from its leader of term {term}: for {left} it can "
-                      "answer reads from "
-                      "its own log."),
+            return {_("{server} received a lease from the leader of term {term}: it can serve "
+                      "reads locally for {left}."),
                     kFollowerLease, Tone::kGood};
         case LeaseReason::kRenewed:
-            return {_("{server}'s lease of term {term} was renewed: it ends {left} from here."),
+            return {_("{server}'s lease for term {term} was renewed and expires in {left}."),
                     kFollowerLease, Tone::kPlain};
     }
     RAFT_CHECK(false);

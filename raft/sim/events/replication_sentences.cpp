@@ -12,106 +12,95 @@ namespace {
 // ---- AppendEntries at a follower ----
 
 constexpr RuleCitation kConsistency = {
-    _("AppendEntries names the entry right before the new ones; a follower that does not hold it "
-      "refuses, so logs that agree at one entry agree in all before it."),
+    _("Consistency check: a follower accepts AppendEntries only if its log has an entry at "
+      "prevLogIndex with term prevLogTerm. As a result, two logs that share an entry are identical "
+      "up to that entry."),
     "§5.3", "§3.5"};
 constexpr RuleCitation kStaleLeader = {
-    _("A message of an earlier term is refused; the answer carries "
-      "the higher term, which makes an old leader step down."),
+    _("A server rejects a request with a stale term. Its reply carries currentTerm, which makes "
+      "the old leader step down."),
     "§5.1", "§3.3"};
 
 // NOLINTNEXTLINE(readability-function-size): a table.
 DescriptionTemplate TemplateFor(AppendVerdict verdict) {
     switch (verdict) {
         case AppendVerdict::kAccepted:
-            return {_("{server} took {entries} of {leader} {after}, {new} of them new."),
-                    {_("The logs agree at the entry before; an entry already there stays, and only "
-                       "what differs "
-                       "from the leader's gives way. So a repeated or late message does no harm."),
+            return {_("{server} accepted {entries} from {leader} ({new} new): {check}."),
+                    {_("A follower keeps the entries that it already has and deletes only those "
+                       "from the first conflict onward. A duplicated or delayed AppendEntries is "
+                       "therefore harmless."),
                      "§5.3, §5.5", "§3.5"},
                     Tone::kGood};
         case AppendVerdict::kStaleTerm:
-            return {_("{server} refused the AppendEntries of {leader}: it was of term {term}, "
-                      "which was over."),
+            return {_("{server} rejected {leader}'s AppendEntries: the request's term {term} was "
+                      "lower than its currentTerm {current}."),
                     kStaleLeader, Tone::kNotable};
         case AppendVerdict::kTooShort:
-            return {_("{server} refused the AppendEntries of {leader}: it followed on index "
-                      "{index}, but "
-                      "{server}'s log ended at index {last}."),
+            return {_("{server} rejected {leader}'s AppendEntries: it had no entry at prevLogIndex "
+                      "{index} (its last index was {last})."),
                     kConsistency, Tone::kNotable};
         case AppendVerdict::kConflict:
-            return {_("{server} refused the AppendEntries of {leader}: at index {index} the leader "
-                      "had an entry "
-                      "of term {prev_term}, {server} one of term {own_term}."),
+            return {_("{server} rejected {leader}'s AppendEntries: its entry at prevLogIndex "
+                      "{index} had term {own_term}, not prevLogTerm {prev_term}."),
                     kConsistency, Tone::kNotable};
         case AppendVerdict::kBelowCommit:
-            return {_("{server} answered {leader} that it agreed up to its commit index: index "
-                      "{index} lay below "
-                      "it, where nothing can change."),
-                    {_("Committed entries are the same on all servers, so a late message about "
-                       "them changes "
-                       "nothing."),
-                     "§5.4", "§3.6"},
-                    Tone::kPlain};
-        case AppendVerdict::kUnchecked:
             return {
-                _("{server} said yes to the heartbeat of {leader} without a look at its log: "
-                  "the logs did not "
-                  "agree at {prev}."),
-                {_("Bug heartbeat-without-check is injected: a heartbeat passes the same check as "
-                   "entries do. By a yes "
-                   "the leader takes the follower's log for a copy of its own, and commits "
-                   "what is not "
-                   "there."),
-                 "§5.3", "§3.5"},
-                Tone::kBad};
+                _("{server} acknowledged {leader}'s AppendEntries without changing its log: "
+                  "prevLogIndex {index} was below its commitIndex."),
+                {_("Committed entries always match the leader's, so the follower simply replies "
+                   "that its log matches up to commitIndex. This shortcut is not in Figure 2."),
+                 "§5.4", "§3.6"},
+                Tone::kPlain};
+        case AppendVerdict::kUnchecked:
+            return {_("{server} accepted {leader}'s heartbeat although its log did not match at "
+                      "{prev} (bug heartbeat-without-check)."),
+                    {_("Bug heartbeat-without-check is injected. A heartbeat must pass the "
+                       "consistency check too. Otherwise the leader counts replicas that do not "
+                       "exist, and can commit an entry that is not on a majority."),
+                     "§5.3", "§3.5"},
+                    Tone::kBad};
         case AppendVerdict::kCommitted:
-            return {_("{server} refused the AppendEntries of {leader} as a whole: at index {index} "
-                      "the leader had "
-                      "an entry of term {prev_term}, but {server} had committed one of term "
-                      "{own_term}."),
-                    {_("A committed entry is never replaced: every later leader holds it (Leader "
-                       "Completeness). "
-                       "Where this fails, a rule is broken on purpose, or a disk has lost what it "
-                       "held."),
+            return {_("{server} dropped {leader}'s AppendEntries: prevLogTerm {prev_term} "
+                      "contradicted its committed entry {index}, which has term {own_term}."),
+                    {_("Every later leader has every committed entry (Leader Completeness). A "
+                       "contradiction means that a bug was injected, a message was forged or a "
+                       "disk lost data."),
                      "§5.4", "§3.6"},
                     Tone::kBad};
         case AppendVerdict::kInvalidRequest:
-            return {_("{server} refused the AppendEntries of {leader} as a whole: no leader that "
-                      "keeps to the "
-                      "rules could have sent it."),
-                    {_("Terms never fall along a log, and no leader has an entry of a later term "
-                       "than its own."),
+            return {_("{server} dropped {leader}'s AppendEntries: the request was malformed."),
+                    {_("Terms never decrease along a log, and no entry has a term higher than its "
+                       "leader's."),
                      "§5.3", "§3.5"},
                     Tone::kBad};
         case AppendVerdict::kFromOwnTerm:
-            return {_("{server} took no notice of {leader}, which claimed to lead term {term}: "
-                      "{server} itself "
-                      "led it."),
-                    {_("A term has one leader at most (Election Safety)."), "§5.2", "§3.4"},
+            return {_("{server} dropped {leader}'s AppendEntries for term {term}: {server} was "
+                      "itself the leader."),
+                    {_("Each term has at most one leader (Election Safety)."), "§5.2", "§3.4"},
                     Tone::kBad};
     }
     RAFT_CHECK(false);
 }
 
-constexpr DescriptionTemplate kHeartbeatTaken = {
-    _("{server} accepted the heartbeat of {leader}: their logs agreed at {prev}."),
-    {_("A heartbeat is an AppendEntries without entries: it shows that the leader is alive and "
-       "passes the same consistency check."),
+constexpr DescriptionTemplate kHeartbeatAccepted = {
+    _("{server} accepted {leader}'s heartbeat: {check}."),
+    {_("A heartbeat is an AppendEntries with no entries. It shows that the leader is alive, and "
+       "goes through the same consistency check."),
      "§5.2", "§3.4"},
     Tone::kPlain};
 
-constexpr DescriptionTemplate kFirstHeartbeatTaken = {
-    _("{server} accepted the heartbeat of {leader}."), kHeartbeatTaken.source, Tone::kPlain};
+// Why the consistency check passed.
+constexpr MsgId kLogMatched = _("its log matched at {prev}");
+constexpr MsgId kMatchedAtStart = _("prevLogIndex 0 always passes the consistency check");
 
-constexpr DescriptionTemplate kAllTaken = {_("{server} took {entries} of {leader} {after}."),
-                                           kConsistency, Tone::kGood};
+constexpr DescriptionTemplate kAllAccepted = {
+    _("{server} accepted {entries} from {leader}: {check}."), kConsistency, Tone::kGood};
 
 constexpr DescriptionTemplate kOldLeaderObeyed = {
-    _("{server} took {entries} of {leader} {after}, though {leader} led term {term}, which was "
-      "over."),
-    {_("Bug obey-old-leader is injected: a message of an earlier term is refused, or an old leader "
-       "can replace what a newer one has committed."),
+    _("{server} accepted {leader}'s AppendEntries although its term {term} was stale (bug "
+      "obey-old-leader)."),
+    {_("Bug obey-old-leader is injected. A correct server rejects a request with a stale term; "
+       "otherwise a deposed leader could overwrite a newer leader's entries."),
      "§5.1", "§3.3"},
     Tone::kBad};
 
@@ -121,74 +110,70 @@ constexpr DescriptionTemplate kOldLeaderObeyed = {
 DescriptionTemplate TemplateFor(LogReason reason) {
     switch (reason) {
         case LogReason::kProposed:
-            return {
-                _("{server} appended a client's command to its log at {indices}, in term {term}."),
-                {_("The leader appends a command to its own log and sends it to all others."),
-                 "§5.3", "§3.5"},
-                Tone::kPlain};
+            return {_("{server} appended a client command to its log as {indices} in term {term}."),
+                    {_("The leader appends a client's command to its own log and replicates it to "
+                       "the followers with AppendEntries."),
+                     "§5.3", "§3.5"},
+                    Tone::kPlain};
         case LogReason::kNoop:
-            return {_("{server} appended the no-op entry of its term {term}, at {indices}."),
-                    {_("A new leader appends an entry of its own term without a command: once it "
-                       "is committed, "
-                       "all before it is."),
+            return {_("{server} appended a no-op as {indices}, so that it has an entry from its "
+                      "own term {term} to commit."),
+                    {_("A new leader appends a no-op entry in its own term. Committing it also "
+                       "commits all earlier entries."),
                      "§8", "§6.4"},
                     Tone::kPlain};
         case LogReason::kReplicated:
-            return {_("{server} appended what the leader sent, at {indices}."),
-                    {_("Followers make their logs the same as the leader's."), "§5.3", "§3.5"},
+            return {_("{server} appended {indices} from the leader to its log."),
+                    {_("After the consistency check, a follower appends the leader's entries that "
+                       "it does not have yet."),
+                     "§5.3", "§3.5"},
                     Tone::kPlain};
         case LogReason::kConflict:
-            return {
-                _("{server} removed {indices} from its log: the leader had other entries there."),
-                {_("Where an entry differs from the leader's, it and all that follow it give way."),
-                 "§5.3", "§3.5"},
-                Tone::kNotable};
-        case LogReason::kDropped:
-            return {
-                _("{server} removed {indices} from its log without a look whether the leader "
-                  "had other "
-                  "entries there."),
-                {_("Bug always-truncate is injected: only an entry that differs from the leader's "
-                   "may give way. "
-                   "A shorter message that arrives late takes entries away that were "
-                   "acknowledged already."),
-                 "§5.3", "§3.5"},
-                Tone::kBad};
-        case LogReason::kKept:
-            return {_("{server} kept {indices} in its log, behind the entry that gave way to the "
+            return {_("{server} deleted {indices} from its log: entry {from} conflicted with the "
                       "leader's."),
-                    {_("Bug keep-after-conflict is injected: all that follows a conflicting entry "
-                       "gives "
-                       "way, too. What "
-                       "is kept makes two logs differ before an entry that both hold."),
+                    {_("Two entries conflict if they have the same index but different terms. The "
+                       "follower then truncates its log from that index."),
+                     "§5.3", "§3.5"},
+                    Tone::kNotable};
+        case LogReason::kDropped:
+            return {_("{server} deleted {indices} from its log without checking for a conflict "
+                      "(bug always-truncate)."),
+                    {_("Bug always-truncate is injected. A correct follower truncates its log only "
+                       "at a conflict; otherwise a delayed AppendEntries can delete entries that "
+                       "it has already acknowledged."),
+                     "§5.3", "§3.5"},
+                    Tone::kBad};
+        case LogReason::kKept:
+            return {_("{server} kept {indices} after overwriting an earlier, conflicting entry "
+                      "(bug keep-after-conflict)."),
+                    {_("Bug keep-after-conflict is injected. A correct follower also deletes "
+                       "everything after a conflicting entry; otherwise two logs can share an "
+                       "entry but differ before it, which violates Log Matching."),
                      "§5.3", "§3.5"},
                     Tone::kBad};
         case LogReason::kGiven:
-            return {_("{server} was given a log that ended at index {last}."), kNoRule,
+            return {_("{server} was set up with a log that ends at index {last}."), kNoRule,
                     Tone::kPlain};
         case LogReason::kConfiguration:
-            return {_("{server} appended a configuration to its log at {indices}, in term {term}."),
-                    {_("A configuration is an entry of the log like any other; the server uses it "
-                       "from the moment "
-                       "that it is there."),
-                     "§6", "§4.1"},
-                    Tone::kNotable};
+            return {
+                _("{server} appended a new configuration to its log as {indices} in term {term}."),
+                {_("A configuration is replicated like any other log entry, but takes effect on a "
+                   "server as soon as it is in that server's log."),
+                 "§6", "§4.1"},
+                Tone::kNotable};
         case LogReason::kCompacted:
-            return {_("A snapshot took the place of {indices} in {server}'s log, which began at "
-                      "index {first} "
-                      "now."),
-                    {_("What a snapshot stands for need not be kept: the consistency check and the "
-                       "vote check "
-                       "need only the index and the term of its last entry."),
-                     "§7", "§5.1"},
-                    Tone::kPlain};
+            return {
+                _("{server} discarded {indices}, now covered by its snapshot. Its log starts at "
+                  "index {first}."),
+                {_("Entries that a snapshot covers can be discarded. The consistency check and the "
+                   "election restriction need only the snapshot's last included index and term."),
+                 "§7", "§5.1"},
+                Tone::kPlain};
         case LogReason::kInstalled:
-            return {_("The leader's snapshot took the place of {server}'s whole log, {indices}: it "
-                      "begins at "
-                      "index {first} now."),
-                    {_("A log that does not hold the snapshot's last entry has nothing in common "
-                       "with what "
-                       "follows it, and goes."),
+            return {_("{server} replaced its entire log with the leader's snapshot. Its log starts "
+                      "at index {first}."),
+                    {_("If a follower's log does not contain the snapshot's last included entry, "
+                       "the log is either too short or in conflict, so all of it is discarded."),
                      "§7", "§5.1"},
                     Tone::kNotable};
     }
@@ -198,113 +183,106 @@ DescriptionTemplate TemplateFor(LogReason reason) {
 // ---- Ignored messages, proposals ----
 
 constexpr RuleCitation kTransferTarget = {
-    _("Only the leader that a server follows can hand over to it, and only to a voter."), "",
+    _("TimeoutNow starts an election only on a voter that is not already a candidate."), "",
     "§3.10"};
 
 constexpr RuleCitation kOnlyMyLeader = {
-    _("A server follows one leader in a term: only that one can hand over to it, or tell it which "
-      "index a read must wait for."),
-    "", "§3.10, §6.4"};
+    _("A server accepts TimeoutNow and readIndex values only from the leader that it follows."), "",
+    "§3.10, §6.4"};
 
 DescriptionTemplate TemplateFor(IgnoreReason reason) {
     switch (reason) {
         case IgnoreReason::kStaleTerm:
-            return {_("{server} took no notice of the {type} of {from}: it was of term {term}, "
-                      "which was over."),
-                    {_("What was meant for an earlier term means nothing in this one."), "§5.1",
-                     "§3.3"},
-                    Tone::kPlain};
+            return {
+                _("{server} ignored {from}'s {type}: the message's term {term} was lower than its "
+                  "currentTerm {current}."),
+                {_("A message from an earlier term is stale and must not affect the current term."),
+                 "§5.1", "§3.3"},
+                Tone::kPlain};
         case IgnoreReason::kNotIgnored:
-            return {_("{server} took the {type} of {from} for an answer of its own term, though it "
-                      "was of term "
-                      "{term}, which was over."),
-                    {_("Bug count-old-answers is injected: an answer belongs to its question. What "
-                       "held in an earlier "
-                       "term need not hold any more."),
+            return {_("{server} processed {from}'s {type} although its term {term} was stale (bug "
+                      "count-old-answers)."),
+                    {_("Bug count-old-answers is injected. A correct server ignores replies from "
+                       "earlier terms, because a vote or an acknowledgement is valid only in its "
+                       "own term."),
                      "§5.1", "§3.3"},
                     Tone::kBad};
         case IgnoreReason::kNotLeader:
-            return {
-                _("{server} took no notice of the {type} of {from}: only a leader had use for it."),
-                {_("Only the leader of a term keeps track of what followers hold."), "§5.3",
-                 "§3.5"},
-                Tone::kPlain};
+            return {_("{server} ignored {from}'s {type}: {server} was not the leader."),
+                    {_("Only a leader tracks the followers' progress and handles their ReadIndex "
+                       "requests."),
+                     "§5.3", "§3.5"},
+                    Tone::kPlain};
         case IgnoreReason::kMisaddressed:
-            return {
-                _("{server} took no notice of the {type} of {from}: no other server had sent it to "
-                  "{server}."),
-                kNoRule, Tone::kBad};
-        case IgnoreReason::kImplausible:
-            return {_("{server} took no notice of the {type} of {from}: it held numbers that no "
-                      "run reaches."),
+            return {_("{server} ignored {from}'s {type}: the sender or recipient was invalid."),
                     kNoRule, Tone::kBad};
+        case IgnoreReason::kImplausible:
+            return {
+                _("{server} ignored {from}'s {type}: a term, index or offset was out of range."),
+                kNoRule, Tone::kBad};
         case IgnoreReason::kNotMyLeader:
-            return {_("{server} took no notice of the {type} of {from}, which was not the leader "
-                      "that it "
-                      "follows."),
+            return {_("{server} ignored {from}'s {type}: {from} was not its current leader."),
                     kOnlyMyLeader, Tone::kNotable};
         case IgnoreReason::kCandidate:
-            return {_("{server} took no notice of the {type} of {from}: it stood for election "
-                      "already."),
+            return {_("{server} ignored {from}'s {type}: {server} was already a candidate."),
                     kTransferTarget, Tone::kNotable};
         case IgnoreReason::kNotAVoter:
-            return {_("{server} took no notice of the {type} of {from}: {server} was no voter, so "
-                      "it could not "
-                      "stand."),
+            return {_("{server} ignored {from}'s {type}: {server} was not a voter and could not "
+                      "start an election."),
                     kTransferTarget, Tone::kNotable};
         case IgnoreReason::kUnknownPeer:
-            return {_("{server} took no notice of the {type} of {from}, which was no member of its "
-                      "configuration."),
+            return {_("{server} ignored {from}'s {type}: {from} was not in its configuration."),
                     kNoRule, Tone::kPlain};
         case IgnoreReason::kUnknownRead:
-            return {
-                _("{server} took no notice of the {type} of {from}: it was not about a read that "
-                  "{server} had "
-                  "asked about."),
-                {_("A leader's answer serves the read that was asked about, once."), "", "§6.4"},
-                Tone::kPlain};
+            return {_("{server} ignored {from}'s {type}: it did not match any pending read."),
+                    {_("A readIndex is valid only for the read that requested it."), "", "§6.4"},
+                    Tone::kPlain};
         case IgnoreReason::kNoPreVotes:
-            return {_("{server} took no notice of the {type} of {from}: it was not asking for that "
-                      "pre-vote now."),
-                    {_("A pre-vote counts only for the question that it answers."), "", "§9.6"},
+            return {_("{server} ignored {from}'s {type}: that pre-vote round was over."),
+                    {_("A pre-vote counts only while the server is a pre-candidate for that term."),
+                     "", "§9.6"},
                     Tone::kPlain};
     }
     RAFT_CHECK(false);
 }
 
-constexpr RuleCitation kClientsAskLeader = {
-    _("Only the leader takes commands; any other server sends the client there if it knows it."),
-    "§8", "§6.2"};
+constexpr RuleCitation kClientsAskLeader = {_("Only the leader accepts commands. Any other server "
+                                              "rejects them and names the leader if it knows one."),
+                                            "§8", "§6.2"};
 constexpr DescriptionTemplate kProposalAccepted = {
-    _("{server} accepted a client's command as the entry {entry}."), kClientsAskLeader,
+    _("{server} accepted a client command as entry {index} in term {term}."), kClientsAskLeader,
     Tone::kPlain};
 constexpr DescriptionTemplate kProposalRedirected = {
-    _("{server} refused a client's command: it did not lead, {leader} did as far as it knew."),
+    _("{server} rejected a client command: it was not the leader, and named {leader} instead."),
     kClientsAskLeader, Tone::kNotable};
 constexpr DescriptionTemplate kProposalInTransfer = {
-    _("{server} refused a client's command: it was handing over its leadership."),
-    {_("A leader that hands over takes no proposals, so that the target can catch up."), "",
-     "§3.10"},
+    _("{server} rejected a client command: a leadership transfer was in progress."),
+    {_("During a leadership transfer the leader appends no new entries, so that the target can "
+       "catch up."),
+     "", "§3.10"},
     Tone::kNotable};
 constexpr DescriptionTemplate kProposalRefused = {
-    _("{server} refused a client's command: it did not lead and knew of no leader."),
+    _("{server} rejected a client command: it was not the leader and did not know of one."),
     kClientsAskLeader, Tone::kNotable};
 
 DescriptionTemplate AppendWording(const AppendJudged& event) {
     if (event.verdict != AppendVerdict::kAccepted) return TemplateFor(event.verdict);
     if (event.outdated) return kOldLeaderObeyed;
-    if (event.entries == 0)
-        return event.prev_log.index == 0 ? kFirstHeartbeatTaken : kHeartbeatTaken;
-    return event.entries == event.appended ? kAllTaken : TemplateFor(event.verdict);
+    if (event.entries == 0) return kHeartbeatAccepted;
+    return event.entries == event.appended ? kAllAccepted : TemplateFor(event.verdict);
 }
 
 }  // namespace
 
 EventDescription DescribeBody(const EventFormatter& formatter, const AppendJudged& event) {
+    const std::string prev = formatter.PrevLog(event.prev_log);
+    const std::string check = formatter.FormatText(
+        event.prev_log.index == 0 ? kMatchedAtStart : kLogMatched, {{"prev", prev}});
     return formatter.Say(AppendWording(event), {{"leader", PrintServer(event.leader)},
                                                 {"term", event.term},
-                                                {"prev", formatter.Entry(event.prev_log)},
-                                                {"after", formatter.After(event.prev_log)},
+                                                {"current", event.current_term},
+                                                {"prev", prev},
+                                                {"check", check},
                                                 {"index", event.prev_log.index},
                                                 {"prev_term", event.prev_log.term},
                                                 {"own_term", event.own_term_at_prev},
@@ -314,17 +292,20 @@ EventDescription DescribeBody(const EventFormatter& formatter, const AppendJudge
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const LogChanged& event) {
-    return formatter.Say(TemplateFor(event.reason),
-                         {{"indices", formatter.Indices(event.first_changed, event.last_changed)},
-                          {"first", event.first_index},
-                          {"last", event.last_index},
-                          {"term", event.last_term}});
+    return formatter.Say(
+        TemplateFor(event.reason),
+        {{"indices", formatter.EntryRange(event.first_changed, event.last_changed)},
+         {"from", event.first_changed},
+         {"first", event.first_index},
+         {"last", event.last_index},
+         {"term", event.last_term}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const MessageIgnored& event) {
-    return formatter.Say(
-        TemplateFor(event.reason),
-        {{"type", NameOf(event.type)}, {"from", PrintServer(event.from)}, {"term", event.term}});
+    return formatter.Say(TemplateFor(event.reason), {{"type", NameOf(event.type)},
+                                                     {"from", PrintServer(event.from)},
+                                                     {"term", event.term},
+                                                     {"current", event.current_term}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ProposalJudged& event) {
@@ -332,7 +313,8 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ProposalJud
                                          : event.transferring ? kProposalInTransfer
                                          : event.leader       ? kProposalRedirected
                                                               : kProposalRefused;
-    return formatter.Say(wording, {{"entry", formatter.Entry(event.entry)},
+    return formatter.Say(wording, {{"index", event.entry.index},
+                                   {"term", event.entry.term},
                                    {"leader", formatter.Server(event.leader)}});
 }
 
@@ -343,140 +325,129 @@ namespace {
 // ---- Follower progress ----
 
 constexpr RuleCitation kRepair = {
-    _("After a refusal the leader tries an earlier index, until the logs "
-      "meet; from there on it sends its own entries."),
+    _("When the consistency check fails, the leader moves nextIndex back and tries again until the "
+      "logs match. It then sends its entries from that point."),
     "§5.3", "§3.5"};
 constexpr RuleCitation kFastRepair = {
-    _("The refusal names the follower's conflicting term and its first index of that term, so the "
-      "leader passes over a whole term at once."),
+    _("With fast backoff, a rejection says where the follower's conflicting term starts or where "
+      "its log ends, so that the leader can skip many entries in one step."),
     "§5.3", "§3.5"};
 constexpr RuleCitation kMatch = {
-    _("matchIndex is how far the follower is known to agree, on disk; it never falls, and an entry "
-      "of the leader's own term is committed once a majority has reached it."),
+    _("matchIndex is the highest index known to be replicated on a follower, and nextIndex is the "
+      "next entry to send to it. The leader commits an entry from its current term once a majority "
+      "has it."),
     "§5.3", "§3.5"};
 
 constexpr RuleCitation kSendsSnapshot = {
-    _("What a follower needs next can be compacted away; then the leader sends its snapshot, in "
-      "chunks if need be, and goes on with the entries behind it."),
+    _("If the leader has already discarded the next entry that a follower needs, it sends its "
+      "snapshot with InstallSnapshot, possibly in chunks, and then continues with AppendEntries."),
     "§7", "§5.1"};
 
-constexpr RuleCitation kLateAnswer = {
-    _("An answer can come late: only a refusal of what the leader would try now moves it."), "§5.3",
-    "§3.5"};
+constexpr RuleCitation kDelayedReplyRule = {
+    _("Replies can be delayed or reordered, so the leader moves nextIndex back only for a "
+      "rejection of its current attempt."),
+    "§5.3", "§3.5"};
 constexpr RuleCitation kLostDisk = {
-    _("What is acknowledged is on disk. Unless a rule is broken on purpose, this disk has lost it, "
-      "and the server's vote as well: it can vote twice in a term, and for a leader that lacks "
-      "what is committed. So remove it from the cluster and add it anew: then it votes again only "
-      "when it has caught up."),
+    _("A follower acknowledges only entries that are on its disk, so either a bug is injected or "
+      "the disk lost data. A server that lost its disk can vote twice in a term or elect a leader "
+      "that lacks committed entries. Remove it and add it again, so that it catches up before it "
+      "votes."),
     "Fig. 2", "§3.8, §4.2.1"};
 
 // NOLINTNEXTLINE(readability-function-size): a table.
 DescriptionTemplate TemplateFor(ProgressReason reason) {
     switch (reason) {
         case ProgressReason::kAccepted:
-            return {_("{server} learned that {follower} agreed up to index {match}; next it would "
-                      "send from index "
-                      "{next} on."),
+            return {_("After {follower}'s acknowledgement, {server} set matchIndex[{follower}] = "
+                      "{match} and nextIndex[{follower}] = {next}."),
                     kMatch, Tone::kGood};
         case ProgressReason::kBackedOff:
-            return {_("{server} went back to index {next} for {follower}, which had refused."),
+            return {_("After {follower}'s rejection, {server} backed up to nextIndex[{follower}] = "
+                      "{next}."),
                     kRepair, Tone::kNotable};
         case ProgressReason::kAlreadyKnown:
-            return {_("{server} learned nothing new from {follower}: it was known to agree up to "
-                      "index {match}."),
+            return {_("{follower}'s acknowledgement told {server} nothing new: "
+                      "matchIndex[{follower}] stayed at {match}."),
                     kMatch, Tone::kPlain};
         case ProgressReason::kOutdatedRejection:
-            return {_("{server} took no notice of {follower}'s refusal: by now it was sending "
-                      "something else than "
-                      "what follows index {refused}."),
-                    kLateAnswer, Tone::kPlain};
+            return {_("{server} ignored {follower}'s outdated rejection of prevLogIndex {refused}: "
+                      "nextIndex[{follower}] was already {next}."),
+                    kDelayedReplyRule, Tone::kPlain};
         case ProgressReason::kOldTermRejection:
-            return {_("{server} took no notice of {follower}'s refusal: it answered a message that "
-                      "{server} had "
-                      "sent in an earlier term."),
-                    kLateAnswer, Tone::kPlain};
+            return {_("{server} ignored {follower}'s rejection: it referred to a request from an "
+                      "earlier term."),
+                    kDelayedReplyRule, Tone::kPlain};
         case ProgressReason::kAcknowledgedSince:
-            return {_("{server} took no notice of {follower}'s refusal: {follower} had "
-                      "acknowledged index "
-                      "{refused}, and this could be the older answer."),
-                    kLateAnswer, Tone::kPlain};
+            return {_("{server} ignored {follower}'s rejection of prevLogIndex {refused}: "
+                      "matchIndex[{follower}] was already {match}."),
+                    kDelayedReplyRule, Tone::kPlain};
         case ProgressReason::kRejectedInFlight:
-            return {_("{server} had a doubt: {follower} had refused what came after index "
-                      "{refused}, with more on "
-                      "its way already. Unless some of it is accepted before the next round, all "
-                      "from index "
-                      "{open} on goes out again."),
-                    {_("While entries overtake each other a refusal can settle itself; else "
-                       "something was lost."),
+            return {_("{follower} rejected a pipelined AppendEntries at prevLogIndex {refused}. "
+                      "Unless matchIndex[{follower}] advances first, {server} will resend from "
+                      "index {open} with its next heartbeat."),
+                    {_("With pipelining, a rejection means that an earlier AppendEntries was "
+                       "either overtaken or lost. The leader waits until its next heartbeat before "
+                       "it resends."),
                      "§5.3", "§3.5"},
                     Tone::kPlain};
         case ProgressReason::kLost:
-            return {_("{server} found that {follower} no longer held index {refused}, which it had "
-                      "acknowledged. "
-                      "It counted on nothing more of what {follower} had said, and would send its "
-                      "log anew."),
+            return {_("{server} found that {follower} had lost entry {refused} after acknowledging "
+                      "it, and reset matchIndex[{follower}] to {match}."),
                     kLostDisk, Tone::kBad};
         case ProgressReason::kBeforeLoss:
-            return {_("{server} did not count an acknowledgement of {follower}: it could be from "
-                      "before "
-                      "{follower} lost its log."),
+            return {_("{server} ignored {follower}'s acknowledgement: it might have been sent "
+                      "before {follower} lost its entries."),
                     kMatch, Tone::kNotable};
         case ProgressReason::kImplausible:
-            return {_("{server} did not believe the answer of {follower}: it claimed what this log "
-                      "cannot hold."),
+            return {_("{server} ignored {follower}'s acknowledgement: it referred to an index "
+                      "beyond the end of {server}'s log."),
                     kMatch, Tone::kBad};
         case ProgressReason::kUnknownPeer:
-            return {_("{server} took no notice of {follower}, which was no member of its "
-                      "configuration."),
-                    kNoRule, Tone::kPlain};
+            return {
+                _("{server} ignored {follower}'s reply: {follower} was not in its configuration."),
+                kNoRule, Tone::kPlain};
         case ProgressReason::kResent:
-            return {_("{server} sent {follower} everything from index {next} on again: some of it "
-                      "had been "
-                      "refused, and nothing was accepted since."),
-                    {_("A leader sends again without end what it has no acknowledgement of."),
+            return {_("{server} backed up to nextIndex[{follower}] = {next}: {follower} had "
+                      "rejected a pipelined AppendEntries and made no progress since."),
+                    {_("The leader keeps resending entries until the follower acknowledges them."),
                      "§5.3", "§3.5"},
                     Tone::kNotable};
         case ProgressReason::kNeedsSnapshot:
-            return {_("{server} had compacted away index {next}, which {follower} needs next, and "
-                      "began to send "
-                      "it the snapshot up to index {snapshot}, {total} bytes."),
+            return {_("{server} had already discarded entry {next}, so it began sending {follower} "
+                      "its snapshot up to index {snapshot} ({total} bytes)."),
                     kSendsSnapshot, Tone::kNotable};
         case ProgressReason::kChunkStored:
-            return {_("{server} learned that {follower} had stored {stored} of {total} bytes of "
-                      "the snapshot up "
-                      "to index {snapshot}."),
+            return {_("{server} learned that {follower} had received {stored} of {total} bytes of "
+                      "the snapshot up to index {snapshot}."),
                     kSendsSnapshot, Tone::kPlain};
         case ProgressReason::kChunkResent:
-            return {_("{server} had heard nothing of the chunk at byte {stored} of {total} for a "
-                      "round, and sent "
-                      "it to {follower} again."),
+            return {_("{server} resent the snapshot chunk at offset {stored} of {total}: "
+                      "{follower} had not acknowledged it for a heartbeat interval."),
                     kSendsSnapshot, Tone::kNotable};
         case ProgressReason::kInstalled:
-            return {_("{server} learned that {follower} needed no more of the snapshot up to index "
-                      "{snapshot}; "
-                      "next it would send from index {next} on."),
-                    kSendsSnapshot, Tone::kGood};
+            return {
+                _("{follower} had everything in the snapshot up to index {snapshot}, so {server} "
+                  "set matchIndex[{follower}] = {match} and nextIndex[{follower}] = {next}."),
+                kSendsSnapshot, Tone::kGood};
         case ProgressReason::kChunkOutOfDate:
-            return {_("{server} took no notice of {follower}'s answer about the snapshot up to "
-                      "index {snapshot}: "
-                      "it was not about what {server} was sending now."),
+            return {_("{server} ignored {follower}'s InstallSnapshotReply for index {snapshot}: it "
+                      "did not belong to a transfer in progress."),
                     kSendsSnapshot, Tone::kPlain};
         case ProgressReason::kChunkKnown:
-            return {_("{server} learned nothing new from {follower}'s answer about the snapshot up "
-                      "to index "
-                      "{snapshot}."),
+            return {_("{follower}'s InstallSnapshotReply for index {snapshot} told {server} "
+                      "nothing new."),
                     kSendsSnapshot, Tone::kPlain};
     }
     RAFT_CHECK(false);
 }
 
 constexpr DescriptionTemplate kBackedOffByTerm = {
-    _("{server} went back to index {next} for {follower}, whose conflicting entries of term "
-      "{conflict_term} began at index {conflict_index}."),
+    _("{server} backed up to nextIndex[{follower}] = {next}: {follower} reported a conflict in "
+      "term {conflict_term}, which starts at its index {conflict_index}."),
     kFastRepair, Tone::kNotable};
 constexpr DescriptionTemplate kBackedOffToEnd = {
-    _("{server} went back to index {next} for {follower}, whose "
-      "log ended before index {conflict_index}."),
+    _("{server} backed up to nextIndex[{follower}] = {next}: {follower} reported that its log ends "
+      "before index {conflict_index}."),
     kFastRepair, Tone::kNotable};
 
 // ---- Commitment ----
@@ -484,43 +455,39 @@ constexpr DescriptionTemplate kBackedOffToEnd = {
 DescriptionTemplate TemplateFor(CommitReason reason) {
     switch (reason) {
         case CommitReason::kMajority:
-            return {_("{server} committed {indices}: a majority had confirmed the entry of its own "
-                      "term {term} there."),
-                    {_("An entry of the leader's own term is committed once a majority stores it, "
-                       "and all entries "
-                       "before it with it."),
-                     "§5.3, §5.4.2", "§3.5, §3.6.2"},
-                    Tone::kGood};
+            return {
+                _("{server} committed {indices}: a majority acknowledged entry {index}, which is "
+                  "from the current term {term}."),
+                {_("The leader advances commitIndex to an entry from its current term once a "
+                   "majority has stored that entry. All earlier entries are committed with it."),
+                 "§5.3, §5.4.2", "§3.5, §3.6.2"},
+                Tone::kGood};
         case CommitReason::kLeaderCommit:
-            return {_("{server} committed {indices}, as the leader had said."),
-                    {_("A follower's commit index follows the leader's, as far as this message has "
-                       "shown the logs "
-                       "to agree."),
+            return {_("{server} learned from leaderCommit that entry {index} is committed, and set "
+                      "commitIndex = {index}."),
+                    {_("A follower advances commitIndex to leaderCommit, but not beyond the last "
+                       "entry that this AppendEntries has shown to match."),
                      "§5.3", "§3.5"},
                     Tone::kGood};
         case CommitReason::kGiven:
-            return {_("{server} was given {indices} as committed."), kNoRule, Tone::kPlain};
+            return {_("{server} was set up with commitIndex = {index}."), kNoRule, Tone::kPlain};
         case CommitReason::kSnapshot:
-            return {_("{server} took {indices} for committed, since they were in the snapshot that "
-                      "it installed."),
-                    {_("A snapshot holds committed entries only."), "§7", "§5.1"},
+            return {_("{server} set commitIndex = {index}, the last index of the snapshot that it "
+                      "installed."),
+                    {_("A snapshot covers only committed entries."), "§7", "§5.1"},
                     Tone::kGood};
         case CommitReason::kAnyTerm:
-            return {_("{server} committed {indices}: a majority held the entry there on disk, but "
-                      "that entry was "
-                      "of term {term}, an earlier one."),
-                    {_("Bug count-old-terms is injected: an entry of an earlier term can be on a "
-                       "majority and still "
-                       "be replaced (Figure 8)."),
+            return {_("{server} committed {indices} by counting replicas of an entry from the "
+                      "earlier term {term} (bug count-old-terms)."),
+                    {_("Bug count-old-terms is injected. An entry from an earlier term can be "
+                       "stored on a majority and still be overwritten (Figure 8)."),
                      "§5.4.2", "§3.6.2"},
                     Tone::kBad};
         case CommitReason::kOwnLog:
-            return {_("{server} committed {indices}: its own log reached so far, though the "
-                      "leader's message had "
-                      "not shown that the logs agree there."),
-                    {_("Bug commit-own-log is injected: what lies beyond the matched entries can "
-                       "differ from the "
-                       "leader's."),
+            return {_("{server} set commitIndex = {index}, beyond the entries known to match the "
+                      "leader's (bug commit-own-log)."),
+                    {_("Bug commit-own-log is injected. A follower's entries beyond those that "
+                       "AppendEntries has checked may differ from the leader's."),
                      "§5.3", "§3.5"},
                     Tone::kBad};
     }
@@ -528,56 +495,46 @@ DescriptionTemplate TemplateFor(CommitReason reason) {
 }
 
 constexpr MsgId kCommittedJointly =
-    _("{server} committed {indices}: a majority of the old voters and a majority of the new ones "
-      "held the entry of its own term {term} there on disk.");
+    _("{server} committed {indices}: majorities of both the old and the new configuration "
+      "acknowledged entry {index} of the current term {term}.");
 
 constexpr RuleCitation kFollowerLeases = {
-    _("While a follower's lease is out it answers reads from its own log, so nothing is committed "
-      "that is not in there, and a new leader waits until all leases of its predecessors are over. "
-      "This is in neither text; quorum leases work in this manner."),
+    _("A follower with a lease serves reads from its own log, so the leader commits no entry that "
+      "a lease holder lacks, and a new leader waits for earlier leases to expire. Follower leases "
+      "resemble quorum leases; they are in neither the paper nor the dissertation."),
     "", ""};
 
 DescriptionTemplate TemplateFor(HoldBackReason reason) {
     switch (reason) {
         case HoldBackReason::kOlderTerm:
-            return {_("{server} did not commit index {index}, though a majority held it: that "
-                      "entry was of term "
-                      "{entry_term}, not of its own term {term}."),
-                    {_("A leader does not conclude that an entry of an earlier term is committed "
-                       "from counting "
-                       "copies: a later leader could still replace it (Figure 8). It follows with "
-                       "the first entry "
-                       "of the leader's own term."),
-                     "§5.4.2", "§3.6.2"},
-                    Tone::kNotable};
+            return {
+                _("{server} did not commit entry {index}: it is on a majority, but is from term "
+                  "{entry_term}, not the current term {term}."),
+                {_("A leader commits by counting replicas only for entries from its current term, "
+                   "because a later leader could still overwrite an older entry (Figure 8). Older "
+                   "entries are committed together with the first entry from the current term."),
+                 "§5.4.2", "§3.6.2"},
+                Tone::kNotable};
         case HoldBackReason::kLeaseHolder:
-            return {_("{server} did not commit index {index} yet, though a majority held it: "
-                      "{holder} did not, "
-                      "and may answer reads by its lease for another {length} at most."),
+            return {_("{server} delayed committing entry {index}: {holder} had not acknowledged it "
+                      "and held a lease for up to {length} more."),
                     kFollowerLeases, Tone::kNotable};
         case HoldBackReason::kRemovedHolder:
-            return {_("{server} did not commit index {index} yet, though a majority held it: "
-                      "{holder} is no "
-                      "member "
-                      "any more, but may answer reads by its lease for another {length} at most."),
+            return {_("{server} delayed committing entry {index}: the removed server {holder} held "
+                      "a lease for up to {length} more."),
                     kFollowerLeases, Tone::kNotable};
         case HoldBackReason::kOlderLeases:
-            return {_("{server} did not commit index {index} yet, though a majority held it: "
-                      "leases that it did "
-                      "not grant itself can be out for another {length}."),
+            return {_("{server} delayed committing entry {index}: leases from earlier leaders "
+                      "could last up to {length} more."),
                     kFollowerLeases, Tone::kNotable};
         case HoldBackReason::kUnmatched:
-            return {_("{server} committed only up to index {matched}, though its leader had "
-                      "committed up to index "
-                      "{index}: this message had shown their logs to agree only so far. {server}'s "
-                      "next entry, of "
-                      "term {entry_term}, could be another one than the leader's."),
-                    {_("A follower takes for committed what the leader has committed, as far as a "
-                       "message has "
-                       "compared their logs. What stands behind that can be left over from an "
-                       "earlier leader."),
-                     "§5.3", "§3.5"},
-                    Tone::kNotable};
+            return {
+                _("{server}'s commitIndex stopped at {matched}, below leaderCommit {index}: its "
+                  "next entry (term {entry_term}) was not known to match the leader's."),
+                {_("A follower advances commitIndex only over entries that AppendEntries has shown "
+                   "to match the leader's. Later entries may be left over from an earlier leader."),
+                 "§5.3", "§3.5"},
+                Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
@@ -608,7 +565,8 @@ EventDescription DescribeBody(const EventFormatter& formatter, const CommitAdvan
         wording.source.paper = "§5.3, §5.4.2, §6";
         wording.source.dissertation = "§3.5, §3.6.2, §4.3";
     }
-    return formatter.Say(wording, {{"indices", formatter.Indices(event.from + 1, event.to)},
+    return formatter.Say(wording, {{"indices", formatter.EntryRange(event.from + 1, event.to)},
+                                   {"index", event.to},
                                    {"term", event.entry_term}});
 }
 
@@ -626,87 +584,79 @@ EventDescription DescribeBody(const EventFormatter& formatter, const CommitHeldB
 
 namespace {
 
-constexpr DescriptionTemplate kTaken = {
-    _("{server} took a snapshot of its state machine after {last}, {size} bytes, in place of the "
-      "log up to there."),
-    {_("A snapshot holds the state that the committed entries before it led to, the last of them "
-       "by index and term, and the latest configuration; so those entries can go."),
+constexpr DescriptionTemplate kSnapshotTaken = {
+    _("{server} took a snapshot of its state machine up to {last}, {size} bytes in size."),
+    {_("A snapshot stores the state machine's state, the index and term of the last entry that it "
+       "includes, and the configuration at that point. The log up to that entry can then be "
+       "discarded."),
      "§7", "§5.1"},
     Tone::kNotable};
 
 constexpr RuleCitation kInstalling = {
-    _("A follower that holds none of what a snapshot's last entry says drops its whole log for it; "
-      "if it does hold that entry, what follows stays. Its term and its vote stay in any case."),
+    _("If a follower's log contains the snapshot's last included entry, it keeps the entries after "
+      "it. Otherwise it discards its entire log. currentTerm and votedFor are not affected."),
     "§7", "§5.1"};
 constexpr RuleCitation kChunks = {
-    _("A snapshot can be sent in chunks. A chunk counts only right behind what is stored of the "
-      "same transfer: the same leader, term and last entry."),
+    _("A snapshot can be sent in chunks. A follower accepts a chunk only if it continues the data "
+      "received so far, from the same leader and for the same snapshot."),
     "Fig. 13", "Fig. 5.3"};
 DescriptionTemplate TemplateFor(SnapshotVerdict verdict) {
     switch (verdict) {
         case SnapshotVerdict::kInstalled:
             return {
-                _("{server} installed the snapshot of {leader} up to {last} in place of its log."),
+                _("{server} installed {leader}'s snapshot up to {last}, replacing its entire log."),
                 kInstalling, Tone::kGood};
         case SnapshotVerdict::kStored:
-            return {_("{server} stored {size} bytes of {leader}'s snapshot up to {last}: it had "
-                      "{stored} bytes "
-                      "now."),
+            return {_("{server} stored {size} bytes of {leader}'s snapshot up to {last}, {stored} "
+                      "bytes so far."),
                     kChunks, Tone::kPlain};
         case SnapshotVerdict::kWrongOffset:
-            return {_("{server} did not take the chunk of {leader}'s snapshot up to {last}: it "
-                      "began at byte "
-                      "{offset}, but {server} had {stored} bytes of it."),
+            return {_("{server} rejected a chunk of {leader}'s snapshot up to {last}: its offset "
+                      "was {offset}, but {server} expected {stored}."),
                     kChunks, Tone::kNotable};
         case SnapshotVerdict::kOlder:
-            return {_("{server} did not take the chunk of {leader}'s snapshot up to {last}: it had "
-                      "begun to store "
-                      "a newer one of {leader}."),
+            return {_("{server} rejected a chunk of {leader}'s snapshot up to {last}: it was "
+                      "already receiving a newer snapshot."),
                     kChunks, Tone::kNotable};
         case SnapshotVerdict::kNotNeeded:
-            return {_("{server} did not need the snapshot of {leader} up to {last}: all of it was "
-                      "committed here "
-                      "already."),
-                    {_("Committed entries are the same on all servers, so a snapshot of them "
-                       "brings nothing new."),
+            return {_("{server} did not need {leader}'s snapshot up to {last}: its commitIndex had "
+                      "already reached that index."),
+                    {_("Committed entries are the same on every server, so a snapshot that ends at "
+                       "or below commitIndex contains nothing new."),
                      "§7", "§5.1"},
                     Tone::kPlain};
         case SnapshotVerdict::kStaleTerm:
-            return {_("{server} refused the snapshot of {leader}: it was of term {term}, which was "
-                      "over."),
+            return {_("{server} rejected {leader}'s InstallSnapshot: the request's term {term} was "
+                      "lower than its currentTerm {current}."),
                     kStaleLeader, Tone::kNotable};
         case SnapshotVerdict::kFromOwnTerm:
-            return {_("{server} took no notice of the snapshot of {leader}, which claimed to lead "
-                      "term {term}: "
-                      "{server} itself led it."),
-                    {_("A term has one leader at most (Election Safety)."), "§5.2", "§3.4"},
+            return {_("{server} dropped {leader}'s InstallSnapshot for term {term}: {server} was "
+                      "itself the leader."),
+                    {_("Each term has at most one leader (Election Safety)."), "§5.2", "§3.4"},
                     Tone::kBad};
         case SnapshotVerdict::kInvalidRequest:
-            return {_("{server} refused the snapshot of {leader} up to {last} as a whole: no "
-                      "leader that keeps to "
-                      "the rules could have sent it."),
-                    {_("A snapshot holds committed entries only, so it ends at an entry that a log "
-                       "can hold, and "
-                       "says who votes."),
+            return {_("{server} dropped {leader}'s snapshot up to {last}: it was malformed or "
+                      "contradicted a committed entry."),
+                    {_("A valid snapshot ends at a committed entry, and its configuration has at "
+                       "least one voter."),
                      "§7", "§5.1"},
                     Tone::kBad};
         case SnapshotVerdict::kUnreadable:
-            return {_("{server} refused the snapshot of {leader} up to {last} as a whole: its "
-                      "{stored} bytes made "
-                      "no state of the machine."),
+            return {_("{server} dropped {leader}'s snapshot up to {last}: its {stored} bytes could "
+                      "not be parsed."),
                     kNoRule, Tone::kBad};
     }
     RAFT_CHECK(false);
 }
 
 constexpr MsgId kKeptLog =
-    _("{server} installed the snapshot of {leader} up to {last}; its log held that entry, so what "
-      "follows it stayed, and was not committed by this.");
+    _("{server} installed {leader}'s snapshot up to {last}. Its log contained that entry, so it "
+      "kept any entries after it.");
 
 }  // namespace
 
 EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotTaken& event) {
-    return formatter.Say(kTaken,
+    return formatter.Say(kSnapshotTaken,
                          {{"last", formatter.Entry(event.last_included)}, {"size", event.size}});
 }
 
@@ -715,6 +665,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotJud
     if (event.verdict == SnapshotVerdict::kInstalled && event.kept_log) wording.text = kKeptLog;
     return formatter.Say(wording, {{"leader", PrintServer(event.leader)},
                                    {"term", event.term},
+                                   {"current", event.current_term},
                                    {"last", formatter.Entry(event.last_included)},
                                    {"offset", event.offset},
                                    {"size", event.size},

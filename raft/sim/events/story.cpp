@@ -150,7 +150,7 @@ const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator
             const auto& message = std::get<MessageEvent>(one.event.body).message;
             servers += (servers.empty() ? "" : " ") + translator.Server(message.to);
         }
-        first.others = translator.Say(_(" The same went to {servers}."), {{"servers", servers}});
+        first.others = translator.Say(_(" Also sent to {servers}."), {{"servers", servers}});
     }
     Limit(reading.lines, kLinesMax);
     return reading.lines;

@@ -103,7 +103,18 @@ std::string PupilOf(std::string_view server, Language language) {
     return kPupils.at(number).In(language);
 }
 
-// Returns the length of a property name or quoted text at the start of `text`, or 0.
+// Returns the length of a hyphenated lowercase word at the start of `text`, or 0. Bugs and options
+// have such names, as in "commit-own-log".
+std::size_t HyphenatedAtFront(std::string_view text) {
+    const std::string_view word =
+        text.substr(0, text.find_first_not_of("abcdefghijklmnopqrstuvwxyz-"));
+    const std::size_t hyphen = word.find('-');
+    return hyphen != std::string_view::npos && hyphen > 0 && hyphen + 1 < word.size() ? word.size()
+                                                                                      : 0;
+}
+
+// Returns the length of a property name, hyphenated name or quoted text at the start of `text`, or
+// 0.
 std::size_t KeptAtFront(std::string_view text) {
     if (text.front() == '"') {
         const std::size_t end = text.find('"', 1);
@@ -116,7 +127,7 @@ std::size_t KeptAtFront(std::string_view text) {
             if (text.starts_with(one)) return one.size();
         }
     }
-    return 0;
+    return HyphenatedAtFront(text);
 }
 
 std::string Capitalised(std::string_view word, bool capital) {

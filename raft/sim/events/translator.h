@@ -38,8 +38,8 @@ inline constexpr MsgId kLanguageShort = _("EN", "the name of this language, in s
 // ---- Classroom names: servers are pupils, the leader is the monitor, logs are notebooks ----
 
 // Replaces server names and Raft terms in `text` by their classroom equivalents. Matches whole
-// words and preserves plurals and capitals. Field names, property names and quoted text are
-// unchanged, because commands are typed that way.
+// words and preserves plurals and capitals. Names of fields, properties, bugs and options, and
+// quoted text are unchanged, because commands are typed that way.
 [[nodiscard]] std::string RelabelForClass(std::string_view text, Language language);
 
 // ---- Translator ----

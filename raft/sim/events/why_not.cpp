@@ -22,85 +22,95 @@ namespace raft::sim {
 
 namespace {
 
-constexpr RuleCitation kNeedsVotes{_("A majority is counted among all voters, running or not."),
-                                   "§5.2", "§3.4"};
-constexpr RuleCitation kNeedsTimeout{_("Only a voter that hears no leader stands for election."),
-                                     "§5.2", "§3.4"};
-constexpr RuleCitation kNeedsBallot{
-    _("One vote a term, and none for a log that is less up-to-date."), "§5.2, §5.4.1",
-    "§3.4, §3.6.1"};
-constexpr RuleCitation kNeedsSilence{
-    _("With PreVote or CheckQuorum, whoever hears a leader elects no other."), "§6",
-    "§4.2.3, §9.6"};
+constexpr RuleCitation kNeedsVotes{
+    _("A majority is counted over all voters, including those that are down."), "§5.2", "§3.4"};
+constexpr RuleCitation kNeedsTimeout{
+    _("A voter starts an election only when its election timeout elapses."), "§5.2", "§3.4"};
+constexpr RuleCitation kNeedsBallot{_("A server votes once per term, and only for a candidate "
+                                      "whose log is at least as up-to-date as its own."),
+                                    "§5.2, §5.4.1", "§3.4, §3.6.1"};
+constexpr RuleCitation kNeedsSilence{_("With pre-vote or CheckQuorum, a server that has recently "
+                                       "heard from a leader does not help elect another."),
+                                     "§6", "§4.2.3, §9.6"};
 constexpr RuleCitation kNeedsTiming{
-    _("Messages and disks must be much faster than the election timeout."), "§5.6", "§3.9"};
+    _("A round trip, including disk writes, must take much less time than the election timeout."),
+    "§5.6", "§3.9"};
 constexpr RuleCitation kNeedsDiskFirst{
-    _("With leader-disk first, a leader sends entries only after saving them. Its heartbeats "
-      "continue, so no follower starts an election."),
+    _("With \"leader-disk first\", a leader sends entries only after persisting them. Its "
+      "heartbeats continue, so no follower starts an election."),
     "", "§10.2.1"};
-constexpr RuleCitation kNeedsDiskIdle{
-    _("With leader-disk blocks, a leader sends nothing more until its write has finished."), "",
-    "§10.2.1"};
-constexpr RuleCitation kNeedsCopies{_("A leader commits what a majority has acknowledged."), "§5.3",
-                                    "§3.5"};
-constexpr RuleCitation kNeedsOwnTerm{
-    _("Entries of earlier terms are committed only along with one of the leader's own."), "§5.4.2",
-    "§3.6.2"};
-constexpr RuleCitation kNeedsLeader{_("Entries and commitIndex come from the leader alone."),
-                                    "§5.3", "§3.5"};
-constexpr RuleCitation kNeedsDisks{
-    _("Every leader has all that was committed, as long as rules and disks are kept."), "§5.4",
-    "§3.6, §3.8"};
-constexpr RuleCitation kNeedsTerm{_("A leader that meets a higher term steps down."), "§5.1",
+constexpr RuleCitation kNeedsDiskIdle{_("With \"leader-disk blocks\", a leader sends nothing more "
+                                        "until its disk write has finished."),
+                                      "", "§10.2.1"};
+constexpr RuleCitation kNeedsCopies{
+    _("A leader commits an entry only after a majority has acknowledged it."), "§5.3", "§3.5"};
+constexpr RuleCitation kNeedsOwnTerm{_("A leader commits entries from earlier terms only together "
+                                       "with an entry from its current term."),
+                                     "§5.4.2", "§3.6.2"};
+constexpr RuleCitation kNeedsLeader{
+    _("Followers get entries and the commitIndex only from the leader."), "§5.3", "§3.5"};
+constexpr RuleCitation kNeedsDisks{_("Every leader has all entries committed in earlier terms, "
+                                     "unless a bug is injected or a disk loses data."),
+                                   "§5.4", "§3.6, §3.8"};
+constexpr RuleCitation kNeedsTerm{_("A leader that sees a higher term steps down."), "§5.1",
                                   "§3.3"};
 constexpr RuleCitation kNeedsRound{
-    _("Before it answers a read, a leader makes sure that it still leads."), "§8", "§6.4"};
-constexpr RuleCitation kNeedsClient{_("A client finds the leader by asking again."), "§8", "§6.2"};
+    _("Before it serves a read, a leader confirms that it has not been deposed."), "§8", "§6.4"};
+constexpr RuleCitation kNeedsClient{_("A client finds the leader by retrying at other servers."),
+                                    "§8", "§6.2"};
 constexpr RuleCitation kNeedsChange{
-    _("A change of members is an entry like any other, and one comes at a time."), "§6", "§4.1"};
-constexpr RuleCitation kNeedsCatchUp{_("A new server gets the log before it votes."), "§6",
-                                     "§4.2.1"};
+    _("A membership change is a log entry, and only one may be in progress at a time."), "§6",
+    "§4.1"};
+constexpr RuleCitation kNeedsCatchUp{
+    _("A new server catches up on the log before it becomes a voter."), "§6", "§4.2.1"};
 
-MsgId RefusalOfVote(VoteVerdict verdict) {
+MsgId VoteRejectionText(VoteVerdict verdict) {
     switch (verdict) {
         case VoteVerdict::kGranted:
             return {};
         case VoteVerdict::kStaleTerm:
-            return _("{a} refuses: it is in term {term}, and {b} asks in term {asked}.");
+            return _(
+                "{a} denies its vote: its currentTerm is {term}, but {b}'s request is for term "
+                "{asked}.");
         case VoteVerdict::kAlreadyVoted:
-            return _("{a} refuses: in term {term} it has voted for {vote}.");
+            return _("{a} denies its vote: it has already voted for {vote} in term {term}.");
         case VoteVerdict::kLogBehind:
-            return _("{a} refuses: its log ends at {own}, that of {b} at {theirs}.");
+            return _("{a} denies its vote: its log ends at {own}, but {b}'s ends at {theirs}.");
         case VoteVerdict::kLeaderHeard:
-            return _("{a} refuses: it heard a leader {ago} ago, less than {least}.");
+            return _(
+                "{a} denies its vote: it heard from a leader {ago} ago, within the minimum "
+                "election timeout of {least}.");
         case VoteVerdict::kLogShorter:
             return _(
-                "{a} refuses: its log ends at {own}, that of {b} at {theirs}, and with vote both a "
-                "shorter one will not do.");
+                "{a} denies its vote: its log ends at {own}, {b}'s ends at {theirs}, and \"vote "
+                "both\" rules out a shorter log.");
         case VoteVerdict::kLeaderNamed:
-            return _("{a} refuses: it believes in its leader until its own timer has run out.");
+            return _(
+                "{a} denies its vote: it trusts its leader until its own election timer expires.");
         case VoteVerdict::kLeads:
-            return _("{a} refuses: it is the leader itself.");
+            return _("{a} denies its vote: it is the leader.");
         case VoteVerdict::kRestarted:
-            return _("{a} refuses: it restarted {ago} ago, less than {least}.");
+            return _(
+                "{a} denies its vote: it restarted {ago} ago, within the minimum election timeout "
+                "of {least}.");
     }
     RAFT_CHECK(false);
 }
 
-MsgId EndOfRequest(RequestStatus status) {
+MsgId RequestOutcomeText(RequestStatus status) {
     switch (status) {
         case RequestStatus::kWaiting:
-            return _("The client asked {a} once, and tries nobody else.");
+            return _("The client sent it only to {a} and does not retry.");
         case RequestStatus::kDone:
             return {};
         case RequestStatus::kRefused:
-            return _("{a} refused it, and the client asked nobody else.");
+            return _("{a} rejected it, and the client did not retry.");
         case RequestStatus::kLost:
-            return _("On {a} another leader's entry has taken its place.");
+            return _("A later leader removed its entry from {a}'s log.");
         case RequestStatus::kFailed:
-            return _("{a} stopped without an answer; it may have been done all the same.");
+            return _("{a} did not return a result; the request may or may not have been executed.");
         case RequestStatus::kExpired:
-            return _("{a} found the client's session expired.");
+            return _("{a} found that the client's session had expired.");
     }
     RAFT_CHECK(false);
 }
@@ -109,9 +119,9 @@ MsgId QuestionAbout(const Goal& goal) {
     switch (goal.kind) {
         case Goal::Kind::kLeader:
             return goal.server == NodeId{} ? _("Why is there no leader?")
-                                           : _("Why does {a} not lead?");
+                                           : _("Why is {a} not the leader?");
         case Goal::Kind::kStable:
-            return _("Why does no leader stay?");
+            return _("Why is there no stable leader?");
         case Goal::Kind::kCommit:
             return _("Why has {a} not committed index {index}?");
         case Goal::Kind::kApplied:
@@ -119,9 +129,9 @@ MsgId QuestionAbout(const Goal& goal) {
         case Goal::Kind::kVote:
             return _("Why does {a} not vote for {b}?");
         case Goal::Kind::kAnswered:
-            return _("Why is {client} not answered?");
+            return _("Why has {client}'s request not succeeded?");
         case Goal::Kind::kMember:
-            return _("Why is {a} no voting member?");
+            return _("Why is {a} not a voting member?");
     }
     RAFT_CHECK(false);
 }
@@ -162,14 +172,14 @@ class WhyNotAnalyzer {
         // While terms keep rising, nothing else has time to finish.
         const StallDetector& stalls = cluster_.simulation().stalls;
         // Elections that have not deposed the current leader are no reason.
-        const bool restless = stalls.LeaderChurnContinues(cluster_.simulation()) ||
+        const bool churning = stalls.LeaderChurnContinues(cluster_.simulation()) ||
                               (stalls.elections() > 2 && !RunningLeader(cluster_));
         const bool explained = std::ranges::any_of(needs_, [](const Precondition& need) {
             return std::ranges::any_of(need.obstacles,
                                        [](const Obstacle& one) { return one.kind <= kRefuses; });
         });
         if (goal.kind == Goal::Kind::kStable ||
-            (restless && !explained && goal.kind != Goal::Kind::kVote))
+            (churning && !explained && goal.kind != Goal::Kind::kVote))
             ExplainDisruption(goal.kind == Goal::Kind::kStable);
         Settings(goal);
         return std::move(needs_);
@@ -186,12 +196,12 @@ class WhyNotAnalyzer {
         }
         if (std::ranges::all_of(needs_,
                                 [](const Precondition& need) { return need.obstacles.empty(); })) {
-            AddPrecondition(_("{a} must learn of it, and act on it."),
+            AddPrecondition(_("{a} must receive the relevant message and act on it."),
                             {A(goal.server == NodeId{} ? LikeliestWinner() : goal.server)});
-            AddObstacle(
-                {kTime},
-                _("No rule is in the way: a message has not arrived, or its code does not do it."),
-                {});
+            AddObstacle({kTime},
+                        _("No Raft rule prevents it: either a message has not arrived, or the "
+                          "implementation does not act on it."),
+                        {});
         }
         return std::move(needs_);
     }
@@ -205,13 +215,13 @@ class WhyNotAnalyzer {
 
     static FormatArg A(NodeId id) { return {"a", PrintServer(id)}; }
     static FormatArg B(NodeId id) { return {"b", PrintServer(id)}; }
-    static FormatArg Time(std::string_view gap, Micros length) {
-        return {gap,
+    static FormatArg Time(std::string_view name, Micros length) {
+        return {name,
                 PrintDuration(length < kMillisecond ? length : length - length % kMillisecond)};
     }
-    static FormatArg End(std::string_view gap, EntryId id) {
-        return {gap, FormatText(_("(term {term}, index {index})"),
-                                {{"term", id.term}, {"index", id.index}})};
+    static FormatArg End(std::string_view name, EntryId id) {
+        return {name, FormatText(_("(term {term}, index {index})"),
+                                 {{"term", id.term}, {"index", id.index}})};
     }
     static FormatArg Majority(const Configuration& members) {
         const auto of = [](const std::vector<NodeId>& voters) {
@@ -230,12 +240,12 @@ class WhyNotAnalyzer {
                                : LocalizedText()};
     }
 
-    void AddPrecondition(const MsgId& text, FormatArgs gaps, const RuleCitation& source = {}) {
-        needs_.push_back({FormatText(text, gaps), source});
+    void AddPrecondition(const MsgId& text, FormatArgs args, const RuleCitation& source = {}) {
+        needs_.push_back({FormatText(text, args), source});
     }
-    void AddObstacle(Obstacle what, const MsgId& text, FormatArgs gaps,
+    void AddObstacle(Obstacle what, const MsgId& text, FormatArgs args,
                      std::vector<Command> repairs = {}) {
-        what.text = FormatText(text, gaps);
+        what.text = FormatText(text, args);
         what.repairs = std::move(repairs);
         needs_.back().obstacles.push_back(std::move(what));
     }
@@ -282,7 +292,7 @@ class WhyNotAnalyzer {
     }
 
     void RequireRunning(NodeId id) {
-        AddPrecondition(_("{a} must run."), {A(id)});
+        AddPrecondition(_("{a} must be running."), {A(id)});
         CheckStopped(id);
         DropIfMet();
     }
@@ -315,7 +325,7 @@ class WhyNotAnalyzer {
             {kSlowDisk, id},
             waits ? _("{a} has waited {waited} for a disk write that takes {time}; the election "
                       "timeout is {timeout}.")
-                  : _("A disk write of {a} takes up to {time}; the election timeout is {timeout}."),
+                  : _("A disk write on {a} takes up to {time}; the election timeout is {timeout}."),
             {A(id),
              Time("waited", cluster_.now() - disk.began_at()),
              Time("time", waits ? disk.done_at() - disk.began_at()
@@ -356,7 +366,7 @@ class WhyNotAnalyzer {
             const NodeId b = there ? to : from;
             AddObstacle({kCut, a, b},
                         there && back ? _("The link {a} – {b} is cut{since}.")
-                                      : _("Nothing gets from {a} to {b}{since}."),
+                                      : _("The link from {a} to {b} is cut{since}."),
                         {A(a), B(b), Since(network_.CutEvent(a, b))}, {Heal{Cut{from, to}}});
         }
         for (const MessageFilter& hold : network_.holds()) {
@@ -383,7 +393,8 @@ class WhyNotAnalyzer {
             last = std::max(last, network_.at(slot).due().value_or(0));
         const Micros left = last - cluster_.now();
         if (left <= options_.node.election_timeout_max) return;
-        AddObstacle({kSlow, from, to}, _("A message from {a} to {b} arrives only in {time}."),
+        AddObstacle({kSlow, from, to},
+                    _("A message from {a} to {b} will not arrive for another {time}."),
                     {A(from), B(to), Time("time", left)});
     }
 
@@ -398,7 +409,7 @@ class WhyNotAnalyzer {
         const LinkSettings own = LinkOf(from, to);
         // Retries make up for low loss rates, but even those soon lose three heartbeats in a row.
         if (const PartsPerMillion loss = own.loss.value_or(options_.loss);
-            loss >= (staying_ ? kRatioOne / 50 : kRatioOne / 4)) {
+            loss >= (stability_goal_ ? kRatioOne / 50 : kRatioOne / 4)) {
             AddObstacle({kLossy, from, to}, _("The link {a} – {b} loses {share} of its messages."),
                         {A(from), B(to), {"share", PrintPercent(loss)}},
                         {own.loss ? Command(SetLinkLoss{from, to, 0})
@@ -420,22 +431,24 @@ class WhyNotAnalyzer {
             repairs.insert(repairs.begin(), SetLinkLatency{from, to, options_.latency});
         AddObstacle(
             {kSlow, from, to},
-            _("An answer of {a} takes up to {way} on the way and {disks} for disks; the election "
-              "timeout is {timeout}."),
+            _("A round trip to {a} takes up to {way} on the network and {disks} for disk writes; "
+              "the election timeout is {timeout}."),
             {A(to), Time("way", way), Time("disks", disks), {"timeout", PrintRange(timeout)}},
             std::move(repairs));
         if (votes) needs_.back().source = kNeedsTiming;
     }
 
     void Settings(const Goal& goal) {
-        AddPrecondition(_("The cluster must be left to work."), {});
+        AddPrecondition(_("No setting or injected bug may block progress."), {});
         const bool applies =
             goal.kind == Goal::Kind::kApplied || goal.kind == Goal::Kind::kAnswered;
         for (const OptionName name :
              {OptionName::kClock, OptionName::kDelivery, OptionName::kPersist, OptionName::kApply,
               OptionName::kRequests}) {
             if (ValueOf(options_, name).on || (name == OptionName::kApply && !applies)) continue;
-            AddObstacle({kSetting}, _("The option {name} is manual: it waits for you."),
+            AddObstacle({kSetting},
+                        _("The option {name} is set to manual, so the cluster is waiting for your "
+                          "command."),
                         {{"name", RowOf(name).name}}, {SetOption{.name = name, .on = true}});
         }
         for (const Bug bug : options_.node.bugs.List()) {
@@ -486,7 +499,7 @@ class WhyNotAnalyzer {
         const Candidacy& asks = judged.candidacy;
         std::vector<Command> repairs;
         if (judged.verdict == VoteVerdict::kLogShorter) repairs = {SetOption{OptionName::kVote}};
-        AddObstacle({kRefuses, voter, asks.candidate_id}, RefusalOfVote(judged.verdict),
+        AddObstacle({kRefuses, voter, asks.candidate_id}, VoteRejectionText(judged.verdict),
                     {A(voter),
                      B(asks.candidate_id),
                      {"term", judged.ballot.current_term},
@@ -517,9 +530,9 @@ class WhyNotAnalyzer {
             const auto can = [&](NodeId voter) {
                 return AreConnected(id, voter) && may(voter) && !SlowDisk(id) && !SlowDisk(voter);
             };
-            const bool stands = server.node().election_timer_runs() ||
-                                (server.paused() && server.node().leading() != nullptr);
-            const std::tuple rank{stands,
+            const bool can_campaign = server.node().election_timer_runs() ||
+                                      (server.paused() && server.node().leading() != nullptr);
+            const std::tuple rank{can_campaign,
                                   MajoritySatisfies(id, can),
                                   MajoritySatisfies(id, may),
                                   !HeardLeader(id),
@@ -547,8 +560,8 @@ class WhyNotAnalyzer {
 
     void ReportFollowing(NodeId id, NodeId leader, std::vector<Command> repairs) {
         AddObstacle({kFollows, id, leader},
-                    _("The heartbeats of {b} keep restarting the election timer of {a}."),
-                    {A(id), B(leader)}, std::move(repairs));
+                    _("{b}'s heartbeats keep resetting {a}'s election timer."), {A(id), B(leader)},
+                    std::move(repairs));
     }
 
     void ReportNonVoter(NodeId id, NodeId judge) {
@@ -565,17 +578,18 @@ class WhyNotAnalyzer {
         }
         AddObstacle({kOutside, id, judge},
                     members.IsLearner(id)
-                        ? _("{a} is only a learner in the configuration of {b}, {members}.")
-                        : _("{a} is not in the configuration of {b}, {members}."),
+                        ? _("{a} is only a learner in {b}'s configuration, {members}.")
+                        : _("{a} is not in {b}'s configuration, {members}."),
                     {A(id), B(judge), {"members", PrintConfiguration(members)}}, {add});
     }
 
     // `named` means that the goal requires this particular server to be elected.
     void ExplainCandidacy(NodeId id, bool named) {
         const Node& node = NodeOf(id);
-        AddPrecondition(named ? _("{a} must stand for election.")
-                              : _("Somebody must stand for election; {a} has the best chance."),
-                        {A(id)}, kNeedsTimeout);
+        AddPrecondition(
+            named ? _("{a} must start an election.")
+                  : _("Some server must start an election; {a} is the most likely to win."),
+            {A(id)}, kNeedsTimeout);
         CheckStopped(id);
         // Its requests wait until its own vote is on disk.
         if (node.leading() == nullptr) CheckDisk(id);
@@ -585,7 +599,7 @@ class WhyNotAnalyzer {
             return ReportFollowing(id, *leader, {TransferLeadershipCommand{id}});
         if (!IsRunning(id)) return;
         AddObstacle(
-            {kTime, id}, _("The election timer of {a} has {time} to run."),
+            {kTime, id}, _("{a}'s election timer expires in {time}."),
             {A(id), Time("time", cluster_.server(id).UntilTimer(cluster_.now()).value_or(0))},
             {FireTimeout{id}});
     }
@@ -598,7 +612,7 @@ class WhyNotAnalyzer {
         AddPrecondition(_("{a}, the leader of term {term}, must not have been replaced."),
                         {A(id), {"term", NodeOf(id).current_term()}}, kNeedsTerm);
         AddObstacle({kReplaced, id},
-                    _("Another server was elected in term {term}; {a} does not know yet."),
+                    _("Another server was elected in term {term}, which {a} does not know yet."),
                     {A(id), {"term", *term}});
         return true;
     }
@@ -614,7 +628,7 @@ class WhyNotAnalyzer {
         ExplainCandidacy(id, named);
         const Node& node = NodeOf(id);
         if (!node.election_timer_runs()) return;
-        AddPrecondition(_("{a} needs the votes of {majority}."),
+        AddPrecondition(_("{a} needs votes from {majority}."),
                         {A(id), Majority(node.configuration())}, kNeedsVotes);
         std::vector<NodeId> willing;
         for (const NodeId voter : VotersFor(id)) {
@@ -632,7 +646,7 @@ class WhyNotAnalyzer {
         if (!IsRunning(id) || SlowDisk(id)) return DropIfMet();
         const auto* const votes = node.candidate();
         AddObstacle(
-            {kTime, id}, _("It has {n} so far; {willing} could elect it."),
+            {kTime, id}, _("Votes so far: {n}. The servers {willing} could elect it."),
             {{"n", votes == nullptr ? 0 : votes->granted.size()}, {"willing", PrintSet(willing)}});
         const std::uint32_t elections = cluster_.simulation().stalls.elections();
         if (elections < 2 || RunningLeader(cluster_)) return;
@@ -652,30 +666,30 @@ class WhyNotAnalyzer {
         ExplainCandidacy(id, true);
         if (node.leading() != nullptr && !Granted(voter, id)) {
             AddObstacle({kNotAsked, id},
-                        _("{a} has won term {term} already, and asks for no more votes."),
+                        _("{a} has already won term {term} and is no longer requesting votes."),
                         {A(id), {"term", node.current_term()}});
             Replaced(id);
             return;
         }
-        AddPrecondition(_("Its request must reach {a}."), {A(voter)});
+        AddPrecondition(_("Its RequestVote must reach {a}."), {A(voter)});
         if (!node.configuration().IsVoter(voter)) ReportNonVoter(voter, id);
         const bool asks = node.role() >= Role::kCandidate;
         const bool unsaved = asks && Granted(voter, id);
         if (!unsaved) CheckLink(id, voter, Traffic::kForVotes);
-        AddPrecondition(_("{a} must grant it."), {A(voter)}, kNeedsBallot);
+        AddPrecondition(_("{a} must grant its vote."), {A(voter)}, kNeedsBallot);
         const bool pre = !asks && options_.node.prevote != PreVote::kOff;
         if (unsaved) {
             AddObstacle({kTime, voter, id},
-                        _("{a} has granted it, but the vote is not on its disk yet."), {A(voter)});
+                        _("{a} has granted its vote, but has not persisted it yet."), {A(voter)});
         } else {
             ReportVoteRejection(voter,
                                 SimulateVote(voter, id, node.current_term() + (asks ? 0 : 1), pre));
         }
         if (Met()) {
             AddObstacle({kTime, voter, id},
-                        !IsRunning(voter) ? _("The term, vote and log of {a} would allow it.")
-                        : pre ? _("{a} would; but {b} needs a majority of pre-votes first.")
-                              : _("{a} would, if the request of {b} arrived now."),
+                        !IsRunning(voter) ? _("{a}'s currentTerm, votedFor and log would allow it.")
+                        : pre ? _("{a} would, but {b} first needs a majority of pre-votes.")
+                              : _("{a} would if {b}'s RequestVote arrived now."),
                         {A(voter), B(id)});
         }
         if (!asks && Granted(voter, id)) {
@@ -696,7 +710,7 @@ class WhyNotAnalyzer {
         if (SupersedingTerm(cluster_, leader)) return;
         AddPrecondition(_("{a} must remain leader for ten election timeouts, {time}."),
                         {A(leader), Time("time", StableLeaderDuration(cluster_))});
-        AddObstacle({kTime, leader}, _("{a} has led for {time} so far."),
+        AddObstacle({kTime, leader}, _("{a} has been leader for {time} so far."),
                     {A(leader),
                      Time("time", cluster_.now() - cluster_.simulation().stalls.leader_since())});
     }
@@ -728,7 +742,7 @@ class WhyNotAnalyzer {
                 OwnDisk(*leader, kNeedsDiskIdle);
         } else {
             AddPrecondition(_("There must be a leader."), {});
-            AddObstacle({kTime}, _("No running server leads."), {});
+            AddObstacle({kTime}, _("No running server is a leader."), {});
             Election(LikeliestWinner(), false);
         }
         return leader;
@@ -738,7 +752,7 @@ class WhyNotAnalyzer {
         const Term term = NodeOf(id).current_term();
         if (term <= NodeOf(leader).current_term()) return false;
         AddObstacle({kNewerTerm, id, leader},
-                    _("{a} is in term {term} already, and takes nothing from {b}."),
+                    _("{a} is already in term {term} and rejects {b}'s requests."),
                     {A(id), B(leader), {"term", term}});
         return true;
     }
@@ -750,17 +764,17 @@ class WhyNotAnalyzer {
         };
         if (options_.node.check_quorum || connected(leader) || RunningLeader(cluster_) != leader)
             return;
-        const NodeId heir = LikeliestWinner();
-        if (!connected(heir)) return;
-        AddPrecondition(_("Or {a}, which reaches a majority, must take over."), {A(heir)},
-                        kNeedsTimeout);
-        if (HeardLeader(heir) == leader) ReportFollowing(heir, leader, {});
-        for (const NodeId voter : VotersFor(heir)) {
-            if (voter != leader && AreConnected(heir, voter))
-                ReportVoteRejection(voter, SimulateFutureVote(voter, heir));
+        const NodeId successor = LikeliestWinner();
+        if (!connected(successor)) return;
+        AddPrecondition(_("Alternatively, {a}, which can reach a majority, must take over."),
+                        {A(successor)}, kNeedsTimeout);
+        if (HeardLeader(successor) == leader) ReportFollowing(successor, leader, {});
+        for (const NodeId voter : VotersFor(successor)) {
+            if (voter != leader && AreConnected(successor, voter))
+                ReportVoteRejection(voter, SimulateFutureVote(voter, successor));
         }
         if (Met()) return DropIfMet();
-        AddObstacle({kSetting}, _("Without CheckQuorum {a} does not step down by itself."),
+        AddObstacle({kSetting}, _("Without CheckQuorum, {a} does not step down on its own."),
                     {A(leader)}, {SetOption{.name = OptionName::kCheckQuorum, .on = true}});
     }
 
@@ -787,17 +801,17 @@ class WhyNotAnalyzer {
 
     // `stable` means that a stable leader is the only goal, so a non-member may be crashed.
     void ExplainDisruption(bool stable) {
-        staying_ = true;
+        stability_goal_ = true;
         const auto leads = RunningLeader(cluster_);
         const NodeId leader = leads ? *leads : LikeliestWinner();
-        AddPrecondition(_("Nobody may bring a higher term to {a}."), {A(leader)}, kNeedsTerm);
+        AddPrecondition(_("No server may depose {a} with a higher term."), {A(leader)}, kNeedsTerm);
         const Micros least = options_.node.election_timeout_min;
         if (options_.node.heartbeat + options_.latency.high - options_.latency.low >=
             least + options_.node.suspect_after) {
             AddObstacle(
                 {kSetting},
-                _("Heartbeats leave every {time} and take {way}; a follower may wait only "
-                  "{least}."),
+                _("Heartbeats are sent every {time} and take {way} to arrive, but a follower can "
+                  "time out after only {least}."),
                 {Time("time", options_.node.heartbeat),
                  {"way", PrintRange(options_.latency)},
                  Time("least", least)},
@@ -807,7 +821,7 @@ class WhyNotAnalyzer {
             const NodeId id = server.id();
             if (const PartsPerMillion rate = server.clock().rate();
                 id == leader ? 3 * rate <= 2 * kRatioOne : 2 * rate >= 3 * kRatioOne) {
-                AddObstacle({kSetting, id}, _("The clock of {a} runs at {rate} times the speed."),
+                AddObstacle({kSetting, id}, _("{a}'s clock runs at {rate} times normal speed."),
                             {A(id), {"rate", PrintRate(rate)}}, {SetClockRate{id}});
             }
             if (id == leader || !IsRunning(id) || !server.node().election_timer_runs()) continue;
@@ -818,8 +832,7 @@ class WhyNotAnalyzer {
                 if (Reaches(id, leader) || Deposes(id, leader)) CheckLink(leader, id);
             } else if (Deposes(id, leader)) {
                 AddObstacle({kDisturbs, id, leader},
-                            _("{a} gets no heartbeats, and calls one election after another."),
-                            {A(id)},
+                            _("{a} receives no heartbeats and keeps starting elections."), {A(id)},
                             {SetOption{.name = OptionName::kPreVote,
                                        .count = static_cast<std::uint32_t>(PreVote::kOn)},
                              SetOption{.name = OptionName::kCheckQuorum, .on = true}});
@@ -831,7 +844,8 @@ class WhyNotAnalyzer {
         if (options_.node.check_quorum)
             RequireQuorumContact(
                 leader,
-                {_("With CheckQuorum, a leader that hears no majority steps down."), "", "§6.2"},
+                {_("With CheckQuorum, a leader that does not hear from a majority steps down."), "",
+                 "§6.2"},
                 false);
     }
 
@@ -861,7 +875,7 @@ class WhyNotAnalyzer {
     void RequireQuorumContact(NodeId leader, const RuleCitation& source, bool writes = true) {
         if (writes && options_.node.leader_disk == LeaderDisk::kFirst)
             OwnDisk(leader, kNeedsDiskFirst);
-        AddPrecondition(_("{a} must be able to hear {majority}."),
+        AddPrecondition(_("{a} must be able to reach {majority}."),
                         {A(leader), Majority(NodeOf(leader).configuration())}, source);
         Unreached(leader, writes, [](NodeId) { return false; });
     }
@@ -875,8 +889,9 @@ class WhyNotAnalyzer {
     void Behind(NodeId id, NodeId leader, Index index) {
         if (Stored(leader, id) >= index) return;
         AddObstacle({kBehind, id, leader, index},
-                    id == leader ? _("{a} itself has saved up to index {n}, not yet {index}.")
-                                 : _("The matchIndex of {a} is {n}, not yet {index}."),
+                    id == leader
+                        ? _("{a} itself has persisted its log only up to index {n}, not {index}.")
+                        : _("matchIndex[{a}] is {n}, not yet {index}."),
                     {A(id), {"n", Stored(leader, id)}, {"index", index}});
         if (const Progress* const progress = SnapshotUnderWay(leader, id))
             return Installing(leader, *progress);
@@ -885,13 +900,13 @@ class WhyNotAnalyzer {
         if (id == leader || window == 0 || index - Stored(leader, id) <= window) return;
         AddObstacle(
             {kSetting, id, leader},
-            _("With inflight {inflight} and max-entries {entries}, {a} gets at most {n} per round "
-              "trip."),
+            _("With \"inflight {inflight}\" and \"max-entries {entries}\", the limit on entries "
+              "per round trip to {a} is {n}."),
             {A(id), {"inflight", limits.inflight}, {"entries", limits.max_entries}, {"n", window}},
             {SetOption{OptionName::kMaxEntries}});
     }
 
-    // Only after a lost disk or with a broken rule: the leader lacks what this server has
+    // Only after a lost disk or with an injected bug: the leader lacks what this server has
     // committed.
     void Diverged(NodeId id, NodeId leader) {
         const Node& node = NodeOf(id);
@@ -902,11 +917,10 @@ class WhyNotAnalyzer {
                              (NodeOf(leader).leading() != nullptr &&
                               node.current_term() <= NodeOf(leader).current_term());
         if (!binding || !leaders || leaders == node.log().TermAt(index)) return;
-        AddObstacle(
-            {kDiverged, id, leader, index},
-            _("{a} has committed a different entry at index {index} than {b} has, and never "
-              "removes a committed entry."),
-            {A(id), B(leader), {"index", index}}, {Wipe{id}, Restart{id}});
+        AddObstacle({kDiverged, id, leader, index},
+                    _("{a} has committed an entry at index {index} that differs from {b}'s, and "
+                      "never deletes a committed entry."),
+                    {A(id), B(leader), {"index", index}}, {Wipe{id}, Restart{id}});
     }
 
     void Installing(NodeId leader, const Progress& progress) {
@@ -946,7 +960,7 @@ class WhyNotAnalyzer {
                         kNeedsLeader);
         constexpr Index kWritesMax = 10;
         AddObstacle(
-            {kNoEntry, id, {}, index}, _("The log of {a} ends at index {n}."), {A(id), {"n", last}},
+            {kNoEntry, id, {}, index}, _("{a}'s log ends at index {n}."), {A(id), {"n", last}},
             std::vector(static_cast<std::size_t>(std::min(index - last, kWritesMax)), AnyWrite()));
         const auto& violations = cluster_.violations();
         if (cluster_.simulation().safety.committed().last_index() < index || violations.empty())
@@ -954,16 +968,17 @@ class WhyNotAnalyzer {
         // Another write would fill the index without restoring the lost entry.
         needs_.back().obstacles.back().repairs.clear();
         needs_.back().source = kNeedsDisks;
-        AddObstacle({kNoEntry, id, {}, index}, _("It was committed once, and is lost: {detail}."),
+        AddObstacle({kNoEntry, id, {}, index},
+                    _("That entry was committed and has been lost: {detail}."),
                     {{"detail", violations.front().detail}});
     }
 
     void OwnEntry(NodeId leader) {
         const Node& node = NodeOf(leader);
         if (node.log().last().term == node.current_term()) return;
-        AddPrecondition(_("{a} must have an entry of its own term, {term}."),
+        AddPrecondition(_("{a} must have an entry from its current term, {term}."),
                         {A(leader), {"term", node.current_term()}}, kNeedsOwnTerm);
-        AddObstacle({kOlderTerm, leader}, _("The last entry of {a} is of term {term}."),
+        AddObstacle({kOlderTerm, leader}, _("{a}'s last entry is from term {term}."),
                     {A(leader), {"term", node.log().last().term}}, {AnyWrite()});
     }
 
@@ -996,8 +1011,8 @@ class WhyNotAnalyzer {
         }
         if (old) OwnEntry(leader);
         if (const Micros until = node.leading()->commit_again_at; until != 0) {
-            AddPrecondition(_("No follower without the entry may still have a lease."), {});
-            AddObstacle({kTime, leader}, _("{a} waits up to {time} for leases to end."),
+            AddPrecondition(_("Every follower that holds a lease must have the entry."), {});
+            AddObstacle({kTime, leader}, _("{a} is waiting up to {time} for leases to expire."),
                         {A(leader), Time("time", until - node.clock())});
         }
         ExplainTakeover(leader);
@@ -1021,7 +1036,7 @@ class WhyNotAnalyzer {
             NodeOf(sender).JudgeChange({ChangeKind::kAdd, id}) != ChangeVerdict::kAccepted) {
             return ExplainAdmission(sender, id);
         }
-        AddPrecondition(_("{a} must get the entry and the commitIndex from {b}."),
+        AddPrecondition(_("{a} must receive the entry and the commitIndex from {b}."),
                         {A(id), B(sender)}, kNeedsLeader);
         if (!NodeOf(sender).configuration().IsMember(id)) ReportNonVoter(id, sender);
         CheckLink(sender, id);
@@ -1029,7 +1044,7 @@ class WhyNotAnalyzer {
         Diverged(id, sender);
         const bool installs = SnapshotUnderWay(sender, id) != nullptr;
         if (leader && (Met() || installs) && !NewerTerm(id, sender)) Behind(id, sender, index);
-        AddObstacle({kTime, id}, _("The commitIndex of {a} is {n}, that of {b} is {theirs}."),
+        AddObstacle({kTime, id}, _("{a}'s commitIndex is {n}; {b}'s is {theirs}."),
                     {A(id),
                      B(sender),
                      {"n", NodeOf(id).commit_index()},
@@ -1038,7 +1053,7 @@ class WhyNotAnalyzer {
 
     void ExplainApply(NodeId id, Index index) {
         if (NodeOf(id).commit_index() < index) return Commit(id, index);
-        AddPrecondition(_("{a} must apply what it has committed."), {A(id)});
+        AddPrecondition(_("{a} must apply its committed entries."), {A(id)});
         CheckStopped(id);
         const Index applied = cluster_.server(id).machine().last_applied();
         if (applied < index)
@@ -1049,7 +1064,7 @@ class WhyNotAnalyzer {
     // ---- Imported traces ----
 
     // Returns the term in which `id` is campaigning, or would campaign next.
-    Term RecordedStanding(NodeId id) {
+    Term RecordedCandidacy(NodeId id) {
         RequireRunning(id);
         AddPrecondition(_("{a} must be a candidate."), {A(id)}, kNeedsTimeout);
         if (NodeOf(id).role() >= Role::kCandidate) return NodeOf(id).current_term();
@@ -1057,19 +1072,20 @@ class WhyNotAnalyzer {
         return NodeOf(id).current_term() + 1;
     }
 
-    void RecordedRefusal(NodeId voter, NodeId id, Term term) {
+    void RecordedRejection(NodeId voter, NodeId id, Term term) {
         CheckStopped(voter);
         ReportVoteRejection(voter, ByBallot(voter, id, term));
     }
 
     void RecordedVote(NodeId voter, NodeId id) {
-        const Term term = RecordedStanding(id);
-        AddPrecondition(_("The rules must let {a} vote for {b}."), {A(voter), B(id)}, kNeedsBallot);
-        RecordedRefusal(voter, id, term);
+        const Term term = RecordedCandidacy(id);
+        AddPrecondition(_("The voting rules must allow {a} to vote for {b}."), {A(voter), B(id)},
+                        kNeedsBallot);
+        RecordedRejection(voter, id, term);
     }
 
     void RecordedElection(NodeId id) {
-        const Term term = RecordedStanding(id);
+        const Term term = RecordedCandidacy(id);
         const auto voted = [&](NodeId voter) {
             return voter == id ||
                    (NodeOf(voter).current_term() == term && NodeOf(voter).voted_for() == id);
@@ -1081,9 +1097,10 @@ class WhyNotAnalyzer {
         for (const NodeId voter : VotersFor(id)) {
             if (voted(voter)) continue;
             const std::size_t before = needs_.back().obstacles.size();
-            RecordedRefusal(voter, id, term);
+            RecordedRejection(voter, id, term);
             if (needs_.back().obstacles.size() == before)
-                AddObstacle({kTime, voter}, _("{a} may, but has not."), {A(voter)});
+                AddObstacle({kTime, voter}, _("{a} is allowed to vote for it, but has not."),
+                            {A(voter)});
         }
     }
 
@@ -1112,7 +1129,7 @@ class WhyNotAnalyzer {
     // ---- Clients and members ----
 
     void RequireRetry(const Request& request) {
-        AddPrecondition(_("\"{command}\" must be asked again."), {{"command", request.command()}},
+        AddPrecondition(_("The client must retry \"{command}\"."), {{"command", request.command()}},
                         kNeedsClient);
         const ClientId client = request.client;
         Command again = Register{client};
@@ -1124,8 +1141,8 @@ class WhyNotAnalyzer {
             if (!last || request.status == RequestStatus::kExpired)
                 again = ClientCommand{.operation = write->operation, .as = client};
         }
-        AddObstacle({kNotAsked, request.server}, EndOfRequest(request.status), {A(request.server)},
-                    {again});
+        AddObstacle({kNotAsked, request.server}, RequestOutcomeText(request.status),
+                    {A(request.server)}, {again});
     }
 
     void ExplainClientReply(ClientId client) {
@@ -1139,8 +1156,9 @@ class WhyNotAnalyzer {
             if (request->asked || earlier.client != client || !earlier.waiting() ||
                 !earlier.asked || earlier.read)
                 continue;
-            AddPrecondition(_("A session does one thing at a time."), {});
-            AddObstacle({kTime}, _("\"{command}\" comes first."), {{"command", earlier.command()}});
+            AddPrecondition(_("A client session has only one command in progress at a time."), {});
+            AddObstacle({kTime}, _("\"{command}\" must finish first."),
+                        {{"command", earlier.command()}});
             request = &earlier;
         }
         request->read ? ExplainPendingRead(*request) : ExplainPendingWrite(*request);
@@ -1150,9 +1168,9 @@ class WhyNotAnalyzer {
         if (!std::ranges::all_of(needs_,
                                  [](const Precondition& need) { return need.obstacles.empty(); }))
             return;
-        AddPrecondition(_("Request and answer must arrive."), {}, kNeedsClient);
+        AddPrecondition(_("The request and its reply must be delivered."), {}, kNeedsClient);
         AddObstacle(
-            {kTime}, _("\"{command}\" has been under way for {time}."),
+            {kTime}, _("\"{command}\" has been pending for {time}."),
             {{"command", request->command()}, Time("time", cluster_.now() - request->asked_at)});
     }
 
@@ -1184,8 +1202,8 @@ class WhyNotAnalyzer {
         RequireQuorumContact(*leader, kNeedsRound, false);
         if (!request.once) return ExplainTakeover(*leader);
         if (request.server == *leader) return;
-        AddPrecondition(_("{a} must learn the readIndex from {b}."),
-                        {A(request.server), B(*leader)}, kNeedsRound);
+        AddPrecondition(_("{a} must get a readIndex from {b}."), {A(request.server), B(*leader)},
+                        kNeedsRound);
         CheckLink(request.server, *leader, Traffic::kForReads);
     }
 
@@ -1193,7 +1211,7 @@ class WhyNotAnalyzer {
         if (const auto leader = RequireLeader()) return ExplainAdmission(*leader, id);
         const NodeId next = LikeliestWinner();
         if (NodeOf(next).configuration().IsVoter(id)) return;
-        AddPrecondition(_("{b} must have accepted a change that adds {a}."), {A(id), B(next)},
+        AddPrecondition(_("{b} must accept a membership change that adds {a}."), {A(id), B(next)},
                         kNeedsChange);
         ReportNonVoter(id, next);
         RequireRunning(id);
@@ -1207,14 +1225,16 @@ class WhyNotAnalyzer {
         const auto& change = node.leading()->change;
         const bool asked = change && change->target.IsVoter(id);
         const ChangeVerdict verdict = node.JudgeChange({ChangeKind::kAdd, id});
-        AddPrecondition(_("{b} must have accepted a change that adds {a}."), {A(id), B(leader)},
+        AddPrecondition(_("{b} must accept a membership change that adds {a}."), {A(id), B(leader)},
                         kNeedsChange);
         if (!asked) ReportNonVoter(id, leader);
         if (!asked && verdict != ChangeVerdict::kAccepted) {
             AddObstacle({kTime, leader},
                         verdict == ChangeVerdict::kNoOwnCommit
-                            ? _("{a} refuses changes until it has committed an entry of its term.")
-                            : _("{a} refuses while another change, or a handover, is under way."),
+                            ? _("{a} rejects membership changes until it has committed an entry "
+                                "from its own term.")
+                            : _("{a} rejects it while another membership change or a leadership "
+                                "transfer is in progress."),
                         {A(leader)});
         }
         if (verdict == ChangeVerdict::kNoOwnCommit) FirstCommit(leader);
@@ -1236,23 +1256,24 @@ class WhyNotAnalyzer {
     const Network& network_ = cluster_.network();
     const ClusterOptions& options_ = cluster_.options();
     History* history_;
-    bool staying_ = false;  // The question is whether a leader remains stable.
+    bool stability_goal_ = false;  // The question is whether a leader remains stable.
     bool own_disk_named_ = false;
     std::vector<Precondition> needs_{};
 };
 
-Status WhyUnaskable(const Cluster& cluster, const Goal& goal) {
+Status CheckAnswerable(const Cluster& cluster, const Goal& goal) {
     if (cluster.options().hidden_bug != 0) return Refused(kHiddenBugText);
-    const bool told = goal.kind != Goal::Kind::kStable && goal.kind <= Goal::Kind::kVote;
-    if (cluster.recorded() && !(told && cluster.recorded()->logs))
-        return Refused(_("a recording does not know enough to say why something did not happen"));
+    const bool traceable = goal.kind != Goal::Kind::kStable && goal.kind <= Goal::Kind::kVote;
+    if (cluster.recorded() && !(traceable && cluster.recorded()->logs))
+        return Refused(
+            _("an imported trace does not contain enough information to answer this question"));
     for (const NodeId id : {goal.server, goal.candidate}) {
         if (id != NodeId{} && !cluster.Has(id)) return cluster.simulation().servers.CheckExists(id);
     }
     if (goal.kind != Goal::Kind::kAnswered || CurrentRequestOf(cluster, goal.client) != nullptr)
         return Status::Ok();
-    return Refused(
-        FormatText(_("{client} has asked nothing yet."), {{"client", PrintClient(goal.client)}}));
+    return Refused(FormatText(_("{client} has not sent any request yet."),
+                              {{"client", PrintClient(goal.client)}}));
 }
 
 }  // namespace
@@ -1263,7 +1284,7 @@ WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* hi
                                                          {"b", PrintServer(goal.candidate)},
                                                          {"index", goal.index},
                                                          {"client", PrintClient(goal.client)}});
-    analysis.status = WhyUnaskable(cluster, goal);
+    analysis.status = CheckAnswerable(cluster, goal);
     if (!analysis.status.ok()) return analysis;
     analysis.reached = GoalWatch(cluster, goal).Reached(cluster);
     if (analysis.reached) return analysis;

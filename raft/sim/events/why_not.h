@@ -77,7 +77,8 @@ struct WhyNotResult {
 [[nodiscard]] std::string AppendCitation(const std::string& rule, const RuleCitation& source,
                                          Language language);
 
-inline constexpr MsgId kGoalReachedText = _("Nothing is missing: it is so now.");
-inline constexpr MsgId kHiddenBugText = _("While a rule is hidden, the answer would give it away.");
+inline constexpr MsgId kGoalReachedText = _("Nothing is missing: this is already the case.");
+inline constexpr MsgId kHiddenBugText =
+    _("Not available while a hidden bug is injected, because the answer would reveal it.");
 
 }  // namespace raft::sim
