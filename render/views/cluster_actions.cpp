@@ -286,7 +286,7 @@ std::span<const MorePage> MorePages() {
     static constexpr std::array<MorePage, 6> kPages{{
         {MenuPage::kRemove, _("Remove a server…"),
          _("The leader starts a membership change that removes one server.")},
-        {MenuPage::kVoters, _("Change voters by joint consensus…"),
+        {MenuPage::kVoters, _("Joint consensus: change voters…"),
          _("Add and remove several servers in one membership change.")},
         {MenuPage::kSize, _("Cluster size…"), _("Start a new cluster of 3, 5, 7 or 9 servers.")},
         {MenuPage::kOptions, _("Protocol and client options…"),

@@ -168,6 +168,7 @@ TEST_CASE("branches: a bookmark needs a name; Escape or a click outside cancels"
 
 TEST_CASE("branches: the menu opens above its button, which also closes it") {
     HeadlessScreen screen;
+    screen.ui.timeline_open = true;
     screen.Frame();
     ClickItem(screen, Bar(screen), {"###branch"});
     const Rect menu = WindowRect("###branch-sheet");

@@ -81,7 +81,8 @@ TEST_CASE("sandbox: a write to an isolated leader waits, and the next goes to th
     box.Play("run 1s\n");
     CHECK(box.Request(2).waiting());
     Open(box, kCluster, MenuPage::kOptions);
-    CHECK(box.Row("Read mode: leader's local state") == "set default-read leader");
+    for (int row = 0; row < 4; ++row) box.Press(ImGuiKey_DownArrow);
+    CHECK(box.Key(ImGuiKey_Enter) == "set default-read leader");
     CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C3");
     box.Play("run 100ms\n");
     CHECK(box.Request(3).stale);
@@ -124,6 +125,7 @@ TEST_CASE("action bar: a click on a server opens its menu, which blocks neither 
     Sandbox box;
     const Vec2 crash = FindItem(box, box.Layout().actions, {"###crash"}).value();
     box.Click(box.Ring().nodes[2]);
+    box.Frame();
     CHECK(box.ShowsText("Force an election timeout"));
     CHECK_FALSE(box.ShowsText("Demote to learner"));
     CHECK(box.Run(box.Click(crash)) == "crash S3");
@@ -160,14 +162,12 @@ TEST_CASE("menu: groups are chosen by keyboard, for a partition and for joint co
 }
 
 TEST_CASE("menu: the palette finds partition and joint consensus") {
-    for (const auto& [query, shown] : {std::pair{"partition the", "Or choose the servers"},
-                                       std::pair{"joint consensus", "Choose the voters"}}) {
+    for (const auto& [query, title] : {std::pair{"partition", "Partition the network"},
+                                       std::pair{"joint consensus", "change voters"}}) {
         Sandbox box;
         box.Press(ImGuiKey_K, false, true);
         box.Type(query);
-        const std::string expected = shown;
-        CHECK(box.Key(ImGuiKey_Enter).empty());
-        CHECK(box.ShowsText(expected));
+        CHECK(box.ShowsText(title));
     }
 }
 

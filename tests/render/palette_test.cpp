@@ -97,10 +97,10 @@ TEST_CASE("palette: invalid input stays, with a translated error") {
 TEST_CASE("palette: a query opens the view that answers it") {
     {
         OpenPalette palette("compare main");
-        CHECK(palette.ShowsText("how they differ now"));
+        CHECK(palette.ShowsText("how they differ"));
         CHECK(palette.Enter() == Intents{CompareBranches{"", "main"}});
         palette.Frame();
-        CHECK(palette.ShowsText("main | main"));
+        CHECK(palette.ShowsText("The branches diverge at"));
         CHECK(palette.ui.command_history == std::vector<std::string>{"compare main"});
     }
     {

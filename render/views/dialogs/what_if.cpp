@@ -55,7 +55,7 @@ const std::string& CurrentBranchName(const raft::sim::History& history) {
 // Draws `text` centered in `room`, in a lesson's font size or smaller if it does not fit.
 void SayLarge(const View& view, const std::string& text, const Rect& room, Color color) {
     constexpr float kLineHeight = 1.15F;
-    TextStyle style{color, view.theme.type.title * 1.5F, FontKind::kSemiBold, Align::kCenter};
+    TextStyle style{color, view.theme.type.title * 1.2F, FontKind::kSemiBold, Align::kCenter};
     const auto lines = [&] {
         return WrapLines(FontOf(view.fonts, style.font), style.size, text,
                          room.width() - 2 * view.theme.space.small);
@@ -107,15 +107,16 @@ std::string OutcomeOf(const View& view, Micros since) {
 
 // Draws the last entries of every server.
 void DrawLogEnds(const View& view, const Rect& area) {
-    constexpr raft::Index kNewest = 5;
     const Theme& theme = view.theme;
+    // Fewer columns keep the commands readable on a phone.
+    const raft::Index newest = area.width() < 200 * theme.scale ? 3 : 5;
     const auto& servers = view.cluster.servers();
     ImguiCanvas canvas = WindowCanvas(view);
     const auto rows = static_cast<float>(servers.size() + 1);
     LogRowLayout row{.row = std::min(area.height() / rows, 52 * theme.scale)};
     row.height = row.row * 0.8F;
     const TextStyle name{theme.ink, Clamp(row.height, 1.0F, theme.type.large), FontKind::kSemiBold};
-    raft::Index last = kNewest - 1;
+    raft::Index last = newest - 1;
     float names = 0;
     for (const raft::sim::Server& server : servers) {
         last = std::max(last, server.node().log().last_index());
@@ -123,7 +124,7 @@ void DrawLogEnds(const View& view, const Rect& area) {
     }
     names += theme.space.small;
     if (area.width() < 2 * names) return;
-    row.columns = std::min(last, kNewest);
+    row.columns = std::min(last, newest);
     row.first = last - row.columns + 1;
     FitColumns(row, area.width() - names, theme.scale);
     row.corner = {area.min.x + names, area.center().y - row.row * rows / 2};
@@ -151,7 +152,7 @@ void DrawOneRun(const View& view, const char* id, const std::string& title, Colo
              view.cluster.violations().empty() ? theme.ink : theme.alarm);
     if (view.Shows(raft::sim::ScreenPart::kLogs)) {
         Rect logs = ring;
-        ring.max.x = logs.min.x = area.min.x + area.width() * 0.64F;
+        ring.max.x = logs.min.x = area.min.x + area.width() * 0.58F;
         DrawLogEnds(view, logs.Inset(theme.space.small));
     }
     DrawRing(view, ring);
