@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <utility>
 
+#include "raft/sim/events/rules.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
@@ -310,6 +311,14 @@ std::vector<ActionSpec> ViewActions() {
         rows.push_back(Row(
             spec.stage, spec.about, {}, [=](const View& view) { PutOnStage(view.ui, kind); }, {},
             [=](const UiState& ui) { return ui.stage_view == kind; }));
+    }
+    for (const raft::sim::RuleHandler& handler : raft::sim::RuleHandlers()) {
+        rows.push_back(Row(handler.name, _("Show these rules in the Rules panel."), {},
+                           [&handler](const View& view) {
+                               if (!Shows(view.ui, ViewById("rules")))
+                                   IntoDock(view.ui, ViewById("rules"));
+                               BrowseRuleHandler(view, handler.id);
+                           }));
     }
     const auto arrange = [&](MsgId title, Arrangement arrangement) {
         ActionSpec row = Choose(title, _("Change where the servers are drawn."),

@@ -36,17 +36,17 @@ TEST_CASE("clients: each client's last request and its status appear beside the 
     screen.Frame();
     screen.Frame();
     CHECK(screen.ShowsTextOnStage("C1: put x 1"));
-    CHECK_FALSE(screen.ShowsTextOnStage("waits"));
+    CHECK_FALSE(screen.ShowsTextOnStage("waiting"));
     screen.Play("isolate S1\nput y 2 as C2 no-session\nrun 40ms\n");
     screen.Frame();
     CHECK(screen.ShowsTextOnStage("C2: put y 2"));
-    CHECK(screen.ShowsTextOnStage("waits 40 ms"));
+    CHECK(screen.ShowsTextOnStage("waiting 40 ms"));
 }
 
 TEST_CASE("clients: without requests, the view explains how to start") {
     HeadlessScreen screen;
     Show(screen, kLed);
-    CHECK(screen.ShowsText("No client has asked anything yet"));
+    CHECK(screen.ShowsText("No client has sent a request yet"));
 }
 
 TEST_CASE("clients: hovering over an operation shows its time; a click asks why or why not") {
@@ -61,8 +61,8 @@ TEST_CASE("clients: hovering over an operation shows its time; a click asks why 
             for (float x = stage.min.x + 130; x < stage.max.x && !met; x += 20) {
                 screen.MoveTo({x, y});
                 for (int i = 0; i < 3; ++i) screen.Frame();
-                met = screen.ShowsText("asked at");
-                if (met && waits) CHECK(screen.ShowsText("so far"));
+                met = screen.ShowsText("Sent at");
+                if (met && waits) CHECK(screen.ShowsText("Waiting for"));
                 if (met) screen.Click({x, y});
             }
         }
@@ -76,7 +76,7 @@ TEST_CASE("clients: a local read of the newest value is not marked as stale") {
     Show(screen,
          std::string(kLed) + "put x 1\nrun 300ms\nget x from S3 as C2 mode local\nrun 250ms\n");
     CHECK(screen.ShowsText("get x"));
-    CHECK_FALSE(screen.ShowsText("(old)"));
+    CHECK_FALSE(screen.ShowsText("(stale)"));
 }
 
 TEST_CASE("clients: a stale read is marked") {
@@ -84,7 +84,7 @@ TEST_CASE("clients: a stale read is marked") {
     Show(screen, std::string(kLed) +
                      "put x 1\nrun 300ms\nisolate S3\nput x 2 to S1\nrun 100ms\n"
                      "get x from S3 as C2 mode local\nrun 250ms\n");
-    CHECK(screen.ShowsText("(old)"));
+    CHECK(screen.ShowsText("(stale)"));
 }
 
 TEST_CASE("clients: dragging scrolls back to the start") {

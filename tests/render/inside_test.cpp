@@ -52,24 +52,23 @@ TEST_CASE("inside: each stage shows what is being processed") {
         for (const char* text : texts)
             CHECK_MESSAGE(screen.ShowsTextOnStage(text), std::string(text));
     };
-    check({"S1 inside", "step 1 of 6: take", "Req"});
+    check({"Inside S1", "stage 1 of 6: take", "Req"});
     REQUIRE(FindItem(screen, screen.Layout().stage, {"###chip-0"}));
     screen.Frame();
     CHECK(screen.ShowsTextOnStage("C1: put x 1"));
-    check({"step 2 of 6: step", "log 1 entries"});
+    check({"stage 2 of 6: step", "last index 1"});
     CHECK_FALSE(screen.ShowsTextOnStage("2: x=1 (t1)"));
-    check({"step 3 of 6: persist", "2 entries", "2: x=1 (t1)", "AppendEntries", "log 1..1",
-           "C1 waits: put x 1"});
-    check({"step 4 of 6: send", "writes: 1.0 ms left"});
-    check({"step 5 of 6: apply", "2 in flight"});
-    check({"step 6 of 6: advance"});
-    check({"rests: nothing is in its queue", "empty"});
+    check({"stage 3 of 6: persist", "2: x=1 (t1)", "AppendEntries", "log 1..1", "C1: put x 1"});
+    check({"stage 4 of 6: send", "writing: 1.0 ms left"});
+    check({"stage 5 of 6: apply", "2 in flight"});
+    check({"stage 6 of 6: advance"});
+    check({"idle: the queue is empty", "empty"});
 }
 
 TEST_CASE("inside: what is committed is applied at its stage, and the client is answered") {
     {
         Screen done(std::string(kAsked) + "run until S1 commit 2\n", 0);
-        for (const char* text : {"applied to 2", "x = 1", "nobody waits here"}) {
+        for (const char* text : {"lastApplied 2", "x = 1", "no requests"}) {
             CHECK_MESSAGE(done.ShowsTextOnStage(text), std::string(text));
         }
     }
@@ -80,8 +79,8 @@ TEST_CASE("inside: what is committed is applied at its stage, and the client is 
 TEST_CASE("inside: a reply is held until its write is durable") {
     Screen screen(std::string(kCustom) + "timeout S2\npersist S2\ndeliver RequestVote S2 -> S1\n",
                   0);
-    for (const char* text : {"held until the disk is done", "RequestVoteReply",
-                             "1 wait for persist", "term 0", "term 1 · votedFor S2"}) {
+    for (const char* text : {"waiting for the disk", "RequestVoteReply", "pending writes: 1",
+                             "term 0", "term 1 · votedFor S2"}) {
         CHECK_MESSAGE(screen.ShowsTextOnStage(text), std::string(text));
     }
 }
@@ -94,10 +93,10 @@ TEST_CASE("inside: crashed, paused, idle, and a learner") {
         sim::Command third_button;
     };
     const std::vector<Row> rows = {
-        {"crash S2\n", "crashed: only its disk is left", sim::Restart{s2}},
-        {"pause S2\n", "paused: its process stands still", sim::Resume{s2}},
-        {"", "rests: nothing is in its queue", sim::Crash{s2, sim::Stage::kPersist}},
-        {"crash S2 at send\n", "; crashes at send", sim::Crash{s2, sim::Stage::kPersist}}};
+        {"crash S2\n", "crashed: only the disk remains", sim::Restart{s2}},
+        {"pause S2\n", "paused: not processing inputs", sim::Resume{s2}},
+        {"", "idle: the queue is empty", sim::Crash{s2, sim::Stage::kPersist}},
+        {"crash S2 at send\n", "; will crash at send", sim::Crash{s2, sim::Stage::kPersist}}};
     for (const Row& row : rows) {
         Screen screen(std::string("cluster 3\n") + row.script, 1);
         CHECK(screen.ShowsTextOnStage(row.status));
@@ -108,7 +107,7 @@ TEST_CASE("inside: crashed, paused, idle, and a learner") {
         CHECK(screen.ClickButton("###inside-action-3") ==
               Intents{sim::Command{sim::SetBug{raft::Bug::kAnswerBeforeDisk}}});
     }
-    CHECK(Screen("cluster 2 learners 1\n", 2).ShowsTextOnStage("Learner, knows no leader"));
+    CHECK(Screen("cluster 2 learners 1\n", 2).ShowsTextOnStage("Learner, leader unknown"));
 }
 
 TEST_CASE("inside: every button's command succeeds") {
@@ -128,7 +127,7 @@ TEST_CASE("inside: every button's command succeeds") {
 TEST_CASE("inside: nothing is due in manual mode") {
     Screen screen(kCustom);
     CHECK(screen.ClickButton("###inside-action-0").empty());
-    CHECK(screen.ShowsTextOnStage("Nothing is due"));
+    CHECK(screen.ShowsTextOnStage("Nothing is scheduled"));
 }
 
 TEST_CASE("inside: no text overlaps and the buttons are visible, at any size") {

@@ -39,8 +39,8 @@ TEST_CASE("members: during an election, the candidate's votes are counted") {
     HeadlessScreen screen;
     Show(screen,
          "cluster 5\nset election-timeout 20s..30s\nrun 10ms\nisolate S1\ntimeout S1\nrun 50ms\n");
-    CHECK(screen.ShowsText("Counted: votes for S1 in term 1"));
-    CHECK(screen.ShowsText("1 of 5 · 2 more"));
+    CHECK(screen.ShowsText("Counting votes for S1 in term 1"));
+    CHECK(screen.ShowsText("1 of 5 · needs 2 more"));
 }
 
 TEST_CASE("members: a joint configuration shows two separate majorities") {
@@ -48,11 +48,11 @@ TEST_CASE("members: a joint configuration shows two separate majorities") {
     Show(screen, kJoint);
     CHECK(screen.ShowsText("not committed"));
     CHECK(screen.ShowsText("3 of 3 · majority"));
-    CHECK(screen.ShowsText("1 of 3 · 1 more"));
+    CHECK(screen.ShowsText("1 of 3 · needs 1 more"));
     CHECK(screen.ShowsText("Both majorities are needed"));
     CHECK(screen.ShowsText("S4 still uses {S1 S2 S3} + {S4 S5}"));
     const Rect stage = screen.Layout().stage;
-    for (const char* id : {"###quorum", "###quorum-new", "Outside", "###note-0", "###token-S1",
+    for (const char* id : {"###quorum", "###quorum-new", "Non-members", "###note-0", "###token-S1",
                            "###token-S4", "###token-S6"}) {
         CHECK_MESSAGE(FindItem(screen, stage, {id}), std::string(id));
     }
@@ -61,7 +61,7 @@ TEST_CASE("members: a joint configuration shows two separate majorities") {
 TEST_CASE("members: a newcomer catches up in rounds") {
     HeadlessScreen joins;
     Show(joins, (std::string(kLed) + "add S4\nrun 50ms\n").c_str());
-    CHECK(joins.ShowsText("S4 catches up: round 1"));
+    CHECK(joins.ShowsText("S4 is catching up: round 1"));
 }
 
 TEST_CASE("members: a transfer is under way") {
@@ -69,7 +69,7 @@ TEST_CASE("members: a transfer is under way") {
     Show(goes,
          (std::string(kLed) + "isolate S3\nput x 1 no-session\nrun 50ms\ntransfer S3\nrun 10ms\n")
              .c_str());
-    CHECK(goes.ShowsText("Leadership goes to S3"));
+    CHECK(goes.ShowsText("Transferring leadership to S3"));
 }
 
 TEST_CASE("members: a server that does not know of its removal is pointed out") {
@@ -79,7 +79,7 @@ TEST_CASE("members: a server that does not know of its removal is pointed out") 
     for (const char* before : {"cluster 4\n", "cluster 4\nset prevote on\n"}) {
         HeadlessScreen screen;
         Show(screen, (before + start).c_str());
-        CHECK(screen.ShowsText("S4 is removed and does not know it"));
+        CHECK(screen.ShowsText("S4 does not know that it was removed"));
     }
 }
 

@@ -38,9 +38,9 @@ void CheckTimes(HeadlessScreen& screen, const char* way, std::size_t times) {
     CAPTURE(std::string(way));
     REQUIRE(FindItem(screen, screen.Layout().stage, {way}));
     screen.Frame();
-    CHECK(screen.ShowsText(times == 0   ? "It has not happened yet."
-                           : times == 1 ? "Once, "
-                                        : std::to_string(times) + " times, last "));
+    CHECK(screen.ShowsText(times == 0   ? "This transition has not occurred yet."
+                           : times == 1 ? "Occurred once: "
+                                        : std::to_string(times) + " times, most recently "));
 }
 
 std::vector<const raft::RoleChanged*> ChangesIn(const std::vector<raft::sim::Event>& events) {

@@ -81,7 +81,7 @@ TEST_CASE("terms: an election, a normal part, and the time before them") {
     PointAtLast(screen, strip);
     CHECK(screen.ShowsText("Began at 20.0 ms, with 1 candidate."));
     CHECK(screen.ShowsText("S1 was elected at"));
-    CHECK(screen.ShowsText("Votes for it: 2, 2 were needed."));
+    CHECK(screen.ShowsText("Votes: 2 (2 required)."));
     CHECK(screen.ShowsText("It has been the highest term for"));
 }
 

@@ -29,6 +29,7 @@ void AddViews(std::vector<GalleryPage>& pages) {
         raft::sim::Micros at;
     };
     const Shown shown[] = {{"logs", views::ViewById("logs"), "figure-8", 0},
+                           {"rules", views::ViewById("rules"), "figure-8", 0},
                            {"inside", views::ViewById("inside"), "inside-a-server", 0},
                            {"roles", views::ViewById("roles"), "split-vote", 0},
                            {"terms", views::ViewById("terms"), "split-vote", 0},

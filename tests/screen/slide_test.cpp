@@ -46,7 +46,7 @@ std::string WordOfWindowIn(std::string text) {
     std::erase(text, ' ');  // Spaces are not drawn.
     for (std::string word :
          {"Esc", "Click", "click", "Press", "Ctrl", "The key", "wheel", "you did", "Scenarios",
-          "Continue", "Back", "whole run", "Next stage", "Show all events", "change the cluster",
+          "Continue", "Back", "Whole run", "Next stage", "Show all events", "change the cluster",
           "try it", "English", "JSON"}) {
         std::erase(word, ' ');
         if (text.find(word) != text.npos) return word;

@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "raft/protocol/event.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/rules.h"
@@ -435,7 +436,7 @@ std::string RuleTracer::CountValues(const VoteCounted& event) const {
     if (event.needed_outgoing != 0) {
         text = "C_new: " + text + ", C_old: " + count(event.votes_outgoing, event.needed_outgoing);
     }
-    if (event.granted_by != 0) text += " " + MaskText(event.granted_by);
+    if (event.granted_by != 0) text += ": " + MaskText(event.granted_by);
     if (event.granted) return text;
     return JoinValues(text, Text(_("{voter} voted no"), {{"voter", PrintServer(event.voter)}}));
 }
@@ -1063,6 +1064,7 @@ RuleTrace TraceRules(const Event* event, const EventLookup& find, const Cluster&
     } else if (cluster.recorded()) {
         trace.note = _("Imported logs do not record which rules a server applied.").In(language);
     } else if (event == nullptr) {
+        if (cluster.leader().has_value()) trace.handler = FindRuleHandler("leader");
         trace.note = _("Step through the run to see which rule each server applies.").In(language);
     } else {
         const EventLookup past = [&, last = std::max(cluster.last_event(), event->id)](EventId id) {

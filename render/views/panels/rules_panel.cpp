@@ -9,9 +9,11 @@
 #include <vector>
 
 #include "imgui.h"
+#include "raft/protocol/bugs.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/views/views.h"
+#include "render/widgets/canvas.h"
 #include "render/widgets/icons.h"
 #include "render/widgets/widgets.h"
 
@@ -33,6 +35,7 @@ struct RuleRow {
     std::vector<std::string> text{};   // This and the next two are wrapped into lines.
     std::vector<std::string> edits{};  // What injected bugs do instead; `text` is then struck out.
     std::vector<std::string> values{};
+    float values_size = 0;
     std::string aside{};  // Short values or the source, at the right end of the first line.
     float top = 0;        // Relative to the first row.
     float height = 0;
@@ -134,6 +137,7 @@ class RuleSheetBuilder {
         const TypeScale& type = theme_.type;
         const float width = width_ - sheet_.indent - theme_.space.tight;
         RuleRow row{.number = rule.number, .deciding = rule.rule == trace.deciding};
+        row.values_size = row.deciding ? type.body : type.small;
         const FontKind font = row.deciding ? FontKind::kSemiBold : FontKind::kRegular;
         std::string values;
         if (const raft::sim::RuleStep* const step = trace.Find(rule.rule)) {
@@ -148,8 +152,7 @@ class RuleSheetBuilder {
             values.find('\n') == std::string::npos) {
             row.aside = values;
         } else {
-            Wrap(row.values, values, row.deciding ? FontKind::kMono : FontKind::kRegular,
-                 type.small, width);
+            Wrap(row.values, values, FontKind::kRegular, row.values_size, width);
         }
         const float aside = row.aside.empty() ? 0
                                               : WidthOf(row.aside, FontKind::kRegular, type.small) +
@@ -184,7 +187,7 @@ class RuleSheetBuilder {
         float text = 0;
         for (RuleRow& row : sheet_.rows) {
             row.height = Height(row.text, theme_.type.body) + Height(row.edits, theme_.type.small) +
-                         Height(row.values, theme_.type.small) +
+                         Height(row.values, row.values_size) +
                          (row.deciding ? theme_.space.tight : 0);
             text += row.height;
         }
@@ -251,7 +254,8 @@ void DrawRuleRow(const Theme& theme, Canvas& canvas, const RuleSheet& sheet, con
     }
     const float content =
         kRuleLineSpacing * (static_cast<float>(row.text.size()) * type.body +
-                            static_cast<float>(row.edits.size() + row.values.size()) * type.small);
+                            static_cast<float>(row.edits.size()) * type.small +
+                            static_cast<float>(row.values.size()) * row.values_size);
     Vec2 at{box.min.x + sheet.indent, box.center().y - content / 2};
     const float middle = at.y + type.body * kRuleLineSpacing / 2;
     const bool struck = !row.edits.empty();
@@ -274,8 +278,7 @@ void DrawRuleRow(const Theme& theme, Canvas& canvas, const RuleSheet& sheet, con
     DrawRuleLines(canvas, at, row.text, text, struck);
     DrawRuleLines(canvas, at, row.edits, {theme.alarm, type.small, FontKind::kSemiBold});
     DrawRuleLines(canvas, at, row.values,
-                  row.deciding ? TextStyle{theme.ink, type.small, FontKind::kMono}
-                               : TextStyle{theme.ink_soft, type.small});
+                  {row.deciding ? theme.accent : theme.ink_soft, row.values_size});
 }
 
 // `reserved` is as for `RuleSheetBuilder::Build`.
@@ -353,6 +356,7 @@ struct RuleTraceKey {
     const RuleHandler* browsed = nullptr;
     raft::BugSet bugs{};
     bool hidden_bug = false;
+    bool has_leader = false;
     Language language{};
 
     bool operator==(const RuleTraceKey&) const = default;
@@ -371,7 +375,9 @@ struct RulesPanelState {
 
 // Returns the event to explain: the selected one or the one in focus, whichever changed last.
 const raft::sim::Event* EventToExplain(const View& view, RulesPanelState& state) {
-    const raft::sim::Event* const focus = view.app_state.focus;
+    const raft::sim::Event* focus = view.app_state.focus;
+    // A figure has no caption that the highlight must agree with, and nobody who could step.
+    if (focus == nullptr && view.panel != nullptr) focus = view.app_state.story.last_major_event();
     const raft::sim::EventId focus_id = focus != nullptr ? focus->id : 0;
     if (std::exchange(state.focus, focus_id) != focus_id) {
         state.shows_selected = false;
@@ -401,6 +407,7 @@ bool UpdateRuleTrace(const View& view, RulesPanelState& state) {
         state.browsed,
         view.cluster.options().node.bugs,
         view.cluster.options().hidden_bug != 0,
+        view.cluster.leader().has_value(),
         view.translator.language()};
     if (std::exchange(state.key, key) == key) return false;
     state.trace = TraceRules(event, view.app_state.find, view.cluster, key.language);
