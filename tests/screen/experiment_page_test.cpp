@@ -17,7 +17,7 @@ namespace {
 
 struct ExperimentFixture {
     session::Session session{session::LoadScript("split-vote").value()};
-    views::UiState ui{.hints_off = true};
+    views::UiState ui{};
     InputDriver driver;
 
     explicit ExperimentFixture(render::Vec2 size = {1280, 720}) : driver(session, ui, size) {

@@ -21,7 +21,7 @@ using Wish = views::NarratorRequest::Wish;
 
 struct Student {
     session::Session session;
-    views::UiState ui{.hints_off = true, .today = 20'000};
+    views::UiState ui{.today = 20'000};
     InputDriver driver;
 
     explicit Student(const std::string& id, render::Vec2 size = {1280, 720})

@@ -16,7 +16,7 @@ namespace {
 
 struct ModelCheckerFixture {
     session::Session session;
-    views::UiState ui{.hints_off = true};
+    views::UiState ui{};
     InputDriver driver{session, ui, {1280, 720}};
 
     explicit ModelCheckerFixture(const std::string& scenario)
