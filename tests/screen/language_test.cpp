@@ -57,6 +57,7 @@ bool IsName(const std::string& word) {
             "CheckQuorum currentTerm votedFor commitIndex lastApplied nextIndex matchIndex "
             "next match prev prevLogIndex prevLogTerm lastIncludedIndex lastIncludedTerm C_old "
             "C_new C_old_new leaderId voteGranted leaderCommit ms us key value ID log entries "
+            "lastLogIndex lastLogTerm readIndex index null true false "
             "success done offset data noop no-op config test "
             "put get cas del delete register keepalive incr add to main what-if "
             // Shortened where an answer waits for a slow disk.

@@ -103,12 +103,19 @@ class RuleSheetBuilder {
     void Wrap(std::vector<std::string>& lines, std::string_view text, FontKind font, float size,
               float width) const {
         while (!text.empty()) {
-            const std::size_t end = std::min(text.find('\n'), text.size());
-            for (const std::string_view line :
-                 WrapLines(FontOf(view_.fonts, font), size, text.substr(0, end), width)) {
-                lines.emplace_back(line);
+            const std::string_view paragraph = text.substr(0, text.find('\n'));
+            const auto wrapped = WrapLines(FontOf(view_.fonts, font), size, paragraph, width);
+            // Break a list of variables between two of them rather than inside one.
+            const std::size_t comma = wrapped.size() > 1 && wrapped[0].find(" = ") != text.npos
+                                          ? wrapped[0].find_last_of(",;")
+                                          : text.npos;
+            if (comma != text.npos) {
+                lines.emplace_back(wrapped[0].substr(0, comma + 1));
+                text.remove_prefix(std::min(text.find_first_not_of(' ', comma + 1), text.size()));
+                continue;
             }
-            text.remove_prefix(std::min(end + 1, text.size()));
+            lines.insert(lines.end(), wrapped.begin(), wrapped.end());
+            text.remove_prefix(std::min(paragraph.size() + 1, text.size()));
         }
     }
 
