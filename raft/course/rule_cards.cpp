@@ -40,7 +40,7 @@ constexpr RuleCard kRuleCards[] = {
      _("This also commits all earlier entries. Only then is the entry applied and the client's "
        "write acknowledged."),
      &practice::MajorityPuzzle},
-    {"quorum", "5", "A quorum of four servers", "ring", "§2", _("Fault tolerance"),
+    {"quorum", "5", "With four servers, a quorum", "ring", "§2", _("Fault tolerance"),
      _("A cluster is available while a majority of its servers is up and connected: 2f + 1 servers "
        "tolerate f failures."),
      _("Exactly half is not enough, because the other half could make a different decision. Four "

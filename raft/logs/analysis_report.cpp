@@ -302,9 +302,10 @@ LocalizedText AnalysisReporter::DescribeServer(NodeId id) const {
                       : clock.ahead == 0 ? _("{who}; its clock agrees ({sure})")
                       : clock.ahead > 0  ? _("{who}; its clock is {by} s ahead ({sure})")
                                          : _("{who}; its clock is {by} s behind ({sure})");
-    const MsgId sure = clock.basis == ClockOffset::Basis::kProved      ? _("proved to {doubt}")
-                       : clock.basis == ClockOffset::Basis::kEstimated ? _("estimated to {doubt}")
-                                                                       : _("or more");
+    const MsgId sure = clock.basis == ClockOffset::Basis::kProved ? _("proved to within {doubt}")
+                       : clock.basis == ClockOffset::Basis::kEstimated
+                           ? _("estimated to within {doubt}")
+                           : _("or more");
     return FormatText(
         how,
         {{"who", LocalizedText(who)},

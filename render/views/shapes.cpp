@@ -142,8 +142,8 @@ std::string TallyText(const View& view, const raft::Node& node) {
                             {"needed", digits(raft::MajorityOf(members.voters.size()))},
                             {"before", digits(raft::VotesOf(members.outgoing, answer_of).yes)},
                             {"wanted", digits(raft::MajorityOf(members.outgoing.size()))}};
-    const MsgId& text = older    ? _("entry {index}: on {yes}, but of an older term")
-                        : counts ? _("entry {index}: on {yes}, {needed} needed")
+    const MsgId& text = older    ? _("entry {index}: older term (replicas: {yes})")
+                        : counts ? _("entry {index}: {yes} of {needed} replicas")
                         : node.candidate() != nullptr ? _("{yes} of {needed} votes")
                                                       : _("{yes} of {needed} pre-votes");
     const MsgId& joint = counts ? _("entry {index}: {before}/{wanted} old, {yes}/{needed} new")

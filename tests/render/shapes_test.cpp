@@ -119,7 +119,7 @@ TEST_CASE("server: a leader has a solid ring, a crown and the replica count of i
     const DrawnServer leader(kLed);
     CHECK(leader.RoleRings(false) == 1);
     CHECK(leader.canvas.Count(ShapeKind::kPolygon, kHue.rim) == 4);
-    CHECK(leader.canvas.HasText("entry 2: on 1, 2 needed"));
+    CHECK(leader.canvas.HasText("entry 2: 1 of 2 replicas"));
     CHECK(leader.canvas.Count(ShapeKind::kDisc, kHue.rim) == 1);
 }
 
