@@ -115,15 +115,15 @@ TEST_CASE("edit: an impossible state is rejected, in both languages, and nothing
         {"edit S3 log [2:x=1 1:x=2]",
          "invalid persistent state for S3: terms cannot decrease along a log, but term 1 at index "
          "2 follows term 2",
-         "S3 的持久状态无效：日志中的任期不能递减，但索引 2 处的任期 1 跟在任期 2 之后"},
+         "S3 的持久化状态无效：日志中的任期不能递减，但索引 2 处的任期 1 跟在任期 2 之后"},
         {"edit S3 log [8:x=1]",
          "invalid persistent state for S3: the log contains term 8, so currentTerm must be at "
          "least that",
-         "S3 的持久状态无效：日志中含有任期 8，所以 currentTerm 不能小于它"},
+         "S3 的持久化状态无效：日志中含有任期 8，所以 currentTerm 不能小于它"},
         {"edit S3 term 0",
          "invalid persistent state for S3: the log contains term 1, so currentTerm must be at "
          "least that",
-         "S3 的持久状态无效：日志中含有任期 1，所以 currentTerm 不能小于它"},
+         "S3 的持久化状态无效：日志中含有任期 1，所以 currentTerm 不能小于它"},
         {"edit S1 term 9", "S1 is running; pause or crash it first",
          "S1 正在运行；请先暂停它或让它崩溃"},
     };
