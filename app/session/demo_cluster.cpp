@@ -9,7 +9,7 @@
 
 namespace app::session {
 
-DemoCluster::DemoCluster() : session_(LoadScriptText("demo", "seed 7\ncluster 5\n").value()) {}
+DemoCluster::DemoCluster() : session_(LoadScriptText("demo", "seed 2\ncluster 5\n").value()) {}
 
 void DemoCluster::Advance(raft::sim::Micros real, bool input, bool reduced_motion) {
     const bool changed = std::exchange(changed_, false);

@@ -243,8 +243,8 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
     demo->Advance(real, input, ui.reduced_motion);
     views::AppState state = ProgramOf(demo->session(), ui, platform);
-    // The views then draw it like a lesson's illustration: large, and without menus or a legend.
-    state.narration = {.state = raft::course::Narration::State::kWaits, .lesson = "demo"};
+    // The views then draw it as for a lesson's question: large, and a click only selects.
+    state.narration = {.state = raft::course::Narration::State::kAsks, .lesson = "demo"};
     return state;
 }
 

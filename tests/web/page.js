@@ -153,22 +153,23 @@ const testExceptWebKit = name === 'webkit' ? () => {} : testAll;
 // ---- The first lesson ----
 
 // Positions on a canvas of 360 by 560 pixels.
+const kStartCourse = [90, 165];
 const kOn = [170, 525], kS3 = [238, 286], kS5 = [86, 177];
 const kSteps = [
-  {text: 'Enter opens the next lesson', clicks: [[180, 140]], keys: ['Enter']},
+  {text: 'Enter to open the next lesson', clicks: [kStartCourse], keys: ['Enter']},
   {text: 'A single server'},
   {text: 'The server fails'},
   {text: 'Here is a cluster of five'},
   {text: 'Which server will time out first?', clicks: [kS3], keys: ['3']},
   {text: 'S3 times out first'},
-  {text: 'How many of the five', clicks: [[180, 420]], keys: ['3']},
+  {text: 'How many of the five', clicks: [[180, 437]], keys: ['3']},
   {text: 'Three votes are a majority'},
   {text: 'Now crash the leader', clicks: [kS3, [200, 330]], keys: ['3', 'c']},
-  {text: 'Done.'},
+  {text: 'Task complete.'},
   {text: 'Who tells the other servers?', clicks: [[180, 475]], keys: ['3']},
   {text: 'The heartbeats simply stop'},
   {text: 'Make S5 the leader', clicks: [kS5, [200, 248]], keys: ['5', 't']},
-  {text: 'Done.'},
+  {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
 
@@ -299,7 +300,7 @@ testAll('Back closes a dialog, then opens the start page, then leaves', async ()
   await signal.after(() => browser.go(url + 'other.html'));
   await browser.go(url);
   await waitForStart();
-  await click('mouse', [180, 140]);
+  await click('mouse', kStartCourse);
   await waitForAnnouncement('A single server');
   await press('Control+k');
   await waitInPage('the palette', () => program._wants_text());
@@ -307,7 +308,7 @@ testAll('Back closes a dialog, then opens the start page, then leaves', async ()
   await waitInPage('the lesson', () => !program._wants_text());
   assert.deepEqual(await run(() => heard), []);
   await run(() => history.back());
-  await waitForAnnouncement('Enter opens the next lesson');
+  await waitForAnnouncement('Enter to open the next lesson');
   await signal.after(goBack);
 });
 
@@ -349,7 +350,7 @@ testExceptWebKit('under a strict CSP, the error suggests a policy that works', a
   await under("default-src 'self'");
   await waitForText('for this folder: ');
   await under(/for this folder: (.*)/.exec(await pageText())[1]);
-  await waitForText('Enter opens the next lesson');
+  await waitForText('Enter to open the next lesson');
 });
 
 testExceptWebKit('a missing file is named', async () => {
@@ -393,7 +394,7 @@ testExceptWebKit('the first frame needs under 500 kB, and a click on it is queue
     await browser.go(there.url);
     await waitInPage('the first frame (has it grown, or does profile_startup.js miss a function?)',
                () => splash.hidden);
-    await click('mouse', [180, 140]);
+    await click('mouse', kStartCourse);
     sendRest();
     await waitForAnnouncement(text);
     const others = [...there.sent.values()].reduce((sum, length) => sum + length);

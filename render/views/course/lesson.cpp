@@ -417,7 +417,9 @@ class NarrationStrip {
             const std::size_t hue = HueOf(std::strtoull(entry.data(), nullptr, 10));
             cells.push_back({std::string(entry.substr(colon + 1)), hue});
         }
-        const float all = box.width() - 2 * theme_.space.small;
+        // The margins keep the log clear of the key cap.
+        const float all =
+            box.width() - 2 * (narration_.build ? theme_.space.small : 22 * theme_.scale);
         const auto count = static_cast<float>(std::max<std::size_t>(cells.size(), 1));
         // Shrink the text first, since the log is the answer.
         TextStyle said = style;
