@@ -220,11 +220,11 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
         CHECK_MESSAGE(NotesOn(all[2]).find(says) != std::string::npos, NotesOn(all[2]));
     };
     check("copy-2.raft", "same session as ");
-    check("answer.raft", "changed since it was handed in");
-    check("way.raft", "do not reach “Make S1 the leader again.”");
-    check("cut.raft", "no lesson was handed in");
+    check("answer.raft", "modified after submission");
+    check("way.raft", "does not complete “Make S1 the leader again.”");
+    check("cut.raft", "not a submission");
     check("empty.raft", "is empty");
-    check("foreign.raft", "no lesson was handed in");
+    check("foreign.raft", "not a submission");
     check("other.raft", "another version of the lesson");
     check("none.raft", "none.raft");
 }
@@ -240,7 +240,7 @@ TEST_CASE("homework: identical unusual timings are flagged, identical obvious so
         folder.Write("b.raft", other);
         return NotesOn(cli::GradeFiles({folder.At("a.raft"), folder.At("b.raft")})[1]);
     };
-    CHECK(notes(done("1.237ms"), done("1.237ms")).find("same moments") != std::string::npos);
+    CHECK(notes(done("1.237ms"), done("1.237ms")).find("same times") != std::string::npos);
     CHECK(notes(done("1.237ms"), done("1.238ms")).empty());
     CHECK(notes(session::SessionText(Read(1, kWay)), session::SessionText(Read(1, kWay))).empty());
 }

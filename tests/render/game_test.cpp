@@ -34,9 +34,9 @@ TEST_CASE("challenge: the strip counts blocking rules, and the dialog replays ea
 
     screen.app_state.game.stopped = {{Bug::kForgetVote, raft::LocalizedText("S1 and S2 lead")}};
     screen.Frame();
-    CHECK(screen.ShowsText("Stopped by a rule: A server persists its vote before it replies."));
+    CHECK(screen.ShowsText("Latest: A server persists its vote before it replies."));
     CHECK(screen.Click({"###open-game"}).empty());
-    CHECK(screen.ShowsText("Without it: S1 and S2 lead."));
+    CHECK(screen.ShowsText("Without this rule: S1 and S2 lead."));
     CHECK(screen.Click({"###see-0"}) == Intents{ReplayWithoutRule{0}});
     CHECK_FALSE(screen.ui.game_open);
 }

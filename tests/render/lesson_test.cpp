@@ -161,7 +161,7 @@ TEST_CASE("lesson: a task has a button that shows and toggles playback") {
     CHECK(ClickItem(lesson, kScreen, {"###tell-clock"}) == Intents{Play{}});
     lesson.app_state.playing = true;
     lesson.Show();
-    CHECK(lesson.ShowsText("Hold the clock"));
+    CHECK(lesson.ShowsText("Pause (Space)"));
 }
 
 TEST_CASE("lesson: only the parts that have been introduced are shown") {

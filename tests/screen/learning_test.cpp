@@ -3,10 +3,12 @@
 
 #include <doctest/doctest.h>
 
+#include <memory>
 #include <string>
 
 #include "app/export/figure.h"
 #include "app/export/figure_files.h"
+#include "app/session/demo_cluster.h"
 #include "render/views/course/lesson.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -127,6 +129,17 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     student.driver.Press(ImGuiKey_Enter);
     student.Wait(1);
     CHECK(student.now().lesson == "2");
+}
+
+TEST_CASE(
+    "learning: a click on the start page's cluster crashes a server there, not in the lesson") {
+    Student student("lesson-01-leader-election");
+    student.ui.start_open = true;
+    student.Wait(0);
+    student.Click("S1");
+    const auto& demo = student.ui.own.Of<std::shared_ptr<session::DemoCluster>>();
+    CHECK_FALSE(demo->session().cluster().server(raft::NodeId{1}).up());
+    CHECK(student.session.cluster().server(raft::NodeId{1}).up());
 }
 
 TEST_CASE("learning: the commit line can be dragged, and the first try schedules a review") {

@@ -319,7 +319,7 @@ testExceptWebKit('the app opens offline, with and without index.html in the URL'
   there.close();
   for (const address of ['index.html', '']) {
     await browser.go(`${there.url}${address}${kLesson}&lang=zh&page=1`);
-    await waitForAnnouncement('一台计算机');
+    await waitForAnnouncement('x = 5');
   }
 });
 
@@ -412,14 +412,14 @@ testExceptWebKit('loading Chinese leaves glyphs intact, and drawing then stops',
     window.fetch = async file => (/chinese/.test(file) && await allowed, fetch(file));
   }});
   await waitForIdle();
-  const before = await pixels(0, 0, 360, 230);
+  const before = await pixels(0, 44, 360, 230);
   await run(() => allow());
-  await click('mouse', [100, 290]);
+  await click('mouse', [286, 20]);
   await waitForAnnouncement('下一课');
-  await click('mouse', [100, 290]);
+  await click('mouse', [258, 20]);
   await waitForIdle();
   assert.equal(
-      (await pixels(0, 0, 360, 230)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
+      (await pixels(0, 44, 360, 230)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
 });
 
 testAll('any Chinese character in a custom lesson is drawn, in bold', async () => {
@@ -467,7 +467,7 @@ testExceptWebKit('buttons do not overlap at a width of 360 pixels', async () => 
   const borders = async (x, from, to) => (await pixels(x, from, 1, to - from))
       .filter((red, i, all) => red < 245 && all[i - 1] >= 245).length;
   await visit('', {also: speedUpClock});
-  assert.equal(await borders(40, 236, 318), 4);
+  assert.equal(await borders(328, 136, 240), 4);
   await press('Enter');
   await waitForAnnouncement('A single server');
   await waitForFrames();
