@@ -47,11 +47,11 @@ TEST_CASE("inspector: links, entries, events and messages have their titles") {
     HeadlessScreen screen;
     Look(screen, kCustom, {raft::course::TargetKind::kLink, 0, 1});
     CHECK(screen.ShowsText("link S1"));
-    CHECK(screen.ShowsText("whole, 0 messages"));
+    CHECK(screen.ShowsText("connected, 0 messages"));
     screen.ui.selected = {raft::course::TargetKind::kEntry, 0, 3};
     screen.Frame();
     CHECK(screen.ShowsText("entry 3 of S1"));
-    CHECK(screen.ShowsText("held by"));
+    CHECK(screen.ShowsText("stored on"));
     screen.ui.selected = {raft::course::TargetKind::kMessage, 999, 0};
     screen.Frame();
     CHECK(screen.ShowsText("#999 · no longer in flight"));
@@ -115,6 +115,7 @@ TEST_CASE("tooltip: closes after a timeout, on a click, and when a dialog opens"
     screen.Click(at);
     for (int i = 0; i < 70; ++i) screen.Frame();
     CHECK_FALSE(screen.ShowsText("only its persistent state"));
+    screen.Press(ImGuiKey_Escape);  // The click has opened a menu.
     CHECK(says(2));
     screen.ui.settings_open = true;
     CHECK_FALSE(says(3));

@@ -50,7 +50,7 @@ TEST_CASE("palette: a complete command is listed first, runs as typed, and is re
 
 TEST_CASE("palette: a glossary term is found and explained") {
     OpenPalette palette("quorum");
-    CHECK(palette.ShowsText("Any two quorums have a server in common"));
+    CHECK(palette.ShowsText("share at least one server"));
     CHECK(palette.Enter().empty());
     CHECK(palette.ui.palette_open);
     palette.Press(ImGuiKey_Escape);
@@ -128,8 +128,8 @@ TEST_CASE("palette: help explains a command, and Enter inserts it") {
 }
 
 TEST_CASE("palette: commands that would do nothing here are not offered") {
-    CHECK(OpenPalette("choice \"Yes\" right").ShowsText("\"choice\" is for scripts"));
-    CHECK(OpenPalette("state S1").ShowsText("for raftarium drive alone"));
+    CHECK(OpenPalette("choice \"Yes\" right").ShowsText("\"choice\" is available only in scripts"));
+    CHECK(OpenPalette("state S1").ShowsText("available only in raftarium drive"));
     OpenPalette palette("choi");
     CHECK_FALSE(palette.ShowsText("other right"));
 }

@@ -63,6 +63,7 @@ TEST_CASE("screen: a tab shows its view, which can be enlarged and put back") {
     ClickItem(screen, tabs, {"story", "###tab"});
     screen.Frame();
     CHECK(CountOf<Select>(screen.Click(dock.center())) == 1);
+    screen.ui.asked_event.reset();  // Its card has made the panel taller.
     ClickItem(screen, tabs, {"###to-stage"});
     CHECK(screen.ui.stage_view == ViewById("story"));
     CHECK(Shows(screen.ui, ViewById("ring")));
