@@ -81,14 +81,17 @@ wait_for "healed links" kept '^heal'
 say "${other#S}"
 say t
 wait_for "the election timer of $other" kept "^timeout $other\$"
-# Step until the event list shows a rejection, and once more, so that there is a way back.
+# Step until the event list shows a rejection, and then past it, so that there is a way back.
 for _ in $(seq 20); do
     say Right
     settle
     "$program" run "$saved" | sed -n "/timeout $other/,\$p" | grep -q 'rejected.*RequestVote' && break
 done
-say Right
-settle
+for _ in $(seq 8); do
+    say Right
+    settle
+    "$program" run "$saved" | tail -2 | grep -q 'RequestVote\|rejected' || break
+done
 picture task-5-healed
 click 1 "$saved" dock Events
 click 1 "$saved" story rejected
