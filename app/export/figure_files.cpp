@@ -34,30 +34,32 @@ std::string EncodeFigure(const Figure& figure, FigureFormat format) {
         [&](render::Canvas& canvas) { figure.drawing->DrawOn(canvas); });
 }
 
-void SaveFigure(session::Session& session, views::UiState& window, const views::SaveFigure& wish) {
+void SaveFigure(session::Session& session, views::UiState& window,
+                const views::SaveFigure& request) {
     constexpr std::array<std::pair<std::string_view, FigureFormat>, 4> kFormats{
         {{".svg", FigureFormat::kSvg},
          {".pdf", FigureFormat::kPdf},
          {".png", FigureFormat::kPng},
          {".csv", FigureFormat::kCsv}}};
     window.figure_file.clear();
-    std::string stem = session::FullPath(wish.path, "");
+    std::string stem = session::FullPath(request.path, "");
     for (const auto& [ending, format] : kFormats) {
         if (stem.ends_with(ending)) stem.resize(stem.size() - ending.size());
     }
     std::error_code problem;
     const auto there = std::find_if(
-        wish.endings.begin(), wish.endings.end(),
+        request.endings.begin(), request.endings.end(),
         [&](const std::string& ending) { return std::filesystem::exists(stem + ending, problem); });
-    if (there != wish.endings.end() && !session.document().MayWrite(stem + *there)) return;
+    if (there != request.endings.end() && !session.document().MayWrite(stem + *there)) return;
 
-    const auto drawn = DrawFigure(session, window, wish.figure);
+    const auto drawn = DrawFigure(session, window, request.figure);
     if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
     const Figure& figure = drawn.value();
     std::string files;
     for (const auto& [ending, format] : kFormats) {
         const std::string own(ending);
-        if (std::find(wish.endings.begin(), wish.endings.end(), own) == wish.endings.end()) {
+        if (std::find(request.endings.begin(), request.endings.end(), own) ==
+            request.endings.end()) {
             continue;
         }
         const auto written = WriteFileAtomically(stem + own, EncodeFigure(figure, format));

@@ -18,7 +18,8 @@ enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 
 // Saves the figure requested in the export dialog. Reports the result as the session's notice, and
 // stores the path in `UiState::figure_file`.
-void SaveFigure(session::Session& session, views::UiState& window, const views::SaveFigure& wish);
+void SaveFigure(session::Session& session, views::UiState& window,
+                const views::SaveFigure& request);
 
 // Returns the desktop's services: figures, the file manager and video recording.
 [[nodiscard]] session::Platform DesktopPlatform();

@@ -290,9 +290,9 @@ Result<ColourCounts> ColoursOf(const session::LoadedScript& script, const views:
     if (!plan.ok()) return Error{plan.error()};
     auto screen = OffscreenRenderer::Make(size);
     if (!screen.ok()) return Error{screen.error()};
-    FrameSequence roll(*screen.value(), session, ui, plan.value());
+    FrameSequence sequence(*screen.value(), session, ui, plan.value());
     ColourCounts counts;
-    while (roll.Next()) CountColours(screen.value()->Picture(), counts);
+    while (sequence.Next()) CountColours(screen.value()->Picture(), counts);
     return counts;
 }
 
@@ -304,24 +304,24 @@ Result<VideoEncoder> MakeEncoder(const VideoOptions& video, PixelSize size,
 }
 
 // Encodes each image while the next one is drawn. Returns the last image.
-Result<Image> Encode(FrameSequence& roll, const OffscreenRenderer& screen,
+Result<Image> Encode(FrameSequence& sequence, const OffscreenRenderer& screen,
                      const VideoEncoder& encoder, const TerminationSignals& signals,
                      raft::Language language) {
     ProgressLine progress;
     const auto begin = std::chrono::steady_clock::now();
     Image image;
     std::future<Result<Done>> added;
-    while (!signals.received() && roll.Next()) {
+    while (!signals.received() && sequence.Next()) {
         Image next = screen.Picture();
         if (added.valid()) {
             const auto result = added.get();
             if (!result.ok()) return Error{result.error()};
         }
         image = std::move(next);
-        added = std::async(std::launch::async, [&encoder, &image, frames = roll.frames()] {
+        added = std::async(std::launch::async, [&encoder, &image, frames = sequence.frames()] {
             return encoder.add(image, frames);
         });
-        const double done = roll.share();
+        const double done = sequence.share();
         if (done <= 0) continue;
         progress.Update([&] {
             const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - begin;
@@ -387,8 +387,8 @@ Result<bool> RecordVideo(session::Session& session, const views::UiState& ui,
     if (signals.received()) return false;
     const auto encoder = MakeEncoder(video, size, colours);
     if (!encoder.ok()) return Error{encoder.error()};
-    FrameSequence roll(*screen.value(), session, ui, plan.value());
-    const auto last = Encode(roll, *screen.value(), encoder.value(), signals, ui.language);
+    FrameSequence sequence(*screen.value(), session, ui, plan.value());
+    const auto last = Encode(sequence, *screen.value(), encoder.value(), signals, ui.language);
     if (signals.received()) return false;
     if (!last.ok()) return Error{last.error()};
 

@@ -14,7 +14,8 @@
 
 namespace app::exports {
 
-void WindowRecorder::Press(session::Session& session, const views::ToggleVideoRecording& looks) {
+void WindowRecorder::Press(session::Session& session,
+                           const views::ToggleVideoRecording& appearance) {
     using raft::sim::Tone;
     const raft::sim::Micros now = session.history().now();
     if (writes())
@@ -54,8 +55,8 @@ void WindowRecorder::Press(session::Session& session, const views::ToggleVideoRe
                                    script,
                                    "--out=" + path_,
                                    "--size=1280x720",
-                                   "--theme=" + std::string(render::NameOf(looks.theme)),
-                                   "--lang=" + std::string(raft::CodeOf(looks.language))};
+                                   "--theme=" + std::string(render::NameOf(appearance.theme)),
+                                   "--lang=" + std::string(raft::CodeOf(appearance.language))};
     if (told) {
         words.push_back("--page=" + std::to_string(page_) + ".." + std::to_string(page));
     } else {
@@ -63,7 +64,7 @@ void WindowRecorder::Press(session::Session& session, const views::ToggleVideoRe
             words.end(),
             {"--from=" + std::to_string(*from_) + "us", "--to=" + std::to_string(now) + "us",
              "--speed=" + std::to_string(raft::sim::ToDouble(session.speed())), "--alone",
-             "--stage=" + std::string(views::RowOf(looks.stage).id)});
+             "--stage=" + std::string(views::RowOf(appearance.stage).id)});
     }
     from_.reset();
     // Its standard output is meant for command-line users.

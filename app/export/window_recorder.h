@@ -24,7 +24,7 @@ namespace views = render::views;
 class WindowRecorder {
   public:
     // Starts recording, or stops it and has the video written. The session's notice says which.
-    void Press(session::Session& session, const views::ToggleVideoRecording& looks);
+    void Press(session::Session& session, const views::ToggleVideoRecording& appearance);
     // Call once per frame. When the child process exits, reports its result as the notice. Returns
     // whether it is still running.
     bool Follow(session::Session& session);

@@ -348,12 +348,12 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
     std::error_code problem;
     const std::string old = IsStandardOutput(path) ? "" : ReadFileHead(path);
     if (old.empty()) return Done{};
-    const auto stays = [&](const raft::MsgId& why) {
+    const auto refuse = [&](const raft::MsgId& why) {
         return Error{raft::FormatText(why, {{"path", path}, {"example", example}})};
     };
     for (const std::string& one : read) {
         if (!files::equivalent(one, path, problem)) continue;
-        return stays(
+        return refuse(
             _("{path} is an input file and was not overwritten; choose another name, such as "
               "{example}"));
     }
@@ -361,14 +361,14 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
     const auto saved = was_kept ? SavedSessionIn(path) : std::nullopt;
     const bool of_lesson = !saved || saved->homework.number != 0;
     if (was_kept && (of_lesson || !bytes.starts_with(raft::course::kSessionFileHeader))) {
-        return stays(
+        return refuse(
             _("{path} contains a saved session or homework and was not overwritten; choose another "
               "name, such as {example}"));
     }
     const bool named = raft::EqualsIgnoreCase(files::canonical(path, problem).extension().string(),
                                               files::path(example).extension().string());
     if (named || old.substr(0, kNarration) == bytes.substr(0, kNarration)) return Done{};
-    return stays(
+    return refuse(
         _("{path} is a different type of file and was not overwritten; choose another name, such "
           "as {example}"));
 }

@@ -183,18 +183,18 @@ History::IncrementalRun History::Begin(const Command& command) {
         GoUntil(at);
         return {.advance = [](History&, EventId) { return true; }};
     }
-    IncrementalRun passage = PassTo(at);
+    IncrementalRun incremental = PassTo(at);
     Go({here_.branch, end});
-    return passage;
+    return incremental;
 }
 
-Status History::DoAtOnce(const IncrementalRun& passage) {
-    while (!passage.advance(*this, kNoEventLimit)) continue;
+Status History::DoAtOnce(const IncrementalRun& incremental) {
+    while (!incremental.advance(*this, kNoEventLimit)) continue;
     return TakeFailure();
 }
 
-void History::CancelRun(const IncrementalRun& passage) {
-    if (passage.before != nullptr) RollBackTo(*passage.before);
+void History::CancelRun(const IncrementalRun& incremental) {
+    if (incremental.before != nullptr) RollBackTo(*incremental.before);
     failure_ = Status::Ok();
 }
 

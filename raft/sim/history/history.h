@@ -158,7 +158,7 @@ class History {
     // `TakesTime(command)`, and nothing else is executed until it has finished.
     [[nodiscard]] IncrementalRun Begin(const Command& command);
     // Rolls back an incremental run.
-    void CancelRun(const IncrementalRun& passage);
+    void CancelRun(const IncrementalRun& incremental);
 
     // ---- Advancing time: replays up to the end of the branch, then simulates ----
 
@@ -324,7 +324,7 @@ class History {
     [[nodiscard]] IncrementalRun PassTo(Micros t);
     [[nodiscard]] IncrementalRun PassUntil(const RunUntilHolds& command);
     [[nodiscard]] IncrementalRun PassSteps(const StepOnce& command);
-    Status DoAtOnce(const IncrementalRun& passage);
+    Status DoAtOnce(const IncrementalRun& incremental);
     // Stores `status` for `TakeFailure` and returns true.
     bool FinishWith(Status status);
     template <class One, class... Others>

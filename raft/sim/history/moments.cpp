@@ -51,9 +51,9 @@ struct Ranker {
     }
     int operator()(const CommitAdvanced& event) const {
         if (event.reason == CommitReason::kGiven) return 0;
-        const bool told =
+        const bool learned =
             event.reason == CommitReason::kLeaderCommit || event.reason == CommitReason::kSnapshot;
-        return told ? 3 : 8;
+        return learned ? 3 : 8;
     }
     int operator()(const CommitHeldBack& event) const {
         return event.reason == HoldBackReason::kUnmatched ? 2 : 7;

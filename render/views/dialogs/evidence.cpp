@@ -225,10 +225,10 @@ void DrawBugs(TextColumn& column, bool violated) {
 void DrawEvidenceContent(TextColumn& column, Property property) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const PropertyStatement& promise = PropertyStatementOf(property);
-    column.Say(view.translator.Say(promise.text), FontKind::kRegular, theme.type.body, theme.ink);
+    const PropertyStatement& statement = PropertyStatementOf(property);
+    column.Say(view.translator.Say(statement.text), FontKind::kRegular, theme.type.body, theme.ink);
     column.SaySoftly(
-        view.translator.Say(_("Raft paper, {section}"), {{"section", promise.source}}));
+        view.translator.Say(_("Raft paper, {section}"), {{"section", statement.source}}));
     if (property == Property::kLinearizability) {
         column.SaySoftly(
             view.Say(_("The check covers commands and linearizable reads. It excludes local, "

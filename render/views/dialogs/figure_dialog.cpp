@@ -23,9 +23,9 @@ constexpr std::size_t kPdf = 1;
 
 struct FigureDialog {
     std::array<char, 400> path{};
-    FigureRequest wish{.width = kColumnWidth};
+    FigureRequest request{.width = kColumnWidth};
     std::array<bool, kFigureFiles.size()> files{true, true, true};
-    bool told = false;  // The current notice is about this figure.
+    bool reports = false;  // The current notice is about this figure.
 
     // The cached preview, and the request and time that it was rendered for.
     std::optional<FigurePreview> preview{};
@@ -78,15 +78,15 @@ void ChooseFigure(const View& view, FigureDialog& dialog, const Rect& area) {
     choices.Head(_("View"));
     for (const ViewSpec& row : kViewSpecs) {
         const auto kind = static_cast<ViewKind>(&row - kViewSpecs);
-        if (choices.Offer(row.id, view.Say(row.name), dialog.wish.view == kind)) {
-            dialog.wish.view = kind;
+        if (choices.Offer(row.id, view.Say(row.name), dialog.request.view == kind)) {
+            dialog.request.view = kind;
         }
     }
     choices.Head(_("Printed width"));
     for (const auto& [name, width] :
          {std::pair(_("Column"), kColumnWidth), std::pair(_("Page"), kPageWidth)}) {
-        const bool on = dialog.wish.width == width;
-        if (choices.Offer(name.english(), view.Say(name), on)) dialog.wish.width = width;
+        const bool on = dialog.request.width == width;
+        if (choices.Offer(name.english(), view.Say(name), on)) dialog.request.width = width;
     }
     choices.Head(_("Formats"));
     for (std::size_t i = 0; i < kFigureFiles.size(); ++i) {
@@ -103,17 +103,17 @@ void ChooseFigure(const View& view, FigureDialog& dialog, const Rect& area) {
 void DrawFigurePreview(const View& view, FigureDialog& dialog, const Rect& area) {
     const Theme& theme = view.theme;
     const raft::sim::Micros now = view.cluster.now();
-    dialog.wish.from = dialog.wish.to = 0;
+    dialog.request.from = dialog.request.to = 0;
     const std::array in_time{ViewById("diagram"), ViewById("clients"), ViewById("story")};
-    if (std::ranges::count(in_time, dialog.wish.view) > 0) {
+    if (std::ranges::count(in_time, dialog.request.view) > 0) {
         const TimelineRange range = RangeInView(view);
-        dialog.wish.from = static_cast<std::int64_t>(range.from);
-        dialog.wish.to = std::min(static_cast<std::int64_t>(range.to), now);
+        dialog.request.from = static_cast<std::int64_t>(range.from);
+        dialog.request.to = std::min(static_cast<std::int64_t>(range.to), now);
     }
-    if (!dialog.preview || dialog.drawn != dialog.wish || dialog.drawn_at != now) {
-        dialog.told = dialog.told && dialog.drawn == dialog.wish;
-        dialog.preview = view.app_state.figure(dialog.wish);
-        dialog.drawn = dialog.wish;
+    if (!dialog.preview || dialog.drawn != dialog.request || dialog.drawn_at != now) {
+        dialog.reports = dialog.reports && dialog.drawn == dialog.request;
+        dialog.preview = view.app_state.figure(dialog.request);
+        dialog.drawn = dialog.request;
         dialog.drawn_at = now;
     }
     ImguiCanvas canvas = WindowCanvas(view);
@@ -152,14 +152,14 @@ void DrawFigureFoot(const View& view, FigureDialog& dialog, const Rect& area) {
                                   {.primary = true, .enabled = any});
     const std::string path = dialog.path.data();
     if ((entered || saved) && any && path.find_first_not_of(' ') != std::string::npos) {
-        SaveFigure wish{.figure = dialog.wish, .path = path};
+        SaveFigure request{.figure = dialog.request, .path = path};
         for (std::size_t i = 0; i < kFigureFiles.size(); ++i) {
-            if (dialog.files.at(i)) wish.endings.emplace_back(kFigureFiles.at(i).first);
+            if (dialog.files.at(i)) request.endings.emplace_back(kFigureFiles.at(i).first);
         }
-        view.PostIntent(std::move(wish));
-        dialog.told = true;
+        view.PostIntent(std::move(request));
+        dialog.reports = true;
     }
-    if (!dialog.told) return;
+    if (!dialog.reports) return;
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = area.max.y - theme.type.small / 2;
     float end = right;
@@ -190,9 +190,9 @@ void OpenFigureDialog(const View& view) {
     std::string path = view.app_state.save_as(".svg");
     if (path.ends_with(".svg")) path.resize(path.size() - 4);
     SetFieldText(dialog.path, path);
-    dialog.wish.view = view.ui.stage_view;
+    dialog.request.view = view.ui.stage_view;
     dialog.preview.reset();
-    dialog.told = false;
+    dialog.reports = false;
     view.ui.figure_open = true;
     // Pause, so that the figure shows the current time.
     if (view.app_state.playing) view.PostIntent(Pause{});

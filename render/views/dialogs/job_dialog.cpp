@@ -30,7 +30,7 @@ void DrawProgress(const View& view, const Rect& bar, std::optional<float> fracti
 }
 
 // Formats a duration coarsely: "45 s", "14 min", "3 h".
-std::string LivedText(const View& view, raft::sim::Micros lived) {
+std::string CoarseDurationText(const View& view, raft::sim::Micros lived) {
     const auto seconds = static_cast<std::uint64_t>(lived / raft::sim::kSecond);
     const MsgId text = seconds < 120 ? _("{n} s") : seconds < 7200 ? _("{n} min") : _("{n} h");
     const std::uint64_t unit = seconds < 120 ? 1 : seconds < 7200 ? 60 : 3600;
@@ -58,12 +58,13 @@ std::string OwnRulesFuzzTitle(const View& view, const FuzzProgress& check) {
 
 std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
     const auto& translator = view.translator;
-    const Placeholders gaps = {{"done", GroupDigits(check.done)},
-                               {"all", GroupDigits(check.all)},
-                               {"lived", LivedText(view, check.lived)}};
+    const Placeholders values = {{"done", GroupDigits(check.done)},
+                                 {"all", GroupDigits(check.all)},
+                                 {"lived", CoarseDurationText(view, check.lived)}};
     if (!check.failure.empty()) {
         std::string text =
-            translator.Say(_("After {lived} of simulated time, it violated this property:"), gaps) +
+            translator.Say(_("After {lived} of simulated time, it violated this property:"),
+                           values) +
             "\n" + view.Say(ViolatedStatement(check));
         if (check.blamed.empty()) return text;
         return text + "\n\n" + view.Say(_("Cause:")) + "\n" +
@@ -71,11 +72,11 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
     }
     if (!check.over() || check.cancelled) {
         return translator.Say(
-            _("{done} of {all} runs: {lived} of crashes, partitions and message loss"), gaps);
+            _("{done} of {all} runs: {lived} of crashes, partitions and message loss"), values);
     }
     const auto& yours = view.app_state.narration.yours;
     const std::string text =
-        translator.Say(_("{all} runs: {lived} of crashes, partitions and message loss."), gaps) +
+        translator.Say(_("{all} runs: {lived} of crashes, partitions and message loss."), values) +
         "\n";
     if (!yours || yours->empty()) {
         return text + view.Say(_("No property was violated, and your answers match Raft's rules."));
@@ -134,11 +135,11 @@ void DrawJobDialog(const View& view, Vec2 screen) {
     if (!over) view.ui.wants_frame = true;
     const std::string detail = DetailOfWork(view);
     const bool yours = check != nullptr && check->yours;
-    const float letters = yours ? theme.type.large : theme.type.body;
+    const float font_size = yours ? theme.type.large : theme.type.body;
     const float wide =
         std::min((yours ? 620.0F : 460.0F) * theme.scale, screen.x - 2 * theme.space.huge);
     const float room = wide - 2 * theme.space.large;
-    const float words = WrappedHeight(view, detail, FontKind::kRegular, letters, room);
+    const float words = WrappedHeight(view, detail, FontKind::kRegular, font_size, room);
     const float bar = 10 * theme.scale;
     const float line = 34 * theme.scale;
     const float tall = theme.type.title + theme.space.medium + bar + theme.space.medium + words +
@@ -151,21 +152,21 @@ void DrawJobDialog(const View& view, Vec2 screen) {
                  : over ? theme.good
                         : theme.accent);
     at.y += bar + theme.space.medium;
-    DrawWrappedText(view, at, detail, FontKind::kRegular, letters,
+    DrawWrappedText(view, at, detail, FontKind::kRegular, font_size,
                     found && !yours ? theme.alarm : theme.ink, room);
     at.y += words + theme.space.large;
-    const bool fell = yours && found;
-    const float button = (fell ? 190 : 130) * theme.scale;
-    const MsgId end = fell ? _("Change that answer") : over ? _("Close") : _("Cancel");
+    const bool own_rules_failed = yours && found;
+    const float button = (own_rules_failed ? 190 : 130) * theme.scale;
+    const MsgId end = own_rules_failed ? _("Change that answer") : over ? _("Close") : _("Cancel");
     if (TextButton(view, "###end-work", view.Say(end), {at, at + Vec2{button, line}},
                    {.primary = !found})) {
-        view.PostIntent(fell ? Intent(ChangeAnswer{}) : Intent(CancelJob{}));
+        view.PostIntent(own_rules_failed ? Intent(ChangeAnswer{}) : Intent(CancelJob{}));
     }
     if (found) {
         at.x += button + theme.space.medium;
         const float most = room - button - theme.space.medium;
         if (TextButton(view, "###open-found",
-                       view.Say(fell ? _("Replay the failure") : _("Open as a script")),
+                       view.Say(own_rules_failed ? _("Replay the failure") : _("Open as a script")),
                        {at, at + Vec2{std::min(200 * theme.scale, most), line}},
                        {.primary = true})) {
             view.PostIntent(OpenFailingRun{});
