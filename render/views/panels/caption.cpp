@@ -132,7 +132,7 @@ std::string CaptionText(const View& view) {
         return view.translator.Tell(*focus).text;
     // One round of heartbeats differs from the next only in its time.
     return view.translator.Say(
-        _("At {time}, {event}"),
+        _("{time}: {event}"),
         {{"time", TimeText(focus->at)}, {"event", view.translator.Tell(*focus).text}});
 }
 
@@ -144,7 +144,8 @@ void DrawCaption(const View& view, const Rect& area) {
     std::string text = CaptionText(view);
     const Vec2 room{area.width() - 2 * theme.space.medium, area.height() - theme.space.tight};
     // Two lines fit at the largest size, so that the size rarely changes from caption to caption.
-    const float largest = std::max(room.y * 0.45F, std::min(theme.type.body, room.y));
+    const float largest =
+        std::max(std::min(room.y * 0.45F, room.x / 20), std::min(theme.type.body, room.y));
     CaptionLayout& layout = view.ViewState<CaptionLayout>();
     if (text != layout.text || Distance(room, layout.room) > 0 || largest != layout.largest) {
         layout = {.text = std::move(text), .room = room, .largest = largest};
