@@ -107,9 +107,13 @@ std::optional<raft::course::Target> ParseSelection(std::string_view text) {
 std::optional<PanelSwitch> ParsePanel(const std::string& text) {
     using views::UiState;
     constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
-        {"dock", &UiState::dock_open},       {"timeline", &UiState::timeline_open},
-        {"lost", &UiState::risk_open},       {"legend", &UiState::legend_open},
-        {"caption", &UiState::caption_open}, {"everything", &UiState::story_shows_all}};
+        {"dock", &UiState::dock_open},
+        {"timeline", &UiState::timeline_open},
+        {"lost", &UiState::risk_open},
+        {"caption", &UiState::caption_open},
+        {"everything", &UiState::story_shows_all}};
+    // There is no legend any more, but existing scripts may still name it.
+    if (text == "legend=on" || text == "legend=off") return PanelSwitch{};
     for (const std::string name : {"story", "inspector"}) {
         if (text != name + "=on" && text != name + "=off") continue;
         return PanelSwitch{nullptr, text.ends_with("=on"), *views::FindViewById(name)};
@@ -181,11 +185,11 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
     args.AddRepeatable(
         "--panel",
         ValueSyntax<PanelSwitch>{"NAME=on|off", ParsePanel,
-                                 _("story, dock, inspector, timeline, lost, legend, caption or "
+                                 _("story, dock, inspector, timeline, lost, caption or "
                                    "everything, with =on or =off"),
                                  "story=off"},
         options.panels,
-        _("Show or hide a panel (repeatable): story, dock, inspector, timeline, legend, caption, "
+        _("Show or hide a panel (repeatable): story, dock, inspector, timeline, caption, "
           "lost (risk over time) or everything (minor events)"));
     args.Add("--select",
              ValueSyntax<raft::course::Target>{

@@ -463,7 +463,6 @@ Result<Figure> DrawShots(const std::vector<Shot>& shots, views::UiState& ui,
     const auto range = session::RangeOf(shots.front().session->script(), options.from, options.to);
     if (!range.ok()) return Error{range.error()};
     ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
-    ui.legend_open = false;
     return FigureLayout(shots, ui, options, range.value()).Draw();
 }
 

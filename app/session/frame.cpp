@@ -207,7 +207,6 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
             .focus = document.Focus(!session.playing()),
             .notice = document.notice(),
             .narration = session.narration(),
-            .last_command = document.last_command(),
             .undo = document.undo_stack().undo_text(),
             .redo = document.undo_stack().redo_text(),
             .damage = damage ? &damage->sentence : nullptr,

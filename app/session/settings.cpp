@@ -108,7 +108,6 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("class-names", ui.class_names);
     visit("reduced-motion", ui.reduced_motion);
     visit("timeline-details", ui.timeline_open);
-    visit("show-legend", ui.legend_open);
     visit("pointer-trail", ui.trail_open);
     visit("start-page", ui.show_start_page);
     visit("film", ui.auto_advance);

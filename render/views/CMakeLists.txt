@@ -52,6 +52,7 @@ raftarium_library(render_views
     stage/logs.cpp
     stage/members.cpp
     stage/ring.cpp
+    stage/ring_labels.cpp
     stage/ring_layout.cpp
     stage/roles.cpp
     stage/terms.cpp)

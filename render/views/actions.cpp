@@ -300,7 +300,6 @@ std::vector<ActionSpec> ViewActions() {
               Panel(_("Timeline details"),
                     _("Show each server's messages over time, with branches and bookmarks."),
                     &UiState::timeline_open)),
-        Panel(_("Legend"), _("Show what the symbols mean."), &UiState::legend_open),
     };
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         const auto kind = static_cast<ViewKind>(i);

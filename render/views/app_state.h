@@ -145,7 +145,6 @@ struct AppState {
     const raft::sim::Event* focus = nullptr;
     Notice notice{};
     Narration narration{};
-    std::string last_command{};  // The user's last command, such as "crash S3".
     // The commands that undo and redo would affect; empty if there is none.
     std::string undo{};
     std::string redo{};

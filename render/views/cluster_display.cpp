@@ -2,30 +2,36 @@
 
 #include "render/views/cluster_display.h"
 
+#include <variant>
+
 #include "raft/sim/script/script.h"
 
 namespace render::views {
 
 namespace {
 
-// Formats server numbers as a set: "{1, 2, 3}".
+// Formats server numbers as a set: "{1,2,3}".
 std::string DigitsOf(const std::vector<raft::NodeId>& ids) {
     std::string text;
     for (const raft::NodeId id : ids)
-        text += (text.empty() ? "" : ", ") + std::to_string(raft::Number(id));
+        text += (text.empty() ? "" : ",") + std::to_string(raft::Number(id));
     return "{" + text + "}";
 }
 
-// Returns a short label for a log cell: "x=1", "{1, 2, 3}", or if joint "{1, 2, 3}→{1, 4, 5}".
+// Returns a short label for a log cell: "x=1", "{1,2,3}", or if joint "{1,2,3} → {1,4,5}".
 std::string Label(const raft::Entry& entry, const Translator& translator) {
     if (entry.noop()) return translator.Say(_("no-op"));
     if (const auto* session = entry.session()) {
-        return "+" + raft::PrintClient(session->client);
+        return translator.Say(_("open {client}", "a log entry that opens a session"),
+                              {{"client", raft::PrintClient(session->client)}});
     }
     if (const auto* members = entry.configuration()) {
-        const std::string old = members->joint() ? DigitsOf(members->outgoing) + "→" : "";
+        const std::string old = members->joint() ? DigitsOf(members->outgoing) + " → " : "";
         const std::string learners =
-            members->learners.empty() ? "" : "+" + DigitsOf(members->learners);
+            members->learners.empty()
+                ? ""
+                : " " + translator.Say(_("learner {servers}"),
+                                       {{"servers", DigitsOf(members->learners)}});
         return old + DigitsOf(members->voters) + learners;
     }
     return raft::sim::PrintEntryContent(entry);
@@ -45,7 +51,7 @@ raft::NodeId NodeAt(std::uint64_t slot) {
     return static_cast<raft::NodeId>(slot + 1);
 }
 
-static DisplayRole MarkOfRole(raft::Role role) {
+static DisplayRole DisplayRoleFor(raft::Role role) {
     switch (role) {
         case raft::Role::kFollower:
             return DisplayRole::kFollower;
@@ -64,7 +70,7 @@ DisplayRole RoleOf(const raft::sim::Server& server) {
     if (!server.known()) return DisplayRole::kUnknown;
     const raft::Node& node = server.node();
     if (node.role() != raft::Role::kFollower) {
-        return MarkOfRole(node.role());
+        return DisplayRoleFor(node.role());
     }
     const auto& configuration = node.configuration();
     const bool learner =
@@ -76,8 +82,8 @@ DisplayRole DisplayRoleOf(const raft::sim::Server& server) {
     return server.up() && server.paused() ? DisplayRole::kPaused : RoleOf(server);
 }
 
-static MsgId TitleOf(DisplayRole mark) {
-    switch (mark) {
+static MsgId TitleOf(DisplayRole role) {
+    switch (role) {
         case DisplayRole::kFollower:
             return _("Follower");
         case DisplayRole::kPreCandidate:
@@ -93,7 +99,7 @@ static MsgId TitleOf(DisplayRole mark) {
         case DisplayRole::kDown:
             return _("Crashed");
         case DisplayRole::kUnknown:
-            return _("Not known");
+            return _("Unknown");
     }
     RAFT_CHECK(false);
 }
@@ -104,9 +110,7 @@ std::string TermNumber(const View& view, raft::Term term) {
 
 bool DrawNotRecorded(const View& view, const Rect& area) {
     if (!view.cluster.recorded()) return false;
-    const MsgId why =
-        _("The logs of this run do not say what this view shows. See ring, terms, diagram and "
-          "story.");
+    const MsgId why = _("The imported logs do not contain the data for this view.");
     if (view.panel != nullptr) view.panel->fit_error = why;
     const Theme& theme = view.theme;
     const Rect room = area.Inset(theme.space.large);
@@ -117,8 +121,26 @@ bool DrawNotRecorded(const View& view, const Rect& area) {
     return true;
 }
 
-std::string RoleTitle(DisplayRole mark, const Translator& translator) {
-    return translator.Say(TitleOf(mark));
+std::string RoleTitle(DisplayRole role, const Translator& translator) {
+    return translator.Say(TitleOf(role));
+}
+
+MsgId StatusTitle(raft::sim::RequestStatus status) {
+    switch (status) {
+        case raft::sim::RequestStatus::kWaiting:
+            return MsgId();
+        case raft::sim::RequestStatus::kDone:
+            return _("acknowledged");
+        case raft::sim::RequestStatus::kRefused:
+            return _("rejected");
+        case raft::sim::RequestStatus::kLost:
+            return _("overwritten", "a request's log entry");
+        case raft::sim::RequestStatus::kFailed:
+            return _("outcome unknown");
+        case raft::sim::RequestStatus::kExpired:
+            return _("session expired");
+    }
+    RAFT_CHECK(false);
 }
 
 raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id) {
@@ -131,6 +153,12 @@ raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id) {
     }
     if (holder.candidate() != nullptr) return holder.candidate()->Of(id);
     return holder.precandidate() != nullptr ? holder.precandidate()->Of(id) : raft::Answer::kNone;
+}
+
+bool IsRoutine(const raft::Message& message) {
+    const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body);
+    if (reply != nullptr) return reply->success && reply->match_index == reply->prev_log_index;
+    return raft::IsHeartbeat(message);
 }
 
 const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster, const Target& target) {
@@ -147,12 +175,9 @@ const raft::sim::InFlightMessage* FlightAt(const raft::sim::Cluster& cluster,
 
 EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     const raft::Entry& entry = node.log().At(index);
-    return {.index = index,
-            .term_hue = HueOf(entry.term),
+    return {.term = entry.term,
             .label = Label(entry, view.translator),
-            .sublabel = "t" + std::to_string(entry.term),
             .committed = view.cluster.IsCommitted(node.log(), index),
-            .applied = index <= node.last_applied(),
             .saved = index <= node.saved_index()};
 }
 

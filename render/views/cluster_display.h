@@ -14,13 +14,10 @@ using DisplayRole = raft::sim::StateBand::State;
 
 // What a log cell displays for one entry.
 struct EntryCell {
-    std::uint64_t index = 0;
-    std::size_t term_hue = 0;
-    std::string label{};     // "x=1"
-    std::string sublabel{};  // "t1"
+    raft::Term term = 0;
+    std::string label{};     // "x=1", or for a configuration its members: "{1,2,3}"
     bool committed = false;  // In the cluster, even if this server does not know it yet.
-    bool applied = false;
-    bool saved = true;  // False until the entry is durable on this server's disk.
+    bool saved = true;       // False until the entry is durable on this server's disk.
 };
 
 // Returns the hue index for `Theme::Term`: `term` - 1, or `kNoTermHue` for term 0.
@@ -33,12 +30,16 @@ struct EntryCell {
 // Like `DisplayRoleOf`, but a paused server keeps its role.
 [[nodiscard]] DisplayRole RoleOf(const raft::sim::Server& server);
 // Returns the localized name, such as "Leader", "Follower" or "Crashed".
-[[nodiscard]] std::string RoleTitle(DisplayRole mark, const Translator& translator);
+[[nodiscard]] std::string RoleTitle(DisplayRole role, const Translator& translator);
+// Returns how a request ended, such as "acknowledged". Empty for `kWaiting`.
+[[nodiscard]] MsgId StatusTitle(raft::sim::RequestStatus status);
 // Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.
 [[nodiscard]] EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index);
 // Returns how server `id` counts toward `holder`'s majority: its vote if `holder` is a candidate or
 // pre-candidate, or `kYes` if `holder` is leader and knows that `id` stores its last entry.
 [[nodiscard]] raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id);
+// Returns whether `message` is a heartbeat, or a successful reply that acknowledges no new entry.
+[[nodiscard]] bool IsRoutine(const raft::Message& message);
 // Returns the server that `target` refers to, or null.
 [[nodiscard]] const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster,
                                                 const Target& target);

@@ -12,10 +12,6 @@ constexpr float kPhoneWidth = 640;
 constexpr float kLowHeight = 600;    // A lower window gets slimmer bars.
 constexpr float kPhoneStage = 0.6F;  // Fraction of the height that stage and dock share.
 constexpr float kSideShare = 0.406F;
-constexpr float kLegendHeight = 52;
-constexpr float kLegendFrom = 250;  // The minimum stage height for showing the legend.
-constexpr float kStageHead = 44;    // Shows a two-line notice or the in-flight count.
-constexpr float kStageFoot = 26;    // Shows the last command.
 
 constexpr float kAboveLogRows = 70;  // The title and the index row.
 constexpr float kLogRowRoomy = 44;
@@ -95,7 +91,6 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options) {
     }
     out.caption = CutBottom(rest, caption);
     out.stage = rest;
-    out.ring = LayOutStage(rest, options.legend, s).ring;
     return out;
 }
 
@@ -146,21 +141,6 @@ ScreenLayout LayOutPresentation(Vec2 size, float top, const LayoutOptions& optio
                                    : CutRight(rest, size.x * 0.44F);
     }
     out.stage = rest;
-    out.ring = LayOutStage(rest, false, options.scale).ring;
-    return out;
-}
-
-StageLayout LayOutStage(const Rect& stage, bool legend, float scale) {
-    StageLayout out;
-    out.stage = stage;
-    legend = legend && stage.height() >= kLegendFrom * scale;
-    // On a low stage, shrink the margins above and below the servers.
-    const float head = std::min(kStageHead * scale, stage.height() * 0.12F);
-    const float foot = std::min(kStageFoot * scale, stage.height() * 0.08F);
-    const float samples = legend ? kLegendHeight * scale : 0;
-    out.ring = {{stage.min.x, std::round(stage.min.y + head)},
-                {stage.max.x, std::round(stage.max.y - foot - samples)}};
-    if (legend) out.legend = {{stage.min.x, std::round(stage.max.y - samples)}, stage.max};
     return out;
 }
 

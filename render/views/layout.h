@@ -32,7 +32,6 @@ struct LayoutOptions {
     float logs_height = 0;
     float timeline_height = 0;
     std::size_t servers = 5;
-    bool legend = false;
     bool timeline = false;   // The detailed timeline below the playback bar.
     bool side = true;        // The logs and the tabbed panel.
     bool tall_dock = false;  // The tabbed panel gets all the height that the logs can spare.
@@ -56,7 +55,6 @@ struct ScreenLayout {
     Rect top{};
     Rect actions{};
     Rect stage{};    // The main view, normally the cluster.
-    Rect ring{};     // The part of `stage` left for the servers when it shows the cluster.
     Rect caption{};  // The caption, or the narration if there is one.
     Rect logs{};
     Rect dock{};  // The tabbed panel.
@@ -72,15 +70,5 @@ struct ScreenLayout {
 // Lays out present mode and videos: a heading `top` pixels high, the stage beside the logs, and a
 // caption across the whole width. Uses only `scale`, `side`, `caption` and `narration`.
 [[nodiscard]] ScreenLayout LayOutPresentation(Vec2 size, float top, const LayoutOptions& options);
-
-// The parts of the ring view's panel, on the stage or in the dock.
-struct StageLayout {
-    Rect stage{};
-    Rect ring{};    // The space left for the servers.
-    Rect legend{};  // Empty without a legend.
-};
-
-// Splits `stage` into ring and legend. The legend is omitted if the stage is too low.
-[[nodiscard]] StageLayout LayOutStage(const Rect& stage, bool legend, float scale);
 
 }  // namespace render::views

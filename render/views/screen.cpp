@@ -229,7 +229,6 @@ ScreenLayout LayOutFor(const View& view, Vec2 size) {
         .logs_height = ui.logs_height,
         .timeline_height = ui.timeline_height,
         .servers = view.cluster.servers().size(),
-        .legend = ui.legend_open,
         .timeline = ui.timeline_open,
         .side = ui.dock_open,
         .tall_dock = ui.why_not || ui.asked_event,

@@ -1,10 +1,14 @@
 // Draws servers, messages and logs, so that they look the same in every view.
+//
+// Each symbol has one meaning: a hue is a term, a solid fill is a leader, a ring is a timer, a
+// dashed outline is an uncommitted entry, and corner brackets are a selection.
 #pragma once
 
 #include <cstddef>
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "render/views/cluster_display.h"
@@ -23,14 +27,20 @@ void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spre
 void TooltipOver(const View& view, const std::string& id, const Rect& rect,
                  const std::vector<std::string>& lines);
 
+// Marks `rect` as selected, with a bracket at each corner.
+void DrawSelection(Canvas& canvas, const Theme& theme, const Rect& rect);
+// Draws the icon for a role where its name does not fit: a crown for a leader, a ballot for a
+// candidate, pause bars, or a red cross for a crashed server. Other roles have none.
+void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 center, float size,
+                  Color color);
+
 // ---- Tokens: a server as a small pill in the color of its term ----
 
-// Returns the size needed for the server's name and its leader, paused or crashed icon.
+// Returns the size needed for the server's name and its role icon.
 [[nodiscard]] Vec2 TokenSize(const View& view, Canvas& canvas, const raft::sim::Server& server);
 
-// Draws a token, truncating the name to fit and highlighting it if `lit`. The outline shows the
-// role: thick for a leader, dashed for a candidate, dotted for a pre-candidate, double for a
-// learner.
+// Draws a token, truncating the name to fit and selecting it if `lit`. It is filled like the
+// server's disc, and has the icon of `DrawRoleIcon`.
 void DrawToken(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& rect,
                bool lit);
 
@@ -41,30 +51,28 @@ enum class TokenClick { kSelects, kOpensMenu };
 void TokenItem(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& rect,
                TokenClick click);
 
-// ---- A server as a disc, with its role, timer and vote or replica count ----
+// ---- A server as a disc, with its role, term and election timer ----
 
-// How many labels are drawn. The more servers share the space, the fewer.
+// How much text a disc holds. The more servers share the space, the less.
 enum class DetailLevel {
-    kFull,     // Name, term, caption and tally.
-    kCompact,  // Name and term inside the disc.
-    kSmall     // The name is outside the disc, if there is space for it.
+    kFull,     // Name, role and term.
+    kCompact,  // Name and term, with the role as an icon.
+    kSmall     // The role icon. The name is outside the disc, if there is space for it.
 };
 
-// The term label's font size divided by the disc radius, in the projector theme.
-inline constexpr float kTermFontRatio = 0.5F;
+// The radius including the election timer, divided by the disc radius.
+inline constexpr float kTimerReach = 1.2F;
 
 // Where a server is drawn, and how its labels are placed.
 struct ServerPlacement {
     Vec2 center{};
     float radius = 0;
     DetailLevel detail = DetailLevel::kFull;
-    Vec2 outward{0, -1};         // Unit vector toward the name at `kSmall`.
-    bool named = true;           // Whether that name is drawn.
-    float caption_width = 1e6F;  // Maximum width that avoids the next caption.
-    float caption_drop = 0;      // Extra downward offset of the caption.
+    Vec2 outward{0, -1};  // Unit vector toward the name at `kSmall`.
+    bool named = true;    // Whether that name is drawn.
 };
 
-// Draws `server`'s disc with its labels, selection ring and animations.
+// Draws `server`'s disc with its text and election timer.
 void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& server,
                 const ServerPlacement& position);
 
@@ -75,40 +83,19 @@ void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& serve
 // Returns whether a safety violation is attributed to server `id`.
 [[nodiscard]] bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id);
 
-// The state that a server's disc shows without text.
-struct ServerFace {
-    DisplayRole role = DisplayRole::kFollower;
-    std::size_t hue = 0;
-    std::optional<float> timer{};      // Remaining fraction of the election timeout.
-    std::optional<float> heartbeat{};  // For a leader, of the heartbeat interval.
-    bool violating = false;
-    float drained = 1;  // For a crashed server: how far it has faded to gray, in [0, 1].
-};
-
-// Draws the disc. For color-blind users, roles also differ in shape: a leader has a solid ring and
-// a crown, a candidate a dashed ring, a pre-candidate a dotted one, a learner a thin inner one.
-void DrawServerFace(Canvas& canvas, const Theme& theme, const ServerFace& face, Vec2 center,
-                    float radius, DetailLevel detail);
-
 // ---- Messages in flight ----
-//
-// The shape shows the type. A request is filled; a reply is hollow, with a check or a cross.
-//   RequestVote      disc with "?"        InstallSnapshot  large box with bars
-//   AppendEntries    box of its entries   anything else    square
-//   heartbeat        small diamond
 
-// Where a message is drawn, and in which state.
+// Where a message's marker is drawn, and in which state.
 struct MessagePlacement {
     Vec2 at{};
-    Vec2 along{1, 0};  // Unit vector in the direction of travel.
-    float size = 9;    // Half of the shape's height.
-    DetailLevel detail = DetailLevel::kFull;
-    bool selected = false;
-    bool hovered = false;
+    Vec2 along{1, 0};             // Unit vector in the direction of travel.
+    float size = 9;               // Half of the marker's length.
     bool held = false;            // Held on its link.
     std::optional<float> lost{};  // Set if lost: fade-out progress in [0, 1].
 };
 
+// Draws an arrowhead in the hue of the message's term: filled for a request, hollow for a reply,
+// and smaller for a heartbeat or its reply. A lost message is a red cross.
 void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& message,
                  const MessagePlacement& position);
 
@@ -134,14 +121,23 @@ struct LogRowLayout {
     // While commitIndex is animated: its old value, and the progress in [0, 1].
     raft::Index swept_from = 0;
     std::optional<float> sweep{};
+    // Columns that are wider than `pitch`, and by how much; see `WideColumnWidth`.
+    std::vector<std::pair<raft::Index, float>> wide{};
 };
 
-// Draws `node`'s log. An entry is dashed until it is committed in the cluster, and pale until it is
-// on this server's disk. A green line follows this server's commitIndex. Entries replaced by a
-// snapshot are one gray block.
+// Draws `node`'s log. Every entry shows its term. It is dashed until it is committed in the
+// cluster, and pale until it is on this server's disk. A configuration entry has pointed ends, a
+// snapshot is one gray block, and a bar follows this server's commitIndex.
 void DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
              const LogRowLayout& position);
 
+// Returns whether entries are drawn without an outline, so that they do not say what is committed.
+// An exercise may ask exactly that, and a figure may omit it.
+[[nodiscard]] bool HidesCommitment(const View& view);
+// Returns the width that column `index` needs for the text of a configuration entry or a snapshot
+// in any server's log, at font scale `letters`; 0 if it holds neither.
+[[nodiscard]] float WideColumnWidth(const View& view, Canvas& canvas, raft::Index index,
+                                    float letters);
 // Sets the column pitch and font scale so that the columns fill the width `room`, up to a limit.
 void FitColumns(LogRowLayout& position, float room, float scale);
 // Returns the x of the left edge of the column for `index`, which may be outside the row.

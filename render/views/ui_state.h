@@ -81,10 +81,9 @@ struct UiState {
     bool reduced_motion = false;  // Disable animations; only virtual time moves things.
     float size_factor = 1;        // The user's UI scale, 1 to 3.
 
-    ViewKind stage_view{0};      // The main view.
-    ViewKind dock_view{1};       // The selected tab; see `DockView`.
-    bool timeline_open = false;  // The detailed timeline.
-    bool legend_open = false;
+    ViewKind stage_view{0};       // The main view.
+    ViewKind dock_view{1};        // The selected tab; see `DockView`.
+    bool timeline_open = false;   // The detailed timeline.
     bool trail_open = false;      // Draw a pointer trail.
     bool show_start_page = true;  // Open the start page when launched without a file.
     bool auto_advance = false;    // Advance narration automatically after a reading delay.

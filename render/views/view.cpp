@@ -8,10 +8,6 @@
 
 namespace render::views {
 
-std::size_t View::HueFor(raft::Term term) const {
-    return HueOf(Shows(raft::sim::ScreenPart::kTerms) ? term : std::min<raft::Term>(term, 1));
-}
-
 bool View::PointsAt(const Target& target) const {
     const Narration& narration = app_state.narration;
     if (std::find(narration.clicked.begin(), narration.clicked.end(), target) !=

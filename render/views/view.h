@@ -39,8 +39,6 @@ struct View : UiContext {
         return !InLesson() || !parts ||
                std::find(parts->begin(), parts->end(), part) != parts->end();
     }
-    // Like `HueOf`, but all terms from 1 on share one hue until a lesson has introduced terms.
-    [[nodiscard]] std::size_t HueFor(raft::Term term) const;
     // Returns whether the lesson layout is shown instead of the panels.
     [[nodiscard]] bool InLesson() const {
         const Narration& narration = app_state.narration;

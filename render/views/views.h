@@ -107,10 +107,7 @@ inline constexpr ViewKind kMainTabs[] = {ViewById("rules"), ViewById("inspector"
 // Draws the banner that names the injected bugs, on one line at the right end of `room`. Draws
 // nothing if there are none. The ring draws its own banner.
 void DrawBugBanner(const View& view, Canvas& canvas, const Rect& room);
-// Lists each client's latest request and result beside the ring, right-aligned in `corner` and
-// avoiding the rectangles in `taken`.
-void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
-                      std::span<const Rect> taken);
+
 // ---- The timeline and its range controls ----
 
 // Draws the whole run in one row, into the current window: each term's leader, the user's actions

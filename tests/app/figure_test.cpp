@@ -107,7 +107,7 @@ TEST_CASE("figure: has the view's text and no controls") {
     const std::string ring = DrawnAs(kRun, {});
     CHECK(Has(ring, ">S3<"));
     CHECK(Has(ring, "width=\"180mm\""));
-    CHECK_FALSE(Has(ring, "change the cluster"));
+    CHECK_FALSE(Has(DrawnAs("cluster 3\n", {}), "Why no leader"));
     CHECK_FALSE(Has(DrawnAs(kRun, {.views = {views::ViewById("members")}}), "Click a server"));
 }
 
@@ -128,7 +128,7 @@ TEST_CASE("figure: serif text is measured with the metrics of Times New Roman") 
 
 TEST_CASE("figure: a small figure still labels each server with its term") {
     const std::string small = DrawnAs("cluster 9\nrun until leader\n", {.width = 60});
-    CHECK(Has(small, ">S9 t1<"));
+    CHECK(Times(small, "t1<") == 9);
 }
 
 TEST_CASE("figure: each moment gets one panel letter, however many views it has") {
@@ -152,7 +152,7 @@ S4 1 1 1 4 4 5 5 6 6 6 6 (c)
 S5 1 1 1 4 4 5 5 6 6 6 7 7 (d)
 S6 1 1 1 4 4 4 4 (e)
 S7 1 1 1 2 2 2 3 3 3 3 3 (f)
-in each entry: its term
+number in entry: term
 )");
     CHECK(Has(Read(OfGallery("figure-8.svg")), R"(
 S1 1 2 S1 1 2 S1 1 2 4 S1 1 3 S1 1 2 4
@@ -188,7 +188,7 @@ TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow"
                 continue;
             }
             const std::string read = Read(svg);
-            CHECK(Times(svg, ">t7<") + Times(read.substr(read.find("S1")), " 7") == entries);
+            CHECK(Times(read.substr(read.find("S1")), " 7") == entries);
         }
     }
     CHECK(refused == 6);

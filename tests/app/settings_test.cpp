@@ -26,7 +26,7 @@ UiState Unusual() {
     ui.arrangement = views::Arrangement::kCustom;
     ui.places = {{0.25F, 0.5F}, {1, 0}};
     ui.class_names = ui.reduced_motion = ui.trail_open = true;
-    ui.timeline_open = ui.legend_open = true;
+    ui.timeline_open = true;
     ui.show_start_page = false;
     ui.side_width = 400;
     ui.logs_height = 300;

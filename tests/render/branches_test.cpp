@@ -177,7 +177,7 @@ TEST_CASE("branches: the menu opens above its button, which also closes it") {
     ClickItem(screen, Bar(screen), {"###branch"});
     CHECK_FALSE(screen.ui.branches_open);
     OpenMenu(screen);
-    screen.Click({screen.Layout().ring.max.x - 20, screen.Layout().ring.min.y + 40});
+    screen.Click({screen.Layout().stage.max.x - 20, screen.Layout().stage.min.y + 40});
     CHECK_FALSE(screen.ui.branches_open);
 }
 

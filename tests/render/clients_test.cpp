@@ -29,20 +29,6 @@ TEST_CASE("clients: a command and a read, and the client's session") {
     CHECK(screen.ShowsText("get x"));
 }
 
-TEST_CASE("clients: each client's last request and its status appear beside the ring") {
-    HeadlessScreen screen;
-    screen.Play(std::string(kLed) + "put x 1\nrun 300ms\n");
-    screen.ui.dock_open = false;
-    screen.Frame();
-    screen.Frame();
-    CHECK(screen.ShowsTextOnStage("C1: put x 1"));
-    CHECK_FALSE(screen.ShowsTextOnStage("waiting"));
-    screen.Play("isolate S1\nput y 2 as C2 no-session\nrun 40ms\n");
-    screen.Frame();
-    CHECK(screen.ShowsTextOnStage("C2: put y 2"));
-    CHECK(screen.ShowsTextOnStage("waiting 40 ms"));
-}
-
 TEST_CASE("clients: without requests, the view explains how to start") {
     HeadlessScreen screen;
     Show(screen, kLed);

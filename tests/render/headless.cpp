@@ -37,7 +37,7 @@ std::vector<Intent> HeadlessScreen::Frame() {
     ApplyStyle(theme);
     analyses.Advance(history, app_state.playing, ui);
     app_state.analyses = analyses.jobs();
-    std::vector<Intent> intents = DrawScreen({theme, {}}, app_state, ui);
+    std::vector<Intent> intents = DrawScreen({theme, fonts}, app_state, ui);
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
     std::erase_if(intents, [&](const Intent& intent) { return analyses.Apply(intent, history); });
@@ -142,7 +142,8 @@ std::vector<Intent> HeadlessScreen::Run(std::string_view title) {
 }
 
 RingLayout HeadlessScreen::Ring() const {
-    return LayOutRing(Layout().ring, history.cluster().servers().size(), ui.scale);
+    return LayOutRing(Layout().stage, history.cluster().servers().size(), ui.scale,
+                      {.large = ui.theme == ThemeKind::kProjector});
 }
 
 bool HeadlessScreen::ShowsText(std::string_view text) const {

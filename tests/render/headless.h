@@ -29,6 +29,7 @@ class HeadlessScreen {
     AppState app_state{
         .history = history, .story = story, .find = [this](auto id) { return story.Find(id); }};
     UiState ui{};
+    UiFonts fonts{};  // Empty for ImGui's default font, which is faster to load.
     app::session::Analyses analyses{};
 
     // Runs the commands in `script`, one per line, and adds their events to `story`. Sets the

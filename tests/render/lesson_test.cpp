@@ -164,13 +164,10 @@ TEST_CASE("lesson: a task has a button that shows and toggles playback") {
     CHECK(lesson.ShowsText("Pause (Space)"));
 }
 
-TEST_CASE("lesson: only the parts that have been introduced are shown") {
+TEST_CASE("lesson: the controls of the sandbox are hidden, but terms never are") {
     Lesson lesson(State::kWaits);
     CHECK(lesson.ShowsText("S1 is the leader."));
-    CHECK_FALSE(lesson.ShowsText("term 1"));
     CHECK_FALSE(lesson.ShowsText("type a command"));
-    lesson.app_state.narration.parts->push_back(Part::kTerms);
-    lesson.Show();
     CHECK(lesson.ShowsText("term 1"));
 }
 

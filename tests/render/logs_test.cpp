@@ -24,7 +24,7 @@ TEST_CASE("logs: the newest entries show, until the user goes back") {
     const auto last = screen.history.cluster().servers()[0].node().log().last_index();
     REQUIRE(last > 20);
     CHECK(screen.ShowsText(std::to_string(last)));
-    CHECK_FALSE(screen.ShowsTextOnStage("newest"));
+    CHECK_FALSE(screen.ShowsTextOnStage("Latest"));
     const Rect stage = screen.Layout().stage;
     for (int i = 0; i < 3; ++i) ClickItem(screen, stage, {"###log-left"});
     CHECK_FALSE(screen.ShowsTextOnStage(std::to_string(last)));
@@ -37,10 +37,25 @@ TEST_CASE("logs: a click selects an entry, or left of them its server") {
     Show(screen, "run until leader\nrun until commit 1\n");
     // Below the panel's head and the indices.
     const Vec2 row = screen.Layout().stage.min + Vec2{0, 38 + 22 + 20};
-    screen.Click(row + Vec2{68 + 30, 0});
+    screen.Click(row + Vec2{110, 0});
     CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kEntry, 0, 1});
     screen.Click(row + Vec2{30, 0});
     CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kServer, 0, 0});
+}
+
+TEST_CASE("logs: matchIndex and nextIndex appear on request") {
+    HeadlessScreen screen;
+    Show(screen, "run until leader\nrun until commit 1\n");
+    CHECK_FALSE(screen.ShowsTextOnStage("match"));
+    ClickItem(screen, screen.Layout().stage, {"###log-progress"});
+    CHECK(screen.ShowsTextOnStage("match"));
+}
+
+TEST_CASE("logs: a configuration entry gets a column that is wide enough for its members") {
+    HeadlessScreen screen;
+    Show(screen, "timeout S1\nrun until leader S1\nrun 100ms\nchange {S1 S2 S3}\nrun 200ms\n");
+    CHECK(screen.ShowsTextOnStage("joint config {1,2,3,4,5}"));
+    CHECK_FALSE(screen.ShowsTextOnStage("..."));
 }
 
 TEST_CASE("logs: more rows than fit keep a readable height") {

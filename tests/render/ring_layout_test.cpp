@@ -57,7 +57,7 @@ TEST_CASE("arrangement: any number of servers fit the stage without overlap") {
 
 TEST_CASE("arrangement: 51 servers fill a wide stage, so that discs can be told apart") {
     CHECK(Arranged(Arrangement::kRing, 51).node_radius > 7.5F);
-    CHECK(Arranged(Arrangement::kRing, 15).detail == DetailLevel::kCompact);
+    CHECK(Arranged(Arrangement::kRing, 51).detail == DetailLevel::kSmall);
     CHECK(Arranged(Arrangement::kRing, 15).node_radius > 20);
 }
 
@@ -161,13 +161,13 @@ TEST_CASE("ring: S1 is at the top, the others follow clockwise, and none overlap
             CAPTURE(servers);
             LayoutOptions options;
             options.servers = servers;
-            const Rect area = LayOutScreen(window, options).ring;
+            const Rect area = LayOutScreen(window, options).stage;
             const RingLayout ring = LayOutRing(area, servers, 1);
             REQUIRE(ring.nodes.size() == servers);
             CHECK(ring.node_radius > 5);
             for (std::size_t i = 0; i < servers; ++i) {
                 const Vec2 node = ring.nodes[i];
-                const float reach = ring.node_radius * 1.3F;
+                const float reach = ring.node_radius * kTimerReach;
                 CHECK(node.x - reach >= area.min.x);
                 CHECK(node.x + reach <= area.max.x);
                 CHECK(node.y - reach >= area.min.y);
@@ -180,25 +180,6 @@ TEST_CASE("ring: S1 is at the top, the others follow clockwise, and none overlap
             if (servers > 2) CHECK(ring.nodes[1].x > ring.nodes[servers - 1].x);
         }
     }
-}
-
-TEST_CASE("ring: captions stay inside and apart while they are shown; many servers drop them") {
-    const Rect area = LayOutScreen({1280, 720}, {}).ring;
-    for (std::size_t servers = 1; servers <= 9; ++servers) {
-        const RingLayout ring = LayOutRing(area, servers, 1);
-        if (ring.detail != DetailLevel::kFull) continue;
-        for (std::size_t i = 0; i < servers; ++i) {
-            const Vec2 node = ring.nodes[i];
-            CHECK(node.y + ring.node_radius * 1.36F + 30 <= area.max.y);
-            CHECK(node.x - 60 >= area.min.x);
-            CHECK(node.x + 60 <= area.max.x);
-            for (std::size_t j = i + 1; j < servers; ++j) {
-                CHECK(Distance(node, ring.nodes[j]) > 120);
-            }
-        }
-    }
-    CHECK(LayOutRing(area, 5, 1).detail == DetailLevel::kFull);
-    CHECK(LayOutRing(area, 51, 1).detail == DetailLevel::kSmall);
 }
 
 TEST_CASE("lane: from rim to rim, and two that meet pass each other") {
@@ -224,14 +205,15 @@ TEST_CASE("lane: progress moves a message steadily forwards") {
     CHECK(before == doctest::Approx(Distance(lane.from, lane.to)));
 }
 
-TEST_CASE("lane: an external sender is drawn outside the ring") {
-    const Rect area = LayOutScreen({1280, 720}, {}).ring;
+TEST_CASE("lane: an external sender is drawn beside the receiver, inside the area") {
+    const Rect area = LayOutScreen({1280, 720}, {}).stage;
     const RingLayout ring = LayOutRing(area, 5, 1);
     for (Slot to = 0; to < 5; ++to) {
         const Lane lane = LaneOf(ring, kOutside, to);
-        CHECK(Distance(lane.from, ring.center) > ring.radius + ring.node_radius);
+        CHECK(Distance(lane.from, ring.nodes[to]) > 2 * ring.node_radius);
+        CHECK(area.Contains(lane.from));
         CHECK(Distance(lane.to, ring.nodes[to]) < 2 * ring.node_radius);
-        CHECK(LaneOf(ring, to, kOutside).to.x == doctest::Approx(lane.from.x).epsilon(0.1));
+        CHECK(Distance(LaneOf(ring, to, kOutside).to, lane.from) < ring.node_radius / 2);
     }
 }
 

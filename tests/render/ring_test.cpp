@@ -3,11 +3,17 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <string>
+#include <vector>
 
+#include "app/session/frame.h"
 #include "raft/sim/script/script.h"
+#include "render/views/cluster_display.h"
 #include "render/views/views.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
+#include "tests/screen/frame_text.h"
+#include "tests/translation_checks.h"
 
 namespace render::views::ring_test {
 
@@ -49,14 +55,84 @@ void Hold(HeadlessScreen& screen, Vec2 from, Vec2 to) {
     screen.Frame();
 }
 
+constexpr const char* kLed = "timeout S1\nrun until leader S1\nrun 100ms\n";
+
+// Returns the words of `frame` whose centers satisfy `within`, without spaces.
+std::string WordsWhere(const app::FrameText& frame, const auto& within) {
+    std::string text;
+    for (const app::DrawnWord& word : frame.words) {
+        if (within(word.box.center())) text += word.text;
+    }
+    std::erase(text, ' ');
+    return text;
+}
+
+// Checks the cluster and the logs of the last frame. REQUIRES: all entries are of term 1.
+void CheckReadable(const HeadlessScreen& screen) {
+    ScreenLayout layout = screen.Layout();
+    if (layout.compact) layout.logs = layout.dock;
+    app::FrameText frame = app::ReadFrameText();
+    std::erase_if(frame.words, [&](const app::DrawnWord& word) {
+        return !layout.stage.Contains(word.box.center()) &&
+               !layout.logs.Contains(word.box.center());
+    });
+    for (const std::string& word : app::ClippedWords(frame)) FAIL_CHECK(word);
+    frame.occluders.clear();  // A label must not hide text either.
+    for (const std::string& pair : app::OverlappingWords(frame)) FAIL_CHECK(pair);
+
+    const Translator translator(screen.ui.language);
+    const std::string term = screen.ui.language == kChinese ? "任期" : "term";
+    const RingLayout ring = screen.Ring();
+    std::size_t entries = 0;
+    for (const raft::sim::Server& server : screen.history.cluster().servers()) {
+        const Vec2 center = ring.nodes[SlotOf(screen.history.cluster(), server.id())];
+        CHECK(WordsWhere(frame, [&](Vec2 p) { return Distance(p, center) < ring.node_radius; }) ==
+              translator.Server(server.id()) + RoleTitle(DisplayRoleOf(server), translator) + term +
+                  std::to_string(server.node().current_term()));
+        entries += server.node().log().last_index();
+    }
+    const std::string logs = WordsWhere(frame, [&](Vec2 p) { return layout.logs.Contains(p); });
+    std::size_t terms = 0;
+    for (const std::string& label : {term + "1", std::string("t1")}) {
+        for (auto at = logs.find(label); at != logs.npos; at = logs.find(label, at + 1)) ++terms;
+    }
+    CHECK(terms == entries);
+}
+
 }  // namespace
+
+TEST_CASE("ring and logs: all text is readable in an election, a commit and a partition") {
+    HeadlessScreen screen;
+    screen.fonts = app::session::LoadFonts(1);
+    for (const int servers : {3, 5, 7, 9}) {
+        screen.Play("cluster " + std::to_string(servers) + "\nset latency 10ms\n");
+        for (const char* scene :
+             {"timeout S1\nrun 5ms\n", "run 100ms\nput x 1 to S1 no-session\nrun 25ms\n",
+              "run 50ms\nisolate S1\nput y 2 to S1 no-session\nrun 18ms\n"}) {
+            screen.Play(scene);
+            for (const ThemeKind theme : kThemeKinds) {
+                for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
+                    INFO(servers, " servers, ", NameOf(theme), ", ", std::string(scene));
+                    screen.ui.theme = theme;
+                    screen.ui.language = language;
+                    screen.Frame();
+                    screen.ui.dock_view =
+                        screen.Layout().compact ? ViewById("logs") : ViewById("rules");
+                    screen.Frame();
+                    screen.Frame();
+                    CheckReadable(screen);
+                }
+            }
+        }
+    }
+}
 
 TEST_CASE("ring: a click selects a server, a message or a link, and on nothing deselects") {
     HeadlessScreen screen;
     Show(screen, kVoting);
     const RingLayout ring = screen.Ring();
     const raft::sim::MessageId first = screen.history.cluster().network().InFlight().front()->id;
-    const Vec2 nothing = screen.Layout().ring.min + Vec2{30, 60};
+    const Vec2 nothing = screen.Layout().stage.min + Vec2{30, 60};
     const std::vector<std::pair<Vec2, raft::course::Target>> rows{
         {ring.nodes[2], {raft::course::TargetKind::kServer, 2, 0}},
         {QuestionTo(screen, 1), {raft::course::TargetKind::kMessage, first, 0}},
@@ -81,7 +157,7 @@ TEST_CASE("ring: a line dragged across links cuts them, but not those already cu
     // From above to below, just right of S5.
     const float x = ring.nodes[4].x + ring.node_radius * 1.6F;
     const auto commands = ToScriptCommands(
-        screen.Drag({x, ring.nodes[0].y}, {x, ring.nodes[3].y - ring.node_radius * 1.6F}));
+        screen.Drag({x, ring.nodes[0].y}, {x, Lerp(ring.nodes[4], ring.nodes[3], 0.35F).y}));
     CHECK(commands == std::vector<std::string>{"cut S2 S5", "cut S3 S5"});
     CHECK_FALSE(screen.ui.cut.has_value());
 }
@@ -94,12 +170,12 @@ TEST_CASE("ring: dragging a server changes the layout, not the cluster, and can 
     CHECK(ToScriptCommands(screen.Drag(ring.nodes[2], to)).empty());
     REQUIRE(screen.ui.arrangement == Arrangement::kCustom);
     screen.Draw([&](const View& view) {
-        const RingLayout moved = RingOf(view, screen.Layout().ring);
+        const RingLayout moved = RingOf(view, screen.Layout().stage);
         CHECK(Distance(moved.nodes[2], to) < 2);
         CHECK(Distance(moved.nodes[0], ring.nodes[0]) < 2);
     });
     const Rect stage = screen.Layout().stage;
-    ClickItem(screen, {stage.min, {stage.max.x, screen.Layout().ring.min.y}}, {"###as-ring"});
+    ClickItem(screen, {stage.center(), stage.max}, {"###as-ring"});
     CHECK(screen.ui.arrangement == Arrangement::kRing);
 }
 
@@ -109,7 +185,7 @@ TEST_CASE("ring: a server dropped across a partition's line changes sides") {
     const RingLayout ring = screen.Ring();
     const Vec2 across = Lerp(ring.nodes[1], ring.nodes[0], 0.3F);
     Hold(screen, ring.nodes[2], across);
-    CHECK(screen.ShowsText("let go: to this side"));
+    CHECK(screen.ShowsText("Release to join this side"));
     ImGui::GetIO().AddMouseButtonEvent(0, false);
     CHECK(ToScriptCommands(screen.Frame()) ==
           std::vector<std::string>{"heal S1 S3", "heal S2 S3", "cut S3 S4", "cut S3 S5"});
@@ -140,7 +216,7 @@ TEST_CASE("ring: dragging a message off its lane drops it; dragging along it doe
     const Vec2 aside{-along.y, along.x};
     CHECK(ToScriptCommands(screen.Drag(at, at + along * 50)).empty());
     Hold(screen, at, at + aside * 50);
-    CHECK(screen.ShowsText("let go: drop it"));
+    CHECK(screen.ShowsText("Release to drop the message"));
     ImGui::GetIO().AddMouseButtonEvent(0, false);
     const raft::sim::MessageId second = screen.history.cluster().network().InFlight()[1]->id;
     CHECK(ToScriptCommands(screen.Frame()) ==
@@ -162,23 +238,75 @@ TEST_CASE("ring: a drag ends when the dragged message arrives") {
 TEST_CASE("ring: links are labeled with their faults") {
     HeadlessScreen screen;
     Show(screen, "loss S3 S4 10%\nlatency S3 S4 20ms..40ms\n");
-    CHECK(screen.ShowsText("loss 10%, 20ms..40ms"));
-    CHECK_FALSE(screen.ShowsText("partition"));
+    CHECK(screen.ShowsText("10% loss, 20ms..40ms"));
+    CHECK_FALSE(screen.ShowsTextOnStage("Partition"));
     Show(screen, kSplit);
-    CHECK(screen.ShowsText("partition"));
+    CHECK(screen.ShowsTextOnStage("Partition"));
 }
 
-TEST_CASE("ring: shows the messages in flight, the last command and notices") {
+TEST_CASE("ring: a candidate lists its votes, and the winner its voters") {
     HeadlessScreen screen;
-    screen.app_state.last_command = "crash S3";
+    Show(screen, "cut S1 S2\ncut S1 S4\n" + std::string(kVoting));
+    CHECK(screen.ShowsTextOnStage("Votes: 1 (3 needed) granted: S1"));
+    Show(screen, "run 12ms\n");
+    CHECK(screen.ShowsTextOnStage("vote granted"));
+    Show(screen, "run 10ms\n");
+    CHECK(screen.ShowsTextOnStage("Elected by S1 S3 S5"));
+}
+
+TEST_CASE("ring: a message is named, and shows its fields when hovered or in focus") {
+    HeadlessScreen screen;
     Show(screen, kVoting);
-    CHECK(screen.ShowsText("4 messages in flight"));
-    CHECK(screen.ShowsText("you did: crash S3"));
-    CHECK(screen.ShowsText("vote request"));
-    screen.app_state.notice = {raft::LocalizedText(std::string("no such server")),
-                               raft::sim::Tone::kBad};
+    CHECK(screen.ShowsTextOnStage("RequestVote"));
+    CHECK_FALSE(screen.ShowsTextOnStage("lastLogTerm"));
+    screen.MoveTo(QuestionTo(screen, 2));
+    Show(screen, "");
+    CHECK(screen.ShowsTextOnStage("lastLogTerm 0"));
+    screen.MoveTo({1, 1});
+    Show(screen, "run 6ms\n");
+    CHECK_FALSE(screen.ShowsTextOnStage("lastLogTerm"));
+    // The request that caused the vote has been delivered.
+    for (const raft::sim::Event& event : screen.story.told()) {
+        if (RaftEventAs<raft::VoteJudged>(event) != nullptr) screen.app_state.focus = &event;
+    }
     screen.Frame();
-    CHECK(screen.ShowsText("no such server"));
+    CHECK(screen.ShowsTextOnStage("lastLogTerm 0"));
+}
+
+TEST_CASE("ring: a message stops before a cut, and nothing in the ring is dashed") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nset latency 10ms\ncut S1 S2\ntimeout S1\nrun 9500us\n");
+    const Rect area{{0, 0}, {580, 460}};
+    RecordingCanvas paper;
+    screen.DrawOn(paper, [&](const View& view) { DrawRing(view, area); });
+    const RingLayout ring = LayOutRing(area, 3, 1);
+    const Vec2 marker = paper.First(ShapeKind::kPolygon, kTheme.Term(0).rim).bounds.center();
+    CHECK(Distance(marker, ring.nodes[0]) < Distance(marker, ring.nodes[1]));
+    CHECK(std::ranges::none_of(paper.shapes(), &Shape::dashed));
+}
+
+TEST_CASE("ring: a client shows its request, its retries, its result and a stale read") {
+    HeadlessScreen screen;
+    Show(screen, "cluster 3\n" + std::string(kLed) + "put x 1 no-session\nrun 1ms\n");
+    CHECK(screen.ShowsTextOnStage("put x 1 waiting"));
+    Show(screen, "run 200ms\nisolate S3\nget x from S3 as C2 mode local\nrun 40ms\n");
+    CHECK(screen.ShowsTextOnStage("put x 1 acknowledged"));
+    CHECK_FALSE(screen.ShowsTextOnStage("(stale)"));
+    Show(screen, "put x 2\nrun 80ms\nget x from S3 as C2 mode local\nrun 40ms\n");
+    CHECK(screen.ShowsTextOnStage("(stale)"));
+    Show(screen, "crash S2\nput x 3\nrun 310ms\n");
+    CHECK(screen.ShowsTextOnStage("put x 3 retry"));
+}
+
+TEST_CASE("ring: a lease counts down between inputs, and a clock rate other than 1 is shown") {
+    HeadlessScreen screen;
+    Show(screen,
+         "cluster 3\nset checkquorum on\nset latency 1ms\ngiven S1 term 1 vote S1 role leader\n"
+         "heartbeat S1\nrun 20ms\n");
+    CHECK(screen.ShowsTextOnStage("Lease: 100 ms left"));
+    CHECK_FALSE(screen.ShowsTextOnStage("Clock rate"));
+    Show(screen, "clock S2 1.5\n");
+    CHECK(screen.ShowsTextOnStage("Clock rate: 1.5"));
 }
 
 TEST_CASE("ring: in a large cluster, the hovered server shows its name and links") {
@@ -209,16 +337,9 @@ TEST_CASE("ring: every arrangement of any number of servers is drawn, with a par
 
 TEST_CASE("bug banner: every main view shows it while a bug is injected") {
     HeadlessScreen screen;
-    const ImU32 ink = ToImgui(MakeTheme(ThemeKind::kLight).stamp);
     const auto stamped = [&] {
-        screen.Frame();
-        screen.Frame();
-        const auto& lists = ImGui::GetDrawData()->CmdLists;
-        return std::any_of(lists.begin(), lists.end(), [&](const ImDrawList* list) {
-            const auto& corners = list->VtxBuffer;
-            return std::any_of(corners.begin(), corners.end(),
-                               [&](const ImDrawVert& corner) { return corner.col == ink; });
-        });
+        Show(screen, "");
+        return screen.ShowsText("Bug injected");
     };
     CHECK_FALSE(stamped());
     screen.Play("break count-old-terms\n");
@@ -239,7 +360,7 @@ TEST_CASE("bug banner: names up to three bugs on one line that fits") {
     screen.Play("break count-old-terms\n");
     RecordingCanvas one;
     drawn(one, 900);
-    CHECK(one.HasText("RULE BROKEN: count-old-terms"));
+    CHECK(one.HasText("Bug injected: count-old-terms"));
     screen.Play(
         "break vote-without-log-check\nbreak forget-vote\nbreak answer-before-disk\nbreak "
         "always-truncate\n");

@@ -1,6 +1,6 @@
 // Tests that state is distinguishable by shape, not only by color.
 //
-// Covers roles, timers, majorities, message types and fates, and committed entries, drawn on a
+// Covers roles, timers, message markers and committed entries, drawn on a
 // `RecordingCanvas`. Animation length must not depend on playback speed.
 #include "render/views/shapes.h"
 
@@ -33,27 +33,16 @@ struct DrawnServer {
     RecordingCanvas canvas{};
 
     explicit DrawnServer(const std::string& script, std::size_t slot = 0,
-                         DetailLevel detail = DetailLevel::kFull, float caption = 1e6F) {
+                         DetailLevel detail = DetailLevel::kFull) {
         HeadlessScreen screen;
         screen.Play(script);
         screen.ui.reduced_motion = true;
         const ServerPlacement position{.center = {100, 100},
                                        .radius = detail == DetailLevel::kSmall ? 9.0F : 40.0F,
-                                       .detail = detail,
-                                       .caption_width = caption};
+                                       .detail = detail};
         screen.Draw([&](const View& view) {
             DrawServer(view, canvas, view.cluster.servers()[slot], position);
         });
-    }
-
-    // Counts the rings on the disc itself.
-    [[nodiscard]] std::size_t RoleRings(bool dashed) const {
-        const auto& shapes = canvas.shapes();
-        return static_cast<std::size_t>(
-            std::count_if(shapes.begin(), shapes.end(), [&](const Shape& shape) {
-                return shape.kind == ShapeKind::kArc && shape.radius <= 40 && shape.radius > 30 &&
-                       shape.share >= 1 && shape.dashed == dashed;
-            }));
     }
 };
 
@@ -63,16 +52,9 @@ struct DrawnMessage {
     explicit DrawnMessage(raft::MessageBody body, MessagePlacement position = {}) {
         position.at = {50, 50};
         position.size = 10;
-        if (position.detail == DetailLevel::kFull) position.detail = DetailLevel::kCompact;
         DrawMessage(canvas, kTheme, {.term = 4, .body = std::move(body)}, position);
     }
 };
-
-raft::AppendEntries Append(std::size_t entries) {
-    std::vector<raft::Entry> all;
-    for (raft::Term term = 5; term < 5 + entries; ++term) all.push_back({.term = term});
-    return {.entries = raft::Entries(all)};
-}
 
 // A log in columns of 50 pixels, the first one at 100.
 struct DrawnLog {
@@ -96,54 +78,24 @@ struct DrawnLog {
 
 }  // namespace
 
-TEST_CASE("server: a disc in its term's hue, with its name, term and state machine") {
+TEST_CASE("server: a disc in its term's hue, with as much text as fits") {
     const DrawnServer server(kLed, 1);
     CHECK(server.canvas.Count(ShapeKind::kDisc, kHue.fill) == 1);
-    for (const char* text : {"S2", "term 4", "Follower · x=1"}) CHECK(server.canvas.HasText(text));
-    CHECK(server.RoleRings(false) + server.RoleRings(true) == 0);
-
-    const DrawnServer narrow(kLed, 1, DetailLevel::kFull, 60);
-    CHECK_FALSE(narrow.canvas.HasText("Follower · x=1"));
-    // A value that does not fit is omitted entirely.
-    const std::string two = "cluster 3\ngiven S2 term 4 log [4:x=1 4:zeta=2] commit 2\n";
-    CHECK(DrawnServer(two, 1, DetailLevel::kFull, 150).canvas.HasText("Follower · x=1 …"));
-    const DrawnServer compact(kLed, 1, DetailLevel::kCompact);
-    CHECK(compact.canvas.HasText("term 4"));
-    CHECK_FALSE(compact.canvas.HasText("Follower · x=1"));
+    for (const char* text : {"S2", "Follower", "term 4"}) CHECK(server.canvas.HasText(text));
+    CHECK(DrawnServer(kLed, 1, DetailLevel::kCompact).canvas.HasText("t4"));
     const DrawnServer small(kLed, 1, DetailLevel::kSmall);
     CHECK(small.canvas.HasText("S2"));
     CHECK_FALSE(small.canvas.HasText("term 4"));
 }
 
-TEST_CASE("server: a leader has a solid ring, a crown and the replica count of its last entry") {
+TEST_CASE("server: a leader is solid, and only a timer is a ring") {
     const DrawnServer leader(kLed);
-    CHECK(leader.RoleRings(false) == 1);
-    CHECK(leader.canvas.Count(ShapeKind::kPolygon, kHue.rim) == 4);
-    CHECK(leader.canvas.HasText("entry 2: 1 of 2 replicas"));
-    CHECK(leader.canvas.Count(ShapeKind::kDisc, kHue.rim) == 1);
-}
-
-TEST_CASE("server: while the members change jointly, a leader counts two majorities") {
-    // S1 alone has the joint entry so far.
-    const DrawnServer leader(
-        "cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\nset latency 10ms\n"
-        "change {S1 S2}\nrun 1ms\n");
-    CHECK(leader.canvas.HasText("entry 2: 1/2 old, 1/2 new"));
-    // One dot for each voter of each set, of which S1 is in both.
-    CHECK(leader.canvas.Count(ShapeKind::kDisc, kTheme.Term(0).rim) == 2);
-}
-
-TEST_CASE("server: a candidate's ring is dashed, and its votes are dots") {
+    CHECK(leader.canvas.Count(ShapeKind::kDisc, kHue.fill) == 0);
+    CHECK(leader.canvas.Count(ShapeKind::kText, kTheme.ink_on_accent) == 3);
+    CHECK(leader.canvas.Count(ShapeKind::kArc) == 0);
     const DrawnServer candidate(kVoting);
-    CHECK(candidate.RoleRings(true) == 1);
-    CHECK(candidate.canvas.Count(ShapeKind::kPolygon) == 0);
-    CHECK(candidate.canvas.HasText("1 of 3 votes"));
-    CHECK(candidate.canvas.Count(ShapeKind::kDisc, kTheme.Term(0).rim) == 1);
-
-    const DrawnServer asks("set prevote on\n" + std::string(kVoting));
-    CHECK(asks.RoleRings(true) == 1);
-    CHECK(asks.canvas.HasText("1 of 3 pre-votes"));
-    CHECK(asks.canvas.HasText("term 0"));
+    CHECK(candidate.canvas.HasText("Candidate"));
+    CHECK(candidate.canvas.Count(ShapeKind::kArc) == 1);
 }
 
 TEST_CASE("server: one that is down is grey under a red cross, without a timer") {
@@ -157,49 +109,23 @@ TEST_CASE("server: one that is down is grey under a red cross, without a timer")
 
 TEST_CASE("server: the election timer is an arc of the remaining time") {
     const DrawnServer server("cluster 3\nset clock manual\ntimer S1 20ms\ntick S1 5\n");
-    CHECK(server.canvas.First(ShapeKind::kArc, kTheme.no_term.rim).share == doctest::Approx(0.75F));
-    CHECK(server.canvas.First(ShapeKind::kArc, kTheme.track).share == doctest::Approx(1));
+    CHECK(server.canvas.First(ShapeKind::kArc, kTheme.ink_soft).share == doctest::Approx(0.75F));
 }
 
-TEST_CASE("message: a request is filled, a reply hollow with a check or a cross") {
-    const DrawnMessage asks(raft::RequestVote{});
-    CHECK(asks.canvas.Count(ShapeKind::kDisc, kHue.fill) == 1);
-    CHECK(asks.canvas.HasText("?"));
-    CHECK(asks.canvas.CountDashed(ShapeKind::kArc, kHue.rim) == 0);
-    CHECK(DrawnMessage(raft::RequestVote{.pre = true})
-              .canvas.CountDashed(ShapeKind::kArc, kHue.rim) == 1);
-
-    const DrawnMessage granted(raft::RequestVoteReply{.vote_granted = true});
-    CHECK(granted.canvas.Count(ShapeKind::kDisc, kTheme.raised) == 1);
-    CHECK(granted.canvas.Count(ShapeKind::kPolyline, kHue.rim) == 1);
-    CHECK(DrawnMessage(raft::RequestVoteReply{}).canvas.Count(ShapeKind::kLine, kHue.rim) == 2);
-    const DrawnMessage refused(raft::AppendEntriesReply{});
-    CHECK(refused.canvas.Count(ShapeKind::kFill, kTheme.raised) == 1);
-    CHECK(refused.canvas.Count(ShapeKind::kLine, kHue.rim) == 2);
-
-    const DrawnMessage crowded(raft::RequestVote{}, {.detail = DetailLevel::kSmall});
-    CHECK(crowded.canvas.Count(ShapeKind::kText) == 0);
-    CHECK(crowded.canvas.Count(ShapeKind::kDisc, kHue.fill) == 1);
+TEST_CASE("message: a request is filled, a reply is hollow, and a heartbeat is small") {
+    const Shape request =
+        DrawnMessage(raft::RequestVote{}).canvas.First(ShapeKind::kPolygon, kHue.rim);
+    CHECK(DrawnMessage(raft::RequestVoteReply{}).canvas.Count(ShapeKind::kPolygon, kTheme.raised) ==
+          1);
+    const Shape heartbeat =
+        DrawnMessage(raft::AppendEntries{}).canvas.First(ShapeKind::kPolygon, kHue.rim);
+    CHECK(heartbeat.bounds.width() < request.bounds.width());
 }
 
-TEST_CASE("message: an append shows its entries, a heartbeat is a diamond") {
-    const DrawnMessage two(Append(2));
-    for (const raft::Term term : {5U, 6U}) {
-        CHECK(two.canvas.Count(ShapeKind::kFill, kTheme.Term(HueOf(term)).fill) == 1);
-        CHECK(two.canvas.HasText(std::to_string(term)));
-    }
-    CHECK(DrawnMessage(Append(9)).canvas.Count(ShapeKind::kDisc, kHue.rim) == 3);
-    CHECK(DrawnMessage(Append(0)).canvas.Count(ShapeKind::kPolygon, kHue.fill) == 1);
-    const DrawnMessage reply(
-        raft::AppendEntriesReply{.success = true, .match_index = 3, .prev_log_index = 3});
-    CHECK(reply.canvas.Count(ShapeKind::kPolygon, kTheme.raised) == 1);
-}
-
-TEST_CASE("message: a lost one fades away under a red cross, a held one wears pause bars") {
+TEST_CASE("message: a lost one is a red cross, and a held one has a pause icon") {
     const DrawnMessage dying(raft::RequestVote{}, {.lost = 0.1F});
     CHECK(dying.canvas.Count(ShapeKind::kLine, kTheme.alarm) == 2);
-    CHECK(dying.canvas.Count(ShapeKind::kDisc, kHue.fill.WithAlpha(0.45F)) == 1);
-    CHECK(DrawnMessage(raft::RequestVote{}, {.lost = 1.0F}).canvas.Count(ShapeKind::kDisc) == 0);
+    CHECK(dying.canvas.Count(ShapeKind::kPolygon) == 0);
     const DrawnMessage held(raft::AppendEntries{}, {.held = true});
     CHECK(held.canvas.Count(ShapeKind::kFill, kTheme.ink_soft) == 2);
 }
@@ -209,13 +135,11 @@ TEST_CASE("log: an entry is drawn in its index's column, dashed until it is comm
     const Rect second = log.canvas.First(ShapeKind::kFill, kHue.fill).bounds;
     CHECK(second.min.x > 150);
     CHECK(second.max.x < 200);
-    for (const char* text : {"x=1", "t1", "y=2", "t4"}) CHECK(log.canvas.HasText(text));
-    CHECK(log.canvas.CountDashed(ShapeKind::kStroke, kTheme.ink_soft) == 1);
+    for (const char* text : {"x=1", "term 1", "y=2", "term 4"}) CHECK(log.canvas.HasText(text));
+    CHECK(log.canvas.CountDashed(ShapeKind::kStroke, kTheme.ink) == 1);
     CHECK(log.canvas.Count(ShapeKind::kStroke, kTheme.Term(0).rim) == 1);
-    // The line right of the last committed entry meets those of its neighbours.
-    const Rect line = log.canvas.First(ShapeKind::kFill, kTheme.good).bounds;
+    const Rect line = log.canvas.First(ShapeKind::kFill, kTheme.ink).bounds;
     CHECK(line.center().x == doctest::Approx(150));
-    CHECK(line.height() == doctest::Approx(44));
 
     const DrawnLog scrolled(kLed, {.first = 2});
     CHECK_FALSE(scrolled.canvas.HasText("x=1"));
@@ -229,21 +153,26 @@ TEST_CASE("log: a committed entry is solid everywhere; the line is this server's
         "given S2 term 1 vote S1 log [1:x=1 1:y=2] commit 1\n"
         "given S3 term 1 vote S1 log [1:x=1 1:y=2] commit 2\ncrash S3\n";
     const auto dashed = [](const DrawnLog& log) {
-        return log.canvas.CountDashed(ShapeKind::kStroke, kTheme.ink_soft);
+        return log.canvas.CountDashed(ShapeKind::kStroke, kTheme.ink);
     };
     CHECK(dashed(DrawnLog(script)) == 1);
     const DrawnLog behind(script, {}, 1);
     CHECK(dashed(behind) == 0);
-    CHECK(behind.canvas.First(ShapeKind::kFill, kTheme.good).bounds.center().x ==
+    CHECK(behind.canvas.First(ShapeKind::kFill, kTheme.ink).bounds.center().x ==
           doctest::Approx(150));
     const DrawnLog down(script, {}, 2);
     CHECK(dashed(down) == 0);
-    CHECK(down.canvas.Count(ShapeKind::kFill, kTheme.good) == 0);
+    CHECK(down.canvas.Count(ShapeKind::kFill, kTheme.ink) == 0);
     // The entry stays committed even if no server's commitIndex covers it any more.
     const std::string blackout = script + "crash S1\ncrash S2\nrestart S1\nrestart S2\n";
     CHECK(dashed(DrawnLog(blackout, {}, 1)) == 0);
+    // A lesson that does not show commitIndex still must not draw an uncommitted entry solid.
+    const Narration lesson{.state = Narration::State::kWaits,
+                           .parts = std::vector{raft::sim::ScreenPart::kLogs},
+                           .lesson = "8"};
+    CHECK(dashed(DrawnLog(script, {}, 0, lesson)) == 1);
     // When the user plays a server, the drawing must not reveal what is committed.
-    CHECK(dashed(DrawnLog(script, {}, 0, {.you = NodeAt(0)})) == 0);
+    CHECK(DrawnLog(script, {}, 0, {.you = NodeAt(0)}).canvas.Count(ShapeKind::kStroke) == 0);
 }
 
 TEST_CASE("log: what a snapshot replaced is one grey block, and long labels are cut") {
@@ -252,9 +181,11 @@ TEST_CASE("log: what a snapshot replaced is one grey block, and long labels are 
         "given S1 term 2 log [1:x=1 1:y=2 2:key=a-long-value] commit 3 snapshot 2\n");
     CHECK(log.canvas.First(ShapeKind::kFill, kTheme.down_fill).bounds.max.x ==
           doctest::Approx(200).epsilon(0.02));
+    CHECK(log.canvas.HasText("≤2 t1"));
     CHECK_FALSE(log.canvas.HasText("y=2"));
     for (const Shape& shape : log.canvas.shapes()) {
-        if (shape.kind == ShapeKind::kText) CHECK(shape.bounds.width() <= 50);
+        if (shape.kind == ShapeKind::kText && shape.bounds.min.x > 200)
+            CHECK(shape.bounds.max.x <= 250);
     }
 }
 
@@ -263,7 +194,7 @@ TEST_CASE("log: a commit sweeps over the entries from left to right") {
         const std::string script =
             "cluster 3\ngiven S1 term 1 log [1:a=1 1:b=1 1:c=1 1:d=1] commit 4\n";
         const DrawnLog log(script, {.swept_from = 1, .sweep = sweep});
-        return log.canvas.First(ShapeKind::kFill, kTheme.good).bounds.center().x;
+        return log.canvas.First(ShapeKind::kFill, kTheme.ink).bounds.center().x;
     };
     CHECK(line({}) == doctest::Approx(300));
     CHECK(line(0.05F) < line(0.3F));
@@ -318,30 +249,6 @@ TEST_CASE("motion: a crash fades to gray, instantly with reduced motion") {
     CHECK_FALSE(drained());
     screen.ui.reduced_motion = true;
     CHECK(drained());
-}
-
-TEST_CASE("motion: a given leader has no election animation") {
-    HeadlessScreen screen;
-    screen.Play("cluster 3\ngiven S1 term 1 vote S1 role leader\n");
-    RecordingCanvas canvas;
-    screen.Draw([&](const View& view) {
-        DrawServer(view, canvas, view.cluster.servers()[0], {.radius = 40});
-    });
-    for (const Shape& shape : canvas.shapes()) CHECK(shape.radius < 60);
-}
-
-TEST_CASE("server: in a lesson, a crashed server's state is not drawn in the alarm color") {
-    HeadlessScreen screen;
-    screen.Play(
-        "cluster 3\ngiven S1 term 1 vote S1 role leader log [1:x=1] commit 1 snapshot 1\n"
-        "crash S1\n");
-    screen.app_state.narration = {.state = raft::course::Narration::State::kWaits, .lesson = "1"};
-    RecordingCanvas canvas;
-    screen.Draw([&](const View& view) {
-        DrawServer(view, canvas, view.cluster.servers()[0], {.radius = 40, .caption_width = 1e6F});
-    });
-    CHECK(canvas.HasText("x=1"));
-    CHECK(canvas.Count(ShapeKind::kText, kTheme.alarm) == 0);
 }
 
 }  // namespace render::views::shapes_test

@@ -87,6 +87,8 @@ std::vector<Pair> TextPairs(const Theme& t) {
         }
     }
     for (const TermHue& term : AllTerms(t)) pairs.emplace_back(t.ink_on_term, term.fill);
+    // The text on a leader's disc.
+    for (const TermHue& term : t.terms) pairs.push_back({t.ink_on_accent, term.rim});
     return pairs;
 }
 

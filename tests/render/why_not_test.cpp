@@ -40,12 +40,12 @@ TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a
     CHECK_FALSE(screen.ui.why_not);
 }
 
-TEST_CASE("why not: opens from the crown, a client, an entry, an empty slot or a typed line") {
+TEST_CASE("why not: opens from the cluster, a client, an entry, an empty slot or a typed line") {
     using enum raft::sim::Goal::Kind;
     using raft::sim::Goal;
     HeadlessScreen screen;
     Settle(screen);
-    ClickItem(screen, screen.Layout().stage, {"###grey-crown"});
+    ClickItem(screen, screen.Layout().stage, {"###why-no-leader"});
     CHECK(std::exchange(screen.ui.why_not, {}) == Goal{});
     screen.Play(kStuck);
     Settle(screen);

@@ -160,7 +160,7 @@ void AddStage(std::vector<GalleryPage>& pages) {
     add("class-names", "leader-crash", 0,
         [](session::Session&, UiState& ui) { ui.class_names = true; });
     add("details", "leader-crash", 0,
-        [](session::Session&, UiState& ui) { ui.timeline_open = ui.legend_open = true; });
+        [](session::Session&, UiState& ui) { ui.timeline_open = true; });
     for (const char* servers : {"cluster 9", "cluster 15", "cluster 51"}) {
         pages.push_back({std::string("many-") + (servers + 8), "first-election", 0,
                          [=](session::Session& session, UiState&) {

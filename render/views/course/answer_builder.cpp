@@ -99,8 +99,7 @@ void DrawStepsSoFar(const View& view, const Rect& area) {
     for (std::size_t i = 0; i < std::min(narration.built.size() + 1, rows); ++i) {
         Rect box = column.Row(i);
         if (i == narration.built.size()) {
-            return canvas.StrokeRect(
-                box, theme.radius, {theme.ink_soft, theme.thin, 5 * theme.scale, 4 * theme.scale});
+            return canvas.StrokeRect(box, theme.radius, {theme.border, theme.line});
         }
         canvas.FillRect(box, theme.radius, theme.accent_soft);
         const float number = 32 * theme.scale;
@@ -168,9 +167,7 @@ class TermGrid {
             for (const std::size_t part : view_.app_state.narration.built)
                 DrawTerm(Cell(slot, index++), part + 1);
             if (index > columns_) return;
-            return canvas_.StrokeRect(
-                Cell(slot, index), theme_.radius_small,
-                {theme_.accent, theme_.line, 5 * theme_.scale, 4 * theme_.scale});
+            return DrawSelection(canvas_, theme_, Cell(slot, index));
         }
         const raft::Leader* const leader = view_.cluster.server(build_.server).node().leading();
         const raft::Progress* const known = leader != nullptr ? leader->Of(node.id()) : nullptr;

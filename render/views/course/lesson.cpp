@@ -860,7 +860,8 @@ void DrawPicture(const View& view, Rect area) {
     if (view.app_state.narration.build) return DrawAnswerBuilder(view, area);
     if (view.app_state.narration.parts && view.Shows(Part::kWaiting))
         return DrawTimeoutTradeoff(view, area);
-    if (view.Shows(Part::kClients) && view.app_state.narration.parts) {
+    // The ring draws the clients itself.
+    if (!ring && view.Shows(Part::kClients) && view.app_state.narration.parts) {
         const float tall = 44 * view.theme.scale;
         DrawRequests(view, {{area.min.x, area.max.y - tall}, area.max});
         area.max.y -= tall;

@@ -503,8 +503,12 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     std::vector<Intent> intents;
     Theme plain = theme;
     plain.panel = theme.stage;  // The caption shares the cluster's background.
-    const View inner{
-        {plain, view.fonts}, demo->history.cluster(), *demo, view.translator, ui, intents};
+    const View inner{{.theme = plain, .fonts = view.fonts, .controls = false},
+                     demo->history.cluster(),
+                     *demo,
+                     view.translator,
+                     ui,
+                     intents};
     DrawRing(inner, {area.min, {area.max.x, ring_bottom}});
     DrawCaption(inner, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption}});
     EndPanel();

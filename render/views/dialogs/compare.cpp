@@ -34,7 +34,7 @@ void DrawCompareSign(Canvas& canvas, const Theme& theme, const Server* server, V
             return DrawIcon(canvas, Icon::kPause, at, size * 0.8F, theme.ink_soft);
         case DisplayRole::kCandidate:
         case DisplayRole::kPreCandidate:
-            return canvas.Arc(at, size * 0.42F, {0, 1}, {hue.rim, theme.line * 1.5F, 3, 2});
+            return DrawIcon(canvas, Icon::kBallot, at, size, hue.rim);
         case DisplayRole::kFollower:
         case DisplayRole::kLearner:
         case DisplayRole::kUnknown:

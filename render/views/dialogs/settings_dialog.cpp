@@ -63,7 +63,7 @@ std::vector<Setting> SettingsOf(UiState& ui) {
         {_("Size"), sizes},
         {_("Animation"),
          {pick(_("Full"), ui.reduced_motion, false), pick(_("Reduced"), ui.reduced_motion, true)}},
-        {_("Show"), {turn(_("Legend"), ui.legend_open), turn(_("Pointer trail"), ui.trail_open)}},
+        {_("Show"), {turn(_("Pointer trail"), ui.trail_open)}},
         {_("On startup"),
          {pick(_("Start page"), ui.show_start_page, true),
           pick(_("Last session"), ui.show_start_page, false)}},

@@ -376,11 +376,10 @@ class TimelinePanel {
         const float corner = box.width() > 4 ? box.height() / 2 : 0;
         switch (band.role) {
             case DisplayRole::kLeader:
-                return DrawBox(hue, box, 0);
+                return canvas_.FillRect(box, 0, hue.rim);
             case DisplayRole::kCandidate:
-                return DrawBox(hue, box, 4 * theme_.scale);
             case DisplayRole::kPreCandidate:
-                return DrawBox(hue, box, 2 * theme_.scale);
+                return DrawElectionBand(hue, box);
             case DisplayRole::kFollower:
                 return canvas_.FillRect(box, corner, hue.fill);
             case DisplayRole::kLearner:
@@ -389,31 +388,30 @@ class TimelinePanel {
                 return DrawUnknownInterval(canvas_, theme_, box.min.x, box.max.x, y);
             case DisplayRole::kPaused:
                 canvas_.FillRect(box, 0, hue.fill.WithAlpha(0.3F));
-                if (box.width() < 3 || box.height() < 3) return;
-                return Hatch(canvas_, box, 5 * theme_.scale,
-                             {hue.rim.WithAlpha(0.6F), theme_.thin});
+                if (box.width() < theme_.type.tiny) return;
+                return DrawIcon(canvas_, Icon::kPause, box.center(), theme_.type.tiny * 0.8F,
+                                hue.rim);
             case DisplayRole::kDown:
                 return canvas_.Line({box.min.x, y}, {box.max.x, y},
-                                    {theme_.ink_soft.WithAlpha(0.55F), std::max(box.height(), 1.0F),
-                                     1.5F * theme_.scale, 3.5F * theme_.scale});
+                                    {theme_.ink_soft.WithAlpha(0.3F), theme_.thin});
         }
     }
 
-    // Draws the band of a leader (`dash` 0) or a candidate (dashed).
-    void DrawBox(const TermHue& hue, const Rect& box, float dash) {
-        // A lower band has no space for an outline.
-        const bool outlined = box.height() >= 6 * theme_.scale;
-        const float corner = outlined && box.width() > 4 * theme_.scale ? 2 * theme_.scale : 0;
-        canvas_.FillRect(box, corner, outlined || dash > 0 ? hue.fill : hue.rim);
-        if (!outlined) return;
-        canvas_.StrokeRect(box, corner, {hue.rim, theme_.line * 0.8F, dash, dash * 0.7F});
+    // As in the terms view, hatching means an election.
+    void DrawElectionBand(const TermHue& hue, const Rect& box) {
+        canvas_.FillRect(box, 0, hue.fill);
+        // A smaller band has no space for it.
+        if (box.height() < 6 * theme_.scale || box.width() < 3) return;
+        Hatch(canvas_, box, 6 * theme_.scale, {hue.rim, theme_.thin});
+        canvas_.StrokeRect(box, 0, {hue.rim, theme_.thin});
     }
 
     // Labels a leader's or candidate's band if it fits, on a background that hides crossing lines.
     void DrawTerm(const TimelineBand& band, float y) {
         if (band.role != DisplayRole::kLeader && band.role != DisplayRole::kCandidate) return;
         const Rect box = BoxOf(band, y);
-        const TextStyle style{theme_.ink_on_term,
+        const bool leads = band.role == DisplayRole::kLeader;
+        const TextStyle style{leads ? theme_.ink_on_accent : theme_.ink_on_term,
                               std::min(theme_.type.tiny, box.height() + 1.5F * theme_.scale),
                               FontKind::kRegular, Align::kCenter};
         // Skip measuring the text for the many bands that are obviously too small.
@@ -422,8 +420,9 @@ class TimelinePanel {
         const float half = canvas_.MeasureText(text, style).x / 2 + 2 * theme_.scale;
         if (2 * half + theme_.space.small > box.width()) return;
         const Vec2 corner{half, box.height() / 2 - theme_.line};
+        const TermHue& hue = theme_.Term(HueOf(band.term));
         canvas_.FillRect({box.center() - corner, box.center() + corner}, 0,
-                         theme_.Term(HueOf(band.term)).fill.WithAlpha(0.85F));
+                         leads ? hue.rim : hue.fill);
         canvas_.Text(box.center(), text, style);
     }
 
@@ -601,8 +600,7 @@ class TimelinePanel {
                 canvas_.Line(at, {at.x, lanes_.max.y}, {theme_.alarm, theme_.line});
                 return DrawFlag(at, size * 1.2F, theme_.alarm);
             default:
-                canvas_.Disc(at, size * 0.42F, theme_.panel);
-                canvas_.Arc(at, size * 0.42F, {0, 1}, {theme_.accent, theme_.line});
+                canvas_.Disc(at, size * 0.36F, theme_.accent);
         }
     }
 
@@ -712,7 +710,8 @@ class TimelinePanel {
         if (picked_mark_ == nullptr) return;
         DrawSign(*picked_mark_);
         const float radius = SizeOf(*picked_mark_) * 0.55F + 2.5F * theme_.scale;
-        canvas_.Arc(PlaceOf(*picked_mark_), radius, {0, 1}, {theme_.accent, theme_.line});
+        const Vec2 at = PlaceOf(*picked_mark_);
+        DrawSelection(canvas_, theme_, Rect{at, at}.Inset(-radius));
     }
 
     // Draws the playhead and its handle, or an arrow toward it if it is out of range.

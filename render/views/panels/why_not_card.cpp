@@ -198,20 +198,6 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
     EndPanel();
 }
 
-void DrawGreyCrown(const View& view, Vec2 corner) {
-    if (!view.controls || RunningLeader(view.cluster)) return;
-    const Theme& theme = view.theme;
-    const Rect box{corner, corner + Vec2{38, 26} * theme.scale};
-    if (InvisibleButtonAt("###grey-crown", box)) OpenWhyNot(view, {});
-    const Color ink = ImGui::IsItemHovered() ? theme.accent : theme.ink_soft;
-    TooltipForLastItem(view, view.translator.Say(_("Why is there no leader?")).c_str());
-    ImguiCanvas canvas = WindowCanvas(view);
-    DrawIcon(canvas, Icon::kCrown, corner + Vec2{11, 13} * theme.scale, 20 * theme.scale,
-             ink.WithAlpha(0.6F));
-    canvas.Text(corner + Vec2{25, 13} * theme.scale, "?",
-                {theme.accent, theme.type.body, FontKind::kSemiBold});
-}
-
 std::optional<StallSummary> StallSummaryOf(const View& view) {
     const auto goal = OverdueGoal(view.cluster);
     if (!goal) return std::nullopt;

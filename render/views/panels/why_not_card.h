@@ -17,9 +17,6 @@ void FollowWhyNot(const View& view);
 // REQUIRES: `UiState::why_not` is set.
 void DrawWhyNotCard(const View& view, const Rect& area);
 
-// While there is no running leader, draws a gray crown that opens the card when clicked.
-void DrawGreyCrown(const View& view, Vec2 corner);
-
 // An overdue goal and a one-line reason. `StallSummaryOf` returns nullopt unless there is a stall.
 struct StallSummary {
     raft::sim::Goal goal{};

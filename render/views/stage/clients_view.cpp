@@ -5,15 +5,14 @@
 #include <cmath>
 #include <map>
 #include <optional>
-#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "raft/base/text.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
+#include "render/views/shapes.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -55,7 +54,7 @@ struct Operation {
     std::vector<Micros> asked_again{};  // Times of retries and redirects.
     sim::EventId event = 0;             // Its response, or its latest step.
     bool clashes = false;               // Part of a linearizability violation.
-    std::string newer{};  // For a stale non-linearizable read: the value that it missed.
+    bool stale = false;
     std::size_t row = 0;  // Concurrent operations go in different rows.
 };
 
@@ -65,25 +64,6 @@ struct ClientLane {
     std::size_t rows = 1;
     std::size_t left_out = 0;  // Older operations in range that are not drawn.
 };
-
-// Returns the label for an operation that has no value to show.
-MsgId WordsOf(raft::sim::RequestStatus status) {
-    switch (status) {
-        case raft::sim::RequestStatus::kWaiting:
-            return MsgId();
-        case raft::sim::RequestStatus::kDone:
-            return _("acknowledged");
-        case raft::sim::RequestStatus::kRefused:
-            return _("rejected");
-        case raft::sim::RequestStatus::kLost:
-            return _("lost");
-        case raft::sim::RequestStatus::kFailed:
-            return _("outcome unknown");
-        case raft::sim::RequestStatus::kExpired:
-            return _("session expired");
-    }
-    RAFT_CHECK(false);
-}
 
 void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Translator& translator,
               Operation& operation) {
@@ -103,49 +83,10 @@ void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Tran
     operation.status = step.status;
     operation.ended_at = event.at;
     const bool done = step.status == RequestStatus::kDone;
-    const MsgId& end = WordsOf(step.status);
+    const MsgId end = StatusTitle(step.status);
+    operation.stale = step.stale;
     operation.answer =
         done && step.value ? *step.value : translator.Say(done && step.read ? _("none") : end);
-}
-
-// Marks stale reads in the non-linearizable read modes. They are allowed, but worth pointing out. A
-// read is stale if a different value was written before it began, and no later or concurrent write
-// explains its result.
-void FindStaleReads(std::map<sim::RequestId, Operation>& all) {
-    // Splits a command such as "put x 1" or "get x (local)".
-    const auto words_of = [](const Operation& operation) {
-        const auto found = raft::SplitWords(operation.command);
-        std::array<std::string, 3> words;
-        std::copy_n(found.begin(), std::min(found.size(), words.size()), words.begin());
-        return words;
-    };
-    std::map<std::string, std::vector<std::pair<std::string, const Operation*>>> written;
-    for (const auto& [id, operation] : all) {
-        const auto& [verb, key, value] = words_of(operation);
-        if (verb == "put") written[key].emplace_back(value, &operation);
-    }
-    for (auto& [id, read] : all) {
-        const bool promises = read.read != raft::ReadMode::kLocal &&
-                              read.read != raft::ReadMode::kSnapshot &&
-                              read.read != raft::ReadMode::kValidated;
-        if (promises || read.status != RequestStatus::kDone) continue;
-        const auto& writes = written[words_of(read)[1]];
-        const std::pair<std::string, const Operation*>* newest = nullptr;
-        for (const auto& write : writes) {
-            const bool before = write.second->status == RequestStatus::kDone &&
-                                write.second->ended_at <= read.asked_at;
-            if (before && (newest == nullptr || write.second->ended_at > newest->second->ended_at))
-                newest = &write;
-        }
-        const std::string& answer = read.answer;
-        const bool explained =
-            newest == nullptr || std::any_of(writes.begin(), writes.end(), [&](const auto& write) {
-                return write.first == answer && (write.second == newest->second ||
-                                                 write.second->status != RequestStatus::kDone ||
-                                                 write.second->ended_at > newest->second->asked_at);
-            });
-        if (!explained) read.newer = newest->first;
-    }
 }
 
 // Returns all operations, ordered by invocation.
@@ -167,7 +108,6 @@ std::map<sim::RequestId, Operation> AllOperations(const View& view) {
         operation.clashes =
             std::find(clashing.begin(), clashing.end(), operation.event) != clashing.end();
     }
-    FindStaleReads(all);
     return all;
 }
 
@@ -258,11 +198,8 @@ std::vector<std::string> OperationHint(const View& view, const Operation& operat
         lines.push_back(
             say(_("Not linearizable: no order of the operations explains this result"), {}));
     }
-    if (!operation.newer.empty()) {
-        lines.push_back(
-            say(_("Stale read: the value was already {value}. This read mode allows that."),
-                {{"value", operation.newer}}));
-    }
+    if (operation.stale)
+        lines.push_back(say(_("Stale: a newer value was committed before this read began."), {}));
     return lines;
 }
 
@@ -333,25 +270,26 @@ Color OperationInk(const Theme& theme, RequestStatus status) {
     return status == RequestStatus::kDone ? theme.good : theme.ink_soft;
 }
 
-// In a figure, which may lack color, adds icons for lost and non-linearizable operations.
+// Marks the end of an operation with an icon, so that its state does not depend on color: an
+// arrowhead while it waits, a cross if it did not succeed, and a warning if it is not linearizable.
 void DrawOperationSign(const View& view, Canvas& canvas, const Rect& box, RequestStatus status,
                        bool clashes) {
-    if (view.paper == nullptr) return;
     const Theme& theme = view.theme;
     const float size = theme.type.tiny;
-    if (status == RequestStatus::kLost) {
+    const Vec2 corner{box.max.x, box.min.y};
+    if (status == RequestStatus::kWaiting) {
         const Vec2 end{box.max.x, box.center().y};
-        canvas.Disc(end, size * 0.4F, theme.panel);
-        DrawIcon(canvas, Icon::kCross, end, size * 0.7F, theme.ink_soft);
+        DrawArrowHead(canvas, end, end + Vec2{size * 0.35F, 0}, size * 0.35F, 1, theme.accent);
+    } else if (status != RequestStatus::kDone) {
+        canvas.Disc(corner, size * 0.45F, theme.panel);
+        DrawIcon(canvas, Icon::kCross, corner, size * 0.7F, theme.ink_soft);
     }
     if (!clashes) return;
-    const Vec2 corner{box.max.x, box.min.y};
     canvas.Disc(corner, size * 0.6F, theme.panel);
     DrawIcon(canvas, Icon::kWarning, corner, size, theme.alarm);
 }
 
-// Draws a command as a box and a read as a rounded box. The outline is dashed unless the operation
-// succeeded or was rejected.
+// Draws a command as a box and a read as a rounded box.
 Rect DrawOperation(const ClientsFrame& frame, Canvas& canvas, const Operation& operation, float y) {
     const Theme& theme = frame.view.theme;
     const float half = kClientsBar * theme.scale / 2;
@@ -370,7 +308,6 @@ Rect DrawOperation(const ClientsFrame& frame, Canvas& canvas, const Operation& o
                                                                   : theme.track);
     Stroke rim{ink, theme.line};
     if (operation.id == frame.state.hovered) rim.width *= 1.6F;
-    if (!done && operation.status != RequestStatus::kRefused) rim.dash = rim.gap = 4 * theme.scale;
     canvas.StrokeRect(box, corner, rim);
     for (const Micros again : operation.asked_again) {
         const float x = frame.X(again);
@@ -391,9 +328,9 @@ void DrawOperationLabel(const ClientsFrame& frame, Canvas& canvas, const Operati
     const float pad = theme.space.tight;
     const std::string mode =
         operation.read ? std::string(" · ") + raft::NameOf(*operation.read) : "";
-    const std::string old =
-        operation.newer.empty() ? "" : std::string(" ") + frame.view.Say(_("(stale)"));
-    const std::string answer = operation.answer.empty() ? "" : " → " + operation.answer + old;
+    const std::string stale =
+        operation.stale ? std::string(" ") + frame.view.Say(_("(stale)")) : "";
+    const std::string answer = operation.answer.empty() ? "" : " → " + operation.answer + stale;
     for (const std::string& shown :
          {operation.command + mode + answer, operation.command + answer, operation.command}) {
         const float width = canvas.MeasureText(shown, style).x;
@@ -490,8 +427,7 @@ void DrawClientLanes(const ClientsFrame& frame, const std::vector<ClientLane>& l
         y += static_cast<float>(lane.rows) * row + theme.space.small;
     }
     for (std::size_t i = 1; i < clashes.size(); ++i) {
-        canvas.Line(clashes[i - 1], clashes[i],
-                    {theme.alarm, theme.line * 1.4F, 6 * theme.scale, 4 * theme.scale});
+        canvas.Line(clashes[i - 1], clashes[i], {theme.alarm, theme.line * 1.4F});
     }
     const bool hovered = ImGui::IsItemHovered();
     HandleClientsPointer(frame, under);
@@ -511,9 +447,7 @@ void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
         const float half = 6 * theme.scale;
         const Rect box{at - Vec2{0, half}, at + Vec2{wide, half}};
         const Color ink = OperationInk(theme, status);
-        Stroke rim{ink, theme.line};
-        if (status != RequestStatus::kDone) rim.dash = rim.gap = 3 * theme.scale;
-        canvas.StrokeRect(box, read ? half : theme.radius_small / 2, rim);
+        canvas.StrokeRect(box, read ? half : theme.radius_small / 2, {ink, theme.line});
         if (again) {
             canvas.Line({box.center().x, box.min.y - 2 * theme.scale},
                         {box.center().x, box.max.y + 2 * theme.scale}, {ink, theme.line * 1.4F});
@@ -572,35 +506,6 @@ void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
     }
 }
 
-// ---- Beside the ring ----
-
-// Returns each client's most recently active request, newest first.
-std::vector<const sim::Request*> LastAsked(const sim::Cluster& cluster) {
-    std::map<raft::ClientId, const sim::Request*> newest;
-    for (const sim::Request& request : cluster.requests()) {
-        const sim::Request*& known = newest[request.client];
-        if (known == nullptr || known->cause < request.cause) known = &request;
-    }
-    std::vector<const sim::Request*> last;
-    for (const auto& [client, request] : newest) last.push_back(request);
-    std::sort(last.begin(), last.end(),
-              [](const auto* one, const auto* other) { return one->cause > other->cause; });
-    return last;
-}
-
-// Returns a status such as "→ done" or "waits 35 ms".
-std::string WhatItWasTold(const View& view, const sim::Request& request) {
-    if (request.waiting()) {
-        const Micros length = view.cluster.now() - request.asked_at;
-        return view.translator.Say(_("waiting {length}"), {{"length", DurationText(length)}});
-    }
-    const bool read = request.read.has_value();
-    const bool done = request.status == RequestStatus::kDone;
-    const MsgId& end = WordsOf(request.status);
-    return "→ " + (done && request.value ? *request.value
-                                         : view.translator.Say(done && read ? _("none") : end));
-}
-
 // Returns the visible range: the user's choice, or else the recent past with a small margin ahead.
 ClientsFrame FrameOf(const View& view) {
     constexpr double kAhead = 0.06;
@@ -619,45 +524,6 @@ ClientsFrame FrameOf(const View& view) {
 }
 
 }  // namespace
-
-void DrawClientsAside(const View& view, Canvas& canvas, const Rect& corner,
-                      std::span<const Rect> taken) {
-    constexpr std::size_t kMost = 3;
-    const Theme& theme = view.theme;
-    const float pitch = theme.type.small * 1.5F;
-    Vec2 at{corner.max.x, corner.min.y + pitch / 2};
-    std::vector<const sim::Request*> last = LastAsked(view.cluster);
-    if (last.size() > kMost) last.resize(kMost);
-    for (const sim::Request* request : last) {
-        Rect line{{corner.min.x, at.y - pitch / 2}, {corner.max.x, at.y + pitch / 2}};
-        for (const Rect& one : taken) {
-            if (one.Overlaps(line)) line.min.x = std::max(line.min.x, one.max.x);
-        }
-        const TextStyle told{OperationInk(theme, request->status), theme.type.small,
-                             FontKind::kSemiBold};
-        const TextStyle asked{theme.ink_soft, theme.type.small};
-        const std::string answer = WhatItWasTold(view, *request);
-        const float room =
-            line.width() - canvas.MeasureText(answer, told).x - 2 * theme.space.small;
-        const std::string all = raft::PrintClient(request->client) + ": " + request->command();
-        const std::string shown = Ellipsize(canvas, all, asked, room);
-        if (room < canvas.MeasureText("C1: put", asked).x) return;
-        const float from = at.x - canvas.MeasureText(answer, told).x;
-        const float left = from - theme.space.small - canvas.MeasureText(shown, asked).x;
-        canvas.Text({left, at.y}, shown, asked);
-        canvas.Text({from, at.y}, answer, told);
-        const std::string id = "###client " + std::to_string(raft::Number(request->client));
-        if (InvisibleButtonAt(id.c_str(), {{left, line.min.y}, line.max})) {
-            if (request->waiting()) {
-                OpenWhyNot(view, {.kind = sim::Goal::Kind::kAnswered, .client = request->client});
-            } else {
-                view.PostIntent(AskWhy{request->cause});
-            }
-        }
-        TooltipForLastItem(view, view.Say(_("This client's latest request and its result")));
-        at.y += pitch;
-    }
-}
 
 void DrawClients(const View& view, const Rect& area) {
     if (DrawNotRecorded(view, area)) return;

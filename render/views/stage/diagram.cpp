@@ -147,7 +147,7 @@ class Diagram {
         }
     }
 
-    // Draws partitions as dashed lines below the lane, since an imported trace has no lost
+    // Draws partitions as red lines below the lane, since an imported trace has no lost
     // messages.
     void DrawCuts() {
         const sim::History& history = view_.app_state.history;
@@ -157,8 +157,7 @@ class Diagram {
             const float left = std::max(X(from), lanes_.min.x);
             const float right = std::min(X(to), lanes_.max.x);
             if (right <= left) return;
-            canvas_.Line({left, y}, {right, y},
-                         {theme_.alarm, theme_.line, 3 * theme_.scale, 2 * theme_.scale});
+            canvas_.Line({left, y}, {right, y}, {theme_.alarm, theme_.line});
             const std::array middle{Vec2{(left + right) / 2, y + theme_.type.tiny * 0.7F}};
             Write(middle, view_.Say(_("link cut")));
         };
@@ -199,7 +198,7 @@ class Diagram {
             return DrawUnknownInterval(canvas_, theme_, from, to, y);
         const bool recorded = view_.cluster.recorded().has_value();
         if (band.state == DisplayRole::kDown || band.state == DisplayRole::kPaused) {
-            canvas_.Line({from, y}, {to, y}, {theme_.ink_soft, theme_.thin, 1.5F, 4.5F});
+            canvas_.Line({from, y}, {to, y}, {theme_.ink_soft.WithAlpha(0.35F), theme_.thin});
             if (!begins || band.at == 0) return;
             const bool down = band.state == DisplayRole::kDown;
             if (down) DrawIcon(canvas_, Icon::kCross, {from, y}, 11 * theme_.scale, theme_.alarm);
@@ -214,10 +213,10 @@ class Diagram {
         if (!leads && !stands) return canvas_.Line({from, y}, {to, y}, line);
         const Rect box{{from, y - HalfBand()}, {std::max(to, from + 2), y + HalfBand()}};
         const TermHue& hue = theme_.Term(HueOf(band.term));
-        canvas_.FillRect(box, 0, leads ? hue.fill : theme_.panel);
-        canvas_.StrokeRect(box, 0,
-                           {hue.rim, theme_.line, leads ? 0.0F : 4 * theme_.scale,
-                            leads ? 0.0F : 3 * theme_.scale});
+        canvas_.FillRect(box, 0, leads ? hue.rim : theme_.panel);
+        // As in the terms view, hatching means an election.
+        if (stands) Hatch(canvas_, box, 6 * theme_.scale, {hue.rim, theme_.thin});
+        canvas_.StrokeRect(box, 0, {hue.rim, theme_.line});
         taken_.push_back(box);
         boxes_.push_back(box);
         if (leads) WriteTerm(band, box);
@@ -228,7 +227,7 @@ class Diagram {
     // Labels a leader's band with the longest text that fits.
     void WriteTerm(const sim::StateBand& band, const Rect& box) {
         const Placeholders term{{"term", TermNumber(view_, band.term)}};
-        const TextStyle style{theme_.ink_on_term, theme_.type.tiny, FontKind::kSemiBold};
+        const TextStyle style{theme_.ink_on_accent, theme_.type.tiny, FontKind::kSemiBold};
         for (const MsgId& words : {_("term {term}, leader"), _("term {term}")}) {
             const std::string text = view_.translator.Say(words, term);
             if (canvas_.MeasureText(text, style).x > box.width() - theme_.space.small) continue;
@@ -260,13 +259,17 @@ class Diagram {
         const auto [from, to] = LineOf(arrow);
         if (to.x < lanes_.min.x || from.x > lanes_.max.x) return;
         const Color ink = arrow.empty && !raft::IsReply(arrow.type) ? theme_.ink_soft : theme_.ink;
-        Stroke line{ink, theme_.thin};
-        if (raft::IsReply(arrow.type)) line.dash = line.gap = 4 * theme_.scale;
+        const Stroke line{ink, theme_.thin};
         canvas_.PushClip({{lanes_.min.x, lanes_.min.y}, {lanes_.max.x, lanes_.max.y + 99}});
         canvas_.Line(from, to, line);
         if (arrow.lost) DrawIcon(canvas_, Icon::kCross, to, 8 * theme_.scale, theme_.alarm);
         if (!arrow.lost && !arrow.flies) {
-            DrawArrowHead(canvas_, from, to, 7 * theme_.scale, 0.36F, ink);
+            DrawArrowHead(canvas_, from, to, 9 * theme_.scale, 0.4F, ink);
+            // As in the ring, a reply's arrowhead is hollow.
+            const Vec2 inner =
+                Lerp(to, from, 2.6F * theme_.scale / std::max(Distance(from, to), 1.0F));
+            if (raft::IsReply(arrow.type))
+                DrawArrowHead(canvas_, from, inner, 5.4F * theme_.scale, 0.4F, theme_.panel);
         }
         canvas_.PopClip();
         const float around = 4 * theme_.scale;

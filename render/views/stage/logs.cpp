@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <limits>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
@@ -20,108 +22,109 @@ using raft::sim::Server;
 using Part = raft::sim::ScreenPart;
 
 constexpr float kIndicesHeight = 22;  // The header row.
-constexpr float kMarksHeight = 30;    // The legend.
-constexpr float kLogsNames = 68;
-constexpr float kLogsNamesInLesson = 84;
-constexpr float kLogsFirstRow = 3;  // Top margin for a selected entry's outline.
-constexpr float kRowMost = 43;
-constexpr float kRowMaxInVideo = 60;
-constexpr float kRowLeast = 27;  // Minimum readable height; beyond that, rows scroll.
+constexpr float kLogsKeyHeight = 26;  // The key and the scroll buttons.
+constexpr float kLogsFirstRow = 3;    // Top margin for a selected entry's brackets.
+constexpr float kProgressHeight = 15;
+constexpr float kRowMost = 64;
+constexpr float kRowMostInLesson = 84;
+constexpr float kRowLeast = 17;  // Minimum readable height; beyond that, rows scroll.
 constexpr AnimationSpec kCommitSweep{500, 0.6F};
 
 struct LogsState {
     std::optional<Index> first{};  // Set by scrolling; otherwise the newest entries are shown.
+    bool progress = false;         // The user has asked for matchIndex and nextIndex.
 };
 
 // Draws the matchIndex marker, a dot.
-void DrawMatch(Canvas& canvas, const Theme& theme, Vec2 at, float size = 1) {
-    canvas.Disc(at, 3.6F * theme.scale * size, theme.good);
+void DrawMatch(Canvas& canvas, const Theme& theme, Vec2 at) {
+    canvas.Disc(at, 3.6F * theme.scale, theme.good);
 }
 
 // Draws the nextIndex marker, a triangle.
-void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at, float size = 1) {
-    const float h = 4.2F * theme.scale * size;
+void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at) {
+    const float h = 4.2F * theme.scale;
     const std::array<Vec2, 3> triangle{at + Vec2{0, -h}, at + Vec2{h * 1.2F, h * 0.8F},
                                        at + Vec2{-h * 1.2F, h * 0.8F}};
     canvas.Polygon(triangle, theme.accent);
 }
 
-void DrawLogsName(const View& view, Canvas& canvas, const Server& server, Vec2 at) {
-    const Theme& theme = view.theme;
-    const DisplayRole role = DisplayRoleOf(server);
-    const std::string name = view.translator.Server(server.id());
-    const TextStyle style{server.up() ? theme.ink : theme.ink_soft,
-                          view.InLesson() ? theme.type.title : theme.type.body,
-                          FontKind::kSemiBold};
-    canvas.Text(at, name, style);
-    const float apart = (view.paper != nullptr ? 10 : 16) * theme.scale;
-    const Vec2 sign = at + Vec2{canvas.MeasureText(name, style).x + apart, 0};
-    const float size = 15 * theme.scale;
-    const Color rim = theme.Term(view.HueFor(server.node().current_term())).rim;
-    if (role == DisplayRole::kLeader) DrawIcon(canvas, Icon::kCrown, sign, size, rim);
-    if (role == DisplayRole::kPaused) DrawIcon(canvas, Icon::kPause, sign, size * 0.7F, rim);
-    if (role == DisplayRole::kDown) DrawIcon(canvas, Icon::kCross, sign, size * 0.6F, theme.alarm);
-    if (role == DisplayRole::kCandidate || role == DisplayRole::kPreCandidate) {
-        canvas.Arc(sign, size * 0.4F, {0, 1}, {rim, theme.line * 1.5F, 3, 2});
+// Returns the width of the longest server name with its role icon, at font size `size`.
+float LogsNameWidth(const View& view, Canvas& canvas, float size) {
+    float width = 0;
+    for (const Server& server : view.cluster.servers()) {
+        const std::string name = view.translator.Server(server.id());
+        width = std::max(width, canvas.MeasureText(name, {{}, size, FontKind::kSemiBold}).x);
     }
+    return width + size * 1.35F;
 }
 
-// Draws the leader's nextIndex and matchIndex for server `id`.
-void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogRowLayout& row) {
+void DrawLogsName(const View& view, Canvas& canvas, const Server& server, Vec2 at, float size) {
+    const Theme& theme = view.theme;
+    const std::string name = view.translator.Server(server.id());
+    const TextStyle style{server.up() ? theme.ink : theme.ink_soft, size, FontKind::kSemiBold};
+    canvas.Text(at, name, style);
+    DrawRoleIcon(canvas, theme, DisplayRoleOf(server),
+                 at + Vec2{canvas.MeasureText(name, style).x + size * 0.65F, 0}, size * 0.9F,
+                 theme.Term(HueOf(server.node().current_term())).rim);
+}
+
+// Draws the leader's matchIndex and nextIndex for server `id`, in a strip of `height` that is
+// attached to the bottom of its log.
+void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogRowLayout& row,
+                  float height) {
+    const Theme& theme = view.theme;
     const auto leader = view.cluster.leader();
     const auto* leading = leader ? view.cluster.server(*leader).node().leading() : nullptr;
-    if (leading == nullptr) return;
-    const float below = row.corner.y + (row.row + row.height) / 2;
-    const auto visible = [&](Index index) {
-        return index >= row.first && index < row.first + row.columns;
+    const raft::Progress* const progress = leading != nullptr ? leading->Of(id) : nullptr;
+    if (progress == nullptr) return;
+    const float y = row.corner.y + row.height + height / 2;
+    const auto mark = [&](Index index, const char* name, const char* brief, Color color,
+                          auto draw) {
+        if (index < row.first || index >= row.first + row.columns) return;
+        const float left = ColumnLeftX(row, index);
+        const float right = ColumnLeftX(row, index + 1);
+        const TextStyle style{color, std::min(height, theme.type.body), FontKind::kSemiBold};
+        const float icon = 12 * theme.scale;
+        for (const char* const text : {name, brief, ""}) {
+            const float width = icon + canvas.MeasureText(text, style).x;
+            if (*text != 0 && (width > right - left || height < theme.type.tiny)) continue;
+            const float x = (left + right - width) / 2;
+            draw(canvas, theme, Vec2{x + icon / 2, y});
+            return canvas.Text({x + icon, y}, text, style);
+        }
     };
-    for (const raft::Progress& progress : leading->progress) {
-        if (progress.id != id) continue;
-        if (progress.match_index > 0 && visible(progress.match_index)) {
-            DrawMatch(canvas, view.theme,
-                      {ColumnLeftX(row, progress.match_index) + row.pitch * 0.82F,
-                       below - view.theme.scale},
-                      row.letters);
-        }
-        if (visible(progress.next_index)) {
-            DrawNext(canvas, view.theme,
-                     {ColumnLeftX(row, progress.next_index) + row.pitch / 2, below}, row.letters);
-        }
-    }
+    mark(progress->match_index, "matchIndex", "match", theme.good, DrawMatch);
+    mark(progress->next_index, "nextIndex", "next", theme.accent, DrawNext);
 }
 
-// Draws the legend for the marks in `used`. Items beyond `right` wrap in a figure and are omitted
-// on screen.
-void DrawMeanings(const View& view, Canvas& canvas, Vec2 start, float right,
-                  const LogColumns& used) {
+// Draws the key to the marks in `used`. Items beyond `right` wrap in a figure and are omitted on
+// screen.
+void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right,
+                 const LogColumns& used) {
     const Theme& theme = view.theme;
-    const TextStyle style{theme.ink_soft, theme.type.tiny};
+    const TextStyle style{theme.ink_soft, view.InLesson() ? theme.type.small : theme.type.tiny};
     Vec2 at = start;
     // Writes a label `apart` pixels after its mark and returns the mark's position.
-    const auto write = [&](bool wanted, const MsgId& words, float apart) -> std::optional<Vec2> {
+    const auto write = [&](bool wanted, const char* text, float apart) -> std::optional<Vec2> {
         if (!wanted) return std::nullopt;
-        const float wide = canvas.MeasureText(view.Say(words), style).x;
-        if (at != start && at.x + theme.space.medium + wide >= right) {
-            at =
-                view.paper != nullptr ? Vec2{start.x, at.y + style.size * 1.3F} : Vec2{right, at.y};
+        const float wide = canvas.MeasureText(text, style).x;
+        if (at.x + apart + wide > right) {
             if (view.paper == nullptr) return std::nullopt;
+            if (at != start) at = {start.x, at.y + style.size * 1.3F};
         }
-        canvas.Text(at + Vec2{apart, 0}, view.Say(words), style);
+        canvas.Text(at + Vec2{apart, 0}, text, style);
         return std::exchange(at, at + Vec2{apart + wide + theme.space.large, 0});
     };
-    write(used.terms_only, _("in each entry: its term"), 0);
-    if (const auto mark = write(used.commit, _("commitIndex", "short"), theme.space.small)) {
+    write(used.terms_only, view.Say(_("number in entry: term")), 0);
+    write(used.dashed, view.Say(_("dashed: not committed")), 0);
+    if (const auto mark = write(used.commit, "commitIndex", theme.space.small)) {
         const Vec2 half{0, 7 * theme.scale};
-        canvas.FillRect({*mark - half, *mark + half + Vec2{theme.thick, 0}}, 1, theme.good);
+        canvas.FillRect({*mark - half, *mark + half + Vec2{theme.thick, 0}}, 0, theme.ink);
     }
-    if (const auto mark = write(used.progress, _("matchIndex", "short"), theme.space.small)) {
+    if (const auto mark = write(used.progress, "matchIndex", theme.space.small))
         DrawMatch(canvas, theme, *mark);
-    }
-    if (const auto mark =
-            write(used.progress, _("nextIndex", "short"), theme.space.medium - theme.space.hair)) {
+    if (const auto mark = write(used.progress, "nextIndex", theme.space.small))
         DrawNext(canvas, theme, *mark);
-    }
-    write(used.dashed, _("dashed: not committed"), 0);
 }
 
 // ---- In a figure: all entries, or an error if they do not fit ----
@@ -145,15 +148,15 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
         for (Index index = log.first_index(); index <= last; ++index) {
             const EntryCell cell = CellOf(view, node, index);
             all.label_width = std::max(all.label_width, canvas.MeasureText(cell.label, label).x);
-            all.dashed |= commits && !cell.committed;
+            all.dashed |= (commits || view.InLesson()) && !cell.committed;
         }
     }
 }
 
 // Lays out the first server's row in width `room`. Returns nullopt if not even the terms fit.
 std::optional<LogRowLayout> FigureRowLayout(const View& view, Canvas& canvas, float room) {
-    constexpr float kCommandLeast = 42;
-    constexpr float kCommandMost = 110;  // Longer commands are truncated.
+    constexpr float kCommandLeast = 46;
+    constexpr float kCommandMost = 130;  // Longer commands are truncated.
     constexpr float kTermRoomy = 17;
     constexpr float kTermMost = 20;
     FigurePanel& panel = *view.panel;
@@ -166,15 +169,15 @@ std::optional<LogRowLayout> FigureRowLayout(const View& view, Canvas& canvas, fl
     all.terms_only = row.terms_only = each < whole;
     row.pitch = row.terms_only ? std::min(each, kTermMost) : whole;
     row.height = row.terms_only ? 18 : 30;
-    row.row = row.height + (all.progress ? 10 : 4);
+    row.row = row.height + (all.progress ? 14 : 4);
     panel.crowded = each < kTermRoomy;
     const TextStyle style{{}, view.theme.type.small, FontKind::kSemiBold};
     const float least =
         canvas.MeasureText(std::to_string(view.cluster.highest_term()), style).x + 4;
     if (each >= least) return row;
     panel.fit_error = raft::FormatText(
-        _("the logs need {needed} columns, and this width has room for {room}; choose a wider "
-          "figure or an earlier moment"),
+        _("the logs need {needed} columns, but only {room} fit at this width; choose a wider "
+          "figure or an earlier time"),
         {{"needed", row.columns}, {"room", static_cast<Index>(std::max(room / least, 0.0F))}});
     return std::nullopt;
 }
@@ -182,13 +185,7 @@ std::optional<LogRowLayout> FigureRowLayout(const View& view, Canvas& canvas, fl
 void DrawLogsInFigure(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    float names = 0;
-    for (const Server& server : view.cluster.servers()) {
-        const TextStyle style{
-            {}, view.InLesson() ? theme.type.title : theme.type.body, FontKind::kSemiBold};
-        names =
-            std::max(names, canvas.MeasureText(view.translator.Server(server.id()), style).x + 21);
-    }
+    const float names = LogsNameWidth(view, canvas, theme.type.body);
     auto row = FigureRowLayout(view, canvas, area.width() - names - theme.space.hair);
     if (!row) return;
     const TextStyle style{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kCenter};
@@ -204,9 +201,9 @@ void DrawLogsInFigure(const View& view, const Rect& area) {
         const Index behind = std::max(server.node().log().last_index() + 1, row->first);
         const Rect line{{area.min.x, row->corner.y},
                         {ColumnLeftX(*row, behind), row->corner.y + row->height}};
-        DrawLogsName(view, canvas, server, {line.min.x, line.center().y});
+        DrawLogsName(view, canvas, server, {line.min.x, line.center().y}, theme.type.body);
         DrawLog(view, canvas, server.node(), *row);
-        if (view.Shows(Part::kProgress)) DrawProgress(view, canvas, server.id(), *row);
+        if (view.Shows(Part::kProgress)) DrawProgress(view, canvas, server.id(), *row, 9);
         view.AnchorAt(line, server.id());
         row->corner.y += row->row;
     }
@@ -218,110 +215,118 @@ void DrawLogsInFigure(const View& view, const Rect& area) {
 class LogsWindow {
   public:
     LogsWindow(const View& view, const Rect& area)
-        : view_(view),
-          theme_(view.theme),
-          state_(view.ViewState<LogsState>()),
-          area_(area),
-          names_((view.InLesson() ? kLogsNamesInLesson : kLogsNames) * view.theme.scale) {
-        const float s = theme_.scale;
-        body_ = {{area.min.x, area.min.y + kIndicesHeight * s},
-                 {area.max.x - theme_.space.medium, area.max.y - kMarksHeight * s}};
-        const auto servers = static_cast<float>(view.cluster.servers().size());
-        const float height = body_.height() - kLogsFirstRow * s;
-        row_.row = view.controls
-                       ? Clamp(height / servers, kRowLeast * s, kRowMost * s)
-                       : Clamp(std::floor(height / servers), kRowLeast / 2 * s, kRowMaxInVideo * s);
-        row_.height = row_.row - std::min(row_.row * 0.28F, 12 * s);
-        const float room = std::max(body_.width() - names_, 1.0F);
-        const float wished = std::min(62 * s, std::max(52 * s, room / 8));
-        row_.columns = static_cast<Index>(std::max(room / wished, 1.0F));
-        row_.pitch = room / static_cast<float>(row_.columns);
+        : view_(view), theme_(view.theme), state_(view.ViewState<LogsState>()), area_(area) {
+        const auto& parts = view.app_state.narration.parts;
+        progress_ = view.Shows(Part::kProgress) &&
+                    ((state_.progress && !view.InLesson()) ||
+                     (parts && std::ranges::count(*parts, Part::kProgress) > 0));
         for (const Server& server : view.cluster.servers()) {
             last_ = std::max(last_, server.node().log().last_index());
+            base_ = std::min(base_, server.node().log().base().index);
         }
-        if (view.InLesson()) Enlarge(servers, room);
-        if (!view.controls && last_ >= row_.columns)
-            Narrow(row_.pitch * static_cast<float>(row_.columns));
-        // Leave a free column after the last entry, where nextIndex points.
-        const Index newest = last_ + 2 > row_.columns ? last_ + 2 - row_.columns : 1;
-        row_.first = std::max<Index>(state_.first.value_or(newest), 1);
+        ImguiCanvas canvas = WindowCanvas(view);
+        LayOutRows(canvas);
+        LayOutColumns(canvas);
     }
 
     void Draw() {
         ImguiCanvas canvas = WindowCanvas(view_);
-        const float s = theme_.scale;
-        for (Index i = 0; i < row_.columns; ++i) {
-            const float x = body_.min.x + names_ + (static_cast<float>(i) + 0.5F) * row_.pitch;
-            canvas.Text({x, area_.min.y + kIndicesHeight / 2 * s}, std::to_string(row_.first + i),
-                        {theme_.ink_soft, view_.InLesson() ? theme_.type.large : theme_.type.small,
-                         FontKind::kSemiBold, Align::kCenter});
+        const TextStyle style{theme_.ink_soft,
+                              std::min(theme_.type.small * row_.letters, theme_.type.title),
+                              FontKind::kSemiBold, Align::kCenter};
+        const Index end = row_.first + row_.columns;
+        const bool each = canvas.MeasureText(std::to_string(end), style).x + 4 < row_.pitch;
+        const float y = body_.min.y - kIndicesHeight / 2 * theme_.scale;
+        for (Index index = row_.first; index < end; ++index) {
+            if (!each && index % 5 != 0) continue;
+            canvas.Text({(ColumnLeftX(row_, index) + ColumnLeftX(row_, index + 1)) / 2, y},
+                        std::to_string(index), style);
         }
         DrawRows();
-        const float foot = area_.max.y - kMarksHeight * s / 2;
+        if (foot_ == 0) return;
+        const float foot = body_.max.y + foot_ / 2;
         const float right = DrawTools(canvas, {area_.max.x - theme_.space.medium, foot});
-        if (view_.InLesson()) return;
-        DrawMeanings(
-            view_, canvas, {area_.min.x + theme_.space.large, foot}, right,
-            {.terms_only = row_.terms_only, .commit = true, .progress = true, .dashed = true});
-        canvas.Line({area_.min.x, area_.max.y - 1}, {area_.max.x, area_.max.y - 1},
-                    {theme_.border, theme_.thin});
+        const bool commits = view_.Shows(Part::kCommit);
+        DrawLogsKey(view_, canvas, {area_.min.x + theme_.space.medium, foot}, right,
+                    {.commit = commits,
+                     .progress = progress_,
+                     .dashed = last_ > 0 && !HidesCommitment(view_)});
     }
 
   private:
-    // Fits as many entries as are readable, showing only terms, for videos and phones.
-    void Narrow(float room) {
-        const float digits = static_cast<float>(std::to_string(last_ + 1).size());
-        const float least = std::max(20.0F, 9 * digits) * theme_.scale;
-        row_.columns = std::min(last_ + 1, static_cast<Index>(std::max(room / least, 1.0F)));
-        row_.pitch = room / static_cast<float>(row_.columns);
-        row_.terms_only = true;
-    }
-
-    // Shows few, large entries, for lessons.
-    void Enlarge(float servers, float room) {
+    void LayOutRows(Canvas& canvas) {
         const float s = theme_.scale;
-        const auto entries = static_cast<float>(std::max<Index>(last_ + 1, 4));
-        row_.row = Clamp(body_.height() * 0.9F / servers, kRowLeast * s, 88 * s);
-        row_.height = row_.row * 0.8F;
-        row_.letters = Clamp(row_.height / (34 * s), 1.0F, 1.8F);
-        const float wished = std::max(row_.height * 1.5F, MembersWidth());
-        row_.pitch = Clamp(room / entries, 44 * s, wished);
-        row_.columns = static_cast<Index>(std::max(room / row_.pitch, 1.0F));
-        row_.columns = std::min(row_.columns, static_cast<Index>(entries));
-        // On a phone, the narration may mention entries that would be scrolled out of view.
-        if (row_.columns + 1 < last_ && room / entries >= 20 * s) {
-            Narrow(room);
-            row_.row = std::min(row_.row, 44 * s);
-            row_.height = row_.row * 0.7F;
-            row_.letters = 1;
-        }
-        // Center the logs in the area.
-        const float wide = names_ + row_.pitch * static_cast<float>(row_.columns);
-        const float tall = row_.row * servers;
-        const Vec2 aside{std::max(body_.width() - wide, 0.0F) / 2,
-                         std::max(body_.height() - tall, 0.0F) / 2};
-        area_ = {area_.min + aside, area_.max - Vec2{aside.x, 0}};
-        body_ = {body_.min + aside, body_.max - Vec2{aside.x, 0}};
+        const auto servers = static_cast<float>(view_.cluster.servers().size());
+        const float strip = progress_ ? kProgressHeight * s : 0;
+        const float head = (kIndicesHeight + kLogsFirstRow) * s;
+        // Give up the foot if that saves the rows from scrolling.
+        const float spare = area_.height() - head - servers * (kRowLeast * s + strip);
+        foot_ =
+            spare >= 0 && spare < kLogsKeyHeight * s && !state_.progress ? 0 : kLogsKeyHeight * s;
+        const float height = area_.height() - head - foot_;
+        const float most = (view_.InLesson() ? kRowMostInLesson : kRowMost) * s;
+        // A video cannot scroll.
+        const float least = view_.controls ? kRowLeast * s + strip : kRowLeast * s * 0.7F;
+        row_.row = Clamp(std::floor(height / servers), least, most + strip);
+        strip_ = std::min(strip, row_.row * 0.45F);
+        row_.height = row_.row - strip_ - Clamp(row_.row * 0.13F, 3 * s, 14 * s);
+        row_.letters =
+            Clamp(row_.height / (38 * s), std::min(0.9F, row_.height / theme_.type.small), 1.5F);
+        row_.letters = std::min(row_.letters, std::max(area_.width() / (440 * s), 0.9F));
+        name_size_ =
+            std::min(std::max(theme_.type.body, theme_.type.small * row_.letters), row_.row);
+        names_ =
+            theme_.space.medium + LogsNameWidth(view_, canvas, name_size_) + theme_.space.tight;
+        body_ = {{area_.min.x, area_.min.y + kIndicesHeight * s},
+                 {area_.max.x - theme_.space.medium, area_.max.y - foot_}};
+        if (!view_.InLesson()) return;
+        const float unused = std::max(height - row_.row * servers, 0.0F) / 2;
+        body_ = {body_.min + Vec2{0, unused}, body_.max - Vec2{0, unused}};
     }
 
-    // Returns the width of the longest configuration label, or 0 if there is none.
-    [[nodiscard]] float MembersWidth() const {
-        ImguiCanvas canvas = WindowCanvas(view_);
-        const TextStyle style{theme_.ink, theme_.type.small * row_.letters, FontKind::kSemiBold};
-        float width = 0;
-        for (const Server& server : view_.cluster.servers()) {
-            const raft::Log& log = server.node().log();
-            for (Index index = log.first_index(); index <= log.last_index(); ++index) {
-                if (log.At(index).configuration() == nullptr) continue;
-                const std::string label = CellOf(view_, server.node(), index).label;
-                const float margin = 12 * theme_.scale;
-                width = std::max(width, canvas.MeasureText(label, style).x + margin);
-            }
+    // Chooses the columns so that the newest entries and one free column fit. Lessons and videos
+    // refer to entries that nobody would scroll to, so they narrow the columns first.
+    void LayOutColumns(Canvas& canvas) {
+        constexpr Index kColumnsMost = 64;
+        const float s = theme_.scale;
+        const float room = std::max(body_.width() - names_, 1.0F);
+        const auto wide = [&](Index index) {
+            return WideColumnWidth(view_, canvas, index, row_.letters);
+        };
+        // The entries that every server has compacted share one column.
+        const Index oldest = std::max<Index>(base_, 1);
+        const Index newest = last_ + (progress_ || !view_.InLesson() ? 1 : 0);
+        float narrow_room = room;
+        float narrow_count = 0;
+        for (Index index = std::max(oldest, newest - std::min(newest, kColumnsMost));
+             index <= newest; ++index) {
+            const float width = wide(index);
+            narrow_room -= width;
+            narrow_count += width == 0 ? 1 : 0;
         }
-        return width;
+        const float usual = 66 * s * row_.letters;
+        const float least = view_.InLesson() || !view_.controls ? 22 * s : 54 * s * row_.letters;
+        row_.pitch =
+            std::min(Clamp(narrow_room / std::max(narrow_count, 1.0F), least, usual), room);
+        const auto width_of = [&](Index index) { return Clamp(wide(index), row_.pitch, room); };
+        row_.first = std::max(newest, oldest);
+        for (float used = width_of(row_.first); row_.first > oldest; --row_.first) {
+            used += width_of(row_.first - 1);
+            if (used > room + 0.5F) break;
+        }
+        row_.first = std::max(state_.first.value_or(row_.first), oldest);
+        row_.columns = 0;
+        for (float used = 0;; ++row_.columns) {
+            const Index index = row_.first + row_.columns;
+            const float width = width_of(index);
+            used += width;
+            if (used > room + 0.5F) break;
+            if (width > row_.pitch) row_.wide.emplace_back(index, width - row_.pitch);
+        }
+        row_.corner.x = body_.min.x + names_;
     }
 
-    [[nodiscard]] bool MoreLeft() const { return row_.first > 1; }
+    [[nodiscard]] bool MoreLeft() const { return row_.first > std::max<Index>(base_, 1); }
     [[nodiscard]] bool MoreRight() const { return row_.first + row_.columns <= last_; }
 
     void DrawRows() {
@@ -329,41 +334,50 @@ class LogsWindow {
         const auto& servers = view_.cluster.servers();
         const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
         const float head = kLogsFirstRow * theme_.scale;
-        const float tall = head + row_.row * static_cast<float>(servers.size());
+        // Without the last gap, so that rounding does not add a scrollbar.
+        const float tall = head + row_.row * static_cast<float>(servers.size()) - 2;
         ImGui::InvisibleButton("###log-cells", {body_.width(), std::max(tall, 1.0F)});
         row_.corner = start + Vec2{names_, head};
         if (ImGui::IsItemHovered()) HandlePointer(tall <= body_.height());
 
         ImguiCanvas canvas = WindowCanvas(view_);
-        std::vector<std::pair<Slot, LogRowLayout>> rows;
         for (Slot slot = 0; slot < servers.size(); ++slot) {
             LogRowLayout row = row_;
             row.corner.y += static_cast<float>(slot) * row_.row;
-            const bool above = row.corner.y + row_.row < body_.min.y;
-            if (!above && row.corner.y <= body_.max.y) rows.emplace_back(slot, row);
-        }
-        for (auto& [slot, row] : rows) {
+            if (row.corner.y + row_.row < body_.min.y || row.corner.y > body_.max.y) continue;
             const Server& server = servers[slot];
+            if (progress_) {
+                // One frame around the log and its marks shows which server they belong to.
+                const Rect frame{{start.x + theme_.space.tight, row.corner.y - theme_.space.hair},
+                                 {body_.max.x, row.corner.y + row.height + strip_}};
+                canvas.FillRect(frame, theme_.radius,
+                                view_.InLesson() ? theme_.panel : theme_.track.WithAlpha(0.6F));
+                DrawProgress(view_, canvas, server.id(), row, strip_);
+            }
             DrawLogsName(view_, canvas, server,
-                         {start.x + theme_.space.large, row.corner.y + row.height / 2});
+                         {start.x + theme_.space.medium, row.corner.y + row.height / 2},
+                         name_size_);
             const Target& selected = view_.ui.selected;
             if (selected.kind == TargetKind::kEntry && selected.first == slot) {
                 row.selected = selected.second;
             }
-            row.points = [&view = view_, server_slot = slot](Index index) {
-                return view.PointsAt({TargetKind::kEntry, server_slot, index});
+            row.points = [&view = view_, slot](Index index) {
+                return view.PointsAt({TargetKind::kEntry, slot, index});
             };
             Sweep(server, row);
             DrawLog(view_, canvas, server.node(), row);
         }
-        // Drawn last, because the markers overlap the rows when these are tight.
-        if (view_.Shows(Part::kProgress)) {
-            for (const auto& [slot, row] : rows) DrawProgress(view_, canvas, NodeAt(slot), row);
-        }
         EndPanel();
     }
 
-    // Animates the commit line moving to a new commitIndex.
+    // Returns the index of the column at `x`. REQUIRES: `x` is not left of the first column.
+    [[nodiscard]] Index IndexAt(float x) const {
+        Index index = row_.first;
+        while (ColumnLeftX(row_, index + 1) <= x) ++index;
+        return index;
+    }
+
+    // Animates the commitIndex bar moving to a new commitIndex.
     void Sweep(const Server& server, LogRowLayout& row) const {
         row.sweep =
             AnimationProgress(view_, server, kCommitSweep, [&](const raft::sim::Event& event) {
@@ -395,7 +409,7 @@ class LogsWindow {
         using Kind = raft::sim::Goal::Kind;
         if (p.x < 0 || p.y < 0) return;
         const raft::NodeId id = NodeAt(static_cast<Slot>(p.y / row_.row));
-        const Index index = row_.first + static_cast<Index>(p.x / row_.pitch);
+        const Index index = IndexAt(p.x + row_.corner.x);
         if (!view_.cluster.Has(id) || index > last_) return;
         const raft::Log& log = view_.cluster.server(id).node().log();
         if (view_.cluster.IsCommitted(log, index)) return;
@@ -408,44 +422,55 @@ class LogsWindow {
         const float row = (p.y - row_.corner.y) / row_.row;
         if (row < 0 || row >= static_cast<float>(servers.size())) return {};
         const auto slot = static_cast<Slot>(row);
-        const float column = (p.x - row_.corner.x) / row_.pitch;
-        if (column < 0) return {TargetKind::kServer, slot, 0};
+        if (p.x < row_.corner.x) return {TargetKind::kServer, slot, 0};
         const raft::Log& log = servers[slot].node().log();
-        const Index index = row_.first + static_cast<Index>(column);
+        const Index index = IndexAt(p.x);
         const bool there = index >= log.first_index() && index <= log.last_index();
         return there ? Target{TargetKind::kEntry, slot, index} : Target{};
     }
 
-    // Draws the scroll buttons, ending at `right`. Returns their left x.
+    // Draws the scroll buttons and the links, ending at `right`. Returns their left x.
     float DrawTools(Canvas& canvas, Vec2 right) {
-        if (!MoreLeft() && !MoreRight() && !state_.first) return right.x;
-        const float side = 26 * theme_.scale;
-        const Vec2 aside{side + theme_.space.tight, 0};
-        Rect button{{right.x - side, right.y - side / 2}, {right.x, right.y + side / 2}};
-        if (IconButton(view_, "###log-right", Icon::kCaretRight, button) && MoreRight()) {
-            state_.first = row_.first + 1;
+        if (!view_.controls) return right.x;
+        const auto button = [&](const char* id, Icon icon, bool enabled) {
+            const float side = foot_ - theme_.space.hair;
+            const Rect box{right - Vec2{side, side / 2}, right + Vec2{0, side / 2}};
+            right.x -= side + theme_.space.tight;
+            return IconButton(view_, id, icon, box, {.enabled = enabled});
+        };
+        const auto link = [&](const char* id, const MsgId& words) {
+            const TextStyle style{theme_.accent, theme_.type.tiny, FontKind::kSemiBold};
+            right.x -= canvas.MeasureText(view_.Say(words), style).x + theme_.space.small;
+            return TextLink(view_, id, view_.Say(words), right + Vec2{theme_.space.tight, 0}, style)
+                .clicked;
+        };
+        if (MoreLeft() || MoreRight() || state_.first) {
+            if (button("###log-right", Icon::kCaretRight, MoreRight()))
+                state_.first = row_.first + 1;
+            if (button("###log-left", Icon::kCaretLeft, MoreLeft())) state_.first = row_.first - 1;
         }
-        button = {button.min - aside, button.max - aside};
-        if (IconButton(view_, "###log-left", Icon::kCaretLeft, button) && MoreLeft()) {
-            state_.first = row_.first - 1;
-        }
-        const float left = button.min.x - theme_.space.medium;
-        if (!state_.first) return left;
-        const TextStyle link{theme_.accent, theme_.type.small, FontKind::kSemiBold};
-        const char* const newest = view_.Say(_("newest"));
-        const Vec2 at{left - canvas.MeasureText(newest, link).x, right.y};
-        if (TextLink(view_, "###log-newest", newest, at, link).clicked) state_.first.reset();
-        return at.x - theme_.space.medium;
+        if (state_.first && link("###log-newest", _("Latest", "log entries"))) state_.first.reset();
+        const bool offered =
+            !view_.InLesson() && view_.Shows(Part::kProgress) && !view_.ui.presenting;
+        if (offered &&
+            link("###log-progress", state_.progress ? _("Hide nextIndex") : _("Show nextIndex")))
+            state_.progress = !state_.progress;
+        return right.x - theme_.space.tight;
     }
 
     const View& view_;
     const Theme& theme_;
     LogsState& state_;
-    Rect area_;
-    float names_;  // Width of the name column.
+    const Rect area_;
     Rect body_{};
-    LogRowLayout row_{};  // The first server's row.
-    Index last_ = 0;      // The highest index in any log.
+    LogRowLayout row_{};     // The first server's row.
+    bool progress_ = false;  // Whether matchIndex and nextIndex are drawn,
+    float strip_ = 0;        // and the height of their strip.
+    float foot_ = 0;         // The height of the foot; 0 if there is none.
+    float name_size_ = 0;
+    float names_ = 0;                                 // The width of the name column.
+    Index last_ = 0;                                  // The highest index in any log.
+    Index base_ = std::numeric_limits<Index>::max();  // The lowest lastIncludedIndex.
 };
 
 }  // namespace
@@ -460,7 +485,7 @@ void DrawLogs(const View& view, const Rect& area) {
 
 void DrawLogsLegend(const View& view, const Rect& area) {
     const Vec2 start = area.min + Vec2{view.theme.space.small, view.theme.type.tiny};
-    DrawMeanings(view, *view.paper, start, area.max.x, view.panel->logs);
+    DrawLogsKey(view, *view.paper, start, area.max.x, view.panel->logs);
 }
 
 }  // namespace render::views

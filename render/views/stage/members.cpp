@@ -151,7 +151,7 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, Answer answer, Vec2 at) {
     if (answer == Answer::kYes) DrawIcon(canvas, Icon::kCheck, at, size, theme.good);
     if (answer == Answer::kNo) DrawIcon(canvas, Icon::kCross, at, size * 0.8F, theme.ink);
     if (answer == Answer::kNone) {
-        canvas.Arc(at, size * 0.34F, {0, 1}, {theme.ink_soft, theme.line});
+        DrawIcon(canvas, Icon::kMinus, at, size * 0.7F, theme.ink_soft);
     }
 }
 
@@ -206,8 +206,7 @@ void DrawHull(const View& view, Canvas& canvas, const Node& holder,
          {"all", Text(voters.size())},
          {"more", Text(full ? 0 : needed - have)}});
     FramedRect(canvas, hull, theme.radius_large, color.WithAlpha(0.07F),
-               full ? Stroke{color, theme.thick}
-                    : Stroke{color, theme.line, 6 * theme.scale, 4 * theme.scale});
+               full ? Stroke{color, theme.thick} : Stroke{color, theme.thin});
     const float head = kHead * theme.scale;
     const Rect line{{hull.min.x, name_below ? hull.max.y - head : hull.min.y},
                     {hull.max.x, name_below ? hull.max.y : hull.min.y + head}};

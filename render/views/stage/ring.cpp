@@ -1,19 +1,25 @@
-// The ring view: servers, links and messages in flight, and their mouse interaction.
+// The ring view: servers, links, clients and messages in flight, and their mouse interaction.
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
 #include <numeric>
+#include <optional>
+#include <span>
 #include <string>
+#include <utility>
 #include <variant>
+#include <vector>
 
+#include "raft/sim/cluster/goal.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
-#include "render/views/layout.h"
 #include "render/views/panels/why_not_card.h"
+#include "render/views/stage/ring_labels.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 
@@ -26,7 +32,7 @@ using raft::sim::Network;
 
 constexpr float kDragStart = 6;
 // A message dragged this many times its size off its path is dropped on release.
-constexpr float kOffTheWay = 3.5F;
+constexpr float kDropDistance = 3.5F;
 
 // The state of a mouse drag.
 struct RingDrag {
@@ -36,13 +42,24 @@ struct RingDrag {
     Vec2 at{};                                      // The pointer position.
 };
 
-// A message in flight, or one that was just lost.
+// Where a message's labels were in the previous frame. They can be clicked, and they keep their
+// offset from the message for as long as possible, so that they do not jump.
+struct PlacedMessage {
+    Vec2 at{};
+    Rect brief{};
+    Rect detailed{};
+};
+using PlacedMessages = std::map<raft::sim::MessageId, PlacedMessage>;
+
+// A message in flight, or one that was just lost or delivered.
 struct ShownMessage {
     const raft::Message* message = nullptr;
     raft::sim::MessageId id = 0;
     float progress = 0;  // Fraction of its path, linear in time.
     bool held = false;
     std::optional<float> lost{};  // If lost: fade-out progress in [0, 1].
+    bool cut = false;             // Its link is cut, or it was lost for that reason.
+    bool gone = false;            // No longer in flight.
 };
 
 // Returns each slot's partition id (its connected component); empty if there is only one.
@@ -72,8 +89,23 @@ float ProgressOf(Micros from, Micros to, Micros now) {
     return Clamp(static_cast<float>(now - from) / static_cast<float>(to - from), 0.0F, 1.0F);
 }
 
-// Returns the messages to draw, from back to front.
-std::vector<ShownMessage> ShownMessagesOf(const View& view) {
+// Returns the message event that `AppState::focus` is or that directly led to it, or null.
+const raft::sim::Event* FocusedMessageEvent(const View& view) {
+    const raft::sim::Event* const focus = view.app_state.focus;
+    // A comparison draws other clusters than the one that the focus belongs to.
+    if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
+    for (const auto* event = focus; event != nullptr && event->at == focus->at;
+         event = view.app_state.story.Find(event->cause)) {
+        if (std::holds_alternative<raft::sim::MessageEvent>(event->body)) return event;
+        if (std::holds_alternative<raft::sim::TimerFired>(event->body) ||
+            std::holds_alternative<raft::sim::CommandEvent>(event->body))
+            break;
+    }
+    return nullptr;
+}
+
+// Returns the messages to draw, from back to front. `focus` is the result of `FocusedMessageEvent`.
+std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Event* focus) {
     // Held messages queue up along the link, so that they do not cover a server.
     constexpr float kWaitsFrom = 0.3F;
     constexpr float kWaitsStep = 0.12F;
@@ -90,8 +122,9 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view) {
     for (const raft::sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
         if (flight->id % every != 0) continue;
         ShownMessage one{.message = &flight->message, .id = flight->id};
-        one.held = flight->held || flight->waits;
-        if (one.held) {
+        one.held = flight->held;
+        one.cut = view.cluster.network().IsCut(flight->link);
+        if (flight->held || flight->waits) {
             const int before = waiting[{flight->message.from, flight->message.to}]++;
             one.progress = std::min(kWaitsFrom + kWaitsStep * static_cast<float>(before), kWaitsTo);
         } else {
@@ -100,17 +133,25 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view) {
         all.push_back(one);
     }
     const Micros fade = std::max<Micros>(kFadeMs * view.app_state.speed, 1);
-    for (const raft::sim::LostMessage& death : view.app_state.story.lost_messages()) {
-        if (now - death.at > fade) continue;
-        const auto& event = death.message;
+    const auto* const focused =
+        focus != nullptr ? &std::get<raft::sim::MessageEvent>(focus->body) : nullptr;
+    const auto& losses = view.app_state.story.lost_messages();
+    for (auto loss = losses.rbegin(); loss != losses.rend() && now - loss->at <= fade; ++loss) {
+        const auto& event = loss->message;
         const float at =
-            event.due_at ? ProgressOf(event.sent_at, *event.due_at, death.at) : kWaitsFrom;
+            event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kWaitsFrom;
+        const bool cut = event.loss == raft::sim::LossReason::kCut;
         // Stop short of the receiver, where the cross could be mistaken for the server's own.
         all.push_back({.message = &event.message,
                        .id = event.id,
-                       .progress = Clamp(at, 0.1F, 0.72F),
-                       .lost = ProgressOf(death.at, death.at + fade, now)});
+                       .progress = cut ? 1 : Clamp(at, 0.1F, 0.8F),
+                       .lost = ProgressOf(loss->at, loss->at + fade, now),
+                       .cut = cut,
+                       .gone = true});
     }
+    if (focused != nullptr && focused->fate == raft::sim::MessageFate::kDelivered)
+        all.push_back(
+            {.message = &focused->message, .id = focused->id, .progress = 1, .gone = true});
     return all;
 }
 
@@ -138,7 +179,7 @@ std::string LinkNote(const View& view, NodeId a, NodeId b) {
         if (std::minmax(own.from, own.to) != std::minmax(a, b)) continue;
         std::string note;
         if (own.loss) {
-            note = view.translator.Say(_("loss {share}"),
+            note = view.translator.Say(_("{share} loss"),
                                        {{"share", raft::sim::PrintPercent(*own.loss)}});
         }
         if (own.latency) {
@@ -150,191 +191,27 @@ std::string LinkNote(const View& view, NodeId a, NodeId b) {
     return {};
 }
 
-// Returns the bounds of a server, including its rings and labels.
-Rect AroundServer(const Theme& theme, const RingLayout& ring, Slot slot) {
-    const float name = ring.detail == DetailLevel::kSmall ? theme.type.tiny * 2 : 0;
-    const Vec2 at = ring.nodes[slot];
-    Rect around = Rect{at, at}.Inset(-(ring.node_radius * 1.4F + name));
-    if (ring.detail == DetailLevel::kFull) {
-        around.min.x = std::min(around.min.x, at.x - 62 * theme.scale);
-        around.max.x = std::max(around.max.x, at.x + 62 * theme.scale);
-        around.max.y += 46 * theme.scale + (slot % 2 == 1 ? ring.caption_drop : 0);
-    }
-    return around;
+// Returns the names of the injected bugs, such as "forget-vote · count-old-terms"; empty if none.
+std::string InjectedBugs(const View& view) {
+    constexpr std::size_t kNamed = 3;
+    const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
+    if (bugs.empty()) return {};
+    std::string names =
+        raft::sim::BugNames(std::span(bugs).first(std::min(bugs.size(), kNamed)), " · ");
+    if (bugs.size() <= kNamed) return names;
+    return names + " " +
+           view.translator.Say(_("and {n} more", "rules"),
+                               {{"n", std::to_string(bugs.size() - kNamed)}});
 }
 
-// ---- The banner for injected bugs, which also appears in exports ----
-
-class Stamp {
-  public:
-    Stamp(const View& view, Canvas& canvas) : theme_(view.theme), canvas_(canvas) {
-        constexpr std::size_t kNamed = 3;
-        const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
-        if (bugs.empty()) return;
-        title_ = view.translator.Say(_("RULE BROKEN"));
-        rules_ = raft::sim::BugNames(std::span(bugs).first(std::min(bugs.size(), kNamed)), " · ");
-        if (bugs.size() <= kNamed) return;
-        rules_ += " " + view.translator.Say(_("and {n} more", "rules"),
-                                            {{"n", std::to_string(bugs.size() - kNamed)}});
-    }
-
-    // Draws it in a corner of the ring's area where it hides no server, or else in `strip`.
-    void DrawOn(const RingLayout& ring, const Rect& strip) {
-        if (title_.empty()) return;
-        const Rect room = ring.area.Inset(theme_.space.small);
-        for (const float factor : {1.0F, 0.86F, 0.74F}) {
-            const TextStyle title =
-                Style(std::max(theme_.type.title * 1.15F * factor, theme_.type.small));
-            const TextStyle rules = Style(std::max(theme_.type.body * factor, theme_.type.tiny));
-            const float wide = std::max(canvas_.MeasureText(title_, title).x,
-                                        canvas_.MeasureText(rules_, rules).x);
-            const Vec2 half{wide / 2 + theme_.space.medium,
-                            (title.size + rules.size) / 2 + theme_.space.tight};
-            // Half the size of its bounding box after rotation.
-            const Vec2 turned{half.x * std::cos(kAngle) + half.y * std::sin(kAngle),
-                              half.y * std::cos(kAngle) + half.x * std::sin(kAngle)};
-            const Rect corners{room.min + turned, room.max - turned};
-            for (const Vec2 at : {Vec2{corners.max.x, corners.min.y}, corners.max,
-                                  Vec2{corners.min.x, corners.max.y}, corners.min}) {
-                const Rect box{at - turned, at + turned};
-                const bool inside = box.min.x >= ring.area.min.x && box.max.x <= ring.area.max.x &&
-                                    box.min.y >= ring.area.min.y && box.max.y <= ring.area.max.y;
-                if (inside && !Hides(ring, box)) return DrawAt(at, half, title, rules);
-            }
-        }
-        DrawIn(strip);
-    }
-
-    // Draws it on one line at the right end of `room`, as large as fits.
-    void DrawIn(const Rect& room) {
-        if (title_.empty() || room.width() <= 0) return;
-        const std::string text = title_ + ": " + rules_;
-        const float margin = theme_.space.small;
-        TextStyle style = Style(theme_.type.title);
-        const auto wide = [&] { return canvas_.MeasureText(text, style).x + 2 * margin; };
-        while (style.size > theme_.type.tiny &&
-               (wide() > room.width() || style.size * 1.3F > room.height())) {
-            style.size = std::max(style.size - theme_.scale, theme_.type.tiny);
-        }
-        const std::string shown = Ellipsize(canvas_, text, style, room.width() - 2 * margin);
-        const Vec2 half{canvas_.MeasureText(shown, style).x / 2 + margin,
-                        std::min(style.size * 0.65F, room.height() / 2)};
-        const Vec2 at{room.max.x - half.x, room.center().y};
-        // Tilt it as far as the height allows.
-        const float rise = std::max(room.height() / 2 - half.y, 0.0F);
-        const float angle = std::min(std::atan2(rise, half.x), kAngle);
-        canvas_.BeginRotation(at, -angle / (2 * kPi));
-        FramedRect(canvas_, {at - half, at + half}, theme_.radius_small,
-                   theme_.stage.WithAlpha(0.9F), {theme_.stamp, theme_.line});
-        canvas_.Text(at, shown, style);
-        canvas_.EndRotation();
-    }
-
-  private:
-    static constexpr float kTurn = -0.022F;  // Eight degrees counterclockwise.
-    static constexpr float kAngle = -kTurn * 2 * kPi;
-
-    [[nodiscard]] TextStyle Style(float size) const {
-        return {theme_.stamp, size, FontKind::kSemiBold, Align::kCenter};
-    }
-
-    // Returns whether `box` would cover a server, its rings or its labels.
-    [[nodiscard]] bool Hides(const RingLayout& ring, const Rect& box) const {
-        for (Slot slot = 0; slot < ring.nodes.size(); ++slot) {
-            if (AroundServer(theme_, ring, slot).Overlaps(box)) return true;
-        }
-        return false;
-    }
-
-    void DrawAt(Vec2 at, Vec2 half, const TextStyle& title, const TextStyle& rules) {
-        canvas_.BeginRotation(at, kTurn);
-        const Rect frame{at - half, at + half};
-        FramedRect(canvas_, frame, theme_.radius, theme_.stage.WithAlpha(0.9F),
-                   {theme_.stamp, theme_.thick * 0.8F});
-        canvas_.StrokeRect(frame.Inset(theme_.thick * 1.4F), theme_.radius_small,
-                           {theme_.stamp, theme_.thin});
-        const float top = at.y - (title.size + rules.size) / 2;
-        canvas_.Text({at.x, top + title.size / 2}, title_, title);
-        canvas_.Text({at.x, top + title.size + rules.size / 2}, rules_, rules);
-        canvas_.EndRotation();
-    }
-
-    const Theme& theme_;
-    Canvas& canvas_;
-    std::string title_{};  // Empty if no bug is injected.
-    std::string rules_{};  // "count-old-terms"
-};
-
-// ---- The legend, drawn with the same functions as the ring ----
-
-struct Sample {
-    MsgId name{};
-    std::variant<ServerFace, raft::Message> thing{};
-    bool held = false;
-    std::optional<float> lost{};
-};
-
-std::array<Sample, 10> LegendSamples() {
-    const auto message = [](raft::MessageBody body) {
-        return raft::Message{.term = 1, .body = std::move(body)};
-    };
-    const raft::Entries one(std::vector<raft::Entry>{{.term = 1}});
-    const raft::Entries two(std::vector<raft::Entry>{{.term = 1}, {.term = 2}});
-    return {{
-        {_("vote request"), message(raft::RequestVote{})},
-        {_("vote reply"), message(raft::RequestVoteReply{.vote_granted = true})},
-        {_("entries"), message(raft::AppendEntries{.entries = two})},
-        {_("reply"), message(raft::AppendEntriesReply{.success = true, .match_index = 1})},
-        {_("held"), message(raft::AppendEntries{}), true},
-        {_("heartbeat"), message(raft::AppendEntries{})},
-        {_("candidate"), ServerFace{.role = DisplayRole::kCandidate}},
-        {_("leader"), ServerFace{.role = DisplayRole::kLeader}},
-        {_("timer"), ServerFace{.timer = 0.7F}},
-        {_("lost"), message(raft::AppendEntries{.entries = one}), false, 0.0F},
-    }};
-}
-
-void DrawLegend(const View& view, Canvas& canvas, const Rect& area) {
-    constexpr std::size_t kColumns = 5;
-    constexpr float kBeforeText = 34;
-    const Theme& theme = view.theme;
-    const float s = theme.scale;
-    const std::array<Sample, 10> samples = LegendSamples();
-    canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin});
-    // Each column is as wide as its longest label; spare width goes between the columns.
-    const TextStyle style{theme.ink_soft, theme.type.tiny};
-    std::array<float, kColumns> widths{};
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        float& width = widths.at(i % kColumns);
-        const float word = canvas.MeasureText(view.translator.Say(samples.at(i).name), style).x;
-        width = std::max(width, kBeforeText * s + word);
-    }
-    const float all = std::accumulate(widths.begin(), widths.end(), 0.0F);
-    const float gap = std::max((area.width() - all) / (kColumns + 1), 0.0F);
-    const std::size_t rows = samples.size() / kColumns;
-    const float row = area.height() / static_cast<float>(rows);
-    Vec2 at;
-    for (std::size_t i = 0; i < samples.size(); ++i) {
-        const std::size_t column = i % kColumns;
-        const std::size_t row_index = i / kColumns;
-        if (column == 0) at = {area.min.x + gap, area.min.y + row * static_cast<float>(row_index)};
-        const Sample& sample = samples.at(i);
-        const Rect box{at, at + Vec2{widths.at(column), row}};
-        const Vec2 middle{at.x + 15 * s, box.center().y};
-        if (const auto* face = std::get_if<ServerFace>(&sample.thing)) {
-            DrawServerFace(canvas, theme, *face, middle, 9 * s, DetailLevel::kSmall);
-        } else {
-            DrawMessage(canvas, theme, std::get<raft::Message>(sample.thing),
-                        {.at = middle,
-                         .size = 7.5F * s,
-                         .detail = DetailLevel::kCompact,
-                         .held = sample.held,
-                         .lost = sample.lost});
-        }
-        canvas.Text({at.x + kBeforeText * s, middle.y}, view.translator.Say(sample.name), style);
-        GlossaryTooltip(view, box, view.Say(sample.name));
-        at.x += widths.at(column) + gap;
-    }
+// Returns the groups of a partition, such as "S1 S3 | S2 S4 S5".
+std::string GroupsText(const View& view, std::span<const std::size_t> parts) {
+    std::map<std::size_t, std::vector<NodeId>> groups;
+    for (Slot slot = 0; slot < parts.size(); ++slot) groups[parts[slot]].push_back(NodeAt(slot));
+    std::string text;
+    for (const auto& [part, ids] : groups)
+        text += (text.empty() ? "" : " | ") + view.translator.Servers(ids);
+    return text;
 }
 
 class Ring {
@@ -348,17 +225,42 @@ class Ring {
           canvas_(canvas),
           drag_(view.ViewState<RingDrag>()),
           parts_(PartsOf(view.cluster)),
-          shown_messages_(ShownMessagesOf(view)),
+          focus_(FocusedMessageEvent(view)),
+          shown_messages_(ShownMessagesOf(view, focus_)),
           home_(RingOf(view, area)),
-          ring_(home_) {}
+          ring_(home_),
+          barriers_(PartitionLines(home_, parts_)),
+          font_(std::round(Clamp(home_.node_radius * (view.InLesson() ? 0.38F : 0.32F),
+                                 theme_.type.tiny, theme_.type.clock))) {}
 
     [[nodiscard]] const RingLayout& home() const { return home_; }
+
+    // Places what goes in the corners. Call this before adding the ImGui item that covers the ring,
+    // so that the buttons among them get the pointer.
+    void PlaceCorners() {
+        const Rect& area = ring_.area;
+        // The top bar and lessons have banners of their own.
+        if (!view_.InLesson() && (!view_.controls || ui_.presenting)) PlaceBugBanner();
+        if (view_.Shows(raft::sim::ScreenPart::kClients)) PlaceClients();
+        if (view_.InLesson() || !view_.controls) return;
+        PlaceModes();
+        if (ui_.arrangement == Arrangement::kCustom &&
+            CornerLink("###as-ring", _("Reset layout"), area.max)) {
+            ui_.arrangement = Arrangement::kRing;
+            ui_.places.clear();
+        }
+        const bool leaderless =
+            !view_.cluster.recorded() && !ui_.presenting && !RunningLeader(view_.cluster);
+        if (leaderless &&
+            CornerLink("###why-no-leader", _("Why no leader?"), {area.min.x, area.max.y}))
+            OpenWhyNot(view_, {});
+    }
 
     // Handles the pointer for the last ImGui item, which covers the ring. Dragging a server moves
     // it, dragging a message pulls it off its path, and any other drag cuts links.
     void HandlePointer() {
         const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
-        if (view_.InLesson()) return HandleReader(pointer);
+        if (view_.InLesson()) return HandleLessonPointer(pointer);
         const bool dragging = ui_.cut || drag_.server || drag_.message;
         if (ImGui::IsItemHovered() && !dragging) ui_.hovered = TargetAt(pointer);
         if (ImGui::IsItemHovered(ImGuiHoveredFlags_AllowWhenBlockedByPopup) &&
@@ -398,49 +300,49 @@ class Ring {
     // Draws from back to front.
     void Draw() {
         if (drag_.server) {
-            ring_ =
-                LayOutRing(home_.area, servers_.size(), theme_.scale,
-                           {ui_.arrangement, ui_.places, parts_, false, drag_.server, drag_.at});
+            ring_ = RingOf(view_, home_.area, drag_.server, drag_.at);
         }
         const float s = theme_.scale;
+        const std::vector<ShownLink> links = ShownLinks();
+        const ShownMessage* const detailed = DetailedMessage();
         DrawSites();
-        DrawLinks();
+        DrawBarriers();
+        for (const ShownLink& link : links) DrawLink(link);
+        if (detailed != nullptr) DrawPath(*detailed);
+        for (const ShownLink& link : links) DrawLinkSign(link);
         if (ui_.cut) {
             for (const auto& [a, b] : LinksAcross(ring_, *ui_.cut)) {
                 canvas_.Polyline(PointsOf(LinkOf(ring_, a, b)),
                                  {theme_.alarm.WithAlpha(0.45F), theme_.line * 1.4F});
             }
         }
-        DrawPartition();
+        for (const ClientLine& line : client_lines_) DrawClientLine(line);
         DrawServers();
-        for (const ShownMessage& one : shown_messages_) {
-            if (drag_.message == one.id) continue;
-            raft::Message message = *one.message;
-            MessagePlacement position = PlaceOf(one);
-            if (!view_.Shows(raft::sim::ScreenPart::kTerms)) {
-                message.term = 1;
-                // Hide the entries' labels, which are terms.
-                const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
-                if (append != nullptr && !append->entries.empty())
-                    position.detail = DetailLevel::kSmall;
-            }
-            DrawMessage(canvas_, theme_, message, position);
-            view_.AnchorAt(Rect{position.at, position.at}.Inset(-position.size),
-                           raft::TypeOf(message), message.from, message.to);
-        }
+        PlaceServerLabels();
+        PlaceBarrierLabel();
+        for (const ShownLink& link : links) PlaceLinkNote(link);
+        DrawMessages(detailed);
+        DrawLabels();
         if (ui_.cut) {
-            canvas_.Line(ui_.cut->from, ui_.cut->to,
-                         {theme_.alarm, theme_.line * 1.4F, 8 * s, 5 * s});
+            canvas_.Line(ui_.cut->from, ui_.cut->to, {theme_.alarm, theme_.line * 1.4F});
             DrawIcon(canvas_, Icon::kScissors, ui_.cut->to + Vec2{0, -16 * s}, 16 * s,
                      theme_.alarm);
         }
         if (const ShownMessage* one = Pulled()) DrawPulled(*one);
-        if (NewPart()) DrawDropHint(_("let go: to this side"));
+        if (NewPart()) DrawDropHint(_("Release to join this side"));
     }
 
   private:
+    struct ClientLine {
+        Rect box{};
+        Slot server = 0;
+        bool waiting = false;
+    };
+
+    // ---- Pointer input ----
+
     // In a lesson, a click answers a question or opens the context menu.
-    void HandleReader(Vec2 pointer) {
+    void HandleLessonPointer(Vec2 pointer) {
         const Narration::State state = view_.app_state.narration.state;
         const bool actions = view_.ReaderActs();
         if (!actions && state != Narration::State::kAsks) return;
@@ -461,9 +363,13 @@ class Ring {
         // Moving messages are hard to hit, so their target is larger than their shape.
         const float reach = MessageSize() * 1.5F + 3;
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
-            if (!one->lost && Distance(PositionOn(LaneOf(*one), one->progress), p) <= reach) {
+            if (!one->gone && Distance(PlaceOf(*one).at, p) <= reach) {
                 return {TargetKind::kMessage, one->id, 0};
             }
+        }
+        for (const auto& [id, placed] : view_.ViewState<PlacedMessages>()) {
+            const bool hit = placed.brief.Contains(p) || placed.detailed.Contains(p);
+            if (hit && network_.Find(id) != nullptr) return {TargetKind::kMessage, id, 0};
         }
         for (Slot slot = 0; slot < servers_.size(); ++slot) {
             if (Distance(home_.nodes[slot], p) <= home_.node_radius * 1.15F) {
@@ -532,7 +438,7 @@ class Ring {
     [[nodiscard]] const ShownMessage* Pulled() const {
         const auto found = std::find_if(
             shown_messages_.begin(), shown_messages_.end(),
-            [&](const ShownMessage& one) { return drag_.message == one.id && !one.lost; });
+            [&](const ShownMessage& one) { return drag_.message == one.id && !one.gone; });
         return found == shown_messages_.end() ? nullptr : &*found;
     }
 
@@ -540,12 +446,140 @@ class Ring {
     [[nodiscard]] bool PulledOff() const {
         const ShownMessage* one = Pulled();
         return one != nullptr &&
-               DistanceTo(LaneOf(*one), drag_.at) > std::max(MessageSize() * kOffTheWay, 24.0F);
+               DistanceTo(LaneOf(*one), drag_.at) > std::max(MessageSize() * kDropDistance, 24.0F);
     }
+
+    // ---- Labels ----
+
+    [[nodiscard]] Vec2 SizeOf(const RingLabel& label) const {
+        return RingLabelSize(canvas_, label, font_);
+    }
+
+    // Queues `label` for `DrawLabels`, unless no place was found for it.
+    void Add(RingLabel label, const std::optional<Rect>& box) {
+        if (box) labels_.emplace_back(std::move(label), *box);
+    }
+
+    void DrawLabels() {
+        for (const auto& [label, box] : labels_) DrawRingLabel(canvas_, theme_, label, font_, box);
+        labels_.clear();
+    }
+
+    // The banner covers a server if there is no free place, since it must appear in every export.
+    void PlaceBugBanner() {
+        const std::string bugs = InjectedBugs(view_);
+        if (bugs.empty()) return;
+        const Rect& area = ring_.area;
+        RingLabel label{{{view_.Say(_("Bug injected")), true, theme_.stamp}},
+                        {theme_.stamp, theme_.line}};
+        for (const auto line :
+             WrapLines(FontOf(view_.fonts, FontKind::kRegular), font_, bugs, 13 * font_))
+            label.lines.push_back({std::string(line), false, theme_.stamp});
+        const Vec2 size = SizeOf(label);
+        const Rect box = placer_.Near(area.max, size).value_or(Rect{area.max - size, area.max});
+        placer_.Reserve(box);
+        Add(std::move(label), box);
+    }
+
+    // Draws a link near `corner`. Returns whether it was clicked.
+    bool CornerLink(const char* id, const MsgId& words, Vec2 corner) {
+        const TextStyle style{theme_.accent, theme_.type.small, FontKind::kSemiBold};
+        const char* const text = view_.Say(words);
+        const auto box = placer_.Near(corner, canvas_.MeasureText(text, style));
+        return box && TextLink(view_, id, text, {box->min.x, box->center().y}, style).clicked;
+    }
+
+    // Names the modes in which the cluster does not run by itself.
+    void PlaceModes() {
+        RingLabel label;
+        const auto add = [&](bool on, const MsgId& words) {
+            if (on) label.lines.push_back({view_.Say(words), false, theme_.ink_soft});
+        };
+        const bool recorded = view_.cluster.recorded().has_value();
+        const raft::sim::ClusterOptions& options = view_.cluster.options();
+        add(recorded, _("Imported from logs"));
+        add(!recorded && options.clock == raft::sim::DriveMode::kManual, _("Manual clock"));
+        add(!recorded && options.delivery == raft::sim::DriveMode::kManual, _("Manual delivery"));
+        if (!label.lines.empty())
+            Add(label, placer_.Near({ring_.area.min.x, ring_.area.max.y}, SizeOf(label)));
+    }
+
+    void PlaceServerLabels() {
+        for (Slot slot = 0; slot < servers_.size(); ++slot) {
+            if (ring_.detail != DetailLevel::kFull && !IsProminent(slot)) continue;
+            RingLabel label = ServerLabel(view_, servers_[slot]);
+            const Vec2 at = ring_.nodes[slot];
+            const float gap = ring_.node_radius * (kTimerReach + 0.1F);
+            // In a crowded ring, drop lines from the end until the label fits.
+            for (; !label.lines.empty(); label.lines.pop_back()) {
+                const auto box = placer_.Beside(at, gap, ring_.outward[slot], SizeOf(label));
+                if (!box) continue;
+                // Tie it to its server, since another one may be just as close.
+                const Vec2 near{Clamp(at.x, box->min.x, box->max.x),
+                                Clamp(at.y, box->min.y, box->max.y)};
+                canvas_.Line(Lerp(at, near, ring_.node_radius / Distance(at, near)),
+                             Lerp(at, near, 1.05F), {theme_.ink_soft, theme_.line});
+                Add(std::move(label), box);
+                break;
+            }
+        }
+    }
+
+    // ---- Clients ----
+
+    // Gives each recently active client a corner. A click explains its latest request.
+    void PlaceClients() {
+        // In a wide area, stay close to the servers.
+        Rect area{ring_.center, ring_.center};
+        for (const Vec2 node : ring_.nodes)
+            area = Union(area, Rect{node, node}.Inset(-2 * ring_.node_radius));
+        const std::array corners{area.min, Vec2{area.max.x, area.min.y},
+                                 Vec2{area.min.x, area.max.y}, area.max};
+        std::size_t next = 0;
+        for (ClientRequests& requests :
+             RecentRequests(view_.cluster, corners.size(), view_.InLesson() ? 3 : 2)) {
+            const Vec2 corner = corners.at(next++);
+            RingLabel label = ClientLabel(view_, requests);
+            std::optional<Rect> box = placer_.Near(corner, SizeOf(label), ring_.node_radius);
+            if (!box) {
+                requests.erase(requests.begin(), requests.end() - 1);
+                label = ClientLabel(view_, requests);
+                box = placer_.Near(corner, SizeOf(label));
+            }
+            if (!box) continue;
+            Add(std::move(label), box);
+            const raft::sim::Request& last = *requests.back();
+            for (const raft::sim::Request* request : requests) {
+                if ((request == &last || request->waiting()) && request->asked &&
+                    view_.cluster.Has(request->server))
+                    client_lines_.push_back(
+                        {*box, SlotOf(view_.cluster, request->server), request->waiting()});
+            }
+            if (view_.InLesson() || !view_.controls) continue;
+            const bool clicked = InvisibleButtonAt(
+                ("###client " + std::to_string(raft::Number(last.client))).c_str(), *box);
+            TooltipForLastItem(view_, view_.Say(_("Explain this client's latest request")));
+            if (clicked && last.waiting())
+                OpenWhyNot(view_,
+                           {.kind = raft::sim::Goal::Kind::kAnswered, .client = last.client});
+            if (clicked && !last.waiting()) view_.PostIntent(AskWhy{last.cause});
+        }
+    }
+
+    // Draws an arrow to the server while the request waits, and a plain line once it has ended.
+    void DrawClientLine(const ClientLine& line) {
+        const LanePoints points = PointsOf(LaneAround(ring_, line.box.center(), line.server));
+        const Color color = line.waiting ? theme_.accent : theme_.ink_soft.WithAlpha(0.6F);
+        canvas_.Polyline(points, {color, line.waiting ? theme_.line * 1.3F : theme_.thin});
+        if (line.waiting)
+            DrawArrowHead(canvas_, *(points.end() - 2), points.back(), font_ * 0.6F, 0.45F, color);
+    }
+
+    // ---- Links and partitions ----
 
     // Draws the backgrounds and names of the two sites.
     void DrawSites() {
-        const std::array names{_("site A"), _("site B")};
+        const std::array names{_("Site A"), _("Site B")};
         for (std::size_t i = 0; i < std::min(ring_.sites.size(), names.size()); ++i) {
             const Rect& site = ring_.sites[i];
             FramedRect(canvas_, site, theme_.radius_large, theme_.track.WithAlpha(0.45F),
@@ -565,14 +599,20 @@ class Ring {
         return network_.IsCut(NodeAt(from), NodeAt(to));
     }
 
-    [[nodiscard]] bool IsLookedAt(const Target& target) const {
+    [[nodiscard]] bool IsSelectedOrHovered(const Target& target) const {
         return ui_.selected == target || ui_.hovered == target;
     }
 
     // Returns whether the server's links are drawn even in a large cluster, where most are hidden.
-    [[nodiscard]] bool Speaks(Slot slot) const {
+    [[nodiscard]] bool ShowsAllLinks(Slot slot) const {
         return DisplayRoleOf(servers_[slot]) == DisplayRole::kLeader ||
-               IsLookedAt({TargetKind::kServer, slot, 0});
+               IsSelectedOrHovered({TargetKind::kServer, slot, 0});
+    }
+
+    // Returns whether the server gets its labels first when not all of them fit.
+    [[nodiscard]] bool IsProminent(Slot slot) const {
+        return ShowsAllLinks(slot) || DisplayRoleOf(servers_[slot]) == DisplayRole::kCandidate ||
+               IsViolating(view_.cluster, servers_[slot].id());
     }
 
     struct ShownLink {
@@ -583,7 +623,7 @@ class Ring {
     };
 
     [[nodiscard]] std::vector<ShownLink> ShownLinks() const {
-        constexpr std::size_t kManyCuts = 9;
+        if (!view_.Shows(raft::sim::ScreenPart::kLinks)) return {};
         const bool crowd = ring_.detail == DetailLevel::kSmall;
         std::vector<ShownLink> links;
         for (Slot a = 0; a < servers_.size(); ++a) {
@@ -594,11 +634,10 @@ class Ring {
                 std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
                 const bool quiet = !cut && !held && note.empty();
                 // A link between partitions is already represented by the partition line.
-                const bool told =
-                    IsCut(a, b) && IsCut(b, a) && !parts_.empty() && parts_[a] != parts_[b];
-                if (!IsLookedAt({TargetKind::kLink, a, b})) {
-                    if (crowd && (quiet || told) && !Speaks(a) && !Speaks(b)) continue;
-                    if (servers_.size() > kManyCuts && told) continue;
+                const bool across = !parts_.empty() && parts_[a] != parts_[b];
+                if (!IsSelectedOrHovered({TargetKind::kLink, a, b})) {
+                    if (across || (crowd && quiet && !ShowsAllLinks(a) && !ShowsAllLinks(b)))
+                        continue;
                 }
                 links.push_back({a, b, held, std::move(note)});
             }
@@ -606,51 +645,25 @@ class Ring {
         return links;
     }
 
-    // Draws all lines before any icon or label, so that no line crosses one.
-    void DrawLinks() {
-        if (!view_.Shows(raft::sim::ScreenPart::kLinks)) return;
-        const std::vector<ShownLink> links = ShownLinks();
-        for (const ShownLink& link : links) DrawLink(link);
-        for (const ShownLink& link : links) DrawLinkSign(link);
-        std::vector<Rect> taken;
-        for (Slot slot = 0; slot < servers_.size(); ++slot) {
-            const Vec2 at = ring_.nodes[slot];
-            const Rect disc = Rect{at, at}.Inset(-ring_.node_radius * 1.25F);
-            const Rect all = AroundServer(theme_, ring_, slot);
-            taken.push_back(disc);
-            taken.push_back({{all.min.x, disc.max.y}, all.max});  // Its labels.
-        }
-        for (const ShownLink& link : links) DrawLinkNote(link, taken);
+    void DrawLane(const Lane& lane, const Stroke& stroke) {
+        lane.bend == 0 ? canvas_.Line(lane.from, lane.to, stroke)
+                       : canvas_.Polyline(PointsOf(lane), stroke);
     }
 
-    // Gray if healthy, dashed if it holds messages, red and dotted if cut.
     void DrawLink(const ShownLink& link) {
-        const auto& [a, b, held, note] = link;
-        const Lane lane = LinkOf(ring_, a, b);
-        const Target target{TargetKind::kLink, a, b};
-        const bool selected = ui_.selected == target;
+        const Target target{TargetKind::kLink, link.a, link.b};
         const bool small = ring_.detail == DetailLevel::kSmall;
-        const auto line = [&](const Stroke& stroke) {
-            lane.bend == 0 ? canvas_.Line(lane.from, lane.to, stroke)
-                           : canvas_.Polyline(PointsOf(lane), stroke);
-        };
-        const float width = (small ? theme_.thin * 0.6F : theme_.line * 1.2F) +
-                            (IsLookedAt(target) ? theme_.line : 0);
-        const float unit = std::max(theme_.line * 1.4F, width);
-        if (IsCut(a, b) || IsCut(b, a)) {
-            const bool both = IsCut(a, b) && IsCut(b, a);
-            if (selected) line({theme_.accent.WithAlpha(0.4F), width + theme_.thick});
-            line({theme_.alarm.WithAlpha(both ? 0.45F : 0.75F), unit, unit, unit * 2.6F});
-        } else if (held) {
-            line({selected ? theme_.accent : theme_.ink_soft, width, unit * 4, unit * 3});
-        } else {
-            // A large cluster has over a thousand links, which must not merge into a solid area.
-            const Color usual = small ? theme_.link.WithAlpha(0.5F) : theme_.link;
-            line({selected                ? theme_.accent
-                  : ui_.hovered == target ? theme_.ink_soft
-                                          : usual,
-                  width});
-        }
+        Stroke stroke{theme_.link, small ? theme_.thin * 0.6F : theme_.line};
+        // A large cluster has over a thousand links, which must not merge into a solid area.
+        if (small || (servers_.size() > 5 && ui_.theme == ThemeKind::kProjector))
+            stroke.color = theme_.link.WithAlpha(0.5F);
+        // The links that remain show who is on which side of a partition.
+        if (!small && !parts_.empty()) stroke.color = theme_.ink_soft.WithAlpha(0.55F);
+        if (IsCut(link.a, link.b) || IsCut(link.b, link.a))
+            stroke.color = theme_.alarm.WithAlpha(0.5F);
+        if (IsSelectedOrHovered(target)) stroke.width += theme_.line;
+        if (ui_.selected == target) stroke.color = theme_.accent;
+        DrawLane(LinkOf(ring_, link.a, link.b), stroke);
     }
 
     // Draws a cross at the middle of a cut link, or a pause icon if it holds messages.
@@ -663,48 +676,27 @@ class Ring {
         if (there || back) {
             if (ring_.detail == DetailLevel::kSmall) return;
             if (there != back) DrawOneWay(lane, there, sign);
-            canvas_.Disc(middle, sign * 0.62F, theme_.stage);
-            DrawIcon(canvas_, Icon::kCross, middle, sign * 0.85F, theme_.alarm);
+            canvas_.Disc(middle, sign * 0.9F, theme_.stage);
+            DrawIcon(canvas_, Icon::kCross, middle, sign * 1.2F, theme_.alarm);
         } else if (link.held) {
             canvas_.Disc(middle, sign * 0.7F, theme_.stage);
             DrawIcon(canvas_, Icon::kPause, middle, sign * 0.8F, theme_.ink_soft);
         }
     }
 
-    // Draws the link's latency and loss where they hide the least.
-    void DrawLinkNote(const ShownLink& link, std::vector<Rect>& taken) {
+    // Places the link's latency and loss on the link, avoiding the icon in its middle.
+    void PlaceLinkNote(const ShownLink& link) {
         if (link.note.empty() || ring_.detail == DetailLevel::kSmall || view_.InLesson()) return;
-        const TextStyle style{theme_.ink_soft, theme_.type.tiny, FontKind::kRegular,
-                              Align::kCenter};
-        const Vec2 half =
-            canvas_.MeasureText(link.note, style) * 0.5F + Vec2{theme_.space.tight, 0};
+        const RingLabel label{{{link.note, false, theme_.ink_soft}}};
+        const Vec2 half = SizeOf(label) * 0.5F;
         const Lane lane = LinkOf(ring_, link.a, link.b);
-        const auto box_at = [&](float fraction) {
-            const Vec2 at = PointOn(lane, fraction);
-            return Rect{at - half, at + half};
-        };
-        // The area of other labels that it would cover.
-        const auto hides = [&](float fraction) {
-            const Rect box = box_at(fraction);
-            float area = 0;
-            for (const Rect& other : taken) {
-                const float wide =
-                    std::min(box.max.x, other.max.x) - std::max(box.min.x, other.min.x);
-                const float tall =
-                    std::min(box.max.y, other.max.y) - std::max(box.min.y, other.min.y);
-                area += std::max(wide, 0.0F) * std::max(tall, 0.0F);
-            }
-            return area;
-        };
-        // Avoid the middle if there is an icon.
         const bool sign = link.held || IsCut(link.a, link.b) || IsCut(link.b, link.a);
-        constexpr std::array kShares{0.38F, 0.62F, 0.3F, 0.7F, 0.24F, 0.76F, 0.5F, 0.45F, 0.55F};
-        const Rect box =
-            box_at(*std::min_element(kShares.begin(), kShares.end() - (sign ? 3 : 0),
-                                     [&](float a, float b) { return hides(a) < hides(b); }));
-        taken.push_back(box);
-        canvas_.FillRect(box, theme_.radius_small, theme_.stage);
-        canvas_.Text(box.center(), link.note, style);
+        for (const float fraction : {0.5F, 0.38F, 0.62F, 0.3F, 0.7F}) {
+            const Vec2 at = PointOn(lane, fraction);
+            if ((fraction != 0.5F || !sign) && placer_.TryAt({at - half, at + half}))
+                return Add(label, Rect{at - half, at + half});
+        }
+        Add(label, placer_.Near(PointOn(lane, 0.5F), half * 2, ring_.node_radius));
     }
 
     // Draws an arrowhead in the direction that is cut.
@@ -717,37 +709,38 @@ class Ring {
         canvas_.Polygon(std::array{tip, back + across, back - across}, theme_.alarm);
     }
 
-    void DrawPartition() {
-        if (view_.InLesson()) return;  // Lessons show only the cut links.
-        const std::vector<PartitionLine> lines = PartitionLines(home_, parts_);
-        if (lines.empty()) return;
-        Vec2 top = lines.front().points.front();
-        for (const PartitionLine& line : lines) {
+    void DrawBarriers() {
+        for (const PartitionLine& line : barriers_) {
             std::vector<Vec2> points = line.points;
             if (line.closed) points.push_back(points.front());
-            canvas_.Polyline(points, {theme_.alarm.WithAlpha(0.75F), theme_.line, 7 * theme_.scale,
-                                      5 * theme_.scale});
-            // The label goes at an end of an open line, or at the top of a closed one.
-            for (const Vec2 p : line.points) {
-                const bool end = p == line.points.front() || p == line.points.back();
-                if ((line.closed || end) && p.y < top.y) top = p;
-            }
+            canvas_.Polyline(points, {theme_.alarm.WithAlpha(0.13F), ring_.node_radius * 0.36F});
+            canvas_.Polyline(points, {theme_.alarm, theme_.thick});
         }
-        // Leave the space to the server names outside the discs.
-        if (ring_.detail == DetailLevel::kSmall) return;
-        const TextStyle style{theme_.alarm, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
-        const char* const name = view_.Say(_("partition"));
-        const Vec2 half{canvas_.MeasureText(name, style).x / 2 + theme_.space.small,
-                        style.size * 0.72F};
-        const Vec2 at{WithinWidth(top.x, half.x), std::max(top.y, home_.area.min.y + half.y)};
-        canvas_.FillRect({at - half, at + half}, half.y, theme_.alarm_soft);
-        canvas_.Text(at, name, style);
     }
 
-    [[nodiscard]] float WithinWidth(float x, float half) const {
-        const float left = home_.area.min.x + half;
-        return Clamp(x, left, std::max(home_.area.max.x - half, left));
+    void PlaceBarrierLabel() {
+        // In a large cluster, leave the space to the server names outside the discs.
+        if (barriers_.empty() || ring_.detail == DetailLevel::kSmall) return;
+        RingLabel label{
+            {{view_.Say(_("Partition", "a label on the dividing line")), true, theme_.alarm}},
+            {theme_.alarm, theme_.thin}};
+        // A group whose servers are not neighbors has several lines, which would suggest more
+        // groups.
+        const auto is_split = [&](const PartitionLine& line) {
+            return std::ranges::count(barriers_, line.part, &PartitionLine::part) > 1;
+        };
+        if (ring_.detail == DetailLevel::kFull && std::ranges::any_of(barriers_, is_split))
+            label.lines.push_back({GroupsText(view_, parts_)});
+        // Prefer the ends of a line, where no messages stop.
+        const std::vector<Vec2>& points = barriers_.front().points;
+        for (const Vec2 at : {points.back(), points.front(), points[points.size() / 2]}) {
+            if (const auto box = placer_.Near(at, SizeOf(label), ring_.node_radius * 0.7F))
+                return Add(label, box);
+        }
+        Add(label, placer_.Near(points[points.size() / 2], SizeOf(label)));
     }
+
+    // ---- Servers ----
 
     void DrawServers() {
         std::vector<ServerPlacement> places;
@@ -756,10 +749,8 @@ class Ring {
                               .radius = ring_.node_radius,
                               .detail = ring_.detail,
                               .outward = ring_.outward[slot],
-                              .named = ring_.detail != DetailLevel::kSmall,
-                              .caption_drop = slot % 2 == 1 ? ring_.caption_drop : 0});
+                              .named = ring_.detail != DetailLevel::kSmall});
         }
-        if (ring_.detail == DetailLevel::kFull) NarrowCaptions(places);
         if (ring_.detail == DetailLevel::kSmall) ChooseNames(places);
         for (Slot slot = 0; slot < places.size(); ++slot) {
             if (drag_.server != slot) DrawServer(view_, canvas_, servers_[slot], places[slot]);
@@ -770,52 +761,32 @@ class Ring {
         }
     }
 
-    // Limits caption widths so that neighbors at the same height do not touch.
-    void NarrowCaptions(std::vector<ServerPlacement>& places) const {
-        const float row = 2.6F * theme_.type.small;
-        for (ServerPlacement& one : places) {
-            for (const ServerPlacement& other : places) {
-                const float below = one.center.y + one.caption_drop;
-                if (&one == &other ||
-                    std::abs(below - (other.center.y + other.caption_drop)) > row) {
-                    continue;
-                }
-                const float apart = std::abs(one.center.x - other.center.x) - theme_.space.tight;
-                // Narrowing cannot help servers that overlap.
-                if (apart > 2 * one.radius) one.caption_width = std::min(one.caption_width, apart);
-            }
-            const float side =
-                std::min(one.center.x - ring_.area.min.x, ring_.area.max.x - one.center.x);
-            one.caption_width = std::min(one.caption_width, std::max(2 * side, 2 * one.radius));
-        }
-    }
-
     // In a large cluster, shows the names that fit, starting with the most relevant servers.
-    void ChooseNames(std::vector<ServerPlacement>& places) const {
+    void ChooseNames(std::vector<ServerPlacement>& places) {
         std::vector<Rect> taken;
         for (const Vec2 node : ring_.nodes) {
             taken.push_back(Rect{node, node}.Inset(-ring_.node_radius));
         }
-        const auto matters = [&](Slot slot) {
-            return Speaks(slot) || DisplayRoleOf(servers_[slot]) == DisplayRole::kCandidate ||
-                   IsViolating(view_.cluster, servers_[slot].id());
-        };
         for (const bool first : {true, false}) {
             for (Slot slot = 0; slot < places.size(); ++slot) {
-                if (matters(slot) != first) continue;
+                if (IsProminent(slot) != first) continue;
                 const Rect box = OuterNameRect(view_, canvas_, servers_[slot], places[slot]);
                 places[slot].named =
                     std::none_of(taken.begin(), taken.end(),
                                  [&](const Rect& other) { return other.Overlaps(box); });
-                if (places[slot].named) taken.push_back(box.Inset(-theme_.space.hair));
+                if (!places[slot].named) continue;
+                taken.push_back(box.Inset(-theme_.space.hair));
+                placer_.Reserve(box);
             }
         }
     }
 
-    // Returns half the height of a message's shape.
+    // ---- Messages ----
+
+    // Returns half the length of a message's marker.
     [[nodiscard]] float MessageSize() const {
-        return Clamp(ring_.node_radius * 0.25F, ring_.detail == DetailLevel::kSmall ? 3.0F : 6.0F,
-                     std::max(ring_.node_radius * 0.5F, 3.0F));
+        return std::max(ring_.node_radius * 0.2F,
+                        ring_.detail == DetailLevel::kSmall ? 3.5F : 6.0F);
     }
 
     [[nodiscard]] Lane LaneOf(const ShownMessage& one) const {
@@ -825,28 +796,123 @@ class Ring {
 
     [[nodiscard]] MessagePlacement PlaceOf(const ShownMessage& one) const {
         const Lane lane = LaneOf(one);
-        const Target target{TargetKind::kMessage, one.id, 0};
-        return {.at = PositionOn(lane, one.progress),
-                .along = DirectionOn(lane, one.progress),
-                .size = MessageSize(),
-                .detail = ring_.detail,
-                .selected = ui_.selected == target || view_.PointsAt(target),
-                .hovered = ui_.hovered == target,
-                .held = one.held,
-                .lost = one.lost};
+        Vec2 at = PositionOn(lane, one.progress);
+        if (one.cut) {
+            // The simulator drops the message when it is due. Until then it waits at the cut.
+            const float short_of =
+                1.6F * MessageSize() / std::max(Distance(lane.from, lane.to), 1.0F);
+            const Vec2 stop =
+                PointOn(lane, std::max(CutFraction(lane, barriers_) - short_of, 0.0F));
+            if (Distance(lane.from, at) > Distance(lane.from, stop)) at = stop;
+        }
+        return {at, DirectionOn(lane, one.progress), MessageSize(), one.held, one.lost};
+    }
+
+    // Returns the message that shows its fields, or null.
+    [[nodiscard]] const ShownMessage* DetailedMessage() const {
+        const auto find = [&](const auto& test) -> const ShownMessage* {
+            const auto found = std::ranges::find_if(shown_messages_, test);
+            return found == shown_messages_.end() ? nullptr : &*found;
+        };
+        for (const Target& target : {ui_.hovered, ui_.selected}) {
+            if (target.kind != TargetKind::kMessage) continue;
+            if (const auto* one =
+                    find([&](const auto& m) { return m.id == target.first && !m.gone; }))
+                return one;
+        }
+        if (const auto* one = find([&](const ShownMessage& m) { return IsPointedAt(m); }))
+            return one;
+        if (focus_ == nullptr) return nullptr;
+        const auto id = std::get<raft::sim::MessageEvent>(focus_->body).id;
+        return find([&](const ShownMessage& m) { return m.id == id; });
+    }
+
+    [[nodiscard]] bool IsPointedAt(const ShownMessage& one) const {
+        return !one.gone && view_.PointsAt({TargetKind::kMessage, one.id, 0});
+    }
+
+    // Draws the way that a message has come so far, to show its sender.
+    void DrawPath(const ShownMessage& one) {
+        Lane lane = LaneOf(one);
+        lane = {lane.from, PlaceOf(one).at, lane.bend * one.progress * one.progress};
+        const Slot from = SlotOf(view_.cluster, one.message->from);
+        if (lane.bend == 0 && from < servers_.size())
+            lane.from = lane.from - DirectionOn(LaneOf(one), 0) * (ring_.node_radius * 0.5F);
+        DrawLane(lane, {theme_.Term(HueOf(one.message->term)).rim, theme_.line * 1.7F});
+    }
+
+    // Draws every marker, and places labels in order of importance for as long as they fit.
+    void DrawMessages(const ShownMessage* detailed) {
+        constexpr std::size_t kLabelsMost = 20;
+        std::vector<std::pair<const ShownMessage*, MessagePlacement>> labeled;
+        // One label is enough for all heartbeats, and one for all messages that wait at a cut.
+        const ShownMessage* heartbeat = nullptr;
+        const ShownMessage* blocked = nullptr;
+        for (const ShownMessage& one : shown_messages_) {
+            if (drag_.message == one.id) continue;
+            const MessagePlacement position = PlaceOf(one);
+            const Rect box = Rect{position.at, position.at}.Inset(-position.size);
+            DrawMessage(canvas_, theme_, *one.message, position);
+            view_.AnchorAt(box, raft::TypeOf(*one.message), one.message->from, one.message->to);
+            if (IsPointedAt(one) || ui_.selected == Target{TargetKind::kMessage, one.id, 0})
+                DrawSelection(canvas_, theme_, box.Inset(-position.size * 0.5F));
+            if (heartbeat == nullptr && !one.gone && raft::IsHeartbeat(*one.message))
+                heartbeat = &one;
+            if (blocked == nullptr && one.cut && !one.gone && !IsRoutine(*one.message))
+                blocked = &one;
+            const bool wanted = !one.lost && (!one.cut || &one == blocked || &one == heartbeat) &&
+                                ring_.detail != DetailLevel::kSmall &&
+                                labeled.size() < kLabelsMost &&
+                                (!IsRoutine(*one.message) || &one == heartbeat);
+            if (&one != detailed && !wanted) continue;
+            labeled.emplace(&one == detailed ? labeled.begin() : labeled.end(), &one, position);
+            placer_.Reserve(box.Inset(position.size * 0.3F));
+        }
+        PlacedMessages& placed = view_.ViewState<PlacedMessages>();
+        PlacedMessages before = std::exchange(placed, {});
+        for (const auto& [one, position] : labeled)
+            placed[one->id] = PlaceMessageLabel(*one, position, one == detailed, before[one->id]);
+    }
+
+    PlacedMessage PlaceMessageLabel(const ShownMessage& one, const MessagePlacement& position,
+                                    bool detailed, const PlacedMessage& before) {
+        RingLabel label = MessageLabel(view_, *one.message, detailed);
+        const Vec2 size = SizeOf(label);
+        const Vec2 moved = position.at - before.at;
+        const auto follow = [&](const Rect& box) { return Rect{box.min + moved, box.max + moved}; };
+        const float gap = position.size + 3;
+        const auto distance = [&](const Rect& box) {
+            const Vec2 at = position.at;
+            return Distance(at,
+                            {Clamp(at.x, box.min.x, box.max.x), Clamp(at.y, box.min.y, box.max.y)});
+        };
+        std::optional<Rect> box = follow(detailed ? before.detailed : before.brief);
+        const bool same_size = Distance(box->max - box->min, size) < 1;
+        if (!same_size || distance(*box) > gap + 1 || !placer_.TryAt(*box))
+            box = placer_.Beside(position.at, gap, position.along * -1, size);
+        if (!box) box = placer_.Near(position.at, size, detailed ? 1e6F : 1.5F * ring_.node_radius);
+        if (box && distance(*box) > gap + 1)
+            canvas_.Line(position.at, box->center(), {theme_.ink_soft, theme_.thin});
+        Add(std::move(label), box);
+        // A hovered message keeps its brief label's place as a target, or the two would alternate.
+        if (detailed) return {position.at, follow(before.brief), box.value_or(Rect{})};
+        return {position.at, box.value_or(Rect{})};
     }
 
     // Draws the dragged message, marked if releasing it would drop it.
     void DrawPulled(const ShownMessage& one) {
         MessagePlacement position = PlaceOf(one);
-        canvas_.Line(position.at, drag_.at,
-                     {theme_.ink_soft, theme_.line, 4 * theme_.scale, 4 * theme_.scale});
+        canvas_.Line(position.at, drag_.at, {theme_.ink_soft, theme_.thin});
         position.at = drag_.at;
-        position.hovered = true;
         DrawMessage(canvas_, theme_, *one.message, position);
         if (!PulledOff()) return;
         DrawIcon(canvas_, Icon::kCross, drag_.at, position.size * 2.2F, theme_.alarm);
-        DrawDropHint(_("let go: drop it"));
+        DrawDropHint(_("Release to drop the message"));
+    }
+
+    [[nodiscard]] float WithinWidth(float x, float half) const {
+        const float left = home_.area.min.x + half;
+        return Clamp(x, left, std::max(home_.area.max.x - half, left));
     }
 
     // Draws a label beside the pointer that says what releasing would do.
@@ -870,170 +936,64 @@ class Ring {
     Canvas& canvas_;
     RingDrag& drag_;
     const std::vector<std::size_t> parts_;
+    const raft::sim::Event* const focus_;
     const std::vector<ShownMessage> shown_messages_;
     const RingLayout home_;  // The layout without the drag.
     RingLayout ring_;        // The layout with the dragged server under the pointer.
+    const std::vector<PartitionLine> barriers_;
+    const float font_;  // The font size of labels.
+    LabelPlacer placer_{ring_};
+    std::vector<std::pair<RingLabel, Rect>> labels_{};  // Placed, but not drawn yet.
+    std::vector<ClientLine> client_lines_{};
 };
-
-// Returns the number of messages in flight, and whether clock or delivery are manual.
-std::string RingStatus(const View& view) {
-    if (view.cluster.recorded()) return view.Say(_("a recording: only what the logs say"));
-    const raft::sim::ClusterOptions& options = view.cluster.options();
-    const auto by_hand = [&](raft::sim::DriveMode drive, const MsgId& words) {
-        return drive == raft::sim::DriveMode::kManual ? view.translator.Say(words) : std::string();
-    };
-    return view.translator.Count(view.cluster.network().size(), _("{n} message in flight"),
-                                 _("{n} messages in flight")) +
-           by_hand(options.clock, _(", clock by hand")) +
-           by_hand(options.delivery, _(", delivery by hand"));
-}
-
-// Draws the link that resets a custom arrangement.
-void DrawWayBack(const View& view, Canvas& canvas, const Rect& stage) {
-    const Theme& theme = view.theme;
-    const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
-    const char* const text = view.Say(_("back to a ring"));
-    const Vec2 at{stage.max.x - theme.space.medium - canvas.MeasureText(text, style).x,
-                  stage.min.y + 18 * theme.scale};
-    if (TextLink(view, "###as-ring", text, at, style).clicked) {
-        view.ui.arrangement = Arrangement::kRing;
-        view.ui.places.clear();
-    }
-    TooltipForLastItem(
-        view, view.Say(_("The servers stand where you put them; put them on a ring again")));
-}
-
-// Draws the current notice across the top of the stage.
-void DrawNotice(const View& view, Canvas& canvas, const Rect& stage) {
-    const Theme& theme = view.theme;
-    const Tone tone = view.app_state.notice.tone;
-    const std::string text = view.translator.Say(view.app_state.notice.text);
-    const bool plain = tone == Tone::kPlain || tone == Tone::kNotable;
-    const bool bad = tone == Tone::kBad;
-    const Color ink = plain ? theme.ink : bad ? theme.alarm : theme.good;
-    const Color fill = plain ? theme.raised : bad ? theme.alarm_soft : theme.good_soft;
-    const float margin = theme.space.medium;
-    const float width = stage.width() - 4 * margin;
-    const float tall = WrappedHeight(view, text, FontKind::kSemiBold, theme.type.small, width);
-    const float top = stage.min.y + theme.space.small;
-    const Rect box{{stage.min.x + margin, top},
-                   {stage.max.x - margin, top + tall + 2 * theme.space.tight}};
-    FramedRect(canvas, box, theme.radius, fill,
-               {plain ? theme.border : ink.WithAlpha(0.4F), theme.thin});
-    DrawWrappedText(view, box.min + Vec2{margin, theme.space.tight}, text, FontKind::kSemiBold,
-                    theme.type.small, ink, width);
-}
-
-// Returns the center y of the text line below the ring, kept inside a low stage.
-float BelowRing(const Theme& theme, const StageLayout& layout) {
-    return std::min(layout.ring.max.y + 15 * theme.scale,
-                    layout.stage.max.y - 0.6F * theme.type.small);
-}
-
-// Draws the last command below the ring, and the notice or the status line above it.
-void DrawRingWords(const View& view, Canvas& canvas, const StageLayout& layout) {
-    const Theme& theme = view.theme;
-    const Rect& stage = layout.stage;
-    const float margin = theme.space.medium;
-    const TextStyle soft{theme.ink_soft, theme.type.small};
-    if (!view.app_state.last_command.empty()) {
-        const char* const before = view.Say(_("you did: "));
-        Vec2 at{stage.min.x + margin, BelowRing(theme, layout)};
-        canvas.Text(at, before, soft);
-        at.x += canvas.MeasureText(before, soft).x;
-        DrawEllipsized(canvas, at, view.app_state.last_command,
-                       {theme.ink, theme.type.small, FontKind::kMono}, stage.center().x - at.x);
-    }
-    const bool told = view.app_state.notice.text == view.app_state.narration.text;
-    if (!view.app_state.notice.text.empty() && !told) return DrawNotice(view, canvas, stage);
-    const bool by_hand = view.ui.arrangement == Arrangement::kCustom;
-    DrawEllipsized(canvas, {stage.min.x + margin, stage.min.y + 18 * theme.scale}, RingStatus(view),
-                   soft, stage.width() * (by_hand ? 0.6F : 1) - 2 * margin);
-}
-
-// Draws the client requests at the upper right, the gray crown, and the link to the cluster menu.
-void DrawAroundRing(const View& view, Canvas& canvas, const RingLayout& ring,
-                    const StageLayout& layout) {
-    const Theme& theme = view.theme;
-    const Rect& stage = layout.stage;
-    const float margin = theme.space.medium;
-    if (view.app_state.notice.text.empty() || !view.controls) {
-        const bool by_hand = view.ui.arrangement == Arrangement::kCustom;
-        const float top = stage.min.y + (by_hand ? 30 : 9) * theme.scale;
-        std::vector<Rect> taken;
-        for (const Vec2 node : ring.nodes) {
-            taken.push_back(Rect{node, node}.Inset(-ring.node_radius * 1.5F));
-        }
-        DrawClientsAside(view, canvas,
-                         {{stage.center().x, top}, {stage.max.x - margin, layout.ring.max.y}},
-                         taken);
-    }
-    if (view.ui.presenting || view.ui.slide || view.cluster.recorded()) return;
-    DrawGreyCrown(view, {stage.min.x + margin, layout.ring.min.y});
-    const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
-    const char* const text = view.Say(_("change the cluster…"));
-    const Vec2 at{stage.max.x - margin - canvas.MeasureText(text, style).x,
-                  BelowRing(theme, layout)};
-    if (!TextLink(view, "###cluster", text, at, style).clicked) return;
-    view.ui.menu_target = {TargetKind::kRing, 0, 0};
-    view.ui.menu_at = at;
-    view.ui.menu_shown = false;
-}
 
 }  // namespace
 
-RingLayout RingOf(const View& view, const Rect& area) {
-    // On a projector, larger discs replace the captions.
-    const bool large = view.ui.theme == ThemeKind::kProjector &&
-                       view.ui.arrangement == Arrangement::kRing &&
-                       view.ui.stage_view == ViewById("ring");
+RingLayout RingOf(const View& view, const Rect& area, std::optional<Slot> dragged,
+                  Vec2 dragged_to) {
     const std::vector<std::size_t> parts = PartsOf(view.cluster);
-    RingLayout ring =
-        LayOutRing(area, view.cluster.servers().size(), view.theme.scale,
-                   {view.ui.arrangement, view.ui.places, parts, large || view.InLesson(), {}, {}});
-    if (large && !view.InLesson() && ring.detail == DetailLevel::kFull)
-        ring.detail = DetailLevel::kCompact;
-    return ring;
+    // A projector's larger scale would only cost detail, since the area stays the same.
+    const bool projector = view.ui.theme == ThemeKind::kProjector;
+    return LayOutRing(area, view.cluster.servers().size(),
+                      projector ? view.ui.scale : view.theme.scale,
+                      {view.InLesson() ? Arrangement::kRing : view.ui.arrangement, view.ui.places,
+                       parts, projector, dragged, dragged_to});
 }
 
 void DrawBugBanner(const View& view, Canvas& canvas, const Rect& room) {
-    Stamp(view, canvas).DrawIn(room);
+    constexpr float kTilt = 0.14F;  // In radians, counterclockwise.
+    const Theme& theme = view.theme;
+    const std::string bugs = InjectedBugs(view);
+    if (bugs.empty() || room.width() <= 0) return;
+    const std::string text = view.translator.Say(_("Bug injected: {bugs}"), {{"bugs", bugs}});
+    const float margin = theme.space.small;
+    TextStyle style{theme.stamp, theme.type.title, FontKind::kSemiBold, Align::kCenter};
+    const auto width = [&] { return canvas.MeasureText(text, style).x + 2 * margin; };
+    while (style.size > theme.type.tiny &&
+           (width() > room.width() || style.size * 1.3F > room.height()))
+        style.size = std::max(style.size - theme.scale, theme.type.tiny);
+    const std::string shown = Ellipsize(canvas, text, style, room.width() - 2 * margin);
+    const Vec2 half{canvas.MeasureText(shown, style).x / 2 + margin,
+                    std::min(style.size * 0.65F, room.height() / 2)};
+    const Vec2 at{room.max.x - half.x, room.center().y};
+    // Tilt it like a stamp, as far as the height allows.
+    const float rise = std::max(room.height() / 2 - half.y, 0.0F);
+    canvas.BeginRotation(at, -std::min(std::atan2(rise, half.x), kTilt) / (2 * kPi));
+    FramedRect(canvas, {at - half, at + half}, theme.radius_small, theme.stage.WithAlpha(0.9F),
+               {theme.stamp, theme.line});
+    canvas.Text(at, shown, style);
+    canvas.EndRotation();
 }
 
 void DrawRing(const View& view, const Rect& area) {
-    const Theme& theme = view.theme;
-    // The dock has no space for the legend.
-    const bool on_stage = view.ui.stage_view == ViewById("ring") && !view.InLesson();
-    StageLayout layout =
-        LayOutStage(area, view.ui.legend_open && on_stage && !view.cluster.recorded(), theme.scale);
-    if (view.InLesson()) {
-        layout.ring = layout.stage.Inset(theme.space.small);
-        // Leave space for the values below the lowest servers.
-        if (view.Shows(raft::sim::ScreenPart::kValues)) layout.ring.max.y -= 30 * theme.scale;
-    }
-    BeginPanel("###stage", layout.stage, theme.stage);
+    BeginPanel("###stage", area, view.theme.stage);
     ImguiCanvas canvas = WindowCanvas(view);
-    Ring ring(view, canvas, layout.ring);
+    Ring ring(view, canvas, area);
     if (view.InLesson()) view.ViewState<LessonLayout>().servers = ring.home().nodes;
-    if (view.ui.arrangement == Arrangement::kCustom && view.app_state.notice.text.empty()) {
-        DrawWayBack(view, canvas, layout.stage);
-    }
-    const bool figure = view.paper != nullptr;
-    if (on_stage && !figure) DrawAroundRing(view, canvas, ring.home(), layout);
-    InvisibleButtonAt("###ring", {{layout.stage.min.x, layout.ring.min.y},
-                                  {layout.stage.max.x, layout.ring.max.y}});
+    ring.PlaceCorners();
+    InvisibleButtonAt("###ring", area);
     ring.HandlePointer();
     ring.Draw();
-    if (!view.InLesson() && view.controls) DrawRingWords(view, canvas, layout);
-    if (on_stage) {
-        const float foot = layout.ring.max.y;
-        const float left = figure ? layout.stage.min.x : layout.stage.center().x;
-        Stamp(view, canvas)
-            .DrawOn(
-                ring.home(),
-                {{left, foot}, {layout.stage.max.x - theme.space.small, foot + 25 * theme.scale}});
-    }
-    if (layout.legend.height() > 0) DrawLegend(view, canvas, layout.legend);
     EndPanel();
 }
 

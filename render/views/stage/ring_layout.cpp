@@ -1,4 +1,4 @@
-// Positions servers in each of the four arrangements, as large as the area and their labels allow,
+// Positions servers in each of the four arrangements, as large as the area allows,
 // and computes link paths and partition outlines.
 #include "render/views/stage/ring_layout.h"
 
@@ -10,17 +10,10 @@ namespace render::views {
 
 namespace {
 
-// The space around a disc for its rings, timer and labels, in unscaled pixels.
-constexpr float kRingsAround = 14;
-constexpr float kNameAround = 26;
-constexpr float kCaptionWidth = 124;
-constexpr float kCaptionBelow = 46;
-constexpr float kCaptionGap = 12;
-constexpr float kCaptionRow = 36;  // A caption and the tally below it.
-constexpr float kCompactLeast = 17;
-// With at least this many servers, a ring that is too small is stretched into an ellipse.
-constexpr std::size_t kStretchFrom = 3;
-constexpr float kStretchMost = 4;
+// Disc radii in unscaled pixels: the least that holds three lines of text, and two.
+constexpr float kFullLeast = 26;
+constexpr float kCompactLeast = 16;
+constexpr float kNameAround = 24;  // The space for a name outside a smaller disc.
 // With more servers, curved links would be unreadable.
 constexpr std::size_t kBentMost = 16;
 
@@ -28,175 +21,135 @@ constexpr std::size_t kBentMost = 16;
 struct Group {
     std::vector<Vec2> points{};
     std::vector<Vec2> outward{};
-    Vec2 center{};
-    float radius = 0;
-    float node = 0;
-    float drop = 0;
+    float node = 0;  // The disc radius.
 };
 
-// A disc's radius at one detail level, and the space needed on each side of its center.
-struct Room {
-    float node = 0;
-    float beside = 0;
-    float above = 0;
-    float below = 0;
-};
-
-Room RoomFor(DetailLevel detail, float side) {
-    Room room;
-    if (detail == DetailLevel::kFull) {
-        room.node = Clamp(side * 0.08F, 30.0F, 56.0F);
-        room.beside = std::max(kCaptionWidth / 2, room.node * 1.45F);
-        room.above = room.node * 1.35F;
-        room.below = room.node * 1.35F + kCaptionBelow;
-        return room;
-    }
-    room.node = detail == DetailLevel::kCompact ? 28.0F : 15.0F;
-    const float around = detail == DetailLevel::kCompact ? kRingsAround : kNameAround;
-    room.beside = room.above = room.below = room.node + around;
-    return room;
+DetailLevel DetailFor(float node) {
+    return node >= kFullLeast      ? DetailLevel::kFull
+           : node >= kCompactLeast ? DetailLevel::kCompact
+                                   : DetailLevel::kSmall;
 }
 
-float LeastDistance(std::span<const Vec2> points) {
-    float least = 1e6F;
-    for (std::size_t i = 0; i < points.size(); ++i) {
-        for (std::size_t j = i + 1; j < points.size(); ++j) {
-            least = std::min(least, Distance(points[i], points[j]));
-        }
-    }
-    return least;
+// Returns the distance that a disc's center keeps from the edge of the area.
+float MarginFor(float node) {
+    return node * kTimerReach + (node < kCompactLeast ? kNameAround : 6);
 }
 
-// Sets the disc radius in `group`, and returns whether the points have enough space for `detail`.
-bool Fits(Group& group, DetailLevel detail, const Room& room, bool stretched) {
-    const float least = LeastDistance(group.points);
-    group.node = room.node;
-    if (detail == DetailLevel::kFull) {
-        if (group.points.size() < 2) return true;
-        if (!stretched) return least >= kCaptionWidth + kCaptionGap;
-        // Neighbors must be far enough apart either horizontally or vertically.
-        for (std::size_t i = 0; i < group.points.size(); ++i) {
-            const Vec2 apart = group.points[(i + 1) % group.points.size()] - group.points[i];
-            const bool clear = std::abs(apart.x) >= kCaptionWidth + kCaptionGap ||
-                               std::abs(apart.y) >= room.above + room.below + kCaptionGap;
-            if (!clear) return false;
-        }
-        return true;
-    }
-    group.node = std::min(room.node, least * (detail == DetailLevel::kCompact ? 0.32F : 0.36F));
-    return detail == DetailLevel::kSmall || group.node >= kCompactLeast;
+// Returns the largest disc radius for servers that are `apart` from each other in an area of
+// `size`. Discs leave half of that distance to messages, unless their text would become small.
+float RadiusFor(float apart, Vec2 size, bool large) {
+    const float factor = large ? 1.3F : 1;
+    const float readable = 40 * factor;
+    const float wanted = Clamp(std::min(size.x, size.y) * 0.102F * factor, readable, 2 * readable);
+    return std::min(wanted, std::max(apart * 0.26F * factor, std::min(apart * 0.37F, readable)));
 }
 
-// Places servers on the largest circle that fits. An odd number leaves six o'clock empty, and a
-// small number three o'clock, which allows a larger radius.
-Group Circle(Vec2 size, std::size_t servers, const Room& room) {
-    const auto count = static_cast<float>(std::max<std::size_t>(servers, 1));
-    const auto bottom_slot = std::floor(static_cast<float>(servers) / 2);
-    const float down = servers > 1 ? -std::cos(2 * kPi * bottom_slot / count) : 0;
-    const auto side_slot = std::round(count / 4);
-    const float across = servers > 2 ? std::sin(2 * kPi * side_slot / count) : 0.1F;
-    const float by_width = (size.x / 2 - room.beside) / across;
-    const float by_height = (size.y - room.above - room.below) / (1 + down);
-    Group group;
-    group.radius = servers > 1 ? std::max(std::min(by_width, by_height), 0.0F) : 0;
-    const float lift =
-        (room.above - room.below + (servers > 1 ? group.radius * (1 - down) : 0)) / 2;
-    group.center = size * 0.5F + Vec2{0, lift};
-    for (std::size_t i = 0; i < servers; ++i) {
-        const float angle = 2 * kPi * static_cast<float>(i) / count;
-        group.outward.push_back({std::sin(angle), -std::cos(angle)});
-        group.points.push_back(group.center + group.outward.back() * group.radius);
-    }
-    return group;
-}
-
-// Places servers at equal arc lengths on an ellipse that fills the area.
-Group Ellipse(Vec2 size, std::size_t servers, const Room& room) {
-    Group group;
-    Vec2 half{std::max(size.x / 2 - room.beside, 0.0F),
-              std::max((size.y - room.above - room.below) / 2, 0.0F)};
-    half.x = std::min(half.x, half.y * kStretchMost);
-    half.y = std::min(half.y, half.x * kStretchMost);
-    group.center = size * 0.5F + Vec2{0, (room.above - room.below) / 2};
-    group.radius = std::min(half.x, half.y);
-    const auto at = [&](float turn) {
-        return Vec2{std::sin(2 * kPi * turn) * half.x, -std::cos(2 * kPi * turn) * half.y};
+// Returns points at equal arc lengths on an ellipse that is `aspect` times as wide as it is high,
+// scaled so that they span [-1, 1] on both axes.
+std::vector<Vec2> EllipsePoints(std::size_t servers, float aspect) {
+    if (servers < 2) return std::vector<Vec2>(servers);
+    if (servers == 2)
+        return aspect >= 1 ? std::vector<Vec2>{{-1, 0}, {1, 0}}
+                           : std::vector<Vec2>{{0, -1}, {0, 1}};
+    constexpr std::size_t kSteps = 64;
+    const auto at = [&](float step) {
+        const float angle = 2 * kPi * step / kSteps;
+        return Vec2{std::sin(angle) * aspect, -std::cos(angle)};
     };
-    constexpr std::size_t kSteps = 360;
-    std::array<float, kSteps + 1> gone{};
+    std::array<float, kSteps + 1> length{};
     Vec2 before = at(0);
     for (std::size_t i = 1; i <= kSteps; ++i) {
-        const Vec2 here = at(static_cast<float>(i) / kSteps);
-        gone.at(i) = gone.at(i - 1) + Distance(before, here);
+        const Vec2 here = at(static_cast<float>(i));
+        length.at(i) = length.at(i - 1) + Distance(before, here);
         before = here;
     }
+    std::vector<Vec2> points;
+    Vec2 most{};
     std::size_t step = 0;
     for (std::size_t i = 0; i < servers; ++i) {
-        const float wish = gone.back() * static_cast<float>(i) / static_cast<float>(servers);
-        while (step + 1 < kSteps && gone.at(step + 1) < wish) ++step;
-        const float piece = std::max(gone.at(step + 1) - gone.at(step), 1e-3F);
-        const Vec2 p = at((static_cast<float>(step) + (wish - gone.at(step)) / piece) / kSteps);
-        const Vec2 out{p.x / std::max(half.x * half.x, 1.0F),
-                       p.y / std::max(half.y * half.y, 1.0F)};
-        const float length = std::max(Distance({}, out), 1e-6F);
-        group.points.push_back(group.center + p);
-        group.outward.push_back(out * (1 / length));
+        const float wanted = length.back() * static_cast<float>(i) / static_cast<float>(servers);
+        while (step + 1 < kSteps && length.at(step + 1) < wanted) ++step;
+        const float piece = length.at(step + 1) - length.at(step);
+        points.push_back(at(static_cast<float>(step) + (wanted - length.at(step)) / piece));
+        most = {std::max(most.x, points.back().x), std::max(most.y, points.back().y)};
+    }
+    for (Vec2& p : points) p = {p.x / most.x, 2 * (p.y + 1) / (most.y + 1) - 1};
+    return points;
+}
+
+// Places servers on an ellipse that fills the area, up to an aspect ratio of `stretch`.
+Group Ellipse(Vec2 size, std::size_t servers, bool large, float stretch) {
+    const auto half_for = [&](float node) {
+        const Vec2 half{std::max(size.x / 2 - MarginFor(node), 1.0F),
+                        std::max(size.y / 2 - MarginFor(node), 1.0F)};
+        return Vec2{std::min(half.x, half.y * stretch), std::min(half.y, half.x * stretch)};
+    };
+    const Vec2 typical = half_for(kFullLeast);
+    const std::vector<Vec2> unit = EllipsePoints(servers, typical.x / typical.y);
+    const auto fits = [&](float node) {
+        const Vec2 half = half_for(node);
+        float apart = 1e6F;
+        // In a flat ellipse with few servers, the closest two need not be neighbors.
+        const std::size_t compared = servers <= kBentMost ? servers / 2 : 1;
+        for (std::size_t i = 0; i < servers; ++i) {
+            for (std::size_t ahead = 1; ahead <= compared; ++ahead) {
+                const Vec2 step = unit[(i + ahead) % servers] - unit[i];
+                apart = std::min(apart, Distance({}, {step.x * half.x, step.y * half.y}));
+            }
+        }
+        return node <= RadiusFor(apart, size, large) &&
+               2 * MarginFor(node) < std::min(size.x, size.y);
+    };
+    // Bisect for the largest radius. The margin jumps at `kCompactLeast`, so search on one side.
+    Group group{.node = fits(kCompactLeast) ? kCompactLeast : 1};
+    float too_large = group.node == kCompactLeast ? 128 : kCompactLeast;
+    for (int i = 0; i < 9; ++i) {
+        const float node = (group.node + too_large) / 2;
+        (fits(node) ? group.node : too_large) = node;
+    }
+    const Vec2 half = half_for(group.node);
+    for (const Vec2 p : unit) {
+        group.points.push_back(size * 0.5F + Vec2{p.x * half.x, p.y * half.y});
+        const Vec2 out = servers > 1 ? Vec2{p.x * half.y, p.y * half.x} : Vec2{0, 1};
+        group.outward.push_back(out * (1 / Distance({}, out)));
     }
     return group;
 }
 
-bool TryRing(Vec2 size, std::size_t servers, DetailLevel detail, Group& group) {
-    const Room room = RoomFor(detail, std::min(size.x, size.y));
-    const bool stretch = servers >= kStretchFrom;
-    if (detail == DetailLevel::kFull || !stretch) {
-        group = Circle(size, servers, room);
-        if (Fits(group, detail, room, false)) return true;
-        if (!stretch) return false;
-    }
-    group = Ellipse(size, servers, room);
-    return Fits(group, detail, room, true);
+// A few servers stay close to a circle, unless the area is too low or too narrow for that.
+Group RingGroup(Vec2 size, std::size_t servers, bool large) {
+    constexpr float kStretchMost = 4;
+    const float stretch = std::min(1.1F + 0.12F * static_cast<float>(servers), kStretchMost);
+    const Group round = Ellipse(size, servers, large, stretch);
+    return round.node >= 1.4F * kFullLeast ? round : Ellipse(size, servers, large, kStretchMost);
 }
 
-// Places servers from left to right, wrapping into rows if there are too many.
-bool TryLine(Vec2 size, std::size_t servers, DetailLevel detail, Group& group) {
-    const Room room = RoomFor(detail, std::min(size.x, size.y));
+// Places servers from left to right, wrapping into rows if they would be too small.
+Group LineGroup(Vec2 size, std::size_t servers, bool large) {
     constexpr std::size_t kRowsMost = 9;
-    const std::size_t most = detail == DetailLevel::kFull ? 1 : std::min(kRowsMost, servers);
-    group = {};
-    for (std::size_t rows = 1; rows <= std::max<std::size_t>(most, 1); ++rows) {
+    Group group;
+    for (std::size_t rows = 1; rows <= std::min(kRowsMost, servers) && group.node < kFullLeast;
+         ++rows) {
         const std::size_t columns = (servers + rows - 1) / rows;
-        const Vec2 free{std::max(size.x - 2 * room.beside, 0.0F),
-                        std::max(size.y - room.above - room.below, 0.0F)};
-        const float across =
-            columns > 1 ? std::min(free.x / static_cast<float>(columns - 1), 190.0F) : 1e6F;
-        const float down =
-            rows > 1 ? std::min(free.y / static_cast<float>(rows - 1), 120.0F) : 1e6F;
-        const float node = std::min(room.node, std::min(across, down) * 0.33F);
+        const Vec2 cell{std::min((size.x - 12) / static_cast<float>(columns), 190.0F),
+                        std::min((size.y - 12) / static_cast<float>(rows), 190.0F)};
+        const float node = RadiusFor(std::min(cell.x, cell.y), size, large);
         if (node <= group.node) continue;
-        const float wide = columns > 1 ? across * static_cast<float>(columns - 1) : 0;
-        const float tall = rows > 1 ? down * static_cast<float>(rows - 1) : 0;
+        const Vec2 span{cell.x * static_cast<float>(columns - 1),
+                        cell.y * static_cast<float>(rows - 1)};
         // A single row sits low, leaving space above for the curved links.
-        const float fraction = rows > 1 ? 0.5F : 0.78F;
-        const Vec2 first{(size.x - wide) / 2, room.above + (free.y - tall) * fraction};
-        group = {};
-        group.node = node;
-        group.drop =
-            detail == DetailLevel::kFull && across < kCaptionWidth + kCaptionGap ? kCaptionRow : 0;
+        const float low = rows > 1 ? 0 : std::max(size.y / 2 - 3.4F * node, 0.0F);
+        const Vec2 first = (size - span) * 0.5F + Vec2{0, low};
+        group = {.node = node};
         for (std::size_t i = 0; i < servers; ++i) {
             const std::size_t row = i / columns;
-            group.points.push_back(first +
-                                   Vec2{columns > 1 ? across * static_cast<float>(i % columns) : 0,
-                                        rows > 1 ? down * static_cast<float>(row) : 0});
-            group.outward.push_back({0, rows > 1 ? 1.0F : -1.0F});
+            group.points.push_back(first + Vec2{cell.x * static_cast<float>(i % columns),
+                                                cell.y * static_cast<float>(row)});
+            group.outward.push_back({0, 1});
         }
     }
-    group.center = size * 0.5F;
-    if (detail == DetailLevel::kFull) return group.node >= room.node * 0.99F;
-    return detail == DetailLevel::kSmall || group.node >= kCompactLeast;
+    return group;
 }
-
-// From the most detailed to the least.
-constexpr std::array kDetails{DetailLevel::kFull, DetailLevel::kCompact, DetailLevel::kSmall};
 
 // Returns which servers are in the left site: S1's partition if there are two, else the first half.
 std::vector<bool> LeftSite(std::size_t servers, std::span<const std::size_t> parts) {
@@ -220,13 +173,8 @@ void PlaceSites(RingLayout& out, Vec2 size, std::size_t servers, float scale,
     const std::vector<bool> left = LeftSite(servers, layout_options.parts);
     const auto in_left = static_cast<std::size_t>(std::count(left.begin(), left.end(), true));
     const Vec2 half{size.x / 2 - kGap, size.y - kGap / 2};
-    std::array<Group, 2> groups{};
-    for (const DetailLevel detail : kDetails) {
-        out.detail = detail;
-        const bool first = TryRing(half, in_left, detail, groups[0]);
-        const bool second = TryRing(half, servers - in_left, detail, groups[1]);
-        if (first && second) break;
-    }
+    const std::array groups{RingGroup(half, in_left, layout_options.large),
+                            RingGroup(half, servers - in_left, layout_options.large)};
     out.node_radius =
         std::min(in_left > 0 ? groups[0].node : 1e6F, servers > in_left ? groups[1].node : 1e6F) *
         scale;
@@ -239,83 +187,56 @@ void PlaceSites(RingLayout& out, Vec2 size, std::size_t servers, float scale,
         out.nodes.push_back(out.area.min + (corner + group.points[at]) * scale);
         out.outward.push_back(group.outward[at]);
     }
-    out.radius = std::min(half.x, half.y) / 2 * scale;
     for (const float x : {kGap / 2, size.x / 2 + kGap / 2}) {
         const Vec2 corner = out.area.min + Vec2{x, kGap / 4} * scale;
         out.sites.push_back({corner, corner + half * scale});
     }
 }
 
-// Clamps a server's center so that its disc and caption stay inside the area.
-Vec2 Clamped(const RingLayout& ring, Vec2 p) {
-    const float side = ring.node_radius * 1.3F;
-    const float below = side + (ring.detail == DetailLevel::kFull ? ring.node_radius * 0.9F : 0);
-    return {Clamp(p.x, ring.area.min.x + side,
-                  std::max(ring.area.max.x - side, ring.area.min.x + side)),
-            Clamp(p.y, ring.area.min.y + side,
-                  std::max(ring.area.max.y - below, ring.area.min.y + side))};
+// Returns the nearest point to `p` that is at least `margin` inside the area.
+Vec2 Clamped(const RingLayout& ring, Vec2 p, float margin) {
+    const Rect room = ring.area.Inset(margin);
+    return {Clamp(p.x, room.min.x, room.max.x), Clamp(p.y, room.min.y, room.max.y)};
 }
 
-// Lays out the largest ring that fits, with at least a radius between neighboring discs.
-RingLayout LargeRing(const Rect& area, std::size_t servers) {
-    constexpr float kRim = 1.45F;  // The radius including the timer, relative to the disc.
-    const float apart = std::sin(kPi / static_cast<float>(std::max<std::size_t>(servers, 2)));
-    const float fraction = std::min(0.36F, 2 * apart / 3);
-    RingLayout out{.area = area, .center = area.center()};
-    out.radius = std::min(area.width(), area.height()) / 2 / (1 + kRim * fraction);
-    out.node_radius = out.radius * fraction;
-    // With an odd number, the ring extends less far down than up.
-    if (servers % 2 == 1 && servers > 1) {
-        const float down = std::cos(kPi / static_cast<float>(servers));
-        out.radius *=
-            2 / (1 + down) * (1 + kRim * fraction) / (1 + kRim * fraction * 2 / (1 + down));
-        out.center.y += out.radius * (1 - down) / 2;
-    }
-    for (std::size_t i = 0; i < servers; ++i) {
-        const float turn = 2 * kPi * static_cast<float>(i) / static_cast<float>(servers);
-        const Vec2 away{std::sin(turn), -std::cos(turn)};
-        out.nodes.push_back(servers == 1 ? area.center() : out.center + away * out.radius);
-        out.outward.push_back(away);
-    }
-    return out;
+Vec2 ClampedServer(const RingLayout& ring, Vec2 p) {
+    return Clamped(ring, p, ring.node_radius * kTimerReach);
 }
 
 }  // namespace
 
 RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
                       const RingOptions& layout_options) {
-    constexpr std::size_t kLargeMost = 9;
-    if (layout_options.large && servers <= kLargeMost) return LargeRing(area, servers);
     RingLayout out;
     out.area = area;
+    out.center = area.center();
     out.arrangement = layout_options.arrangement;
     const Vec2 size{area.width() / scale, area.height() / scale};
     if (layout_options.arrangement == Arrangement::kSites && servers > 1) {
-        out.center = area.center();
         PlaceSites(out, size, servers, scale, layout_options);
     } else {
         const bool line = layout_options.arrangement == Arrangement::kLine && servers > 1;
-        Group group;
-        out.detail = *std::find_if(kDetails.begin(), kDetails.end(), [&](DetailLevel detail) {
-            return (line ? TryLine : TryRing)(size, servers, detail, group);
-        });
-        out.center = area.min + group.center * scale;
-        out.radius = group.radius * scale;
+        Group group = (line ? LineGroup : RingGroup)(size, servers, layout_options.large);
         out.node_radius = group.node * scale;
-        out.caption_drop = group.drop * scale;
-        for (const Vec2 p : group.points) out.nodes.push_back(area.min + p * scale);
+        Vec2 sum{};
+        for (const Vec2 p : group.points) {
+            out.nodes.push_back(area.min + p * scale);
+            sum = sum + out.nodes.back();
+        }
+        if (servers > 0) out.center = sum * (1 / static_cast<float>(servers));
         out.outward = std::move(group.outward);
     }
+    out.detail = DetailFor(out.node_radius / scale);
     if (layout_options.arrangement == Arrangement::kCustom) {
         for (std::size_t i = 0; i < std::min(servers, layout_options.places.size()); ++i) {
             const Vec2 fraction = layout_options.places[i];
-            out.nodes[i] = Clamped(
+            out.nodes[i] = ClampedServer(
                 out, area.min + Vec2{fraction.x * area.width(), fraction.y * area.height()});
             out.outward[i] = {0, 1};
         }
     }
     if (layout_options.dragged && *layout_options.dragged < servers) {
-        out.nodes[*layout_options.dragged] = Clamped(out, layout_options.dragged_to);
+        out.nodes[*layout_options.dragged] = ClampedServer(out, layout_options.dragged_to);
     }
     // On a ring, no server lies between two others.
     const bool moved = layout_options.dragged || layout_options.arrangement != Arrangement::kRing;
@@ -327,7 +248,8 @@ std::vector<Vec2> ManualPositions(const RingLayout& ring, Slot moved, Vec2 to) {
     std::vector<Vec2> places;
     const Vec2 size{std::max(ring.area.width(), 1.0F), std::max(ring.area.height(), 1.0F)};
     for (Slot slot = 0; slot < ring.nodes.size(); ++slot) {
-        const Vec2 at = (slot == moved ? Clamped(ring, to) : ring.nodes[slot]) - ring.area.min;
+        const Vec2 at =
+            (slot == moved ? ClampedServer(ring, to) : ring.nodes[slot]) - ring.area.min;
         places.push_back({at.x / size.x, at.y / size.y});
     }
     return places;
@@ -349,20 +271,11 @@ Vec2 RightOf(const Lane& lane) {
 // Returns the position of a non-server endpoint: next to server `other`, away from the rest.
 Vec2 OutsideOf(const RingLayout& ring, Slot other) {
     if (other >= ring.nodes.size()) return ring.center;
-    const Vec2 outward = ring.outward[other];
-    // Go diagonally, so that the path hides neither the caption below nor the notice above.
-    const Vec2 aslant{outward.x - outward.y * 1.7F, outward.y + outward.x * 1.7F};
-    Vec2 at = ring.nodes[other] + aslant * (ring.node_radius * 1.5F);
-    if (ring.arrangement == Arrangement::kRing) return at;
-    // In other arrangements a server can be at the edge; mirror the point then.
-    const float margin = ring.node_radius * 0.4F;
-    if (at.x > ring.area.max.x - margin || at.x < ring.area.min.x + margin) {
-        at.x = 2 * ring.nodes[other].x - at.x;
-    }
-    if (at.y > ring.area.max.y - margin || at.y < ring.area.min.y + margin) {
-        at.y = 2 * ring.nodes[other].y - at.y;
-    }
-    return at;
+    // Go diagonally, since there is little space between a server and the edge of the area.
+    const Vec2 out = ring.outward[other];
+    const Vec2 aslant{out.x - out.y * 2, out.y + out.x * 2};
+    return Clamped(ring, ring.nodes[other] + aslant * (ring.node_radius * 1.5F),
+                   ring.node_radius * 0.4F);
 }
 
 Vec2 CenterOf(const RingLayout& ring, Slot slot, Slot other) {
@@ -428,13 +341,34 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
     const float length = Distance(link.from, link.to);
     if (length <= 0) return link;
     const Vec2 right = RightOf(link) * (ring.node_radius * kLaneShift);
-    // Trim at most a third at each end, so that the path keeps its direction on a small ring.
-    const float margin = std::min(ring.node_radius * 1.18F, length / 3) / length;
+    // Trim less than half at each end, so that the path keeps its direction on a small ring.
+    const float margin = std::min(ring.node_radius * 1.36F, length * 0.42F) / length;
     const float start = from < ring.nodes.size() ? margin : 0;
     const float end = to < ring.nodes.size() ? 1 - margin : 1;
     // A section of a parabola is a flatter parabola.
     const float left = end - start;
     return {PointOn(link, start) + right, PointOn(link, end) + right, link.bend * left * left};
+}
+
+Lane LaneAround(const RingLayout& ring, Vec2 from, Slot to) {
+    const float r = ring.node_radius;
+    const auto is_clear = [&](const Lane& lane) {
+        for (Slot other = 0; other < ring.nodes.size(); ++other) {
+            if (other != to && DistanceTo(lane, ring.nodes[other]) < r * 1.3F) return false;
+        }
+        return ring.area.Contains(PointOn(lane, 0.5F));
+    };
+    Lane lane{from, ring.nodes[to]};
+    for (const float bend :
+         {0.0F, 0.7F, -0.7F, 1.4F, -1.4F, 2.1F, -2.1F, 3.0F, -3.0F, 4.0F, -4.0F}) {
+        if (!is_clear({lane.from, lane.to, bend * r})) continue;
+        lane.bend = bend * r;
+        break;
+    }
+    // Stop at the timer. A section of a parabola is a flatter parabola.
+    float end = 1;
+    while (end > 0.1F && Distance(PointOn(lane, end), lane.to) < r * kTimerReach) end -= 0.01F;
+    return {from, PointOn(lane, end), lane.bend * end * end};
 }
 
 Vec2 PositionOn(const Lane& lane, float progress) {
@@ -467,30 +401,34 @@ bool Crosses(const Lane& lane, Vec2 from, Vec2 to) {
 
 namespace {
 
-constexpr std::size_t kCurvePoints = 33;
+constexpr std::size_t kCurvePoints = 25;
 
-// Returns the point just outside the ring between slot `i` and the next.
-Vec2 Gate(const RingLayout& ring, std::size_t i) {
-    const std::size_t count = ring.nodes.size();
-    const Vec2 a = ring.nodes[i];
-    const Vec2 b = ring.nodes[(i + 1) % count];
-    const float length = std::max(Distance(a, b), 1.0F);
-    const Vec2 outward{(b.y - a.y) / length, -(b.x - a.x) / length};
-    // Go as far out as an arc through both servers. A ring of two needs a line through its center.
-    const float arc = length / 2 * std::tan(kPi / (2 * static_cast<float>(count)));
-    return Lerp(a, b, 0.5F) + outward * (arc + ring.node_radius * 1.05F);
-}
-
-// Returns a curve between two gates, bent inwards to keep clear of the servers between them.
+// Returns a curve that enters the ring after slot `first` and leaves it after slot `second`. It
+// passes midway between neighbors, and bends inwards to keep clear of the servers that it encloses.
 std::vector<Vec2> BorderCurve(const RingLayout& ring, std::size_t first, std::size_t second) {
-    const Vec2 a = Gate(ring, first);
-    const Vec2 b = Gate(ring, second);
-    const Vec2 bend = Lerp(ring.center, Lerp(a, b, 0.5F), 0.25F);
-    std::vector<Vec2> points;
+    const auto gate = [&](std::size_t i) {
+        const Vec2 a = ring.nodes[i];
+        const Vec2 b = ring.nodes[(i + 1) % ring.nodes.size()];
+        const Vec2 middle = Lerp(a, b, 0.5F);
+        return Lane{middle, middle - RightOf({a, b}) * (ring.node_radius * 1.7F)};
+    };
+    const Lane a = gate(first);
+    const Lane b = gate(second);
+    // A cubic Bézier curve that continues both gates smoothly.
+    const auto control = [&](const Lane& end) {
+        const float depth = std::min(Distance(a.from, b.from) * 0.45F, ring.node_radius * 1.5F);
+        return end.from - DirectionOn(end, 0) * depth;
+    };
+    const std::array<Vec2, 4> p{a.from, control(a), control(b), b.from};
+    std::vector<Vec2> points{Clamped(ring, a.to, 1)};
     for (std::size_t i = 0; i < kCurvePoints; ++i) {
         const float t = static_cast<float>(i) / static_cast<float>(kCurvePoints - 1);
-        points.push_back(Lerp(Lerp(a, bend, t), Lerp(bend, b, t), t));
+        const Vec2 middle = Lerp(p[1], p[2], t);
+        const Vec2 point =
+            Lerp(Lerp(Lerp(p[0], p[1], t), middle, t), Lerp(middle, Lerp(p[2], p[3], t), t), t);
+        if (Distance(point, points.back()) > 0.5F) points.push_back(point);
     }
+    points.push_back(Clamped(ring, b.to, 1));
     return points;
 }
 
@@ -524,7 +462,7 @@ void AddCurves(const RingLayout& ring, std::span<const std::size_t> parts,
 
 void AddRound(const RingLayout& ring, Slot slot, std::vector<Vec2>& points) {
     constexpr int kRound = 24;
-    const float reach = ring.node_radius * (ring.detail == DetailLevel::kFull ? 1.75F : 1.6F);
+    const float reach = ring.node_radius * 1.6F;
     for (int i = 0; i < kRound; ++i) {
         const float angle = 2 * kPi * static_cast<float>(i) / kRound;
         points.push_back(ring.nodes[slot] + Vec2{std::cos(angle), std::sin(angle)} * reach);
@@ -631,6 +569,21 @@ std::vector<PartitionLine> PartitionLines(const RingLayout& ring,
         AddOutlines(ring, parts, lines);
     }
     return lines;
+}
+
+float CutFraction(const Lane& lane, std::span<const PartitionLine> lines) {
+    float first = 2;
+    for (const PartitionLine& line : lines) {
+        const std::size_t count = line.points.size();
+        for (std::size_t i = 0; i + (line.closed ? 0 : 1) < count; ++i) {
+            const Vec2 a = line.points[i];
+            const Vec2 b = line.points[(i + 1) % count];
+            if (!SegmentsCross(lane.from, lane.to, a, b)) continue;
+            const float before = Turn(a, b, lane.from);
+            first = std::min(first, before / (before - Turn(a, b, lane.to)));
+        }
+    }
+    return first <= 1 ? first : 0.5F;
 }
 
 std::size_t PartAt(const RingLayout& ring, std::span<const std::size_t> parts, Vec2 p) {

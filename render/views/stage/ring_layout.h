@@ -15,13 +15,11 @@ namespace render::views {
 // The positions and common size of all servers in the ring view, in screen coordinates.
 struct RingLayout {
     Rect area{};
-    Vec2 center{};
-    float radius = 0;  // The ring's radius; the shorter one if it is an ellipse.
+    Vec2 center{};  // The mean of the servers' positions on a ring, else the area's center.
     float node_radius = 0;
     DetailLevel detail = DetailLevel::kFull;
     std::vector<Vec2> nodes{};    // Centers by slot. On a ring, clockwise from S1 at the top.
     std::vector<Vec2> outward{};  // By slot: a unit vector pointing away from the others.
-    float caption_drop = 0;       // Downward offset of every second caption, to avoid overlap.
     Arrangement arrangement = Arrangement::kRing;
     bool bent = false;          // Links curve around servers in their way.
     std::vector<Rect> sites{};  // The backgrounds of the two sites, if so arranged.
@@ -31,7 +29,7 @@ struct RingOptions {
     Arrangement arrangement = Arrangement::kRing;
     std::span<const Vec2> places{};        // For `kCustom`: fractions of the area, by slot.
     std::span<const std::size_t> parts{};  // Partition ids by slot; two become the two sites.
-    bool large = false;                    // Use a ring of the largest discs, without captions.
+    bool large = false;                    // Prefer larger discs, for a projector.
     std::optional<Slot> dragged{};         // This server is placed at `dragged_to`.
     Vec2 dragged_to{};
 };
@@ -39,8 +37,10 @@ struct RingOptions {
 // Positions `servers` servers in `area`, at the highest detail level that fits.
 [[nodiscard]] RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
                                     const RingOptions& layout_options = {});
-// Returns the layout of the view's cluster in the current arrangement, ignoring any drag.
-[[nodiscard]] RingLayout RingOf(const View& view, const Rect& area);
+// Returns the layout of the view's cluster in the current arrangement. The last two
+// arguments are those of `RingOptions`.
+[[nodiscard]] RingLayout RingOf(const View& view, const Rect& area,
+                                std::optional<Slot> dragged = {}, Vec2 dragged_to = {});
 
 // Returns `RingOptions::places` that keep every server where it is, except `moved`, which goes to
 // `to`.
@@ -70,6 +70,9 @@ using LanePoints = std::array<Vec2, 17>;
 // messages pass each other. `kOutside` is a point beyond the servers.
 [[nodiscard]] Lane LaneOf(const RingLayout& ring, Slot from, Slot to);
 
+// Returns a path from `from` to the rim of server `to` that curves around the other servers.
+[[nodiscard]] Lane LaneAround(const RingLayout& ring, Vec2 from, Slot to);
+
 // Returns a message's position at `progress`, in [0, 1]. The motion eases in and out but is
 // monotonic, so messages on a lane keep their order.
 [[nodiscard]] Vec2 PositionOn(const Lane& lane, float progress);
@@ -91,6 +94,10 @@ struct PartitionLine {
 // `parts` holds each slot's partition id. Returns no lines if it is empty or all ids are equal.
 [[nodiscard]] std::vector<PartitionLine> PartitionLines(const RingLayout& ring,
                                                         std::span<const std::size_t> parts);
+
+// Returns the fraction of `lane`, in [0, 1], at which it first meets one of `lines`; 0.5 if it
+// meets none.
+[[nodiscard]] float CutFraction(const Lane& lane, std::span<const PartitionLine> lines);
 
 // Returns the id of the partition whose region contains `p`. REQUIRES: the network is partitioned.
 [[nodiscard]] std::size_t PartAt(const RingLayout& ring, std::span<const std::size_t> parts,

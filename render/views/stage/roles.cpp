@@ -294,15 +294,10 @@ class RoleMachine {
             ->rect;
     }
 
-    // As on the ring, the outline shows the role, so that color is not the only cue.
+    // The leader's box has the strongest outline.
     void DrawBorder(DisplayRole role, const Rect& rect) {
         Stroke stroke{theme_.ink_soft, theme_.line};
         if (role == DisplayRole::kLeader) stroke.width = theme_.thick;
-        if (role == DisplayRole::kCandidate) {
-            stroke = {theme_.ink_soft, theme_.line * 1.4F, Px(6), Px(4)};
-        }
-        if (role == DisplayRole::kPreCandidate)
-            stroke = {theme_.ink_soft, theme_.line, Px(2), Px(3)};
         if (role == DisplayRole::kDown || role == DisplayRole::kLearner) {
             stroke = {theme_.border, theme_.line};
         }

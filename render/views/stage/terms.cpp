@@ -486,9 +486,7 @@ class TermStrip {
             DrawElection(canvas_, theme_, {body.min, {elected, body.max.y}}, hue);
             if (led) canvas_.FillRect({{elected, body.min.y}, body.max}, 0, hue.fill);
         }
-        const bool dashed = !led && !before && !block.merged();
-        Stroke rim{before ? theme_.border : hue.rim, theme_.thin, dashed ? Px(4) : 0,
-                   dashed ? Px(3) : 0};
+        Stroke rim{before ? theme_.border : hue.rim, theme_.thin};
         if (looks_.hovered == term) {
             rim.color = theme_.accent;
             rim.width = theme_.line * 1.4F;
@@ -601,7 +599,7 @@ class TermStrip {
         pieces.push_back(piece);
     }
 
-    // Thick for a leader, dashed for a candidate, and faint while the server is down.
+    // Thick for a leader, hatched for a candidate, and faint while the server is down.
     void DrawPiece(Canvas& canvas, const Piece& piece, float y, bool new_term) const {
         const float from = std::max(XOf(piece.from), strip_.min.x);
         const float to = XOf(piece.to);
@@ -614,12 +612,13 @@ class TermStrip {
                 break;
             case StateBand::State::kCandidate:
             case StateBand::State::kPreCandidate:
-                canvas.Line({from, y}, {to, y}, {rim, theme_.thick, Px(4), Px(3)});
+                Hatch(canvas, {{from, y - Px(3.5F)}, {to, y + Px(3.5F)}}, Px(4),
+                      {rim, theme_.line});
                 break;
             case StateBand::State::kUnknown:
                 return DrawUnknownInterval(canvas, theme_, from, to, y);
             case StateBand::State::kDown:
-                canvas.Line({from, y}, {to, y}, {theme_.ink_soft, theme_.thin, Px(2), Px(4)});
+                canvas.Line({from, y}, {to, y}, {theme_.ink_soft.WithAlpha(0.3F), theme_.thin});
                 return;
             default:
                 canvas.Line({from, y}, {to, y}, {rim, theme_.line * 1.4F});
