@@ -53,8 +53,6 @@ constexpr auto kColors = std::to_array<ColorRow>({
     {&Theme::alarm, {0xC4262B, 0xFF7372, 0xB00010}},
     {&Theme::alarm_soft, {0xFDEBEA, 0x3A1A1F, 0xFFE3E1}},
     {&Theme::stamp, {0xB3141B, 0xFF6160, 0xA0000E}},
-    {&Theme::caption_fill, {0x1F2A36, 0x263853, 0x000000}},
-    {&Theme::caption_ink, {0xFFFFFF, 0xFFFFFF, 0xFFFFFF}},
     {&Theme::trail, {0x0B69CC, 0x5AA8FF, 0x0047AB}},
     {&Theme::request, {0xA228B5, 0xF6BDFF, 0x8B17AE}},
     {&Theme::request_soft, {0xF9EAFB, 0x33203A, 0xFAEAFC}},

@@ -86,9 +86,7 @@ struct Theme {
     Color alarm_soft{};
     Color stamp{};  // The banner shown on screen and in exports while a bug is injected.
 
-    // For presentations: the large caption below the stage, and the pointer trail.
-    Color caption_fill{};
-    Color caption_ink{};
+    // The pointer trail in presentations.
     Color trail{};
 
     // The three kinds of server input: a text and outline color, and a matching fill.

@@ -68,7 +68,6 @@ std::vector<Pair> TextPairs(const Theme& t) {
         {t.alarm, t.alarm_soft},
         {t.tooltip_ink, t.tooltip_fill},
         {t.tooltip_soft, t.tooltip_fill},
-        {t.caption_ink, t.caption_fill},
         {t.request, t.request_soft},
         {t.message_in, t.message_in_soft},
         {t.tick, t.tick_soft},
@@ -101,8 +100,6 @@ std::vector<Color> NonAlarmColors(const Theme& t) {
             t.accent_border,
             t.good,
             t.good_soft,
-            t.caption_fill,
-            t.caption_ink,
             t.trail,
             t.request,
             t.request_soft,
@@ -183,7 +180,6 @@ TEST_CASE("theme: the projector's ink is readable from afar") {
     for (const TermHue& term : AllTerms(theme)) {
         CHECK(Contrast(theme.ink_on_term, term.fill) >= kReadableFromAfar);
     }
-    CHECK(Contrast(theme.caption_ink, theme.caption_fill) >= kReadableFromAfar);
     CHECK(Contrast(theme.accent, theme.panel) >= kReadableFromAfar);
     CHECK(Contrast(theme.alarm, theme.panel) >= kReadableFromAfar);
     CHECK(Contrast(theme.good, theme.good_soft) >= kReadableFromAfar);
