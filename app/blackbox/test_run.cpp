@@ -20,7 +20,7 @@ constexpr int kSteadyMs = 400;  // Longer than any election timeout.
 constexpr std::size_t kPostedMax = 20'000;
 constexpr std::size_t kRunBytesMax = 30'000'000;
 
-constexpr MsgId kAppliedWrongly = _("Wrongly applied");
+constexpr MsgId kAppliedWrongly = _("Invalid apply");
 constexpr MsgId kSnapshotWrong = _("Wrong snapshot");
 
 }  // namespace
@@ -233,7 +233,7 @@ void TestRun::FailWithoutLeader(std::size_t first_turn) {
                "majority, including its own, and otherwise retries after a new random timeout "
                "(§5.2)"));
     } else {
-        Fail(kKind, _("No steady leader"),
+        Fail(kKind, _("No stable leader"),
              _("in 5 seconds without faults, no leader was followed by all servers for 400 ms; its "
                "heartbeats must make them followers and reset their election timers (§5.2)"));
     }
@@ -250,7 +250,7 @@ void TestRun::Ask(ServerTurn begun) {
     turn.before = turn.after = server.state;
     if (const LocalizedText problem = Read(turn); !problem.empty()) {
         pool_->end(turn.server);  // The rest of the response may still be in the pipe.
-        return Fail(TestFailure::Kind::kProgram, _("No valid answer"),
+        return Fail(TestFailure::Kind::kProgram, _("No valid reply"),
                     FormatText(_("at {server}, {problem}"),
                                {{"server", PrintServer(turn.server)}, {"problem", problem}}));
     }

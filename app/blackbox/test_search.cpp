@@ -274,13 +274,12 @@ TestFinding CheckRepeatable(const ServerPool& pool, TestRun failed) {
         });
     if (one == failed.turns().end() || other == again.turns().end())
         return {std::move(failed), steps};
-    LocalizedText differs =
-        FormatText(_("After the same inputs, {server} answered {input}\n  once with {one}\n "
-                     " then with {other}"),
-                   {{"server", raft::PrintServer(one->server)},
-                    {"input", LocalizedText(one->input)},
-                    {"one", LocalizedText(one->answer.line)},
-                    {"other", LocalizedText(other->answer.line)}});
+    LocalizedText differs = FormatText(_("After the same inputs, {server} replied to {input}\n  "
+                                         "once with {one}\n  then with {other}"),
+                                       {{"server", raft::PrintServer(one->server)},
+                                        {"input", LocalizedText(one->input)},
+                                        {"one", LocalizedText(one->answer.line)},
+                                        {"other", LocalizedText(other->answer.line)}});
     return {std::move(failed), steps, std::move(differs)};
 }
 

@@ -170,7 +170,7 @@ void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& wa
         Print(text.In(options.language) + "\n");
     };
     say(raft::FormatText(
-        options.sought.empty() ? _("Is a violation reachable?") : _("Can this happen: {what}?"),
+        options.sought.empty() ? _("Is a violation reachable?") : _("Is this reachable: {what}?"),
         {{"what", options.sought}}));
     say(check_job.Headline());
     for (const std::string& line : check_job.ScopeNotes(options.language)) Print(line + "\n");

@@ -379,7 +379,7 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
     // Times that are named by events can be compared only after the run.
     if (flags.from && flags.to && flags.from->is_absolute() && flags.to->is_absolute() &&
         flags.to->offset <= flags.from->offset) {
-        return Error{_("--to has to be later than --from")};
+        return Error{_("--to must be later than --from")};
     }
     auto error = CheckFlagsApply(args, figure, video);
     if (error) return *error;

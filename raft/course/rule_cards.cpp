@@ -64,7 +64,7 @@ constexpr RuleCard kRuleCards[] = {
     {"progress", "7", "That completes the log repair", "logs", "§5.3, Fig. 2",
      _("nextIndex and matchIndex"),
      _("nextIndex is the leader's guess of what to send next. Only matchIndex, which the follower "
-       "has acknowledged, counts towards a commit."),
+       "has acknowledged, counts toward a commit."),
      _("A wrong nextIndex costs messages, but never safety. If it is too high, the consistency "
        "check fails and the leader decrements it. If it is too low, the follower receives entries "
        "that it already has, and its reply corrects the guess."),
@@ -166,7 +166,7 @@ constexpr RuleCard kRuleCards[] = {
        "itself in the majority of C_new."),
      _("Suppose that it stepped down as soon as it appended C_new. In a cluster of two, the other "
        "server would still need its vote, and would be rejected for having an older log. The "
-       "removed server would either win and step down for ever, or, if it may not campaign, nobody "
+       "removed server would either win and step down forever, or, if it may not campaign, nobody "
        "could win. No data is lost, but the cluster makes no progress."),
      &practice::LeavingPuzzle},
     {"disruption", "23", "S1 steps down, because", "ring", "§6; dissertation §9.6",

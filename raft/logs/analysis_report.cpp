@@ -302,7 +302,7 @@ LocalizedText AnalysisReporter::DescribeServer(NodeId id) const {
                       : clock.ahead == 0 ? _("{who}; its clock agrees ({sure})")
                       : clock.ahead > 0  ? _("{who}; its clock is {by} s ahead ({sure})")
                                          : _("{who}; its clock is {by} s behind ({sure})");
-    const MsgId sure = clock.basis == ClockOffset::Basis::kProved ? _("proved to within {doubt}")
+    const MsgId sure = clock.basis == ClockOffset::Basis::kProved ? _("proven to within {doubt}")
                        : clock.basis == ClockOffset::Basis::kEstimated
                            ? _("estimated to within {doubt}")
                            : _("or more");

@@ -368,7 +368,7 @@ std::vector<ActionSpec> AppearanceActions() {
                       view.ui.language = raft::sim::NextLanguage(view.ui.language);
                   })),
         Switch(_("Classroom names"),
-               _("Name the servers after pupils, and call the leader the class monitor."),
+               _("Name the servers after students, and call the leader the class monitor."),
                &UiState::class_names),
         Switch(_("Auto-advance"), _("Continue a lesson or scenario after a pause for reading."),
                &UiState::auto_advance),

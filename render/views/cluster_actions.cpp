@@ -169,7 +169,7 @@ std::vector<ActionSpec> ActionBarRows() {
          .why_not = [](const View& view) { return WhyNoRequest(view, false); },
          .name = Action::kPropose},
         {.title = _("Read a value"),
-         .about = _("A client reads x. The read mode is under More, Protocol and client options."),
+         .about = _("A client reads x. Set the read mode in More > Protocol and client options."),
          .chords = {ImGuiKey_R},
          .does =
              [](const View& view) {
@@ -193,7 +193,7 @@ std::vector<ActionSpec> ActionBarRows() {
              },
          .name = Action::kPartition},
         {.title = _("Heal the network"),
-         .about = _("Ends every partition by restoring all cut links."),
+         .about = _("End every partition by restoring all cut links."),
          .chords = {ImGuiKey_H},
          .does = [](const View& view) { view.Do(sim::Heal{}); },
          .why_not = [](const View& view) { return WhyNoHeal(view.cluster); },

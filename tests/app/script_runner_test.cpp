@@ -82,7 +82,7 @@ TEST_CASE("script runner: a failure reports its line and the actual state") {
           "line 1: \"S1 term 9\" did not become true within 50ms: S1 is in term 0");
     CHECK(ProblemOf("at 5ms restart S1\nrun 10ms\n") ==
           "line 2: \"at 5ms restart S1\": S1 is running; crash it first");
-    CHECK(ProblemOf("set clock manual\nstep\n") == "line 2: nothing is left to happen");
+    CHECK(ProblemOf("set clock manual\nstep\n") == "line 2: no more events are scheduled");
     CHECK(ProblemOf("run 10ms\n").empty());
 }
 

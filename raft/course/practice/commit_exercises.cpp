@@ -591,8 +591,8 @@ std::optional<ScriptDraft> AskWhoMustAgree(Rng& rng, ExerciseParams params) {
     Reach(draft, change, rng.Pick(enough));
     if (Contains(change.next, change.leader)) return draft;
     draft.Do("focus {L}", args)
-        .Do(SayScriptLine(_("{L} is not in the new configuration, so it does not count towards "
-                            "that majority.")),
+        .Do(SayScriptLine(_(
+                "{L} is not in the new configuration, so it does not count toward that majority.")),
             args);
     return draft;
 }

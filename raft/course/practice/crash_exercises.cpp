@@ -429,7 +429,7 @@ std::optional<ScriptDraft> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
                       _("{W} acknowledged a client's write of x = {v}. Then {N} became leader.")),
             args)
         .Do(AskScriptLine(_("Each server answers a read of x from its own state machine. Which "
-                            "return a stale value? Select all that apply.")));
+                            "servers return a stale value? Select all that apply.")));
     WriteChoicesOfSets(draft, rng, parts);
     Ask(draft, MostTempting(draft, old), done);
     draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = old})}})

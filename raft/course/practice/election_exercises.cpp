@@ -114,10 +114,10 @@ void SayWhoWins(ScriptDraft& draft, const std::vector<ServerChoice>& attempts, N
                                                       : _("{others} could also win, because its "
                                                           "log is at least as up-to-date."))
                     : SayScriptLine(others.size() > 1
-                                        ? _("{others} could also win, because their logs are as "
-                                            "up-to-date as those of a majority.")
-                                        : _("{others} could also win, because its log is as "
-                                            "up-to-date as those of a majority.")),
+                                        ? _("{others} could also win, because their logs are at "
+                                            "least as up-to-date as those of a majority.")
+                                        : _("{others} could also win, because its log is at least "
+                                            "as up-to-date as those of a majority.")),
                 args);
     }
     draft.Do("focus log {W} {w} log {L} {l}", args)

@@ -438,7 +438,7 @@ std::string RuleTracer::CountValues(const VoteCounted& event) const {
     }
     if (event.granted_by != 0) text += ": " + MaskText(event.granted_by);
     if (event.granted) return text;
-    return JoinValues(text, Text(_("{voter} voted no"), {{"voter", PrintServer(event.voter)}}));
+    return JoinValues(text, Text(_("{voter} rejected"), {{"voter", PrintServer(event.voter)}}));
 }
 
 void RuleTracer::operator()(const VoteCounted& event) {

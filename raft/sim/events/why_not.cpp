@@ -131,7 +131,7 @@ MsgId QuestionAbout(const Goal& goal) {
         case Goal::Kind::kAnswered:
             return _("Why has {client}'s request not succeeded?");
         case Goal::Kind::kMember:
-            return _("Why is {a} not a voting member?");
+            return _("Why is {a} not a voter?");
     }
     RAFT_CHECK(false);
 }

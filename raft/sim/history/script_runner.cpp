@@ -275,7 +275,7 @@ bool ScriptRunner::PassSteps(History& history, Micros limit) {
         }
         if (due && limit <= history.now()) return false;
         if (PassStep(history, steps)) continue;
-        Fail(history, state.current_line(), _("nothing is left to happen"));
+        Fail(history, state.current_line(), _("no more events are scheduled"));
         return true;
     }
     return true;

@@ -131,21 +131,20 @@ Steps ReadSteps(TokenReader& reader) {
 }
 
 inline constexpr MsgId kConditionParts = _(
-    "CONDITION: leader, leader S1, no leader, S1 follower|precandidate|candidate|leader|learner|\n"
-    "crashed, term N, S1 term N, S1 commit N, S1 applied N, commit N (on every live member),\n"
-    "S2 voted S1, S2 timer TIME (it runs at least that long), S1 next S2 4, S1 match S2 3 (a "
-    "leader's\n"
-    "nextIndex and matchIndex), log S3 [1 3], S3 holds 2:x=2, leader holds 2:x=2, leaders N,\n"
-    "running N, idle (nothing in flight), answered (a client was told that its command is done;\n"
-    "a session that opens by itself does not count),\n"
-    "waiting TIME (a client has waited that long), sent TYPE [S1 [S2]], delivered TYPE [S1 [S2]],\n"
-    "violation [\"NAME\"]; not CONDITION; CONDITION and CONDITION. NAME is Election Safety, "
-    "Leader\n"
-    "Append-Only, Log Matching, Leader Completeness, State Machine Safety, Linearizability, or\n"
-    "Liveness (a standstill); without one any but the last is meant.");
+    "CONDITION: leader, leader S1, no leader, S1 "
+    "follower|precandidate|candidate|leader|learner|\ncrashed, term N, S1 term N, S1 commit N, S1 "
+    "applied N, commit N (on every running member),\nS2 voted S1, S2 timer TIME (at least TIME is "
+    "left), S1 next S2 4, S1 match S2 3 (a leader's\nnextIndex and matchIndex), log S3 [1 3], S3 "
+    "holds 2:x=2, leader holds 2:x=2, leaders N,\nrunning N, idle (no message in flight), answered "
+    "(a client's command was acknowledged;\nautomatic session registration does not "
+    "count),\nwaiting TIME (a client has waited that long), sent TYPE [S1 [S2]], delivered TYPE "
+    "[S1 [S2]],\nviolation [\"NAME\"]; not CONDITION; CONDITION and CONDITION. NAME is Election "
+    "Safety, Leader\nAppend-Only, Log Matching, Leader Completeness, State Machine Safety, "
+    "Linearizability, or\nLiveness (a stall). Without NAME, any property except Liveness matches.");
 
 inline constexpr MsgId kStepParts =
-    _("stage is one stage inside one server; message one that arrives; role, commit and term a\n"
-      "server's change of them; violation a broken property or a standstill.");
+    _("stage: one processing stage of one server. message: a message arrives. role, commit, "
+      "term:\na server's role, commitIndex or term changes. violation: a property is violated, or "
+      "a stall occurs.");
 
 }  // namespace raft::sim

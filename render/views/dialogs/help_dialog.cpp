@@ -75,7 +75,7 @@ constexpr auto kGlossary = std::to_array<GlossaryEntry>({
        "increments its term."),
      "§9.6"},
     {_("learner"),
-     _("A server that receives the log, but does not vote or count towards a majority."), "§4.2.1"},
+     _("A server that receives the log, but does not vote or count toward a majority."), "§4.2.1"},
     {_("RequestVote"),
      _("The RPC with which a candidate asks for a vote. A server grants one vote per term, and "
        "only to a candidate whose log is at least as up-to-date as its own."),
