@@ -162,6 +162,7 @@ class Session {
 
     // Scripts that wait to be opened. `Begin` discards them.
     struct Files {
+        // Why a script loaded only partly, until the user decides whether to open `good_part`.
         std::optional<LoadFailure> damaged{};
         std::optional<LoadedScript> good_part{};
         std::optional<LoadedScript> renewed{};   // New file contents whose reload was deferred.

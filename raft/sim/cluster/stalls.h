@@ -92,6 +92,8 @@ class StallDetector {
     bool LastsTooLong(const Simulation& sim, Micros since, Micros grace_period);
     void CheckNoLeader(Simulation& sim, Micros grace_period);
     void CheckCommitHeldBack(Simulation& sim);
+    // Reports a stall if a request or membership change waits, and no running leader has heard from
+    // a majority for too long.
     void CheckLeaderIsolated(Simulation& sim, Micros grace_period);
     void CheckNoProgress(Simulation& sim, Micros grace_period);
     void CheckCommitProgress(Simulation& sim, const Server& leader, Micros limit);

@@ -258,10 +258,7 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
 // Returns the lines for a figure: those in its range, or by default the last ten.
 std::deque<StoryLine> LinesInFigure(const View& view, std::deque<StoryLine> lines) {
     constexpr std::size_t kUsual = 10;
-    std::erase_if(lines, [&](const StoryLine& line) {
-        const raft::sim::Event* const event = view.app_state.find(line.event.id);
-        return event != nullptr && event->at < view.panel->from;
-    });
+    std::erase_if(lines, [&](const StoryLine& line) { return line.event.at < view.panel->from; });
     while (!view.panel->ranged && lines.size() > kUsual) lines.pop_front();
     return lines;
 }
