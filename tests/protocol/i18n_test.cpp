@@ -49,14 +49,13 @@ TEST_CASE("i18n: a missing translation falls back to English") {
 }
 
 TEST_CASE("i18n: a context distinguishes messages with the same English text") {
-    const MsgId messages = _("no hold is active");
-    const MsgId error = _("no hold is active", "an error");
-    CHECK(std::string(messages.english()) == error.english());
-    CHECK(std::string(messages.In(kChinese)) == "没有被扣住的消息");
-    CHECK(std::string(error.In(kChinese)) == "当前没有任何扣留");
-    CHECK_FALSE(messages == error);
-    CHECK(std::string(_("no hold is active", "no such context").In(kChinese)) ==
-          "no hold is active");
+    const MsgId role = _("leader");
+    const MsgId keyword = _("leader", "a word to be typed");
+    CHECK(std::string(role.english()) == keyword.english());
+    CHECK(std::string(role.In(kChinese)) == "领导者");
+    CHECK(std::string(keyword.In(kChinese)) == "“leader”");
+    CHECK_FALSE(role == keyword);
+    CHECK(std::string(_("leader", "no such context").In(kChinese)) == "leader");
 }
 
 TEST_CASE("i18n: an argument is either language-independent or translated") {
