@@ -433,7 +433,7 @@ TEST_CASE("why not: examples of explanations and minimal fixes") {
     says({}, "S9 member", "no server S9");
     says({}, "S3 leader", "transfer S3");
     says({}, "S1 commit 99", "None of the fixes that were tried worked within 10s.");
-    says({"crash S1"}, "leader", "it comes by itself");
+    says({"crash S1"}, "leader", "it will happen if you wait");
     says({"crash S1", "crash S2", "crash S3", "pause S4"}, "leader",
          "together:\n  restart S1; restart S2  #");
     says({"crash S1", "set loss 100%"}, "leader", "enough:\n  set loss 0%");

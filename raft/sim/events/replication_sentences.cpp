@@ -524,8 +524,8 @@ DescriptionTemplate TemplateFor(HoldBackReason reason) {
                       "a lease for up to {length} more."),
                     kFollowerLeases, Tone::kNotable};
         case HoldBackReason::kOlderLeases:
-            return {_("{server} delayed committing entry {index}: leases from earlier leaders "
-                      "could last up to {length} more."),
+            return {_("{server} delayed committing entry {index}: an earlier leader might have "
+                      "granted leases that last up to {length} more."),
                     kFollowerLeases, Tone::kNotable};
         case HoldBackReason::kUnmatched:
             return {

@@ -208,8 +208,8 @@ std::string FormatWhyNotResult(const sim::WhyNotResult& analysis, const FixSearc
         text += std::string("      ") +
                 sim::AppendCitation(need.source.rule.In(language), need.source, language) + "\n";
     }
-    text +=
-        std::string(kSuggestedFixesTitle.In(language)) + " " + search.Summary().In(language) + "\n";
+    text += std::string(kSuggestedFixesTitle.In(language)) + "\n" + search.Summary().In(language) +
+            "\n";
     for (const SuggestedFix& fix : search.found()) {
         text += "  " + fix.Text() + "  # " +
                 FormatText(kFixDelayText, {{"time", sim::PrintDuration(fix.after)}}).In(language) +
