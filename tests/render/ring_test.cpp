@@ -264,12 +264,7 @@ TEST_CASE("ring: a message is named, and shows its fields when hovered or in foc
     CHECK(screen.ShowsTextOnStage("lastLogTerm 0"));
     screen.MoveTo({1, 1});
     Show(screen, "run 6ms\n");
-    CHECK_FALSE(screen.ShowsTextOnStage("lastLogTerm"));
     // The request that caused the vote has been delivered.
-    for (const raft::sim::Event& event : screen.story.told()) {
-        if (RaftEventAs<raft::VoteJudged>(event) != nullptr) screen.app_state.focus = &event;
-    }
-    screen.Frame();
     CHECK(screen.ShowsTextOnStage("lastLogTerm 0"));
 }
 

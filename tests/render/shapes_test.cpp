@@ -135,7 +135,7 @@ TEST_CASE("log: an entry is drawn in its index's column, dashed until it is comm
     const Rect second = log.canvas.First(ShapeKind::kFill, kHue.fill).bounds;
     CHECK(second.min.x > 150);
     CHECK(second.max.x < 200);
-    for (const char* text : {"x=1", "term 1", "y=2", "term 4"}) CHECK(log.canvas.HasText(text));
+    for (const char* text : {"x=1", "t1", "y=2", "t4"}) CHECK(log.canvas.HasText(text));
     CHECK(log.canvas.CountDashed(ShapeKind::kStroke, kTheme.ink) == 1);
     CHECK(log.canvas.Count(ShapeKind::kStroke, kTheme.Term(0).rim) == 1);
     const Rect line = log.canvas.First(ShapeKind::kFill, kTheme.ink).bounds;
