@@ -49,7 +49,8 @@ float TimelineHeight(float room, const LayoutOptions& options) {
 void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
     // Beyond nine servers the logs scroll.
     const auto rows = static_cast<float>(std::min<std::size_t>(options.servers, 9));
-    const float least = (kAboveLogRows + rows * kLogRowLeast) * options.scale;
+    // A small cluster gets the height of four rows, so that the logs are never a mere strip.
+    const float least = (kAboveLogRows + std::max(rows, 4.0F) * kLogRowLeast) * options.scale;
     const float most = column.height() - kDockLeast * options.scale;
     out.compact = most < least;
     if (!out.compact) {

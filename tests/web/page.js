@@ -606,10 +606,10 @@ testExceptWebKit('the state matches drive; a right click or long press crashes S
     await visit(kMoment);
     assert.equal(await ask('state'), state);
     await run(() => { longer[500] = 0; });
-    await browser.click(device, [222, 250], button);
+    await browser.click(device, [249, 249], button);
     await run(() => { longer[500] = 1e6; });
     await waitForFrames();
-    await click(device, [181, 295]);
+    await click(device, [181, 294]);
     await until('S3 to be down', async () => !JSON.parse(await ask('state S3')).servers[0].up);
   }
 });
