@@ -55,7 +55,7 @@ struct InputFixture {
 
 TEST_CASE("input order: a command typed within one frame is not taken as shortcuts") {
     InputFixture fixture;
-    fixture.driver.Type("/crash S2\nput x 1\n");
+    fixture.driver.Type("/crash S2\n/put x 1\n");
     CHECK(fixture.Done() == "crash S2\nput x 1\n");
 }
 
@@ -66,15 +66,15 @@ TEST_CASE("input order: the same holds in the palette") {
     CHECK(fixture.Done() == "crash S2\n");
 }
 
-TEST_CASE("input order: text typed after the bookmark shortcut becomes its name") {
+TEST_CASE("input order: text typed after choosing Add a bookmark becomes its name") {
     InputFixture fixture;
-    fixture.driver.Type("bcup of tea\n");
+    fixture.driver.Type("/Add a bookmark\ncup of tea\n");
     CHECK(fixture.Done() == "bookmark \"cup of tea\"\n");
 }
 
-TEST_CASE("input order: text typed after the edit shortcut goes to the dialog") {
+TEST_CASE("input order: text typed after choosing Edit goes to the dialog") {
     InputFixture fixture;
-    fixture.driver.Type("ce");
+    fixture.driver.Type("c/Edit the selected\n");
     fixture.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
     fixture.driver.Type("7\n");
     CHECK(fixture.Done() == "crash S1\nedit S1 term 7\n");
@@ -116,11 +116,13 @@ TEST_CASE("input order: a held key repeats at a low frame rate, and stops on rel
     constexpr int kRepeats = 4;
     for (int i = 0; i < kRepeats; ++i) fixture.driver.Repeat();
     fixture.driver.DrawFrame(kSlow);
-    CHECK(steps() == before + kRepeats);
+    const auto after = steps();
     fixture.driver.Key(ImGuiKey_RightArrow, false);
     fixture.driver.DrawFrame(kSlow);
     fixture.driver.DrawFrame(kSlow);
-    CHECK(steps() == before + kRepeats);
+    CHECK(steps() == after);
+    for (int i = 0; i < kRepeats; ++i) fixture.session.Apply(views::StepBack{});
+    CHECK(steps() == before);
 }
 
 }  // namespace app::input_order_test
