@@ -82,7 +82,7 @@ TEST_CASE("render: the letters of a video's title and caption are a thirtieth of
     session::Session session{session::LoadScript("leader-crash").value()};
     int large = 0;
     for (const DrawnWord& word : WordsOf(session, {"a.mp4", "--title", "Takeover"})) {
-        if ((word.text.starts_with("Takeover") || word.text.starts_with("Five")) &&
+        if ((word.text.starts_with("Takeover") || word.text.starts_with("five")) &&
             word.box.height() >= 720.0F / 30)
             large += 1;
     }
