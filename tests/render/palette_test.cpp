@@ -137,8 +137,8 @@ TEST_CASE("palette: commands that would do nothing here are not offered") {
 TEST_CASE("palette: a Raft term finds the action for it, in both languages") {
     for (const auto& [query, title] : {std::pair{"partition", "Partition"},
                                        {"分区", "Partition"},
-                                       {"joint consensus", "Change voters by joint consensus"},
-                                       {"联合共识", "Change voters by joint consensus"}}) {
+                                       {"joint consensus", "Joint consensus: change voters"},
+                                       {"联合共识", "Joint consensus: change voters"}}) {
         const std::string typed = query;
         const bool found = OpenPalette(query).ShowsText(title);
         CHECK_MESSAGE(found, typed);
