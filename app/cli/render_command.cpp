@@ -180,21 +180,20 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
              raft::FormatText(_("Main view, one of: {names}"), {ViewNamesArg()}))
         .old_name = "--stage";
     args.Add("--view", view, options.view,
-             raft::FormatText(_("View in the dock, one of: {names}"), {ViewNamesArg()}));
+             raft::FormatText(_("View in the side panel, one of: {names}"), {ViewNamesArg()}));
     args.Add("--alone", options.alone, _("Draw only the main view"));
     args.AddRepeatable(
         "--panel",
         ValueSyntax<PanelSwitch>{"NAME=on|off", ParsePanel,
-                                 _("story, dock, inspector, timeline, lost, caption or "
-                                   "everything, with =on or =off"),
+                                 _("dock, timeline, lost, caption or everything, with =on or =off"),
                                  "story=off"},
         options.panels,
-        _("Show or hide a panel (repeatable): story, dock, inspector, timeline, caption, "
-          "lost (risk over time) or everything (minor events)"));
+        _("Show or hide a part (repeatable): dock (the side panel), timeline, caption, lost (risk "
+          "over time) or everything (minor events)"));
     args.Add("--select",
              ValueSyntax<raft::course::Target>{
                  "ID", ParseSelection, _("a server from S1 to S99, or a message like '#17'"), "S3"},
-             options.select, _("Server (S3) or message ('#17') to show in the inspector"));
+             options.select, _("Server (S3) or message ('#17') to select"));
     args.Add("--names", ChoiceSyntax<bool>({{"class", true}, {"servers", false}}),
              options.class_names, _("With class, name the servers after students"));
 }

@@ -35,7 +35,7 @@ LocalizedText AdviceForGroup(const ExperimentRunner& study, std::size_t group) {
     const AvailabilityForecast forecast = ForecastOf(*best);
     // Rule of three: an event not seen in time T has a rate below 3/T, at 95% confidence.
     LocalizedText found =
-        FormatText(_("Best setting: {knob} {value}. It had no needless election in {hours} "
+        FormatText(_("Best setting: {knob} {value}. It had no unnecessary election in {hours} "
                      "simulated hours (fewer than {most} per day, with 95% confidence), and "
                      "{seconds} s without a leader in a month with {crashes} crashes."),
                    {{"knob", best->varied},
@@ -109,7 +109,7 @@ std::vector<Statistic> StatisticsOf(const ExperimentRunner& study, const Series&
     if (measure == Metric::kAdvice) {
         const AvailabilityForecast forecast = ForecastOf(series);
         return {
-            {_("needless elections per day"), RoundedText(forecast.elections_per_day)},
+            {_("unnecessary elections per day"), RoundedText(forecast.elections_per_day)},
             {_("leaderless seconds per month"), RoundedText(forecast.leaderless_seconds_per_month)},
             {_("median failover"), MeasuredText(Metric::kFailover, series.Median())},
             {_("hours simulated"), RoundedText(24 * forecast.days_watched)}};
@@ -224,7 +224,7 @@ LocalizedText SummaryOfRun(Metric measure, const TrialResult& run) {
     const FormatArg time{"time", MeasuredText(Metric::kFailover, run.value)};
     if (measure == Metric::kAdvice)
         return FormatText(
-            _("Needless elections: {n}. Time without a leader after the crash: {time}."),
+            _("Unnecessary elections: {n}. Time without a leader after the crash: {time}."),
             {time, {"n", run.elections}});
     if (measure == Metric::kFailover)
         return FormatText(_("Time without a leader: {time}. Elections without a winner: {n}."),

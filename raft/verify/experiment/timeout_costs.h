@@ -1,6 +1,6 @@
 // Measures the election timeout trade-off (paper §5.6) in simulated runs of five servers.
 //
-// A short timeout causes needless elections; a long one delays recovery from a leader crash.
+// A short timeout causes unnecessary elections; a long one delays recovery from a leader crash.
 #pragma once
 
 #include <cstdint>

@@ -291,8 +291,13 @@ RingLabel ServerLabel(const View& view, const raft::sim::Server& server) {
                                  {{"rate", raft::sim::PrintRate(server.clock().rate())}}),
              true});
     }
-    if (view.Shows(raft::sim::ScreenPart::kValues) && !server.machine().values().empty())
-        label.lines.push_back({StateMachineText(server)});
+    if (view.Shows(raft::sim::ScreenPart::kValues) && !server.machine().values().empty()) {
+        std::string values = StateMachineText(server);
+        // Below a line about an entry, bare values would read as that entry's command.
+        if (!label.lines.empty())
+            values = view.translator.Say(_("State: {values}"), {{"values", values}});
+        label.lines.push_back({values});
+    }
     return label;
 }
 
