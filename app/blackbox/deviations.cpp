@@ -258,14 +258,15 @@ class TurnJudge {
                             {"servers", matches.size()}})};
         }
         if (judged.verdict != raft::CommitVerdict::kOlderTerm) return {};
-        return Deviation{"§5.4.2",
-                         _("A leader commits by counting replicas only for entries of its own "
-                           "term. Earlier entries are committed with them (Figure 8)."),
-                         FormatText(_("As leader of term {term}, your server committed index "
-                                      "{index} of term {earlier}; the reference waits."),
-                                    {{"term", after_.term},
-                                     {"index", after_.applied},
-                                     {"earlier", *after_.log.TermAt(after_.applied)}})};
+        return Deviation{
+            "§5.4.2",
+            _("A leader commits by counting replicas only for entries of its own "
+              "term. Earlier entries are committed with them (Figure 8)."),
+            FormatText(_("As leader of term {term}, your server committed entry {index}, which is "
+                         "from term {earlier}; the reference waits."),
+                       {{"term", after_.term},
+                        {"index", after_.applied},
+                        {"earlier", *after_.log.TermAt(after_.applied)}})};
     }
 
     [[nodiscard]] bool IsOwnLog(const raft::AppendEntries& append) const {

@@ -160,8 +160,8 @@ void AddTimeFlags(CommandLine& args, RenderFlags& flags) {
         return valid ? std::optional(text) : std::nullopt;
     };
     args.Add("--at", ValueSyntax<std::string>{"TIME", one_or_more, kExpected, "300ms"}, flags.at,
-             _("Time to draw (default: the end of the script). A figure may have a panel for each "
-               "of several: --at 300ms,1s or --at bookmarks"));
+             _("Time to draw (default: the end of the script). A figure can show several times, "
+               "one per panel: --at 300ms,1s or --at bookmarks"));
     const ValueSyntax<session::TimeSpec> time{"TIME", ParseSingleTimeSpec, kExpected, "300ms"};
     args.Add("--from", time, flags.from, _("Start of a video, or of a figure's time range"));
     args.Add("--to", time, flags.to, _("End of a video, or of a figure's time range"));
@@ -235,7 +235,7 @@ void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
     args.AddRepeatable(
         "--caption",
         ValueSyntax<exports::VideoCaption>{
-            "TEXT", ParseCaption, _("a text, optionally after @TIME"), "'@crash:1 S1 crashes'"},
+            "TEXT", ParseCaption, _("text, optionally preceded by @TIME"), "'@crash:1 S1 crashes'"},
         flags.video.captions,
         _("Caption to show instead of the script's texts (repeatable); '@crash:1 TEXT' starts at "
           "that time"));

@@ -41,7 +41,9 @@ struct ScriptBuilder {
         const Micros length = (at - now) / kMillisecond * kMillisecond;
         if (length <= 0) return;
         Do("run " + sim::PrintDuration(std::min(length, kLongestIdle)),
-           length > kLongestIdle ? _("Shortened: nothing changed for longer than this.") : MsgId());
+           length > kLongestIdle
+               ? _("This idle period was longer in the logs and has been shortened.")
+               : MsgId());
         now += length;
     }
 };

@@ -70,7 +70,7 @@ inline constexpr ViewSpec kViewSpecs[] = {
     {"logs", _("Logs"), _("Show the logs"), _("Enlarge the logs"),
      _("The log entries of every server."), &DrawLogs},
     {"rules", _("Rules"), _("Show the rules"), _("Enlarge the rules"),
-     _("The rule of Raft that a server has just applied, with its values."), &DrawRules},
+     _("The Raft rule that a server has just applied, with its values."), &DrawRules},
     {"inside", _("Internals"), _("Show server internals"), _("Enlarge server internals"),
      _("How one server processes an input, stage by stage."), &DrawInside},
     {"roles", _("Roles"), _("Show the roles"), _("Enlarge the roles"),

@@ -220,7 +220,7 @@ constexpr CommandSpec kChoiceCommand{
         "choice TEXT [zh TEXT]|THING ...|other right|half|wrong [shows SCENE] [says TEXT [zh "
         "TEXT]] | "
         "choice TEXT [zh TEXT] breaks BUG",
-    .sentence = _("Adds a choice to the preceding question: a text, or something to click."),
+    .sentence = _("Adds a choice to the preceding question: text, or something to click."),
     .example = "choice \"Yes\" wrong shows \"say yes\"",
     .parts = _("The lesson continues after a right choice, or after a wrong one without a scene. "
                "Otherwise the\nquestion is asked again after the scene or text. \"other\" matches "
