@@ -494,6 +494,9 @@ MsgId DisabledReason(const View& view, const ActionSpec& row) {
     if (view.InLesson() && row.reach == ActionScope::kTasks && !task) {
         return _("The lesson controls the cluster until it gives you a task.");
     }
+    if (row.chapter == ActionGroup::kCluster && view.cluster.recorded()) {
+        return _("An imported trace cannot be changed.");
+    }
     return row.why_not ? row.why_not(view) : MsgId();
 }
 

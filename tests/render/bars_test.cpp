@@ -149,4 +149,13 @@ TEST_CASE("bars: the slim timeline shows leaders and actions of this branch, and
     CHECK_FALSE(screen.ShowsText("timeout S2"));
 }
 
+TEST_CASE("bars: the slim timeline shows a later leader that does not exist yet") {
+    HeadlessScreen screen({1920, 1080});
+    screen.Play(
+        "cluster 3\nset election-timeout 20s..30s\ntimeout S1\nrun 500ms\nadd S4\nrun 1s\n"
+        "transfer S4\nrun 1s\ngoto 200ms\n");
+    screen.Frame();
+    CHECK(screen.ShowsText("term 2 · S4"));
+}
+
 }  // namespace render::views::bars_test

@@ -224,6 +224,22 @@ TEST_CASE("menu: a network slider posts one command when it is released") {
     CHECK(box.Run(box.Drag(knob, knob + Vec2{400, 0})) == "set loss 75%");
 }
 
+TEST_CASE("menu: a network slider shows a value that lies between its steps") {
+    Sandbox box;
+    box.Play("set loss 37%\n");
+    Open(box, kCluster, MenuPage::kNetwork);
+    CHECK_FALSE(box.ShowsText("50%"));
+    CHECK(box.ShowsText("37%"));
+}
+
+TEST_CASE("sandbox: cluster actions are disabled in an imported trace") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nrecorded\n");
+    screen.Frame();
+    CHECK(screen.Press(ImGuiKey_C).empty());
+    CHECK(screen.ui.told == "An imported trace cannot be changed.");
+}
+
 TEST_CASE("menu: an event's menu shows its causes") {
     Sandbox box;
     Open(box, {TargetKind::kEvent, 5, 0});

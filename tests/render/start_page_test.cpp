@@ -85,8 +85,15 @@ TEST_CASE("start page: a topic expands to its numbered lessons, by click or by k
     CHECK(start.Press(ImGuiKey_Enter).empty());
     start.Frame();
     CHECK(start.ShowsText("Core 1. A first election"));
-    CHECK(start.ClickRow("second") == Intents{OpenScenario{"second"}});
+    CHECK(start.Click({"election", "second", "###item"}) == Intents{OpenScenario{"second"}});
     CHECK_FALSE(start.ui.start_open);
+}
+
+TEST_CASE("start page: a core lesson opens from its topic while the core path is expanded too") {
+    StartScreen start;
+    start.ClickRow("election");
+    start.ClickRow("core");
+    CHECK(start.Click({"election", "first", "###item"}) == Intents{OpenScenario{"first"}});
 }
 
 TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it") {

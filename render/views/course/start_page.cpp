@@ -232,9 +232,12 @@ void DrawLessonGroup(const View& view, RowList& list, OutlineRow row, Predicate 
                                                   {"last", lessons.back()->lesson}});
     }
     if (!DrawGroup(view, list, row)) return;
+    // A core lesson is in two groups, and the second of two items with one id gets no clicks.
+    ImGui::PushID(row.id.c_str());
     for (const Scenario& one : view.app_state.scenarios) {
         if (belongs(one)) DrawScenarioRow(view, list, one);
     }
+    ImGui::PopID();
 }
 
 void DrawExercises(const View& view, RowList& list) {
@@ -497,6 +500,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     canvas.Text({area.center().x, area.max.y - hint * 0.6F}, view.Say(text), style);
 
     ui.theme = view.ui.theme;
+    ui.scale = view.ui.scale;
     ui.language = view.ui.language;
     ui.reduced_motion = view.ui.reduced_motion;
     ui.hovered = {};

@@ -216,11 +216,12 @@ struct SliderState {
     std::optional<std::size_t> dragged_to{};  // The step under the knob while dragging.
 };
 
-// Draws a labeled slider over `steps`. Returns the chosen index when it is released.
+// Draws a labeled slider over `steps`, with the knob at index `now`. The current `value` may lie
+// between two steps. Returns the chosen index when the knob is released.
 template <class Steps, class Print>
 std::optional<std::size_t> DrawSteps(const View& view, const MsgId& name, const Steps& steps,
-                                     std::size_t now, float width, const Print& print,
-                                     SliderState& state) {
+                                     const typename Steps::value_type& value, std::size_t now,
+                                     float width, const Print& print, SliderState& state) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
@@ -231,7 +232,7 @@ std::optional<std::size_t> DrawSteps(const View& view, const MsgId& name, const 
                    {theme.ink, theme.type.small, FontKind::kSemiBold}, named - theme.space.medium);
     const float most = static_cast<float>(steps.size() - 1);
     const std::size_t shown = state.dragged_to.value_or(now);
-    const std::string text = print(steps[shown]);
+    const std::string text = print(state.dragged_to ? steps[shown] : value);
     const TextStyle mono{theme.ink_soft, theme.type.tiny, FontKind::kMono};
     canvas.Text({box.max.x - theme.space.small - canvas.MeasureText(text, mono).x, y}, text, mono);
     const Rect line{{box.min.x + named, box.min.y}, {box.max.x - width * 0.28F, box.max.y}};
@@ -253,9 +254,9 @@ void DrawNetworkSliders(const View& view, float width) {
     const sim::ClusterOptions& options = view.cluster.options();
     const auto loss = std::lower_bound(kLosses.begin(), kLosses.end() - 1, options.loss);
     if (const auto chosen = DrawSteps(
-            view, _("Message loss"), kLosses, static_cast<std::size_t>(loss - kLosses.begin()),
-            width, [](sim::PartsPerMillion share) { return sim::PrintPercent(share); },
-            state.loss)) {
+            view, _("Message loss"), kLosses, options.loss,
+            static_cast<std::size_t>(loss - kLosses.begin()), width,
+            [](sim::PartsPerMillion share) { return sim::PrintPercent(share); }, state.loss)) {
         view.Do(sim::SetOption{.name = sim::OptionName::kLoss, .share = kLosses.at(*chosen)});
     }
     const auto slower = [](const sim::Range& step, const sim::Range& now) {
@@ -264,8 +265,9 @@ void DrawNetworkSliders(const View& view, float width) {
     const auto latency =
         std::lower_bound(kLatencies.begin(), kLatencies.end() - 1, options.latency, slower);
     if (const auto chosen = DrawSteps(
-            view, _("Latency"), kLatencies, static_cast<std::size_t>(latency - kLatencies.begin()),
-            width, [](const sim::Range& range) { return sim::PrintRange(range); }, state.latency)) {
+            view, _("Latency"), kLatencies, options.latency,
+            static_cast<std::size_t>(latency - kLatencies.begin()), width,
+            [](const sim::Range& range) { return sim::PrintRange(range); }, state.latency)) {
         view.Do(sim::SetOption{.name = sim::OptionName::kLatency, .range = kLatencies.at(*chosen)});
     }
 }

@@ -28,7 +28,11 @@ struct LeaderSpan {
 std::vector<LeaderSpan> LeaderSpans(const raft::sim::History& history) {
     const raft::sim::IndexedPath path(history, history.branch());
     std::vector<LeaderSpan> all;
-    for (std::size_t slot = 0; slot < history.cluster().servers().size(); ++slot) {
+    // The current cluster lacks the servers that are added later in the run.
+    std::size_t servers = 0;
+    for (const auto& stretch : path.stretches())
+        servers = std::max(servers, stretch.own->bands().size());
+    for (std::size_t slot = 0; slot < servers; ++slot) {
         bool leads = false;
         for (const auto& stretch : path.stretches()) {
             if (slot >= stretch.own->bands().size()) continue;
