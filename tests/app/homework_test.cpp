@@ -8,6 +8,7 @@
 
 #include <filesystem>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/cli/grade.h"
@@ -301,6 +302,28 @@ TEST_CASE(
     after.Apply(views::Restart{});
     after.FinishWork();
     CHECK_FALSE(after.narration().outdated);
+}
+
+TEST_CASE("homework: answers to generated questions count under their former wording") {
+    session::Session session = Told(
+        "# lesson: X\nseed 7\ncluster 3\nbe S2\ntimeout S1\nrun until leader S1\ndone\n"
+        "say \"That was all.\"\n");
+    ReadOn(session, State::kEnds);
+    std::string text = session::SessionText(session);
+    for (const auto& [current, former] :
+         {std::pair<std::string, std::string>{"How do you reply, and why?",
+                                              "What do you answer, and why?"},
+          {"What happens to your election timer?", "What does your election timer do?"}}) {
+        const std::size_t at = text.find(current);
+        REQUIRE(at != std::string::npos);
+        text.replace(at, current.size(), former);
+    }
+    const TempDir folder;
+    folder.Write("a.raft", text);
+    const auto all = cli::GradeFiles({folder.At("a.raft")});
+    REQUIRE(all.size() == 1);
+    REQUIRE(all[0].items.size() >= 2);
+    for (const auto& item : all[0].items) CHECK(item.mark != raft::course::Mark::kOpen);
 }
 
 TEST_CASE("homework: former lesson ids work in settings and links, but their positions do not") {
