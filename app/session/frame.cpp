@@ -87,7 +87,8 @@ void FollowSession(Session& session, views::UiState& ui) {
         if (done && !known && FindScenario(id)) ui.opened.push_back(id);
         if (!narration.lesson.empty() && narration.pages > 0) {
             ui.reading = done ? "" : id;
-            ui.reading_page = narration.page;
+            // The pages of an earlier version do not correspond to those of the current lesson.
+            ui.reading_page = narration.outdated ? 1 : narration.page;
         }
         return;
     }

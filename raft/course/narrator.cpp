@@ -1050,6 +1050,7 @@ void Narrator::FailTask(const sim::History& history) {
         _("The scheduled events have all happened, and the goal was not reached. {unmet}"),
         {{"unmet", DescribeUnmetFact(*watch_->missing(), history.cluster())}});
     running_ = false;
+    read_ = 0;  // Otherwise automatic advance would dismiss the reply at once.
     watch_.reset();
     ShowHint();
 }
