@@ -191,7 +191,9 @@ void Document::StepForward(const std::function<bool()>& step) {
     ReportHistoryFailure();
     if (history_.position() == from.position) {
         if (notice_.outdated)
-            notice_ = {_("Nothing more will happen until you act on the cluster.")};
+            notice_ = {cluster().recorded()
+                           ? _("This is the end of the imported trace.")
+                           : _("Nothing more will happen until you act on the cluster.")};
         return;
     }
     if (!steps_.empty() && steps_.back().to != from.position) steps_.clear();

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <utility>
 #include <variant>
 
 #include "app/session/analyses.h"
@@ -227,9 +228,54 @@ bool Session::ApplyToJobs(const views::Intent& intent) {
 void Session::Act(const Command& command) {
     if (auto why_not = lesson_->WhyNot(command); !why_not.empty())
         return document_->ReportError(std::move(why_not));
-    if (command.Is<raft::sim::MakeCluster>()) Save();
+    if (command.Is<raft::sim::MakeCluster>()) return StartCluster(command);
+    const bool redo = command.Is<raft::sim::Redo>();
+    if ((redo || command.Is<raft::sim::Undo>()) && CanSwapRuns(redo)) return SwapRuns();
     jobs_->Do(command);
+    // Like any new action, this one discards what could be redone.
+    if (other_run_ && other_run_->undone && IsAction(command) &&
+        document_->last_command() == raft::sim::Print(command))
+        other_run_.reset();
     RunInitialSlices();
+}
+
+void Session::StartCluster(const Command& command) {
+    Save();
+    const std::size_t before = document_->id();
+    std::unique_ptr<OtherRun> replaced;
+    if (!lesson_->InLesson()) {
+        replaced = std::make_unique<OtherRun>(OtherRun{
+            *document_, lesson_->narrator(), lesson_->referee(), raft::sim::Print(command)});
+    }
+    jobs_->Do(command);
+    if (document_->id() == before) return;  // The command was rejected.
+    other_run_ = std::move(replaced);
+    if (other_run_) other_run_->partner = document_->id();
+}
+
+bool Session::CanSwapRuns(bool redo) const {
+    if (!other_run_ || other_run_->partner != document_->id() || other_run_->undone != redo)
+        return false;
+    return redo ? !document_->undo_stack().can_redo() : !document_->undo_stack().can_undo();
+}
+
+void Session::SwapRuns() {
+    Save();
+    std::swap(*document_, other_run_->document);
+    std::swap(lesson_->narrator(), other_run_->narrator);
+    std::swap(lesson_->referee(), other_run_->referee);
+    other_run_->partner = document_->id();
+    other_run_->undone = !other_run_->undone;
+    document_->CopySpeedFrom(other_run_->document);
+    document_->Pause();
+}
+
+std::string Session::undo_text() const {
+    return CanSwapRuns(false) ? other_run_->command : document_->undo_stack().undo_text();
+}
+
+std::string Session::redo_text() const {
+    return CanSwapRuns(true) ? other_run_->command : document_->undo_stack().redo_text();
 }
 
 raft::sim::Status Session::Do(const Command& command) {

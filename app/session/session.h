@@ -73,6 +73,10 @@ class Session {
     // Executes one command immediately. If it is rejected, returns the reason and shows it as the
     // notice.
     raft::sim::Status Do(const raft::sim::Command& command);
+    // The commands that `undo` and `redo` would affect, or "". Beyond the document's undo stack,
+    // that is the user's latest `cluster` command, unless it ended a lesson.
+    [[nodiscard]] std::string undo_text() const;
+    [[nodiscard]] std::string redo_text() const;
     // Simulates up to time `at`, as a job if that is far away. Does nothing while loading.
     void SkipToIncrementally(raft::sim::Micros at);
     // Turns narration on: this script is restarted, and it and later ones stop at each page. A
@@ -133,6 +137,11 @@ class Session {
     bool ApplyToJobs(const views::Intent& intent);
     // Executes a user's command, if the lesson allows it.
     void Act(const raft::sim::Command& command);
+    // Executes a `cluster` command and keeps the run that it replaces.
+    void StartCluster(const raft::sim::Command& command);
+    // Whether the next undo (or redo, if `redo` is set) exchanges this run with `other_run_`.
+    [[nodiscard]] bool CanSwapRuns(bool redo) const;
+    void SwapRuns();
     // Opens the fuzz job's failure: as a scene if the student's own rules were fuzzed, else as a
     // script.
     void OpenFailingRun();
@@ -169,6 +178,16 @@ class Session {
         std::optional<LoadedScript> imported{};  // The trace read from logs.
     };
 
+    // The run before the latest `cluster` command or, once that is undone, the run after it.
+    struct OtherRun {
+        Document document;
+        raft::course::Narrator narrator;
+        raft::course::Referee referee;
+        std::string command{};
+        std::size_t partner = 0;  // The id of the document that it can be exchanged with.
+        bool undone = false;
+    };
+
     // On the heap, because they and the queued tasks refer to each other while a session moves.
     std::unique_ptr<Document> document_;
     std::unique_ptr<LessonPlayer> lesson_;
@@ -178,6 +197,7 @@ class Session {
     std::deque<views::Intent> deferred_{};  // Applied when `jobs_` is done.
     std::unique_ptr<Session> next_{};       // Being loaded; will replace this session.
     Files files_{};
+    std::unique_ptr<OtherRun> other_run_{};
     std::function<void(const Session&)> save_{};
     raft::LocalizedText unsaved_{};
     bool quit_ = false;

@@ -10,6 +10,7 @@
 #include "raft/course/quiz.h"
 #include "raft/protocol/configuration.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/history/playback.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -440,10 +441,8 @@ void Narrator::Advance(Run run, Micros real) {
         if (running_ && here().deadline && history.now() >= *here().deadline) FailTask(history);
         return;
     }
-    // Reading time per character, for automatic advance.
-    constexpr Micros kEach = 60 * kMillisecond;
-    const std::size_t letters = here().text.english().size() + here().prompt.english().size();
-    const Micros needed = kSecond + static_cast<Micros>(letters) * kEach;
+    const Micros needed =
+        sim::ReadingTime(LocalizedText(here().text.english() + here().prompt.english()));
     if (auto_advance_ && !over_ && read_ > needed) GoOn(run);
 }
 

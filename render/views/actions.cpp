@@ -300,6 +300,8 @@ std::vector<ActionSpec> ViewActions() {
               Panel(_("Timeline details"),
                     _("Show each server's messages over time, with branches and bookmarks."),
                     &UiState::timeline_open)),
+        Switch(_("Show nextIndex"), _("Mark the leader's nextIndex and matchIndex in each log."),
+               &UiState::logs_show_progress),
     };
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         const auto kind = static_cast<ViewKind>(i);
@@ -598,8 +600,8 @@ bool CloseTopmost(const View& view) {
            !std::exchange(ui.evidence_of, {}).empty() || close(ui.settings_open) ||
            close(ui.game_open) || close(ui.actions_open) || close(ui.tools_open) ||
            close(ui.review_open) || forget(ui.real_systems_page) || close(ui.start_open) ||
-           close(ui.what_if_open) || close(ui.experiment_open) || forget(ui.cut) ||
-           forget(ui.why_not);
+           close(ui.what_if_open) || close(ui.experiment_open) || close(ui.speed_open) ||
+           forget(ui.cut) || forget(ui.why_not);
 }
 
 void HandleEscape(const View& view) {

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <iterator>
 #include <string>
-#include <string_view>
+#include <variant>
 
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
@@ -59,11 +59,11 @@ std::optional<NodeId> DefaultRecipient(const sim::Cluster& cluster, bool read) {
 }
 
 std::optional<NodeId> RequestTarget(const View& view, bool read) {
-    // Naming a server would turn the retries off.
-    if (view.cluster.options().client_retry) return std::nullopt;
     const sim::Server* const selected = SelectedServer(view);
     if (selected != nullptr && (read ? selected->up() : BelievesItLeads(*selected)))
         return selected->id();
+    // Naming a server turns the retries off, so only an explicit selection does that.
+    if (view.cluster.options().client_retry) return std::nullopt;
     return DefaultRecipient(view.cluster, read);
 }
 
@@ -331,13 +331,14 @@ void DoClusterCommand(const View& view, const sim::Command& command) {
 }
 
 sim::ClientCommand NextPut(const sim::Cluster& cluster, std::optional<NodeId> to) {
-    constexpr std::string_view kPut = "put x ";
     std::uint64_t number = 1;
     for (const sim::Request& request : cluster.requests()) {
-        const std::string command = request.command();
-        if (!command.starts_with(kPut)) continue;
-        const char* const value = command.c_str() + kPut.size();
-        number = std::max<std::uint64_t>(number, std::strtoull(value, nullptr, 10) + 1);
+        const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
+        if (command == nullptr) continue;
+        const raft::Operation& write = command->operation;
+        if (write.kind != raft::Operation::Kind::kPut || write.key != "x") continue;
+        number =
+            std::max<std::uint64_t>(number, std::strtoull(write.value.c_str(), nullptr, 10) + 1);
     }
     return {.operation = {.key = "x", .value = std::to_string(number)},
             .to = to,

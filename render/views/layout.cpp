@@ -62,7 +62,8 @@ void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
     out.dock = column;
 }
 
-ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options) {
+// With `wide_actions`, the action bar also spans the right column.
+ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_actions = false) {
     const float s = options.scale;
     const bool narrow = IsPhoneWidth(size.x, s);
     const bool phone = narrow && size.x < size.y;
@@ -75,11 +76,13 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options) {
         out.timeline = CutBottom(rest, TimelineHeight(rest.height() - transport, options));
     }
     out.transport = CutBottom(rest, transport);
+    if (wide_actions) out.actions = CutTop(rest, options.action_bar(rest.width()));
     if (options.side && !phone) {
         const float wanted = options.side_width > 0 ? options.side_width * s : size.x * kSideShare;
         PlaceSide(out, CutRight(rest, Clamp(wanted, 240 * s, size.x * 0.55F)), options);
     }
-    if (options.action_bar) out.actions = CutTop(rest, options.action_bar(rest.width()));
+    if (options.action_bar && !wide_actions)
+        out.actions = CutTop(rest, options.action_bar(rest.width()));
     const float caption = options.narration > 0 ? options.narration
                           : options.caption     ? (low ? 46.0F : 54.0F) * s
                                                 : 0;
@@ -123,6 +126,9 @@ ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
     ScreenLayout out = PlacePanels(size, options);
     // A phone has no keyboard, so it needs the action bar.
     if (roomy(out) || size.x < size.y) return out;
+    // At full width, the bar may need one row instead of two.
+    if (options.action_bar) out = PlacePanels(size, options, true);
+    if (roomy(out)) return out;
     LayoutOptions fewer = options;
     fewer.action_bar = nullptr;
     out = PlacePanels(size, fewer);

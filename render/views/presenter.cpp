@@ -13,7 +13,8 @@ void DrawToast(const View& view, const Rect& stage) {
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) told.clear();
     // The caption shows the results of requests, unless it is hidden or narration takes its place.
     const Notice& notice = view.app_state.notice;
-    const bool captioned = !view.InLesson() && view.ui.caption_open && NarrationHeight(view) == 0;
+    const bool captioned =
+        !view.InLesson() && view.ui.layout.caption.height() > 0 && NarrationHeight(view) == 0;
     const bool answers = notice.answers && !notice.outdated && !captioned;
     if (told.empty() && !answers) return;
     const Theme& theme = view.theme;

@@ -205,9 +205,9 @@ void DrawSplitters(const View& view, const ScreenLayout& layout) {
     const float scale = view.theme.scale;
     UiState& ui = view.ui;
     const Rect& dock = layout.dock;
+    const float top = (layout.actions.max.x > dock.min.x ? layout.actions : layout.top).max.y;
     if (Open(dock) && dock.min.x > 0 &&
-        DrawSplitter(view, "###side-edge", {dock.min.x, layout.top.max.y}, {dock.min.x, dock.max.y},
-                     true)) {
+        DrawSplitter(view, "###side-edge", {dock.min.x, top}, {dock.min.x, dock.max.y}, true)) {
         ui.side_width = std::max((dock.max.x - pointer.x) / scale, 1.0F);
     }
     if (Open(dock) && dock.min.y > layout.top.max.y &&
@@ -352,6 +352,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     // Rollouts would simulate an imported trace.
     if (context.cluster.recorded()) ui.risk_open = false;
     if (ui.start_open || context.InLesson()) ui.presenting = false;
+    if (ui.start_open || context.InLesson() || ui.presenting) ui.speed_open = false;
     const ScreenLayout layout = ui.layout = LayOutFor(context, size);
 
     ui.wants_frame = false;

@@ -137,6 +137,7 @@ struct UiState {
     std::string told{};              // A toast, such as why a key did nothing; empty if none.
     bool actions_open = false;       // The main menu.
     bool tools_open = false;         // The Tools menu.
+    bool speed_open = false;         // The speed menu.
     bool settings_open = false;
     bool game_open = false;                        // The dialog of the current game.
     bool wants_frame = false;                      // Set by `DrawScreen` to request another frame.
@@ -165,11 +166,12 @@ struct UiState {
     bool experiment_open = false;         // The experiments page covers the screen and the session.
     std::string experiment = "failover";  // The arguments of the `experiment` command shown.
 
-    bool inspector_json = false;   // Show JSON instead of fields.
-    bool story_shows_all = false;  // List minor events too.
-    bool story_to_asked = false;   // Requests a scroll to `asked_event`.
-    bool search_open = false;      // The model checker dialog.
-    std::string search_text{};     // The query that it should run next.
+    bool logs_show_progress = false;  // Mark matchIndex and nextIndex in the logs.
+    bool inspector_json = false;      // Show JSON instead of fields.
+    bool story_shows_all = false;     // List minor events too.
+    bool story_to_asked = false;      // Requests a scroll to `asked_event`.
+    bool search_open = false;         // The model checker dialog.
+    std::string search_text{};        // The query that it should run next.
     bool help_open = false;
     bool scenarios_open = false;
 

@@ -221,4 +221,10 @@ TEST_CASE("focus: is the deciding event, and follows undo and branches") {
     CHECK(FocusKind(session) == "crash");
 }
 
+TEST_CASE("step: does not ask for an action at the end of an imported trace") {
+    Session session = PlayedToEnd("cluster 3\nrecorded\n");
+    session.Apply(views::StepForward{});
+    CHECK(session.document().notice().text.english() == "This is the end of the imported trace.");
+}
+
 }  // namespace app::pacing_test

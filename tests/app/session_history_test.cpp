@@ -434,4 +434,23 @@ TEST_CASE("session: who reads on where nothing is told changes nothing") {
     CHECK(session.cluster().now() == 0);
 }
 
+TEST_CASE("session: undo returns to the run that a new cluster replaced") {
+    session::Session session = PlayedToEnd("cluster 5\nrun 100ms\n");
+    Type(session, "crash S5");
+    Type(session, "cluster 3 simple");
+    Type(session, "crash S1");
+    Type(session, "undo");
+    CHECK(session.undo_text().starts_with("cluster 3"));
+    Type(session, "undo");
+    REQUIRE(session.cluster().servers().size() == 5);
+    CHECK_FALSE(session.cluster().servers()[4].up());
+    CHECK(session.undo_text() == "crash S5");
+    Type(session, "redo");
+    CHECK(session.cluster().servers().size() == 3);
+    CHECK(session.redo_text() == "crash S1");
+    Type(session, "undo");
+    Type(session, "crash S4");
+    CHECK(session.redo_text().empty());
+}
+
 }  // namespace app::session_history_test

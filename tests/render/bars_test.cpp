@@ -158,4 +158,13 @@ TEST_CASE("bars: the slim timeline shows a later leader that does not exist yet"
     CHECK(screen.ShowsText("term 2 · S4"));
 }
 
+TEST_CASE("bars: the slim timeline labels a request without its options") {
+    HeadlessScreen screen({1920, 1080});
+    screen.ui.dock_open = false;
+    screen.Play("cluster 3\ntimeout S1\nrun 500ms\nput x lost to S1 no-session\nrun 500ms\n");
+    screen.Frame();
+    CHECK(screen.ShowsText("put x lost"));
+    CHECK_FALSE(screen.ShowsText("put x lost to"));
+}
+
 }  // namespace render::views::bars_test

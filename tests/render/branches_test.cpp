@@ -67,8 +67,8 @@ TEST_CASE("branches: the bar fits into any window, with any name, in either lang
             screen.Frame();
             float last = 0;
             for (const char* id :
-                 {"###branch", "###past", "###undo", "###redo", "###bookmark", "###export",
-                  "###fit", "###follow", "###zoom-out", "###zoom-in", "###timeline-close"}) {
+                 {"###branch", "###past", "###redo", "###bookmark", "###export", "###fit",
+                  "###follow", "###zoom-out", "###zoom-in", "###timeline-close"}) {
                 CAPTURE(std::string(id));
                 const auto at = FindItem(screen, Bar(screen), {id});
                 REQUIRE(at);
@@ -90,19 +90,19 @@ TEST_CASE("branches: the bar shows a warning only in the past") {
     CHECK(screen.ShowsText("In the past"));
 }
 
-TEST_CASE("branches: undo and redo are enabled only when they are possible") {
+TEST_CASE("branches: redo is enabled only when it is possible, and undo is not repeated") {
     HeadlessScreen screen;
     screen.ui.timeline_open = true;
     screen.app_state.undo = "crash S3";
     screen.Frame();
     CHECK(ClickItem(screen, Bar(screen), {"###redo"}).empty());
-    CHECK(ClickItem(screen, Bar(screen), {"###undo"}) == Does(raft::sim::Undo{}));
+    screen.app_state.redo = "crash S3";
+    CHECK(ClickItem(screen, Bar(screen), {"###redo"}) == Does(raft::sim::Redo{}));
     const ImVec2 pointer = ImGui::GetMousePos();
     screen.MoveTo({pointer.x + 1, pointer.y});
     for (int i = 0; i < 30; ++i) screen.Frame();
-    CHECK(screen.ShowsText("Undo: crash S3 (Ctrl Z)"));
-    screen.app_state.redo = "crash S3";
-    CHECK(ClickItem(screen, Bar(screen), {"###redo"}) == Does(raft::sim::Redo{}));
+    CHECK(screen.ShowsText("Redo: crash S3 (Ctrl Y)"));
+    CHECK_FALSE(FindItem(screen, Bar(screen), {"###undo"}));
     screen.app_state.save_as = [](const std::string&) { return std::string("/tmp/a.raft"); };
     CHECK(ClickItem(screen, Bar(screen), {"###export"}).empty());
     CHECK(screen.ui.save_open);

@@ -75,4 +75,12 @@ TEST_CASE("layout: the suggested scale is 1 on a small window and grows with it"
     CHECK(SuggestedScale({3840, 2160}) > 1.5F);
 }
 
+TEST_CASE("layout: a small phone in landscape keeps the action bar and the caption") {
+    const ScreenLayout layout = LayOutScreen(
+        {568, 320}, {.action_bar = [](float width) { return width < 480 ? 102.0F : 54.0F; }});
+    CHECK(layout.actions.height() > 0);
+    CHECK(layout.caption.height() > 0);
+    CHECK_FALSE(layout.actions.Overlaps(layout.dock));
+}
+
 }  // namespace render::views::layout_test

@@ -65,4 +65,11 @@ TEST_CASE("logs: more rows than fit keep a readable height") {
     CHECK_FALSE(screen.ShowsTextOnStage("S50"));
 }
 
+TEST_CASE("logs: the palette can show nextIndex") {
+    HeadlessScreen screen;
+    Show(screen, "run until leader\nrun until commit 1\n");
+    screen.Run("Show nextIndex");
+    CHECK(screen.ShowsTextOnStage("match"));
+}
+
 }  // namespace render::views::logs_test

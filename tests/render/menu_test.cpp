@@ -259,4 +259,16 @@ TEST_CASE("menu: Escape closes it and does nothing else") {
     CHECK(screen.ui.selected == Server(0));
 }
 
+TEST_CASE("sandbox: with retries on, requests still go to the selected server") {
+    Sandbox box;
+    box.Play("set client-retry on\n");
+    CHECK(box.Key(ImGuiKey_P) == "put x 1");
+    box.Play("run 100ms\n");
+    box.ui.selected = Server(0);
+    CHECK(box.Key(ImGuiKey_P) == "put x 2 to S1");
+    box.Play("run 100ms\n");
+    box.ui.selected = Server(2);
+    CHECK(box.Key(ImGuiKey_R) == "get x from S3");
+}
+
 }  // namespace render::views::menu_test

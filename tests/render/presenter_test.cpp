@@ -122,4 +122,21 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     CHECK_FALSE(screen.ui.presenting);
 }
 
+TEST_CASE("speed control: Escape closes the menu and keeps the selection") {
+    HeadlessScreen screen;
+    Frames(screen, 2);
+    ClickItem(screen, screen.Layout().transport, {"###speed"});
+    REQUIRE(screen.ui.speed_open);
+    screen.ui.selected = {TargetKind::kServer, 1, 0};
+    screen.Press(ImGuiKey_Escape);
+    CHECK_FALSE(screen.ui.speed_open);
+    CHECK(screen.ui.selected.kind == TargetKind::kServer);
+}
+
+TEST_CASE("caption: a command that opens a session is described by its request") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\nput x 3\n");
+    screen.Draw([](const View& view) { CHECK(CaptionText(view).starts_with("C1 sent")); });
+}
+
 }  // namespace render::views::presenter_test

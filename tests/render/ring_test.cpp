@@ -388,4 +388,34 @@ TEST_CASE("ring: no link is drawn over a latency label") {
     CHECK(notes.size() == 3);
 }
 
+TEST_CASE("ring: without controls, servers cannot be dragged") {
+    HeadlessScreen screen;
+    const Rect area{{0, 0}, {600, 600}};
+    Vec2 server;
+    const auto frame = [&] {
+        ImGui::NewFrame();
+        ImGui::SetNextWindowPos({0, 0});
+        ImGui::SetNextWindowSize({600, 600});
+        ImGui::Begin("###test", nullptr, kBareWindow);
+        screen.Draw([&](const View& view) {
+            View plain = view;
+            plain.controls = false;
+            server = RingOf(plain, area).nodes[0];
+            DrawRing(plain, area);
+        });
+        ImGui::End();
+        ImGui::Render();
+        NullBackend::AcknowledgeTextures();
+    };
+    ImGuiIO& io = ImGui::GetIO();
+    frame();
+    const Vec2 from = server;
+    for (int step = 0; step < 6; ++step) {
+        io.AddMousePosEvent(from.x + (step < 3 ? 0.0F : 60.0F), from.y);
+        io.AddMouseButtonEvent(0, step == 2 || step == 3);
+        frame();
+    }
+    CHECK(screen.ui.arrangement == Arrangement::kRing);
+}
+
 }  // namespace render::views::ring_test

@@ -1,6 +1,9 @@
 // Tests the what-if page, with an added action and with two branches.
 #include <doctest/doctest.h>
 
+#include <cstdint>
+#include <memory>
+
 #include "raft/sim/history/what_if_run.h"
 #include "tests/render/headless.h"
 
@@ -55,6 +58,18 @@ TEST_CASE("what if: two branches play from their fork, each with its own later a
     CHECK(runs.playing());
     screen.Press(ImGuiKey_Escape);
     CHECK(screen.app_state.analyses.what_if == nullptr);
+}
+
+TEST_CASE("what if: playback stops when a branch reaches its limit") {
+    HeadlessScreen screen;
+    const auto steps = std::make_shared<std::uint64_t>(1'000'000);
+    screen.history = raft::sim::History(raft::sim::Cluster(), {.steps = steps});
+    screen.Play("run 100ms\ngoto 50ms\nbranch other\npause S2\nrun 50ms\n");
+    raft::sim::WhatIfRun runs(screen.history, 0, 1);
+    *steps = 0;
+    for (int frame = 0; frame < 100; ++frame) runs.Advance(1);
+    CHECK_FALSE(runs.playing());
+    CHECK(runs.out_of_memory());
 }
 
 }  // namespace render::views::what_if_test

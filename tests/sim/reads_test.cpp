@@ -180,4 +180,14 @@ TEST_CASE("bug read-own-state: a deposed leader answers from its own state") {
                  "put x 2 to S2 no-session", "deliver all", "get x from S1", "expect read C1 x=1"});
 }
 
+TEST_CASE("local: a committed duplicate that is not yet applied does not make a read stale") {
+    Cluster cluster = ManualCluster(3);
+    Do(cluster,
+       {"timeout S1", "deliver all", "increment x 1 to S1", "deliver all", "set apply manual",
+        "retry C1 to S1", "deliver all", "get x from S1 as C2 mode local", "deliver all"});
+    REQUIRE(Last(cluster).committed_index > cluster.server(kS1).machine().last_applied());
+    CHECK(Last(cluster).value == "1");
+    CHECK_FALSE(Last(cluster).stale);
+}
+
 }  // namespace raft::sim::reads_test

@@ -623,19 +623,29 @@ EntryId StateOf(const Server& server) {
 // after the committed entries that no running server has applied.
 void RecordCommittedValue(const Simulation& sim, Request& read) {
     const Log& committed = sim.safety.committed();
+    const StateMachine empty;
+    const StateMachine* newest = &empty;
     for (const Server& server : sim.servers) {
         const Index applied = server.machine().last_applied();
-        if (applied <= read.committed_index || applied > committed.last_index()) continue;
-        read.committed_index = applied;
-        read.committed_value = ValueIn(server.machine(), read.key);
+        if (applied > newest->last_applied() && applied <= committed.last_index())
+            newest = &server.machine();
     }
+    read.committed_index = newest->last_applied();
+    read.committed_value = ValueIn(*newest, read.key);
     if (read.committed_index < committed.base().index) return;
+    Index last_write = 0;
     while (read.committed_index < committed.last_index()) {
         read.committed_index += 1;
         const LogCommand* const command = committed.At(read.committed_index).command();
-        if (command == nullptr || command->operation.key != read.key) continue;
-        read.committed_value = ValueAfter(read.committed_value, command->operation);
+        if (command != nullptr && command->operation.key == read.key)
+            last_write = read.committed_index;
     }
+    if (last_write == 0) return;
+    // Only the state machine knows which commands are duplicates or belong to an expired session.
+    StateMachine machine = *newest;
+    for (Index index = machine.last_applied() + 1; index <= last_write; ++index)
+        machine.Apply(index, committed.At(index), sim.options.sessions);
+    read.committed_value = ValueIn(machine, read.key);
 }
 
 }  // namespace

@@ -107,7 +107,10 @@ constexpr RuleSpec kRuleSpecs[] = {
 
     {Rule::kPersist, "", _("Keep currentTerm, votedFor and the log on disk"), {2}},
     {Rule::kReplyAfterWrite, "", _("Reply to an RPC only once changes to them are on disk"), {2}},
-    {Rule::kCrash, "", _("A crash loses all other state, such as the role and commitIndex"), {2}},
+    {Rule::kCrash,
+     "",
+     _("A crash loses all volatile state, such as the role and commitIndex"),
+     {2}},
     {Rule::kRestart, "", _("Restart as a follower, with the state on disk"), {0, "§5.2"}},
 
     {Rule::kRedirect,

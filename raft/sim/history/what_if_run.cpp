@@ -79,6 +79,7 @@ void WhatIfRun::Play() {
         NobodyTimesOut(cluster) ? kSecond / 2 : 3 * cluster.options().node.election_timeout_max;
     length_ = std::max(enough, origin_.position.at - cluster.now());
     until_ = cluster.now() + length_;
+    out_of_memory_ = false;
 }
 
 void WhatIfRun::Advance(float seconds) {
@@ -95,6 +96,8 @@ void WhatIfRun::Advance(float seconds) {
     for (Micros at = second().now(); at < to && events() < last;) {
         at = std::min(to, at + 10 * kMillisecond);
         RunUntil(at);
+        out_of_memory_ = second().now() < at || (first_.full() && first_.now() < at);
+        if (out_of_memory_) return;
     }
 }
 

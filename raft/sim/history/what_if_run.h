@@ -33,7 +33,11 @@ class WhatIfRun {
     [[nodiscard]] Micros fork_time() const { return fork_.position.at; }
     // Where the source history was when this was created.
     [[nodiscard]] const HistoryCursor& origin() const { return origin_; }
-    [[nodiscard]] bool playing() const { return diverged() && second().now() < until_; }
+    [[nodiscard]] bool playing() const {
+        return diverged() && !out_of_memory_ && second().now() < until_;
+    }
+    // Whether playback stopped early because a run reached its `HistoryLimits`.
+    [[nodiscard]] bool out_of_memory() const { return diverged() && out_of_memory_; }
 
     // Executes an action in the alternative run and starts playback. A refused action changes
     // nothing. Two branches accept no actions.
@@ -66,6 +70,7 @@ class WhatIfRun {
     std::deque<HistoryAction> later_{};  // Actions of the original run that are still to come.
     Micros until_ = 0;                   // Playback runs until this time.
     Micros length_ = 0;                  // The virtual duration of that playback.
+    bool out_of_memory_ = false;
 };
 
 // Returns whether election timers are disabled, as in lessons where the student starts elections.

@@ -709,7 +709,7 @@ void DrawRequests(const View& view, const Rect& area) {
         const raft::sim::Request& request = requests[i];
         const bool done = request.status == raft::sim::RequestStatus::kDone;
         const MsgId text = request.waiting() ? _("{client}: {command} – waiting")
-                           : !done           ? _("{client}: {command} – no reply")
+                           : !done           ? _("{client}: {command} – not acknowledged")
                            : request.read    ? _("{client}: {command} – {value}")
                                              : _("{client}: {command} – acknowledged");
         const std::string words =

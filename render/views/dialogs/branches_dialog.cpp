@@ -63,10 +63,7 @@ class HistoryBar {
         ChooseWords();
         DrawPresentBranch();
         if (InThePast(view_)) DrawPast();
-        DrawDone("###undo", Icon::kUndo, view_.app_state.undo, _("Undo: {command}"), _(" (Ctrl Z)"),
-                 _("Nothing to undo."), raft::sim::Undo{});
-        DrawDone("###redo", Icon::kRedo, view_.app_state.redo, _("Redo: {command}"), _(" (Ctrl Y)"),
-                 _("Nothing to redo."), raft::sim::Redo{});
+        DrawRedo();
         const Rect bookmark = Left(Width(Label(_("Bookmark")), true));
         view_.ViewState<BranchState>().bookmark_at = bookmark.min;
         if (Item("###bookmark", Icon::kStar, Label(_("Bookmark")), bookmark,
@@ -120,9 +117,8 @@ class HistoryBar {
                  {_("In the past: an action starts a new branch"), _("In the past")}) {
                 labels_ = labels;
                 past_ = view_.Say(past);
-                float all = WidthOfBranch() + 2 * Width("", true) +
-                            Width(Label(_("Bookmark")), true) +
-                            Width(Label(_("Save as a script")), true) + 5 * theme_.space.tight;
+                float all = WidthOfBranch() + Width("", true) + Width(Label(_("Bookmark")), true) +
+                            Width(Label(_("Save as a script")), true) + 4 * theme_.space.tight;
                 if (InThePast(view_)) {
                     all += Width(past_, false) + theme_.space.small + theme_.space.tight;
                 }
@@ -185,12 +181,17 @@ class HistoryBar {
     }
 
     // Draws the undo or redo button. `command` is the affected command; empty disables it.
-    void DrawDone(const char* id, Icon icon, const std::string& command, const MsgId& tip,
-                  const MsgId& key, const MsgId& none, const raft::sim::Command& does) {
+    // Undo is in the playback bar.
+    void DrawRedo() {
+        const std::string& command = view_.app_state.redo;
         const ButtonStyle look{.bare = true, .enabled = !command.empty()};
-        if (IconButton(view_, id, icon, Left(Width("", true)), look)) view_.Do(does);
-        const std::string text = view_.translator.Say(tip, {{"command", command}}) + view_.Say(key);
-        TooltipForLastItem(view_, command.empty() ? view_.Say(none) : text.c_str());
+        if (IconButton(view_, "###redo", Icon::kRedo, Left(Width("", true)), look))
+            view_.Do(raft::sim::Redo{});
+        const std::string text =
+            view_.translator.Say(_("Redo: {command}"), {{"command", command}}) +
+            view_.Say(_(" (Ctrl Y)"));
+        TooltipForLastItem(view_,
+                           command.empty() ? view_.Say(_("Nothing to redo.")) : text.c_str());
     }
 
     void DrawRange(const Rect& fit, const Rect& follow, const Rect& zoom_out, const Rect& zoom_in) {

@@ -330,8 +330,7 @@ void AddSizeRows(MenuBuilder& menu) {
         MenuRow& row =
             menu.Add(menu.Say(_("New cluster of {n} servers"), {{"n", std::to_string(size)}}),
                      sim::Command(sim::MakeCluster{{.voters = size}, true}));
-        if (size == 9)
-            row.note = _("A new cluster discards this run and its options. This cannot be undone.");
+        if (size == 9) row.note = _("A new cluster replaces this run and resets its options.");
     }
 }
 

@@ -223,6 +223,8 @@ std::string BranchDifference(const View& view, const raft::sim::History& left,
 }
 
 std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
+    if (runs.out_of_memory())
+        return view.Say(_("Playback stopped: a run reached the memory limit."));
     if (const raft::sim::History* const right = runs.other_branch()) {
         const std::string names =
             CurrentBranchName(runs.first()) + view.Say(_(", ")) + CurrentBranchName(*right);

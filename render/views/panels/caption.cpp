@@ -128,6 +128,14 @@ std::string CaptionText(const View& view) {
     if (const Notice* notice = NoticeInCaption(view)) return view.translator.Say(notice->text);
     const raft::sim::Event* focus = app_state.focus;
     if (focus == nullptr) return StateSummary(view);
+    // A command that must first open a session has no notable event, but it does send a request.
+    if (std::holds_alternative<raft::sim::CommandEvent>(focus->body) && app_state.find &&
+        focus->id < view.cluster.last_event()) {
+        const raft::sim::Event* const next = app_state.find(focus->id + 1);
+        if (next != nullptr && next->at == focus->at &&
+            std::holds_alternative<raft::sim::RequestEvent>(next->body))
+            return view.translator.Tell(*next).text;
+    }
     if (!std::holds_alternative<raft::sim::TimerFired>(focus->body))
         return view.translator.Tell(*focus).text;
     // One round of heartbeats differs from the next only in its time.
@@ -166,10 +174,6 @@ void DrawCaption(const View& view, const Rect& area) {
 
 namespace {
 
-struct SpeedMenu {
-    bool open = false;
-};
-
 // Draws the choices above `anchor`. Returns false if the menu should close.
 bool DrawSpeedMenu(const View& view, const Rect& anchor) {
     constexpr std::size_t kColumns = 4;
@@ -190,7 +194,7 @@ bool DrawSpeedMenu(const View& view, const Rect& anchor) {
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
     const Vec2 corner{std::max(std::min(anchor.min.x, screen.x - size.x - gap), 0.0F),
                       std::max(anchor.min.y - gap - size.y, 0.0F)};
-    bool stays = BeginDialog(view, "###speed-menu", corner, {0, 0}, size) && !EscapePressed();
+    bool stays = BeginDialog(view, "###speed-menu", corner, {0, 0}, size);
     const auto cell_at = [&](std::size_t index) {
         const std::size_t row = index / kColumns;
         const Vec2 at =
@@ -249,7 +253,7 @@ void DrawSpeedControl(const View& view, const Rect& rect) {
                  at + Vec2{canvas.MeasureText(label, style).x + caret * 0.7F, 0}, caret * 0.75F,
                  style.color);
     }
-    bool& open = view.ViewState<SpeedMenu>().open;
+    bool& open = view.ui.speed_open;
     open = !narrated && open != clicked && DrawSpeedMenu(view, rect);
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 #include "render/views/panels/timeline_data.h"
@@ -74,6 +75,15 @@ const std::vector<LeaderSpan>& CachedLeaderSpans(const View& view) {
     auto& cache = view.SessionViewState<Cache>();
     if (cache.version != version) cache = {version, LeaderSpans(history)};
     return cache.spans;
+}
+
+// Returns the script line of `command`, without the recipient and options of a client request.
+std::string BriefText(const raft::sim::Command& command) {
+    if (const auto* write = command.As<raft::sim::ClientCommand>())
+        return raft::sim::ClientCommand{.operation = write->operation}.Text();
+    if (const auto* read = command.As<raft::sim::GetValue>())
+        return raft::sim::GetValue{.key = read->key}.Text();
+    return raft::sim::Print(command);
 }
 
 class TimelineStrip {
@@ -182,9 +192,11 @@ class TimelineStrip {
         const float y = track_.min.y - 13 * theme_.scale;
         canvas_.Line({x, y + style.size / 2}, {x, track_.min.y}, {theme_.ink_soft, theme_.thin});
         if (x > free) return free;
-        const std::string text =
-            Ellipsize(canvas_, view_.translator.Relabel(raft::sim::Print(command)), style,
-                      130 * theme_.scale);
+        std::string text = view_.translator.Relabel(BriefText(command));
+        while (canvas_.MeasureText(text, style).x > 130 * theme_.scale &&
+               text.rfind(' ') != text.npos) {
+            text.replace(text.rfind(' '), text.npos, "…");
+        }
         const float width = canvas_.MeasureText(text, style).x;
         const float left = std::max(std::min(x - theme_.space.tight, free - width), area_.min.x);
         if (left + width > free + 1) return free;

@@ -32,7 +32,6 @@ constexpr AnimationSpec kCommitSweep{500, 0.6F};
 
 struct LogsState {
     std::optional<Index> first{};  // Set by scrolling; otherwise the newest entries are shown.
-    bool progress = false;         // The user has asked for matchIndex and nextIndex.
 };
 
 // Draws the matchIndex marker, a dot.
@@ -215,10 +214,10 @@ void DrawLogsInFigure(const View& view, const Rect& area) {
 class LogsWindow {
   public:
     LogsWindow(const View& view, const Rect& area)
-        : view_(view), theme_(view.theme), state_(view.ViewState<LogsState>()), area_(area) {
+        : view_(view), theme_(view.theme), state_(view.SessionViewState<LogsState>()), area_(area) {
         const auto& parts = view.app_state.narration.parts;
         progress_ = view.Shows(Part::kProgress) &&
-                    ((state_.progress && !view.InLesson()) ||
+                    ((view_.ui.logs_show_progress && !view.InLesson()) ||
                      (parts && std::ranges::count(*parts, Part::kProgress) > 0));
         for (const Server& server : view.cluster.servers()) {
             last_ = std::max(last_, server.node().log().last_index());
@@ -261,8 +260,9 @@ class LogsWindow {
         const float head = (kIndicesHeight + kLogsFirstRow) * s;
         // Give up the foot if that saves the rows from scrolling.
         const float spare = area_.height() - head - servers * (kRowLeast * s + strip);
-        foot_ =
-            spare >= 0 && spare < kLogsKeyHeight * s && !state_.progress ? 0 : kLogsKeyHeight * s;
+        foot_ = spare >= 0 && spare < kLogsKeyHeight * s && !view_.ui.logs_show_progress
+                    ? 0
+                    : kLogsKeyHeight * s;
         const float height = area_.height() - head - foot_;
         const float most = (view_.InLesson() ? kRowMostInLesson : kRowMost) * s;
         // A video cannot scroll.
@@ -452,9 +452,9 @@ class LogsWindow {
         if (state_.first && link("###log-newest", _("Latest", "log entries"))) state_.first.reset();
         const bool offered =
             !view_.InLesson() && view_.Shows(Part::kProgress) && !view_.ui.presenting;
-        if (offered &&
-            link("###log-progress", state_.progress ? _("Hide nextIndex") : _("Show nextIndex")))
-            state_.progress = !state_.progress;
+        if (offered && link("###log-progress", view_.ui.logs_show_progress ? _("Hide nextIndex")
+                                                                           : _("Show nextIndex")))
+            view_.ui.logs_show_progress = !view_.ui.logs_show_progress;
         return right.x - theme_.space.tight;
     }
 

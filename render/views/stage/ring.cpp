@@ -275,7 +275,8 @@ class Ring {
             if (drag_.pressed.kind != TargetKind::kRing) view_.PostIntent(Select{drag_.pressed});
         }
         const bool active = ImGui::IsItemActive();
-        if (active && ImGui::IsMouseDragging(ImGuiMouseButton_Left, kDragStart)) {
+        // Without controls, as on the start page, nothing could reverse a drag.
+        if (active && view_.controls && ImGui::IsMouseDragging(ImGuiMouseButton_Left, kDragStart)) {
             drag_.at = pointer;
             if (drag_.pressed.kind == TargetKind::kMessage) {
                 drag_.message = drag_.pressed.first;
