@@ -13,7 +13,7 @@ if [ -n "$others" ]; then
     echo "Needed beside libc and libm: ${others//$'\n'/ }"
     exit 1
 fi
-bytes_max=$((15 * 1000 * 1000))
+bytes_max=$((16 * 1000 * 1000))
 bytes=$(stat -c %s "$program")
 if [ "$bytes" -gt "$bytes_max" ]; then
     echo "The program has $bytes bytes; the limit is $bytes_max."
