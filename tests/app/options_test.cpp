@@ -115,7 +115,7 @@ TEST_CASE("options: a screenshot has views, panels, a selection and server names
     CHECK(options.language == kChinese);
     CHECK(options.select == raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
     REQUIRE(options.panels.size() == 2);
-    CHECK(options.panels[0].panel == &views::UiState::story_open);
+    CHECK(options.panels[0].panel == nullptr);
     CHECK_FALSE(options.panels[0].open);
     CHECK(options.panels[1].panel == &views::UiState::caption_open);
     CHECK(options.panels[1].open);
