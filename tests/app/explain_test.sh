@@ -51,7 +51,7 @@ for form in plain docker; do [ "$(reasons $form)" = "$all" ] || fail "as $form: 
 cp -r plain twice && cp plain/s3.log twice/s3.log.1
 [ "$(reasons twice)" = "$all" ] || fail "a file twice: $(reasons twice)"
 tac plain/s3.log >back.log
-says "not in the order of time" explain back.log
+says "not in chronological order" explain back.log
 
 # The simulated cluster has the real one's leaders; without the faults it keeps the first.
 "$program" explain "$logs"/etcd-text/*.gz --as-script >try.raft
@@ -68,9 +68,9 @@ head -c 2000 "$logs/etcd/s1.log.gz" >half.gz
 says "half.gz: only the first" explain half.gz "$logs/etcd/s2.log.gz"
 "$program" explain plain -o night.raft >/dev/null
 says "does not contain enough" drive < <(cat night.raft; echo why not leader)
-says "do not say what this view shows" render night.raft --figure logs -o logs.svg
+says "do not contain the data for this view" render night.raft --figure logs -o logs.svg
 "$program" render night.raft --figure diagram -o night.svg >/dev/null
-for word in ">cut off<" ">ended<" ">?<"; do grep -qF "$word" night.svg || fail "no $word in the diagram"; done
+for word in ">link cut<" ">stopped<" ">?<"; do grep -qF "$word" night.svg || fail "no $word in the diagram"; done
 
 # The Python example from the guide.
 {

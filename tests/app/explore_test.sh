@@ -19,7 +19,7 @@ expect() {
 expect 0 'Not within these bounds' --terms 1
 expect 0 'steps per run ≤ 7' --break vote-without-log-check --steps 7
 expect 1 'in 8 steps' --break vote-without-log-check --steps 8 -o found.raft
-"$program" run found.raft >out && grep -q 'With the right rule' out || fail "the script: $(cat out)"
+"$program" run found.raft >out && grep -q 'In correct Raft' out || fail "the script: $(cat out)"
 expect 1 '^expect violation' --break heartbeat-without-check --jobs 1
 mv out alone
 expect 1 '^expect violation' --break heartbeat-without-check --jobs 5
@@ -36,16 +36,16 @@ expect 1 'Yes' waiting.raft --for 'S2 holds 1:x=1' -o there.raft
 echo 'expect S2 holds 1:x=1' >>there.raft
 "$program" run there.raft >out || fail "the run with a waiting client: $(cat out)"
 { cat here.raft; echo 'at 120ms put x 1'; } >scheduled.raft
-expect 3 '^Undecided.*scheduled with at' scheduled.raft --for 'S1 holds 1:x=1' --terms 0
+expect 3 '^Undecided.*scheduled with "at"' scheduled.raft --for 'S1 holds 1:x=1' --terms 0
 expect 3 '"left_out":\[{"name":"scheduled"' scheduled.raft --for 'S1 holds 1:x=1' --terms 0 --json
-expect 1 '^The search leaves out.*scheduled' scheduled.raft --for 'S3 leads'
+expect 1 '^The search omits.*scheduled' scheduled.raft --for 'S3 leads'
 { cat scheduled.raft; echo 'explore S1 holds 1:x=1'; } | "$program" drive |
     grep -q '"answer":"undecided".*"name":"scheduled"' || fail "drive does not name the omission"
-expect 0 'time passes only in leaps' --terms 1 --steps 4 --set checkquorum=on
-expect 3 'memory is used up' --terms 7 --memory 32
+expect 0 'clocks advance only by' --terms 1 --steps 4 --set checkquorum=on
+expect 3 'memory limit was reached' --terms 7 --memory 32
 expect 3 'stopped' --terms 7 --time 50ms
 expect 2 'from 0 to 7' --terms any
-expect 2 'no condition' --for pigs
+expect 2 'unknown condition' --for pigs
 expect 2 'set pigs' --set pigs=on
 expect 2 'write them there' here.raft --break count-old-terms
 expect 2 'was not overwritten' here.raft -o here.raft

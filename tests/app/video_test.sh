@@ -40,7 +40,7 @@ video texts.webp --captions || fail "no video with texts: $(cat err)"
 "$program" render leader-crash -o long.gif --from election:2 --to election:2 --length 3s \
     --size 320x240 >said
 [ "$(lasts long.gif)" = 300 ] || fail "--length 3s lasts $(lasts long.gif) hundredths"
-grep -q "S2 leads term 2" said || fail "the video of an election ends so: $(cat said)"
+grep -q "S2 is the leader of term 2" said || fail "the video of an election ends so: $(cat said)"
 # A later caption replaces an earlier one.
 video one.gif --fps 2 --caption Later
 video two.gif --fps 2 --caption Sooner --caption '@250ms Later'

@@ -18,7 +18,7 @@ ends 2 "test needs your server"
 # A verdict never rests on zero runs.
 ends 2 "gets none of the seeds 1..1" --shard 7/16 false
 ends 2 "longer than 0" --time 0s false
-ends 1 "exit code 1" --time 1us false
+ends 1 "exited with status 1" --time 1us false
 "$program" test --shard 600/700 false 2>&1 | grep -q passed && fail "a shard beyond the default seeds passed"
 ends 2 "cannot start ./nothing" ./nothing
 # A server that cannot start for lack of file descriptors is not to blame.
@@ -30,12 +30,12 @@ ends 2 "cannot start ./nothing" ./nothing
 ends 2 "elections, log, disk or snapshots" --stage votes cat
 printf '# test-plan: log 1 3\n# step: 1 wait 4\n' >damaged.raft
 ends 2 "line 2 of the saved run" --replay damaged.raft cat
-ends 1 "exit code 3" -- sh -c 'exit 3'
+ends 1 "exited with status 3" -- sh -c 'exit 3'
 ends 1 "| last words" -- sh -c 'printf "last words \377\"\n" >&2'
 ends 1 "longer than 100 kB" cat /dev/zero
-ends 1 'but no "type"' cat
-answering "print your own notes on standard error" hello
-answering "is no JSON object" "{\"keep\":$(printf '[%.0s' {1..30000})$(printf ']%.0s' {1..30000})}"
+ends 1 'unknown field "type"' cat
+answering "print debug output to standard error" hello
+answering "is not a JSON object" "{\"keep\":$(printf '[%.0s' {1..30000})$(printf ']%.0s' {1..30000})}"
 answering "several lines" "{$follower}"$'\n'"{$follower}"
 answering '"role" must be' '{"role":"Leader","term":1}'
 answering '"term" must be a whole number' '{"role":"leader","term":-1}'
@@ -43,8 +43,8 @@ answering '"to" must be one of its peers' "{$follower,\"send\":[{\"type\":\"Hi\"
 answering '"voteGranted" must be' "{$follower,\"send\":[{\"type\":\"RequestVoteReply\",\"to\":2,\"term\":0}]}"
 answering 'dummy entry' "{$follower,\"keep\":{\"log\":[{\"term\":0}]}}"
 answering 'applies index 2 after index 0' "{$follower,\"apply\":[{\"index\":2}]}"
-answering 'not there in the log' "{$follower,\"apply\":[{\"index\":1}]}"
-answering 'no state machine held' \
+answering 'not in its persisted log' "{$follower,\"apply\":[{\"index\":1}]}"
+answering 'no state machine had' \
     "{$follower,\"keep\":{\"log\":[],\"snapshot\":{\"lastIncludedIndex\":999999999,\"lastIncludedTerm\":1,\"data\":\"\"}}}"
 answering 'both elected in term 1' '{"role":"leader","term":1}'
 answering 'No winner' '{"role":"candidate","term":1}'

@@ -16,7 +16,7 @@ finds() {
     run_test --stage "$2" --seeds 1..200 --out "$1" -- "${raft[@]}" "$1"
     [ $? = 1 ] || fail "$1 was not found"
     says "$4"
-    says "gave the same answers"
+    says "gave the same replies"
     [ "$(grep -c '^# step' "$1"/*.raft)" -le "$3" ] || fail "$1 takes more than $3 steps"
     local verdict detail
     verdict=$(grep ^FAILED said)
@@ -33,14 +33,14 @@ finds() {
     [[ ! $verdict =~ Safety|Completeness|Matching ]] || says "${detail%.}"
 }
 finds heartbeat log 20 '(§5.3): An AppendEntries of the current term'
-finds truncate log 20 '(§5.3): Entries are removed only'
-finds length log 20 '(§5.4.1): A vote goes only'
+finds truncate log 20 '(§5.3): A follower deletes entries only'
+finds length log 20 '(§5.4.1): A server votes only for a log'
 finds old-term log 30 '(§5.4.2): A leader commits by counting'
 finds old-reply elections 15 '(§5.2): A candidate wins'
-finds vote-lost disk 12 'its disk does not say so'
+finds vote-lost disk 12 'has not persisted the vote'
 if [ -n "${RAFTARIUM_FULL:-}" ]; then
-    finds match log 20 '(§5.3): A leader commits what a majority'
-    finds old-snapshot snapshots 20 'goes back to a snapshot'
+    finds match log 20 '(§5.3): A leader commits only entries that a majority'
+    finds old-snapshot snapshots 20 'went back to a snapshot'
     finds same-timeout elections 1 'No winner'
 fi
 

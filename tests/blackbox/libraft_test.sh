@@ -7,4 +7,4 @@ pkg-config --exists 'raft = 0.15.0' jansson || skip "libraft-dev 0.15.0 or libja
 cc -o "$folder/libraft" docs/your-raft/libraft/server.c -lraft -ljansson || exit 1
 cd "$folder" || exit 1
 "$program" test --jobs 1 --seeds 1..30 ./libraft | tee said
-grep -q '^elections: passed' said && grep -q 'than the rule of §5.4.2' said
+grep -q '^elections: passed' said && grep -q 'deviated from the rule in §5.4.2' said

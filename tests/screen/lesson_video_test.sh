@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests that F12 in a lesson records a video that shows each text for its reading time.
+# Tests that a video recorded in a lesson shows each text for its reading time.
 #
 # Records two texts in the real window; the video must end like that of `render --page`.
 set -uo pipefail
@@ -12,10 +12,10 @@ lesson=$folder/short.raft
 printf '# title: Short\n# lesson: 99\ncluster 3\nsay "One."\nsay "Two."\nsay "Three."\nsay "Four."\n' >"$lesson"
 open_window "$lesson"
 say Next
-say F12
+palette "stop recording"
 picture lesson-video
 say Next
-say F12
+palette "stop recording"
 "$program" render "$lesson" --page 2..3 --size $size -o ../wanted.gif >/dev/null ||
     fail "no video of two texts"
 is_there() { cmp ./*.gif ../wanted.gif; }
