@@ -51,12 +51,12 @@ recursively. If your own lesson file is among them, submissions of another versi
 Only the first answer to a question counts. A task counts if its condition holds when the student's
 actions are replayed. It is marked "shown" if the student asked for the solution.
 
-A remark flags a file that was edited by hand, files from the same session, and identical actions
+A note flags a file that was edited by hand, files from the same session, and identical actions
 at identical times. The grader cannot tell who did the work, or whether a student repeated a
 friend's steps or started again after seeing the answers. A programmer can forge a file, and the
 submission time comes from the student's clock.
 
-Exit status: 0 no remarks, 1 at least one remark, 2 usage or I/O error.
+Exit status: 0 no notes, 1 at least one note, 2 usage or I/O error.
 
 Example:
   $ raftarium grade submissions/ -o class.csv

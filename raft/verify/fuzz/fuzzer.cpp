@@ -60,21 +60,21 @@ sim::Fact Not(sim::Fact fact) {
 }
 
 FuzzFailure NoLeader() {
-    return LivenessFailure("No Leader", "all is calm, and still no server leads",
+    return LivenessFailure("No Leader", "all faults are healed, but there is no leader",
                            {Not(FactOf(sim::Fact::Kind::kLeader))});
 }
 
 FuzzFailure NoCommit(const Node& leader, Index index) {
     return LivenessFailure("No Commit",
-                           "all is calm, but " + PrintServer(leader.id()) +
-                               ", which leads in term " + std::to_string(leader.current_term()) +
+                           "all faults are healed, but " + PrintServer(leader.id()) +
+                               ", the leader of term " + std::to_string(leader.current_term()) +
                                ", does not commit index " + std::to_string(index),
                            {FactOf(sim::Fact::Kind::kLeaderIs, leader.id()),
                             Not(FactOf(sim::Fact::Kind::kServerCommit, leader.id(), index))});
 }
 
 // The key that a client writes during recovery. It must reach every member.
-constexpr const char* kProbeKey = "calm";
+constexpr const char* kProbeKey = "ping";
 
 bool HasProbeKey(const sim::Server& server) {
     return server.machine().values().contains(kProbeKey);
@@ -154,7 +154,7 @@ class LivenessChecker {
         const Index last = leader.log().last_index();
         if (term_ != 0 && term - term_ >= kTermsTooMany) {
             found_ = LivenessFailure("Leaders Change",
-                                     "all is calm, but " + std::to_string(term - term_) +
+                                     "all faults are healed, but " + std::to_string(term - term_) +
                                          " terms began within " +
                                          sim::PrintDuration(next_ - cluster.now()),
                                      {FactOf(sim::Fact::Kind::kTerm, {}, term)});
@@ -176,8 +176,8 @@ class LivenessChecker {
             if (!cluster.Has(id) || HasProbeKey(cluster.server(id))) continue;
             const Index applied = leader.machine().last_applied();
             return LivenessFailure("Not Caught Up",
-                                   "all is calm, but " + PrintServer(id) +
-                                       " has not applied what " + PrintServer(leader.id()) + " has",
+                                   "all faults are healed, but " + PrintServer(id) +
+                                       " has not caught up with " + PrintServer(leader.id()),
                                    {FactOf(sim::Fact::Kind::kLeader),
                                     Not(FactOf(sim::Fact::Kind::kServerApplied, id, applied))});
         }
