@@ -365,7 +365,7 @@ std::vector<ActionSpec> AppearanceActions() {
         theme(_("Dark theme"), _("Light text on a dark background."), ThemeKind::kDark),
         theme(_("Projector theme"), _("High contrast, and 50% larger."), ThemeKind::kProjector),
         Named(Action::kLanguage,
-              Row(_("Language: English / 中文"), _("Switch the interface language."), {},
+              Row(_("Language: English / Chinese"), _("Switch the interface language."), {},
                   [](const View& view) {
                       view.ui.language = raft::sim::NextLanguage(view.ui.language);
                   })),

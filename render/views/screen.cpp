@@ -47,7 +47,7 @@ TextStyle TabStyle(const Theme& theme, bool current) {
 }
 
 float TabWidth(const View& view, Canvas& canvas, const MsgId& name) {
-    return canvas.MeasureText(view.Say(name), TabStyle(view.theme, false)).x +
+    return canvas.MeasureText(view.translator.Say(name), TabStyle(view.theme, false)).x +
            2 * view.theme.space.small;
 }
 
@@ -62,7 +62,7 @@ void DrawTab(const View& view, Canvas& canvas, ViewKind kind, const Rect& box) {
     TextStyle style = TabStyle(theme, current);
     if (hovered && !current) style.color = theme.ink;
     const float left = box.min.x + theme.space.small;
-    canvas.Text({left, box.center().y}, view.Say(RowOf(kind).name), style);
+    canvas.Text({left, box.center().y}, view.translator.Say(RowOf(kind).name), style);
     if (!current) return;
     canvas.FillRect({{left, box.max.y - theme.thick}, {box.max.x - theme.space.small, box.max.y}},
                     1, theme.accent);
@@ -88,7 +88,8 @@ void DrawMoreTabs(const View& view, Canvas& canvas, std::span<const ViewKind> ta
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         const auto kind = static_cast<ViewKind>(i);
         if (Shows(view.ui, kind) || std::ranges::count(tabs, kind) > 0) continue;
-        if (ImGui::Selectable(view.Say(RowOf(kind).name))) view.ui.dock_view = kind;
+        if (ImGui::Selectable(view.translator.Say(RowOf(kind).name).c_str()))
+            view.ui.dock_view = kind;
     }
     ImGui::PopStyleVar();
     ImGui::EndPopup();
@@ -154,9 +155,9 @@ void DrawStagePanel(const View& view, const Rect& area) {
     BeginPanel("###stage-head", head, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = head.center().y;
-    canvas.Text({head.min.x + theme.space.large, y}, view.Say(RowOf(ui.stage_view).name),
+    canvas.Text({head.min.x + theme.space.large, y}, view.translator.Say(RowOf(ui.stage_view).name),
                 {theme.ink, theme.type.large, FontKind::kSemiBold});
-    const char* const back = view.Say(_("Back to the cluster"));
+    const std::string back = view.translator.Say(_("Back to the cluster"));
     const TextStyle link{theme.accent, theme.type.small, FontKind::kSemiBold};
     const float left = head.max.x - theme.space.large - canvas.MeasureText(back, link).x;
     if (TextLink(view, "###ring-back", back, {left, y}, link).clicked) {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/events/rules.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "tests/render/find_item.h"
@@ -24,12 +25,15 @@ using Intents = std::vector<Intent>;
 struct Effect {
     Intents intents{};
     std::vector<double> looks{};
+    bool shows_handler = false;  // The Rules panel shows the handler that the action names.
 
     bool operator==(const Effect&) const = default;
 };
 
 // S1 leads, S3 or a message is selected, and heal, undo and reset are all enabled.
 struct ActionFixture : HeadlessScreen {
+    std::string handler{};  // The action's title, if it names a handler of the Rules panel.
+
     explicit ActionFixture(const ActionSpec* action = nullptr, Vec2 size = {1280, 720})
         : HeadlessScreen(size) {
         Play(
@@ -43,6 +47,9 @@ struct ActionFixture : HeadlessScreen {
         if (action != nullptr && action->title == _("Drop the selected message")) {
             ui.selected = {raft::course::TargetKind::kMessage,
                            history.cluster().network().InFlight().front()->id, 0};
+        }
+        for (const raft::sim::RuleHandler& each : raft::sim::RuleHandlers()) {
+            if (action != nullptr && action->title == each.name) handler = each.name.english();
         }
         Frame();
         Frame();
@@ -68,7 +75,7 @@ struct ActionFixture : HeadlessScreen {
               ui.menu_shown}) {
             looks.push_back(on ? 1 : 0);
         }
-        return {std::move(intents), std::move(looks)};
+        return {std::move(intents), std::move(looks), !handler.empty() && ShowsText(handler)};
     }
 
     Intents PressChord(const KeyChord& chord) {

@@ -56,7 +56,7 @@ TEST_CASE("experiment page: a lesson links to it, and stays at its step meanwhil
     ExperimentFixture fixture;
     fixture.ReadUpToLink();
     const std::size_t page = fixture.session.narration().page;
-    fixture.Click(ExperimentFixture::PlaceOf("Howoftenisthere"));
+    fixture.Click(ExperimentFixture::PlaceOf("Measurehowoften"));
     CHECK(fixture.ui.experiment_open);
     CHECK(fixture.ui.experiment.starts_with("split-votes"));
     fixture.driver.Press(ImGuiKey_Space);
@@ -86,13 +86,13 @@ TEST_CASE("experiment page: every experiment link in a scenario parses") {
 TEST_CASE("experiment page: a slider does not change a pinned series, and a link contains both") {
     ExperimentFixture fixture;
     fixture.Open("failover runs 20");
-    fixture.Click(ExperimentFixture::PlaceOf("Pinthis"));
-    fixture.Click({1107, ExperimentFixture::PlaceOf("messageslost").y + 18});
+    fixture.Click(ExperimentFixture::PlaceOf("Pinthese"));
+    fixture.Click({1107, ExperimentFixture::PlaceOf("Messageloss").y + 18});
     CHECK(fixture.ui.experiment == "failover loss 5% vs loss default runs 20");
-    fixture.Click({1230, ExperimentFixture::PlaceOf("followersthat").y + 18});
+    fixture.Click({1230, ExperimentFixture::PlaceOf("Crashedfollowers").y + 18});
     CHECK(fixture.ui.experiment.starts_with("failover down 0,1,2,3,4 loss 5% vs"));
-    fixture.Click({1010, ExperimentFixture::PlaceOf("servers").y + 18});
-    CHECK(fixture.ui.told.starts_with("fewer servers must be down"));
+    fixture.Click({1010, ExperimentFixture::PlaceOf("Servers").y + 18});
+    CHECK(fixture.ui.told.starts_with("at least one server must be up"));
     views::UiState other;
     session::ApplyLinkAppearance(
         session::ParseLink(session::FormatLink({.experiment = fixture.ui.experiment})).value(),

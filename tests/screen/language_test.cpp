@@ -60,8 +60,6 @@ bool IsName(const std::string& word) {
             "lastLogIndex lastLogTerm readIndex index null true false "
             "success done offset data noop no-op config test "
             "put get cas del delete register keepalive incr add to main what-if "
-            // Shortened where an answer waits for a slow disk.
-            "RequestVoteR "
             // Commands in log and event labels, which are read without their spaces.
             "deletey dropAppendEntries keptto leftfrom newto putd putf putg putj puty rightfrom "
             "xfrom getb getbfrom "

@@ -112,8 +112,8 @@ TEST_CASE("learning: every rule card is reached in its lesson, and can be export
     REQUIRE(figure.ok());
     CHECK(figure.value().page_count > 3);
     const std::string svg = exports::SvgOf(figure.value());
-    for (const char* text :
-         {"Li Wei · 2024-10-04", "Leader Completeness", "§5.4.2", ">y=3<", "{1, 2, 3, 4, 5}"}) {
+    for (const char* text : {"Li Wei · 2024-10-04", "Leader Completeness", "§5.4.2", ">y=3<",
+                             "Under it, every election"}) {
         CHECK_MESSAGE(svg.find(text) != std::string::npos, std::string(text));
     }
 }
@@ -241,13 +241,13 @@ TEST_CASE("learning: trying it keeps the lesson's plain layout; panels appear on
     student.ReadUpTo("S2 stores the entry");
     student.Click("Experiment");
     CHECK(Student::Sees("arrives"));
-    CHECK_FALSE(Student::Sees("Story"));
+    CHECK_FALSE(Student::Sees("Events"));
     student.Click("Tryit");
     CHECK(student.session.document().last_command().starts_with("crash"));
     CHECK(student.session.playing());
     CHECK_FALSE(Student::Sees("arrives"));
     student.Click("Openinsandbox");
-    CHECK(Student::Sees("Story"));
+    CHECK(Student::Sees("Events"));
     student.driver.Click({24, 24});
     student.Wait(0);
     CHECK(student.ui.start_open);

@@ -47,7 +47,7 @@ TEST_CASE("model checker: a link leads to the shortest run, and its last page le
     const std::size_t page = session.narration().page;
     fixture.Click("shortest");
     fixture.Click("Yes,in6steps");
-    fixture.Click("Watch");
+    fixture.Click("Replaytherun");
     std::string told;
     for (int i = 0; i < 40 && session.front().narration().scene; ++i) {
         told += session.front().narration().text.english();
@@ -62,7 +62,7 @@ TEST_CASE("model checker: a clicked goal is searched from here, and replayed in 
     ModelCheckerFixture fixture("first-election");
     fixture.ui.search_open = true;
     fixture.Click("S5iselected");
-    fixture.Click("Doitina");
+    fixture.Click("Applyinanewbranch");
     CHECK(fixture.session.cluster().leader() == raft::NodeId{5});
     CHECK(fixture.session.history().Find("found") == fixture.session.history().branch());
 }
@@ -72,7 +72,7 @@ TEST_CASE("model checker: an answer names what the search leaves out") {
     fixture.session.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
     fixture.ui.search_open = true;
     fixture.Click("S5iselected");
-    fixture.Click("leavesoutthecommandsscheduledwithat");
+    fixture.Click("omitsthecommandsscheduledwith");
 }
 
 TEST_CASE("model checker: every explore link in a scenario is a valid query at its position") {

@@ -211,12 +211,12 @@ TEST_CASE("given: sets a server's state, including its disk and state machine") 
     CHECK(cluster.violations().empty());
 
     Cluster fresh = ManualCluster(3);
-    CHECK(ErrorFrom(fresh, "given S1 term 1 log [2:x=1]").find("reached at least that term") !=
+    CHECK(ErrorFrom(fresh, "given S1 term 1 log [2:x=1]").find("must be at least that") !=
           std::string::npos);
-    CHECK(ErrorFrom(fresh, "given S1 term 3 log [2:x=1 1:x=2]").find("terms never fall") !=
+    CHECK(ErrorFrom(fresh, "given S1 term 3 log [2:x=1 1:x=2]").find("cannot decrease") !=
           std::string::npos);
-    CHECK(ErrorFrom(fresh, "given S1 term 3 log [2:x=1] commit 2").find("beyond the log") !=
-          std::string::npos);
+    CHECK(ErrorFrom(fresh, "given S1 term 3 log [2:x=1] commit 2")
+              .find("beyond the last log index") != std::string::npos);
 }
 
 TEST_CASE("time: run, step and at advance it exactly, and step fails if no event is scheduled") {
@@ -235,7 +235,7 @@ TEST_CASE("time: run, step and at advance it exactly, and step fails if no event
     CHECK(ErrorFrom(still, "step") == "no event is scheduled");
     CHECK(ErrorFrom(still, "step stage") == "no event is scheduled");
     const auto run_later = At{kSecond, RunFor{kSecond}};
-    CHECK(still.Do(run_later).error().english().find("cannot wait") != std::string::npos);
+    CHECK(still.Do(run_later).error().english().find("cannot be scheduled") != std::string::npos);
 }
 
 TEST_CASE("at: a scheduled command that fails makes \"run\" fail and roll back") {

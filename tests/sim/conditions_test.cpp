@@ -55,7 +55,7 @@ TEST_CASE("expect: a failure reports the actual state") {
     CHECK(ErrorFrom(cluster, "expect S2 term 3") == "expected \"S2 term 3\", but S2 is in term 1");
     CHECK(ErrorFrom(cluster, "expect log S2 [1 2]") == "S2's log is [1]");
     CHECK(ErrorFrom(cluster, "expect log S2 [1:x=1]") == "S2's log is [1:noop]");
-    CHECK(ErrorFrom(cluster, "expect state S1 x=1") == "x is none in the state machine of S1");
+    CHECK(ErrorFrom(cluster, "expect state S1 x=1") == "in the state machine of S1, x is none");
     CHECK(ErrorFrom(cluster, "expect members S1 {S1 S2}") ==
           "the configuration of S1 is {S1 S2 S3}");
     CHECK(ErrorFrom(cluster, "expect refused S1 S2 because log") ==

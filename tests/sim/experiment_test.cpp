@@ -121,16 +121,17 @@ TEST_CASE("experiment: a plan round-trips through text, and an invalid one gives
                           verify::ParseValidPlan(line),
                       line);
     }
-    for (const auto& [line, says] : {std::pair{"failure", "figure-16"},
-                                     {"failover losss 1%", "did you mean \"loss\""},
-                                     {"failover loss", "expected a value"},
-                                     {"failover loss 1%,200%", "loss 200%"},
-                                     {"failover servers 0", "servers 0"},
-                                     {"failover servers 99", "too many"},
-                                     {"failover servers 5,2 down 2", "one has to lead"},
-                                     {"failover loss 0,1% servers 3,5", "only one"},
-                                     {"failover vs vs vs", "at most 3"},
-                                     {"failover heartbeat 1/0", "heartbeat 1/0"}}) {
+    for (const auto& [line, says] :
+         {std::pair{"failure", "figure-16"},
+          {"failover losss 1%", "did you mean \"loss\""},
+          {"failover loss", "expected a value"},
+          {"failover loss 1%,200%", "loss 200%"},
+          {"failover servers 0", "servers 0"},
+          {"failover servers 99", "too many"},
+          {"failover servers 5,2 down 2", "at least one server must be up"},
+          {"failover loss 0,1% servers 3,5", "only one"},
+          {"failover vs vs vs", "at most 3"},
+          {"failover heartbeat 1/0", "heartbeat 1/0"}}) {
         TokenReader reader(line, {});
         (void)verify::ReadPlan(reader);
         REQUIRE_MESSAGE(reader.failed(), std::string(reader.line()));

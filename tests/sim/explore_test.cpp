@@ -267,8 +267,8 @@ TEST_CASE("explore: the step where the bug matters is described with and without
         Asked(verify::QueryOfText("break vote-for-all", Cluster())).found().value();
     const auto step = std::ranges::find_if(told.steps, &verify::Counterexample::Step::diverges);
     REQUIRE(step != told.steps.end());
-    CHECK(step->wrong.english().find("refused") == std::string::npos);
-    CHECK(step->right.english().find("refused") != std::string::npos);
+    CHECK(step->wrong.english().find("rejected") == std::string::npos);
+    CHECK(step->right.english().find("rejected") != std::string::npos);
 }
 
 TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has none") {

@@ -32,7 +32,7 @@ TEST_CASE("like: switching profiles mid-run works, and \"paper\" restores the de
     }
     Do(cluster, {"set loss 1%", "like paper"});
     CHECK(cluster.options() == ClusterOptions{.loss = 10'000});
-    CHECK(Help("etcd")->find("Left out: ") != std::string::npos);
+    CHECK(Help("etcd")->find("Not simulated: ") != std::string::npos);
 }
 
 TEST_CASE("like: stop transfers leadership to a live follower, or times out") {

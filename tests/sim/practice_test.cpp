@@ -382,14 +382,14 @@ std::string Expected(const Cluster& cluster, NodeId leader, NodeId follower) {
         const auto& append = std::get<AppendEntries>(flight->message.body);
         const std::size_t prev = append.prev_log.index;
         if (log.size() < prev || log[prev - 1].first != append.prev_log.term) {
-            return "No. Log: " + PlainTerms(log);
+            return "Failure; log " + PlainTerms(log);
         }
         for (std::size_t i = 0; i < append.entries.size(); ++i) {
             const Entry& entry = append.entries[i];
             if (log.size() > prev + i && log[prev + i].first != entry.term) log.resize(prev + i);
             if (log.size() <= prev + i) log.emplace_back(entry.term, PrintEntryContent(entry));
         }
-        return "Yes. Log: " + PlainTerms(log);
+        return "Success; log " + PlainTerms(log);
     }
     return "nothing arrives";
 }
@@ -408,7 +408,7 @@ TEST_CASE("what does it answer: the answer follows the AppendEntries receiver ru
 
         const std::string own = PlainTerms(PlainOf(played.asked, filter.to.value()));
         const std::string log = right.substr(right.find('['));
-        outcomes.Count(right.starts_with("No")                          ? "refuses"
+        outcomes.Count(right.starts_with("Failure")                     ? "refuses"
                        : log == own                                     ? "has it"
                        : log.starts_with(own.substr(0, own.size() - 1)) ? "adds"
                                                                         : "replaces");
@@ -494,7 +494,7 @@ TEST_CASE("whose timer: exactly the servers that grant their vote reset their ti
     waiting.CheckEach(4, 50);
 }
 
-// Splits "Voted S1, commit 0, [1 1 3]" into its three parts.
+// Splits "votedFor S1, commitIndex 0, log [1 1 3]" into its three parts.
 std::vector<std::string> ThingsIn(const std::string& memory) {
     const std::size_t commit = memory.find("commit");
     const std::size_t log = memory.find('[');
@@ -516,7 +516,8 @@ TEST_CASE("what a crash loses: the vote and the durable log survive, and choices
         if (writes) log.pop_back();  // The entry is not durable yet.
         logs.Count(writes ? "loses an entry" : "keeps all");
         const std::string right = played.right().text.english();
-        CHECK(right == "Voted " + PrintServer(leader) + ", commit 0, " + PlainTerms(log));
+        CHECK(right ==
+              "votedFor " + PrintServer(leader) + ", commitIndex 0, log " + PlainTerms(log));
 
         std::map<std::string, int> things;
         for (std::size_t i = 0; i < played.choices.size(); ++i) {

@@ -19,7 +19,7 @@ namespace {
 // Returns the actual value from the error of a failed `expect`, such as "the log of S1 is [1 2]".
 std::string FoundBy(Cluster& cluster, const std::string& line) {
     const std::string refusal = ErrorFrom(cluster, line);
-    const std::size_t is = std::min(refusal.find(" is "), refusal.find(" are "));
+    const std::size_t is = std::min(refusal.find(" is "), refusal.find(" returned "));
     REQUIRE_MESSAGE(is != std::string::npos, line << ": " << refusal);
     return refusal.substr(refusal.find(' ', is + 1) + 1);
 }

@@ -420,18 +420,18 @@ TEST_CASE("lesson 9: six requests for a vote, and what each does to the timer") 
     CHECK(asks("S4") == Answers{{"I reject / I voted for S3 in term 5", "It keeps running"}});
     CHECK(asks("S5") ==
           Answers{{"I vote for S5 / our logs end with the same entry", "It is reset"}});
-    CHECK(lesson.Wrong(0) == Texts{"I vote for S5, but stay in term 5 / only a leader can change "
-                                   "my term",
-                                   "I reject, and stay in term 5 / its term differs from mine",
-                                   "I reject, but move to term 8 / I voted for S3 in term 5"});
+    CHECK(lesson.Wrong(0) ==
+          Texts{"I reject, and stay in term 5 / its term differs from mine",
+                "I reject, but move to term 8 / I voted for S3 in term 5",
+                "I vote for S5, but stay in term 5 / only a leader can change my term"});
     CHECK(asks("S4") ==
           Answers{{"I reject / term 6 is stale, and I am in term 8", "It keeps running"}});
     CHECK(asks("S1") ==
           Answers{{"I reject, but move to term 9 / my last log term, 3, is higher than its 2",
                    "It keeps running"}});
-    CHECK(lesson.Wrong(0) == Texts{"I vote for S1 / its log is longer",
-                                   "I vote for S1 / its term is higher",
-                                   "I reject, and stay in term 8 / my log is more up-to-date"});
+    CHECK(lesson.Wrong(0) == Texts{"I reject, and stay in term 8 / my log is more up-to-date",
+                                   "I vote for S1 / its log is longer",
+                                   "I vote for S1 / its term is higher"});
     CHECK(lesson.Reason(0) ==
           "S2 adopts term 9, but rejects the request because its own log is more up-to-date. Last "
           "terms are compared first, then lengths. §5.1, §5.4.1");

@@ -183,7 +183,8 @@ constexpr Row kSentences[] = {
     {"given S1 log [x=1]", 15, "expected an entry like 1:x=1, found \"x\""},
     {"given S1 log [0:x=1]", 15, "the term of an entry must be at least 1"},
     {"expect violation \"Log Maching\"", 18,
-     "no property is called \"Log Maching\"; there are Election Safety, Leader Append-Only, Log "
+     "unknown property \"Log Maching\"; the properties are Election Safety, Leader Append-Only, "
+     "Log "
      "Matching, Leader Completeness, State Machine Safety, Linearizability or Liveness"},
     {"given S1 log [1:x]", 18, "expected = and a value directly after the key, found \"]\""},
     {"given S1 log [1:x=1", 20, "expected ], found the end of the line"},

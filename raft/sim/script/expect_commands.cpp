@@ -152,7 +152,7 @@ Status ExpectState::Do(Simulation& sim) const {
     const bool absent = found == values.end();
     const auto held = absent ? std::nullopt : std::optional(found->second);
     if (held == value) return Status::Ok();
-    return NotExpected(FormatText(_("{key} is {value} in the state machine of {server}"),
+    return NotExpected(FormatText(_("in the state machine of {server}, {key} is {value}"),
                                   {{"server", PrintServer(server)},
                                    VerbatimArg("key", PrintName(key)),
                                    VerbatimArg("value", PrintStoredValue(held))}));

@@ -30,7 +30,7 @@ struct LessonLayout {
 [[nodiscard]] raft::LocalizedText VerdictText(const Narration::Judged& judged);
 // Draws the editor for a question whose answer is constructed. REQUIRES: `Narration::build` is set.
 void DrawAnswerBuilder(const View& view, const Rect& area);
-// Draws the trade-off of the election timeout (unnecessary elections against downtime), with sliders.
+// Draws the trade-off of the election timeout (needless elections against downtime), with sliders.
 void DrawTimeoutTradeoff(const View& view, const Rect& area);
 // Animates the pointer and the menu for "Show solution". REQUIRES: `Narration::shown` is set.
 void DrawShownStep(const View& view);

@@ -286,7 +286,8 @@ struct InsideLine {
     std::string label{};  // "1 HardState"; may be empty.
     std::string text{};
     bool lit = false;
-    bool quiet = false;  // A placeholder such as "none"; dropped first if space is short.
+    bool quiet = false;   // A placeholder such as "none"; dropped first if space is short.
+    std::string brief{};  // Replaces `text` if that does not fit; may be empty.
 };
 
 struct InsideCard {
@@ -778,7 +779,9 @@ class InsideServer {
             .note = Say(held.empty() ? _("none held", "messages") : _("waiting for the disk"))};
         for (const raft::sim::DeferredMessage& promise : held) {
             if (card.lines.size() == kInsideLinesMax) break;
-            card.lines.push_back({.text = MessageText(promise.message)});
+            card.lines.push_back({.text = MessageText(promise.message),
+                                  .brief = Say(_("to {server}", "a message"),
+                                               {{"server", NameOf(promise.message.to)}})});
         }
         const auto flights = view_.cluster.network().InFlight();
         const auto out = std::count_if(flights.begin(), flights.end(), [&](const auto* flight) {
@@ -914,8 +917,10 @@ class InsideServer {
         }
         const TextStyle style = line.lit ? bold : TextStyle{ink, theme_.type.small};
         const float room = row.max.x - row.min.x - label;
-        DrawEllipsized(canvas_, {row.min.x + label, y}, line.text, style, room);
-        return canvas_.MeasureText(line.text, style).x > room;
+        const bool cut = canvas_.MeasureText(line.text, style).x > room;
+        DrawEllipsized(canvas_, {row.min.x + label, y},
+                       cut && !line.brief.empty() ? line.brief : line.text, style, room);
+        return cut;
     }
 
     struct Button {

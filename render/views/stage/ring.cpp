@@ -239,6 +239,7 @@ class Ring {
     // so that the buttons among them get the pointer.
     void PlaceCorners() {
         const Rect& area = ring_.area;
+        for (std::size_t i = 0; i < ring_.sites.size(); ++i) placer_.Reserve(SiteNameRect(i));
         // The top bar and lessons have banners of their own.
         if (!view_.InLesson() && (!view_.controls || ui_.presenting)) PlaceBugBanner();
         if (view_.Shows(raft::sim::ScreenPart::kClients)) PlaceClients();
@@ -578,21 +579,27 @@ class Ring {
 
     // ---- Links and partitions ----
 
+    [[nodiscard]] const char* SiteName(std::size_t site) const {
+        return view_.Say(site == 0 ? _("Site A") : _("Site B"));
+    }
+
+    // The names are at the outer edges, since the partition label goes between them.
+    [[nodiscard]] Rect SiteNameRect(std::size_t site) const {
+        const Rect& frame = ring_.sites[site];
+        const float size = theme_.type.tiny;
+        const float width = canvas_.MeasureText(SiteName(site), {{}, size}).x;
+        const float left = site == 0 ? frame.min.x + theme_.space.medium
+                                     : frame.max.x - theme_.space.medium - width;
+        return {{left, frame.min.y + size * 0.5F}, {left + width, frame.min.y + size * 1.5F}};
+    }
+
     // Draws the backgrounds and names of the two sites.
     void DrawSites() {
-        const std::array names{_("Site A"), _("Site B")};
-        for (std::size_t i = 0; i < std::min(ring_.sites.size(), names.size()); ++i) {
-            const Rect& site = ring_.sites[i];
-            FramedRect(canvas_, site, theme_.radius_large, theme_.track.WithAlpha(0.45F),
+        for (std::size_t i = 0; i < ring_.sites.size(); ++i) {
+            FramedRect(canvas_, ring_.sites[i], theme_.radius_large, theme_.track.WithAlpha(0.45F),
                        {theme_.border, theme_.thin});
-            // Put the names at the outer edges, since the partition label goes between them.
-            const bool left = i == 0;
-            const float margin = theme_.space.medium;
-            canvas_.Text(
-                {left ? site.min.x + margin : site.max.x - margin, site.min.y + theme_.type.tiny},
-                view_.Say(names.at(i)),
-                {theme_.ink_soft, theme_.type.tiny, FontKind::kRegular,
-                 left ? Align::kLeft : Align::kRight});
+            canvas_.Text(SiteNameRect(i).center(), SiteName(i),
+                         {theme_.ink_soft, theme_.type.tiny, FontKind::kRegular, Align::kCenter});
         }
     }
 
@@ -764,7 +771,7 @@ class Ring {
 
     // In a large cluster, shows the names that fit, starting with the most relevant servers.
     void ChooseNames(std::vector<ServerPlacement>& places) {
-        std::vector<Rect> taken;
+        std::vector<Rect> taken = placer_.taken();
         for (const Vec2 node : ring_.nodes) {
             taken.push_back(Rect{node, node}.Inset(-ring_.node_radius));
         }
@@ -773,6 +780,7 @@ class Ring {
                 if (IsProminent(slot) != first) continue;
                 const Rect box = OuterNameRect(view_, canvas_, servers_[slot], places[slot]);
                 places[slot].named =
+                    box.min.x >= ring_.area.min.x && box.max.x <= ring_.area.max.x &&
                     std::none_of(taken.begin(), taken.end(),
                                  [&](const Rect& other) { return other.Overlaps(box); });
                 if (!places[slot].named) continue;

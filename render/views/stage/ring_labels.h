@@ -51,6 +51,7 @@ class LabelPlacer {
     // `ring` must outlive the placer.
     explicit LabelPlacer(const RingLayout& ring) : ring_(ring) {}
 
+    [[nodiscard]] const std::vector<Rect>& taken() const { return taken_; }
     void Reserve(const Rect& box) { taken_.push_back(box); }
     // Reserves `box` if it is free. Returns whether it was.
     bool TryAt(const Rect& box);

@@ -13,7 +13,7 @@ namespace {
 // Disc radii in unscaled pixels: the least that holds three lines of text, and two.
 constexpr float kFullLeast = 26;
 constexpr float kCompactLeast = 16;
-constexpr float kNameAround = 24;  // The space for a name outside a smaller disc.
+constexpr float kNameAround = 30;  // The space for a name outside a smaller disc.
 // With more servers, curved links would be unreadable.
 constexpr std::size_t kBentMost = 16;
 
