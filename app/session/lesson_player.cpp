@@ -233,6 +233,17 @@ raft::sim::Status LessonPlayer::Do(const Command& command) {
     return AfterCommand(command, branch, document_.undo_stack().Do(document_.history(), command));
 }
 
+void LessonPlayer::DiscardUndoneFuture() {
+    if (!document_.undo_stack().WouldReplayUndone(document_.history())) return;
+    narrator_.BeforeAct(run());
+    const auto branch = document_.runner().BranchAtScript(document_.history());
+    document_.undo_stack().DiscardUndoneFuture(document_.history());
+    document_.runner().Follow(document_.history(), branch);
+    document_.runner().IgnoreFailures(document_.history().branch());
+    narrator_.AfterAct(run());
+    document_.Sync();
+}
+
 raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
                                              std::optional<raft::sim::BranchId> branch,
                                              raft::sim::Status status) {

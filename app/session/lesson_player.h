@@ -63,6 +63,8 @@ class LessonPlayer {
     [[nodiscard]] raft::LocalizedText WhyNot(const raft::sim::Command& command) const;
     // Executes `command` at once, unless the game forbids it. An error also becomes the notice.
     raft::sim::Status Do(const raft::sim::Command& command);
+    // Call before the user plays, steps or seeks, so that an undone action is not replayed.
+    void DiscardUndoneFuture();
     // Updates the runner, the narrator and the document after a command ended with `status`.
     // `branch` is what `ScriptRunner::BranchAtScript` returned before the command.
     raft::sim::Status AfterCommand(const raft::sim::Command& command,

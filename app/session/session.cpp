@@ -75,6 +75,7 @@ void Session::Advance(Micros real) {
     if (at_work() != nullptr) return StepJobs(FrameDeadline());
     if (fuzz_job_) fuzz_job_->Step({.should_yield = FrameDeadline()});
     lesson_->referee().Follow(history(), FrameDeadline());
+    if (playing()) lesson_->DiscardUndoneFuture();
     if (lesson_->narrator().on()) return lesson_->Advance(real);
     document_->Advance(real);
     if (document_->plays_through()) FinishWork();
@@ -137,7 +138,16 @@ void Session::Apply(const views::Intent& intent) {
     deferred_.push_back(intent);
 }
 
+static bool StepsOrSeeks(const views::Intent& intent) {
+    return std::holds_alternative<views::StepForward>(intent) ||
+           std::holds_alternative<views::StepBack>(intent) ||
+           std::holds_alternative<views::StepEvents>(intent) ||
+           std::holds_alternative<views::StepToNext>(intent) ||
+           std::holds_alternative<views::GoToTime>(intent);
+}
+
 void Session::ApplyNow(const views::Intent& intent) {
+    if (StepsOrSeeks(intent)) lesson_->DiscardUndoneFuture();
     if (lesson_->ApplyToPage(intent)) return;
     if (const auto* command = std::get_if<raft::sim::Command>(&intent)) {
         Act(*command);
@@ -230,7 +240,11 @@ void Session::Act(const Command& command) {
         return document_->ReportError(std::move(why_not));
     if (command.Is<raft::sim::MakeCluster>()) return StartCluster(command);
     const bool redo = command.Is<raft::sim::Redo>();
-    if ((redo || command.Is<raft::sim::Undo>()) && CanSwapRuns(redo)) return SwapRuns();
+    const bool undo_or_redo = redo || command.Is<raft::sim::Undo>();
+    if (undo_or_redo && CanSwapRuns(redo)) return SwapRuns();
+    // An action replaces the undone future by itself.
+    if (!undo_or_redo && !IsAction(command) && KindOf(command) != raft::sim::CommandKind::kQuestion)
+        lesson_->DiscardUndoneFuture();
     jobs_->Do(command);
     // Like any new action, this one discards what could be redone.
     if (other_run_ && other_run_->undone && IsAction(command) &&

@@ -68,12 +68,7 @@ Status UndoStack::Do(History& history, const Command& command) {
         return Status::Ok();
     }
     if (!prepared) return Status::Ok();
-    // Drop steps whose positions were cut off by this command.
-    if (const Branch& changed = history.branches()[branch]; changed.cuts != cuts) {
-        std::erase_if(done_, [&](const UndoStep& one) {
-            return one.before.branch == branch && one.before.position > changed.cut;
-        });
-    }
+    DropCutSteps(history, branch, cuts);
     UndoStep& step = *prepared;
     if (step.kind == UndoStep::Kind::kAction && history.branch() != step.branch) {
         step.kind = UndoStep::Kind::kBranch;
@@ -88,10 +83,37 @@ Status UndoStack::Do(History& history, const Command& command) {
     return Status::Ok();
 }
 
+void UndoStack::DropCutSteps(const History& history, BranchId branch, std::uint32_t cuts) {
+    const Branch& changed = history.branches()[branch];
+    if (changed.cuts == cuts) return;
+    std::erase_if(done_, [&](const UndoStep& one) {
+        return one.before.branch == branch && one.before.position > changed.cut;
+    });
+}
+
+bool UndoStack::WouldReplayUndone(const History& history) const {
+    if (history.at_end() || beginnings_ != history.beginnings()) return false;
+    return std::ranges::any_of(undone_, [&](const UndoStep& step) {
+        return step.kind == UndoStep::Kind::kAction && !step.discarded &&
+               SameCursor(step.before, history.cursor());
+    });
+}
+
+void UndoStack::DiscardUndoneFuture(History& history) {
+    const BranchId branch = history.branch();
+    const std::uint32_t cuts = history.branches()[branch].cuts;
+    history.MarkUndone();
+    history.LeaveRecordedFuture();
+    DropCutSteps(history, branch, cuts);
+    for (UndoStep& step : undone_) step.discarded = true;
+}
+
 std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
                                                       const Command& command) {
-    UndoStep step{
-        .text = raft::sim::Print(command), .before = history.cursor(), .branch = history.branch()};
+    UndoStep step{.text = raft::sim::Print(command),
+                  .command = command,
+                  .before = history.cursor(),
+                  .branch = history.branch()};
     if (IsAction(command)) {
         step.kind = UndoStep::Kind::kAction;
     } else if (command.As<raft::sim::MakeBranch>() != nullptr) {
@@ -156,6 +178,7 @@ Status UndoStack::Undo(History& history) {
 Status UndoStack::Redo(History& history) {
     if (undone_.empty()) return Refused(_("there is nothing to redo"));
     UndoStep& step = undone_.back();
+    if (step.discarded) return RedoDiscarded(history);
     Status status;
     switch (step.kind) {
         case UndoStep::Kind::kAction:
@@ -185,8 +208,18 @@ Status UndoStack::Redo(History& history) {
     return Status::Ok();
 }
 
+Status UndoStack::RedoDiscarded(History& history) {
+    // `Do` clears the steps that can be redone.
+    std::vector<UndoStep> undone = std::exchange(undone_, {});
+    Status status = Do(history, undone.back().command);
+    if (status.ok()) undone.pop_back();
+    undone_ = std::move(undone);
+    return status;
+}
+
 void UndoStack::MarkUndone(History& history) const {
-    if (!can_redo() || undone_.back().kind != UndoStep::Kind::kAction) return;
+    if (!can_redo() || undone_.back().discarded || undone_.back().kind != UndoStep::Kind::kAction)
+        return;
     if (SameCursor(undone_.back().before, history.cursor())) history.MarkUndone();
 }
 

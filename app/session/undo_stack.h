@@ -1,9 +1,9 @@
 // Undo and redo for user actions, branch names, bookmarks and branches.
 //
 // Undoing an action seeks to just before it. Its consequences stay in the history while redo is
-// possible, and redo seeks back to them. The next action replaces them. A branch that an undone
-// action had started is pruned, unless it has a bookmark or a child branch. Running the clock and
-// seeking are not undoable steps.
+// possible, and redo seeks back to them. The next action or `DiscardUndoneFuture` removes them. A
+// branch that an undone action had started is pruned, unless it has a bookmark or a child branch.
+// Running the clock and seeking are not undoable steps.
 #pragma once
 
 #include <cstdint>
@@ -27,6 +27,11 @@ class UndoStack {
     // The command that would be undone or redone, such as "crash S3"; empty if there is none.
     [[nodiscard]] std::string undo_text() const { return can_undo() ? done_.back().text : ""; }
     [[nodiscard]] std::string redo_text() const { return can_redo() ? undone_.back().text : ""; }
+    // Whether the cursor is just before an undone action, which advancing would replay.
+    [[nodiscard]] bool WouldReplayUndone(const raft::sim::History& history) const;
+    // Removes the undone actions from the cursor's future. Redo then executes them anew, at the
+    // position that is current by then. REQUIRES: `WouldReplayUndone(history)`.
+    void DiscardUndoneFuture(raft::sim::History& history);
     void Clear() { *this = UndoStack(); }
 
   private:
@@ -38,7 +43,9 @@ class UndoStack {
         enum class Kind { kAction, kBranch, kName, kBookmark, kPrune };
 
         std::string text{};
+        raft::sim::Command command{};
         Kind kind = Kind::kAction;
+        bool discarded = false;  // It is no longer in the history, so its positions are invalid.
         raft::sim::HistoryCursor before{};  // The position before the command.
         raft::sim::HistoryCursor after{};   // The position that redo returns to.
         raft::sim::BranchId branch{};       // The branch affected.
@@ -54,6 +61,9 @@ class UndoStack {
     // Redo will return to the current position, if that is later on the undone step's branch.
     raft::sim::Status Undo(History& history);
     raft::sim::Status Redo(History& history);
+    raft::sim::Status RedoDiscarded(History& history);
+    // Drops the steps whose positions were cut off `branch`, if it no longer has `cuts` cuts.
+    void DropCutSteps(const History& history, raft::sim::BranchId branch, std::uint32_t cuts);
     // If the next redo is an action at the current position, tells the history that it is undone.
     void MarkUndone(History& history) const;
     // Moves the bookmark `text` from `is` to `to`; nullopt means that it does not exist.

@@ -60,8 +60,8 @@ std::optional<NodeId> DefaultRecipient(const sim::Cluster& cluster, bool read) {
 
 std::optional<NodeId> RequestTarget(const View& view, bool read) {
     const sim::Server* const selected = SelectedServer(view);
-    if (selected != nullptr && (read ? selected->up() : BelievesItLeads(*selected)))
-        return selected->id();
+    // A follower's own menu sends requests to it.
+    if (selected != nullptr && BelievesItLeads(*selected)) return selected->id();
     // Naming a server turns the retries off, so only an explicit selection does that.
     if (view.cluster.options().client_retry) return std::nullopt;
     return DefaultRecipient(view.cluster, read);
@@ -113,9 +113,9 @@ MsgId WhyRejected(raft::ChangeVerdict verdict) {
         case raft::ChangeVerdict::kTransferring:
             return kTransferInProgress;
         case raft::ChangeVerdict::kInProgress:
-            return _("A membership change is in progress.");
+            return _("Wait until the current membership change has finished.");
         case raft::ChangeVerdict::kNoOwnCommit:
-            return _("The leader must first commit an entry of its term.");
+            return _("Wait until the new leader has committed an entry of its term.");
         case raft::ChangeVerdict::kLastVoter:
             return _("At least one voter must remain.");
         case raft::ChangeVerdict::kAlreadyVoter:
@@ -130,8 +130,12 @@ MsgId WhyRejected(raft::ChangeVerdict verdict) {
 
 MsgId WhyNoRunningLeader(const sim::Cluster& cluster) {
     const auto leader = cluster.leader();
-    return leader ? Unless(!cluster.server(*leader).paused(), _("The leader is paused."))
-                  : kNoLeader;
+    if (leader) return Unless(!cluster.server(*leader).paused(), _("The leader is paused."));
+    const auto campaigns = [](const sim::Server& server) {
+        return server.up() && server.node().role() != raft::Role::kFollower;
+    };
+    if (std::ranges::none_of(cluster.servers(), campaigns)) return kNoLeader;
+    return _("An election is under way. Wait until there is a leader.");
 }
 
 MsgId WhyNoRequest(const View& view, bool read) {
@@ -155,6 +159,22 @@ void CrashOrRestart(const View& view) {
 
 raft::MembershipChange AddChange(const View& view) {
     return {raft::ChangeKind::kAdd, AddTarget(view), {}};
+}
+
+raft::MembershipChange AddOrPromoteChange(const View& view) {
+    const auto learner = LearnerToPromote(view);
+    return learner ? raft::MembershipChange{raft::ChangeKind::kPromote, *learner, {}}
+                   : AddChange(view);
+}
+
+ActionSpec ChangeAction(MsgId title, MsgId about, raft::MembershipChange (*change)(const View&),
+                        Action name = {}) {
+    return {
+        .title = title,
+        .about = about,
+        .does = [=](const View& view) { DoClusterCommand(view, sim::ChangeMembers{change(view)}); },
+        .why_not = [=](const View& view) { return WhyNoChange(view.cluster, change(view)); },
+        .name = name};
 }
 
 std::vector<ActionSpec> ActionBarRows() {
@@ -211,12 +231,11 @@ std::vector<ActionSpec> ActionBarRows() {
                  return id ? WhyNoSnapshot(view.cluster.server(*id)) : kAllCrashed;
              },
          .name = Action::kSnapshot},
-        {.title = _("Add a server"),
-         .about = _("The leader starts a membership change that adds one server."),
-         .does =
-             [](const View& view) { DoClusterCommand(view, sim::ChangeMembers{AddChange(view)}); },
-         .why_not = [](const View& view) { return WhyNoChange(view.cluster, AddChange(view)); },
-         .name = Action::kAddServer},
+        ChangeAction(_("Add a server"),
+                     _("The leader starts a membership change that adds one server."), AddChange),
+        ChangeAction(_("Add a server or promote a learner"),
+                     _("The server catches up as a learner, and then the leader makes it a voter."),
+                     AddOrPromoteChange, Action::kAddServer),
         {.title = _("More cluster actions…"),
          .about = _("Membership changes, cluster size, options and bug injection."),
          .does = [](const View& view) { OpenClusterMenu(view, MenuPage::kMain); },
@@ -315,10 +334,27 @@ std::optional<NodeId> TargetOf(const View& view, Action action) {
     if (action == Action::kPropose || action == Action::kRead)
         return RequestTarget(view, action == Action::kRead);
     if (action == Action::kCrash) return CrashTarget(view);
-    if (action == Action::kAddServer) return AddTarget(view);
+    if (action == Action::kAddServer) return AddOrPromoteChange(view).server;
     if (action != Action::kSnapshot) return std::nullopt;
     const sim::Server* const selected = SelectedServer(view);
     return selected != nullptr && selected->up() ? selected->id() : LeaderOrFirstUp(view.cluster);
+}
+
+std::optional<NodeId> LearnerToPromote(const View& view) {
+    const sim::Cluster& cluster = view.cluster;
+    if (!cluster.leader()) return std::nullopt;
+    const raft::Node& leader = cluster.server(*cluster.leader()).node();
+    if (leader.leading() == nullptr || leader.leading()->change) return std::nullopt;
+    const raft::Configuration& members = leader.configuration();
+    const auto waits = [&](const sim::Server& server) {
+        return server.up() && members.IsLearner(server.id());
+    };
+    if (const sim::Server* const selected = SelectedServer(view)) {
+        if (waits(*selected)) return selected->id();
+        if (selected->up() && !members.IsMember(selected->id())) return std::nullopt;
+    }
+    const auto first = std::ranges::find_if(cluster.servers(), waits);
+    return first == cluster.servers().end() ? std::nullopt : std::optional(first->id());
 }
 
 void DoClusterCommand(const View& view, const sim::Command& command) {
@@ -365,6 +401,8 @@ MsgId WhyNoSnapshot(const sim::Server& server) {
     const raft::Index applied =
         std::min({server.machine().last_applied(), node.last_applied(), node.commit_index()});
     if (applied > node.log().base().index) return WhyNotRunning(server);
+    if (server.up() && (node.log().last_index() == 0 || node.log().last_index() > applied))
+        return _("Wait until an entry is committed and applied: only those can be compacted.");
     return _("There are no applied entries to compact.");
 }
 

@@ -21,6 +21,10 @@ namespace render::views {
 // target, as when a client that retries finds the leader by itself.
 [[nodiscard]] std::optional<raft::NodeId> TargetOf(const View& view, Action action);
 
+// Returns a running learner that the leader is not already promoting, preferably the selected one.
+// Action `kAddServer` then promotes it instead of adding a server.
+[[nodiscard]] std::optional<raft::NodeId> LearnerToPromote(const View& view);
+
 // Posts `command`. If it has no effect until time passes, and playback is paused, says so.
 void DoClusterCommand(const View& view, const raft::sim::Command& command);
 

@@ -4,6 +4,7 @@
 
 #include <variant>
 
+#include "raft/protocol/configuration.h"
 #include "raft/sim/script/script.h"
 
 namespace render::views {
@@ -102,6 +103,30 @@ static MsgId TitleOf(DisplayRole role) {
             return _("Unknown");
     }
     RAFT_CHECK(false);
+}
+
+std::string ServerTitle(const View& view, const raft::sim::Server& server) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    const DisplayRole role = DisplayRoleOf(server);
+    const auto lists = [&](raft::NodeId holder) {
+        return cluster.server(holder).node().configuration().IsMember(server.id());
+    };
+    // An imported trace need not record the configuration.
+    if (role != DisplayRole::kFollower || cluster.recorded() || lists(server.id()))
+        return RoleTitle(role, view.translator);
+    return view.Say(cluster.leader() && lists(*cluster.leader()) ? _("Joining") : _("Non-member"));
+}
+
+bool ReachesMajority(const raft::sim::Cluster& cluster, const raft::sim::Server& leader) {
+    const auto reaches = [&](raft::NodeId id) {
+        const raft::sim::Network& network = cluster.network();
+        const bool runs =
+            cluster.Has(id) && cluster.server(id).up() && !cluster.server(id).paused();
+        return runs && !network.IsCut(leader.id(), id) && !network.IsCut(id, leader.id())
+                   ? raft::Answer::kYes
+                   : raft::Answer::kNo;
+    };
+    return raft::Count(leader.node().configuration(), reaches) == raft::Tally::kWon;
 }
 
 std::string TermNumber(const View& view, raft::Term term) {

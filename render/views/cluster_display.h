@@ -31,6 +31,12 @@ struct EntryCell {
 [[nodiscard]] DisplayRole RoleOf(const raft::sim::Server& server);
 // Returns the localized name, such as "Leader", "Follower" or "Crashed".
 [[nodiscard]] std::string RoleTitle(DisplayRole role, const Translator& translator);
+// Returns the title of the server's role, or "Joining" or "Non-member" for a follower that is not
+// in its own configuration.
+[[nodiscard]] std::string ServerTitle(const View& view, const raft::sim::Server& server);
+// Whether `leader` can exchange messages with a majority of its configuration.
+[[nodiscard]] bool ReachesMajority(const raft::sim::Cluster& cluster,
+                                   const raft::sim::Server& leader);
 // Returns how a request ended, such as "acknowledged". Empty for `kWaiting`.
 [[nodiscard]] MsgId StatusTitle(raft::sim::RequestStatus status);
 // Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.

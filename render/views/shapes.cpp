@@ -113,9 +113,8 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     }
     const DisplayRole role = DisplayRoleOf(server);
     // In an imported trace the server may have shut down gracefully.
-    const std::string title = view.cluster.recorded() && !server.up()
-                                  ? view.Say(_("Not running"))
-                                  : RoleTitle(role, view.translator);
+    const std::string title = view.cluster.recorded() && !server.up() ? view.Say(_("Not running"))
+                                                                      : ServerTitle(view, server);
     TextStyle role_style = style(kTermFontRatio, FontKind::kSemiBold);
     if (IsCampaigning(role)) {
         // A solid band: halfway between a follower and a leader.

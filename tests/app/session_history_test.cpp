@@ -453,4 +453,42 @@ TEST_CASE("session: undo returns to the run that a new cluster replaced") {
     CHECK(session.redo_text().empty());
 }
 
+TEST_CASE("session: an undone action stays undone until it is redone") {
+    for (const int way : {0, 1, 2}) {
+        INFO(way);
+        session::Session session = PlayedToEnd("seed 3\nrun 100ms\n");
+        const auto up = [&](std::size_t slot) { return session.cluster().servers()[slot].up(); };
+        for (const char* text : {"crash S1", "run 50ms", "crash S2", "run 50ms", "undo"})
+            Type(session, text);
+        if (way == 1) session.Apply(views::StepForward{});
+        if (way == 2) session.Apply(views::GoToTime{50 * kMillisecond});
+        CHECK(up(1));
+        session.document().SetSpeed(1000);
+        PlayFor(session, 300 * kMillisecond);
+        CHECK_FALSE(up(0));  // Seeking back replays the action that was not undone.
+        CHECK(up(1));
+        CHECK(session.history().branches().size() == 1);
+        Type(session, "redo");
+        CHECK_FALSE(up(1));
+        Type(session, "undo");
+        CHECK((up(1) && !up(0)));
+        Type(session, "undo");
+        Type(session, "run 1s");
+        CHECK((up(1) && up(0)));
+        CHECK(session.redo_text() == "crash S1");
+    }
+}
+
+TEST_CASE("session: playing after undo keeps a future that has a bookmark, on another branch") {
+    session::Session session = Playing("seed 3\nrun 350ms\nbookmark \"look\"\nrun 1s\n");
+    PlayFor(session, 300 * kMillisecond);
+    Type(session, "crash S1");
+    PlayFor(session, 100 * kMillisecond);
+    Type(session, "undo");
+    PlayFor(session, 20 * kMillisecond);
+    CHECK(session.cluster().servers()[0].up());
+    Type(session, "goto \"look\"");
+    CHECK_FALSE(session.cluster().servers()[0].up());
+}
+
 }  // namespace app::session_history_test

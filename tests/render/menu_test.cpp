@@ -6,11 +6,13 @@
 #include <variant>
 #include <vector>
 
+#include "imgui_internal.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
 #include "render/views/dialogs/menu_content.h"
 #include "tests/render/find_item.h"
+#include "tests/render/recording_canvas.h"
 
 namespace render::views::menu_test {
 
@@ -259,7 +261,7 @@ TEST_CASE("menu: Escape closes it and does nothing else") {
     CHECK(screen.ui.selected == Server(0));
 }
 
-TEST_CASE("sandbox: with retries on, requests still go to the selected server") {
+TEST_CASE("sandbox: with retries on, requests still go to a selected leader") {
     Sandbox box;
     box.Play("set client-retry on\n");
     CHECK(box.Key(ImGuiKey_P) == "put x 1");
@@ -268,7 +270,72 @@ TEST_CASE("sandbox: with retries on, requests still go to the selected server") 
     CHECK(box.Key(ImGuiKey_P) == "put x 2 to S1");
     box.Play("run 100ms\n");
     box.ui.selected = Server(2);
-    CHECK(box.Key(ImGuiKey_R) == "get x from S3");
+    CHECK(box.Key(ImGuiKey_R) == "get x");
+}
+
+TEST_CASE("action bar: with a follower selected, Propose and Read both go to the leader") {
+    Sandbox box;
+    box.ui.selected = Server(4);
+    CHECK(box.Key(ImGuiKey_P) == "put x 1 to S1");
+    CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C2");
+}
+
+TEST_CASE("action bar: a promotion that a leader change interrupted is explained and offered") {
+    Sandbox box;
+    box.Play("add S6\ncut S1 S6\n");
+    box.Frame();
+    CHECK(box.ShowsTextOnStage("Joining"));
+    box.Play("run 30ms\ncrash S1\nrun 2s\n");
+    box.Frame();
+    CHECK(box.ShowsText("S6 is still a learner: the leader that added it"));
+    CHECK(box.Button("###add-server") == "promote S6");
+    box.Play("run 1s\n");
+    box.Frame();
+    CHECK_FALSE(box.ShowsText("still a learner"));
+}
+
+TEST_CASE("ring: a server that is in no configuration is not called a follower") {
+    Sandbox box;
+    box.Play("add S6\ncrash S1\n");
+    box.Frame();
+    CHECK(box.ShowsTextOnStage("Non-member"));
+}
+
+TEST_CASE("action bar: a disabled button says what it is waiting for") {
+    Sandbox box;
+    box.Play("cluster 5 simple\ntimeout S1\n");
+    box.Button("###add-server");
+    CHECK(box.ui.told.starts_with("An election is under way."));
+    box.Play("run until leader S1\n");
+    box.Button("###add-server");
+    CHECK(box.ui.told.starts_with("Wait until the new leader has committed"));
+    box.Button("###snapshot");
+    CHECK(box.ui.told.starts_with("Wait until an entry is committed"));
+}
+
+TEST_CASE("action bar: a tooltip covers no button") {
+    Sandbox box;
+    box.MoveTo(FindItem(box, box.Layout().actions, {"###propose"}).value());
+    for (int i = 0; i < 3; ++i) box.Frame();
+    const ImGuiWindow* const tooltip = ImGui::FindWindowByName("##Tooltip_00");
+    REQUIRE(tooltip != nullptr);
+    CHECK(tooltip->Pos.y >= box.Layout().actions.max.y - 1);
+    CHECK(tooltip->Pos.x >= 0);
+}
+
+TEST_CASE("sandbox: a stale local read is explained by the caption, the badge and the rules") {
+    Sandbox box;
+    box.Play("isolate S1\nrun 1s\nput x 1 to S1\nrun 10ms\n");
+    box.Play("put x 2 to " + box.Leader() + " as C2\nrun 200ms\nget x from S1 as C3 mode local\n");
+    while (box.Request(2).waiting()) box.Play("step\n");
+    box.Frame();
+    CHECK(box.ShowsText("A local read is not guaranteed to be linearizable."));
+    CHECK(box.ShowsText("local reads may be stale"));
+    RecordingCanvas paper;
+    box.DrawOn(paper, [](const View& view) { DrawRules(view, kWholeScreen); });
+    CHECK(std::ranges::any_of(paper.shapes(), [](const Shape& shape) {
+        return shape.text.starts_with("A local read skips all of these steps");
+    }));
 }
 
 }  // namespace render::views::menu_test

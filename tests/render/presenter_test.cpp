@@ -42,6 +42,21 @@ TEST_CASE("caption: summarizes the state when nothing has happened for a while")
           "S2 is the leader of term 2. S1 still considers itself the leader of term 1.");
 }
 
+TEST_CASE("caption: describes commands in sentences") {
+    HeadlessScreen screen;
+    const auto after = [&](const char* script) {
+        screen.Play(script);
+        std::string text;
+        screen.Draw([&](const View& view) { text = CaptionText(view); });
+        return text;
+    };
+    CHECK(after("run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
+          "The network was partitioned: {S1 S2} {S3 S4 S5}.");
+    CHECK(after("heal") == "The network was healed: no link is cut.");
+    CHECK(after("isolate S2") == "S2 was cut off from all other servers.");
+    CHECK(after("break forget-vote").starts_with("The bug forget-vote was injected. Servers"));
+}
+
 TEST_CASE("caption: a long error is shown in full on a phone, and also without the caption") {
     HeadlessScreen screen({390, 844});
     std::string text;

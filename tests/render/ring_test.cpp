@@ -418,4 +418,23 @@ TEST_CASE("ring: without controls, servers cannot be dragged") {
     CHECK(screen.ui.arrangement == Arrangement::kRing);
 }
 
+TEST_CASE("ring: the leader's tally does not contradict the logs") {
+    HeadlessScreen screen;
+    Show(screen, "cluster 3 simple\ntimeout S1\nrun until leader S1\n");
+    CHECK(screen.ShowsTextOnStage("Entry 1: writing to disk"));
+    while (screen.history.cluster().servers()[0].node().commit_index() == 0) screen.Play("step\n");
+    Show(screen, "crash S1\nset noop off\ntimeout S2\nrun until leader S2\n");
+    CHECK(screen.ShowsTextOnStage("Entry 1: committed"));
+}
+
+TEST_CASE("ring: a lesson does not keep a delivered message highlighted") {
+    HeadlessScreen screen;
+    screen.app_state.narration.lesson = "1";
+    screen.app_state.narration.state = Narration::State::kWaits;
+    Show(screen, "set latency 10ms\nisolate S3\nisolate S4\nisolate S5\ntimeout S1\nrun 25ms\n");
+    CHECK(screen.ShowsText("RequestVote reply"));
+    Show(screen, "run 30ms\n");
+    CHECK_FALSE(screen.ShowsText("RequestVote reply"));
+}
+
 }  // namespace render::views::ring_test

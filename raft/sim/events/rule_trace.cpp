@@ -999,6 +999,10 @@ void RuleTracer::Answer(const RequestEvent& event) {
 
 void RuleTracer::operator()(const RequestEvent& event) {
     const char* const handler = event.read.has_value() ? "read-index" : "leader";
+    if (event.read == ReadMode::kLocal) {
+        return Note(handler, _("A local read skips all of these steps, so it is not guaranteed to "
+                               "be linearizable."));
+    }
     switch (event.step) {
         case RequestStep::kAsked:
             return Note(handler, _("The client has sent a request. No server has handled it yet."));

@@ -356,14 +356,7 @@ Status History::Perform(const Command& command) {
     if (!at_end()) {
         Cluster trial = here_.cluster.SaveState();
         RAFT_RETURN_IF_ERROR(trial.Do(command));
-        if (AheadIsUndone()) {
-            TruncateBranch(here_, here_.cluster.last_event());
-            branches_[here_.branch].cuts += 1;
-            branches_[here_.branch].cut = position();
-            changes_ += 1;
-        } else {
-            Fork(FreshName());
-        }
+        LeaveRecordedFuture();
     }
     const Position before = position();
     RAFT_RETURN_IF_ERROR(here_.cluster.Do(command));
@@ -377,6 +370,18 @@ Status History::Perform(const Command& command) {
 }
 
 // ---- Truncation and rollback ----
+
+void History::LeaveRecordedFuture() {
+    if (at_end()) return;
+    if (AheadIsUndone()) {
+        TruncateBranch(here_, here_.cluster.last_event());
+        branches_[here_.branch].cuts += 1;
+        branches_[here_.branch].cut = position();
+        changes_ += 1;
+    } else {
+        Fork(FreshName());
+    }
+}
 
 bool History::AheadIsUndone() const {
     if (!undone_from_.has_value() || *undone_from_ != position()) return false;

@@ -181,6 +181,9 @@ class History {
     // Marks the rest of this branch as undone: an action executed here, before any seek, overwrites
     // it.
     void MarkUndone() { undone_from_ = position(); }
+    // Makes the cursor the end of a branch, so that advancing replays nothing: deletes the future
+    // if `AheadIsUndone()`, and otherwise forks.
+    void LeaveRecordedFuture();
     // Seeks past everything on this branch up to and including time `at`, at most to its end.
     void GoUntil(Micros at);
 

@@ -462,8 +462,7 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
     const NodeId a = NodeAt(target.first);
     const NodeId b = NodeAt(target.second);
     if (const auto* server = ServerAt(cluster, target)) {
-        menu.title =
-            builder.Names({a}) + " · " + RoleTitle(DisplayRoleOf(*server), view.translator);
+        menu.title = builder.Names({a}) + " · " + ServerTitle(view, *server);
         AddServerRows(view, *server, builder);
     } else if (const auto* flight = FlightAt(cluster, target)) {
         menu.title = raft::NameOf(raft::TypeOf(flight->message));

@@ -11,6 +11,7 @@
 
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/what_if_run.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
@@ -105,6 +106,22 @@ std::string OutcomeOf(const View& view, Micros since) {
            rest;
 }
 
+// Widens the columns of configuration entries and snapshots, and drops the oldest columns that
+// then no longer fit into `room`.
+void WidenColumns(const View& view, Canvas& canvas, LogRowLayout& row, float room) {
+    const raft::Index last = row.first + row.columns - 1;
+    raft::Index shown = 0;
+    for (float used = 0; shown < row.columns; ++shown) {
+        const float needed = WideColumnWidth(view, canvas, last - shown, row.letters);
+        const float width = std::max(row.pitch, std::min(needed, room));
+        used += width;
+        if (shown > 0 && used > room + 1) break;
+        if (width > row.pitch) row.wide.emplace_back(last - shown, width - row.pitch);
+    }
+    row.columns = shown;
+    row.first = last - shown + 1;
+}
+
 // Draws the last entries of every server.
 void DrawLogEnds(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
@@ -127,9 +144,11 @@ void DrawLogEnds(const View& view, const Rect& area) {
     row.columns = std::min(last, newest);
     row.first = last - row.columns + 1;
     FitColumns(row, area.width() - names, theme.scale);
+    WidenColumns(view, canvas, row, area.width() - names);
     row.corner = {area.min.x + names, area.center().y - row.row * rows / 2};
     for (raft::Index index = row.first; index <= last; ++index) {
-        canvas.Text({ColumnLeftX(row, index) + row.pitch / 2, row.corner.y + row.row * 0.6F},
+        canvas.Text({(ColumnLeftX(row, index) + ColumnLeftX(row, index + 1)) / 2,
+                     row.corner.y + row.row * 0.6F},
                     std::to_string(index),
                     {theme.ink_soft, name.size * 0.8F, FontKind::kRegular, Align::kCenter});
     }
@@ -148,6 +167,16 @@ void DrawOneRun(const View& view, const char* id, const std::string& title, Colo
     const float line = std::min(42 * theme.scale, area.height() / 6);
     Rect ring{area.min + Vec2{0, line}, area.max - Vec2{0, line * 1.2F}};
     SayLarge(view, title, {area.min, {area.max.x, ring.min.y}}, color);
+    if (const auto bugs = view.cluster.options().node.bugs.List(); !bugs.empty()) {
+        const Rect badge{ring.min, {ring.max.x, ring.min.y + line / 2}};
+        WindowCanvas(view).FillRect(badge, 0, theme.alarm_soft);
+        SayLarge(view,
+                 view.translator.Say(
+                     bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
+                     {{"names", raft::sim::BugNames(bugs, ", ")}}),
+                 badge, theme.alarm);
+        ring.min.y = badge.max.y;
+    }
     SayLarge(view, OutcomeOf(view, since), {{area.min.x, ring.max.y}, area.max},
              view.cluster.violations().empty() ? theme.ink : theme.alarm);
     if (view.Shows(raft::sim::ScreenPart::kLogs)) {
@@ -222,6 +251,38 @@ std::string BranchDifference(const View& view, const raft::sim::History& left,
          {"second", list(fork.right)}});
 }
 
+// Returns the most important difference between the what-if run, in `view`, and `original`.
+std::string WhatIfVerdict(const View& view, const raft::sim::Cluster& original) {
+    const raft::sim::Cluster& changed = view.cluster;
+    if (changed.violations().empty() != original.violations().empty()) {
+        return view.Say(original.violations().empty()
+                            ? _("Result: only the what-if run violates safety.")
+                            : _("Result: only the original run violates safety."));
+    }
+    if (!changed.leader()) {
+        return view.Say(original.leader() ? _("Result: only the original run has a leader.")
+                                          : _("Result: neither run has a leader."));
+    }
+    const raft::sim::Server& leader = changed.server(*changed.leader());
+    const raft::Node& node = leader.node();
+    Placeholders values{{"server", view.translator.Server(leader.id())},
+                        {"term", std::to_string(node.current_term())},
+                        {"index", std::to_string(node.commit_index())}};
+    const auto say = [&](const MsgId& text) { return view.translator.Say(text, values); };
+    if (!ReachesMajority(changed, leader))
+        return say(_("Result: in the what-if run, {server} cannot reach a majority."));
+    if (original.leader() != changed.leader() ||
+        original.server(leader.id()).node().current_term() != node.current_term())
+        return say(_("Result: only in the what-if run is {server} the leader of term {term}."));
+    const raft::Index commit = original.server(leader.id()).node().commit_index();
+    values.emplace_back("old", std::to_string(commit));
+    return say(
+        commit != node.commit_index()
+            ? _("Result: the leader is the same, but its commitIndex is {index} instead of {old}.")
+            : _("Result: the leader, term and commitIndex are the same, and {server} still reaches "
+                "a majority."));
+}
+
 std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
     if (runs.out_of_memory())
         return view.Say(_("Playback stopped: a run reached the memory limit."));
@@ -233,13 +294,18 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
         return page.difference;
     }
     if (runs.diverged()) {
+        if (NobodyTimesOut(view.cluster) && !view.cluster.leader())
+            return view.Say(_("Election timers are off here. Click a server to force a timeout."));
+        if (!runs.playing()) return WhatIfVerdict(view, runs.first().cluster());
         return view.Say(
-            NobodyTimesOut(view.cluster) && !view.cluster.leader()
-                ? _("Election timers are off here. Click a server to force a timeout.")
-                : _("Later actions of the original run are repeated in both runs where possible."));
+            _("Later actions of the original run are repeated in both runs where possible."));
     }
     for (auto one = page.stops.rbegin(); one != page.stops.rend(); ++one) {
-        if (one->id <= view.cluster.last_event()) return view.translator.Tell(*one).text;
+        if (one->id > view.cluster.last_event()) continue;
+        // Narration holds until the next text, but an event describes only its own moment.
+        const bool current =
+            one->at == view.cluster.now() || std::holds_alternative<raft::sim::SayEvent>(one->body);
+        return current ? view.translator.Tell(*one).text : "";
     }
     return {};
 }

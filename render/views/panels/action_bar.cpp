@@ -74,8 +74,18 @@ std::optional<MenuPage> AnchorMenu(const View& view, Action action, const Rect& 
     return more ? MenuPage::kMain : MenuPage::kPartition;
 }
 
-void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& button,
-                      const Rect& box) {
+MsgId ButtonLabel(const View& view, const ActionButton& button,
+                  std::optional<raft::NodeId> target) {
+    if (button.action == Action::kCrash && !view.cluster.server(*target).up())
+        return _("Restart", "action bar");
+    if (button.action == Action::kAddServer && LearnerToPromote(view))
+        return _("Promote", "action bar");
+    return button.label;
+}
+
+// `bar_bottom` is the y coordinate below which a tooltip covers no button.
+void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& button, const Rect& box,
+                      float bar_bottom) {
     const Theme& theme = view.theme;
     const ActionSpec& row = SpecOf(button.action);
     const MsgId why_not = DisabledReason(view, row);
@@ -84,7 +94,10 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     // A disabled button still takes clicks, so that a tap shows the reason.
     const bool clicked = InvisibleButtonAt(button.id, box);
     const bool hovered = ImGui::IsItemHovered();
-    if (hovered) {
+    if (hovered && view.tooltips) {
+        // This pivot keeps the tooltip inside the window.
+        ImGui::SetNextWindowPos({box.center().x, bar_bottom}, ImGuiCond_Always,
+                                {box.center().x / ImGui::GetIO().DisplaySize.x, 0});
         const std::string key = ShortcutLabel(row, view.ui.language);
         const std::string about = view.Say(row.about) + (key.empty() ? "" : " (" + key + ")");
         TooltipForLastItem(view, enabled ? about.c_str() : view.Say(why_not));
@@ -98,13 +111,11 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     canvas.StrokeRect(box, theme.radius, {primary ? theme.accent : theme.border, theme.thin});
 
     const auto target = TargetOf(view, button.action);
-    const bool restarts = button.action == Action::kCrash && !view.cluster.server(*target).up();
     const std::string second = TargetText(view, button.action, target);
     const Color soft = primary ? theme.ink_on_accent : theme.ink_soft.WithAlpha(enabled ? 1 : 0.7F);
     const float width = box.width() - theme.space.small;
     const Vec2 half_line{0, second.empty() ? 0 : 8 * theme.scale};
-    DrawFitted(canvas, box.center() - half_line,
-               view.Say(restarts ? _("Restart", "action bar") : button.label),
+    DrawFitted(canvas, box.center() - half_line, view.Say(ButtonLabel(view, button, target)),
                {enabled && !primary ? theme.ink : soft, theme.type.large, FontKind::kSemiBold,
                 Align::kCenter},
                width);
@@ -140,7 +151,8 @@ void DrawActionBar(const View& view, const Rect& rect) {
              std::span(kActionButtons).subspan(row * columns, columns)) {
             const float pitch =
                 width * (rows == 1 ? button.weight : 1) / static_cast<float>(columns);
-            DrawActionButton(view, canvas, button, {at, at + Vec2{pitch - gap, height}});
+            DrawActionButton(view, canvas, button, {at, at + Vec2{pitch - gap, height}},
+                             rect.max.y);
             at.x += pitch;
         }
     }

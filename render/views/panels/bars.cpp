@@ -51,6 +51,15 @@ struct StatusPill {
     std::optional<raft::sim::Goal> overdue{};  // or the "why not?" card for this goal.
 };
 
+// Whether one of the latest requests, which the ring may still show, is a stale local read.
+bool HasStaleLocalRead(const raft::sim::Cluster& cluster) {
+    const auto& requests = cluster.requests();
+    const auto latest = std::min<std::ptrdiff_t>(std::ssize(requests), 8);
+    return std::any_of(requests.end() - latest, requests.end(), [](const auto& request) {
+        return request.stale && request.read == raft::ReadMode::kLocal;
+    });
+}
+
 StatusPill SafetyPill(const View& view) {
     const Translator& translator = view.translator;
     if (!view.cluster.violations().empty()) {
@@ -71,6 +80,15 @@ StatusPill SafetyPill(const View& view) {
                 .brief = view.Say(_("Stalled")),
                 .tip = stall->text,
                 .overdue = stall->goal};
+    }
+    if (HasStaleLocalRead(view.cluster)) {
+        return {.id = "###badge",
+                .text = view.Say(_("Safety holds (local reads may be stale)")),
+                .brief = view.Say(_("Safety holds")),
+                .tip = view.Say(_("A local read is not guaranteed to be linearizable, so a stale "
+                                  "one is not a violation.")),
+                .ok = true,
+                .property = raft::NameOf(raft::Property{})};
     }
     return {
         .id = "###badge",

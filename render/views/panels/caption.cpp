@@ -11,6 +11,13 @@
 #include "raft/protocol/configuration.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/history/playback.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/views/cluster_actions.h"
+#include "render/views/cluster_display.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -19,17 +26,84 @@ namespace render::views {
 
 namespace {
 
-// Whether `leader` can exchange messages with a majority of its configuration.
-bool ReachesMajority(const raft::sim::Cluster& cluster, const raft::sim::Server& leader) {
-    const auto reaches = [&](raft::NodeId id) {
-        const raft::sim::Network& network = cluster.network();
-        const bool runs =
-            cluster.Has(id) && cluster.server(id).up() && !cluster.server(id).paused();
-        return runs && !network.IsCut(leader.id(), id) && !network.IsCut(id, leader.id())
-                   ? raft::Answer::kYes
-                   : raft::Answer::kNo;
+// Returns the latest membership change among the last few actions before the cursor, or null.
+const raft::MembershipChange* LastRequestedChange(const raft::sim::History& history) {
+    int budget = 64;  // Bounds the work per frame.
+    raft::sim::Position before = history.position();
+    for (std::optional on = history.branch(); on; on = history.branches()[*on].parent) {
+        const raft::sim::Branch& branch = history.branches()[*on];
+        auto action = std::ranges::partition_point(
+            branch.actions, [&](const auto& one) { return one.after <= before; });
+        while (action != branch.actions.begin() && budget-- > 0) {
+            --action;
+            if (const auto* members = action->command.As<raft::sim::ChangeMembers>())
+                return &members->change;
+        }
+        before = std::min(before, branch.fork);
+    }
+    return nullptr;
+}
+
+// Says why a server that was to become a voter is still a learner; empty if there is none.
+std::string StalledPromotion(const View& view, const raft::Node& leader) {
+    // With `admit_after`, the leader promotes learners by itself.
+    if (!view.controls || view.cluster.options().admit_after != 0) return {};
+    const auto learner = LearnerToPromote(view);
+    const auto* const change = learner ? LastRequestedChange(view.app_state.history) : nullptr;
+    if (change == nullptr || change->server != *learner) return {};
+    const bool added = change->kind == raft::ChangeKind::kAdd;
+    if (!added && change->kind != raft::ChangeKind::kPromote) return {};
+    const raft::Log& log = leader.log();
+    const auto term = log.TermAt(std::max(leader.configuration_index(), log.base().index));
+    return view.translator.Say(added && term < leader.current_term()
+                                   ? _("{server} is still a learner: the leader that added it lost "
+                                       "its leadership first. Press Promote to make it a voter.")
+                                   : _("{server} is still a learner: its catch-up did not finish. "
+                                       "Press Promote to try again."),
+                               {{"server", view.translator.Server(*learner)}});
+}
+
+// Describes a command that has no more notable event than itself.
+std::string CommandSentence(const View& view, const std::string& text) {
+    namespace sim = raft::sim;
+    const Translator& translator = view.translator;
+    const auto parsed = sim::ParseLine(text);
+    const auto* const known = parsed ? std::get_if<sim::Command>(&*parsed) : nullptr;
+    const auto other = [&] {
+        return translator.Say(_("The command \"{text}\" was executed."), {{"text", text}});
     };
-    return raft::Count(leader.node().configuration(), reaches) == raft::Tally::kWon;
+    if (known == nullptr) return other();
+    if (const auto* const set = known->As<sim::SetBug>()) {
+        return translator.Say(set->enabled ? _("The bug {name} was injected. {description}")
+                                           : _("The bug {name} was fixed."),
+                              {{"name", sim::BugName(set->bug)},
+                               {"description", view.Say(sim::SpecOf(set->bug).description)}});
+    }
+    if (const auto* const partition = known->As<sim::Partition>()) {
+        std::string groups;
+        for (const auto& side : partition->sides)
+            groups += (groups.empty() ? "{" : " {") + translator.Servers(side) + "}";
+        return translator.Say(_("The network was partitioned: {groups}."), {{"groups", groups}});
+    }
+    if (const auto* const isolate = known->As<sim::Isolate>()) {
+        return translator.Say(_("{server} was cut off from all other servers."),
+                              {{"server", translator.Server(isolate->server)}});
+    }
+    const auto link = [&](const MsgId& sentence, const sim::Cut& cut) {
+        return translator.Say(
+            sentence, {{"from", translator.Server(cut.from)}, {"to", translator.Server(cut.to)}});
+    };
+    if (const auto* const cut = known->As<sim::Cut>()) {
+        return link(cut->one_way ? _("Messages from {from} can no longer reach {to}.")
+                                 : _("The link between {from} and {to} was cut."),
+                    *cut);
+    }
+    const auto* const heal = known->As<sim::Heal>();
+    if (heal == nullptr) return other();
+    if (!heal->link) return view.Say(_("The network was healed: no link is cut."));
+    return link(heal->link->one_way ? _("The link from {from} to {to} was restored.")
+                                    : _("The link between {from} and {to} was restored."),
+                *heal->link);
 }
 
 std::string LeaderlessSummary(const View& view) {
@@ -68,6 +142,8 @@ std::string StateSummary(const View& view) {
     }
     if (!cluster.recorded() && !ReachesMajority(cluster, leader))
         return say(_("{leader} is the leader of term {term}, but cannot reach a majority."));
+    if (std::string stalled = StalledPromotion(view, leader.node()); !stalled.empty())
+        return stalled;
     if (raft::sim::IsUnderLoad(cluster)) {
         values.emplace_back("rate", GroupDigits(cluster.load().per_second));
         return say(_("{leader} is the leader of term {term}. Client requests per second: {rate}."));
@@ -135,6 +211,13 @@ std::string CaptionText(const View& view) {
         if (next != nullptr && next->at == focus->at &&
             std::holds_alternative<raft::sim::RequestEvent>(next->body))
             return view.translator.Tell(*next).text;
+    }
+    if (const auto* const command = std::get_if<raft::sim::CommandEvent>(&focus->body))
+        return CommandSentence(view, command->text);
+    const auto* const request = std::get_if<raft::sim::RequestEvent>(&focus->body);
+    if (request != nullptr && request->stale && request->read == raft::ReadMode::kLocal) {
+        return view.translator.Say(_("{event} A local read is not guaranteed to be linearizable."),
+                                   {{"event", view.translator.Tell(*focus).text}});
     }
     if (!std::holds_alternative<raft::sim::TimerFired>(focus->body))
         return view.translator.Tell(*focus).text;

@@ -668,7 +668,7 @@ std::vector<std::string> TooltipFor(const View& view, const Server& server) {
     }
     const auto vote = node.voted_for();
     std::vector<std::string> lines{
-        translator.Server(server.id()) + " · " + RoleTitle(DisplayRoleOf(server), translator),
+        translator.Server(server.id()) + " · " + ServerTitle(view, server),
         translator.Say(
             vote ? _("term {term}, voted for {server}") : _("term {term}, has not voted"),
             {{"term", Digits(node.current_term())},

@@ -94,6 +94,10 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
     const raft::sim::Event* const focus = view.app_state.focus;
     // A comparison draws other clusters than the one that the focus belongs to.
     if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
+    // A lesson has no caption that would explain a message delivered a while ago.
+    if (focus != nullptr && view.InLesson() &&
+        view.cluster.now() - focus->at > view.cluster.options().latency.high)
+        return nullptr;
     for (const auto* event = focus; event != nullptr && event->at == focus->at;
          event = view.app_state.story.Find(event->cause)) {
         if (std::holds_alternative<raft::sim::MessageEvent>(event->body)) return event;

@@ -80,6 +80,22 @@ void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) 
     if (log.last_index() <= node.commit_index() || !view.Shows(raft::sim::ScreenPart::kCommit))
         return;
     const Placeholders counts = TallyCounts(node);
+    // A tally would contradict the log panel, which draws this entry as committed.
+    if (!HidesCommitment(view) && view.cluster.IsCommitted(log, log.last_index())) {
+        label.lines.push_back({view.translator.Say(_("Entry {index}: committed"), counts), true});
+        label.lines.push_back({view.Say(_("this leader does not know yet"))});
+        return;
+    }
+    // The leader counts its own copy only once it is durable.
+    const bool saving = node.saved_index() < log.last_index();
+    const auto confirmed = [&](const raft::Progress& one) {
+        return one.match_index >= log.last_index();
+    };
+    if (saving && std::ranges::none_of(leader->progress, confirmed)) {
+        label.lines.push_back(
+            {view.translator.Say(_("Entry {index}: writing to disk"), counts), true});
+        return;
+    }
     const bool joint = node.configuration().joint();
     label.lines.push_back(
         {view.translator.Say(joint ? _("Entry {index}: old {old_yes}/{old_all}, new {yes}/{all}")
