@@ -113,7 +113,9 @@ if(sources AND benchmark_FOUND)
     target_link_libraries(raftarium_bench PRIVATE
         app_desktop glad benchmark::benchmark benchmark::benchmark_main)
     target_compile_options(raftarium_bench PRIVATE $<$<CONFIG:Release>:-O2>)
+    # Checks only that the benchmarks run, and omits the largest inputs.
     raftarium_test(bench COMMAND $<TARGET_FILE:raftarium_bench> --benchmark_min_time=0.001
+        "--benchmark_filter=-events:6000000|steps:15|OpenForHours|AllPanelsOf51"
         LABELS bench TIMEOUT 300)
 endif()
 

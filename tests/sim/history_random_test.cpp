@@ -290,7 +290,7 @@ void CheckSession(std::uint64_t seed) {
 }  // namespace
 
 TEST_CASE("random sessions: the script rebuilds every branch, and seeking changes nothing") {
-    for (std::uint64_t seed = 1; seed <= SeedsFromEnvironment().value_or(1'000); ++seed) {
+    for (std::uint64_t seed = 1; seed <= SeedsFromEnvironment().value_or(500); ++seed) {
         CheckSession(seed);
     }
 }

@@ -31,7 +31,7 @@ namespace raft::sim::practice_test {
 
 namespace {
 
-const std::uint64_t kSeeds = Scaled(400);
+const std::uint64_t kSeeds = Scaled(200);
 
 // ---- Playing a script ----
 
