@@ -107,7 +107,7 @@ TEST_CASE("drive: an invalid filter is rejected with its column, and changes not
         {"state S9", "unknown", 7, "no server S9"},
         {"state log", "syntax", 10, "100..200"},
         {"state log 5..2", "syntax", 11, "100..200"},
-        {"state log 1 log 2", "syntax", 13, "said twice"},
+        {"state log 1 log 2", "syntax", 13, "given twice"},
     };
     session::JsonDriver drive;
     for (const auto& row : rows) {

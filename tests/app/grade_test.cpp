@@ -94,8 +94,8 @@ TEST_CASE("grade: a folder is searched recursively, and every student's subfolde
     CHECK(all[0].shown == "Anna_12_file/lesson-1-Anna.raft");
     CHECK(all[1].name == "Bert");
     CHECK(all[2].shown == "Carl_14_file");
-    CHECK(Has(JoinedNotes(all[2]), "no lesson that was handed in"));
-    CHECK(Has(JoinedNotes(all[3]), "unpack it"));
+    CHECK(Has(JoinedNotes(all[2]), "no submission was found"));
+    CHECK(Has(JoinedNotes(all[3]), "extract it"));
     CHECK(cli::GradeFiles({folder.At(""), folder.At("Anna_12_file")}).size() == 4);
 }
 
