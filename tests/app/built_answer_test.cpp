@@ -284,7 +284,8 @@ TEST_CASE("built answers: authoring errors are reported, and an expensive piece 
         return std::get<SyntaxError>(ParseScript(text)).error.english();
     };
     CHECK(error("build commit S1").ends_with("must directly follow a question"));
-    CHECK(error("ask \"a\"\nbuild order like 2 1 until leader").ends_with("needs 2 to 8 pieces, but has 0"));
+    CHECK(error("ask \"a\"\nbuild order like 2 1 until leader")
+              .ends_with("needs 2 to 8 pieces, but has 0"));
     CHECK(error("piece \"a\" does \"crash S1\"").ends_with("or another piece"));
     CHECK(error("piece \"a\" does \"undo\"").ends_with("advance time or use expect"));
     CHECK(error("piece \"a\" does \"crush S1\"").find("\"crash\"") != std::string::npos);

@@ -223,7 +223,7 @@ TEST_CASE("figure: each arrow of a time diagram has its own label, also in a col
                                                        .width = width});
         CHECK(Times(svg, ">timeout<") == 1);
         CHECK(Times(svg, ">RequestVote<") == 4);
-        CHECK(Times(svg, ">vote<") == 4);
+        CHECK(Times(svg, ">granted<") == 4);
         CHECK(Has(svg, "leader<"));
     }
 }
@@ -242,8 +242,8 @@ TEST_CASE("figure: moments can be named by events, and are described in drawing 
     CHECK(time("election:5", session::Edge::kEnd) == "there is no election 5: this run has 4");
     CHECK(Has(time("bookmark:gone", session::Edge::kEnd), "gone"));
     const std::string svg = DrawnAs(script, {.moments = {At("election:2"), At("election:1")}});
-    CHECK(svg.find("S2 leads term 2") < svg.find("S1 leads term 1"));
-    CHECK(Has(svg, "S1 leads term 1"));
+    CHECK(svg.find("S2 is the leader of term 2") < svg.find("S1 is the leader of term 1"));
+    CHECK(Has(svg, "S1 is the leader of term 1"));
     CHECK_FALSE(Has(svg, "term 4"));
 }
 
@@ -252,7 +252,7 @@ TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark them
                             std::string("cluster 5\ntimeout S1\nrun 50ms\nisolate S1\nrun 1s\n") +
                             "bookmark \"five\"\n";
     const std::string svg = DrawnAs(two, {.moments = {At("bookmarks")}});
-    CHECK(Has(svg, "(a) Raft with 3 servers"));
+    CHECK(Has(svg, "(a) A Raft cluster of 3 servers"));
     CHECK(Has(svg, " is also a leader, in term 1."));
     CHECK(Has(TriedAs(two, {.moments = {At("election:1")}}), "several clusters"));
     session::Session session = PlayedToEnd(kRun);

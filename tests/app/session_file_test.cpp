@@ -226,7 +226,7 @@ TEST_CASE("session file: a damaged last session is moved aside, and its good par
         CHECK(damaged->sentence.english().ends_with("; the file was moved to " + aside));
         CHECK(damaged->sentence.english().find(refused ? "S2" : "no server S9") !=
               std::string::npos);
-        CHECK(damaged->good.english().find("good") != std::string::npos);
+        CHECK(damaged->good.english().find("valid") != std::string::npos);
         CHECK_FALSE(files::exists(folder.last()));
         CHECK(files::exists(aside));
 

@@ -114,7 +114,7 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
     };
     session::Session two(session::LoadScript("symptom-one-of-two").value());
     two.GoToPage(3);
-    click(two, 100, 528);  // The foot of the card.
+    click(two, 900, 626);  // The suggested fix.
     CHECK(two.history().Find("helped") == two.history().branch());
     CHECK(two.cluster().leader());
 
