@@ -206,7 +206,7 @@ TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     CHECK(Has(in_column(views::ViewById("clients")), ">C12<"));
     CHECK(Has(Read(in_column(views::ViewById("terms"))), "\n1 2 3 4 5 "));
     CHECK(Has(TriedAs(script, {.views = {views::ViewById("diagram")}, .from = session::TimeSpec()}),
-              "400 are the most"));
+              "limit is 400"));
     CHECK(Has(in_column(views::ViewById("story")), " earlier events<"));
     const std::string story =
         DrawnAs(kRun, {.views = {views::ViewById("story")}, .from = At("0s"), .width = 88.9});
