@@ -9,6 +9,7 @@ import gzip
 import hashlib
 import lzma
 import pathlib
+import re
 import struct
 import subprocess
 import sys
@@ -16,6 +17,10 @@ import sys
 sources = pathlib.Path(__file__).resolve().parent
 root = sources.parent.parent
 build, page = (pathlib.Path(name).resolve() for name in sys.argv[1:])
+
+# From WebAssembly's binary format. A data segment's address lies between the two markers.
+DATA_SECTION = 11
+SEGMENT_START, SEGMENT_END = b"\x00\x41", b"\x0b"
 
 
 def run(*command, given=None):
@@ -36,6 +41,57 @@ def split():
     return [(build / name).read_bytes() for name in ("first.wasm", "rest.wasm")]
 
 
+def read_leb128(module, at):
+    """Returns the non-negative number at offset `at`, and the offset after it."""
+    digits = re.compile(rb"[\x80-\xff]*[\x00-\x7f]").match(module, at)
+    return sum((byte & 127) << 7 * i for i, byte in enumerate(digits[0])), digits.end()
+
+
+def leb128(number):
+    """Encodes a number below 2**31 in five bytes, which are valid as both signed and unsigned."""
+    return bytes(number >> 7 * i & 127 | (128 if i < 4 else 0) for i in range(5))
+
+
+def data_segments(module):
+    """Yields the memory address, file offset and length of each data segment."""
+    at = 8  # After the magic number and the version.
+    while module[at] != DATA_SECTION:
+        length, at = read_leb128(module, at + 1)
+        at += length
+    count, at = read_leb128(module, read_leb128(module, at + 1)[1])
+    for _ in range(count):
+        assert module.startswith(SEGMENT_START, at)
+        address, at = read_leb128(module, at + len(SEGMENT_START))
+        length, at = read_leb128(module, at + len(SEGMENT_END))
+        yield address, at, length
+        at += length
+
+
+def late_texts():
+    """Yields the embedded texts that the start page does not read."""
+    for path in sorted(root.glob("assets/scenarios/*.raft")):
+        # The start page lists the header comments, and the default scenario is open behind it.
+        if path.stem != "first-election":
+            yield re.sub(rb"\A(#.*\n)*", b"", path.read_bytes())
+    for path in sorted(root.glob("docs/in-the-field*.md")):
+        yield path.read_bytes()
+
+
+def defer_texts(first, rest):
+    """Returns both modules, with `late_texts` blank in memory until `rest` is instantiated."""
+    first = bytearray(first)
+    segments = list(data_segments(first))
+    moved = []
+    for text in late_texts():
+        at = first.index(text)
+        [address] = (base + at - start for base, start, length in segments
+                     if start <= at < start + length)
+        first[at:at + len(text)] = b"\n" * len(text)
+        moved.append(SEGMENT_START + leb128(address) + SEGMENT_END + leb128(len(text)) + text)
+    section = leb128(len(moved)) + b"".join(moved)
+    return first, rest + bytes([DATA_SECTION]) + leb128(len(section)) + section
+
+
 def program():
     """Returns program.bin: four lengths and the four parts that load.js reads, xz-compressed."""
     scripts = build / "raftarium.js", sources / "storage.js", sources / "page.js"
@@ -43,7 +99,7 @@ def program():
     name = run("msggrep", "--msgctxt", "-e", "name of this language", root / "assets/translations/zh.po")
     parts = [b"'use strict';" + b"\n".join(script.read_bytes() for script in scripts),
              run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=name),
-             *split()]
+             *defer_texts(*split())]
     # xz needs a decompressor in load.js, but its output is a fifth smaller than gzip's.
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
            "dict_size": 1 << 22, "pb": 0}

@@ -674,7 +674,8 @@ async function start(nextPart, requestedTranslations) {
   const known = store?.files.size > 0;
   translations = requestedTranslations ?? (known ? fetchTranslations() : null);
   const parts = [await first, script, await translations ?? await name];
-  const quick = !known && await instantiate(...parts);
+  // The first part is enough only for the start page: it lacks the scenarios' commands (pack.py).
+  const quick = !known && !location.hash && await instantiate(...parts);
   const shown = quick && show(quick);
   const module = shown ? quick : await instantiate(...parts);
   await module.complete(await rest);
