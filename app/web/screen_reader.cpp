@@ -20,7 +20,6 @@ std::string TextOf(const raft::course::Narration& narration,
         if (!line.empty()) text += (text.empty() ? "" : "\n") + line;
     };
     add(translator.Say(views::VerdictText(narration.judged)));
-    add(translator.Say(narration.missing));
     if (!narration.reply.empty()) {
         add(translator.Say(narration.reply));
         return text;
@@ -98,6 +97,8 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
         return news;
     }
     if (narration.state != raft::course::Narration::State::kMoves) add(text_, text);
+    // The reminder comes and goes during a task, which must not repeat the rest of the page.
+    add(reminder_, translator.Say(narration.missing));
     return news;
 }
 

@@ -20,6 +20,7 @@ class ScreenReaderFeed {
   private:
     std::string text_{};
     std::string notice_{};
+    std::string reminder_{};
     std::size_t session_id_ = 0;
     raft::sim::EventId told_ = 0;  // Events up to this id are not announced.
 };
