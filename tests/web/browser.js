@@ -13,7 +13,7 @@ const sleep = milliseconds => new Promise(resolve => setTimeout(resolve, millise
 // Calls `poll` until it returns a truthy value, and returns that value. Throws on timeout.
 async function until(what, poll) {
   let lastError = '';
-  for (const end = Date.now() + kTimeout; Date.now() < end; await sleep(100)) {
+  for (const end = Date.now() + kTimeout; Date.now() < end; await sleep(25)) {
     try {
       const seen = await poll();
       if (seen) return seen;

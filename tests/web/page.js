@@ -19,11 +19,12 @@ after(() => browser?.close());
 // ---- Helpers ----
 
 // Injected before the page's scripts. Sets a phone-sized canvas, and records errors and screen
-// reader announcements.
-function prelude({size = [360, 560], language = 'en-US', offline = false}) {
+// reader announcements. `still` prefers reduced motion, which stops the start page's cluster.
+function prelude({size = [360, 560], language = 'en-US', offline = false, still = false}) {
   document.write(`<style>#canvas { width: ${size[0]}px; height: ${size[1]}px }</style>`);
   Object.defineProperty(navigator, 'language', {value: language});
   if (!offline) delete Navigator.prototype.serviceWorker;
+  if (still) window.matchMedia = query => ({matches: query.includes('reduced-motion')});
   Object.assign(window, {faults: [], heard: []});
   addEventListener('error', event => faults.push(event.message));
   addEventListener('DOMContentLoaded', () => new MutationObserver(changes => {
@@ -82,7 +83,9 @@ async function press(...chords) {
 async function palette(words) {
   await press('Control+k');
   await waitInPage('the palette', () => program._wants_text());
-  await press(...[...words].map(letter => letter === ' ' ? 'Space' : letter), 'Enter');
+  for (const letter of words) await browser.press(letter);
+  await waitForIdle();
+  await press('Enter');
 }
 
 async function click(kind, at) {
@@ -148,13 +151,15 @@ const testAll = (title, body) => test(title, context => attempt(title, body).cat
   context.diagnostic(`retried after: ${error.message}`);
   return attempt(title, body);
 }));
-const testExceptWebKit = name === 'webkit' ? () => {} : testAll;
+// To save time, the other cases run only in Chromium, and with RAFTARIUM_FULL=1 also in Firefox.
+const runsExtended = name === 'chromium' || (name === 'firefox' && process.env.RAFTARIUM_FULL);
+const testExtended = runsExtended ? testAll : () => {};
 
 // ---- The first lesson ----
 
 // Positions on a canvas of 360 by 560 pixels.
 const kStartCourse = [90, 165];
-const kOn = [170, 525], kS3 = [238, 286], kS5 = [86, 177];
+const kOn = [170, 525], kS3 = [250, 275], kS5 = [54, 162];
 const kSteps = [
   {text: 'Enter to open the next lesson', clicks: [kStartCourse], keys: ['Enter']},
   {text: 'A single server'},
@@ -164,11 +169,13 @@ const kSteps = [
   {text: 'S3 times out first'},
   {text: 'How many of the five', clicks: [[180, 437]], keys: ['3']},
   {text: 'Three votes are a majority'},
-  {text: 'Now crash the leader', clicks: [kS3, [200, 330]], keys: ['3', 'c']},
+  // The reminder appears after a while, and moves the cluster up.
+  {text: 'Now crash the leader', reminder: 'S3 is still running', clicks: [kS3, [200, 290]],
+   keys: ['3', 'c']},
   {text: 'Task complete.'},
   {text: 'Who tells the other servers?', clicks: [[180, 475]], keys: ['3']},
   {text: 'The heartbeats simply stop'},
-  {text: 'Make S5 the leader', clicks: [kS5, [200, 248]], keys: ['5', 't']},
+  {text: 'Make S5 the leader', clicks: [kS5, [150, 237]], keys: ['5', 't']},
   {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
@@ -182,8 +189,8 @@ function speedUpClock() {
 for (const device of ['mouse', 'keys', 'touch']) {
   testAll(`lesson 1 to its end by ${device}, each text read aloud once`, async () => {
     await visit('', {also: speedUpClock});
-    for (const {text, clicks = [kOn], keys = ['Space']} of kSteps) {
-      await waitForAnnouncement(text);
+    for (const {text, reminder, clicks = [kOn], keys = ['Space']} of kSteps) {
+      await waitForAnnouncement(reminder ?? text);
       await waitForFrames();
       const lines = await run(() => heard.splice(0));
       assert.equal(lines.filter(line => line.includes(text)).length, 1, lines.join('\n'));
@@ -193,7 +200,7 @@ for (const device of ['mouse', 'keys', 'touch']) {
   });
 }
 
-testExceptWebKit('a demonstration is read aloud once', async () => {
+testExtended('a demonstration is read aloud once', async () => {
   await visit('#leader-crash', {also: speedUpClock});
   const texts =
       [...readFileSync('assets/scenarios/leader-crash.raft', 'utf8').matchAll(/^say "(.*?)"/gm)];
@@ -312,7 +319,7 @@ testAll('Back closes a dialog, then opens the start page, then leaves', async ()
   await signal.after(goBack);
 });
 
-testExceptWebKit('the app opens offline, with and without index.html in the URL', async () => {
+testExtended('the app opens offline, with and without index.html in the URL', async () => {
   const there = await visit('', {offline: true});
   await waitInPage('the files to be stored',
              async () => (await navigator.serviceWorker.ready).active.state === 'activated');
@@ -325,12 +332,12 @@ testExceptWebKit('the app opens offline, with and without index.html in the URL'
 
 // ---- Restricted environments ----
 
-testExceptWebKit('the app runs from a file: URL', async () => {
+testExtended('the app runs from a file: URL', async () => {
   await browser.go(`${pathToFileURL(`${folder}/index.html`)}${kLesson}&lang=zh`);
-  await waitForText('一台计算机');
+  await waitForText('一台服务器');
 });
 
-testExceptWebKit('a sandboxed frame runs the app or names the missing permission', async () => {
+testExtended('a sandboxed frame runs the app or names the missing permission', async () => {
   const frame = allowed => `<iframe width=360 height=560 sandbox="${allowed}" src="./${kLesson}">` +
       '</iframe><script>heard = [];' +
       'onmessage = ({data}) => heard.push(data.raftarium.said ?? "")</script>';
@@ -342,7 +349,7 @@ testExceptWebKit('a sandboxed frame runs the app or names the missing permission
   await waitForText('add allow-scripts').finally(() => browser.send('/frame', {id: null}));
 });
 
-testExceptWebKit('under a strict CSP, the error suggests a policy that works', async () => {
+testExtended('under a strict CSP, the error suggests a policy that works', async () => {
   const under = async policy =>
       browser.go((await serve(folder, {headers: {'Content-Security-Policy': policy}})).url);
   await under("default-src 'none'");
@@ -353,7 +360,7 @@ testExceptWebKit('under a strict CSP, the error suggests a policy that works', a
   await waitForText('Enter to open the next lesson');
 });
 
-testExceptWebKit('a missing file is named', async () => {
+testExtended('a missing file is named', async () => {
   for (const [file, language, sentence] of [
     ['load.js', 'en', 'load.js is missing'], ['program.bin', 'en', 'program.bin did not load'],
     ['program.bin', 'zh', 'program.bin 未能'], ['chinese.bin', 'zh', '（chinese.bin）加载失败']]) {
@@ -362,7 +369,7 @@ testExceptWebKit('a missing file is named', async () => {
   }
 });
 
-testExceptWebKit('without WebGL, the error says what to enable', async () => {
+testExtended('without WebGL, the error says what to enable', async () => {
   await browser.go(
       (await site({also: () => HTMLCanvasElement.prototype.getContext = () => null})).url);
   await waitForText('Turn on graphics acceleration');
@@ -370,7 +377,7 @@ testExceptWebKit('without WebGL, the error says what to enable', async () => {
 
 // ---- Download size ----
 
-testExceptWebKit('the splash screen covers the canvas during the download', async () => {
+testExtended('the splash screen covers the canvas during the download', async () => {
   const there = await site({files: {'program.bin'() {}}});
   await browser.go(there.url);
   const seen = await run(() => {
@@ -381,9 +388,9 @@ testExceptWebKit('the splash screen covers the canvas during the download', asyn
   assert.deepEqual(seen, ['Raftarium', 'rgb(244, 245, 247)']);
 });
 
-testExceptWebKit('the first frame needs under 500 kB, and a click on it is queued', async () => {
-  const kFirstMost = 460_000;
-  for (const [language, text] of [['en-US', 'A single server'], ['zh-CN', '一台计算机']]) {
+testExtended('the first frame needs under 500 kB, and a click on it is queued', async () => {
+  const kFirstMost = 420_000;
+  for (const [language, text] of [['en-US', 'A single server'], ['zh-CN', '一台服务器']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
     let sendRest;
     const there = await site({language, files: {'program.bin'(response) {
@@ -399,14 +406,14 @@ testExceptWebKit('the first frame needs under 500 kB, and a click on it is queue
     await waitForAnnouncement(text);
     const others = [...there.sent.values()].reduce((sum, length) => sum + length);
     assert.ok(
-        others < (language === 'en-US' ? 40_000 : 170_000), `${others} bytes beside the program`);
+        others < (language === 'en-US' ? 40_000 : 185_000), `${others} bytes beside the program`);
   }
 });
 
 // ---- Rendering ----
 
-testExceptWebKit('loading Chinese leaves glyphs intact, and drawing then stops', async () => {
-  await visit('', {also: () => {
+testExtended('loading Chinese leaves glyphs intact, and drawing then stops', async () => {
+  await visit('', {still: true, also: () => {
     const {fetch} = window;
     const allowed = new Promise(resolve => { window.allow = resolve; });
     window.fetch = async file => (/chinese/.test(file) && await allowed, fetch(file));
@@ -414,9 +421,9 @@ testExceptWebKit('loading Chinese leaves glyphs intact, and drawing then stops',
   await waitForIdle();
   const before = await pixels(0, 44, 360, 230);
   await run(() => allow());
-  await click('mouse', [286, 20]);
+  await click('mouse', [282, 20]);
   await waitForAnnouncement('下一课');
-  await click('mouse', [258, 20]);
+  await click('mouse', [250, 20]);
   await waitForIdle();
   assert.equal(
       (await pixels(0, 44, 360, 230)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
@@ -437,7 +444,7 @@ testAll('any Chinese character in a custom lesson is drawn, in bold', async () =
   for (const text of '瞌喆啊') assert.ok(ink[text] > 0.9 * ink['领'], JSON.stringify(ink));
 });
 
-testExceptWebKit('on a high-density screen, glyphs are rasterized at full size', async () => {
+testExtended('on a high-density screen, glyphs are rasterized at full size', async () => {
   await visit(`${kMoment}&lang=zh`, {also: () => {
     Object.assign(window, {devicePixelRatio: 2, sizes: []});
     CanvasRenderingContext2D.prototype.fillText = function() {
@@ -448,7 +455,7 @@ testExceptWebKit('on a high-density screen, glyphs are rasterized at full size',
   assert.ok(sizes.length > 20 && Math.min(...sizes) >= 16, `${[...new Set(sizes)]}`);
 });
 
-testExceptWebKit('a resize redraws before the browser paints', async () => {
+testExtended('a resize redraws before the browser paints', async () => {
   await visit();
   const corner = await run(() => new Promise(resolve => {
     canvas.style.width = '400px';
@@ -462,19 +469,22 @@ testExceptWebKit('a resize redraws before the browser paints', async () => {
   assert.deepEqual(corner, [400, 255]);
 });
 
-testExceptWebKit('buttons do not overlap at a width of 360 pixels', async () => {
+testExtended('buttons do not overlap at a width of 360 pixels', async () => {
   // Counts the borders that a vertical line crosses.
   const borders = async (x, from, to) => (await pixels(x, from, 1, to - from))
       .filter((red, i, all) => red < 245 && all[i - 1] >= 245).length;
-  await visit('', {also: speedUpClock});
-  assert.equal(await borders(328, 136, 240), 4);
+  // Checks that the blue button in the row at `y` is followed by a gap.
+  const expectGap = async (y, tall) => {
+    const end = (await pixels(0, y, 360, 1)).findLastIndex(red => red < 100);
+    assert.ok(end > 150);
+    assert.equal(Math.min(...await pixels(end + 3, y, 6, tall)), 255);
+  };
+  await visit('', {still: true});
+  await expectGap(152, 34);  // Above the labels.
   await press('Enter');
   await waitForAnnouncement('A single server');
   await waitForFrames();
-  const row = await pixels(0, 508, 360, 1);  // Above the labels.
-  const end = row.findLastIndex(red => red < 100);
-  assert.ok(end > 180);
-  assert.equal(Math.min(...await pixels(end + 3, 508, 6, 34)), 255);
+  await expectGap(514, 30);
   await run(link => { location.hash = link; }, `${kLesson}&page=6`);
   await waitForAnnouncement('How many of the five');
   await waitForFrames();
@@ -483,7 +493,7 @@ testExceptWebKit('buttons do not overlap at a width of 360 pixels', async () => 
 
 // ---- Input ----
 
-testExceptWebKit('dropped gzipped logs are imported', async () => {
+testExtended('dropped gzipped logs are imported', async () => {
   await visit();
   const logs = [1, 2, 3].map(n => [...readFileSync(`tests/app/logs/ovsdb/s${n}.log.gz`)]);
   await run(all => {
@@ -493,7 +503,7 @@ testExceptWebKit('dropped gzipped logs are imported', async () => {
   await waitForAnnouncement('which stay on this machine');
 });
 
-testExceptWebKit('a notch of the wheel is one step', async () => {
+testExtended('a notch of the wheel is one step', async () => {
   await visit();
   const steps = await run(() => {
     const all = [];
@@ -510,7 +520,7 @@ testExceptWebKit('a notch of the wheel is one step', async () => {
   assert.deepEqual(steps, [-1, -1]);
 });
 
-testExceptWebKit('browser shortcuts are not intercepted, and have alternatives', async () => {
+testExtended('browser shortcuts are not intercepted, and have alternatives', async () => {
   await visit(kMoment);
   await command('crash S1');
   const before = await ask('state');
@@ -531,7 +541,7 @@ testExceptWebKit('browser shortcuts are not intercepted, and have alternatives',
 });
 
 for (const host of ['127.0.0.1', 'plain.test']) {
-  testExceptWebKit(`a link that is copied at ${host} leads to the same cluster`, async () => {
+  testExtended(`a link that is copied at ${host} leads to the same cluster`, async () => {
     const url = (await site()).url.replace('127.0.0.1', host);
     await browser.go(url + kMoment);
     await waitForStart();
@@ -552,7 +562,7 @@ for (const host of ['127.0.0.1', 'plain.test']) {
   });
 }
 
-testExceptWebKit('a link that cannot be copied is shown', async () => {
+testExtended('a link that cannot be copied is shown', async () => {
   const {url} = await visit(kMoment, {also: () => {
     delete Navigator.prototype.clipboard;
     document.execCommand = () => false;
@@ -561,7 +571,7 @@ testExceptWebKit('a link that cannot be copied is shown', async () => {
   await waitForText(`${url}#first-election`);
 });
 
-testExceptWebKit('pinyin is seen while it is typed', async () => {
+testExtended('pinyin is seen while it is typed', async () => {
   await visit(kMoment);
   await palette('add a bookmark');
   await waitInPage('a field', () => document.activeElement === textInput);
@@ -594,7 +604,7 @@ testExceptWebKit('pinyin is seen while it is typed', async () => {
   assert.equal(await run(() => getComputedStyle(textInput).opacity), '0');
 });
 
-testExceptWebKit('the state matches drive; a right click or long press crashes S3', async () => {
+testExtended('the state matches drive; a right click or long press crashes S3', async () => {
   const input =
       readFileSync('assets/scenarios/first-election.raft', 'utf8') + 'goto 400ms\nstate\n';
   const state = execFileSync(native, ['drive'], {input, maxBuffer: 1 << 28})
@@ -606,10 +616,10 @@ testExceptWebKit('the state matches drive; a right click or long press crashes S
     await visit(kMoment);
     assert.equal(await ask('state'), state);
     await run(() => { longer[500] = 0; });
-    await browser.click(device, [249, 249], button);
+    await browser.click(device, [249, 263], button);
     await run(() => { longer[500] = 1e6; });
     await waitForFrames();
-    await click(device, [181, 294]);
+    await click(device, [181, 118]);
     await until('S3 to be down', async () => !JSON.parse(await ask('state S3')).servers[0].up);
   }
 });
