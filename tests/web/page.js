@@ -190,7 +190,11 @@ for (const device of ['mouse', 'keys', 'touch']) {
   testAll(`lesson 1 to its end by ${device}, each text read aloud once`, async () => {
     await visit('', {also: speedUpClock});
     for (const {text, reminder, clicks = [kOn], keys = ['Space']} of kSteps) {
-      await waitForAnnouncement(reminder ?? text);
+      await waitForAnnouncement(text);
+      // The reminder's delay elapses only while frames are drawn.
+      if (reminder) {
+        await waitInPage(reminder, one => (wake(), heard.join().includes(one)), reminder);
+      }
       await waitForFrames();
       const lines = await run(() => heard.splice(0));
       assert.equal(lines.filter(line => line.includes(text)).length, 1, lines.join('\n'));
