@@ -428,6 +428,7 @@ testExtended('loading Chinese leaves glyphs intact, and drawing then stops', asy
   await click('mouse', [282, 20]);
   await waitForAnnouncement('下一课');
   await click('mouse', [250, 20]);
+  await click('mouse', [180, 20]);  // An empty spot, so that no tooltip covers the text.
   await waitForIdle();
   assert.equal(
       (await pixels(0, 44, 360, 230)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
