@@ -531,6 +531,8 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     const auto writable = session::CheckSafeToOverwrite(options.out, {options.file}, example, "");
     if (!writable.ok()) return Error{writable.error()};
     if ((IsSlide(options) || options.figure) && !options.page) RemoveClosingPrompt(script);
+    // Otherwise the first frame would switch to the tab that the scenario prefers.
+    if (const auto tab = RequestedTab(options)) script.view = views::RowOf(*tab).id;
     session::Session session(std::move(script));
     if (options.video || (options.figure && !options.figure->moments.empty())) {
         // These seek by themselves.

@@ -129,6 +129,15 @@ bool ReachesMajority(const raft::sim::Cluster& cluster, const raft::sim::Server&
     return raft::Count(leader.node().configuration(), reaches) == raft::Tally::kWon;
 }
 
+std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
+                                const raft::sim::Server& server) {
+    const std::optional<Micros> at_last_tick = server.node().LeaseLeft();
+    if (!server.up() || !at_last_tick) return std::nullopt;
+    // The node's clock advances only when it gets an input.
+    const Micros left = *at_last_tick - server.TimeSinceLastTick(cluster.now());
+    return left > 0 ? std::optional(left) : std::nullopt;
+}
+
 std::string TermNumber(const View& view, raft::Term term) {
     return term == 0 && view.cluster.recorded() ? "?" : std::to_string(term);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,11 @@ struct PropertyStatement {
     const char* source = "";  // "Fig. 3, §5.2"
 };
 [[nodiscard]] PropertyStatement PropertyStatementOf(raft::Property property);
+
+// Returns the time remaining (> 0) on `server`'s lease at the cluster's current time, measured on
+// the server's own clock. Returns nullopt if it holds no lease or is down.
+[[nodiscard]] std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
+                                              const raft::sim::Server& server);
 
 // Formats `term`. Returns "?" for term 0 in an imported trace, where it means unknown.
 [[nodiscard]] std::string TermNumber(const View& view, raft::Term term);

@@ -29,6 +29,18 @@ TEST_CASE("clients: a command and a read, and the client's session") {
     CHECK(screen.ShowsText("get x"));
 }
 
+TEST_CASE("clients: a lease runs down between the inputs of its holder") {
+    HeadlessScreen screen;
+    Show(screen,
+         "cluster 3\nset checkquorum on\nset election-timeout 1s..2s\nset heartbeat 400ms\n"
+         "timeout S1\nrun until leader S1\nrun 200ms\n");
+    const auto& cluster = screen.history.cluster();
+    const raft::sim::Server& leader = cluster.server(raft::NodeId{1});
+    const Micros idle = leader.TimeSinceLastTick(cluster.now());
+    REQUIRE(idle > 50 * raft::kMillisecond);
+    CHECK(screen.ShowsText(DurationText(leader.node().LeaseLeft().value() - idle) + " left"));
+}
+
 TEST_CASE("clients: without requests, the view explains how to start") {
     HeadlessScreen screen;
     Show(screen, kLed);

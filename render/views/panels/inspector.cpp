@@ -321,7 +321,9 @@ std::string ServerTitle(const Server& server, const Translator& translator) {
 }
 
 // Adds the optional fields: snapshot, lease, leadership transfer and membership change.
-void AddOptionalFields(const Node& node, const Translator& translator, Fields& fields) {
+void AddOptionalFields(const Cluster& cluster, const Server& server, const Translator& translator,
+                       Fields& fields) {
+    const Node& node = server.node();
     if (const auto& snapshot = node.snapshot()) {
         fields.Add(_("snapshot"),
                    translator.Say(_("through index {index} (term {term}), "),
@@ -334,7 +336,7 @@ void AddOptionalFields(const Node& node, const Translator& translator, Fields& f
         fields.Add(_("incoming snapshot"),
                    translator.Count(*stored, _("{n} byte stored"), _("{n} bytes stored")), kMemory);
     }
-    if (const auto left = node.LeaseLeft()) {
+    if (const auto left = LeaseLeft(cluster, server)) {
         fields.AddTime(_("lease"),
                        translator.Say(_("{length} left"), {{"length", DurationText(*left)}}),
                        kMemory);
@@ -406,7 +408,7 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
     const std::string joint = node.configuration().joint() ? translator.Say(_(" (joint)")) : "";
     fields.Add(_("configuration"),
                translator.Relabel(raft::PrintConfiguration(node.configuration())) + joint, kDisk);
-    AddOptionalFields(node, translator, fields);
+    AddOptionalFields(view.cluster, server, translator, fields);
     fields.Add(_("on disk"), DiskText(server, translator), kDisk);
     AddFaultFields(server, translator, fields);
 }

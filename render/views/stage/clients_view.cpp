@@ -468,7 +468,7 @@ void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
 std::vector<const sim::Server*> LeaseHolders(const sim::Cluster& cluster) {
     std::vector<const sim::Server*> holders;
     for (const sim::Server& server : cluster.servers()) {
-        if (server.up() && server.node().LeaseLeft()) holders.push_back(&server);
+        if (LeaseLeft(cluster, server)) holders.push_back(&server);
     }
     return holders;
 }
@@ -487,7 +487,7 @@ void DrawLeases(const ClientsFrame& frame, Canvas& canvas,
                        {theme.ink, theme.type.small, FontKind::kSemiBold},
                        frame.lanes.min.x - at.x - theme.space.tight);
         const raft::Node& node = server->node();
-        const Micros left = *node.LeaseLeft();
+        const Micros left = *LeaseLeft(view.cluster, *server);
         const bool granted = node.options().lease > 0 && node.leading() == nullptr;
         const Micros whole = granted ? node.options().lease : node.options().election_timeout_min;
         const float fraction =

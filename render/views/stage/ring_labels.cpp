@@ -112,9 +112,8 @@ void AddLeaseLine(const View& view, const raft::sim::Server& server, RingLabel& 
     const raft::Node& node = server.node();
     const raft::NodeOptions& options = node.options();
     const bool leads = node.leading() != nullptr;
-    // The node's clock advances only when it gets an input.
-    const Micros left = node.LeaseLeft().value_or(0) - server.TimeSinceLastTick(view.cluster.now());
-    if (!node.LeaseLeft() || left <= 0) {
+    const Micros left = LeaseLeft(view.cluster, server).value_or(0);
+    if (left == 0) {
         if (leads && options.HasLeases())
             label.lines.push_back({.text = view.Say(_("No lease")), .gauge = 0.0F});
         return;
