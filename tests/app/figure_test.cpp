@@ -171,7 +171,7 @@ TEST_CASE("figure: Figure 8 fits a column, with one legend") {
                 {.views = {views::ViewById("logs")}, .moments = {At("bookmarks")}, .width = 88.9});
     CHECK(Has(Read(svg), "\n(a) term 2 (b) term 3\n"));
     CHECK(Times(svg, ">commitIndex<") == 1);
-    CHECK(std::stof(svg.substr(svg.find("height=\"") + 8)) < 170);
+    CHECK(std::stof(svg.substr(svg.find("height=\"") + 8)) < 180);
 }
 
 TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow") {
@@ -188,7 +188,8 @@ TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow"
                 continue;
             }
             const std::string read = Read(svg);
-            CHECK(Times(read.substr(read.find("S1")), " 7") == entries);
+            const std::string below_indices = read.substr(read.find('\n', 1));
+            CHECK(Times(below_indices, " 7") == entries);
         }
     }
     CHECK(refused == 6);

@@ -153,8 +153,8 @@ TEST_CASE("grade: a lesson that has no questions or cannot continue is flagged")
                  WorkOf("Bert", kHead + "say \"One.\"\nrun until S1 crashed\n" + kQuestion));
     const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({folder.At("")});
     REQUIRE(all.size() == 2);
-    CHECK_MESSAGE(Has(JoinedNotes(all[0]), "asks nothing"), Told(all));
-    CHECK_MESSAGE(Has(JoinedNotes(all[1]), "cannot go on: line 6"), Told(all));
+    CHECK_MESSAGE(Has(JoinedNotes(all[0]), "no questions or tasks"), Told(all));
+    CHECK_MESSAGE(Has(JoinedNotes(all[1]), "cannot be replayed: line 6"), Told(all));
 }
 
 TEST_CASE("grade: identical submissions are flagged with each other's names") {

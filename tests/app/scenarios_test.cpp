@@ -249,7 +249,7 @@ TEST_CASE("scenarios: an unknown name gives an error that suggests the closest o
     const auto loaded = session::LoadScript("frist-election");
     REQUIRE_FALSE(loaded.ok());
     CHECK(loaded.error().english() ==
-          "there is no file \"frist-election\" and no scenario of that name; did you mean "
+          "there is no file or scenario \"frist-election\"; did you mean "
           "\"first-election\"?; run \"raftarium list\" to see all scenarios");
     CHECK_FALSE(session::LoadScript("assets").ok());  // A folder.
 }

@@ -123,7 +123,7 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
         session::Session gone(session::LoadScript("symptom-done-and-gone").value());
         told ? void(gone.GoToPage(4)) : gone.document().FinishScript();
         ui.risk_open = true;
-        click(gone, 653, 660);   // The second jump,
+        click(gone, 653, 652);   // The second jump,
         click(gone, 1240, 695);  // and the link below it.
         const auto branch = gone.history().Find("saved");
         REQUIRE(branch == gone.history().branch());
