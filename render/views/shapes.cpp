@@ -578,6 +578,15 @@ void DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
         DrawSnapshot(view, canvas, log.base(),
                      box_of(position.first, std::min(log.first_index(), end)), position.letters);
     }
+    // Otherwise a log that has scrolled out of view would look empty.
+    if (log.last_index() > 0 && log.last_index() < position.first) {
+        const Rect row = box_of(position.first, end);
+        DrawEllipsized(canvas, {row.min.x + theme.space.small, row.center().y},
+                       view.translator.Say(_("ends at index {index}"),
+                                           {{"index", std::to_string(log.last_index())}}),
+                       {theme.ink_soft, std::min(theme.type.small, position.height)},
+                       row.width() - theme.space.small);
+    }
     const Index last = std::min(end - 1, log.last_index());
     for (Index index = std::max(position.first, log.first_index()); index <= last; ++index) {
         const Rect box = box_of(index, index + 1);

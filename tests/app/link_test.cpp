@@ -149,6 +149,8 @@ TEST_CASE("links: any moment of a scenario is its name and the time") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);
         session::Session session(session::LoadBuiltin(scenario.id).value());
+        // Automatic speed can stop between two events of one instant, which a time cannot name.
+        session.document().SetSpeed(raft::sim::kSpeedDefault);
         for (int i = 0; i < 5; ++i) {
             PlayFor(session, rng.In(1, 500) * kMillisecond);
             const std::string text = CheckLinkHere(session);

@@ -49,11 +49,10 @@ TEST_CASE("systems guide: each row is translated, and its link runs") {
 
 TEST_CASE("systems guide: a system's preset sets the speed until the user chooses one") {
     session::Session session(ScriptOf("cluster 3\nlike vault\n"));
-    PlayFor(session, raft::kSecond);
-    CHECK(session.cluster().now() == 2 * raft::kSecond);
+    CHECK(session.speed() == raft::sim::SpeedFrom(2));
     session.Apply(views::SetSpeed{1});
     PlayFor(session, raft::kSecond);
-    CHECK(session.cluster().now() == 3 * raft::kSecond);
+    CHECK(session.cluster().now() == raft::kSecond);
     session.Apply(views::RunCommandText{"like paper"});
     CHECK(session.speed() == raft::sim::kSpeedDefault);
 }

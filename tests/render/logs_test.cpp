@@ -32,6 +32,12 @@ TEST_CASE("logs: the newest entries show, until the user goes back") {
     CHECK(screen.ShowsText(std::to_string(last)));
 }
 
+TEST_CASE("logs: a log that ends before the visible indices does not look empty") {
+    HeadlessScreen screen;
+    Show(screen, "timeout S1\nrun until commit 1\ncrash S2\nload 100/s for 300ms\nrun 1s\n");
+    CHECK(screen.ShowsTextOnStage("ends at index 1"));
+}
+
 TEST_CASE("logs: a click selects an entry, or left of them its server") {
     HeadlessScreen screen;
     Show(screen, "run until leader\nrun until commit 1\n");

@@ -93,39 +93,13 @@ std::vector<Pair> TextPairs(const Theme& t) {
 
 // Returns the colors that denote neither a term nor a fault.
 std::vector<Color> NonAlarmColors(const Theme& t) {
-    return {t.ink,
-            t.ink_soft,
-            t.accent,
-            t.accent_soft,
-            t.accent_border,
-            t.good,
-            t.good_soft,
-            t.trail,
-            t.request,
-            t.request_soft,
-            t.message_in,
-            t.tick,
-            t.tick_soft,
-            t.quorum_old,
-            t.message_in_soft,
-            t.quorum_new,
-            t.link,
-            t.message,
-            t.down_fill,
-            t.down_rim,
-            t.tooltip_fill,
-            t.tooltip_soft,
-            t.hovered,
-            t.border,
-            t.track,
-            t.no_term.fill,
-            t.no_term.rim,
-            t.stage,
-            t.panel,
-            t.card,
-            t.raised,
-            t.tooltip_ink,
-            t.ink_on_accent};
+    return {t.ink,          t.ink_soft,     t.accent,       t.accent_soft, t.accent_border,
+            t.good,         t.good_soft,    t.trail,        t.request,     t.request_soft,
+            t.message_in,   t.tick,         t.tick_soft,    t.quorum_old,  t.message_in_soft,
+            t.quorum_new,   t.link,         t.message,      t.down_fill,   t.down_rim,
+            t.tooltip_fill, t.tooltip_soft, t.hovered,      t.border,      t.track,
+            t.no_term.fill, t.no_term.rim,  t.stage,        t.panel,       t.card,
+            t.raised,       t.tooltip_ink,  t.ink_on_accent};
 }
 
 bool IsRed(Color color) {

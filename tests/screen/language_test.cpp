@@ -130,7 +130,8 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
         CHECK(VisibleText(*screen.value(), session, ui).find("任期") == std::string::npos);
         ui.language = kChinese;
         const std::string chinese = VisibleText(*screen.value(), session, ui);
-        CHECK(chinese.find("任期") != std::string::npos);
+        CAPTURE(scenario.id);
+        CHECK(chinese.find(scenario.class_names ? "学期" : "任期") != std::string::npos);
         for (const std::string& word : LatinWords(chinese)) {
             if (!IsName(word)) left.insert(word + " (" + scenario.id + ")");
         }

@@ -69,19 +69,18 @@ constexpr RuleSpec kRuleSpecs[] = {
     {Rule::kFindMajority, "", _("Find an N > commitIndex that a majority has stored"), {2, "§5.3"}},
     {Rule::kCommit, "", _("Commit up to N if log[N].term = currentTerm"), {2, "§5.4.2"}},
 
-    {Rule::kVoteTerm, "1", _("Reject if term < currentTerm"), {2, "§5.1"}},
-    {Rule::kVotedFor, "2a", _("Reject if votedFor is another candidate"), {2, "§5.2"}},
+    {Rule::kVoteTerm, "1", _("Require term ≥ currentTerm, or reject"), {2, "§5.1"}},
+    {Rule::kVotedFor, "2a", _("Require no vote for another candidate in this term"), {2, "§5.2"}},
     {Rule::kUpToDate,
      "2b",
-     _("Reject if the candidate's log is less up-to-date: compare the last terms, then the last "
-       "indexes"),
+     _("Require a log at least as up-to-date: compare the last terms, then the last indexes"),
      {2, "§5.4.1"}},
     {Rule::kGrantVote, "2c", _("Otherwise grant the vote"), {2, "§5.2"}},
 
-    {Rule::kAppendTerm, "1", _("Reject if term < currentTerm"), {2, "§5.1"}},
+    {Rule::kAppendTerm, "1", _("Require term ≥ currentTerm, or reject"), {2, "§5.1"}},
     {Rule::kConsistencyCheck,
      "2",
-     _("Reject unless log[prevLogIndex] has prevLogTerm"),
+     _("Require log[prevLogIndex].term = prevLogTerm, or reject"),
      {2, "§5.3"}},
     {Rule::kDeleteConflict,
      "3",
@@ -93,7 +92,7 @@ constexpr RuleSpec kRuleSpecs[] = {
      _("Raise commitIndex to leaderCommit, but not past this request's last entry"),
      {2, "§5.3"}},
 
-    {Rule::kSnapshotTerm, "1", _("Reject if term < currentTerm"), {13, "§7"}},
+    {Rule::kSnapshotTerm, "1", _("Require term ≥ currentTerm, or reject"), {13, "§7"}},
     {Rule::kFirstChunk, "2", _("If offset is 0, start a new snapshot"), {13, "§7"}},
     {Rule::kWriteChunk, "3", _("Store the chunk at its offset"), {13, "§7"}},
     {Rule::kAwaitChunks, "4", _("Unless this is the last chunk, reply and wait"), {13, "§7"}},
@@ -300,7 +299,7 @@ constexpr RuleEdit kRuleEdits[] = {
     {Bug::kCountOldAnswers, Rule::kIgnoreStaleReply},
     {Bug::kLeaveAtOnce, Rule::kRemovedLeader, _("It steps down before C_new is committed")},
     {Bug::kVoteForAll, Rule::kVotedFor},
-    {Bug::kLongerLogWins, Rule::kUpToDate, _("Reject only if the candidate's log is shorter")},
+    {Bug::kLongerLogWins, Rule::kUpToDate, _("Require only a log that is at least as long")},
     {Bug::kRefusalRestartsTimer, Rule::kResetOnVote, _("Also reset it on rejecting a vote")},
     {Bug::kObeyOldLeader, Rule::kAppendTerm},
 };
