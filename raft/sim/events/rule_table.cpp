@@ -70,7 +70,7 @@ constexpr RuleSpec kRuleSpecs[] = {
     {Rule::kCommit, "", _("Commit up to N if log[N].term = currentTerm"), {2, "§5.4.2"}},
 
     {Rule::kVoteTerm, "1", _("Require term ≥ currentTerm, or reject"), {2, "§5.1"}},
-    {Rule::kVotedFor, "2a", _("Require no vote for another candidate in this term"), {2, "§5.2"}},
+    {Rule::kVotedFor, "2a", _("Require that votedFor is none or this candidate"), {2, "§5.2"}},
     {Rule::kUpToDate,
      "2b",
      _("Require a log at least as up-to-date: compare the last terms, then the last indexes"),
