@@ -279,6 +279,16 @@ LocalizedText FoundIn(const Server& server, const Fact& fact, Micros now) {
                       {{"next", known->next_index}, {"match", known->match_index}});
 }
 
+LocalizedText FoundViolation(const Simulation& sim, const Fact& fact) {
+    if (fact.name == kLivenessName) {
+        return sim.stalls.all().empty() ? _("no stall was detected") : _("a stall was detected");
+    }
+    if (sim.safety.violations().empty()) return _("no property is violated");
+    const Violation& first = sim.safety.violations().front();
+    return FormatText(_("{name} is violated: {detail}"),
+                      {{"name", NamesOf(first.property)}, {"detail", first.detail}});
+}
+
 }  // namespace
 
 LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
@@ -343,14 +353,7 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
         case Fact::Kind::kDelivered:
             return fact.negated ? _("there was such a message") : _("there was no such message");
         case Fact::Kind::kViolation:
-            if (fact.name == kLivenessName) {
-                return sim.stalls.all().empty() ? _("no stall was detected")
-                                                : _("a stall was detected");
-            }
-            if (sim.safety.violations().empty()) return _("no property is violated");
-            const Violation& first = sim.safety.violations().front();
-            return FormatText(_("{name} is violated: {detail}"),
-                              {{"name", NamesOf(first.property)}, {"detail", first.detail}});
+            return FoundViolation(sim, fact);
     }
     return {};
 }

@@ -43,7 +43,7 @@ std::string ChallengeStatus(const View& view) {
         return view.Say(
             _("A safety property was violated. This is a bug in Raftarium: please save the run and "
               "report it."));
-    const std::string score = view.Say(
+    std::string score = view.Say(
         _("You score a point for each rule without which your faults would violate safety."));
     if (game.stopped.empty()) return score;
     return view.translator.Say(

@@ -32,7 +32,7 @@ void ActionTooltip(const View& view, Action action) {
 // Returns the scenario's title, or "" in the plain sandbox. An imitated system is named first, so
 // that viewers know that this is not the paper's Raft.
 std::string TitleWithSystem(const View& view) {
-    const std::string title =
+    std::string title =
         view.app_state.source.empty() ? "" : view.app_state.title.In(view.ui.language);
     const std::uint8_t like = view.cluster.options().like;
     const std::string system = raft::sim::Profiles()[like].title;
