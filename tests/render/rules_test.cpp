@@ -66,7 +66,7 @@ TEST_CASE("rules: a chosen handler stays during playback, until the user steps")
     CHECK(screen.ShowsText("Store the chunk at its offset"));
     screen.app_state.playing = false;
     Focus(screen, Latest<raft::VoteJudged>(screen));
-    CHECK(screen.ShowsText("Otherwise grant the vote"));
+    CHECK(screen.ShowsText("If all of these hold, grant the vote"));
 }
 
 TEST_CASE("rules: the deciding step is visible in a low panel") {

@@ -70,12 +70,12 @@ constexpr RuleSpec kRuleSpecs[] = {
     {Rule::kCommit, "", _("Commit up to N if log[N].term = currentTerm"), {2, "§5.4.2"}},
 
     {Rule::kVoteTerm, "1", _("Require term ≥ currentTerm, or reject"), {2, "§5.1"}},
-    {Rule::kVotedFor, "2a", _("Require that votedFor is none or this candidate"), {2, "§5.2"}},
+    {Rule::kVotedFor, "2a", _("Require that votedFor is null or this candidate"), {2, "§5.2"}},
     {Rule::kUpToDate,
      "2b",
      _("Require a log at least as up-to-date: compare the last terms, then the last indexes"),
      {2, "§5.4.1"}},
-    {Rule::kGrantVote, "2c", _("Otherwise grant the vote"), {2, "§5.2"}},
+    {Rule::kGrantVote, "2c", _("If all of these hold, grant the vote"), {2, "§5.2"}},
 
     {Rule::kAppendTerm, "1", _("Require term ≥ currentTerm, or reject"), {2, "§5.1"}},
     {Rule::kConsistencyCheck,
