@@ -29,7 +29,7 @@ class UndoStack {
     [[nodiscard]] std::string redo_text() const { return can_redo() ? undone_.back().text : ""; }
     // Whether the cursor is just before an undone action, which advancing would replay.
     [[nodiscard]] bool WouldReplayUndone(const raft::sim::History& history) const;
-    // Removes the undone actions from the cursor's future. Redo then executes them anew, at the
+    // Removes the undone actions from the cursor's future. Redo then executes them again, at the
     // position that is current by then. REQUIRES: `WouldReplayUndone(history)`.
     void DiscardUndoneFuture(raft::sim::History& history);
     void Clear() { *this = UndoStack(); }

@@ -15,6 +15,14 @@ void Frames(HeadlessScreen& screen, int count) {
     for (int i = 0; i < count; ++i) screen.Frame();
 }
 
+// Runs `script` and returns the caption that follows it.
+std::string CaptionAfter(HeadlessScreen& screen, const char* script) {
+    screen.Play(script);
+    std::string text;
+    screen.Draw([&](const View& view) { text = CaptionText(view); });
+    return text;
+}
+
 }  // namespace
 
 TEST_CASE("caption: shows the event in focus, without requesting more frames") {
@@ -28,33 +36,22 @@ TEST_CASE("caption: shows the event in focus, without requesting more frames") {
 
 TEST_CASE("caption: summarizes the state when nothing has happened for a while") {
     HeadlessScreen screen;
-    const auto after = [&](const char* script) {
-        screen.Play(script);
-        std::string text;
-        screen.Draw([&](const View& view) { text = CaptionText(view); });
-        return text;
-    };
-    CHECK(after("run 1ms") == "There is no leader. Election timers are running.");
-    CHECK(after("timeout S1\nrun 400ms") == "S1 is the leader of term 1.");
-    CHECK(after("isolate S1\nrun 110ms") ==
+    CHECK(CaptionAfter(screen, "run 1ms") == "There is no leader. Election timers are running.");
+    CHECK(CaptionAfter(screen, "timeout S1\nrun 400ms") == "S1 is the leader of term 1.");
+    CHECK(CaptionAfter(screen, "isolate S1\nrun 110ms") ==
           "S1 is the leader of term 1, but cannot reach a majority.");
-    CHECK(after("timeout S2\nrun 400ms") ==
+    CHECK(CaptionAfter(screen, "timeout S2\nrun 400ms") ==
           "S2 is the leader of term 2. S1 still considers itself the leader of term 1.");
 }
 
 TEST_CASE("caption: describes commands in sentences") {
     HeadlessScreen screen;
-    const auto after = [&](const char* script) {
-        screen.Play(script);
-        std::string text;
-        screen.Draw([&](const View& view) { text = CaptionText(view); });
-        return text;
-    };
-    CHECK(after("run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
+    CHECK(CaptionAfter(screen, "run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
           "The network was partitioned: {S1 S2} {S3 S4 S5}.");
-    CHECK(after("heal") == "The network was healed: no link is cut.");
-    CHECK(after("isolate S2") == "S2 was cut off from all other servers.");
-    CHECK(after("break forget-vote").starts_with("The bug forget-vote was injected. Servers"));
+    CHECK(CaptionAfter(screen, "heal") == "The network was healed: no link is cut.");
+    CHECK(CaptionAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
+    CHECK(CaptionAfter(screen, "break forget-vote")
+              .starts_with("The bug forget-vote was injected. Servers"));
 }
 
 TEST_CASE("caption: a long error is shown in full on a phone, and also without the caption") {
