@@ -5,7 +5,7 @@
 # Expected:  once every /health says true, a learner can be added: it changes no majority.
 # Behaviour: that is refused until all members have been connected for some seconds.
 # Seen:      3 times {"health":"true"}, then "etcdserver: unhealthy cluster"; 7 s later it is added.
-# For us:    docs/in-the-field.md; `add` is never refused for that.
+# For us:    docs/real-systems.md; `add` is never refused for that.
 #
 # Needs apt-get's lists, curl, and the ports named below.
 set -euo pipefail

@@ -425,7 +425,7 @@ std::span<const raft::course::SystemsGuideSection> FieldGuide() {
         std::vector<raft::course::SystemsGuideSection> read;
         for (const std::string_view code : raft::Languages()) {
             const std::string ending = code == "en" ? "" : "." + std::string(code);
-            const auto text = FindAsset("docs/in-the-field" + ending + ".md");
+            const auto text = FindAsset("docs/real-systems" + ending + ".md");
             raft::course::ReadSystemsGuide(text.value_or(""), *raft::LanguageOf(code), read);
         }
         return read;

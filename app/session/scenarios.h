@@ -152,7 +152,7 @@ using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
 [[nodiscard]] DamagedScript TruncateBeforeLine(LoadedScript script, int line,
                                                const raft::LocalizedText& sentence);
 
-// Returns the parsed docs/in-the-field.md, in all languages. It has static lifetime.
+// Returns the parsed docs/real-systems.md, in all languages. It has static lifetime.
 [[nodiscard]] std::span<const raft::course::SystemsGuideSection> FieldGuide();
 
 }  // namespace app::session

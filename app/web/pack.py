@@ -73,7 +73,7 @@ def late_texts():
         # The start page lists the header comments, and the default scenario is open behind it.
         if path.stem != "first-election":
             yield re.sub(rb"\A(#.*\n)*", b"", path.read_bytes())
-    for path in sorted(root.glob("docs/in-the-field*.md")):
+    for path in sorted(root.glob("docs/real-systems*.md")):
         yield path.read_bytes()
 
 

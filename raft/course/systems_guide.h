@@ -1,4 +1,4 @@
-// Parses docs/in-the-field.md, which reports how real systems behave, and simulates its rows.
+// Parses docs/real-systems.md, which reports how real systems behave, and simulates its rows.
 //
 // The guide is the only source of the "Real systems" pages and of the scenarios that they link to.
 // These lines are recognized:

@@ -52,7 +52,7 @@ class AnalysisReporter {
     bool numbered_;
 };
 
-// Returns the stable name of a cause ("process-ended", "cut-off"; see docs/explain.md), or null
+// Returns the stable name of a cause ("process-ended", "cut-off"; see docs/tools/explain.md), or null
 // if the cause is unknown. If the process also ended afterwards, returns "process-ended".
 [[nodiscard]] const char* CauseName(const Diagnosis& reason);
 

@@ -1,6 +1,6 @@
 // Parser for the JSON Lines trace format that any Raft implementation can emit.
 //
-// Each line reports the state of one server. docs/explain.md specifies the format.
+// Each line reports the state of one server. docs/tools/explain.md specifies the format.
 #pragma once
 
 #include <map>

@@ -4,12 +4,12 @@
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 
-sed -n '/^# title:/,/^```$/p' docs/writing-lessons.md | sed '$d' >"$folder/short.raft"
-for lesson in docs/example-lesson.raft "$folder/short.raft"; do
+sed -n '/^# title:/,/^```$/p' docs/teaching/writing-lessons.md | sed '$d' >"$folder/short.raft"
+for lesson in docs/teaching/example-lesson.raft "$folder/short.raft"; do
     "$program" run "$lesson" >/dev/null 2>"$folder/err" || fail "$(cat "$folder/err")"
 done
 
-sed -n '/^# title:/,/^```$/p' docs/figures.md | sed '$d' >"$folder/figures.raft"
+sed -n '/^# title:/,/^```$/p' docs/tools/render.md | sed '$d' >"$folder/figures.raft"
 "$program" render "$folder/figures.raft" --out-dir "$folder" >/dev/null || fail "no figures"
 
 "$program" list >"$folder/list"

@@ -2,7 +2,7 @@
 # Tests `raftarium explain` on logs of real clusters with known injected faults (logs/*/truth.txt).
 . "$(dirname "$0")/program.sh"
 logs=$PWD/tests/app/logs
-guide=$PWD/docs/explain.md
+guide=$PWD/docs/tools/explain.md
 cd "$folder" || exit 1
 
 # Prints the term, winner and cause of each leader change. The winner is named by its log file.

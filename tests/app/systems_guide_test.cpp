@@ -1,4 +1,4 @@
-// Tests the guide to real systems, docs/in-the-field.md.
+// Tests the guide to real systems, docs/real-systems.md.
 //
 // Parses the guide as the UI does and runs each row's script. The translation must have the same
 // numbers.

@@ -1,7 +1,7 @@
 // Tests that the `like` profiles match measurements of real systems.
 //
 // Checks each fact in real_systems_facts.txt with five seeds, and 200 failovers per system against
-// docs/in-the-field.md. Run with -s to print the numbers.
+// docs/real-systems.md. Run with -s to print the numbers.
 #include <doctest/doctest.h>
 
 #include <algorithm>

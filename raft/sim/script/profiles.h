@@ -1,6 +1,6 @@
 // Profiles of real systems: the options that `like` sets, and the source of each value.
 //
-// The measurements are in docs/in-the-field.md.
+// The measurements are in docs/real-systems.md.
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 // The parts of a cluster that the model checker does not model. If there are any, a search that
 // finds nothing proves nothing.
 //
-// docs/exploring.md lists every part of a cluster's state and how a search treats it.
+// docs/tools/explore.md lists every part of a cluster's state and how a search treats it.
 #pragma once
 
 #include <vector>
