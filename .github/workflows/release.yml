@@ -1,29 +1,63 @@
-# Tests and packages Raftarium. A v* tag creates a release with the packages. Not yet run on GitHub.
+# A v* tag tests Raftarium, builds its packages and creates a release. Started by hand, it only
+# builds the packages. Each step is a script that also runs locally.
 name: Release
 on:
   push:
     tags: ["v*"]
   workflow_dispatch:
+permissions:
+  contents: read
+env:
+  RAFTARIUM_SITE_URL: ${{ vars.RAFTARIUM_SITE_URL }}
 jobs:
-  release:
+  test:
+    uses: ./.github/workflows/test.yml
+  debian:
+    strategy:
+      matrix:
+        target: [linux, windows, web]
     runs-on: ubuntu-latest
-    # The binary runs with this Debian release's glibc or any newer one.
+    # The Linux program runs with this Debian release's glibc or any newer one.
     container: debian:12
+    steps:
+      - run: apt-get update && apt-get install -y bzip2 ca-certificates git
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$PWD"
+      - uses: mamba-org/setup-micromamba@v2  # app/web/build installs Emscripten with it.
+        with:
+          init-shell: none
+      - run: app/packaging/pack ${{ matrix.target }}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.target }}
+          path: build/packages/raftarium*
+  macos:
+    runs-on: macos-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-file: environment.yml
+      - run: app/packaging/pack macos
+        shell: bash -el {0}
+      - uses: actions/upload-artifact@v4
+        with:
+          name: macos
+          path: build/packages/raftarium*
+  publish:
+    if: github.ref_type == 'tag'
+    needs: [test, debian, macos]
+    runs-on: ubuntu-latest
     permissions:
       contents: write
     steps:
-      - run: apt-get update && apt-get install -y bzip2 ca-certificates gh git
       - uses: actions/checkout@v4
-      - run: git config --global --add safe.directory "$PWD"
-      - uses: mamba-org/setup-micromamba@v2  # Used to install Emscripten.
-      - run: app/web/build
-      - run: tests/run
-      - run: app/packaging/pack
-      - uses: actions/upload-artifact@v4
+      - uses: actions/download-artifact@v4
         with:
-          name: raftarium
           path: build/packages
-      - if: github.ref_type == 'tag'
-        run: gh release create "$GITHUB_REF_NAME" --generate-notes build/packages/*
+          merge-multiple: true
+      - run: app/packaging/pack checksums
+      - run: app/packaging/pack notes "$GITHUB_REF_NAME" >build/notes.md
+      - run: gh release create "$GITHUB_REF_NAME" --notes-file build/notes.md build/packages/*
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,8 +1,30 @@
-# Installs the desktop entry, the icon, the MIME type and shell completion.
-set(data ${CMAKE_INSTALL_DATADIR})
-install(FILES raftarium.desktop DESTINATION ${data}/applications)
-install(FILES raftarium.svg DESTINATION ${data}/icons/hicolor/scalable/apps)
-install(FILES raftarium.xml DESTINATION ${data}/mime/packages)
-install(FILES completion.bash DESTINATION ${data}/bash-completion/completions RENAME raftarium)
-install(FILES completion.zsh DESTINATION ${data}/zsh/vendor-completions RENAME _raftarium)
-install(FILES completion.fish DESTINATION ${data}/fish/vendor_completions.d RENAME raftarium.fish)
+# Installs the files for a Linux desktop, and configures CPack. `pack` runs it.
+if(NOT WIN32 AND NOT APPLE)
+    set(data ${CMAKE_INSTALL_DATADIR})
+    install(FILES raftarium.desktop DESTINATION ${data}/applications)
+    install(FILES raftarium.svg DESTINATION ${data}/icons/hicolor/scalable/apps)
+    install(FILES raftarium.xml DESTINATION ${data}/mime/packages)
+    install(FILES completion.bash DESTINATION ${data}/bash-completion/completions RENAME raftarium)
+    install(FILES completion.zsh DESTINATION ${data}/zsh/vendor-completions RENAME _raftarium)
+    install(FILES completion.fish DESTINATION ${data}/fish/vendor_completions.d RENAME raftarium.fish)
+endif()
+
+string(TOLOWER ${CMAKE_SYSTEM_NAME}-${CMAKE_SYSTEM_PROCESSOR} platform)
+string(REPLACE darwin macos platform ${platform})
+string(REPLACE amd64 x86_64 CPACK_SYSTEM_NAME ${platform})
+set(CPACK_VERBATIM_VARIABLES ON)
+set(CPACK_PACKAGE_CONTACT "The Raftarium authors <nobody@raftarium.invalid>")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "interactive Raft visualizer and simulator")
+set(CPACK_PACKAGE_DESCRIPTION "\
+Simulates a Raft cluster in one process on a virtual clock, and explains every
+vote, log entry and commit. Supports fault injection, includes a course of
+lessons, and exports figures, slides and videos.")
+
+set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+set(CPACK_DEBIAN_PACKAGE_SECTION education)
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+# The window loads these at run time. The subcommands work without them.
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libegl1, libgl1, libx11-6, libxcursor1, libxi6, libxinerama1, \
+libxrandr2, libwayland-egl1, libxkbcommon0")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "ffmpeg, pandoc, libdecor-0-0")
+include(CPack)

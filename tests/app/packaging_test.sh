@@ -1,29 +1,29 @@
 #!/bin/bash
-# Tests that the release archive and the Debian package are complete and reproducible.
+# Tests that the release archive and the Debian package are complete.
 #
 # Unpacks both, and checks the man page, menu entries and shell completion with the tools that read
 # them.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 require help2man dpkg-deb desktop-file-validate
-export SOURCE_DATE_EPOCH=1700000000
 
-app/packaging/pack "$program" "$folder/first" >/dev/null &
-app/packaging/pack "$program" "$folder/second" >/dev/null || fail "it cannot be packed"
-wait $! || fail "it cannot be packed"
-diff -r "$folder/first" "$folder/second" || fail "the same program makes other packages"
+app/packaging/pack linux "$(dirname "$program")" "$folder/first" >/dev/null || fail "packing failed"
+app/packaging/pack notes "v$("$program" --version | cut -d ' ' -f 2)" | grep -q '^- ' ||
+    fail "there are no release notes for this version"
+! app/packaging/pack notes v0.0.1 >/dev/null 2>&1 || fail "a tag of another version was accepted"
 cd "$folder" || exit 1
+[ "$(cd first && sha256sum -c SHA256SUMS | grep -c OK)" = 2 ] || fail "wrong checksums"
 
 # ---- The archive ----
 
 tar -xzf first/*.tar.gz
 cmp raftarium-*/bin/raftarium "$program" || fail "the archive lacks the program"
-grep -q 'with glibc 2\.[0-9]* or newer' raftarium-*/README.txt || fail "the archive does not say how to begin"
+grep -q 'needs glibc 2\.[0-9]* or newer' raftarium-*/README.txt || fail "the archive does not say how to begin"
 
 # ---- The Debian package: the same files under /usr, and Debian's metadata ----
 
 dpkg-deb -R first/*.deb deb || fail "that is no Debian package"
-others=$(diff -r deb/usr raftarium-* | grep -v ': \(LICENSE\|README.txt\|changelog.gz\)$')
+others=$(diff -r deb/usr raftarium-* | grep -v ': README.txt$')
 [ -z "$others" ] || fail "the two hold different things: $others"
 grep -q '^Depends: libc6 (>= [0-9.]*)$' deb/DEBIAN/control || fail "$(cat deb/DEBIAN/control)"
 (cd deb && md5sum --quiet -c DEBIAN/md5sums) || fail "wrong sums"

@@ -4,7 +4,6 @@
 #include <map>
 #include <string>
 
-#include "app/cli/subcommands.h"
 #include "app/session/json.h"
 #include "raft/sim/events/story.h"
 #include "raft/sim/events/translator.h"
@@ -86,17 +85,6 @@ TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an even
                    {"branches", session::BranchesJson(session.history())},
                    {"why", session::WhyJson(session.history(), session.cluster().last_event())}};
     CheckGolden("text/state.json", all.dump(1) + "\n");
-}
-
-TEST_CASE("golden: the help of the subcommands") {
-    std::string text;
-    for (const char* word : {"", "run", "drive", "list", "render", "export", "experiment", "link",
-                             "explain", "explore", "fuzz", "test", "grade"}) {
-        cli::CommandLine args(word, {"--help", "--lang", "en"});
-        REQUIRE(cli::RunSubcommand(args, nullptr).ok());
-        text += std::string("== raftarium ") + word + "\n" + args.Help() + "\n";
-    }
-    CheckGolden("text/help.txt", text);
 }
 
 TEST_CASE("golden: the help, completions and printed form of each script command") {

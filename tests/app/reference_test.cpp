@@ -1,0 +1,244 @@
+// Generates the pages of docs/reference from the program's tables, and checks that the committed
+// pages are up to date. RAFTARIUM_UPDATE_GOLDEN=1 rewrites them.
+#include <doctest/doctest.h>
+
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/cli/subcommands.h"
+#include "app/session/drive.h"
+#include "app/session/json.h"
+#include "raft/base/text.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/views/actions.h"
+#include "render/views/views.h"
+#include "tests/app/helpers.h"
+#include "tests/harness.h"
+
+namespace app::reference_test {
+
+namespace {
+
+constexpr auto kEnglish = raft::Language::kEnglish;
+constexpr std::string_view kMarker =
+    "<!-- tests/app/reference_test.cpp generates the rest of this page. -->\n";
+
+// Returns the handwritten part of a page, up to and including the marker.
+std::string Introduction(const std::string& page) {
+    std::ifstream file("docs/reference/" + page);
+    const std::string text(std::istreambuf_iterator<char>(file), {});
+    const std::size_t marker = text.find(kMarker);
+    REQUIRE_MESSAGE(marker != std::string::npos, (page + " has no marker"));
+    return text.substr(0, marker + kMarker.size());
+}
+
+void CheckPage(const std::string& page, const std::string& generated) {
+    CheckGolden("../../docs/reference/" + page, Introduction(page) + generated);
+}
+
+// ---- Markdown ----
+
+std::string Code(std::string_view text) {
+    return "`" + std::string(text) + "`";
+}
+
+std::string Block(const char* language, std::string text) {
+    while (text.ends_with('\n')) text.pop_back();
+    return std::string("\n```") + language + "\n" + text + "\n```\n";
+}
+
+std::string Row(const Lines& cells) {
+    std::string row = "|";
+    for (const std::string& cell : cells) row += " " + cell + " |";
+    return row + "\n";
+}
+
+std::string TableHead(const Lines& cells) {
+    return "\n" + Row(cells) + Row(Lines(cells.size(), "---"));
+}
+
+// ---- Scripts ----
+
+std::string Commands() {
+    std::string text;
+    // The overview has a heading for each category, followed by one indented line per command.
+    const std::string overview = raft::sim::Help();
+    for (const std::string_view line : raft::SplitAt(std::string_view(overview).substr(0, overview.rfind("\n\n")), '\n')) {
+        if (line.empty()) continue;
+        if (!line.starts_with(' ')) {
+            text += "\n## " + std::string(line) + "\n";
+            continue;
+        }
+        const raft::sim::CommandSpec& row = *raft::sim::FindCommand(raft::SplitWords(line).front());
+        text += std::string("\n### ") + row.word + "\n\n" + row.sentence.english() + "\n";
+        const std::string parts = row.parts.empty() ? "" : row.parts.In(kEnglish) + std::string("\n\n");
+        text += Block("text", row.usage + ("\n\n" + parts) + "Example: " + row.example);
+    }
+    return text;
+}
+
+std::string Options() {
+    std::string text = "\n## Options\n\nThese are the arguments of [`set`](#set).\n" +
+                       TableHead({"Option", "Default", "Meaning"});
+    for (const raft::sim::OptionSpec& row : raft::sim::kOptions) {
+        const auto usual = raft::sim::PrintOptionValue(ValueOf(raft::sim::ClusterOptions{}, row.which));
+        std::string meaning = row.sentence.english();
+        const char* separator = " Values: ";
+        for (const char* word : raft::sim::ValueWords(row.kind))
+            meaning += std::exchange(separator, ", ") + Code(word);
+        text += Row({Code(row.name), Code(usual), meaning});
+    }
+    return text;
+}
+
+std::string Bugs() {
+    std::string text = "\n## Injectable bugs\n\nThese are the arguments of [`break`](#break).\n" +
+                       TableHead({"Bug", "Mistake", "Correct behavior"});
+    for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+        const raft::sim::BugSpec& row = raft::sim::SpecOf(static_cast<raft::Bug>(i));
+        text += Row({Code(row.name), row.description.english(), row.rule.english()});
+    }
+    return text;
+}
+
+std::string Profiles() {
+    std::string text = "\n## Profiles\n\nThese are the arguments of [`like`](#like).\n" +
+                       TableHead({"Profile", "System"});
+    for (const raft::sim::Profile& row : raft::sim::Profiles().subspan(1))
+        text += Row({Code(row.name), std::string(row.title) + " " + row.version});
+    return text;
+}
+
+// ---- Command line ----
+
+std::string HelpOf(const std::string& subcommand) {
+    cli::CommandLine args(subcommand, {"--help", "--lang", "en"});
+    REQUIRE(cli::RunSubcommand(args, nullptr).ok());
+    return args.Help();
+}
+
+// ---- JSON ----
+
+// Adds the names of all fields in `json` to `names`, except in maps from servers or keys to values.
+void CollectFields(const Json& json, std::set<std::string>& names) {
+    if (!json.is_structured()) return;
+    for (const auto& [key, value] : json.items()) {
+        if (json.is_object()) names.insert(key);
+        if (key != "kv" && key != "next" && key != "match" && key != "progress")
+            CollectFields(value, names);
+    }
+}
+
+// The first event of one kind, and the fields that only later ones had.
+struct EventExample {
+    Json json{};
+    std::string description{};
+    std::set<std::string> other_fields{};
+};
+
+}  // namespace
+
+TEST_CASE("reference: script commands, options, bugs and profiles") {
+    CheckPage("scripts.md", Commands() + Options() + Bugs() + Profiles());
+}
+
+TEST_CASE("reference: the help of every subcommand") {
+    const std::string overview = HelpOf("");
+    std::string text = "\n## raftarium\n" + Block("text", overview);
+    for (const std::string_view line : raft::SplitAt(overview, '\n')) {
+        const auto words = raft::SplitWords(line);
+        if (!line.starts_with("  raftarium ")) continue;
+        const std::string name = cli::FindSubcommand({std::string(words[1])}).subcommand();
+        if (name.empty()) continue;
+        // The list of script commands has its own page.
+        const std::string help = HelpOf(name);
+        text += "\n## " + name + "\n" + Block("text", help.substr(0, help.find("\nScript commands:")));
+    }
+    CheckPage("cli.md", text);
+}
+
+TEST_CASE("reference: shortcuts, actions and views") {
+    namespace views = render::views;
+    ImGuiContext* const context = ImGui::CreateContext();  // For the names of the keys.
+    std::string text;
+    std::optional<views::ActionGroup> group;
+    for (const views::ActionSpec& row : views::Actions()) {
+        if (row.chords.empty()) continue;
+        if (group != row.chapter) {
+            text += std::string("\n## ") + NameOf(row.chapter).english() + "\n" +
+                    TableHead({"Keys", "Action", "Effect"});
+        }
+        group = row.chapter;
+        std::string keys;
+        for (const views::KeyChord& chord : row.chords)
+            keys += (keys.empty() ? "" : ", ") + Code(ShortcutLabel(views::ActionSpec{.chords = {chord}}, kEnglish));
+        text += Row({keys, row.title.english(), row.about.english()});
+    }
+    ImGui::DestroyContext(context);
+    text += "\n## View names\n\nLinks and `render` identify the views by these names.\n" +
+            TableHead({"Name", "Contents"});
+    for (const views::ViewSpec& row : views::kViewSpecs)
+        text += Row({Code(row.id), row.about.english()});
+    CheckPage("keys.md", text);
+}
+
+TEST_CASE("reference: every field of the state is described, and every kind of event is listed") {
+    std::set<std::string> fields;
+    std::map<std::string, EventExample> examples;
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        session::Session session = PlayedToEnd(scenario.text);
+        Json state = session::StateJson(session.history());
+        state["messages"] = Json::array();  // Their fields are generated below.
+        CollectFields(state, fields);
+        for (raft::sim::EventId id = 1; id <= session.cluster().last_event(); ++id) {
+            const auto* const event = session.document().Find(id);
+            if (event == nullptr) continue;
+            Json json = session::EventJson(*event);
+            for (const char* common : {"id", "cause", "at_us"}) json.erase(common);
+            EventExample& example = examples[json.at("kind")];
+            if (example.json.is_null()) example = {json, raft::sim::Describe(*event, kEnglish).text};
+            for (const auto& [key, value] : json.items()) {
+                if (!example.json.contains(key)) example.other_fields.insert(key);
+            }
+        }
+    }
+    const std::string introduction = Introduction("json.md");
+    for (const std::string& field : fields)
+        CHECK_MESSAGE(introduction.find(Code(field)) != std::string::npos, field);
+
+    std::string text = "\n## Message fields\n" + TableHead({"`type`", "Fields"});
+    for (std::size_t type = 0; type < raft::kMessageTypes; ++type) {
+        raft::Message message{.body = raft::EmptyBody(static_cast<raft::MessageType>(type))};
+        std::string names;
+        for (const auto& field : raft::FieldsOf(message))
+            names += (names.empty() ? "" : ", ") + Code(field.name);
+        text += Row({raft::NameOf(raft::TypeOf(message)), names});
+    }
+    text += "\n## Event kinds\n\nThe examples come from the built-in scenarios, and omit `id`, `cause` and `at_us`.\n";
+    std::string others;
+    for (const char* kind : raft::sim::kEventKinds) {
+        const auto found = examples.find(kind);
+        if (found == examples.end()) {
+            others += (others.empty() ? "" : ", ") + Code(kind);
+            continue;
+        }
+        const EventExample& example = found->second;
+        text += std::string("\n### ") + kind + "\n\n> " + example.description + "\n" +
+                Block("json", Line(example.json));
+        const char* separator = "\nOther events of this kind also have: ";
+        for (const std::string& field : example.other_fields)
+            text += std::exchange(separator, ", ") + Code(field);
+        if (!example.other_fields.empty()) text += ".\n";
+    }
+    CheckPage("json.md", text + "\n### Other kinds\n\n" + others + ".\n");
+}
+
+}  // namespace app::reference_test
