@@ -66,8 +66,8 @@ raftarium_test_program(verify verify CORE LIBRARIES raft_verify)
 raftarium_test_program(regression regressions CORE LIBRARIES raft_course raft_logs)
 raftarium_test_program(paper paper LIBRARIES raft_course)
 raftarium_test_program(render render LIBRARIES frame_text app_session)
-raftarium_test_program(app app LIBRARIES frame_text app_desktop glad)
-raftarium_test_program(screen screen LIBRARIES frame_text app_desktop glad)
+raftarium_test_program(app app LIBRARIES frame_text app_desktop)
+raftarium_test_program(screen screen LIBRARIES frame_text app_desktop)
 raftarium_test_program(lint lint LIBRARIES raft_base)
 
 # For the tests of the real window: one locates text on the screen, the other sends random input.
@@ -111,7 +111,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/bench/*.
 if(sources AND benchmark_FOUND)
     add_executable(raftarium_bench ${sources})
     target_link_libraries(raftarium_bench PRIVATE
-        app_desktop glad benchmark::benchmark benchmark::benchmark_main)
+        app_desktop benchmark::benchmark benchmark::benchmark_main)
     target_compile_options(raftarium_bench PRIVATE $<$<CONFIG:Release>:-O2>)
     # Checks only that the benchmarks run, and omits the largest inputs.
     raftarium_test(bench COMMAND $<TARGET_FILE:raftarium_bench> --benchmark_min_time=0.001

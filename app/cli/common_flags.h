@@ -10,7 +10,7 @@
 
 #include "app/cli/command_line.h"
 #include "app/cli/seed_runner.h"
-#include "app/export/offscreen.h"
+#include "app/export/image.h"
 #include "app/session/parse_values.h"
 #include "app/session/scenarios.h"
 #include "raft/protocol/bugs.h"

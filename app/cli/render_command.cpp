@@ -11,6 +11,7 @@
 
 #include "app/cli/subcommands.h"
 #include "app/export/figure_files.h"
+#include "app/export/offscreen.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/assets.h"
@@ -508,9 +509,8 @@ Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
 
 Result<bool> WriteScreenshot(session::Session& session, views::UiState& ui,
                              const RenderOptions& options) {
-    const auto image = exports::DrawOffscreen(session, ui, options.size);
-    if (!image.ok()) return Error{image.error()};
-    const auto written = exports::WritePng(image.value(), options.out);
+    const auto written =
+        exports::WritePng(exports::DrawOffscreen(session, ui, options.size), options.out);
     return written.ok() ? Result<bool>(true) : Error{written.error()};
 }
 

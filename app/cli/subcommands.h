@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "app/cli/command_line.h"
-#include "app/export/offscreen.h"
+#include "app/export/image.h"
 #include "app/session/session_file.h"
 #include "render/widgets/theme.h"
 

@@ -1,6 +1,7 @@
 # Screenshots, figures and videos. The web app needs only the layout of figures.
 raftarium_library(app_export
-    figure.cpp)
+    figure.cpp
+    headless_imgui.cpp)
 target_link_libraries(app_export PUBLIC app_session)
 if(NOT EMSCRIPTEN)
     target_sources(app_export PRIVATE
@@ -8,11 +9,12 @@ if(NOT EMSCRIPTEN)
         ffmpeg_encoder.cpp
         figure_files.cpp
         gif_encoder.cpp
+        image.cpp
         offscreen.cpp
+        rasterizer.cpp
         video.cpp
         video_palette.cpp
         webp_encoder.cpp
         window_recorder.cpp)
-    target_link_libraries(app_export PRIVATE
-        cairo_library gif_library glad imgui_backends png_library webp_library)
+    target_link_libraries(app_export PRIVATE cairo_library gif_library png_library webp_library)
 endif()

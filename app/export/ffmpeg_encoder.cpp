@@ -1,11 +1,16 @@
 // An MP4 and WebM encoder that pipes raw frames to an ffmpeg subprocess.
 
 #include <array>
-#include <cerrno>
-#include <cstdio>
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
 #include <memory>
 #include <optional>
+#include <random>
+#include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -16,27 +21,82 @@ namespace app::exports {
 
 namespace {
 
-// An unlinked temporary file, which disappears however the process ends.
-class AnonymousFile {
+// A new folder in the system's temporary directory. The destructor removes it with its contents.
+class TemporaryFolder {
   public:
-    [[nodiscard]] bool ok() const { return file_ != nullptr; }
-    [[nodiscard]] int number() const { return fileno(file_.get()); }
-    // Returns the whole contents.
-    [[nodiscard]] std::string Read() const {
-        std::string bytes;
-        std::array<char, 65536> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init)
-        std::rewind(file_.get());
-        while (const std::size_t count = std::fread(buffer.data(), 1, buffer.size(), file_.get())) {
-            bytes.append(buffer.data(), count);
+    TemporaryFolder() {
+        const std::filesystem::path parent = std::filesystem::temp_directory_path(error_);
+        std::random_device random;
+        while (!error_ && path_.empty()) {
+            const auto path = parent / ("raftarium-" + std::to_string(random()));
+            if (std::filesystem::create_directory(path, error_)) path_ = path;
         }
-        return bytes;
     }
+    ~TemporaryFolder() {
+        if (!path_.empty()) std::filesystem::remove_all(path_, error_);
+    }
+    TemporaryFolder(const TemporaryFolder&) = delete;
+    TemporaryFolder& operator=(const TemporaryFolder&) = delete;
+
+    // Why the folder could not be created; false on success.
+    [[nodiscard]] std::error_code error() const { return error_; }
+    [[nodiscard]] const std::filesystem::path& path() const { return path_; }
 
   private:
-    struct Close {
-        void operator()(std::FILE* file) const { std::fclose(file); }
-    };
-    std::unique_ptr<std::FILE, Close> file_{std::tmpfile()};
+    std::error_code error_{};
+    std::filesystem::path path_{};
+};
+
+// An image in planar Y'CbCr 4:2:0, with the BT.709 matrix and limited range (ITU-R BT.709-6, items
+// 3.2 to 3.4). Converting here rather than in ffmpeg restricts the work to the changed pixels, and
+// sends 1.5 instead of 4 bytes per pixel through the pipe.
+class Yuv420Image {
+  public:
+    // REQUIRES: width and height are even.
+    explicit Yuv420Image(PixelSize size)
+        : pixels_(static_cast<std::size_t>(size.width) * static_cast<std::size_t>(size.height)),
+          bytes_(pixels_ * 3 / 2, '\0') {}
+
+    // Converts the pixels of `image` in `rect`. REQUIRES: the edges of `rect` are even.
+    void Update(const Image& image, const PixelRect& rect) {
+        const int width = image.size.width;
+        for (int y = rect.top; y < rect.bottom; y += 2) {
+            const Rgb* const source = &image.pixels[image.IndexOf(0, y)];
+            char* const luma = &bytes_[image.IndexOf(0, y)];
+            char* const blue = &bytes_[pixels_ + image.IndexOf(0, y / 2) / 2];
+            char* const red = blue + pixels_ / 4;
+            for (int x = rect.left; x < rect.right; x += 2) {
+                Channels sum{};
+                for (const int i : {x, x + 1, x + width, x + width + 1}) {
+                    const auto color = static_cast<int>(source[i]);
+                    const Channels one{color >> 16, color >> 8 & 0xFF, color & 0xFF};
+                    luma[i] = Weigh(kLuma, one, 16, 16);
+                    sum = {sum[0] + one[0], sum[1] + one[1], sum[2] + one[2]};
+                }
+                blue[x / 2] = Weigh(kBlue, sum, 128, 18);
+                red[x / 2] = Weigh(kRed, sum, 128, 18);
+            }
+        }
+    }
+
+    [[nodiscard]] std::string_view bytes() const { return bytes_; }
+
+  private:
+    using Channels = std::array<int, 3>;  // Red, green and blue.
+
+    // The rows of the matrix, in units of 2^-16.
+    static constexpr Channels kLuma{11966, 40254, 4064};
+    static constexpr Channels kBlue{-6596, -22188, 28784};
+    static constexpr Channels kRed{28784, -26145, -2639};
+
+    // Returns `offset` plus the dot product divided by 2^`shift`, rounded to nearest.
+    static char Weigh(const Channels& weights, const Channels& color, int offset, int shift) {
+        const int product = weights[0] * color[0] + weights[1] * color[1] + weights[2] * color[2];
+        return static_cast<char>(offset + ((product + (1 << (shift - 1))) >> shift));
+    }
+
+    std::size_t pixels_;
+    std::string bytes_;
 };
 
 std::string LastLine(std::string text) {
@@ -44,16 +104,17 @@ std::string LastLine(std::string text) {
     return text.substr(text.find_last_of("\r\n") + 1);
 }
 
-std::vector<std::string> ArgumentsFor(PixelSize size, std::uint32_t fps, VideoFormat format) {
+std::vector<std::string> ArgumentsFor(PixelSize size, std::uint32_t fps, VideoFormat format,
+                                      const std::string& output) {
     std::vector<std::string> words{
         "ffmpeg", "-hide_banner", "-loglevel", "error", "-y",
         // The input format.
-        "-f", "rawvideo", "-pixel_format", "rgb0", "-video_size",
+        "-f", "rawvideo", "-pixel_format", "yuv420p", "-video_size",
         std::to_string(size.width) + "x" + std::to_string(size.height), "-framerate",
-        std::to_string(fps), "-i", "pipe:0",
-        // Tag the colour space, so that all players show the on-screen colours.
-        "-vf", "scale=out_color_matrix=bt709:out_range=tv,format=yuv420p", "-colorspace", "bt709",
-        "-color_primaries", "bt709", "-color_trc", "bt709", "-color_range", "tv"};
+        std::to_string(fps),
+        // The output inherits these tags, so that all players show the on-screen colors.
+        "-colorspace", "bt709", "-color_primaries", "bt709", "-color_trc", "bt709", "-color_range",
+        "tv", "-i", "pipe:0"};
     const std::vector<std::string> mp4{"-c:v",      "libx264",    "-preset", "veryfast",
                                        "-tune",     "animation",  "-crf",    "22",
                                        "-movflags", "+faststart", "-f",      "mp4"};
@@ -63,37 +124,39 @@ std::vector<std::string> ArgumentsFor(PixelSize size, std::uint32_t fps, VideoFo
     const auto& rest = format == VideoFormat::kMp4 ? mp4 : webm;
     words.insert(words.end(), rest.begin(), rest.end());
     // ffmpeg seeks in its output at the end, so this must be a file, not a pipe.
-    words.emplace_back("file:/dev/stdout");
+    words.push_back("file:" + output);
     return words;
 }
 
 class FfmpegProcess {
   public:
-    [[nodiscard]] Result<Done> Begin(const std::vector<std::string>& words) {
-        std::error_code error(errno, std::generic_category());
-        if (output_.ok()) {
-            // Ctrl+C must reach only this process, which then kills ffmpeg.
-            error = ffmpeg_
-                        .emplace(Subprocess::Options{.arguments = words,
-                                                     .input = Subprocess::kPipe,
-                                                     .output = output_.number(),
-                                                     .errors = Subprocess::kPipe,
-                                                     .own_group = true})
-                        .start_error();
-            if (!error) return Done{};
-            if (error == std::errc::no_such_file_or_directory) {
-                return Error{
-                    _("MP4 and WebM require ffmpeg, which is not installed; GIF and WebP work "
-                      "without it")};
-            }
+    explicit FfmpegProcess(PixelSize size) : size_(size), image_(size) {}
+
+    [[nodiscard]] Result<Done> Begin(std::uint32_t fps, VideoFormat format) {
+        if (folder_.error()) {
+            return Error{raft::FormatText(_("cannot create a temporary folder: {why}"),
+                                          {{"why", folder_.error().message()}})};
+        }
+        // Ctrl+C must reach only this process, which then kills ffmpeg.
+        ffmpeg_.emplace(
+            Subprocess::Options{.arguments = ArgumentsFor(size_, fps, format, output().string()),
+                                .input = Subprocess::kPipe,
+                                .errors = Subprocess::kPipe,
+                                .own_group = true});
+        const std::error_code error = ffmpeg_->start_error();
+        if (!error) return Done{};
+        if (error == std::errc::no_such_file_or_directory) {
+            return Error{
+                _("MP4 and WebM require ffmpeg, which is not installed; GIF and WebP work "
+                  "without it")};
         }
         return Error{raft::FormatText(_("cannot start ffmpeg: {why}"), {{"why", error.message()}})};
     }
 
-    [[nodiscard]] Result<Done> Add(const Image& image, std::size_t frames) {
-        for (std::size_t i = 0; i < frames; ++i) {
-            ffmpeg_->Send(
-                {reinterpret_cast<const char*>(image.pixels.data()), image.pixels.size()});
+    [[nodiscard]] Result<Done> Add(const VideoFrame& frame) {
+        for (const PixelRect& rect : frame.damage) image_.Update(frame.image, rect);
+        for (std::size_t i = 0; i < frame.frames; ++i) {
+            ffmpeg_->Send(image_.bytes());
             while (ffmpeg_->sending() && !ffmpeg_->exit()) ffmpeg_->Poll();
             if (ffmpeg_->exit()) return Failed();
         }
@@ -103,10 +166,16 @@ class FfmpegProcess {
     [[nodiscard]] Result<std::string> Finish() {
         ffmpeg_->CloseInput();
         if (!ffmpeg_->Wait().ok()) return Failed();
-        return output_.Read();
+        // A video may be larger than the limit of `ReadWholeFile`.
+        std::ifstream file(output(), std::ios::binary);
+        std::string bytes(std::istreambuf_iterator<char>(file), {});
+        if (bytes.empty()) return Failed();
+        return bytes;
     }
 
   private:
+    [[nodiscard]] std::filesystem::path output() const { return folder_.path() / "video"; }
+
     [[nodiscard]] Error Failed() {
         const std::string why = LastLine(ffmpeg_->errors());
         if (why.empty()) return Error{_("ffmpeg exited before the video was complete")};
@@ -114,19 +183,20 @@ class FfmpegProcess {
             raft::FormatText(_("ffmpeg could not encode the video: {why}"), {{"why", why}})};
     }
 
-    AnonymousFile output_{};
-    std::optional<Subprocess> ffmpeg_{};
+    PixelSize size_;
+    Yuv420Image image_;
+    TemporaryFolder folder_{};
+    std::optional<Subprocess> ffmpeg_{};  // Killed before its folder is removed.
 };
 
 }  // namespace
 
 Result<VideoEncoder> MakeFfmpegEncoder(PixelSize size, std::uint32_t fps, VideoFormat format) {
-    const auto video = std::make_shared<FfmpegProcess>();
-    const auto begun = video->Begin(ArgumentsFor(size, fps, format));
+    const auto video = std::make_shared<FfmpegProcess>(size);
+    const auto begun = video->Begin(fps, format);
     if (!begun.ok()) return Error{begun.error()};
-    return VideoEncoder{
-        .add = [=](const Image& image, std::size_t frames) { return video->Add(image, frames); },
-        .finish = [=] { return video->Finish(); }};
+    return VideoEncoder{.add = [=](const VideoFrame& frame) { return video->Add(frame); },
+                        .finish = [=] { return video->Finish(); }};
 }
 
 }  // namespace app::exports

@@ -9,6 +9,7 @@
 #include <deque>
 #include <utility>
 
+#include "app/export/headless_imgui.h"
 #include "app/session/frame.h"
 #include "app/session/learning.h"
 #include "imgui.h"
@@ -30,53 +31,6 @@ using render::Vec2;
 
 // Points per drawing unit, chosen so that the smallest text is 8 points high.
 constexpr double kUnit = 0.775;
-
-// A temporary ImGui context without a renderer. Its fonts serve only to measure text.
-class HeadlessImgui {
-  public:
-    HeadlessImgui(Vec2 size, bool serif) : window_(ImGui::GetCurrentContext()) {
-        ImGui::SetCurrentContext(ImGui::CreateContext());
-        ImGuiIO& io = ImGui::GetIO();
-        io.IniFilename = nullptr;
-        io.LogFilename = nullptr;
-        io.DisplaySize = render::ToImgui(size);
-        io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
-        fonts_ = session::LoadFonts(1, serif);
-    }
-    ~HeadlessImgui() {
-        for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-            texture->SetTexID(ImTextureID_Invalid);
-            texture->SetStatus(ImTextureStatus_Destroyed);
-        }
-        ImGui::DestroyContext();
-        ImGui::SetCurrentContext(window_);
-    }
-    HeadlessImgui(const HeadlessImgui&) = delete;
-    HeadlessImgui& operator=(const HeadlessImgui&) = delete;
-
-    [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
-
-    template <class Draw>
-    void Frame(const Draw& draw) {
-        ImGui::GetIO().DeltaTime = 1.0F / 60;
-        ImGui::NewFrame();
-        draw();
-        ImGui::Render();
-        for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-            if (texture->Status == ImTextureStatus_WantDestroy) {
-                texture->SetTexID(ImTextureID_Invalid);
-                texture->SetStatus(ImTextureStatus_Destroyed);
-            } else if (texture->Status != ImTextureStatus_OK) {
-                texture->SetTexID(1);
-                texture->SetStatus(ImTextureStatus_OK);
-            }
-        }
-    }
-
-  private:
-    ImGuiContext* window_;  // The previous context, possibly mid-frame; may be null.
-    render::UiFonts fonts_{};
-};
 
 // ---- The times shown in a figure ----
 

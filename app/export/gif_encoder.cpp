@@ -17,19 +17,14 @@ namespace {
 
 constexpr std::uint8_t kUnchanged = 255;  // The transparent palette index.
 
-struct GifArea {
-    std::size_t left = 0;
-    std::size_t top = 0;
-    std::size_t right = 0;  // `right` and `bottom` are exclusive.
-    std::size_t bottom = 0;
-
-    [[nodiscard]] bool empty() const { return right <= left; }
-};
-
 class GifWriter {
   public:
-    GifWriter(PixelSize size, std::uint32_t fps, const ColourCounts& counts)
-        : size_(size), fps_(fps), colours_(counts) {}
+    GifWriter(PixelSize size, std::uint32_t fps, const ColorCounts& counts)
+        : size_(size),
+          fps_(fps),
+          palette_(counts),
+          shown_(static_cast<std::size_t>(size.width * size.height), kUnchanged),
+          changes_(shown_) {}
     ~GifWriter() {
         int why = 0;
         if (file_ != nullptr) EGifCloseFile(file_, &why);
@@ -38,7 +33,7 @@ class GifWriter {
     GifWriter& operator=(const GifWriter&) = delete;
 
     [[nodiscard]] bool Begin();
-    [[nodiscard]] bool Add(const Image& image, std::size_t frames);
+    [[nodiscard]] bool Add(const VideoFrame& frame);
     [[nodiscard]] bool Finish();
     [[nodiscard]] std::string& bytes() { return bytes_; }
 
@@ -49,18 +44,20 @@ class GifWriter {
         return size;
     }
 
-    [[nodiscard]] GifArea Changed(const std::vector<std::uint8_t>& next) const;
+    // Stores the changed pixels in `shown_` and `changes_`, and returns their bounding box.
+    [[nodiscard]] PixelRect Quantize(const VideoFrame& frame);
     // Writes the pending image, whose duration is now known.
     [[nodiscard]] bool Write();
 
     PixelSize size_;
     std::uint32_t fps_;
-    VideoPalette colours_;
+    VideoPalette palette_;
     std::string bytes_{};
     GifFileType* file_ = nullptr;
-    std::vector<std::uint8_t> shown_{};    // The palette index of each pixel.
+    std::vector<std::uint8_t> shown_;      // The palette index of each pixel.
+    std::vector<std::uint8_t> changes_;    // The same layout; all `kUnchanged` between frames.
     std::vector<std::uint8_t> waiting_{};  // The pending pixels of `area_`, row by row.
-    GifArea area_{};
+    PixelRect area_{};
     std::size_t begun_ = 0;  // The frame at which the pending image starts.
     std::size_t ended_ = 0;  // The number of frames so far.
 };
@@ -70,14 +67,14 @@ bool GifWriter::Begin() {
     file_ = EGifOpen(this, Append, &why);
     if (file_ == nullptr) return false;
     EGifSetGifVersion(file_, true);
-    const std::vector<Colour>& palette = colours_.palette();
-    std::array<GifColorType, 256> colours{};
+    const std::vector<Rgb>& palette = palette_.colors();
+    std::array<GifColorType, 256> colors{};
     for (std::size_t i = 0; i < palette.size(); ++i) {
-        colours.at(i) = {static_cast<GifByteType>(palette[i] >> 16U),
-                         static_cast<GifByteType>(palette[i] >> 8U & 0xFFU),
-                         static_cast<GifByteType>(palette[i] & 0xFFU)};
+        colors.at(i) = {static_cast<GifByteType>(palette[i] >> 16U),
+                        static_cast<GifByteType>(palette[i] >> 8U & 0xFFU),
+                        static_cast<GifByteType>(palette[i] & 0xFFU)};
     }
-    ColorMapObject* map = GifMakeMapObject(256, colours.data());
+    ColorMapObject* map = GifMakeMapObject(256, colors.data());
     const bool begun =
         map != nullptr && EGifPutScreenDesc(file_, size_.width, size_.height, 8, 0, map) == GIF_OK;
     GifFreeMapObject(map);
@@ -89,43 +86,38 @@ bool GifWriter::Begin() {
            EGifPutExtensionTrailer(file_) == GIF_OK;
 }
 
-GifArea GifWriter::Changed(const std::vector<std::uint8_t>& next) const {
-    const auto width = static_cast<std::size_t>(size_.width);
-    const auto height = static_cast<std::size_t>(size_.height);
-    if (shown_.empty()) return {0, 0, width, height};
-    GifArea area{width, height, 0, 0};
-    for (std::size_t y = 0; y < height; ++y) {
-        const std::uint8_t* before = &shown_[y * width];
-        const std::uint8_t* now = &next[y * width];
-        if (std::equal(now, now + width, before)) continue;
-        const auto first =
-            static_cast<std::size_t>(std::mismatch(now, now + width, before).first - now);
-        std::size_t last = width;
-        while (now[last - 1] == before[last - 1]) last -= 1;
-        area = {std::min(area.left, first), std::min(area.top, y), std::max(area.right, last),
-                y + 1};
+PixelRect GifWriter::Quantize(const VideoFrame& frame) {
+    PixelRect box{size_.width, size_.height, 0, 0};
+    for (const PixelRect& rect : frame.damage) {
+        for (int y = rect.top; y < rect.bottom; ++y) {
+            const std::size_t row = frame.image.IndexOf(0, y);
+            const Rgb* const pixels = &frame.image.pixels[row];
+            std::uint8_t* const shown = &shown_[row];
+            for (int x = rect.left; x < rect.right; ++x) {
+                const std::uint8_t index = palette_.Nearest(pixels[x]);
+                if (index == shown[x]) continue;
+                shown[x] = changes_[row + static_cast<std::size_t>(x)] = index;
+                box = {std::min(box.left, x), std::min(box.top, y), std::max(box.right, x + 1),
+                       std::max(box.bottom, y + 1)};
+            }
+        }
     }
-    return area;
+    return box;
 }
 
-bool GifWriter::Add(const Image& image, std::size_t frames) {
-    std::vector<std::uint8_t> next = colours_.Quantize(image);
-    const GifArea area = Changed(next);
-    if (!area.empty()) {
+bool GifWriter::Add(const VideoFrame& frame) {
+    if (const PixelRect area = Quantize(frame); !area.empty()) {
         if (!Write()) return false;
         area_ = area;
         waiting_.clear();
-        for (std::size_t y = area.top; y < area.bottom; ++y) {
-            for (std::size_t x = area.left; x < area.right; ++x) {
-                const std::size_t i = y * image.width + x;
-                const bool same = !shown_.empty() && shown_[i] == next[i];
-                waiting_.push_back(same ? kUnchanged : next[i]);
-            }
+        for (int y = area.top; y < area.bottom; ++y) {
+            std::uint8_t* const row = &changes_[frame.image.IndexOf(0, y)];
+            waiting_.insert(waiting_.end(), row + area.left, row + area.right);
+            std::fill(row + area.left, row + area.right, kUnchanged);
         }
-        shown_ = std::move(next);
         begun_ = ended_;
     }
-    ended_ += frames;
+    ended_ += frame.frames;
     return true;
 }
 
@@ -141,11 +133,11 @@ bool GifWriter::Write() {
         .TransparentColor = kUnchanged};
     std::array<GifByteType, 4> block{};
     EGifGCBToExtension(&control, block.data());
-    const auto width = static_cast<int>(area_.right - area_.left);
-    const auto height = static_cast<int>(area_.bottom - area_.top);
+    const int width = area_.right - area_.left;
+    const int height = area_.bottom - area_.top;
     return EGifPutExtension(file_, GRAPHICS_EXT_FUNC_CODE, 4, block.data()) == GIF_OK &&
-           EGifPutImageDesc(file_, static_cast<int>(area_.left), static_cast<int>(area_.top), width,
-                            height, false, nullptr) == GIF_OK &&
+           EGifPutImageDesc(file_, area_.left, area_.top, width, height, false, nullptr) ==
+               GIF_OK &&
            EGifPutLine(file_, waiting_.data(), width * height) == GIF_OK;
 }
 
@@ -156,12 +148,12 @@ bool GifWriter::Finish() {
 
 }  // namespace
 
-Result<VideoEncoder> MakeGifEncoder(PixelSize size, std::uint32_t fps, const ColourCounts& counts) {
+Result<VideoEncoder> MakeGifEncoder(PixelSize size, std::uint32_t fps, const ColorCounts& counts) {
     const Error no_memory("giflib ran out of memory");
     const auto video = std::make_shared<GifWriter>(size, fps, counts);
     if (!video->Begin()) return no_memory;
-    return VideoEncoder{.add = [=](const Image& image, std::size_t frames) -> Result<Done> {
-                            if (!video->Add(image, frames)) return no_memory;
+    return VideoEncoder{.add = [=](const VideoFrame& frame) -> Result<Done> {
+                            if (!video->Add(frame)) return no_memory;
                             return Done{};
                         },
                         .finish = [=]() -> Result<std::string> {

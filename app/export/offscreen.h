@@ -1,13 +1,12 @@
-// Headless rendering: draws the UI offscreen with EGL, and writes PNG files.
+// Runs the user interface without a window or a graphics driver, for screenshots and videos.
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
-#include <memory>
-#include <string>
-#include <vector>
+#include <span>
 
-#include "app/os/result.h"
+#include "app/export/headless_imgui.h"
+#include "app/export/image.h"
+#include "app/export/rasterizer.h"
+#include "app/session/platform.h"
 #include "app/session/session.h"
 #include "render/views/ui_state.h"
 
@@ -15,53 +14,27 @@ namespace app::exports {
 
 namespace views = render::views;
 
-// ---- PNG files ----
-
-// An RGBA image: rows from top to bottom, four bytes per pixel.
-struct Image {
-    std::size_t width = 0;
-    std::size_t height = 0;
-    std::vector<std::uint8_t> pixels{};
-};
-
-// Writes `image` as an RGB PNG, dropping alpha. It uses compression level 3 without filtering,
-// which is six times faster than the default and barely larger for drawings. `mark`, if not null,
-// is stored as a comment of at most 63 bytes.
-[[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path,
-                                    const char* mark = nullptr);
-
-// ---- Offscreen rendering ----
-
-struct PixelSize {
-    int width = 0;
-    int height = 0;
-
-    bool operator==(const PixelSize&) const = default;
-};
-
-// Runs the whole UI in an offscreen framebuffer, for any number of frames.
+// Runs the whole UI for any number of frames. Its ImGui context is current while it exists.
 class OffscreenRenderer {
   public:
-    // Returns an error if OpenGL 3.3 is not available without a display.
-    static Result<std::unique_ptr<OffscreenRenderer>> Make(PixelSize size);
-    ~OffscreenRenderer();
-    OffscreenRenderer(const OffscreenRenderer&) = delete;
-    OffscreenRenderer& operator=(const OffscreenRenderer&) = delete;
+    explicit OffscreenRenderer(PixelSize size);
 
     // Runs one frame, `real` after the previous one, and applies its intents. Nothing is
     // rasterized.
     void Frame(session::Session& session, views::UiState& ui, raft::sim::Micros real = 0);
-    // Rasterizes the last frame and returns its pixels.
-    [[nodiscard]] Image Picture() const;
+    // Rasterizes the last frame. The next call updates the same image. REQUIRES: a frame has run.
+    [[nodiscard]] const Image& Picture();
+    // The regions that the last call of `Picture` redrew; see `Rasterizer::damage`.
+    [[nodiscard]] std::span<const PixelRect> damage() const { return rasterizer_.damage(); }
 
   private:
-    struct Parts;
-    explicit OffscreenRenderer(std::unique_ptr<Parts> parts);
-
-    std::unique_ptr<Parts> parts_;
+    float scale_;  // The UI scale that suits the size.
+    HeadlessImgui imgui_;
+    Rasterizer rasterizer_;
+    session::Platform platform_;
 };
 
 // Returns a screenshot of the session in its current state. No time passes.
-Result<Image> DrawOffscreen(session::Session& session, views::UiState& ui, PixelSize size);
+[[nodiscard]] Image DrawOffscreen(session::Session& session, views::UiState& ui, PixelSize size);
 
 }  // namespace app::exports

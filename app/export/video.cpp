@@ -7,7 +7,6 @@
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
-#include <future>
 #include <limits>
 #include <map>
 #include <string>
@@ -281,46 +280,37 @@ double FrameSequence::share() const {
 
 // ---- Recording ----
 
-// Builds the colour histogram in a first pass at two frames per second.
-Result<ColourCounts> ColoursOf(const session::LoadedScript& script, const views::UiState& ui,
-                               VideoOptions video, PixelSize size) {
+// Builds the color histogram in a first pass at two frames per second.
+Result<ColorCounts> ColorsOf(const session::LoadedScript& script, const views::UiState& ui,
+                             VideoOptions video, PixelSize size) {
     video.fps = 2;
     session::Session session{session::LoadedScript(script)};
     const auto plan = GoToBeginning(session, video);
     if (!plan.ok()) return Error{plan.error()};
-    auto screen = OffscreenRenderer::Make(size);
-    if (!screen.ok()) return Error{screen.error()};
-    FrameSequence sequence(*screen.value(), session, ui, plan.value());
-    ColourCounts counts;
-    while (sequence.Next()) CountColours(screen.value()->Picture(), counts);
+    OffscreenRenderer screen(size);
+    FrameSequence sequence(screen, session, ui, plan.value());
+    ColorCounts counts;
+    while (sequence.Next()) CountColors(screen.Picture(), counts);
     return counts;
 }
 
 Result<VideoEncoder> MakeEncoder(const VideoOptions& video, PixelSize size,
-                                 const ColourCounts& colours) {
-    if (video.format == VideoFormat::kGif) return MakeGifEncoder(size, video.fps, colours);
-    if (video.format == VideoFormat::kWebp) return MakeWebpEncoder(size, video.fps, colours);
+                                 const ColorCounts& colors) {
+    if (video.format == VideoFormat::kGif) return MakeGifEncoder(size, video.fps, colors);
+    if (video.format == VideoFormat::kWebp) return MakeWebpEncoder(size, video.fps, colors);
     return MakeFfmpegEncoder(size, video.fps, video.format);
 }
 
-// Encodes each image while the next one is drawn. Returns the last image.
-Result<Image> Encode(FrameSequence& sequence, const OffscreenRenderer& screen,
+// Draws and encodes all images. Returns the last one.
+Result<Image> Encode(FrameSequence& sequence, OffscreenRenderer& screen,
                      const VideoEncoder& encoder, const TerminationSignals& signals,
                      raft::Language language) {
     ProgressLine progress;
     const auto begin = std::chrono::steady_clock::now();
-    Image image;
-    std::future<Result<Done>> added;
     while (!signals.received() && sequence.Next()) {
-        Image next = screen.Picture();
-        if (added.valid()) {
-            const auto result = added.get();
-            if (!result.ok()) return Error{result.error()};
-        }
-        image = std::move(next);
-        added = std::async(std::launch::async, [&encoder, &image, frames = sequence.frames()] {
-            return encoder.add(image, frames);
-        });
+        const Image& image = screen.Picture();
+        const auto added = encoder.add({image, screen.damage(), sequence.frames()});
+        if (!added.ok()) return Error{added.error()};
         const double done = sequence.share();
         if (done <= 0) continue;
         progress.Update([&] {
@@ -332,11 +322,7 @@ Result<Image> Encode(FrameSequence& sequence, const OffscreenRenderer& screen,
                 .In(language);
         });
     }
-    if (added.valid()) {
-        const auto result = added.get();
-        if (!result.ok()) return Error{result.error()};
-    }
-    return image;
+    return screen.Picture();
 }
 
 // Writes the last frame as NAME.png, unless that would overwrite a file that is not a poster.
@@ -375,20 +361,19 @@ Result<bool> RecordVideo(session::Session& session, const views::UiState& ui,
 
     const auto plan = GoToBeginning(session, video);
     if (!plan.ok()) return Error{plan.error()};
-    ColourCounts colours;
+    ColorCounts colors;
     if (!uses_ffmpeg) {
-        auto counted = ColoursOf(session.script(), ui, video, size);
+        auto counted = ColorsOf(session.script(), ui, video, size);
         if (!counted.ok()) return Error{counted.error()};
-        colours = std::move(counted.value());
+        colors = std::move(counted.value());
     }
-    const auto screen = OffscreenRenderer::Make(size);
-    if (!screen.ok()) return Error{screen.error()};
+    OffscreenRenderer screen(size);
     prepares = false;
     if (signals.received()) return false;
-    const auto encoder = MakeEncoder(video, size, colours);
+    const auto encoder = MakeEncoder(video, size, colors);
     if (!encoder.ok()) return Error{encoder.error()};
-    FrameSequence sequence(*screen.value(), session, ui, plan.value());
-    const auto last = Encode(sequence, *screen.value(), encoder.value(), signals, ui.language);
+    FrameSequence sequence(screen, session, ui, plan.value());
+    const auto last = Encode(sequence, screen, encoder.value(), signals, ui.language);
     if (signals.received()) return false;
     if (!last.ok()) return Error{last.error()};
 

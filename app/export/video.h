@@ -16,6 +16,8 @@
 
 namespace app::exports {
 
+namespace views = render::views;
+
 // A caption that is shown below a video from `from` until the next caption starts.
 struct VideoCaption {
     session::TimeSpec from{};

@@ -4,60 +4,73 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <map>
+#include <span>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
-#include "app/export/offscreen.h"
+#include "app/export/image.h"
 #include "app/os/result.h"
 
 namespace app::exports {
 
 enum class VideoFormat : std::uint8_t { kGif, kWebp, kMp4, kWebm };
 
+// One image of a video.
+struct VideoFrame {
+    const Image& image;
+    // Covers every pixel that differs from the previous image, and all of the first image. Edges
+    // are at even coordinates or at the edge of the image.
+    std::span<const PixelRect> damage{};
+    std::size_t frames = 1;  // For how many frames the image is shown.
+};
+
 // An encoder. It must not be used after an error. It never leaves files on disk.
 struct VideoEncoder {
-    // Appends `image`, to be shown for `frames` frames.
-    std::function<Result<Done>(const Image& image, std::size_t frames)> add{};
+    std::function<Result<Done>(const VideoFrame& frame)> add{};
     // Finishes encoding and returns the file's contents.
     std::function<Result<std::string>()> finish{};
 };
 
 // ---- Palette quantization ----
 //
-// The frames are flat drawings, so one palette of 255 colours serves a whole video and keeps it
+// The frames are flat drawings, so one palette of 255 colors serves a whole video and keeps it
 // small.
 
-using Colour = std::uint32_t;  // 0xRRGGBB.
+// A histogram: the number of pixels of each color.
+using ColorCounts = std::unordered_map<Rgb, std::uint64_t>;
+void CountColors(const Image& image, ColorCounts& counts);
 
-// A histogram: the number of pixels of each colour.
-using ColourCounts = std::map<Colour, std::uint64_t>;
-void CountColours(const Image& image, ColourCounts& counts);
-
-// A palette chosen from a histogram, and the mapping of any colour to it.
+// A palette chosen from a histogram, and the mapping of any color to it.
 class VideoPalette {
   public:
-    explicit VideoPalette(const ColourCounts& counts);
+    // REQUIRES: `counts` is not empty.
+    explicit VideoPalette(const ColorCounts& counts);
 
-    // At most 255 colours.
-    [[nodiscard]] const std::vector<Colour>& palette() const { return palette_; }
-    // Returns, for each pixel in row order, the palette index of the nearest colour.
-    [[nodiscard]] std::vector<std::uint8_t> Quantize(const Image& image);
+    // At most 255 colors.
+    [[nodiscard]] const std::vector<Rgb>& colors() const { return colors_; }
+    // Returns the index of the nearest color in `colors()`.
+    [[nodiscard]] std::uint8_t Nearest(Rgb color) {
+        std::uint32_t& entry = cache_[(color * 0x9E3779B1U) >> (32U - kCacheBits)];
+        if (entry >> 8U != color) entry = color << 8U | Search(color);
+        return static_cast<std::uint8_t>(entry);
+    }
 
   private:
-    [[nodiscard]] std::uint8_t Nearest(Colour colour);  // Returns a palette index, and caches it.
+    static constexpr unsigned kCacheBits = 16;
 
-    std::vector<Colour> palette_{};
-    // Cache by colour: palette index + 1; 0: not computed yet.
-    std::vector<std::uint16_t> nearest_;
+    [[nodiscard]] std::uint8_t Search(Rgb color) const;
+
+    std::vector<Rgb> colors_{};
+    std::vector<std::uint32_t> cache_{};  // Direct-mapped. An entry is a color and its index.
 };
 
 // ---- Encoder factories ----
 
 [[nodiscard]] Result<VideoEncoder> MakeGifEncoder(PixelSize size, std::uint32_t fps,
-                                                  const ColourCounts& counts);
+                                                  const ColorCounts& counts);
 [[nodiscard]] Result<VideoEncoder> MakeWebpEncoder(PixelSize size, std::uint32_t fps,
-                                                   const ColourCounts& counts);
+                                                   const ColorCounts& counts);
 // Encodes with an ffmpeg subprocess. REQUIRES: `format` is `kMp4` or `kWebm`; width and height are
 // even.
 [[nodiscard]] Result<VideoEncoder> MakeFfmpegEncoder(PixelSize size, std::uint32_t fps,

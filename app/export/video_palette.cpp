@@ -1,4 +1,4 @@
-// Chooses a 255-colour palette for a video and maps pixels to it.
+// Chooses a 255-color palette for a video and maps pixels to it.
 
 #include <algorithm>
 #include <functional>
@@ -10,17 +10,12 @@ namespace app::exports {
 
 namespace {
 
-constexpr std::size_t kColoursMax = 255;
-
-Colour ColourAt(const Image& image, std::size_t pixel) {
-    const std::uint8_t* at = &image.pixels[pixel * 4];
-    return Colour{at[0]} << 16U | Colour{at[1]} << 8U | at[2];
-}
+constexpr std::size_t kColorsMax = 255;
 
 // Returns ten times the squared distance, with the channels weighted perceptually.
-int DistanceOf(Colour a, Colour b) {
-    const auto part = [](Colour colour, unsigned shift) {
-        return static_cast<int>(colour >> shift & 0xFFU);
+int DistanceOf(Rgb a, Rgb b) {
+    const auto part = [](Rgb color, unsigned shift) {
+        return static_cast<int>(color >> shift & 0xFFU);
     };
     const int red = part(a, 16) - part(b, 16);
     const int green = part(a, 8) - part(b, 8);
@@ -28,62 +23,52 @@ int DistanceOf(Colour a, Colour b) {
     return 3 * red * red + 6 * green * green + blue * blue;
 }
 
-}  // namespace
-
-void CountColours(const Image& image, ColourCounts& counts) {
-    const std::size_t pixels = image.width * image.height;
-    for (std::size_t i = 0; i < pixels;) {
-        const std::size_t first = i;
-        const Colour colour = ColourAt(image, i);
-        while (i < pixels && ColourAt(image, i) == colour) i += 1;
-        counts[colour] += i - first;
-    }
-}
-
-VideoPalette::VideoPalette(const ColourCounts& counts) : nearest_(std::size_t{1} << 24U) {
-    std::vector<std::pair<std::uint64_t, Colour>> seen;
+// Returns at most `kColorsMax` colors that represent the histogram.
+std::vector<Rgb> ChooseColors(const ColorCounts& counts) {
+    std::vector<Rgb> palette;
+    std::vector<std::pair<std::uint64_t, Rgb>> seen;
     std::uint64_t pixels = 0;
-    for (const auto& [colour, count] : counts) {
-        seen.emplace_back(count, colour);
+    for (const auto& [color, count] : counts) {
+        seen.emplace_back(count, color);
         pixels += count;
     }
     std::sort(seen.begin(), seen.end(), std::greater<>());
-    // First take the background colours exactly. Then add colours at decreasing minimum distances,
-    // so that anti-aliasing shades cannot crowd out a small object with a colour of its own.
+    // First take the background colors exactly. Then add colors at decreasing minimum distances,
+    // so that anti-aliasing shades cannot crowd out a small object with a color of its own.
     constexpr std::uint64_t kLeastOfGround = 1000;  // A background covers 1 pixel in this many.
     for (const int apart : {0, 3000, 600, 100, 1}) {
-        for (const auto& [count, colour] : seen) {
-            if (palette_.size() == kColoursMax) return;
+        for (const auto& [count, color] : seen) {
+            if (palette.size() == kColorsMax) return palette;
             if (apart == 0 && count < pixels / kLeastOfGround) break;
             const bool taken = std::any_of(
-                palette_.begin(), palette_.end(),
-                [&, wanted = colour](Colour one) { return DistanceOf(one, wanted) < apart; });
-            if (!taken) palette_.push_back(colour);
+                palette.begin(), palette.end(),
+                [&, wanted = color](Rgb one) { return DistanceOf(one, wanted) < apart; });
+            if (!taken) palette.push_back(color);
         }
     }
+    return palette;
 }
 
-std::uint8_t VideoPalette::Nearest(Colour colour) {
-    std::uint16_t& known = nearest_[colour];
-    if (known == 0) {
-        const auto nearest = std::min_element(
-            palette_.begin(), palette_.end(),
-            [&](Colour a, Colour b) { return DistanceOf(a, colour) < DistanceOf(b, colour); });
-        known = static_cast<std::uint16_t>(nearest - palette_.begin() + 1);
+}  // namespace
+
+void CountColors(const Image& image, ColorCounts& counts) {
+    const auto end = image.pixels.end();
+    for (auto run = image.pixels.begin(); run != end;) {
+        const Rgb color = *run;
+        const auto next = std::find_if(run, end, [color](Rgb other) { return other != color; });
+        counts[color] += static_cast<std::uint64_t>(next - run);
+        run = next;
     }
-    return static_cast<std::uint8_t>(known - 1);
 }
 
-std::vector<std::uint8_t> VideoPalette::Quantize(const Image& image) {
-    std::vector<std::uint8_t> places(image.width * image.height);
-    Colour last = ColourAt(image, 0);
-    std::uint8_t position = Nearest(last);
-    for (std::size_t i = 0; i < places.size(); ++i) {
-        const Colour colour = ColourAt(image, i);
-        if (colour != last) position = Nearest(last = colour);
-        places[i] = position;
-    }
-    return places;
+// The cache starts with a valid entry, that of black, in every slot.
+VideoPalette::VideoPalette(const ColorCounts& counts)
+    : colors_(ChooseColors(counts)), cache_(std::size_t{1} << kCacheBits, Search(0)) {}
+
+std::uint8_t VideoPalette::Search(Rgb color) const {
+    const auto nearest =
+        std::ranges::min_element(colors_, {}, [color](Rgb one) { return DistanceOf(one, color); });
+    return static_cast<std::uint8_t>(nearest - colors_.begin());
 }
 
 }  // namespace app::exports

@@ -4,6 +4,7 @@
 #include <webp/mux.h>
 #include <memory>
 #include <utility>
+#include <vector>
 
 #include "app/export/video_encoder.h"
 
@@ -13,8 +14,8 @@ namespace {
 
 class WebpWriter {
   public:
-    WebpWriter(PixelSize size, std::uint32_t fps, const ColourCounts& counts)
-        : fps_(fps), colours_(counts) {
+    WebpWriter(PixelSize size, std::uint32_t fps, const ColorCounts& counts)
+        : fps_(fps), palette_(counts), argb_(static_cast<std::size_t>(size.width * size.height)) {
         WebPAnimEncoderOptions options;
         if (WebPAnimEncoderOptionsInit(&options) == 0) return;
         // Disable key frames, which only help seeking and cost space.
@@ -30,24 +31,26 @@ class WebpWriter {
 
     [[nodiscard]] bool ok() const { return encoder_ != nullptr; }
 
-    [[nodiscard]] bool Add(const Image& image, std::size_t frames) {
+    [[nodiscard]] bool Add(const VideoFrame& frame) {
+        const int begin = Milliseconds();
+        frames_ += frame.frames;
+        // An image lasts until the next one begins.
+        if (frame.damage.empty()) return true;
+        for (const PixelRect& rect : frame.damage) {
+            for (int y = rect.top; y < rect.bottom; ++y) {
+                const std::size_t end = frame.image.IndexOf(rect.right, y);
+                for (std::size_t i = frame.image.IndexOf(rect.left, y); i < end; ++i)
+                    argb_[i] =
+                        0xFF000000U | palette_.colors()[palette_.Nearest(frame.image.pixels[i])];
+            }
+        }
         WebPPicture picture;
         if (WebPPictureInit(&picture) == 0) return false;
         picture.use_argb = 1;
-        picture.width = static_cast<int>(image.width);
-        picture.height = static_cast<int>(image.height);
-        const bool allocated = WebPPictureAlloc(&picture) != 0;
-        if (allocated) {
-            std::uint32_t* pixel = picture.argb;
-            for (const std::uint8_t position : colours_.Quantize(image)) {
-                *pixel++ = 0xFF000000U | colours_.palette()[position];
-            }
-        }
-        const bool added = allocated && WebPAnimEncoderAdd(encoder_.get(), &picture, Milliseconds(),
-                                                           &config_) != 0;
-        WebPPictureFree(&picture);
-        frames_ += frames;
-        return added;
+        picture.width = picture.argb_stride = frame.image.size.width;
+        picture.height = frame.image.size.height;
+        picture.argb = argb_.data();
+        return WebPAnimEncoderAdd(encoder_.get(), &picture, begin, &config_) != 0;
     }
 
     [[nodiscard]] bool Finish(std::string& bytes) {
@@ -70,7 +73,8 @@ class WebpWriter {
     [[nodiscard]] int Milliseconds() const { return static_cast<int>(frames_ * 1000 / fps_); }
 
     std::uint32_t fps_;
-    VideoPalette colours_;
+    VideoPalette palette_;
+    std::vector<std::uint32_t> argb_;  // The current image, quantized.
     std::size_t frames_ = 0;
     WebPConfig config_{};
     std::unique_ptr<WebPAnimEncoder, Delete> encoder_{};
@@ -78,13 +82,12 @@ class WebpWriter {
 
 }  // namespace
 
-Result<VideoEncoder> MakeWebpEncoder(PixelSize size, std::uint32_t fps,
-                                     const ColourCounts& counts) {
+Result<VideoEncoder> MakeWebpEncoder(PixelSize size, std::uint32_t fps, const ColorCounts& counts) {
     const Error no_memory("libwebp ran out of memory");
     const auto video = std::make_shared<WebpWriter>(size, fps, counts);
     if (!video->ok()) return no_memory;
-    return VideoEncoder{.add = [=](const Image& image, std::size_t frames) -> Result<Done> {
-                            if (!video->Add(image, frames)) return no_memory;
+    return VideoEncoder{.add = [=](const VideoFrame& frame) -> Result<Done> {
+                            if (!video->Add(frame)) return no_memory;
                             return Done{};
                         },
                         .finish = [=]() -> Result<std::string> {

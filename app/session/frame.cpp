@@ -331,12 +331,6 @@ void Gui::Draw(int width, int height) {
     ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
 }
 
-void Gui::SkipDrawing() {
-    for (ImTextureData* texture : *ImGui::GetDrawData()->Textures) {
-        if (texture->Status != ImTextureStatus_OK) ImGui_ImplOpenGL3_UpdateTexture(texture);
-    }
-}
-
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros real) {
     session.front().lesson().narrator().SetAutoAdvance(ui.auto_advance);

@@ -38,9 +38,6 @@ class Gui {
     // Clears the current framebuffer and draws the frame into it. `width` and `height` are in
     // pixels. REQUIRES: `ImGui::Render` has been called.
     void Draw(int width, int height);
-    // Replaces `Draw` for a frame that is not shown. It still uploads the font textures that later
-    // frames need.
-    void SkipDrawing();
 
   private:
     render::UiFonts fonts_{};

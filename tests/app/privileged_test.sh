@@ -4,7 +4,6 @@
 # A failed write must give one error message and leave the existing file and its folder unchanged.
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
-require_egl "$program"
 cd "$folder" || exit 1
 mkdir disk
 mount -t tmpfs -o size=64k tmpfs disk 2>/dev/null || skip "no permission to mount a tmpfs"

@@ -4,7 +4,6 @@ set -euo pipefail
 . "$(dirname "$0")/program.sh"
 unset DISPLAY WAYLAND_DISPLAY
 
-require_egl "$program"
 "$program" render first-election -o "$folder/a.png" --at 230ms
 "$program" render first-election -o "$folder/b.png" --at 230ms
 cmp "$folder/a.png" "$folder/b.png"

@@ -6,7 +6,6 @@
 set -uo pipefail
 . "$(dirname "$0")/program.sh"
 require identify webpinfo ffmpeg ffprobe
-require_egl "$program"
 cd "$folder" || exit 1
 # In hundredths of a second.
 lasts() { identify -format '%T\n' "$1" | awk '{ sum += $1 } END { print sum }'; }

@@ -1,14 +1,12 @@
 #!/bin/bash
 # A test that cannot run is reported as skipped, with the reason, and fails the suite under CI=true.
 #
-# Runs CTest on real tests from which EGL or Go is hidden, and passes its report to report_skips.
+# Runs CTest on real tests from which ImageMagick or Go is hidden, and passes its report to report_skips.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
-build=$(dirname "$program")
 
-mkdir "$folder/no-go"
-for tool in dirname realpath mktemp rm; do ln -s "$(command -v $tool)" "$folder/no-go"; done
-no_egl="env __EGL_VENDOR_LIBRARY_FILENAMES=/nonexistent"
+mkdir "$folder/no-tools"
+for tool in dirname realpath mktemp rm; do ln -s "$(command -v $tool)" "$folder/no-tools"; done
 
 # run_test NAME COMMAND : runs one test under CTest and writes its report.
 run_test() {
@@ -25,10 +23,10 @@ expect_skip() {
     [ $? = "$3" ] || fail "$1: the exit status under CI=true is not $3"
 }
 
-expect_skip screen "cannot render" 1 "$no_egl \"$build/screen_tests\" \"-tc=golden*,gallery*,language*\""
-expect_skip app/render "cannot render" 1 "$no_egl bash tests/app/render_test.sh \"$program\""
+expect_skip app/video "identify is not installed" 1 \
+    "env \"PATH=$folder/no-tools\" $BASH tests/app/video_test.sh \"$program\""
 expect_skip blackbox/etcd "go is not installed" 1 \
-    "env \"PATH=$folder/no-go\" $BASH tests/blackbox/etcd_test.sh \"$program\""
+    "env \"PATH=$folder/no-tools\" $BASH tests/blackbox/etcd_test.sh \"$program\""
 expect_skip app/privileged "no permission" 0 'bash -c ". tests/skip.sh && skip no permission"'
 
 run_test passes true

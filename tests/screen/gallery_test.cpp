@@ -75,12 +75,11 @@ void DrawAll(exports::OffscreenRenderer& screen, const Look& look) {
 TEST_CASE("gallery: no text is clipped or overlaps, in any page, theme, language or size") {
     for (const exports::PixelSize size :
          {exports::PixelSize{1280, 720}, exports::PixelSize{1920, 1080}}) {
-        auto screen = exports::OffscreenRenderer::Make(size);
-        if (!screen.ok()) return Skip(screen.error().english());
+        exports::OffscreenRenderer screen(size);
         for (const auto theme :
              {render::ThemeKind::kLight, render::ThemeKind::kDark, render::ThemeKind::kProjector}) {
             for (const auto language : {raft::Language::kEnglish, kChinese}) {
-                DrawAll(*screen.value(), {size, theme, language});
+                DrawAll(screen, {size, theme, language});
             }
         }
     }
@@ -97,11 +96,10 @@ TEST_CASE("golden: the display lists of the main screens") {
         {"menu-server", {{1920, 1080}, ThemeKind::kDark, kChinese}}};
     const std::vector<GalleryPage> pages = Gallery();
     for (const auto& [name, look] : screens) {
-        auto screen = exports::OffscreenRenderer::Make(look.size);
-        if (!screen.ok()) return Skip(screen.error().english());
+        exports::OffscreenRenderer screen(look.size);
         const auto page = std::ranges::find(pages, name, &GalleryPage::name);
         REQUIRE(page != pages.end());
-        Draw(*screen.value(), *page, look);
+        Draw(screen, *page, look);
         // Releases of Dear ImGui tessellate differently, which can move an edge by one pixel.
         CheckGolden("screens/" + name + "-" + NameOf(look) + ".txt", ScreenAsText(), 1);
     }
@@ -112,8 +110,7 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
                           {{1024, 768}, render::ThemeKind::kProjector, kChinese},
                           {{390, 844}, render::ThemeKind::kDark, raft::Language::kEnglish}};
     for (const Look& look : looks) {
-        auto screen = exports::OffscreenRenderer::Make(look.size);
-        if (!screen.ok()) return Skip(screen.error().english());
+        exports::OffscreenRenderer screen(look.size);
         views::UiState ui;
         ui.theme = look.theme;
         ui.language = look.language;
@@ -125,7 +122,7 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
             for (std::size_t page = 1;
                  session.narration().state != raft::course::Narration::State::kEnds; ++page) {
                 session.GoToPage(page);
-                for (int i = 0; i < 3; ++i) screen.value()->Frame(session, ui);
+                for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
                 const FrameText picture = ReadFrameText();
                 CHECK(picture.words.size() > 3);
                 const std::string where =
@@ -142,8 +139,7 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
 
 TEST_CASE("gallery: every scenario can be drawn in every view, wherever the pointer is") {
     constexpr exports::PixelSize kSize{1440, 900};
-    auto screen = exports::OffscreenRenderer::Make(kSize);
-    if (!screen.ok()) return Skip(screen.error().english());
+    exports::OffscreenRenderer screen(kSize);
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         auto script = session::LoadScript(scenario.id);
         REQUIRE(script.ok());
@@ -161,7 +157,7 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
                     ImGui::GetIO().AddMousePosEvent(
                         static_cast<float>(kSize.width * (picture % 5 + 1)) / 8,
                         static_cast<float>(kSize.height * (picture % 7 + 1)) / 8);
-                    screen.value()->Frame(session, ui);
+                    screen.Frame(session, ui);
                 }
                 CHECK(ReadFrameText().words.size() > 3);
             }

@@ -16,7 +16,6 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"
 #include "render/views/views.h"
-#include "tests/harness.h"
 #include "tests/screen/frame_text.h"
 #include "tests/translation_checks.h"
 
@@ -121,15 +120,14 @@ std::string VisibleText(exports::OffscreenRenderer& screen, session::Session& se
 }  // namespace
 
 TEST_CASE("language: in Chinese no English word is left, and in English no Chinese one") {
-    auto screen = exports::OffscreenRenderer::Make({1440, 900});
-    if (!screen.ok()) return Skip(screen.error().english());
+    exports::OffscreenRenderer screen({1440, 900});
     std::set<std::string> left;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         session::Session session = AtEnd(scenario.id);
         UiState ui;
-        CHECK(VisibleText(*screen.value(), session, ui).find("任期") == std::string::npos);
+        CHECK(VisibleText(screen, session, ui).find("任期") == std::string::npos);
         ui.language = kChinese;
-        const std::string chinese = VisibleText(*screen.value(), session, ui);
+        const std::string chinese = VisibleText(screen, session, ui);
         CAPTURE(scenario.id);
         CHECK(chinese.find(scenario.class_names ? "学期" : "任期") != std::string::npos);
         for (const std::string& word : LatinWords(chinese)) {
@@ -140,8 +138,7 @@ TEST_CASE("language: in Chinese no English word is left, and in English no Chine
 }
 
 TEST_CASE("language: class names replace all server names and role terms") {
-    auto screen = exports::OffscreenRenderer::Make({1440, 900});
-    if (!screen.ok()) return Skip(screen.error().english());
+    exports::OffscreenRenderer screen({1440, 900});
     const std::set<std::string> gone = {"S1",       "S3",       "leader",   "Leader",
                                         "follower", "Follower", "followers"};
     for (const char* scenario : {"class-names", "leader-crash", "joint-consensus"}) {
@@ -150,11 +147,11 @@ TEST_CASE("language: class names replace all server names and role terms") {
         ui.class_names = true;
         // The timeline and the inspector show commands, with their usual server names.
         ui.presenting = true;
-        for (const std::string& word : LatinWords(VisibleText(*screen.value(), session, ui))) {
+        for (const std::string& word : LatinWords(VisibleText(screen, session, ui))) {
             if (gone.contains(word)) FAIL_CHECK(std::string(scenario) << ": " << word);
         }
         ui.language = kChinese;
-        const std::string chinese = VisibleText(*screen.value(), session, ui);
+        const std::string chinese = VisibleText(screen, session, ui);
         for (const std::string word : {"领导者", "任期", "跟随者", "集群"}) {
             if (chinese.find(word) != std::string::npos)
                 FAIL_CHECK(std::string(scenario) << ": " << word);

@@ -54,9 +54,8 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
             ui.selected = {raft::course::TargetKind::kEvent, line.event.id, 0};
         }
     }
-    auto screen = exports::OffscreenRenderer::Make(size);
-    if (!screen.ok()) return 77;
-    for (int i = 0; i < 5; ++i) screen.value()->Frame(session, ui);
+    exports::OffscreenRenderer screen(size);
+    for (int i = 0; i < 5; ++i) screen.Frame(session, ui);
     const render::Rect area = PanelOf(
         panel, ui.layout, {static_cast<float>(size.width), static_cast<float>(size.height)});
     bool found = false;

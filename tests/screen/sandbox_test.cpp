@@ -6,7 +6,6 @@
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
 #include "render/views/views.h"
-#include "tests/harness.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 #include "tests/translation_checks.h"
@@ -14,8 +13,7 @@
 namespace app::sandbox_test {
 
 TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all text is whole") {
-    auto screen = exports::OffscreenRenderer::Make({1280, 720});
-    if (!screen.ok()) return Skip(screen.error().english());
+    exports::OffscreenRenderer screen({1280, 720});
     const auto area = [](const render::Rect& rect) { return rect.width() * rect.height(); };
     for (const std::string servers : {"3", "5", "7", "9"}) {
         session::Session session{session::LoadScript("first-election").value()};
@@ -30,7 +28,7 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
                               .language = look / 3 % 2 == 0 ? raft::Language::kEnglish : kChinese,
                               .presenting = look >= 6};
             INFO(servers, " servers, look ", look);
-            for (int i = 0; i < 3; ++i) screen.value()->Frame(session, ui);
+            for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
             REQUIRE(session.cluster().servers().size() == std::stoul(servers));
             REQUIRE(Shows(ui, views::ViewById("logs")));
             const views::ScreenLayout& layout = ui.layout;

@@ -6,7 +6,6 @@
 . tests/skip.sh
 require Xvfb xdotool
 program=$(realpath "$program")
-require_egl "$program"  # For locate_text.
 locate_text=$(dirname "$program")/locate_text
 folder=$(mktemp -d)
 export XDG_STATE_HOME=$folder/state XDG_CONFIG_HOME=$folder/config LC_ALL=C

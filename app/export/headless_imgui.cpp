@@ -1,0 +1,52 @@
+// Acts as ImGui's renderer backend. Textures stay in ImGui's memory, so nothing is uploaded.
+
+#include "app/export/headless_imgui.h"
+
+#include "app/session/frame.h"
+#include "render/widgets/imgui_canvas.h"
+
+namespace app::exports {
+
+namespace {
+
+void MarkDestroyed(ImTextureData& texture) {
+    texture.SetTexID(ImTextureID_Invalid);
+    texture.SetStatus(ImTextureStatus_Destroyed);
+}
+
+}  // namespace
+
+HeadlessImgui::HeadlessImgui(render::Vec2 size, bool serif, float scale)
+    : previous_(ImGui::GetCurrentContext()) {
+    ImGui::SetCurrentContext(ImGui::CreateContext());
+    ImGuiIO& io = ImGui::GetIO();
+    io.IniFilename = nullptr;
+    io.LogFilename = nullptr;
+    io.DisplaySize = render::ToImgui(size);
+    io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
+    io.Fonts->TexDesiredFormat = ImTextureFormat_Alpha8;
+    fonts_ = session::LoadFonts(scale, serif);
+}
+
+HeadlessImgui::~HeadlessImgui() {
+    for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) MarkDestroyed(*texture);
+    ImGui::DestroyContext();
+    ImGui::SetCurrentContext(previous_);
+}
+
+void HeadlessImgui::Frame(const std::function<void()>& draw, float seconds) {
+    ImGui::GetIO().DeltaTime = seconds;
+    ImGui::NewFrame();
+    draw();
+    ImGui::Render();
+    for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
+        if (texture->Status == ImTextureStatus_WantDestroy) {
+            MarkDestroyed(*texture);
+        } else if (texture->Status != ImTextureStatus_OK) {
+            texture->SetTexID(++last_texture_id_);
+            texture->SetStatus(ImTextureStatus_OK);
+        }
+    }
+}
+
+}  // namespace app::exports

@@ -1,0 +1,33 @@
+// A Dear ImGui context that needs neither a window nor a graphics driver.
+#pragma once
+
+#include <functional>
+
+#include "imgui.h"
+#include "render/widgets/geometry.h"
+#include "render/widgets/theme.h"
+
+namespace app::exports {
+
+// Makes a new ImGui context current for its lifetime, and then restores the previous one.
+class HeadlessImgui {
+  public:
+    // `size` is in pixels. `serif` and `scale` are passed to `session::LoadFonts`.
+    HeadlessImgui(render::Vec2 size, bool serif, float scale = 1);
+    ~HeadlessImgui();
+    HeadlessImgui(const HeadlessImgui&) = delete;
+    HeadlessImgui& operator=(const HeadlessImgui&) = delete;
+
+    [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
+
+    // Calls `draw` inside one frame that lasts `seconds` > 0. `ImGui::GetDrawData` then holds the
+    // result. Its textures have one alpha byte per pixel, and get a new id whenever they change.
+    void Frame(const std::function<void()>& draw, float seconds = 1.0F / 60);
+
+  private:
+    ImGuiContext* previous_;  // Possibly in the middle of a frame; may be null.
+    render::UiFonts fonts_{};
+    ImTextureID last_texture_id_ = 0;
+};
+
+}  // namespace app::exports

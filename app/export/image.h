@@ -1,0 +1,50 @@
+// Pixel images, and their encoding as PNG.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "app/os/result.h"
+
+namespace app::exports {
+
+using Rgb = std::uint32_t;  // 0xRRGGBB, in sRGB.
+
+struct PixelSize {
+    int width = 0;
+    int height = 0;
+
+    bool operator==(const PixelSize&) const = default;
+};
+
+// The pixels with `left` <= x < `right` and `top` <= y < `bottom`.
+struct PixelRect {
+    int left = 0;
+    int top = 0;
+    int right = 0;
+    int bottom = 0;
+
+    [[nodiscard]] bool empty() const { return right <= left || bottom <= top; }
+};
+
+// An opaque image.
+struct Image {
+    PixelSize size{};
+    std::vector<Rgb> pixels{};  // Rows from top to bottom, without padding.
+
+    // The position of a pixel in `pixels`.
+    [[nodiscard]] std::size_t IndexOf(int x, int y) const {
+        return static_cast<std::size_t>(y) * static_cast<std::size_t>(size.width) +
+               static_cast<std::size_t>(x);
+    }
+};
+
+// Writes `image` atomically as an RGB PNG. It uses compression level 3 without filtering, which is
+// six times faster than the default and barely larger for drawings. `mark`, if not null, is stored
+// as a comment of at most 63 bytes.
+[[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path,
+                                    const char* mark = nullptr);
+
+}  // namespace app::exports

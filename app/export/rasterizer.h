@@ -1,0 +1,58 @@
+// A CPU renderer for Dear ImGui's triangle lists that redraws only what has changed.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "app/export/image.h"
+#include "imgui.h"
+
+namespace app::exports {
+
+// Draws as ImGui's OpenGL backend does: over black, with one sample at the center of each pixel,
+// bilinear texture filtering and alpha blending. ImGui's geometry contains its own anti-aliasing.
+//
+// The image is divided into tiles, and each tile has a hash of the triangles that may touch it, in
+// drawing order. Only tiles whose hash has changed are redrawn. Barring a collision of 64-bit
+// hashes, the result equals that of a complete redraw.
+class Rasterizer {
+  public:
+    // One triangle of the draw data.
+    struct Triangle {
+        std::array<const ImDrawVert*, 3> vertices{};
+        const ImTextureData* texture = nullptr;
+        PixelRect bounds{};  // Within the clip rectangle and the image.
+    };
+
+    // REQUIRES: `size` is positive.
+    explicit Rasterizer(PixelSize size);
+
+    // Updates the image to show `data`, whose coordinates are pixels.
+    // REQUIRES: the textures are as `HeadlessImgui::Frame` leaves them.
+    void Draw(const ImDrawData& data);
+
+    [[nodiscard]] const Image& image() const { return image_; }
+    // The disjoint regions that the last `Draw` redrew, from top to bottom; the whole image after
+    // the first. Their edges are at even coordinates or at the edge of the image.
+    [[nodiscard]] std::span<const PixelRect> damage() const { return damage_; }
+
+  private:
+    // Appends the visible triangles of `command` to `triangles_`, and adds them to `hashes_`.
+    void Collect(const ImDrawList& list, const ImDrawCmd& command);
+    // Compares `hashes_` with `drawn_hashes_`, and sets `damage_` and `first_damage_`.
+    void FindDamage();
+
+    Image image_;
+    int columns_;  // Of tiles.
+    int rows_;
+    std::vector<Triangle> triangles_{};
+    std::vector<std::uint64_t> hashes_{};        // By tile, row by row.
+    std::vector<std::uint64_t> drawn_hashes_{};  // Those that `image_` shows; empty at first.
+    std::vector<PixelRect> damage_{};            // Horizontal runs of changed tiles.
+    // For each row of tiles and for the end, the index of its first run in `damage_`.
+    std::vector<std::size_t> first_damage_{};
+};
+
+}  // namespace app::exports

@@ -1,0 +1,136 @@
+// Tests the CPU rasterizer: coverage, blending, clipping, and that partial redraws are exact.
+#include "app/export/rasterizer.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <limits>
+
+#include "app/export/headless_imgui.h"
+#include "app/export/offscreen.h"
+#include "app/session/scenarios.h"
+#include "imgui.h"
+
+namespace app::rasterizer_test {
+
+namespace {
+
+using exports::PixelRect;
+using exports::Rgb;
+
+// An image of 100x70 pixels, which is not a whole number of tiles.
+class Drawing {
+  public:
+    void Draw(const std::function<void(ImDrawList&)>& shapes) {
+        imgui_.Frame([&] { shapes(*ImGui::GetForegroundDrawList()); });
+        rasterizer_.Draw(*ImGui::GetDrawData());
+    }
+    [[nodiscard]] Rgb At(int x, int y) const {
+        return rasterizer_.image().pixels[rasterizer_.image().IndexOf(x, y)];
+    }
+    [[nodiscard]] auto Count(Rgb color) const {
+        return std::ranges::count(rasterizer_.image().pixels, color);
+    }
+    [[nodiscard]] const exports::Rasterizer& rasterizer() const { return rasterizer_; }
+
+  private:
+    exports::HeadlessImgui imgui_{{100, 70}, false};
+    exports::Rasterizer rasterizer_{{100, 70}};
+};
+
+int AreaOf(std::span<const PixelRect> rects) {
+    int area = 0;
+    for (const PixelRect& rect : rects) area += (rect.right - rect.left) * (rect.bottom - rect.top);
+    return area;
+}
+
+}  // namespace
+
+TEST_CASE("rasterizer: a translucent rectangle blends each of its pixels once, within the clip") {
+    Drawing drawing;
+    drawing.Draw([](ImDrawList& list) {
+        list.AddRectFilled({0, 0}, {100, 70}, IM_COL32(200, 100, 0, 255));
+        // The diagonal that its two triangles share passes through pixel centers.
+        list.AddRectFilled({10, 10}, {50, 50}, IM_COL32(0, 0, 255, 51));
+        list.PushClipRect({60, 5}, {70, 25});
+        list.AddRectFilled({-1e9F, -1e9F}, {1e9F, 1e9F}, IM_COL32_WHITE);
+        list.PopClipRect();
+    });
+    CHECK(drawing.At(10, 10) == 0xA05033);
+    CHECK(drawing.Count(0xA05033) == 40 * 40);
+    CHECK(drawing.Count(0xFFFFFF) == 10 * 20);
+    CHECK(drawing.Count(0xC86400) == 100 * 70 - 40 * 40 - 10 * 20);
+}
+
+TEST_CASE("rasterizer: gradients and anti-aliased edges are interpolated") {
+    Drawing drawing;
+    drawing.Draw([](ImDrawList& list) {
+        const ImU32 red = IM_COL32(200, 0, 0, 255);
+        list.AddRectFilledMultiColor({0, 0}, {100, 70}, IM_COL32_BLACK, red, red, IM_COL32_BLACK);
+        list.AddCircleFilled({50.3F, 35.6F}, 20, IM_COL32(0, 0, 255, 255), 200);
+    });
+    for (int x = 0; x < 100; ++x) CHECK(drawing.At(x, 2) == static_cast<Rgb>(2 * x + 1) << 16U);
+    double area = 0;
+    for (const Rgb color : drawing.rasterizer().image().pixels) area += (color & 0xFFU) / 255.0;
+    CHECK(std::abs(area - 3.14159 * 20 * 20) < 2);
+}
+
+TEST_CASE("rasterizer: only changed tiles are redrawn, and drawing order counts as a change") {
+    Drawing drawing;
+    const auto two_squares = [&](ImU32 first, ImU32 second) {
+        drawing.Draw([=](ImDrawList& list) {
+            for (const ImU32 color : {first, second}) list.AddRectFilled({2, 2}, {9, 9}, color);
+            list.AddRectFilled({50, 50}, {90, 60}, IM_COL32_WHITE);
+        });
+        return AreaOf(drawing.rasterizer().damage());
+    };
+    const ImU32 red = IM_COL32(255, 0, 0, 255);
+    const ImU32 green = IM_COL32(0, 255, 0, 255);
+    CHECK(two_squares(red, green) == 100 * 70);
+    CHECK(two_squares(red, green) == 0);
+    CHECK(two_squares(green, red) == 16 * 16);
+    CHECK(drawing.At(5, 5) == 0xFF0000);
+    CHECK(two_squares(0, 0) == 16 * 16);
+    CHECK(drawing.At(5, 5) == 0);
+}
+
+TEST_CASE("rasterizer: vertices that are not finite stay within their clip rectangle") {
+    Drawing drawing;
+    drawing.Draw([](ImDrawList& list) {
+        list.PushClipRect({10, 10}, {20, 20});
+        for (const float bad : {std::nanf(""), std::numeric_limits<float>::infinity()}) {
+            list.PrimReserve(6, 4);
+            list.PrimRectUV({5, 5}, {bad, 30}, {0, 0}, {1, bad}, IM_COL32_WHITE);
+        }
+        list.PopClipRect();
+    });
+    for (int i = 0; i < 100 * 70; ++i) {
+        const bool inside = i % 100 / 10 == 1 && i / 100 / 10 == 1;
+        if (!inside) REQUIRE(drawing.At(i % 100, i / 100) == 0);
+    }
+}
+
+TEST_CASE("rasterizer: while an election plays, each partial redraw equals a complete one") {
+    constexpr exports::PixelSize kSize{801, 451};
+    constexpr int kFrames = 40;
+    exports::OffscreenRenderer screen(kSize);
+    session::Session session{session::LoadScript("leader-crash").value()};
+    session.document().SetSpeed(raft::sim::SpeedFrom(0.1));
+    session.document().PlayThrough();
+    render::views::UiState ui;
+    int redrawn = 0;
+    for (int i = 0; i < kFrames; ++i) {
+        screen.Frame(session, ui, 100 * raft::sim::kMillisecond);
+        exports::Rasterizer complete(kSize);
+        complete.Draw(*ImGui::GetDrawData());
+        const bool same = screen.Picture().pixels == complete.image().pixels;
+        REQUIRE(same);
+        redrawn += AreaOf(screen.damage());
+    }
+    CHECK(session.cluster().leader().has_value());
+    CHECK(redrawn < kFrames * kSize.width * kSize.height * 3 / 4);
+}
+
+}  // namespace app::rasterizer_test
