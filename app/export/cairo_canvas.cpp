@@ -92,12 +92,14 @@ class CairoCanvas final : public render::Canvas {
   public:
     CairoCanvas(cairo_t* cairo, render::Canvas& metrics, bool serif)
         : cairo_(cairo),
-          metrics_(metrics),
+          metrics_(&metrics),
           serif_(serif),
           regular_(Library(), {serif ? kSerif : kSans, kSans, "fonts/NotoSansSC-Regular.otf"}),
           semibold_(Library(),
                     {serif ? kStrongSerif : kStrongSans, kStrongSans, "fonts/NotoSansSC-Bold.otf"}),
           mono_(Library(), {"fonts/JetBrainsMono-Regular.ttf", "fonts/NotoSansSC-Regular.otf"}) {}
+
+    void set_metrics(render::Canvas& metrics) { metrics_ = &metrics; }
 
     void Disc(Vec2 center, float radius, Color fill) override {
         Circle(center, radius, {0, 1});
@@ -150,7 +152,7 @@ class CairoCanvas final : public render::Canvas {
         cairo_new_path(cairo_);
     }
     [[nodiscard]] Vec2 MeasureText(std::string_view text, const render::TextStyle& style) override {
-        return metrics_.MeasureText(text, style);
+        return metrics_->MeasureText(text, style);
     }
     // The display list has already clipped its shapes.
     void PushClip(const Rect& /*rect*/) override {}
@@ -220,7 +222,7 @@ class CairoCanvas final : public render::Canvas {
     }
 
     cairo_t* cairo_;
-    render::Canvas& metrics_;
+    render::Canvas* metrics_;
     const bool serif_;
     Faces regular_;
     Faces semibold_;
@@ -274,8 +276,7 @@ cairo_surface_t* SurfaceOf(const CairoTarget& paper, std::string* file) {
 
 }  // namespace
 
-std::string RenderWithCairo(const CairoTarget& paper, render::Canvas& metrics,
-                            const std::function<void(render::Canvas&)>& draw) {
+std::string RenderWithCairo(const CairoTarget& paper, std::span<const CairoPage> pages) {
     std::string file;
     cairo_surface_t* const surface = SurfaceOf(paper, &file);
     cairo_t* const cairo = cairo_create(surface);
@@ -288,12 +289,11 @@ std::string RenderWithCairo(const CairoTarget& paper, render::Canvas& metrics,
     cairo_scale(cairo, scale, scale);
     cairo_translate(cairo, -paper.area.min.x, -paper.area.min.y);
     {
-        CairoCanvas canvas(cairo, metrics, paper.serif);
-        draw(canvas);
-        for (int page = 1; page < paper.pages; ++page) {
-            cairo_show_page(cairo);
-            cairo_translate(cairo, 0, -paper.area.height());
-            draw(canvas);
+        CairoCanvas canvas(cairo, *pages.front().drawing, paper.serif);
+        for (const CairoPage& page : pages) {
+            if (&page != &pages.front()) cairo_show_page(cairo);
+            canvas.set_metrics(*page.drawing);
+            page.drawing->DrawOn(canvas, page.offset);
         }
         cairo_destroy(cairo);
         if (paper.kind == CairoFormat::kPng) {

@@ -1,10 +1,10 @@
 // Renders drawings with Cairo: PDF with embedded fonts, SVG with outlined text, and PNG.
 #pragma once
 
-#include <functional>
+#include <span>
 #include <string>
 
-#include "render/widgets/canvas.h"
+#include "render/widgets/display_list.h"
 
 namespace app::exports {
 
@@ -18,12 +18,17 @@ struct CairoTarget {
     bool serif = false;
     std::string title{};
     std::string description{};
-    int pages = 1;  // PDF only. Each further page shows the region below the previous one.
 };
 
-// Calls `draw` with a Cairo canvas and returns the file's contents. Text is measured by `metrics`.
-// The output is reproducible: a PDF's date is SOURCE_DATE_EPOCH, or else 1970-01-01.
-[[nodiscard]] std::string RenderWithCairo(const CairoTarget& paper, render::Canvas& metrics,
-                                          const std::function<void(render::Canvas&)>& draw);
+// One page: the `CairoTarget::area` of `drawing`, after moving it by `offset` drawing units.
+struct CairoPage {
+    render::DisplayList* drawing = nullptr;
+    render::Vec2 offset{};
+};
+
+// Returns the file's contents. The output is reproducible: a PDF's date is SOURCE_DATE_EPOCH, or
+// else 1970-01-01. REQUIRES: there is one page, or for a PDF at least one.
+[[nodiscard]] std::string RenderWithCairo(const CairoTarget& paper,
+                                          std::span<const CairoPage> pages);
 
 }  // namespace app::exports

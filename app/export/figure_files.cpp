@@ -19,6 +19,11 @@
 
 namespace app::exports {
 
+static CairoTarget CairoTargetOf(const Figure& figure, CairoFormat kind, const render::Rect& area) {
+    const double unit = figure.width * kPointsInMillimetre / static_cast<double>(area.width());
+    return {kind, area, unit, figure.serif, figure.title, figure.description};
+}
+
 std::string EncodeFigure(const Figure& figure, FigureFormat format) {
     if (format == FigureFormat::kSvg) return SvgOf(figure);
     if (format == FigureFormat::kCsv) return figure.csv;
@@ -28,10 +33,17 @@ std::string EncodeFigure(const Figure& figure, FigureFormat format) {
     render::Rect area = figure.drawing->area();
     const int pages = kind == CairoFormat::kPdf ? figure.page_count : 1;
     if (pages > 1) area.max.y = area.min.y + area.height() / static_cast<float>(pages);
-    const double unit = figure.width * kPointsInMillimetre / static_cast<double>(area.width());
-    return RenderWithCairo(
-        {kind, area, unit, figure.serif, figure.title, figure.description, pages}, *figure.drawing,
-        [&](render::Canvas& canvas) { figure.drawing->DrawOn(canvas); });
+    std::vector<CairoPage> parts;
+    for (int page = 0; page < pages; ++page)
+        parts.push_back({figure.drawing.get(), {0, -area.height() * static_cast<float>(page)}});
+    return RenderWithCairo(CairoTargetOf(figure, kind, area), parts);
+}
+
+std::string EncodePdf(std::span<const Figure> pages) {
+    std::vector<CairoPage> parts;
+    for (const Figure& page : pages) parts.push_back({page.drawing.get()});
+    const Figure& first = pages.front();
+    return RenderWithCairo(CairoTargetOf(first, CairoFormat::kPdf, first.drawing->area()), parts);
 }
 
 void SaveFigure(session::Session& session, views::UiState& window,

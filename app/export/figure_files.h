@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -15,6 +16,9 @@ enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 
 // Returns the contents of a file in `format`.
 [[nodiscard]] std::string EncodeFigure(const Figure& figure, FigureFormat format);
+// Returns a PDF with one page per figure. The first figure supplies the page's area and width, the
+// font and the metadata. REQUIRES: `pages` is not empty.
+[[nodiscard]] std::string EncodePdf(std::span<const Figure> pages);
 
 // Saves the figure requested in the export dialog. Reports the result as the session's notice, and
 // stores the path in `UiState::figure_file`.
