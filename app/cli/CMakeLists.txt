@@ -14,6 +14,7 @@ raftarium_library(app_cli
     render_command.cpp
     run_command.cpp
     seed_runner.cpp
+    slides_command.cpp
     subcommands.cpp
     test_command.cpp
     window_command.cpp)

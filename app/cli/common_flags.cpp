@@ -117,6 +117,40 @@ Result<int> WriteOutput(const std::string& path, const std::string& text,
     return written.ok() ? Result<int>(status) : Error{written.error()};
 }
 
+// Accepts only those screen parts that are marks inside a view.
+static std::optional<raft::sim::ScreenPart> ParseMark(const std::string& text) {
+    using Part = raft::sim::ScreenPart;
+    for (const Part part : {Part::kTimers, Part::kLinks, Part::kVotes, Part::kCommit,
+                            Part::kProgress, Part::kValues}) {
+        if (text == NameOf(part)) return part;
+    }
+    return std::nullopt;
+}
+
+raft::FormatArg ViewNamesArg() {
+    std::string names;
+    for (const render::views::ViewSpec& view : render::views::kViewSpecs)
+        names.append(names.empty() ? "" : ", ").append(view.id);
+    return {"names", names};
+}
+
+void AddViewFlags(CommandLine& args, std::vector<render::views::ViewKind>& shown,
+                  std::vector<raft::sim::ScreenPart>& without) {
+    using raft::sim::ScreenPart;
+    using render::views::ViewKind;
+    args.Add("--figure",
+             ValueSyntax<std::vector<ViewKind>>{
+                 "VIEW,...", ParseCommaList<ViewKind, render::views::FindViewById>,
+                 raft::FormatText(_("one or more of: {names}"), {ViewNamesArg()}), "ring,logs"},
+             shown, _("Views to draw side by side, such as ring,logs"));
+    const raft::FormatArg marks("names", "timers, links, votes, commit, progress, values");
+    args.Add("--without",
+             ValueSyntax<std::vector<ScreenPart>>{
+                 "MARK,...", ParseCommaList<ScreenPart, ParseMark>,
+                 raft::FormatText(_("one or more of: {names}"), {marks}), "commit,progress"},
+             without, raft::FormatText(_("Marks to omit: {names}"), {marks}));
+}
+
 void AddFigureFlags(CommandLine& args, double& width, bool& serif) {
     const auto parse = [](std::string text) {
         if (text.ends_with("mm")) text.resize(text.size() - 2);

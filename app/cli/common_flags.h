@@ -13,7 +13,10 @@
 #include "app/export/image.h"
 #include "app/session/parse_values.h"
 #include "app/session/scenarios.h"
+#include "raft/base/text.h"
 #include "raft/protocol/bugs.h"
+#include "render/views/screen.h"
+#include "render/views/views.h"
 #include "render/widgets/theme.h"
 
 namespace app::cli {
@@ -32,6 +35,18 @@ ValueSyntax<T> ChoiceSyntax(std::vector<std::pair<std::string, T>> choices) {
         return std::nullopt;
     };
     return {words, parse, raft::LocalizedText(words), choices.front().first};
+}
+
+// Parses a list like "ring,logs". Returns nullopt unless `parse` accepts every item.
+template <class Item, auto parse>
+std::optional<std::vector<Item>> ParseCommaList(const std::string& text) {
+    std::vector<Item> items;
+    for (const std::string_view word : raft::SplitAt(text, ',')) {
+        const auto item = parse(std::string(word));
+        if (!item) return std::nullopt;
+        items.push_back(*item);
+    }
+    return items;
 }
 
 // An integer from `least` to `most`, inclusive.
@@ -66,6 +81,11 @@ Flag& AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help);
                                       const std::vector<std::string>& inputs,
                                       const std::string& example, int status = 0);
 
+// Returns the ids of all views, for the placeholder {names}.
+[[nodiscard]] raft::FormatArg ViewNamesArg();
+// Adds --figure and --without, which select the views of a figure and the marks to leave out.
+void AddViewFlags(CommandLine& args, std::vector<render::views::ViewKind>& shown,
+                  std::vector<raft::sim::ScreenPart>& without);
 // Adds --width, in millimetres, and --font.
 void AddFigureFlags(CommandLine& args, double& width, bool& serif);
 

@@ -12,6 +12,7 @@
 #include "app/cli/subcommands.h"
 #include "app/export/figure_files.h"
 #include "app/export/offscreen.h"
+#include "app/export/output_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/assets.h"
@@ -77,18 +78,6 @@ struct RenderFlags {
     exports::VideoOptions video{};
 };
 
-// Parses a list like "ring,logs". Returns nullopt unless `parse` accepts every item.
-template <class Item, auto parse>
-std::optional<std::vector<Item>> ParseCommaList(const std::string& text) {
-    std::vector<Item> items;
-    for (const std::string_view word : raft::SplitAt(text, ',')) {
-        const auto item = parse(std::string(word));
-        if (!item) return std::nullopt;
-        items.push_back(*item);
-    }
-    return items;
-}
-
 // Rejects "bookmarks", which stands for several times.
 std::optional<session::TimeSpec> ParseSingleTimeSpec(const std::string& text) {
     return text == "bookmarks" ? std::nullopt : session::ParseTimeSpec(text);
@@ -126,16 +115,6 @@ std::optional<PanelSwitch> ParsePanel(const std::string& text) {
     return std::nullopt;
 }
 
-// Accepts only those screen parts that are marks inside a view.
-std::optional<raft::sim::ScreenPart> ParseMark(const std::string& text) {
-    using Part = raft::sim::ScreenPart;
-    for (const Part part : {Part::kTimers, Part::kLinks, Part::kVotes, Part::kCommit,
-                            Part::kProgress, Part::kValues}) {
-        if (text == NameOf(part)) return part;
-    }
-    return std::nullopt;
-}
-
 // Parses "@300ms S1 crashes". Without the @ part, the caption starts at time 0.
 std::optional<exports::VideoCaption> ParseCaption(const std::string& text) {
     if (!text.starts_with('@')) return exports::VideoCaption{.text = text};
@@ -143,13 +122,6 @@ std::optional<exports::VideoCaption> ParseCaption(const std::string& text) {
     const auto from = ParseSingleTimeSpec(text.substr(1, space - 1));
     if (!from) return std::nullopt;
     return exports::VideoCaption{*from, text.substr(std::min(space + 1, text.size()))};
-}
-
-raft::FormatArg ViewNamesArg() {
-    std::string names;
-    for (const views::ViewSpec& view : views::kViewSpecs)
-        names.append(names.empty() ? "" : ", ").append(view.id);
-    return {"names", names};
 }
 
 void AddTimeFlags(CommandLine& args, RenderFlags& flags) {
@@ -200,19 +172,8 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
 }
 
 void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::FigureOptions& figure) {
-    using raft::sim::ScreenPart;
     args.BeginGroup(kFigureFlagGroup);
-    args.Add("--figure",
-             ValueSyntax<std::vector<views::ViewKind>>{
-                 "VIEW,...", ParseCommaList<views::ViewKind, views::FindViewById>,
-                 raft::FormatText(_("one or more of: {names}"), {ViewNamesArg()}), "ring,logs"},
-             figure.views, _("Views to draw side by side, such as ring,logs"));
-    const raft::FormatArg marks("names", "timers, links, votes, commit, progress, values");
-    args.Add("--without",
-             ValueSyntax<std::vector<ScreenPart>>{
-                 "MARK,...", ParseCommaList<ScreenPart, ParseMark>,
-                 raft::FormatText(_("one or more of: {names}"), {marks}), "commit,progress"},
-             figure.without, raft::FormatText(_("Marks to omit: {names}"), {marks}));
+    AddViewFlags(args, figure.views, figure.without);
     AddFigureFlags(args, figure.width, figure.serif);
     args.Add("--text", ChoiceSyntax<bool>({{"paths", true}, {"text", false}}),
              options.text_as_paths,
@@ -278,6 +239,41 @@ std::optional<Error> CheckFlagsApply(const CommandLine& args, bool figure, bool 
                 _("{flag} needs a figure as output: -o OUT.svg or .pdf, or --figure logs"),
                 {name})};
         }
+    }
+    return std::nullopt;
+}
+
+// Returns an error if a flag has no effect on this figure.
+std::optional<Error> CheckFigureFlags(const CommandLine& args, const RenderOptions& options) {
+    for (const char* const flag : {"--size", "--main-view", "--view", "--alone", "--panel"}) {
+        if (!args.Given(flag)) continue;
+        return Error{raft::FormatText(
+            _("{flag} does not apply to a figure; choose its views with --figure and its size with "
+              "--width"),
+            {{"flag", flag}})};
+    }
+    if (args.Given("--text") && !options.out.ends_with(".svg"))
+        return Error{_("--text applies only to SVG: -o OUT.svg")};
+    const auto has_time_axis = [](views::ViewKind view) {
+        return view == views::ViewById("diagram") || view == views::ViewById("clients") ||
+               view == views::ViewById("story");
+    };
+    // Without --at, --to also selects the time that is drawn.
+    const bool range = args.Given("--from") || (args.Given("--to") && args.Given("--at"));
+    if (range && std::ranges::none_of(options.figure->views, has_time_axis))
+        return Error{_("a time range applies only to the views diagram, clients and story")};
+    return args.Conflict("--page", "--to");
+}
+
+// Returns an error if a flag describes an output, although the script's render commands do that.
+std::optional<Error> CheckFlagsWithoutOutput(const CommandLine& args) {
+    constexpr std::string_view kForScript[] = {"--out-dir", "--lang", "--seed",
+                                               "--like",    "--set",  "--partial"};
+    for (const Flag& flag : args.flags()) {
+        if (flag.values.empty() || std::ranges::count(kForScript, flag.name) > 0) continue;
+        return Error{raft::FormatText(
+            _("{flag} needs -o OUT; without it, the script's render commands choose the options"),
+            {{"flag", flag.name}})};
     }
     return std::nullopt;
 }
@@ -366,7 +362,11 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
     options.file = InputPath(args.operands().front());
     options.language = args.language();
     const std::string& out = options.out;
-    if (out.empty()) return std::nullopt;
+    if (out.empty()) {
+        const auto error = CheckFlagsWithoutOutput(args);
+        return error ? EarlyExit(*error) : std::nullopt;
+    }
+    if (auto error = args.Conflict("--page", "--at")) return *error;
     const bool video = VideoFormatOf(out).has_value();
     const bool figure = IsVectorFile(out) || args.Given("--figure");
     if (!video && !IsVectorFile(out) && !out.ends_with(".png") && out != kStandardOutput) {
@@ -385,6 +385,7 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
     if (error) return *error;
     error = video ? CompleteVideoOptions(args, flags, options)
                   : CompleteImageOptions(flags, figure, options);
+    if (!error && options.figure) error = CheckFigureFlags(args, options);
     if (error) return *error;
     ApplyLinkDefaults(args, flags, options);
     return std::nullopt;
@@ -463,28 +464,29 @@ views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScr
 
 namespace {
 
-// Prints the alt text, and LaTeX and Markdown that embed the file. `width` is in millimetres; 0 for
-// a video.
-void PrintEmbedSnippets(const std::string& file, const std::string& description, double width) {
-    const bool uses_ffmpeg = file.ends_with(".mp4") || file.ends_with(".webm");
-    std::string text = description + "\n";
+// Prints the alt text and, unless the file is an SVG, the LaTeX that includes it.
+void PrintFigureSnippets(const std::string& file, const exports::Figure& figure) {
+    std::string text = figure.description + "\n";
     // Silence pdflatex's warning about two page groups on a page. The group is needed: without it,
     // poppler draws dashes darker.
     if (file.ends_with(".pdf")) {
         text +=
             "\\ifdefined\\pdfsuppresswarningpagegroup\\global\\pdfsuppresswarningpagegroup=1\\fi\n";
     }
-    if (width > 0 && !file.ends_with(".svg")) {
-        const std::string number = std::to_string(width);
+    if (!file.ends_with(".svg")) {
+        const std::string number = std::to_string(figure.width);
         text += "\\includegraphics[width=" + number.substr(0, number.find('.') + 2) + "mm]{" +
                 file + "}\n";
     }
-    if (!uses_ffmpeg) text += "![" + description + "](" + file + ")\n";
     Print(text);
 }
 
+// Files that are written only once all of them have been rendered.
+using PendingFiles = std::vector<exports::OutputFile>;
+
+// Writes the figure or, if `pending` is not null, appends it there.
 Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
-                         const RenderOptions& options) {
+                         const RenderOptions& options, PendingFiles* pending) {
     if (options.figure->serif && !session::FindAsset("fonts/LiberationSerif-Regular.ttf")) {
         return Error{
             _("this raftarium was built without a serif font; install Debian's package "
@@ -498,10 +500,13 @@ Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
     const auto drawn = exports::DrawFigure(session, ui, *options.figure);
     if (!drawn.ok()) return Error{drawn.error()};
     const exports::Figure& figure = drawn.value();
-    const auto written = WriteFileAtomically(options.out, exports::EncodeFigure(figure, format));
-    if (!written.ok()) return Error{written.error()};
-    if (options.out != kStandardOutput)
-        PrintEmbedSnippets(options.out, figure.description, figure.width);
+    std::string bytes = exports::EncodeFigure(figure, format);
+    if (pending != nullptr) {
+        pending->push_back({options.out, std::move(bytes)});
+    } else if (const auto written = WriteFileAtomically(options.out, bytes); !written.ok()) {
+        return Error{written.error()};
+    }
+    if (options.out != kStandardOutput) PrintFigureSnippets(options.out, figure);
     for (const raft::LocalizedText& warning : figure.warnings)
         ReportError(warning, options.language);
     return true;
@@ -526,9 +531,16 @@ raft::LocalizedText CheckPageNumber(const session::Session& session, std::size_t
         {{"page", *options.page}, {"file", options.file}, {"n", texts}, {"end", texts + 1}});
 }
 
-Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options) {
-    const std::string example = "new" + std::filesystem::path(options.out).extension().string();
-    const auto writable = session::CheckSafeToOverwrite(options.out, {options.file}, example, "");
+// Returns an error if `path` holds the script, or anything else that must not be replaced.
+Result<Done> CheckReplaceable(const std::string& path, const RenderOptions& options) {
+    const std::string example = "new" + std::filesystem::path(path).extension().string();
+    return session::CheckSafeToOverwrite(path, {options.file}, example, "");
+}
+
+// `pending` is passed to `WriteFigure`.
+Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options,
+                      PendingFiles* pending = nullptr) {
+    const auto writable = CheckReplaceable(options.out, options);
     if (!writable.ok()) return Error{writable.error()};
     if ((IsSlide(options) || options.figure) && !options.page) RemoveClosingPrompt(script);
     // Otherwise the first frame would switch to the tab that the scenario prefers.
@@ -560,13 +572,11 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
             raft::course::GoalAt(session.script().script, session.script().script.lines.size());
     const auto written =
         options.video ? exports::RecordVideo(session, ui, *options.video, options.size, options.out)
-        : options.figure ? WriteFigure(session, ui, options)
+        : options.figure ? WriteFigure(session, ui, options, pending)
                          : WriteScreenshot(session, ui, options);
     if (!written.ok()) return Error{written.error()};
     if (!written.value()) return kExitInterrupted;
-    if (options.video) {
-        PrintEmbedSnippets(options.out, exports::AltTextOf(session.cluster(), options.language), 0);
-    }
+    if (options.video) Print(exports::AltTextOf(session.cluster(), options.language) + "\n");
     if (!session.document().problem()) return 0;
     // The output shows the run up to the failure.
     ReportError(raft::FormatText(
@@ -593,11 +603,32 @@ Result<RenderOptions> ParseRenderLine(const std::string& line, const RenderOptio
     return early->ok() ? Error{_("--help cannot be used in a script")} : Error{early->error()};
 }
 
-// Executes all `render` lines of the script, each with the script up to that line.
+// Like `RenderOne`, but appends the output files to `pending` instead of writing them.
+Result<int> RenderPending(session::LoadedScript script, RenderOptions options,
+                          PendingFiles& pending) {
+    if (options.figure) return RenderOne(std::move(script), options, &pending);
+    // Video encoders need a file, and a video has companion files.
+    const exports::TemporaryFolder folder;
+    if (const auto made = folder.Check(); !made.ok()) return Error{made.error()};
+    const std::filesystem::path out = options.out;
+    options.out = folder.PathOf(out.filename().string());
+    auto status = RenderOne(std::move(script), options);
+    if (!status.ok() || status.value() != 0) return status;
+    for (const std::string& name : folder.Names()) {
+        const std::string path = (out.parent_path() / name).string();
+        if (const auto safe = CheckReplaceable(path, options); !safe.ok())
+            return Error{safe.error()};
+        auto bytes = folder.Read(name);
+        if (!bytes.ok()) return Error{bytes.error()};
+        pending.push_back({path, std::move(bytes.value())});
+    }
+    return 0;
+}
+
+// Executes all `render` lines of the script, each with the script up to that line. Writes all their
+// files or none.
 Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& options) {
-    std::size_t made = 0;
-    std::error_code problem;  // Reported when a file is written.
-    if (!options.out_dir.empty()) std::filesystem::create_directories(options.out_dir, problem);
+    PendingFiles pending;
     const auto& lines = script.script.lines;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const auto* const command = lines[i].command.As<raft::sim::RenderCommand>();
@@ -609,16 +640,21 @@ Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& 
                 {{"file", options.file}, {"line", lines[i].line}, {"sentence", parsed.error()}})};
         }
         Print(parsed.value().out + ":\n");
+        (void)FlushStdout();  // The names serve as a progress display.
         session::LoadedScript until_here = script;
         until_here.script.lines.resize(i);
-        auto status = RenderOne(std::move(until_here), parsed.value());
+        auto status = RenderPending(std::move(until_here), parsed.value(), pending);
         if (!status.ok() || status.value() != 0) return status;
-        made += 1;
     }
-    if (made > 0) return 0;
-    return Error{
-        _("nothing to draw: add -o OUT.png, or a line like render \"logs.pdf --figure "
-          "logs\" to the script")};
+    if (pending.empty()) {
+        return Error{
+            _("nothing to draw: add -o OUT.png, or a line like render \"logs.pdf --figure "
+              "logs\" to the script")};
+    }
+    const TerminationSignals signals;  // An interrupt must not stop the renaming halfway.
+    const auto written = exports::WriteFilesTogether(pending);
+    if (!written.ok()) return Error{written.error()};
+    return 0;
 }
 
 }  // namespace

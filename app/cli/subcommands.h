@@ -50,6 +50,7 @@ Result<int> LinkMain(CommandLine& args);
 Result<int> ListMain(CommandLine& args);
 Result<int> RenderMain(CommandLine& args);
 Result<int> RunMain(CommandLine& args);
+Result<int> SlidesMain(CommandLine& args);
 Result<int> TestMain(CommandLine& args);
 
 }  // namespace app::cli

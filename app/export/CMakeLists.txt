@@ -11,7 +11,10 @@ if(NOT EMSCRIPTEN)
         gif_encoder.cpp
         image.cpp
         offscreen.cpp
+        output_files.cpp
         rasterizer.cpp
+        slide_files.cpp
+        slides.cpp
         video.cpp
         video_palette.cpp
         webp_encoder.cpp

@@ -218,12 +218,36 @@ class FigureLayout {
         };
         if (HasLogs()) below(&views::DrawLogsLegend);
         // A run with an injected bug must be marked as such. The ring view does that itself.
-        if (std::ranges::count(options_.views, views::ViewById("ring")) == 0) {
-            below([](const views::View& view, const Rect& area) {
-                views::DrawBugBanner(view, *view.paper, area);
-            });
-        }
+        if (std::ranges::count(options_.views, views::ViewById("ring")) == 0)
+            below(&DrawBannerAlone);
         return Finish(*sketch);
+    }
+
+    [[nodiscard]] Result<FigureSteps> DrawSteps() {
+        separate_ = true;
+        views::FigurePanel panel{.without = options_.without};
+        if (HasLogs()) {
+            for (const Shot& shot : shots_)
+                Print(shot, panel, &views::DrawLogs, {width_, kTallest});
+            logs_ = panel.logs;
+        }
+        FigureSteps all;
+        for (const Shot& shot : shots_) {
+            auto panels = PanelsOf(shot, width_);
+            if (!panels.ok()) return Error{panels.error()};
+            FigureSteps::Step& step = all.steps.emplace_back();
+            for (Drawing& drawing : panels.value()) step.views.push_back(std::move(drawing));
+            // The ring names the bugs itself, except in a lesson.
+            const bool named = std::ranges::count(options_.views, views::ViewById("ring")) > 0 &&
+                               !shot.session->lesson().InLesson();
+            step.banner = named ? std::make_unique<render::DisplayList>(metrics_)
+                                : Print(shot, panel, &DrawBannerAlone, {width_, 28});
+            step.description = AltTextOfShots({shot}, HasLogs(), left_out_, ui_.language);
+        }
+        panel.logs = logs_;
+        all.legend = Print(shots_.back(), panel, &views::DrawLogsLegend, {kTallest, 28});
+        all.warnings = warnings_;
+        return all;
     }
 
   private:
@@ -232,6 +256,9 @@ class FigureLayout {
     static constexpr float kBetween = 14;
     static constexpr float kTallest = 8000;  // Maximum panel height, about two metres.
 
+    static void DrawBannerAlone(const views::View& view, const Rect& area) {
+        views::DrawBugBanner(view, *view.paper, area);
+    }
     [[nodiscard]] bool HasLogs() const {
         return std::ranges::count(options_.views, views::ViewById("logs")) > 0;
     }
@@ -311,7 +338,11 @@ class FigureLayout {
         }
         ui_.stage_view = view;
         for (float tall = HeightOf(view, shot, wide); tall <= kTallest; tall *= 1.2F) {
-            panel = {from, to, range_.from.has_value(), options_.without, &shot == &shots_.front(),
+            panel = {from,
+                     to,
+                     range_.from.has_value(),
+                     options_.without,
+                     separate_ || &shot == &shots_.front(),
                      logs_};
             Drawing paper = Print(shot, panel, views::RowOf(view).draw, {wide, tall});
             if (!panel.fit_error.empty()) return Error{panel.fit_error};
@@ -410,6 +441,7 @@ class FigureLayout {
     AnnotationLines left_out_{};
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t unlabelled_ = 0;
+    bool separate_ = false;  // Each shot is a figure of its own.
 };
 
 Result<Figure> DrawShots(const std::vector<Shot>& shots, views::UiState& ui,
@@ -450,6 +482,25 @@ Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
     const auto shots = ShotsOf(session, options, sessions);
     if (!shots.ok()) return Error{shots.error()};
     return DrawShots(shots.value(), ui, options);
+}
+
+Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, views::UiState& ui,
+                                    const FigureOptions& options) {
+    std::vector<Shot> shots;
+    raft::sim::Micros last = 1;
+    for (const FigureStep& step : steps) {
+        Shot& shot = shots.emplace_back(Shot{step.session});
+        for (std::size_t i = step.first_line; i < step.end_line; ++i) {
+            const raft::sim::Script::Line& line = step.session->script().script.lines[i];
+            if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);
+        }
+        last = std::max(last, step.session->history().now());
+    }
+    // All steps share one time axis, except in the sequence diagram, which follows the step.
+    session::ResolvedTimeRange range;
+    if (std::ranges::count(options.views, views::ViewById("diagram")) == 0) range.to = last;
+    ui.reduced_motion = true;
+    return FigureLayout(shots, ui, options, range).DrawSteps();
 }
 
 // Draws the cluster on the lesson page that introduces the rule.

@@ -63,6 +63,33 @@ struct Figure {
                                                  const views::UiState& window,
                                                  const views::FigureRequest& request);
 
+// One step of a sequence of figures, such as slides.
+struct FigureStep {
+    session::Session* session = nullptr;  // Positioned at the step.
+    // The annotations among the script lines with these indexes are drawn.
+    std::size_t first_line = 0;
+    std::size_t end_line = 0;
+};
+
+// The parts of a sequence of figures. They are neither cropped nor arranged, and all logs have the
+// same columns, so a server or a log entry has the same coordinates at every step.
+struct FigureSteps {
+    using Drawing = std::shared_ptr<render::DisplayList>;
+    struct Step {
+        std::vector<Drawing> views{};  // One for each of `FigureOptions::views`.
+        Drawing banner{};              // Names the injected bugs, unless one of the views does.
+        std::string description{};     // Alt text.
+    };
+    std::vector<Step> steps{};
+    Drawing legend{};  // Of the logs.
+    std::vector<raft::LocalizedText> warnings{};
+};
+
+// Draws each view at each step, at most `options.width` wide. Ignores the times in `options`.
+// Returns an error if part of the cluster would not fit. REQUIRES: `steps` is not empty.
+[[nodiscard]] Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps,
+                                                  views::UiState& ui, const FigureOptions& options);
+
 // Draws the charts of an experiment, `width` millimetres wide.
 [[nodiscard]] Figure DrawFigure(const raft::verify::ExperimentRunner& study,
                                 raft::Language language, double width, bool serif);

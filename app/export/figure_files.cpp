@@ -4,18 +4,20 @@
 
 #include <unistd.h>
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <filesystem>
+#include <iterator>
 #include <sstream>
 #include <utility>
 #include <vector>
 
 #include "app/export/cairo_canvas.h"
+#include "app/export/slide_files.h"
 #include "app/export/window_recorder.h"
 #include "app/os/files.h"
 #include "app/os/subprocess.h"
 #include "app/session/session_file.h"
+#include "raft/sim/script/lesson_commands.h"
 
 namespace app::exports {
 
@@ -46,16 +48,81 @@ std::string EncodePdf(std::span<const Figure> pages) {
     return RenderWithCairo(CairoTargetOf(first, CairoFormat::kPdf, first.drawing->area()), parts);
 }
 
+// ---- The export dialog ----
+
+// Draws the steps of the open script or, if it has no texts, the bookmarks of the current run.
+static Result<Deck> DrawDeckOf(session::Session& session, const views::UiState& window) {
+    const session::LoadedScript& open = session.script();
+    DeckPart part{open};
+    const auto is_page = [](const raft::sim::Script::Line& line) {
+        return line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::Task>();
+    };
+    if (std::ranges::none_of(open.script.lines, is_page)) {
+        auto run = session::LoadScriptText(
+            open.source, session::ReplayScriptText(session.history(), session.history().cursor(),
+                                                   "", session.document().runner()));
+        if (!run.ok()) return Error{run.error()};
+        part.script = std::move(run.value());
+        part.script.title = open.title;
+    }
+    part.script.homework = {};  // The student's answers would change the steps.
+    part.script.class_names = window.class_names;
+    return DrawDeck({part}, {.language = window.language});
+}
+
+static views::FigurePreview PreviewFigureOrSlides(session::Session& session,
+                                                  const views::UiState& window,
+                                                  const views::FigureRequest& request) {
+    if (!request.slides) return PreviewFigure(session, window, request);
+    const auto deck = DrawDeckOf(session, window);
+    if (!deck.ok()) return {.why_not = deck.error()};
+    return {DrawDeckOverview(deck.value()).drawing};
+}
+
+static Result<std::vector<OutputFile>> SlideFilesOf(session::Session& session,
+                                                    const views::UiState& window,
+                                                    const views::SaveFigure& request,
+                                                    const std::string& stem) {
+    const auto deck = DrawDeckOf(session, window);
+    if (!deck.ok()) return Error{deck.error()};
+    std::vector<OutputFile> files;
+    for (const std::string& ending : request.endings) {
+        if (ending == ".pdf") {
+            files.push_back({stem + ending, EncodePdf(DrawDeckPages(deck.value(), false))});
+        } else if (ending == ".pptx") {
+            if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
+            const auto bytes = EncodePptx(deck.value(), [] { return false; });
+            if (!bytes.ok()) return Error{bytes.error()};
+            files.push_back({stem + ending, bytes.value()});
+        } else {
+            std::ranges::move(MarkdownFiles(deck.value(), stem), std::back_inserter(files));
+        }
+    }
+    return files;
+}
+
+static Result<std::vector<OutputFile>> FigureFilesOf(session::Session& session,
+                                                     const views::UiState& window,
+                                                     const views::SaveFigure& request,
+                                                     const std::string& stem) {
+    const auto figure = DrawFigure(session, window, request.figure);
+    if (!figure.ok()) return Error{figure.error()};
+    std::vector<OutputFile> files;
+    for (const std::string& ending : request.endings) {
+        const FigureFormat format = ending == ".svg"   ? FigureFormat::kSvg
+                                    : ending == ".pdf" ? FigureFormat::kPdf
+                                    : ending == ".png" ? FigureFormat::kPng
+                                                       : FigureFormat::kCsv;
+        files.push_back({stem + ending, EncodeFigure(figure.value(), format)});
+    }
+    return files;
+}
+
 void SaveFigure(session::Session& session, views::UiState& window,
                 const views::SaveFigure& request) {
-    constexpr std::array<std::pair<std::string_view, FigureFormat>, 4> kFormats{
-        {{".svg", FigureFormat::kSvg},
-         {".pdf", FigureFormat::kPdf},
-         {".png", FigureFormat::kPng},
-         {".csv", FigureFormat::kCsv}}};
     window.figure_file.clear();
     std::string stem = session::FullPath(request.path, "");
-    for (const auto& [ending, format] : kFormats) {
+    for (const std::string_view ending : {".svg", ".pdf", ".png", ".csv", ".pptx"}) {
         if (stem.ends_with(ending)) stem.resize(stem.size() - ending.size());
     }
     std::error_code problem;
@@ -64,22 +131,17 @@ void SaveFigure(session::Session& session, views::UiState& window,
         [&](const std::string& ending) { return std::filesystem::exists(stem + ending, problem); });
     if (there != request.endings.end() && !session.document().MayWrite(stem + *there)) return;
 
-    const auto drawn = DrawFigure(session, window, request.figure);
-    if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
-    const Figure& figure = drawn.value();
-    std::string files;
-    for (const auto& [ending, format] : kFormats) {
-        const std::string own(ending);
-        if (std::find(request.endings.begin(), request.endings.end(), own) ==
-            request.endings.end()) {
-            continue;
-        }
-        const auto written = WriteFileAtomically(stem + own, EncodeFigure(figure, format));
-        if (!written.ok()) return session.Notify({written.error(), raft::sim::Tone::kBad});
-        if (files.empty()) window.figure_file = stem + own;
-        files += files.empty() ? stem + own : ", " + own;
+    const auto files =
+        (request.figure.slides ? SlideFilesOf : FigureFilesOf)(session, window, request, stem);
+    const auto written = files.ok() ? WriteFilesTogether(files.value()) : Error{files.error()};
+    if (!written.ok()) return session.Notify({written.error(), raft::sim::Tone::kBad});
+    std::string names;
+    for (const std::string& ending : request.endings) {
+        if (names.empty()) window.figure_file = stem + ending;
+        const std::string folder = std::filesystem::path(stem).filename().string();
+        names += names.empty() ? stem + ending : ", " + (ending.empty() ? folder + "/" : ending);
     }
-    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(files)}}),
+    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(names)}}),
                     raft::sim::Tone::kGood});
 }
 
@@ -106,7 +168,7 @@ static void ShowFolderOf(const std::string& file) {
 
 session::Platform DesktopPlatform() {
     const auto recorder = std::make_shared<WindowRecorder>();
-    return {.preview_figure = PreviewFigure,
+    return {.preview_figure = PreviewFigureOrSlides,
             .save_figure = SaveFigure,
             .writes_pdf = true,
             .show_folder_of = CanShowFolders() ? ShowFolderOf : nullptr,

@@ -20,8 +20,8 @@ enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 // font and the metadata. REQUIRES: `pages` is not empty.
 [[nodiscard]] std::string EncodePdf(std::span<const Figure> pages);
 
-// Saves the figure requested in the export dialog. Reports the result as the session's notice, and
-// stores the path in `UiState::figure_file`.
+// Saves the figure or slides requested in the export dialog. Reports the result as the session's
+// notice, and stores the path in `UiState::figure_file`.
 void SaveFigure(session::Session& session, views::UiState& window,
                 const views::SaveFigure& request);
 

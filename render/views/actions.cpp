@@ -234,8 +234,14 @@ std::vector<ActionSpec> HistoryActions() {
         hand_in,
         Named(Action::kCopyLink, Row(_("Copy link"), _("Copy a URL that opens this moment."), {},
                                      PostsIntent(CopyLink{}))),
+#ifdef __EMSCRIPTEN__
         PromptAction(_("Export a figure"), _("Save the main view as SVG, PDF or PNG."), {},
                      &UiState::figure_open, OpenFigureDialog, Action::kFigure),
+#else
+        PromptAction(_("Export a figure or slides"),
+                     _("Save the main view as a figure, or every step as a slide."), {},
+                     &UiState::figure_open, OpenFigureDialog, Action::kFigure),
+#endif
         Named(Action::kRecord,
               Row(_("Start or stop recording"), _("Record the main view as a GIF."), {}, record)),
     };

@@ -120,6 +120,7 @@ struct FigureRequest {
     std::string rule{};
     bool knowledge = false;
     std::shared_ptr<const raft::verify::ExperimentRunner> study{};  // Or an experiment's charts.
+    bool slides = false;  // Or a deck with one slide per step. Needs `AppState::writes_pdf`.
 
     bool operator==(const FigureRequest&) const = default;
 };
@@ -128,7 +129,9 @@ struct FigureRequest {
 struct SaveFigure {
     FigureRequest figure{};
     std::string path{};
-    std::vector<std::string> endings{};  // ".svg", ".pdf", ".png"; ".csv" for experiments.
+    // ".svg", ".pdf", ".png"; ".csv" for experiments. For slides: ".pdf", ".pptx", and "" for a
+    // folder of SVG and Markdown files.
+    std::vector<std::string> endings{};
 
     bool operator==(const SaveFigure&) const = default;
 };

@@ -18,8 +18,8 @@ while read -r flag expected; do
     done
     [ "$found" = " $expected" ] || fail "$flag is a flag of:$found"
 done <<'END'
---output   experiment explain explore export fuzz grade link list render run test
---out-dir  fuzz render test
+--output   experiment explain explore export fuzz grade link list render run slides test
+--out-dir  fuzz render slides test
 --json     experiment explain explore fuzz grade link list run test
 --jobs     experiment explore fuzz test
 --shard    experiment explore fuzz test
@@ -38,7 +38,7 @@ while read -r file arguments; do
     "$program" "${words[@]}" -o - >printed 2>/dev/null
     cmp -s printed "$file" || fail "$arguments -o - differs"
     [ ! -e ./- ] || fail "$arguments -o - created ./-"
-    [[ ${words[0]} = export || ${words[0]} = render ]] && continue
+    [[ ${words[0]} =~ ^(export|render|slides)$ ]] && continue
     "$program" "${words[@]}" --json >json
     [ -s json ] && python3 -m json.tool --json-lines json >/dev/null || fail "$arguments --json"
 done <<'END'
@@ -47,6 +47,7 @@ list.txt      list
 link.txt      link a.raft
 export.raft   export a.raft
 render.png    render a.raft --figure logs
+slides.pdf    slides a.raft
 runs.csv      experiment failover runs 2
 explore.raft  explore --break vote-for-all
 explain.raft  explain a.log

@@ -34,7 +34,7 @@ TEST_CASE("figures: the selection is previewed, then saved") {
         return FigurePreview();
     };
     screen.Frame();
-    screen.Run("Export a figure");
+    screen.Run("Export a figure or slides");
     const FigureRequest ring{.view = ViewById("ring"), .width = 88.9};
     REQUIRE_FALSE(shown.empty());
     CHECK(shown.back() == ring);
@@ -51,6 +51,12 @@ TEST_CASE("figures: the selection is previewed, then saved") {
     click(".svg");
     click(".pdf");
     CHECK(ClickItem(screen, dialog, {"###save"}).empty());
+    click("slides");
+    click(".pptx");
+    FigureRequest slides = logs;
+    slides.slides = true;
+    CHECK(shown.back() == slides);
+    CHECK(ClickItem(screen, dialog, {"###save"}) == Save(slides, {".pdf", ".pptx"}));
     CHECK(screen.ui.figure_open);
     screen.Press(ImGuiKey_Escape);
     CHECK_FALSE(screen.ui.figure_open);
@@ -60,7 +66,7 @@ TEST_CASE("figures: opening the dialog pauses playback") {
     HeadlessScreen screen;
     screen.app_state.playing = true;
     screen.Frame();
-    CHECK(screen.Run("Export a figure") == Intents{Pause{}});
+    CHECK(screen.Run("Export a figure or slides") == Intents{Pause{}});
 }
 
 TEST_CASE("figures: a display list replays identically, also at twice the size") {

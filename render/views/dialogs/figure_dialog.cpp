@@ -1,4 +1,4 @@
-// The figure export dialog: choice of view, width and formats, with a live preview.
+// The export dialog: a figure's view and width, or slides, and the formats, with a live preview.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -20,17 +20,26 @@ constexpr double kPageWidth = 180;
 constexpr std::array<std::pair<const char*, const char*>, 3> kFigureFiles{
     {{".svg", "SVG"}, {".pdf", "PDF"}, {".png", "PNG"}}};
 constexpr std::size_t kPdf = 1;
+constexpr decltype(kFigureFiles) kSlideFiles{
+    {{".pdf", "PDF"}, {".pptx", "PPTX"}, {"", "Markdown"}}};
 
 struct FigureDialog {
     std::array<char, 400> path{};
     FigureRequest request{.width = kColumnWidth};
     std::array<bool, kFigureFiles.size()> files{true, true, true};
+    std::array<bool, kSlideFiles.size()> slide_files{true, false, false};
     bool reports = false;  // The current notice is about this figure.
 
     // The cached preview, and the request and time that it was rendered for.
     std::optional<FigurePreview> preview{};
     FigureRequest drawn{};
     raft::sim::Micros drawn_at = 0;
+
+    // The formats on offer, and which of them are selected.
+    [[nodiscard]] const auto& formats() const {
+        return request.slides ? kSlideFiles : kFigureFiles;
+    }
+    [[nodiscard]] auto& selected() { return request.slides ? slide_files : files; }
 };
 
 // Lays out the option buttons on the right.
@@ -63,6 +72,11 @@ class FigureChoices {
         at_.x += wide + theme_.space.tight;
         return clicked;
     }
+    // Draws a paragraph below the last button.
+    void Explain(const MsgId& text) {
+        DrawWrappedText(view_, {area_.min.x, at_.y + tall_ + theme_.space.medium}, view_.Say(text),
+                        FontKind::kRegular, theme_.type.small, theme_.ink_soft, area_.width());
+    }
 
   private:
     const View& view_;
@@ -73,8 +87,7 @@ class FigureChoices {
     Vec2 at_;
 };
 
-void ChooseFigure(const View& view, FigureDialog& dialog, const Rect& area) {
-    FigureChoices choices(view, area);
+void ChooseViewAndWidth(const View& view, FigureDialog& dialog, FigureChoices& choices) {
     choices.Head(_("View"));
     for (const ViewSpec& row : kViewSpecs) {
         const auto kind = static_cast<ViewKind>(&row - kViewSpecs);
@@ -88,15 +101,31 @@ void ChooseFigure(const View& view, FigureDialog& dialog, const Rect& area) {
         const bool on = dialog.request.width == width;
         if (choices.Offer(name.english(), view.Say(name), on)) dialog.request.width = width;
     }
+}
+
+void ChooseFigure(const View& view, FigureDialog& dialog, const Rect& area) {
+    FigureChoices choices(view, area);
+    bool& slides = dialog.request.slides;
+    if (view.app_state.writes_pdf) {
+        choices.Head(_("Content"));
+        if (choices.Offer("figure", view.Say(_("Figure", "an export")), !slides)) slides = false;
+        if (choices.Offer("slides", view.Say(_("Slides")), slides)) slides = true;
+    }
+    if (!slides) ChooseViewAndWidth(view, dialog, choices);
     choices.Head(_("Formats"));
-    for (std::size_t i = 0; i < kFigureFiles.size(); ++i) {
-        bool& on = dialog.files.at(i);
+    for (std::size_t i = 0; i < dialog.formats().size(); ++i) {
+        bool& on = dialog.selected().at(i);
         if (i == kPdf && !view.app_state.writes_pdf) {
             on = false;
             continue;
         }
-        if (choices.Offer(kFigureFiles.at(i).first, kFigureFiles.at(i).second, on)) on = !on;
+        const auto& [ending, name] = dialog.formats().at(i);
+        if (choices.Offer(ending, name, on)) on = !on;
     }
+    if (!slides) return;
+    choices.Explain(
+        _("Each step or bookmark becomes a slide; the preview shows up to four. PPTX needs pandoc. "
+          "Markdown is a folder for Marp, reveal.js and Quarto."));
 }
 
 // Draws the figure as it will be exported, so a column figure is narrower than a page figure.
@@ -145,16 +174,15 @@ void DrawFigureFoot(const View& view, FigureDialog& dialog, const Rect& area) {
     const float right = area.max.x;
     const bool entered = FocusedTextField(
         view, {area.min, {right - button - theme.space.small, area.min.y + tall}}, dialog.path);
-    const bool any =
-        std::find(dialog.files.begin(), dialog.files.end(), true) != dialog.files.end();
+    const bool any = std::ranges::count(dialog.selected(), true) > 0;
     const bool saved = TextButton(view, "###save", view.Say(_("Save")),
                                   {{right - button, area.min.y}, {right, area.min.y + tall}},
                                   {.primary = true, .enabled = any});
     const std::string path = dialog.path.data();
     if ((entered || saved) && any && path.find_first_not_of(' ') != std::string::npos) {
         SaveFigure request{.figure = dialog.request, .path = path};
-        for (std::size_t i = 0; i < kFigureFiles.size(); ++i) {
-            if (dialog.files.at(i)) request.endings.emplace_back(kFigureFiles.at(i).first);
+        for (std::size_t i = 0; i < dialog.formats().size(); ++i) {
+            if (dialog.selected().at(i)) request.endings.emplace_back(dialog.formats().at(i).first);
         }
         view.PostIntent(std::move(request));
         dialog.reports = true;
@@ -205,7 +233,8 @@ void DrawFigureDialog(const View& view, Vec2 screen) {
     const Vec2 size{std::min(940 * theme.scale, screen.x - 2 * theme.space.large),
                     std::min(600 * theme.scale, screen.y - 2 * theme.space.large)};
     bool open = BeginDialog(view, "###figure-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
-    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Export a figure")));
+    const Vec2 corner = DrawDialogTitle(
+        view, view.Say(dialog.request.slides ? _("Export slides") : _("Export a figure")));
     if (DialogCloseButton(view) || EscapePressed()) open = false;
     const Vec2 end =
         FromImgui(ImGui::GetWindowPos()) + size - Vec2{theme.space.large, theme.space.large};

@@ -1,0 +1,191 @@
+// `raftarium slides`: exports the steps of one or more scripts as a deck of slides.
+
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/cli/common_flags.h"
+#include "app/cli/subcommands.h"
+#include "app/export/figure_files.h"
+#include "app/export/slide_files.h"
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/session_file.h"
+
+namespace app::cli {
+
+namespace views = render::views;
+
+namespace {
+
+constexpr Usage kSlidesUsage{
+    .help =
+        _(R"(Exports scenarios, lessons or scripts as one deck of 16:9 slides. Each step becomes a
+slide with a figure, a short caption and speaker notes. It needs no display.
+
+Usage:
+  raftarium slides FILE[:STEPS][:VIEWS]... -o OUT.pdf [OPTIONS]
+  raftarium slides FILE[:STEPS][:VIEWS]... -o OUT.pptx [OPTIONS]
+  raftarium slides FILE[:STEPS][:VIEWS]... --out-dir DIR [OPTIONS]
+
+FILE is a script, a link, the name of a scenario, or - for standard input. Its steps are its texts,
+questions and tasks, or else its bookmarks. STEPS selects some of them, such as 2..5 or 1,4..6.
+VIEWS is like --figure, for this FILE only.
+
+A PowerPoint file needs pandoc. --out-dir writes SVG files, and Markdown for Marp, reveal.js and
+Quarto. After an error or Ctrl+C, no file has been written or replaced.
+
+{options}
+
+Exit status: 0 success, 2 a script failed, or a usage or I/O error.
+
+Examples:
+  $ raftarium slides figure-8 -o figure-8.pdf
+  $ raftarium slides split-vote replication:2..4 figure-8:logs --title Raft --out-dir lecture
+)"),
+    .operands_max = Usage::kUnlimited,
+    .missing = _("slides needs a script: raftarium slides FILE -o OUT.pdf")};
+
+struct SlidesOptions {
+    std::string out{};
+    std::string out_dir{};
+    bool notes = false;
+    std::vector<views::ViewKind> views{};
+    exports::DeckOptions deck{};
+
+    [[nodiscard]] bool pptx() const { return out.ends_with(".pptx"); }
+};
+
+EarlyExit ParseSlidesOptions(CommandLine& args, SlidesOptions& options) {
+    AddOutputFlag(args, options.out, _("File to write: .pdf or .pptx; -o - writes PDF"));
+    args.Add("--out-dir", "DIR", options.out_dir, _("Directory for SVG and Markdown files"));
+    args.Add("--title", "TEXT", options.deck.title, _("Begin with a slide that has this title"));
+    args.Add("--notes", options.notes,
+             _("In a PDF, put the speaker notes beside each slide, for pdfpc or Pympress"));
+    AddViewFlags(args, options.views, options.deck.without);
+    if (auto early = args.Parse(kSlidesUsage)) return early;
+    if (auto error = args.Conflict("--output", "--out-dir")) return *error;
+    options.deck.language = args.given_language().value_or(Language::kEnglish);
+    const bool pdf = options.out.ends_with(".pdf") || options.out == kStandardOutput;
+    if (!pdf && !options.pptx() && options.out_dir.empty())
+        return Error{_("choose the output: -o OUT.pdf, -o OUT.pptx or --out-dir DIR")};
+    if (options.notes && !pdf)
+        return Error{_("--notes applies only to a PDF; the other formats always have notes")};
+    return std::nullopt;
+}
+
+// Loads FILE[:STEPS][:VIEWS]. Paths, links and ids can contain colons too, so a suffix is removed
+// only if the name cannot be loaded with it.
+Result<exports::DeckPart> LoadDeckPart(std::string word) {
+    exports::DeckPart part;
+    for (;;) {
+        const std::size_t colon = word.rfind(':');
+        const std::string suffix = colon == std::string::npos ? "" : word.substr(colon + 1);
+        const auto steps = ParseCommaList<session::NumberRange, session::ParseNumberRange>(suffix);
+        const auto views = ParseCommaList<views::ViewKind, views::FindViewById>(suffix);
+        auto script = session::LoadScript(InputPath(word));
+        if (script.ok()) {
+            part.script = std::move(script.value());
+            return part;
+        }
+        if (!suffix.empty() && steps && part.steps.empty()) {
+            part.steps = *steps;
+        } else if (!suffix.empty() && views && part.views.empty()) {
+            part.views = *views;
+        } else if (colon != std::string::npos && session::LoadScript(word.substr(0, colon)).ok()) {
+            return Error{raft::FormatText(
+                _("{word}: expected steps such as 2..5 or views such as ring,logs after the colon"),
+                {{"word", word}})};
+        } else {
+            return Error{script.error()};
+        }
+        word.resize(colon);
+    }
+}
+
+// Fails before the slides are drawn if they could not be saved.
+Result<Done> CheckSlidesOutput(const SlidesOptions& options,
+                               const std::vector<std::string>& inputs) {
+    const auto writable = CheckOutput(options.out, inputs, options.pptx() ? "new.pptx" : "new.pdf");
+    return writable.ok() && options.pptx() ? exports::CheckPandoc() : writable;
+}
+
+// Returns the exit status. Until this point there is no file, so Ctrl+C can simply end the program.
+Result<int> WriteDeck(const exports::Deck& deck, const SlidesOptions& options,
+                      const std::vector<std::string>& inputs, const std::function<void()>& tick) {
+    const TerminationSignals signals;
+    Result<Done> written = Done{};
+    if (options.out.empty()) {
+        const auto files = exports::MarkdownFiles(deck, options.out_dir);
+        for (const exports::OutputFile& file : files) {
+            const std::string example =
+                "new" + std::filesystem::path(file.path).extension().string();
+            const auto safe = session::CheckSafeToOverwrite(file.path, inputs, example, file.bytes);
+            if (!safe.ok()) return Error{safe.error()};
+        }
+        if (signals.received()) return kExitInterrupted;
+        written = exports::WriteFilesTogether(files);
+    } else {
+        const auto cancelled = [&] {
+            tick();
+            return signals.received();
+        };
+        const Result<std::string> bytes =
+            options.pptx() ? exports::EncodePptx(deck, cancelled)
+                           : exports::EncodePdf(exports::DrawDeckPages(deck, options.notes));
+        if (signals.received()) return kExitInterrupted;
+        if (!bytes.ok()) return Error{bytes.error()};
+        written = WriteFileAtomically(options.out, bytes.value());
+    }
+    if (!written.ok()) return Error{written.error()};
+    return 0;
+}
+
+}  // namespace
+
+Result<int> SlidesMain(CommandLine& args) {
+    SlidesOptions options;
+    if (auto early = ParseSlidesOptions(args, options)) return *early;
+    std::vector<exports::DeckPart> parts;
+    std::vector<std::string> inputs;
+    for (const std::string& word : args.operands()) {
+        auto part = LoadDeckPart(word);
+        if (!part.ok()) return Error{part.error()};
+        if (part.value().views.empty()) part.value().views = options.views;
+        inputs.push_back(part.value().script.source);
+        parts.push_back(std::move(part.value()));
+    }
+    if (const auto usable = CheckSlidesOutput(options, inputs); !usable.ok())
+        return Error{usable.error()};
+
+    ProgressLine progress;
+    const auto show = [&](const raft::LocalizedText& text) {
+        progress.Update([&] { return text.In(args.language()); });
+    };
+    options.deck.progress = [&](std::size_t slide, std::size_t slides) {
+        show(
+            raft::FormatText(_("Drawing slide {n} of {total}"), {{"n", slide}, {"total", slides}}));
+    };
+    const auto deck = exports::DrawDeck(parts, options.deck);
+    if (!deck.ok()) return Error{deck.error()};
+    const raft::FormatArg path("path", options.out.empty() ? options.out_dir : options.out);
+    auto status = WriteDeck(deck.value(), options, inputs,
+                            [&] { show(raft::FormatText(_("Writing {path}…"), {path})); });
+    progress.Clear();
+    if (!status.ok() || status.value() != 0) return status;
+    for (const raft::LocalizedText& warning : deck.value().warnings)
+        ReportError(warning, args.language());
+    const std::size_t slides = deck.value().slides.size() + (options.deck.title.empty() ? 0 : 1);
+    if (options.out != kStandardOutput) {
+        Print(raft::FormatText(slides == 1 ? _("{path}: 1 slide") : _("{path}: {n} slides"),
+                               {path, {"n", slides}})
+                  .In(args.language()) +
+              "\n");
+    }
+    return 0;
+}
+
+}  // namespace app::cli

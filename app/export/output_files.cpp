@@ -1,0 +1,163 @@
+// Writes each file under a temporary name next to its target, and renames them only when all exist.
+
+#include "app/export/output_files.h"
+
+#include <filesystem>
+#include <fstream>
+#include <random>
+#include <system_error>
+
+#include "app/os/files.h"
+
+namespace app::exports {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string RandomFileName() {
+    std::random_device random;
+    return "raftarium-" + std::to_string(random()) + "-" + std::to_string(random());
+}
+
+Error CannotWriteOutput(const std::string& path, const std::error_code& why) {
+    return Error{raft::FormatText(_("cannot write {path}: {why}"),
+                                  {{"path", path}, {"why", why.message()}})};
+}
+
+// Replaces several files. The destructor undoes everything unless `Commit` has succeeded.
+class FileTransaction {
+  public:
+    FileTransaction() = default;
+    FileTransaction(const FileTransaction&) = delete;
+    FileTransaction& operator=(const FileTransaction&) = delete;
+    ~FileTransaction() {
+        std::error_code ignored;
+        for (auto file = files_.rbegin(); file != files_.rend(); ++file) {
+            fs::remove(file->placed ? file->target : file->fresh, ignored);
+            if (file->moved_aside) fs::rename(file->old, file->target, ignored);
+        }
+        for (auto folder = folders_.rbegin(); folder != folders_.rend(); ++folder)
+            fs::remove(*folder, ignored);
+    }
+
+    Result<Done> Stage(const OutputFile& file) {
+        std::error_code problem;
+        // Follow symbolic links, as `WriteFileAtomically` does.
+        const fs::path target = fs::weakly_canonical(fs::absolute(file.path, problem), problem);
+        if (!problem) problem = CreateFolder(target.parent_path());
+        if (problem) return CannotWriteOutput(file.path, problem);
+        const fs::file_status old = fs::status(target, problem);
+        if (fs::exists(old) && !fs::is_regular_file(old)) {
+            const auto why =
+                fs::is_directory(old) ? std::errc::is_a_directory : std::errc::file_exists;
+            return CannotWriteOutput(file.path, std::make_error_code(why));
+        }
+        if (auto writable = CheckWritable(file.path); !writable.ok()) return writable;
+        const auto sibling = [&] { return target.parent_path() / ("." + RandomFileName()); };
+        const Staged& staged = files_.emplace_back(Staged{target, sibling(), sibling()});
+        auto written = WriteFileAtomically(staged.fresh.string(), file.bytes);
+        if (fs::exists(old)) fs::permissions(staged.fresh, old.permissions(), problem);
+        return written;
+    }
+
+    Result<Done> Commit() {
+        std::error_code problem;
+        for (Staged& file : files_) {
+            if (fs::exists(file.target, problem)) {
+                fs::rename(file.target, file.old, problem);
+                file.moved_aside = !problem;
+            }
+            if (!problem) fs::rename(file.fresh, file.target, problem);
+            if (problem) return CannotWriteOutput(file.target.string(), problem);
+            file.placed = true;
+        }
+        for (const Staged& file : files_) fs::remove(file.old, problem);
+        files_.clear();
+        folders_.clear();
+        return Done{};
+    }
+
+  private:
+    struct Staged {
+        fs::path target{};
+        fs::path fresh{};  // Holds the new contents until they are `placed`.
+        fs::path old{};    // Holds the previous file once that is `moved_aside`.
+        bool moved_aside = false;
+        bool placed = false;
+    };
+
+    // REQUIRES: `folder` is absolute.
+    std::error_code CreateFolder(const fs::path& folder) {
+        std::error_code problem;
+        if (fs::exists(folder, problem) || !folder.has_relative_path()) return problem;
+        problem = CreateFolder(folder.parent_path());
+        if (!problem && fs::create_directory(folder, problem)) folders_.push_back(folder);
+        return problem;
+    }
+
+    std::vector<Staged> files_{};
+    std::vector<fs::path> folders_{};  // Those created, outermost first.
+};
+
+}  // namespace
+
+Result<Done> WriteFilesTogether(std::span<const OutputFile> files) {
+    FileTransaction transaction;
+    for (const OutputFile& file : files) {
+        if (auto staged = transaction.Stage(file); !staged.ok()) return staged;
+    }
+    return transaction.Commit();
+}
+
+TemporaryFolder::TemporaryFolder() {
+    std::error_code problem;
+    const fs::path folder = fs::temp_directory_path(problem) / RandomFileName();
+    if (!problem && !fs::create_directory(folder, problem) && !problem)
+        problem = std::make_error_code(std::errc::file_exists);
+    if (problem) {
+        why_not_ = problem.message();
+        return;
+    }
+    path_ = folder.string();
+    fs::permissions(folder, fs::perms::owner_all, problem);
+}
+
+TemporaryFolder::~TemporaryFolder() {
+    std::error_code ignored;
+    if (!path_.empty()) fs::remove_all(path_, ignored);
+}
+
+Result<Done> TemporaryFolder::Check() const {
+    if (!path_.empty()) return Done{};
+    return Error{raft::FormatText(
+        _("cannot create a temporary folder: {why}; set TMPDIR to a writable folder"),
+        {{"why", why_not_}})};
+}
+
+std::string TemporaryFolder::PathOf(const std::string& name) const {
+    return (fs::path(path_) / name).string();
+}
+
+Result<std::string> TemporaryFolder::Read(const std::string& name) const {
+    std::error_code problem;
+    const auto size = fs::file_size(PathOf(name), problem);
+    std::string bytes(problem ? 0 : size, '\0');
+    std::ifstream file(PathOf(name), std::ios::binary);
+    if (!problem && file.read(bytes.data(), static_cast<std::streamsize>(size))) return bytes;
+    if (!problem) problem = std::make_error_code(std::errc::io_error);
+    return Error{raft::FormatText(_("cannot read {path}: {why}"),
+                                  {{"path", PathOf(name)}, {"why", problem.message()}})};
+}
+
+std::vector<std::string> TemporaryFolder::Names() const {
+    std::vector<std::string> names;
+    std::error_code problem;
+    for (fs::directory_iterator entry(path_, problem), end; !problem && entry != end;
+         entry.increment(problem)) {
+        names.push_back(entry->path().filename().string());
+    }
+    return names;
+}
+
+}  // namespace app::exports

@@ -1,0 +1,44 @@
+// Exports that consist of several files, or that need another program's working files.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "app/os/result.h"
+
+namespace app::exports {
+
+struct OutputFile {
+    std::string path{};
+    std::string bytes{};
+};
+
+// Writes all files or none, and creates their folders. After an error, every existing file is
+// unchanged and no new file or folder remains. If a path occurs twice, the later file wins. The
+// caller should hold a `TerminationSignals`, so that an interrupt does not stop it halfway.
+[[nodiscard]] Result<Done> WriteFilesTogether(std::span<const OutputFile> files);
+
+// A new folder in the system's temporary directory. The destructor removes it with its contents.
+class TemporaryFolder {
+  public:
+    TemporaryFolder();
+    ~TemporaryFolder();
+    TemporaryFolder(const TemporaryFolder&) = delete;
+    TemporaryFolder& operator=(const TemporaryFolder&) = delete;
+
+    // Returns an error if the folder could not be created. Call it before any other method.
+    [[nodiscard]] Result<Done> Check() const;
+    [[nodiscard]] const std::string& path() const { return path_; }
+    [[nodiscard]] std::string PathOf(const std::string& name) const;
+    // Returns the contents of the file `name` in the folder, however large.
+    [[nodiscard]] Result<std::string> Read(const std::string& name) const;
+    // Returns the names of the folder's entries.
+    [[nodiscard]] std::vector<std::string> Names() const;
+
+  private:
+    std::string path_{};
+    std::string why_not_{};  // Empty if the folder was created.
+};
+
+}  // namespace app::exports

@@ -1,0 +1,290 @@
+// The Markdown dialects of Marp, reveal.js and Quarto, and PowerPoint files through pandoc. Each
+// format gets a style that puts the title, the figure and the caption where the PDF has them.
+
+#include "app/export/slide_files.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <string_view>
+#include <utility>
+
+#include "app/export/figure_files.h"
+#include "app/os/subprocess.h"
+
+namespace app::exports {
+
+namespace {
+
+// ---- Markdown ----
+
+// Returns `text` on one line, with a backslash before each character in `special`.
+std::string WithBackslashes(std::string_view text, std::string_view special) {
+    std::string escaped;
+    for (const char c : text) {
+        if (special.find(c) != std::string_view::npos) escaped += '\\';
+        escaped += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+    }
+    return escaped;
+}
+
+// Escapes `text` so that every dialect shows it literally. Further characters are special in the
+// first word, where they could start a list ("(a)", "1."), a block (":::") or notes ("Note:").
+std::string MarkdownText(std::string_view text) {
+    constexpr std::string_view kInline = "\\`*_{}[]<>#|~$^@&";
+    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+    const std::size_t word = std::min(text.find(' '), text.size());
+    return WithBackslashes(text.substr(0, word), std::string(kInline) + "().:+-=%") +
+           WithBackslashes(text.substr(word), kInline);
+}
+
+// A string in double quotes, for YAML and for pandoc's attributes.
+std::string QuotedText(std::string_view text) {
+    return '"' + WithBackslashes(text, "\\\"") + '"';
+}
+
+std::string MarkdownParagraphs(const std::vector<std::string>& paragraphs) {
+    std::string text;
+    for (const std::string& paragraph : paragraphs) text += MarkdownText(paragraph) + "\n\n";
+    return text;
+}
+
+// Returns "slide-07.svg" for `deck.slides[index]`, with the slide's number in the whole deck.
+std::string SlideImageName(const Deck& deck, std::size_t index, const char* extension) {
+    const std::size_t first = deck.title.empty() ? 1 : 2;
+    std::string number = std::to_string(first + index);
+    const std::size_t digits = first + deck.slides.size() > 100 ? 3 : 2;
+    return "slide-" + std::string(digits - number.size(), '0') + number + extension;
+}
+
+std::string LanguageTagOf(const Deck& deck) {
+    const std::string code(raft::CodeOf(deck.language));
+    return code == "zh" ? "zh-CN" : code;
+}
+
+// The CSS rules for slides that match `selector`, which are 1280 by 720 pixels.
+std::string SlideCss(const std::string& selector) {
+    const auto pixels = [](float length) {
+        return std::to_string(static_cast<int>(length)) + "px";
+    };
+    const std::string left = pixels(kSlideFigureBox.min.x);
+    return selector + " { display: block; box-sizing: border-box; height: 720px; padding: " +
+           pixels(kSlideTitleBox.min.y) + " " + left + " 0; text-align: left; }\n" + selector +
+           " h2 { margin: 0; font-size: 35px; line-height: " +
+           pixels(kSlideFigureBox.min.y - kSlideTitleBox.min.y) +
+           "; text-transform: none; white-space: nowrap; }\n" + selector +
+           " p { margin: 0; font-size: 26px; line-height: 32px; }\n" + selector +
+           " p img { display: block; margin: 0 0 " +
+           pixels(kSlideCaptionBox.min.y - kSlideFigureBox.max.y) +
+           "; width: " + pixels(kSlideFigureBox.width()) +
+           "; height: " + pixels(kSlideFigureBox.height()) + "; max-width: none; }\n";
+}
+
+// The visible part of a slide in CommonMark.
+std::string CommonMarkSlide(const Deck& deck, std::size_t index) {
+    const Slide& slide = deck.slides[index];
+    return "## " + MarkdownText(slide.title) + "\n\n![" + MarkdownText(slide.figure.description) +
+           "](" + SlideImageName(deck, index, ".svg") + ")\n\n" + MarkdownParagraphs(slide.caption);
+}
+
+std::string MarpMarkdown(const Deck& deck) {
+    std::string text = "---\nmarp: true\nlang: " + LanguageTagOf(deck) + "\ntitle: " +
+                       QuotedText(deck.title.empty() ? deck.slides.front().title : deck.title) +
+                       "\npaginate: true\n---\n\n<style>\n" + SlideCss("section.raftarium") +
+                       "section::after { top: 36px; right: 48px; bottom: auto; font-size: 18px; }\n"
+                       "</style>\n\n";
+    if (!deck.title.empty())
+        text += "<!-- _paginate: false -->\n\n# " + MarkdownText(deck.title) + "\n\n---\n\n";
+    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
+        text += std::string(i > 0 ? "\n---\n\n" : "") + "<!-- _class: raftarium -->\n\n" +
+                CommonMarkSlide(deck, i) + "<!--";
+        // Notes are plain text in an HTML comment, which "-->" would end.
+        for (const std::string& paragraph : deck.slides[i].notes) {
+            std::string note = WithBackslashes(paragraph, "");
+            for (auto at = note.find("-->"); at != std::string::npos; at = note.find("-->", at))
+                note.replace(at, 3, "→");
+            text += "\n" + note + "\n";
+        }
+        text += "-->\n";
+    }
+    return text;
+}
+
+std::string RevealMarkdown(const Deck& deck) {
+    std::string text = deck.title.empty() ? "" : "# " + MarkdownText(deck.title) + "\n\n";
+    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
+        text += std::string(text.empty() ? "" : "---\n\n") +
+                "<!-- .slide: class=\"raftarium\" -->\n\n" + CommonMarkSlide(deck, i) + "Note:\n" +
+                MarkdownParagraphs(deck.slides[i].notes);
+    }
+    return text;
+}
+
+std::string RevealPage(const Deck& deck) {
+    return "<!doctype html>\n<html lang=\"" + LanguageTagOf(deck) + R"(">
+<!-- Shows reveal.md. Run `npm install reveal.js@6` in this folder, and open it through a web server. -->
+<meta charset="utf-8">
+<title>Raft</title>
+<link rel="stylesheet" href="node_modules/reveal.js/dist/reveal.css">
+<link rel="stylesheet" href="node_modules/reveal.js/dist/theme/white.css">
+<style>
+.reveal h1 { font-size: 63px; text-transform: none; }
+)" + SlideCss(".reveal .slides section.raftarium") +
+           R"(</style>
+<div class="reveal"><div class="slides"><section data-markdown="reveal.md"></section></div></div>
+<script src="node_modules/reveal.js/dist/reveal.js"></script>
+<script src="node_modules/reveal.js/dist/plugin/markdown.js"></script>
+<script src="node_modules/reveal.js/dist/plugin/notes.js"></script>
+<script>
+Reveal.initialize({width: 1280, height: 720, margin: 0, transition: "none", hash: true,
+                   controls: false, slideNumber: true, plugins: [RevealMarkdown, RevealNotes]});
+</script>
+</html>
+)";
+}
+
+// The start of a YAML header for pandoc or Quarto, whose values are Markdown.
+std::string PandocHeader(const Deck& deck) {
+    return "---\nlang: " + LanguageTagOf(deck) + "\n" +
+           (deck.title.empty() ? "" : "title: " + QuotedText(MarkdownText(deck.title)) + "\n");
+}
+
+std::string PandocNotes(const Slide& slide) {
+    return "::: notes\n" + MarkdownParagraphs(slide.notes) + ":::\n\n";
+}
+
+std::string QuartoMarkdown(const Deck& deck) {
+    std::string text = PandocHeader(deck) + R"(format:
+  revealjs:
+    width: 1280
+    height: 720
+    margin: 0
+    auto-stretch: false
+    slide-number: true
+    include-in-header:
+      text: |
+        <style>
+        )";
+    for (const char c : SlideCss(".reveal .slides section.raftarium"))
+        text += c == '\n' ? std::string("\n        ") : std::string(1, c);
+    text += "</style>\n---\n\n";
+    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
+        const Slide& slide = deck.slides[i];
+        text += "## " + MarkdownText(slide.title) + " {.raftarium}\n\n![](" +
+                SlideImageName(deck, i, ".svg") +
+                "){fig-alt=" + QuotedText(slide.figure.description) + "}\n\n" +
+                MarkdownParagraphs(slide.caption) + PandocNotes(slide);
+    }
+    return text;
+}
+
+// ---- PowerPoint ----
+
+// One placeholder of a slide layout (ECMA-376, §19.3.1.36). `size` is in hundredths of a point.
+std::string PptxPlaceholder(int id, const std::string& kind, const render::Rect& box, int size,
+                            bool title) {
+    // Pandoc's slides are 9,144,000 English Metric Units wide.
+    const auto units = [](float pixels) {
+        return '"' + std::to_string(static_cast<int>(pixels * (9'144'000 / kSlideSize.x))) + '"';
+    };
+    return "<p:sp><p:nvSpPr><p:cNvPr id=\"" + std::to_string(id) + "\" name=\"Placeholder " +
+           std::to_string(id) + "\"/><p:cNvSpPr/><p:nvPr><p:ph " + kind +
+           "/></p:nvPr></p:nvSpPr><p:spPr><a:xfrm><a:off x=" + units(box.min.x) +
+           " y=" + units(box.min.y) + "/><a:ext cx=" + units(box.width()) +
+           " cy=" + units(box.height()) +
+           R"(/></a:xfrm></p:spPr><p:txBody><a:bodyPr lIns="0" tIns="0" rIns="0" bIns="0" anchor=)" +
+           (title ? "\"ctr\"" : "\"t\"") +
+           R"(><a:noAutofit/></a:bodyPr><a:lstStyle><a:lvl1pPr marL="0" indent="0" algn="l">)"
+           R"(<a:spcBef><a:spcPts val="0"/></a:spcBef><a:buNone/><a:defRPr sz=")" +
+           std::to_string(size) + (title ? R"(" b="1)" : "") +
+           R"("/></a:lvl1pPr></a:lstStyle><a:p/></p:txBody></p:sp>)";
+}
+
+// The layout that pandoc uses for text followed by an image. In its own version, the image gets
+// only the right half of the slide.
+std::string PptxLayout() {
+    return R"(<?xml version="1.0" encoding="UTF-8" standalone="yes"?>)"
+           R"(<p:sldLayout xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main")"
+           R"( xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships")"
+           R"( xmlns:p="http://schemas.openxmlformats.org/presentationml/2006/main" preserve="1">)"
+           R"(<p:cSld name="Content with Caption"><p:spTree><p:nvGrpSpPr><p:cNvPr id="1" name=""/>)"
+           R"(<p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>)" +
+           PptxPlaceholder(2, R"(type="title")", kSlideTitleBox, 2000, true) +
+           PptxPlaceholder(3, R"(idx="1")", kSlideFigureBox, 1500, false) +
+           PptxPlaceholder(4, R"(type="body" sz="half" idx="2")", kSlideCaptionBox, 1500, false) +
+           "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr></p:sldLayout>";
+}
+
+// Returns pandoc's input files. It takes the parts of its default presentation from pptx/ in the
+// data directory if they exist there, so one layout can be replaced without editing a ZIP archive.
+std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& folder,
+                                    const std::function<bool()>& cancelled) {
+    std::vector<OutputFile> files{
+        {folder.PathOf("pptx/ppt/slideLayouts/slideLayout8.xml"), PptxLayout()}};
+    std::string text = PandocHeader(deck) + "---\n\n";
+    for (std::size_t i = 0; i < deck.slides.size() && !cancelled(); ++i) {
+        const Slide& slide = deck.slides[i];
+        const std::string image = SlideImageName(deck, i, ".png");
+        files.push_back({folder.PathOf(image), EncodeFigure(slide.figure, FigureFormat::kPng)});
+        // Without a paragraph, pandoc would choose another layout. Alt text would become visible.
+        text += "## " + MarkdownText(slide.title) + "\n\n" +
+                (slide.caption.empty() ? "&nbsp;\n\n" : MarkdownParagraphs(slide.caption)) +
+                "![](" + image + " " + QuotedText(slide.figure.description) + ")\n\n" +
+                PandocNotes(slide);
+    }
+    files.push_back({folder.PathOf("deck.md"), text});
+    return files;
+}
+
+}  // namespace
+
+Result<Done> CheckPandoc() {
+    Subprocess pandoc({.arguments = {"pandoc", "--version"}, .output = Subprocess::kPipe});
+    if (!pandoc.start_error()) {
+        while (pandoc.receiving() || !pandoc.exit()) pandoc.Poll();
+        std::pair version{0, 0};
+        // Older versions have 4:3 slides, and no layout for an image with text.
+        if (std::sscanf(pandoc.output().c_str(), "%*s %d.%d", &version.first, &version.second) ==
+                2 &&
+            version >= std::pair{2, 15})
+            return Done{};
+    }
+    return Error{
+        _("PowerPoint files need pandoc 2.15 or later; install it from pandoc.org, or export a "
+          "PDF")};
+}
+
+Result<std::string> EncodePptx(const Deck& deck, const std::function<bool()>& cancelled) {
+    const TemporaryFolder folder;
+    if (const auto made = folder.Check(); !made.ok()) return Error{made.error()};
+    const auto written = WriteFilesTogether(PandocInput(deck, folder, cancelled));
+    if (!written.ok()) return Error{written.error()};
+    Subprocess pandoc(
+        {.arguments = {"pandoc", "--from=markdown-smart", "--slide-level=2",
+                       "--data-dir=" + folder.path(), "--resource-path=" + folder.path(),
+                       "--output=" + folder.PathOf("deck.pptx"), folder.PathOf("deck.md")},
+         .errors = Subprocess::kPipe,
+         .own_group = true});
+    std::string why = pandoc.start_error().message();
+    if (!pandoc.start_error()) {
+        while ((pandoc.receiving() || !pandoc.exit()) && !cancelled()) pandoc.Poll();
+        const auto exit = pandoc.exit();
+        if ((exit ? *exit : pandoc.Kill()).ok()) return folder.Read("deck.pptx");
+        why = pandoc.errors().substr(0, pandoc.errors().find('\n'));
+    }
+    return Error{
+        raft::FormatText(_("pandoc could not write the PowerPoint file: {why}"), {{"why", why}})};
+}
+
+std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folder) {
+    std::vector<OutputFile> files{{"marp.md", MarpMarkdown(deck)},
+                                  {"quarto.qmd", QuartoMarkdown(deck)},
+                                  {"reveal.md", RevealMarkdown(deck)},
+                                  {"reveal.html", RevealPage(deck)}};
+    for (std::size_t i = 0; i < deck.slides.size(); ++i)
+        files.push_back({SlideImageName(deck, i, ".svg"), SvgOf(deck.slides[i].figure)});
+    for (OutputFile& file : files) file.path = (std::filesystem::path(folder) / file.path).string();
+    return files;
+}
+
+}  // namespace app::exports

@@ -1,0 +1,600 @@
+// Turns the steps of scripts into slides. All steps of one cluster are measured before any is
+// placed, so that nothing moves from one slide to the next.
+
+#include "app/export/slides.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "app/export/headless_imgui.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/history/moments.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/setup_commands.h"
+
+namespace app::exports {
+
+namespace {
+
+using raft::sim::ScreenPart;
+using render::Rect;
+using render::Vec2;
+
+constexpr std::size_t kSlidesMax = 500;
+constexpr float kSlideTitleSize = 42;  // Line heights, like all text sizes.
+constexpr float kSlideCaptionSize = 32;
+constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;  // Slides are 10 inches wide.
+
+// ---- Steps ----
+
+// The steps that a script has.
+struct StepList {
+    bool pages = false;
+    std::vector<std::size_t> bookmarks{};  // If there are no pages: their lines' indexes.
+    std::size_t count = 1;
+};
+
+// One step, with a session that has been run up to it.
+struct SlideStep {
+    std::unique_ptr<session::Session> session{};
+    std::size_t first_line = 0;  // Indexes of the script lines since the previous step.
+    std::size_t end_line = 0;
+    // The last event of the previous step, if that is in this step's past.
+    std::optional<raft::sim::EventId> previous_event{};
+    std::string text{};
+};
+
+Error ErrorIn(const session::LoadedScript& script, const raft::LocalizedText& sentence) {
+    return Error{raft::FormatText(_("{file}: {sentence}"),
+                                  {{"file", script.source}, {"sentence", sentence}})};
+}
+
+// Returns the number of the cluster that exists before line index `end`.
+std::ptrdiff_t ClusterNumberAt(const raft::sim::Script& script, std::size_t end) {
+    return std::ranges::count_if(std::span(script.lines).first(end), [](const auto& line) {
+        return line.command.template Is<raft::sim::MakeCluster>();
+    });
+}
+
+// Built-in scenarios end with an invitation to experiment, which makes no sense on a slide. Removes
+// it from the last text, and removes that text if nothing else remains.
+void RemoveInvitation(session::LoadedScript& script, raft::Language language) {
+    if (!script.lesson.empty() || !session::FindScenario(script.source)) return;
+    auto& lines = script.script.lines;
+    const auto last = std::ranges::adjacent_find(lines, [](const auto& one, const auto& next) {
+        return one.command.template Is<raft::sim::Say>() &&
+               next.command.template Is<raft::sim::PauseHere>();
+    });
+    if (last == lines.end()) return;
+    std::string text = last->command.As<raft::sim::Say>()->text.In(language);
+    text.resize(std::min(text.find(_("Try it:").In(language)), text.size()));
+    if (text.ends_with(' ')) text.pop_back();
+    last->command = raft::sim::Say{raft::LocalizedText(text)};
+    if (text.empty()) lines.erase(last);
+}
+
+// Runs the whole script, so that a failing one is rejected before anything is drawn.
+Result<StepList> ListSteps(const session::LoadedScript& script) {
+    StepList list;
+    session::Session session(script);
+    const std::size_t pages = session.GoToPage(SIZE_MAX);
+    list.pages = pages > 0;
+    if (!list.pages) session.document().FinishScript();
+    if (const auto& problem = session.document().problem())
+        return ErrorIn(script, problem->sentence);
+    for (std::size_t i = 0; i < script.script.lines.size() && !list.pages; ++i) {
+        if (session::BookmarkIn(script.script.lines[i]) != nullptr) list.bookmarks.push_back(i);
+    }
+    list.count = std::max({pages, list.bookmarks.size(), std::size_t{1}});
+    return list;
+}
+
+// Returns the numbers of the steps to draw, in order.
+Result<std::vector<std::size_t>> SelectSteps(const DeckPart& part, std::size_t count) {
+    std::vector<session::NumberRange> ranges = part.steps;
+    if (ranges.empty()) ranges.push_back({1, count});
+    std::vector<std::size_t> numbers;
+    for (const session::NumberRange& range : ranges) {
+        if (range.first == 0 || range.last > count) {
+            return ErrorIn(
+                part.script,
+                raft::FormatText(_("there is no step {step}; choose steps from 1 to {n}"),
+                                 {{"step", range.first == 0 ? 0 : range.last}, {"n", count}}));
+        }
+        for (std::size_t number = range.first; number <= range.last; ++number)
+            numbers.push_back(number);
+    }
+    return numbers;
+}
+
+// Runs a new session up to step `number`. It keeps at most 1 / `sessions` of the usual history.
+Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& list, std::size_t number,
+                           std::size_t sessions, raft::Language language) {
+    raft::sim::HistoryLimits limits;
+    limits.bytes /= sessions;
+    SlideStep step{.end_line = script.script.lines.size()};
+    if (!list.bookmarks.empty()) {
+        step.first_line = number > 1 ? list.bookmarks[number - 2] : 0;
+        step.end_line = list.bookmarks[number - 1];
+        step.text = *session::BookmarkIn(script.script.lines[step.end_line]);
+        script.script.lines.resize(step.end_line);
+    }
+    step.session = std::make_unique<session::Session>(std::move(script), limits);
+    session::Session& session = *step.session;
+    if (list.pages) {
+        if (number > 1) session.GoToPage(number - 1);
+        step.first_line = number > 1 ? session.lesson().narrator().line() : 0;
+        const raft::sim::BranchId branch = session.history().branch();
+        const raft::sim::EventId event = session.cluster().last_event();
+        session.GoToPage(number);
+        step.end_line = session.lesson().narrator().line();
+        step.text = session.narration().text.In(language);
+        const raft::sim::Script& lines = session.script().script;
+        if (number > 1 && branch == session.history().branch() &&
+            ClusterNumberAt(lines, step.first_line) == ClusterNumberAt(lines, step.end_line))
+            step.previous_event = event;
+    } else {
+        session.document().FinishScript();
+    }
+    if (!session.history().full()) return step;
+    return ErrorIn(session.script(),
+                   _("reaching these points in time takes too many events; choose fewer or earlier "
+                     "ones"));
+}
+
+// ---- Captions and notes ----
+
+// Measures and draws the text of slides.
+class SlideText {
+  public:
+    SlideText()
+        : imgui_(kSlideSize, false),
+          list_(ImGui::GetDrawListSharedData()),
+          metrics_(list_, imgui_.fonts()) {
+        imgui_.Frame([] {});
+    }
+
+    [[nodiscard]] const render::Theme& theme() const { return theme_; }
+
+    // Returns a white figure of `size` pixels, on which one can draw while this object exists.
+    [[nodiscard]] Figure Blank(Vec2 size) {
+        Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics_),
+                      .width = static_cast<double>(size.x) * kSlideMillimetresPerPixel};
+        figure.drawing->set_area({{}, size});
+        figure.drawing->FillRect({{}, size}, 0, {255, 255, 255});
+        return figure;
+    }
+
+    [[nodiscard]] std::vector<std::string_view> Wrap(std::string_view text,
+                                                     const render::TextStyle& style,
+                                                     float width) const {
+        return render::WrapLines(render::FontOf(imgui_.fonts(), style.font), style.size, text,
+                                 width);
+    }
+    // Returns `text`, cut off with an ellipsis if it needs more than `lines` lines.
+    [[nodiscard]] std::string Shorten(const std::string& text, const render::TextStyle& style,
+                                      float width, std::size_t lines) const {
+        if (Wrap(text, style, width).size() <= lines) return text;
+        const std::string_view last = Wrap(text, style, width - style.size)[lines - 1];
+        return std::string(text.data(), last.data() + last.size()) + "…";
+    }
+    // Draws wrapped text from `at`, the top of the first line. Returns the bottom of the last.
+    float Draw(render::Canvas& canvas, Vec2 at, std::string_view text,
+               const render::TextStyle& style, float width) const {
+        for (const std::string_view line : Wrap(text, style, width)) {
+            canvas.Text(at + Vec2{0, style.size / 2}, line, style);
+            at.y += style.size;
+        }
+        return at.y;
+    }
+
+  private:
+    const render::Theme theme_ = render::MakeTheme(render::ThemeKind::kLight);
+    HeadlessImgui imgui_;
+    ImDrawList list_;
+    render::ImguiCanvas metrics_;
+};
+
+// Returns the offset after each sentence of `text`, in order. The last is the end of the text.
+std::vector<std::size_t> SentenceEnds(std::string_view text) {
+    std::vector<std::size_t> ends;
+    for (std::size_t end = 1; end < text.size(); ++end) {
+        const std::string_view head = text.substr(0, end);
+        // An upper-case letter must follow, so that "e.g. this" is not split.
+        const bool latin = std::string_view(".?!").find(head.back()) != std::string_view::npos &&
+                           end + 1 < text.size() && text[end] == ' ' && text[end + 1] >= 'A' &&
+                           text[end + 1] <= 'Z';
+        if (latin || head.ends_with("。") || head.ends_with("？") || head.ends_with("！"))
+            ends.push_back(end);
+    }
+    ends.push_back(text.size());
+    return ends;
+}
+
+// Returns "(A) Yes  (B) No", or "" if the page offers no choices.
+std::string ChoicesText(const raft::course::Narration& page, raft::Language language) {
+    constexpr std::size_t kLetters = 26;
+    if (page.state != raft::course::Narration::State::kAsks) return "";
+    std::string text;
+    for (std::size_t i = 0; i < std::min(page.choices.size(), kLetters); ++i) {
+        text += std::string(i > 0 ? "  (" : "(") + static_cast<char>('A' + i) + ") " +
+                page.choices[i].text.In(language);
+    }
+    return text;
+}
+
+// A caption is as many whole sentences of the step's text as fit on two lines, and at least one.
+// A question or task is shown with its choices and its introduction, as far as these fit.
+std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& type,
+                                   raft::Language language) {
+    constexpr auto kLinesMax =
+        static_cast<std::size_t>(kSlideCaptionBox.height() / kSlideCaptionSize);
+    constexpr render::TextStyle kStyle{.size = kSlideCaptionSize};
+    constexpr float kWidth = kSlideCaptionBox.width();
+    const auto lines = [&](std::string_view text) {
+        return type.Wrap(text, kStyle, kWidth).size();
+    };
+    const raft::course::Narration page = step.session->narration();
+    std::string main = page.prompt.In(language);
+    const bool asks = !main.empty();
+    for (const std::size_t end : asks ? std::vector<std::size_t>() : SentenceEnds(step.text)) {
+        if (main.empty() || lines(step.text.substr(0, end)) <= 2) main = step.text.substr(0, end);
+    }
+    if (main.empty()) return {};
+    std::vector caption{type.Shorten(main, kStyle, kWidth, kLinesMax)};
+    std::size_t used = lines(main);
+    const auto add = [&](const std::string& text, bool before) {
+        if (!asks || text.empty() || used + lines(text) > kLinesMax) return;
+        used += lines(text);
+        caption.insert(before ? caption.begin() : caption.end(), text);
+    };
+    add(ChoicesText(page, language), false);
+    add(step.text, true);
+    return caption;
+}
+
+// Describes the most important events since the previous step, in order of time.
+std::string EventsText(const SlideStep& step, raft::Language language) {
+    constexpr std::size_t kEventsMax = 4;
+    constexpr raft::sim::EventId kSearchedMax = 5000;
+    if (!step.previous_event) return "";
+    session::Document& document = step.session->document();
+    const raft::sim::EventId last = document.cluster().last_event();
+    const bool under_load = raft::sim::IsUnderLoad(document.cluster());
+    std::vector<std::pair<int, raft::sim::EventId>> notable;
+    for (auto id = last; id > *step.previous_event && last - id < kSearchedMax; --id) {
+        const raft::sim::Event* const event = document.Find(id);
+        if (event != nullptr && raft::sim::IsNotable(*event, under_load))
+            notable.emplace_back(-raft::sim::MomentRank(*event), id);
+    }
+    std::ranges::sort(notable);
+    notable.resize(std::min(notable.size(), kEventsMax));
+    std::ranges::sort(notable, {}, [](const auto& one) { return one.second; });
+    std::string events;
+    for (const auto& one : notable) {
+        events += events.empty() ? "" : " ";
+        events += raft::sim::Describe(*document.Find(one.second), language).text;
+    }
+    if (events.empty()) return "";
+    return raft::FormatText(_("Main events of this step: {events}"),
+                            {{"events", raft::LocalizedText(events)}})
+        .In(language);
+}
+
+// Returns the answer to the step's question or the solution of its task; "" if there is none. This
+// moves the session past the step.
+std::string RevealAnswer(const SlideStep& step, raft::Language language) {
+    using State = raft::course::Narration::State;
+    const raft::course::Narration page = step.session->narration();
+    std::string answer;
+    if (page.state == State::kTask) {
+        for (const raft::sim::Command& command : page.way) {
+            if (KindOf(command) != raft::sim::CommandKind::kAction) continue;
+            answer += (answer.empty() ? "" : "; ") + raft::sim::Print(command);
+        }
+    } else if (page.state == State::kAsks && !page.chooses_rules) {
+        // The first request closes the vote, and the second reveals the answer.
+        step.session->lesson().NextPage();
+        step.session->lesson().NextPage();
+        answer = step.session->narration().judged.answer.In(language);
+    }
+    if (answer.empty()) return "";
+    return raft::FormatText(_("Answer: {answer}"), {{"answer", raft::LocalizedText(answer)}})
+        .In(language);
+}
+
+// REQUIRES: the step has been drawn, because its session moves on.
+std::vector<std::string> NotesOf(const SlideStep& step, const std::string& state,
+                                 raft::Language language) {
+    const raft::course::Narration page = step.session->narration();
+    const std::string events = EventsText(step, language);
+    std::vector<std::string> notes{step.text,
+                                   page.prompt.In(language),
+                                   ChoicesText(page, language),
+                                   RevealAnswer(step, language),
+                                   events,
+                                   state};
+    std::erase(notes, "");
+    return notes;
+}
+
+// ---- Figures ----
+
+// Whether the step shows `part`. A lesson hides what it has not introduced, or what it asks about.
+bool StepShows(const SlideStep& step, ScreenPart part) {
+    const raft::course::Narration page = step.session->narration();
+    return page.lesson.empty() || !page.parts || page.you ||
+           std::ranges::count(*page.parts, part) > 0;
+}
+
+bool StepHasLogs(const SlideStep& step) {
+    return StepShows(step, ScreenPart::kLogs) &&
+           std::ranges::any_of(step.session->cluster().servers(), [](const auto& server) {
+               return server.node().log().last_index() > 0;
+           });
+}
+
+FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& part,
+                              const DeckOptions& deck) {
+    constexpr views::ViewKind kRing = views::ViewById("ring");
+    FigureOptions options{.views = part.views, .without = deck.without};
+    if (options.views.empty()) {
+        const bool logs = std::ranges::any_of(steps, StepHasLogs);
+        const auto has_ring = [](const auto& step) { return StepShows(step, ScreenPart::kRing); };
+        if (!logs || std::ranges::any_of(steps, has_ring)) options.views.push_back(kRing);
+        if (logs) options.views.push_back(views::ViewById("logs"));
+    }
+    // As in the window, nextIndex and matchIndex are shown only where they are the topic.
+    const auto names_progress = [](const SlideStep& step) {
+        return step.text.find("nextIndex") != std::string::npos ||
+               step.text.find("matchIndex") != std::string::npos;
+    };
+    if (part.script.lesson.empty() && std::ranges::none_of(steps, names_progress))
+        options.without.push_back(ScreenPart::kProgress);
+    // At these printed widths, the smallest text is about 13 points high on a 10-inch slide.
+    options.width = options.views.size() > 1 || options.views.front() == kRing ? 112 : 220;
+    return options;
+}
+
+// Where the drawings of one view go on all slides of a section.
+struct ViewPlacement {
+    Rect bounds{};  // Of the view at all steps together, in its own coordinates.
+    Vec2 origin{};
+    float scale = 1;
+};
+
+// Arranges the views side by side, each as large as its share of `area` allows.
+std::vector<ViewPlacement> PlaceViews(const FigureSteps& drawn, const Rect& area) {
+    constexpr float kGap = 48;
+    constexpr float kScaleMax = 2.4F;
+    std::vector<ViewPlacement> placements(drawn.steps.front().views.size());
+    const auto count = static_cast<float>(placements.size());
+    const float share = (area.width() + kGap) / count - kGap;
+    for (std::size_t view = 0; view < placements.size(); ++view) {
+        std::optional<Rect> bounds;
+        for (const FigureSteps::Step& step : drawn.steps) {
+            if (step.views[view]->boxes().empty()) continue;
+            const Rect own = step.views[view]->Bounds();
+            bounds = render::Union(bounds.value_or(own), own);
+        }
+        ViewPlacement& place = placements[view];
+        place.bounds = bounds.value_or(Rect()).Inset(-2);
+        place.scale = std::min(
+            {kScaleMax, share / place.bounds.width(), area.height() / place.bounds.height()});
+        const Vec2 center{area.min.x + static_cast<float>(view) * (share + kGap) + share / 2,
+                          area.center().y};
+        place.origin = center - place.bounds.center() * place.scale;
+    }
+    return placements;
+}
+
+// Draws the figures of steps that show the same cluster. The strip at the bottom has the legend of
+// the logs on the right, and the banner of an injected bug on the left.
+std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const FigureSteps& drawn,
+                                   const FigureOptions& options, bool all_views, SlideText& type) {
+    constexpr float kStripScale = 1.5F;
+    constexpr float kStripHeight = 34;
+    constexpr Vec2 kSize{kSlideFigureBox.width(), kSlideFigureBox.height()};
+    const auto placements = PlaceViews(drawn, {{}, kSize - Vec2{0, kStripHeight}});
+    const auto draw_in_strip = [&](Figure& figure, const render::DisplayList& item, float x,
+                                   float align) {
+        const Rect bounds = item.Bounds();
+        const float scale = std::min(kStripScale, kSize.x / 2 / std::max(bounds.width(), 1.0F));
+        const float width = bounds.width() * scale;
+        const float left = std::clamp(x - width * align, 0.0F, kSize.x - width);
+        item.DrawOn(*figure.drawing,
+                    Vec2{left, kSize.y - 2} - Vec2{bounds.min.x, bounds.max.y} * scale, scale);
+    };
+    std::vector<Figure> figures;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        Figure& figure = figures.emplace_back(type.Blank(kSize));
+        figure.description = drawn.steps[i].description;
+        for (std::size_t view = 0; view < placements.size(); ++view) {
+            const bool logs = options.views[view] == views::ViewById("logs");
+            const bool hidden = !StepShows(steps[i], ScreenPart::kLogs);
+            if (logs && hidden && !all_views && placements.size() > 1) continue;
+            const ViewPlacement& place = placements[view];
+            drawn.steps[i].views[view]->DrawOn(*figure.drawing, place.origin, place.scale);
+            if (!logs) continue;
+            const float middle = place.origin.x + place.bounds.center().x * place.scale;
+            draw_in_strip(figure, *drawn.legend, middle, 0.5F);
+        }
+        draw_in_strip(figure, *drawn.steps[i].banner, 0, 0);
+    }
+    return figures;
+}
+
+// Appends the slides of steps that show the same cluster.
+Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
+                        const DeckOptions& options, SlideText& type, Deck& deck) {
+    std::vector<FigureStep> wanted;
+    for (const SlideStep& step : steps)
+        wanted.push_back({step.session.get(), step.first_line, step.end_line});
+    views::UiState ui;
+    ui.language = options.language;
+    ui.class_names = part.script.class_names;
+    const FigureOptions figure_options = FigureOptionsOf(steps, part, options);
+    const auto drawn = DrawFigureSteps(wanted, ui, figure_options);
+    if (!drawn.ok()) return ErrorIn(part.script, drawn.error());
+    for (const raft::LocalizedText& warning : drawn.value().warnings)
+        deck.warnings.push_back(ErrorIn(part.script, warning).sentence);
+
+    auto figures = ComposeFigures(steps, drawn.value(), figure_options, !part.views.empty(), type);
+    const std::string title =
+        type.Shorten(part.script.title.In(options.language),
+                     {.size = kSlideTitleSize, .font = render::FontKind::kSemiBold},
+                     kSlideTitleBox.width() - 60, 1);
+    const std::size_t section = deck.slides.empty() ? 0 : deck.slides.back().section + 1;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        figures[i].title = title;
+        Slide slide{.title = title,
+                    .caption = CaptionOf(steps[i], type, options.language),
+                    .figure = figures[i],
+                    .section = section};
+        slide.notes = NotesOf(steps[i], figures[i].description, options.language);
+        deck.slides.push_back(std::move(slide));
+    }
+    return Done{};
+}
+
+// A part of the deck, and its steps.
+struct PartPlan {
+    DeckPart part{};
+    StepList list{};
+    std::vector<std::size_t> numbers{};
+};
+
+Result<PartPlan> PlanPart(DeckPart part, raft::Language language) {
+    part.script.saved.reset();  // A saved session is then narrated like any other script.
+    RemoveInvitation(part.script, language);
+    const auto list = ListSteps(part.script);
+    if (!list.ok()) return Error{list.error()};
+    const auto numbers = SelectSteps(part, list.value().count);
+    if (!numbers.ok()) return Error{numbers.error()};
+    return PartPlan{std::move(part), list.value(), numbers.value()};
+}
+
+Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size_t slides,
+                     SlideText& type, Deck& deck) {
+    const raft::sim::Script& script = plan.part.script.script;
+    std::vector<SlideStep> section;
+    for (const std::size_t number : plan.numbers) {
+        if (options.progress) options.progress(deck.slides.size() + section.size() + 1, slides);
+        auto step =
+            GoToStep(plan.part.script, plan.list, number, plan.numbers.size(), options.language);
+        if (!step.ok()) return Error{step.error()};
+        if (!section.empty() && ClusterNumberAt(script, section.back().end_line) !=
+                                    ClusterNumberAt(script, step.value().end_line)) {
+            if (auto added = AddSection(section, plan.part, options, type, deck); !added.ok())
+                return added;
+            section.clear();
+        }
+        section.push_back(std::move(step.value()));
+    }
+    return AddSection(section, plan.part, options, type, deck);
+}
+
+// ---- Whole slides ----
+
+// Draws `slide` with its top left corner at `at`.
+void DrawSlide(render::Canvas& canvas, Vec2 at, const Slide& slide, std::size_t number,
+               const SlideText& type) {
+    const render::Theme& theme = type.theme();
+    const float middle = kSlideTitleBox.center().y;
+    canvas.Text(at + Vec2{kSlideTitleBox.min.x, middle}, slide.title,
+                {theme.ink, kSlideTitleSize, render::FontKind::kSemiBold});
+    canvas.Text(at + Vec2{kSlideTitleBox.max.x, middle}, std::to_string(number),
+                {theme.ink_soft, 22, render::FontKind::kRegular, render::Align::kRight});
+    slide.figure.drawing->DrawOn(canvas, at + kSlideFigureBox.min);
+    at = at + kSlideCaptionBox.min;
+    for (const std::string& paragraph : slide.caption) {
+        at.y = type.Draw(canvas, at, paragraph, {theme.ink, kSlideCaptionSize},
+                         kSlideCaptionBox.width());
+    }
+}
+
+// Draws the notes to the right of the slide, in the largest text that fits.
+void DrawSpeakerNotes(render::Canvas& canvas, const Slide& slide, const SlideText& type) {
+    const Rect area = Rect{{kSlideSize.x, 0}, {2 * kSlideSize.x, kSlideSize.y}}.Inset(48);
+    render::TextStyle style{type.theme().ink, 36};
+    const auto height = [&] {
+        float lines = 0;
+        for (const std::string& paragraph : slide.notes)
+            lines += static_cast<float>(type.Wrap(paragraph, style, area.width()).size()) + 0.5F;
+        return lines * style.size;
+    };
+    while (style.size > 8 && height() > area.height()) style.size -= 2;
+    Vec2 at = area.min;
+    for (const std::string& paragraph : slide.notes)
+        at.y = type.Draw(canvas, at, paragraph, style, area.width()) + style.size / 2;
+}
+
+}  // namespace
+
+Result<Deck> DrawDeck(const std::vector<DeckPart>& parts, const DeckOptions& options) {
+    std::vector<PartPlan> plans;
+    std::size_t slides = 0;
+    for (const DeckPart& part : parts) {
+        auto plan = PlanPart(part, options.language);
+        if (!plan.ok()) return Error{plan.error()};
+        slides += plans.emplace_back(std::move(plan.value())).numbers.size();
+    }
+    if (slides > kSlidesMax) {
+        return Error{raft::FormatText(
+            _("a deck can have at most {most} slides, not {n}; choose fewer steps"),
+            {{"most", kSlidesMax}, {"n", slides}})};
+    }
+    Deck deck{.title = options.title, .language = options.language};
+    SlideText type;
+    for (const PartPlan& plan : plans) {
+        const auto added = AddPart(plan, options, slides, type, deck);
+        if (!added.ok()) return Error{added.error()};
+    }
+    return deck;
+}
+
+std::vector<Figure> DrawDeckPages(const Deck& deck, bool notes) {
+    SlideText type;
+    const Vec2 size{kSlideSize.x * (notes ? 2.0F : 1.0F), kSlideSize.y};
+    std::vector<Figure> pages;
+    if (!deck.title.empty()) {
+        const render::TextStyle style{type.theme().ink, 76, render::FontKind::kSemiBold,
+                                      render::Align::kCenter};
+        const float width = kSlideTitleBox.width();
+        const std::string title = type.Shorten(deck.title, style, width, 8);
+        const float height = static_cast<float>(type.Wrap(title, style, width).size()) * style.size;
+        type.Draw(*pages.emplace_back(type.Blank(size)).drawing,
+                  (kSlideSize - Vec2{0, height}) * 0.5F, title, style, width);
+    }
+    for (const Slide& slide : deck.slides) {
+        render::DisplayList& page = *pages.emplace_back(type.Blank(size)).drawing;
+        DrawSlide(page, {}, slide, pages.size(), type);
+        if (notes) DrawSpeakerNotes(page, slide, type);
+    }
+    pages.front().title = deck.title.empty() ? deck.slides.front().title : deck.title;
+    return pages;
+}
+
+Figure DrawDeckOverview(const Deck& deck) {
+    constexpr std::size_t kColumns = 2;
+    SlideText type;
+    const std::size_t count = std::min(deck.slides.size(), kColumns * kColumns);
+    const auto corner = [](std::size_t column, std::size_t row) {
+        return Vec2{kSlideSize.x * static_cast<float>(column),
+                    kSlideSize.y * static_cast<float>(row)};
+    };
+    Figure figure = type.Blank(corner(std::min(count, kColumns), (count + 1) / kColumns));
+    for (std::size_t i = 0; i < count; ++i) {
+        const Vec2 at = corner(i % kColumns, i / kColumns);
+        DrawSlide(*figure.drawing, at, deck.slides[i], i + 1, type);
+        figure.drawing->StrokeRect({at, at + kSlideSize}, 0, {type.theme().border, 6});
+    }
+    return figure;
+}
+
+}  // namespace app::exports

@@ -1,0 +1,66 @@
+// Lays out slides: one per step of a script, with a title, a figure, a caption and speaker notes.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "app/export/figure.h"
+#include "app/session/parse_values.h"
+#include "app/session/scenarios.h"
+
+namespace app::exports {
+
+// The geometry of a slide in CSS pixels, which is the same in every file format.
+inline constexpr render::Vec2 kSlideSize{1280, 720};
+inline constexpr render::Rect kSlideTitleBox{{48, 20}, {1232, 76}};
+inline constexpr render::Rect kSlideFigureBox{{48, 80}, {1232, 574}};
+inline constexpr render::Rect kSlideCaptionBox{{48, 582}, {1232, 710}};
+
+// The steps of one script that go into a deck. A step is a page: a text, a question or a task. In
+// a script without pages it is a bookmark, and without bookmarks the end is the only step.
+struct DeckPart {
+    session::LoadedScript script{};
+    std::vector<session::NumberRange> steps{};  // Numbered from 1. Empty: all.
+    // Drawn side by side. Empty: the cluster and the logs, as far as the script uses them.
+    std::vector<views::ViewKind> views{};
+};
+
+struct DeckOptions {
+    std::string title{};  // For a title slide. Empty: there is none.
+    raft::Language language = raft::Language::kEnglish;
+    std::vector<raft::sim::ScreenPart> without{};  // Marks to leave out.
+    // Called before each slide is drawn, with its number (from 1) and the total. May be empty.
+    std::function<void(std::size_t slide, std::size_t slides)> progress{};
+};
+
+struct Slide {
+    std::string title{};
+    std::vector<std::string> caption{};  // Paragraphs that together fit into `kSlideCaptionBox`.
+    std::vector<std::string> notes{};    // Paragraphs. The first ones hold the step's full text.
+    Figure figure{};                     // Has the size of `kSlideFigureBox`.
+    // Consecutive slides that show the same cluster have the same number here. Their servers and
+    // log entries are at the same positions.
+    std::size_t section = 0;
+};
+
+struct Deck {
+    std::string title{};  // As in `DeckOptions`.
+    raft::Language language = raft::Language::kEnglish;
+    std::vector<Slide> slides{};                  // Without the title slide. Never empty.
+    std::vector<raft::LocalizedText> warnings{};  // Labels and annotations that were left out.
+};
+
+// Runs the scripts and draws their steps in order. Returns an error if a script fails, a step does
+// not exist or does not fit, or there are more than 500 slides. REQUIRES: `parts` is not empty.
+[[nodiscard]] Result<Deck> DrawDeck(const std::vector<DeckPart>& parts, const DeckOptions& options);
+
+// Draws the whole slides, including the title slide, for `EncodePdf`. With `notes`, each page is
+// twice as wide and has the speaker notes on its right half, as in Beamer's second-screen mode.
+[[nodiscard]] std::vector<Figure> DrawDeckPages(const Deck& deck, bool notes);
+
+// Draws the first four slides in a grid, for the export dialog.
+[[nodiscard]] Figure DrawDeckOverview(const Deck& deck);
+
+}  // namespace app::exports

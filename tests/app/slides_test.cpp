@@ -1,0 +1,195 @@
+// Tests slides: their steps, captions and notes, that their layout does not move, and that several
+// files are written together or not at all.
+#include "app/export/slides.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/export/figure_files.h"
+#include "app/export/slide_files.h"
+#include "app/os/files.h"
+#include "tests/app/helpers.h"
+#include "tests/translation_checks.h"
+
+namespace app::slides_test {
+
+namespace {
+
+namespace views = render::views;
+
+exports::Deck DeckOf(const exports::DeckPart& part, Language language = Language::kEnglish) {
+    auto deck = exports::DrawDeck({part}, {.language = language});
+    REQUIRE_MESSAGE(deck.ok(), (deck.ok() ? std::string() : deck.error().english()));
+    return std::move(deck.value());
+}
+
+exports::DeckPart Builtin(const std::string& id, std::vector<session::NumberRange> steps = {}) {
+    return {session::LoadBuiltin(id).value(), std::move(steps)};
+}
+
+bool Has(const std::string& text, std::string_view part) {
+    return text.find(part) != std::string::npos;
+}
+
+// Returns the coordinates of each text in the figure that consists of a server's name.
+std::multimap<std::string, std::string> NamePositions(const exports::Slide& slide) {
+    const std::string svg = exports::SvgOf(slide.figure);
+    std::multimap<std::string, std::string> positions;
+    for (auto at = svg.find("<text "); at != svg.npos; at = svg.find("<text ", at + 1)) {
+        const std::size_t begin = svg.find('>', at) + 1;
+        const std::string text = svg.substr(begin, svg.find('<', begin) - begin);
+        if (text.size() == 2 && text[0] == 'S')
+            positions.emplace(text, svg.substr(at, svg.find(" font-size", at) - at));
+    }
+    return positions;
+}
+
+// Each server's name is in the cluster and before its log, so it may have two positions in all.
+void CheckNothingMoves(const exports::Deck& deck) {
+    std::map<std::pair<std::size_t, std::string>, std::set<std::string>> seen;
+    for (const exports::Slide& slide : deck.slides) {
+        for (const auto& [name, position] : NamePositions(slide))
+            seen[{slide.section, name}].insert(position);
+        const render::Rect drawn = slide.figure.drawing->Bounds();
+        CHECK(drawn == slide.figure.drawing->area());
+    }
+    for (const auto& [key, positions] : seen) {
+        const std::string name = key.second;
+        CAPTURE(name);
+        CHECK_MESSAGE(positions.size() <= 2, Joined({positions.begin(), positions.end()}));
+    }
+}
+
+}  // namespace
+
+TEST_CASE("slides: servers and logs stay in place, and every caption is complete") {
+    // Logs that grow, servers that are added, snapshots, long logs and a lesson with three
+    // clusters.
+    const std::set<std::string> sample{"figure-8", "single-server-change", "snapshot",
+                                       "log-repair-naive", "lesson-04-log-replication"};
+    const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
+    for (const session::Scenario& scenario : session::Scenarios()) {
+        if (!full && !sample.contains(scenario.id)) continue;
+        for (const Language language : {Language::kEnglish, raft::kChinese}) {
+            CAPTURE(scenario.id);
+            const exports::Deck deck = DeckOf(Builtin(scenario.id), language);
+            CHECK(deck.warnings.empty());
+            CheckNothingMoves(deck);
+            for (const exports::Slide& slide : deck.slides) {
+                CHECK_FALSE(slide.title.ends_with("…"));
+                CHECK_FALSE(slide.caption.empty());
+                for (const std::string& paragraph : slide.caption) {
+                    CHECK(Has(Joined(slide.notes), paragraph));
+                    CHECK_FALSE(Has(paragraph, _("Try it:").In(language)));
+                }
+            }
+        }
+    }
+}
+
+TEST_CASE("slides: a log entry keeps its place while the logs grow") {
+    exports::DeckPart part = Builtin("figure-8");
+    part.views = {views::ViewById("logs")};
+    std::set<std::string> places;
+    for (const exports::Slide& slide : DeckOf(part).slides) {
+        const std::string svg = exports::SvgOf(slide.figure);
+        const std::size_t at = svg.rfind("<text ", svg.find(">x = 1<"));
+        REQUIRE(Has(svg, ">x = 1<"));
+        places.insert(svg.substr(at, svg.find(" textLength", at) - at));
+    }
+    CHECK(places.size() == 1);
+}
+
+TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") {
+    const std::string first = "S1 is elected, e.g. by all three servers.";
+    std::string rest = " Then";
+    for (int i = 0; i < 50; ++i) rest += " more";
+    const exports::Deck deck =
+        DeckOf({ScriptOf("cluster 3\nsay \"Start.\"\ntimeout S1\nrun until leader\nsay \"" + first +
+                         rest + "\"\n")});
+    REQUIRE(deck.slides.size() == 2);
+    CHECK(deck.slides[1].caption == Lines{first});
+    CHECK(deck.slides[1].notes.front() == first + rest);
+    CHECK(Has(Joined(deck.slides[1].notes), "Main events of this step: "));
+    CHECK(Has(deck.slides[1].notes.back(), "S1 is the leader of term 1"));
+}
+
+TEST_CASE("slides: a question shows its choices, and only the notes have the answer") {
+    const auto slide = DeckOf(Builtin("lesson-04-log-replication", {{1, 1}})).slides.at(0);
+    CHECK(slide.caption.back() == "(A) S1  (B) S3  (C) Neither");
+    CHECK(std::ranges::count(slide.notes, "Answer: Neither") == 1);
+}
+
+TEST_CASE("slides: bookmarks are the steps of a script without texts, with their annotations") {
+    const exports::Deck deck = DeckOf({ScriptOf(
+        "cluster 3\nnote S2 \"waiting\"\nbookmark \"a\"\nrun until leader\nbookmark \"b\"\n")});
+    REQUIRE(deck.slides.size() == 2);
+    CHECK(deck.slides[1].caption == Lines{"b"});
+    CHECK(Has(exports::SvgOf(deck.slides[0].figure), ">waiting<"));
+    CHECK_FALSE(Has(exports::SvgOf(deck.slides[1].figure), ">waiting<"));
+    CHECK(DeckOf({ScriptOf("cluster 3\nrun 1s\n")}).slides.size() == 1);
+}
+
+TEST_CASE("slides: a lesson with an injected bug says so") {
+    const std::string script = "cluster 3\nbreak forget-vote\nsay \"Look.\"\n";
+    for (const std::string header : {"", "# lesson: 1\n"}) {
+        const auto slide = DeckOf({ScriptOf(header + script)}).slides.at(0);
+        CHECK(Has(exports::SvgOf(slide.figure), "forget-vote"));
+    }
+}
+
+TEST_CASE("slides: a script's text cannot become markup") {
+    const auto deck = DeckOf({ScriptOf("cluster 3\nsay \"(a) C_old <b> --> $x$\"\nsay \"---\"\n")});
+    for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
+        if (!file.path.ends_with("md")) continue;
+        CAPTURE(file.path);
+        CHECK(Has(file.bytes, "\n\\(a\\) C\\_old \\<b\\> --\\> \\$x\\$\n"));
+        CHECK(Has(file.bytes, "\n\\-\\-\\-\n"));
+        CHECK_FALSE(Has(file.bytes, "<b> -->"));
+    }
+}
+
+TEST_CASE("slides: the export dialog saves a scenario's steps, or the bookmarks of a run") {
+    const exports::TemporaryFolder folder;
+    const auto save = [&](session::Session& session, const std::string& name) {
+        views::UiState ui;
+        exports::SaveFigure(session, ui, {{.slides = true}, folder.PathOf(name), {".pdf", ""}});
+        CHECK(ui.figure_file == folder.PathOf(name + ".pdf"));
+        CHECK(folder.Read(name + ".pdf").value().starts_with("%PDF"));
+        return folder.Read(name + "/marp.md").value();
+    };
+    session::Session scenario(session::LoadBuiltin("split-vote").value());
+    CHECK(Has(save(scenario, "scenario"), "slide-04.svg"));
+    session::Session sandbox = PlayedToEnd("cluster 3\nrun 1s\n");
+    for (const char* line : {"bookmark \"before\"", "crash S1", "run 1s", "bookmark \"after\""})
+        REQUIRE(sandbox.Do(ScriptOf(line).script.lines.back().command).ok());
+    const std::string markdown = save(sandbox, "sandbox");
+    CHECK(Has(markdown, "slide-01.svg)\n\nbefore\n"));
+    CHECK(Has(markdown, "slide-02.svg)\n\nafter\n"));
+}
+
+TEST_CASE("slides: files are written together or not at all") {
+    const exports::TemporaryFolder folder;
+    REQUIRE(WriteFileAtomically(folder.PathOf("old"), "1").ok());
+    std::filesystem::create_directory(folder.PathOf("blocked"));
+    std::vector<exports::OutputFile> files{{folder.PathOf("old"), "2"},
+                                           {folder.PathOf("a/b/new"), "3"},
+                                           {folder.PathOf("blocked"), "4"}};
+    CHECK_FALSE(exports::WriteFilesTogether(files).ok());
+    CHECK(folder.Read("old").value() == "1");
+    CHECK(folder.Names().size() == 2);
+    files.pop_back();
+    REQUIRE(exports::WriteFilesTogether(files).ok());
+    CHECK(folder.Read("old").value() == "2");
+    CHECK(folder.Read("a/b/new").value() == "3");
+    CHECK(folder.Names().size() == 3);
+}
+
+}  // namespace app::slides_test
