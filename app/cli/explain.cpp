@@ -4,6 +4,7 @@
 #include <cerrno>
 #include <chrono>
 #include <csignal>
+#include <cstdlib>
 #include <limits>
 
 #include "app/cli/common_flags.h"
@@ -12,8 +13,8 @@
 #include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/log_files.h"
-#include "raft/logs/analysis_report.h"
 #include "raft/logs/log_format.h"
+#include "raft/logs/text_report.h"
 #include "raft/logs/timestamps.h"
 #include "raft/logs/trace_scripts.h"
 
@@ -25,15 +26,16 @@ namespace logs = raft::logs;
 using logs::kNobody;
 
 constexpr Usage kExplainUsage{
-    .help = _(R"(Reads the logs of a real cluster and explains each change of leader.
+    .help = _(
+        R"(Reads the logs of a real cluster and explains why its leader changed, or why it has none.
 
 Usage:
   raftarium explain LOG... [OPTIONS]
 
 LOG is a file (optionally gzipped), a directory, or - for standard input, which is the default.
-The logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB and RabbitMQ are supported, also through
-syslog. Raftarium works out which server wrote each line and how the clocks differ. If the logs do
-not show a cause, it says so. Nothing is sent over the network.
+The logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB, RabbitMQ and NATS are supported, as are
+those of other programs that use etcd's or HashiCorp's Raft library. One server's log is enough to
+start with. If the logs do not show a cause, the report says so. Nothing is sent over the network.
 
 {options}
 
@@ -59,6 +61,7 @@ struct ExplainOptions {
     bool as_script = false;
     bool json = false;
     std::optional<session::NumberRange> terms{};
+    std::string group{};  // Report only the Raft groups whose name contains this.
     raft::Language language = raft::Language::kEnglish;
 };
 
@@ -90,6 +93,7 @@ struct Explained {
     const logs::ClusterTrace& trace;
     logs::LogAnalysis analysis{};
     std::vector<logs::TraceViolation> trace_violations{};
+    logs::Outcome outcome{};
     raft::Micros from = raft::kDistantPast;
     raft::Micros until = std::numeric_limits<raft::Micros>::max();
 };
@@ -124,74 +128,190 @@ Json EvidenceJson(const logs::ClusterTrace& trace, const logs::Evidence& evidenc
     return lines;
 }
 
-void AddToJson(const Explained& one, Language language, Json& all) {
-    const logs::ClusterTrace& trace = one.trace;
-    const logs::AnalysisReporter reporter(trace);
-    const auto name = [&](raft::NodeId id) {
-        return id == kNobody ? Json() : Json(reporter.Name(id));
-    };
-    const auto seconds = [](raft::Micros length) {
-        return Json(static_cast<double>(length) / raft::kSecond);
-    };
-    const auto time = [&](raft::Micros at) {
-        const bool dated = trace.has_timestamps && trace.system != &logs::kJsonlFormat;
-        return dated ? Json(logs::FormatTimestamp(at) + "Z") : seconds(at);
-    };
-    const auto add = [&](const char* list, Json item) {
-        item["system"] = trace.product;
-        if (!trace.group.empty()) item["group"] = trace.group;
-        all[list].push_back(std::move(item));
-    };
-    for (const logs::LeaderChange& change : one.analysis.changes) {
-        const char* const why = CauseName(change.reason);
-        const bool elected = change.to.leader != kNobody;
-        add(elected ? "changes" : "incidents",
-            {{"at", time(change.to.at)},
-             {"from", name(change.from)},
-             {"to", name(change.to.leader)},
-             {"term", elected ? Json(change.to.term) : Json()},
-             {"why", why == nullptr ? Json() : Json(why)},
-             {"leaderless",
-              change.leaderless && trace.has_timestamps ? seconds(*change.leaderless) : Json()},
-             {"sentence", reporter.Describe(change).In(language)},
-             {"evidence", EvidenceJson(trace, change.reason.evidence)}});
+// Appends the results for one Raft group to the lists of the JSON output.
+class JsonExplanation {
+  public:
+    JsonExplanation(const Explained& one, Language language, Json& all)
+        : one_(one),
+          trace_(one.trace),
+          words_(trace_),
+          report_(trace_, one.analysis, one.outcome),
+          language_(language),
+          all_(all) {}
+
+    void Append() {
+        AppendSummary();
+        AppendChanges();
+        AppendIncidents();
+        for (const logs::TraceServer& server : trace_.servers) {
+            const bool known = server.clock.basis != logs::ClockOffset::Basis::kUnknown;
+            Add("servers", {{"name", server.name},
+                            {"other_names", server.other_names},
+                            {"has_log", !server.files.empty()},
+                            {"clock_ahead", Seconds(server.clock.ahead)},
+                            {"clock_doubt", known ? Seconds(server.clock.uncertainty) : Json()}});
+        }
+        for (const logs::TraceViolation& found : one_.trace_violations) {
+            Add("violations", {{"property", raft::NameOf(found.violation.property)},
+                               {"evidence", EvidenceJson(trace_, {found.line})}});
+        }
     }
-    for (const logs::Incident& incident : one.analysis.incidents) {
-        add("incidents", {{"at", time(incident.from)},
-                          {"server", name(incident.server)},
-                          {"sentence", reporter.Describe(incident).In(language)},
-                          {"evidence", EvidenceJson(trace, incident.evidence)}});
+
+  private:
+    void AppendSummary() {
+        constexpr const char* kStates[] = {"leader", "no-leader", "unknown"};
+        const logs::Summary summary = report_.Summarize();
+        const logs::LeaderTerm last = one_.analysis.last.value_or(logs::LeaderTerm{});
+        Json leaderless = Json::array();
+        for (const logs::LeaderlessServer& server : one_.outcome.leaderless) {
+            const logs::Campaign& campaign = server.campaign;
+            leaderless.push_back(
+                {{"server", Name(campaign.server)},
+                 {"since", server.since != nullptr ? Time(server.since->at) : Json()},
+                 {"campaigns", campaign.rounds},
+                 {"votes_needed", Positive(campaign.votes_needed)},
+                 {"sentence", Text(report_.Describe(server))},
+                 {"evidence", EvidenceJson(trace_, campaign.obstacles)}});
+        }
+        Add("summaries", {{"at", Time(trace_.ends_at)},
+                          {"state", kStates[static_cast<std::size_t>(one_.outcome.state)]},
+                          {"last_leader", Name(last.leader)},
+                          {"last_term", Positive(last.last_term)},
+                          {"sentence", Text(summary.state)},
+                          {"likely_cause", Text(summary.cause)},
+                          {"check_next", Text(summary.next)},
+                          {"without_leader", std::move(leaderless)}});
     }
-    for (const logs::TraceServer& server : trace.servers) {
-        const bool known = server.clock.basis != logs::ClockOffset::Basis::kUnknown;
-        add("servers", {{"name", server.name},
-                        {"other_names", server.other_names},
-                        {"has_log", !server.files.empty()},
-                        {"clock_ahead", seconds(server.clock.ahead)},
-                        {"clock_doubt", known ? seconds(server.clock.uncertainty) : Json()}});
+
+    void AppendChanges() {
+        for (const logs::LeaderChange& change : one_.analysis.changes) {
+            const logs::CauseNames names = NamesOfCause(change.reason);
+            const logs::LeaderTerm& to = change.to;
+            const bool late = to.timing == logs::ElectionTiming::kLate;
+            const bool elected = to.leader != kNobody;
+            Json item = {{"at", Time(to.at)},
+                         {"from", Name(change.from)},
+                         {"to", Name(to.leader)},
+                         {"term", Positive(to.term)},
+                         {"elected_earlier", late},
+                         {"why", names.why == nullptr ? Json() : Json(names.why)},
+                         {"cause", names.cause},
+                         {"leaderless", elected && change.leaderless && trace_.has_timestamps
+                                            ? Seconds(*change.leaderless)
+                                            : Json()},
+                         {"sentence", Text(words_.Describe(change))},
+                         {"evidence", EvidenceJson(trace_, change.reason.evidence)}};
+            // An election is identified by its term or by its time.
+            const bool identified = elected && (to.term != 0 || !late);
+            if (!identified) item["kind"] = elected ? "leader-seen" : "leader-lost";
+            Add(identified ? "changes" : "incidents", std::move(item));
+        }
     }
-    for (const logs::TraceViolation& found_violation : one.trace_violations) {
-        add("violations", {{"property", raft::NameOf(found_violation.violation.property)},
-                           {"evidence", EvidenceJson(trace, {found_violation.line})}});
+
+    void AppendIncidents() {
+        // In the order of `Incident::Kind`.
+        constexpr const char* kKinds[] = {
+            "down",  "stall",   "partition", "unresponsive", "failed-elections",
+            "added", "removed", "snapshot",  "crash",        "slow-disk"};
+        for (const logs::Incident& incident : one_.analysis.incidents) {
+            Add("incidents", {{"at", Time(incident.from)},
+                              {"until", incident.until ? Time(*incident.until) : Json()},
+                              {"kind", kKinds[static_cast<std::size_t>(incident.kind)]},
+                              {"server", Name(incident.server)},
+                              {"sentence", Text(report_.Describe(incident))},
+                              {"evidence", EvidenceJson(trace_, incident.evidence)}});
+        }
     }
-}
+
+    void Add(const char* list, Json item) {
+        item["system"] = trace_.product;
+        if (!trace_.group.empty()) item["group"] = trace_.group;
+        all_[list].push_back(std::move(item));
+    }
+    [[nodiscard]] Json Name(raft::NodeId id) const {
+        return id == kNobody ? Json() : Json(words_.Name(id));
+    }
+    [[nodiscard]] Json Text(const raft::LocalizedText& text) const {
+        return text.empty() ? Json() : Json(text.In(language_));
+    }
+    [[nodiscard]] Json Time(raft::Micros at) const {
+        if (trace_.system == &logs::kJsonlFormat) return Seconds(at);
+        return trace_.has_timestamps ? Json(logs::FormatTimestamp(at) + "Z") : Json();
+    }
+    static Json Positive(std::uint64_t number) { return number == 0 ? Json() : Json(number); }
+    static Json Seconds(raft::Micros length) { return static_cast<double>(length) / raft::kSecond; }
+
+    const Explained& one_;
+    const logs::ClusterTrace& trace_;
+    const logs::AnalysisReporter words_;
+    const logs::TextReport report_;
+    const Language language_;
+    Json& all_;
+};
 
 std::string ExplanationAsJson(const std::vector<Explained>& groups, Language language) {
     Json all = Json::object();
-    for (const char* const list : {"changes", "incidents", "servers", "violations"})
+    for (const char* const list : {"summaries", "changes", "incidents", "servers", "violations"})
         all[list] = Json::array();
-    for (const Explained& one : groups) AddToJson(one, language, all);
-    const raft::NodeId now = groups[0].analysis.now;
-    if (groups.size() == 1) all["now"] = now == kNobody ? Json() : Json(groups[0].trace[now].name);
+    for (const Explained& one : groups) JsonExplanation(one, language, all).Append();
+    if (groups.size() == 1) {
+        const Explained& one = groups[0];
+        if (one.outcome.state == logs::Outcome::State::kNoLeader) all["now"] = Json();
+        if (one.outcome.state == logs::Outcome::State::kLeader &&
+            one.trace.HasLog(one.analysis.last->leader))
+            all["now"] = one.trace[one.analysis.last->leader].name;
+    }
     return Line(all) + "\n";
 }
 
+// Returns whether two groups of the same servers had the same leaders for the same reasons, as the
+// queues of a broker usually do.
+bool HaveSameHistory(const Explained& one, const Explained& other) {
+    constexpr raft::Micros kSameTime = 10 * raft::kSecond;
+    const logs::AnalysisReporter words(one.trace);
+    const logs::AnalysisReporter other_words(other.trace);
+    const auto last = [](const Explained& it) {
+        return it.analysis.last ? it.analysis.last->leader : kNobody;
+    };
+    return one.trace.system == other.trace.system && one.outcome.state == other.outcome.state &&
+           one.trace_violations.empty() && other.trace_violations.empty() && last(one) != kNobody &&
+           words.Name(last(one)) == other_words.Name(last(other)) &&
+           std::ranges::equal(one.analysis.changes, other.analysis.changes,
+                              [&](const auto& a, const auto& b) {
+                                  return words.Name(a.to.leader) == other_words.Name(b.to.leader) &&
+                                         a.reason.cause == b.reason.cause &&
+                                         std::abs(a.to.at - b.to.at) <= kSameTime;
+                              });
+}
+
 std::string ExplanationAsText(const std::vector<Explained>& groups, Language language) {
-    std::string text;
+    constexpr std::size_t kReportsMax = 20;
+    std::vector<std::pair<const Explained*, std::vector<std::string>>> reports;
     for (const Explained& one : groups) {
-        const logs::AnalysisReporter reporter(one.trace);
-        text += (text.empty() ? "" : "\n") + reporter.Text(one.analysis, language) +
-                reporter.Verdict(one.trace_violations, language);
+        const auto same = std::ranges::find_if(
+            reports, [&](const auto& report) { return HaveSameHistory(*report.first, one); });
+        if (same == reports.end()) {
+            reports.push_back({&one, {}});
+        } else {
+            same->second.push_back(one.trace.group);
+        }
+    }
+    std::string text;
+    if (reports.size() > 1) {
+        text = raft::FormatText(reports.size() > kReportsMax
+                                    ? _("These logs hold {n} Raft groups. The least stable follow; "
+                                        "select others with --group.")
+                                    : _("These logs hold {n} Raft groups, which elect their "
+                                        "leaders independently."),
+                                {{"n", groups.size()}})
+                   .In(language) +
+               "\n";
+        reports.resize(std::min(reports.size(), kReportsMax));
+    }
+    for (const auto& [one, alike] : reports) {
+        const logs::TextReport report(one->trace, one->analysis, one->outcome);
+        text += (text.empty() ? "" : "\n") + report.Text(language, alike) +
+                report.Verdict(one->trace_violations, language);
     }
     return text;
 }
@@ -203,9 +323,14 @@ Result<int> RunExplain(const ExplainOptions& options) {
     for (const raft::LocalizedText& caveat : reading.value().caveats) ReportError(caveat, language);
     std::vector<Explained> groups;
     for (const logs::ClusterTrace& trace : reading.value().traces) {
+        if (trace.group.find(options.group) == std::string::npos) continue;
         groups.push_back({trace, AnalyzeTrace(trace), FindTraceViolations(trace)});
+        groups.back().outcome = FindOutcome(trace, groups.back().analysis);
         if (options.terms && !NarrowToTerms(groups.back(), *options.terms)) groups.pop_back();
     }
+    if (groups.empty() && !options.terms)
+        return ReportError(_("no Raft group has this name; omit --group to list all groups"),
+                           language);
     if (groups.empty())
         return ReportError(
             _("no leader was elected in these terms; omit --terms to list all elections"),
@@ -241,6 +366,8 @@ Result<int> ExplainMain(CommandLine& args) {
     ExplainOptions options;
     args.Add("--terms", RangeSyntax("5..9"), options.terms,
              _("Report only the elections of these terms and the incidents around them"));
+    args.Add("--group", "TEXT", options.group,
+             _("Report only the Raft groups (queues, streams, channels) whose name contains TEXT"));
     args.Add("--json", options.json, _("Print the result as one JSON object"));
     AddOutputFlag(args, options.out, _("Write the imported trace as a script (FILE.raft)"));
     args.Add("--as-script", options.as_script,

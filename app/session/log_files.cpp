@@ -108,7 +108,7 @@ void LogFiles::RunSlice(std::int64_t /*events*/) {
     const bool foreign = may_be_endless_ && bytes_ > kForeignMax && !reader_.file_is_known();
     if (size > 0 && !foreign && reader_.Feed(bytes)) return;
     read_ = nullptr;
-    if (size == 0) return;
+    if (size == 0 || reader_.file_is_archive()) return;
     caveats_.push_back(raft::FormatText(
         _("{file}: only the first {n} bytes were read; the rest is damaged or is not a log"),
         {{"file", paths_[next_ - 1]}, {"n", bytes_}}));
@@ -124,14 +124,15 @@ Result<raft::logs::LogImport> LogFiles::TakeResult() {
     raft::logs::LogImport reading = reader_.Finish();
     reading.caveats.insert(reading.caveats.begin(), caveats_.begin(), caveats_.end());
     if (!reading.traces.empty()) return reading;
+    if (!reading.refusal.empty()) return Error{reading.refusal};
     if (reading.caveats.size() < paths_.size()) {
         return Error{
-            _("these logs mention no election, so they show no leader change; for earlier changes, "
+            _("these logs mention no election and no fault; for earlier events, "
               "use older logs")};
     }
     return Error{raft::FormatText(
-        _("{sentence}; provide info-level logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB or "
-          "RabbitMQ, or JSON lines as described in raftarium explain --help"),
+        _("{sentence}; provide info-level logs of etcd, Vault, Nomad, Consul, OVSDB, MongoDB, "
+          "RabbitMQ or NATS, or JSON lines as described in raftarium explain --help"),
         {{"sentence", reading.caveats[0]}})};
 }
 

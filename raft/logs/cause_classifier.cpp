@@ -22,22 +22,24 @@ class CauseClassifier {
           downs_(downs),
           old_(old),
           next_(next),
-          timeout_(trace.election_timeout),
-          majority_(std::max<std::size_t>(trace.servers.size(), 3) / 2 + 1) {
-        for (const TraceServer& server : trace.servers)
-            uncertainty_ = std::max(uncertainty_, server.clock.uncertainty);
-        if (old.proof->whole_seconds) uncertainty_ = std::max(uncertainty_, kSecond);
-        if (!trace.has_timestamps) uncertainty_ = 5 * timeout_;
+          timeout_(trace.election_timeout) {
         end_ = EndOfLeadership();
         lost_leadership_at_ = end_ == nullptr ? next.at : std::min(end_->at, next.at);
-        for (const NodeId id : trace.ids()) {
-            const LogEvent* const alarm = id == old.leader ? nullptr : FirstTimeoutOf(id);
+        CountVoters();
+        uncertainty_ = trace[old.leader].clock.uncertainty;
+        for (const NodeId id : others_)
+            uncertainty_ = std::max(uncertainty_, trace[id].clock.uncertainty);
+        if (old.proof->whole_seconds) uncertainty_ = std::max(uncertainty_, kSecond);
+        if (!trace.has_timestamps) uncertainty_ = 5 * timeout_;
+        for (const NodeId id : others_) {
+            const LogEvent* const alarm = FirstTimeoutOf(id);
             if (alarm != nullptr) follower_timeouts_.push_back(alarm);
         }
         std::ranges::sort(follower_timeouts_);
     }
 
     [[nodiscard]] LeaderChange Result() const {
+        if (auto hidden = LeaderBetween()) return {kNobody, next_, std::move(*hidden)};
         LeaderChange change{old_.leader, next_, Why()};
         Diagnosis& reason = change.reason;
         if (const LogEvent* const sign = EndedAfterwards(reason)) {
@@ -45,34 +47,48 @@ class CauseClassifier {
             reason.evidence.push_back(sign);
         }
         const bool ended =
-            reason.cause >= ChangeCause::kStopped && reason.cause <= ChangeCause::kAllRestarted;
-        if (!elected() && end_ == nullptr && !ended && Abandoned() == nullptr) return change;
+            reason.cause >= ChangeCause::kRemoved && reason.cause <= ChangeCause::kAllRestarted;
+        const bool stepped_down = end_ != nullptr && end_->at <= next_.at;
+        // A server that ended was still the leader only if a follower then timed out.
+        const bool missed =
+            ended && (!follower_timeouts_.empty() || reason.evidence[0]->server == old_.leader);
+        if (!elected() && !stepped_down && !missed && Abandoned() == nullptr) return change;
         // The old leader may have kept working between the fault and the first line about it.
         Micros over = std::min(lost_leadership_at_,
                                Abandoned() != nullptr ? Abandoned()->at : lost_leadership_at_);
-        if (reason.since && reason.cause >= ChangeCause::kStopped &&
+        if (reason.since && reason.cause >= ChangeCause::kRemoved &&
             reason.cause <= ChangeCause::kCutOff)
             over = std::min(over, *reason.since);
         over = std::max(over, old_.at);
-        change.leaderless = std::max<Micros>(next_.at - over, 0);
-        if (elected() && (!timed() || reason.cause == ChangeCause::kLeaderBetween))
-            change.leaderless.reset();
-        if (!elected()) change.to.at = end_ != nullptr && !ended ? lost_leadership_at_ : over;
+        if (!elected() || next_.timing == ElectionTiming::kExact)
+            change.leaderless = std::max<Micros>(next_.at - over - uncertainty_, 0);
+        if (!elected()) change.to.at = stepped_down && !ended ? lost_leadership_at_ : over;
         return change;
     }
 
   private:
     using Verdict = std::optional<Diagnosis>;
 
+    // Sets `others_` and `voters_`. Without a logged number, a cluster is taken to have three or
+    // more voters.
+    void CountVoters() {
+        for (const NodeId id : trace_.ids()) {
+            if (id != old_.leader && lines_.IsMember(id, lost_leadership_at_))
+                others_.push_back(id);
+        }
+        const auto own = lines_.Of(old_.leader, old_.at, lost_leadership_at_);
+        if (!own.empty()) voters_ = own.back()->voters;
+        if (voters_ == 0 && timed()) voters_ = next_.proof->voters;
+        if (voters_ == 0) voters_ = std::max<std::size_t>(others_.size() + 1, 3);
+    }
+
     [[nodiscard]] Diagnosis Why() const {
         for (const auto rule :
-             {&CauseClassifier::HandedOver, &CauseClassifier::Ended, &CauseClassifier::Stalled,
-              &CauseClassifier::FellSilent, &CauseClassifier::HeardNoMajority,
-              &CauseClassifier::Disturbed, &CauseClassifier::RanUnheard}) {
-            auto reason = (this->*rule)();
-            if (reason)
-                return MayHideLeader(*reason) ? Diagnosis{ChangeCause::kLeaderBetween, {end_}}
-                                              : std::move(*reason);
+             {&CauseClassifier::HandedOver, &CauseClassifier::Removed, &CauseClassifier::Ended,
+              &CauseClassifier::Stalled, &CauseClassifier::FellSilent,
+              &CauseClassifier::HeardNoMajority, &CauseClassifier::Disturbed,
+              &CauseClassifier::RanUnheard, &CauseClassifier::SteppedDownAlone}) {
+            if (auto reason = (this->*rule)()) return std::move(*reason);
         }
         return NotKnown();
     }
@@ -93,27 +109,129 @@ class CauseClassifier {
             kStarts);
     }
 
-    // Returns whether an unlogged leader may have intervened: terms were skipped, the election came
-    // long after the fault, and some server's wins would not be visible.
-    [[nodiscard]] bool MayHideLeader(const Diagnosis& reason) const {
-        if (!elected() || old_.term == 0 || next_.term <= old_.term + 1) return false;
-        const auto unseen = [](const TraceServer& one) {
-            return one.files.empty() || one.shares_file;
+    // ---- Whether `old_` is the predecessor of `next_` ----
+
+    // Returns a line with the term of the winner's last entry when it campaigned, or null.
+    [[nodiscard]] const LogEvent* WinnersLastEntry() const {
+        const Micros from = next_.at - 2 * timeout_ - uncertainty_;
+        for (const auto near : {lines_.Of(next_.leader, from, next_.at),
+                                lines_.About(next_.leader, from, next_.at + uncertainty_)}) {
+            for (const LogEvent* line : near) {
+                const bool its = line->Is(kVotes)
+                                     ? line->peer == next_.leader
+                                     : line->Is(kCampaigns) && line->server == next_.leader;
+                if (its && line->term == next_.term && line->last_log_term != 0) return line;
+            }
+        }
+        return nullptr;
+    }
+
+    // Returns whether every election since the old leader's would show in the logs.
+    [[nodiscard]] bool AllElectionsShow() const {
+        const LogEvent* const alarm = FirstAlarm();
+        const Micros from =
+            std::max(old_.at, alarm != nullptr ? alarm->at - 2 * timeout_ : old_.at) + leeway();
+        std::size_t winners = 0;    // Servers whose wins would show.
+        std::size_t followers = 0;  // Servers that name each leader that they follow.
+        for (const NodeId id : trace_.ids()) {
+            // A log may end early because its server was down.
+            const bool down = DownWithin(id, next_.at, next_.at) != nullptr;
+            const auto own = lines_.Of(id, from, next_.at - leeway());
+            const Micros until = down ? (own.empty() ? from : own.back()->at) : next_.at - leeway();
+            const bool covered = trace_.Covers(id, std::min(from, until), until);
+            const bool joins = !lines_.IsMember(id, from) && trace_.Covers(id, until, until);
+            winners += covered || joins || (down && id == old_.leader) ? 1U : 0U;
+            const bool stays =
+                LogEventIndex::First(own, kStarts, kStalled, kHasNoLeader) == nullptr;
+            followers += covered && stays && id != old_.leader && NamesLeaders(id) ? 1U : 0U;
+        }
+        // Every majority includes one of these followers, unless it includes the old leader.
+        const Incident* const down =
+            alarm == nullptr ? nullptr : DownWithin(old_.leader, alarm->at, alarm->at + timeout_);
+        const bool stayed_down =
+            down != nullptr && down == DownWithin(old_.leader, next_.at - timeout_, next_.at);
+        return winners >= voters_ ||
+               (followers > 0 && followers + (stayed_down ? 1U : 0U) > voters_ - majority());
+    }
+
+    [[nodiscard]] bool NamesLeaders(NodeId server) const {
+        return LogEventIndex::First(lines_.Of(server, kDistantPast, next_.at + uncertainty_),
+                                    kSeesLeader) != nullptr;
+    }
+
+    // Returns the first line that shows the old leader's end as it happens, or null.
+    [[nodiscard]] const LogEvent* FirstAlarm() const {
+        const LogEvent* first =
+            end_ != nullptr && end_->at <= next_.at && !end_->Is(kStarts, kSeesLeader) ? end_
+                                                                                       : nullptr;
+        const Incident* const down =
+            DownWithin(old_.leader, lost_leadership_at_, lost_leadership_at_);
+        const LogEvent* lost = nullptr;
+        for (const LogEvent* line : lines_.About(old_.leader, old_.at, lost_leadership_at_)) {
+            if (line->Is(kLostLeader) && lost == nullptr) lost = line;
+            if (line->Is(kSeesLeader, kFollows) && lost != nullptr && line->server == lost->server)
+                lost = nullptr;
+        }
+        // A server that has restarted may be timing out on a later leader.
+        const LogEvent* timeout = EarliestTimeout();
+        if (timeout != nullptr &&
+            LogEventIndex::First(
+                lines_.Of(timeout->server, timeout->at - 4 * timeout_, timeout->at), kStarts) !=
+                nullptr)
+            timeout = nullptr;
+        for (const LogEvent* other :
+             {lost, timeout, down != nullptr ? down->evidence[0] : nullptr}) {
+            if (other != nullptr && (first == nullptr || other < first)) first = other;
+        }
+        return first;
+    }
+
+    // Returns a diagnosis unless the logs rule out a leader between the two.
+    [[nodiscard]] Verdict LeaderBetween() const {
+        if (!elected() || trace_.system == &kJsonlFormat) return std::nullopt;
+        const bool numbered = old_.last_term != 0 && next_.term != 0;
+        if (numbered && next_.term <= old_.last_term + 1) return std::nullopt;
+        if (const LogEvent* const entry = numbered ? WinnersLastEntry() : nullptr) {
+            if (entry->last_log_term <= old_.last_term) return std::nullopt;
+            return Diagnosis{.cause = ChangeCause::kLeaderBefore,
+                             .evidence = {entry},
+                             .term = entry->last_log_term};
+        }
+        if (!trace_.has_timestamps && !numbered) return std::nullopt;
+        const Diagnosis unknown{.cause = ChangeCause::kLeaderBetween, .other = old_.leader};
+        // Without terms, only the clocks order the elections.
+        const auto unaligned = [&](const LeaderTerm& one) {
+            return one.proof->server != kNobody &&
+                   trace_[one.proof->server].clock.uncertainty > 2 * timeout_;
         };
-        return next_.at - reason.since.value_or(lost_leadership_at_) >
-                   std::max(4 * timeout_, 15 * kSecond) &&
-               (!timed() || std::ranges::any_of(trace_.servers, unseen));
+        if (!numbered && (unaligned(old_) || unaligned(next_)) &&
+            next_.proof->server != old_.proof->server)
+            return unknown;
+        if (trace_.has_timestamps && AllElectionsShow()) return std::nullopt;
+        // Two elections and a second fault take time.
+        const LogEvent* const alarm = FirstAlarm();
+        if (end_ == nullptr && DisturbedByWriter()) return std::nullopt;
+        if (timed() && trace_.has_timestamps && alarm != nullptr &&
+            next_.at - alarm->at <= 3 * timeout_)
+            return std::nullopt;
+        // A connected server saw one leader follow the other.
+        if (next_.timing == ElectionTiming::kPrompt && next_.proof->server == old_.proof->server &&
+            !numbered && alarm == nullptr)
+            return std::nullopt;
+        return unknown;
     }
 
     // ---- Observations shared by the rules ----
 
     [[nodiscard]] bool elected() const { return next_.leader != kNobody; }
 
+    [[nodiscard]] std::size_t majority() const { return voters_ / 2 + 1; }
+
     // Tolerance for late timestamps. Capped, so that an unknown clock offset explains nothing away.
     [[nodiscard]] Micros leeway() const { return std::min(uncertainty_, kSecond); }
 
     // Returns whether the time of the election is known, and not only that it happened.
-    [[nodiscard]] bool timed() const { return elected() && !next_.proof->Is(kLostLeader); }
+    [[nodiscard]] bool timed() const { return elected() && next_.timing != ElectionTiming::kLate; }
 
     // The first of the old leader's lines that a leader would not write.
     [[nodiscard]] const LogEvent* EndOfLeadership() const {
@@ -121,15 +239,20 @@ class CauseClassifier {
         // A log without the win that starts after the next election covers a different period.
         const bool covers =
             old_.proof->server == old_.leader || (!own.empty() && own[0]->at < next_.at);
-        if (!covers && old_.election_seen) return nullptr;
+        if (!covers && old_.timing != ElectionTiming::kLate) return nullptr;
         auto line = old_.proof->Is(kWins)
                         ? std::ranges::upper_bound(own, old_.proof)
                         : std::ranges::lower_bound(own, old_.at, {}, &LogEvent::at);
         for (int beyond = 0; line != own.end() && beyond < 300; ++line) {
             const LogEvent& one = **line;
             if (one.at > next_.at) ++beyond;
-            if (one.Is(kStarts, kStops, kNoQuorum, kTimesOut, kToldToCampaign, kAsksPreVote))
+            if (one.Is(kStarts, kStops, kCrashes, kNoQuorum, kTimesOut, kToldToCampaign,
+                       kAsksPreVote, kHasNoLeader, kLostLeader) &&
+                (!one.Is(kLostLeader) || one.peer == one.server))
                 return &one;
+            if (one.Is(kRemoves) && one.peer == one.server && one.detail != EventDetail::kReplayed)
+                return &one;
+            if (one.Is(kWins, kSeesLeader) && old_.term == 0 && one.peer != one.server) return &one;
             if (one.Is(kFollows, kHigherTerm) && (one.term == 0 || one.term >= old_.term))
                 return &one;
             if (one.Is(kCampaigns, kWins, kVotes, kSeesLeader) && one.term > old_.term) return &one;
@@ -158,7 +281,7 @@ class CauseClassifier {
 
     // Returns the follower timeout that cost the old leader its majority, or null.
     [[nodiscard]] const LogEvent* Abandoned() const {
-        const std::size_t spare = std::max<std::size_t>(trace_.servers.size(), 3) - majority_;
+        const std::size_t spare = voters_ - majority();
         return follower_timeouts_.size() > spare ? follower_timeouts_[spare] : nullptr;
     }
 
@@ -196,8 +319,14 @@ class CauseClassifier {
     [[nodiscard]] const Incident* DownWithin(NodeId server, Micros from, Micros to) const {
         auto down = std::ranges::upper_bound(downs_, to, {}, &Incident::from);
         for (int left = 300; down != downs_.begin() && left > 0; --left) {
-            if ((--down)->server == server)
-                return down->until.value_or(to) >= from ? &*down : nullptr;
+            if ((--down)->server != server) continue;
+            // Without a line about its end, it counts only until the next refusal would be due.
+            const LogEvent* const last =
+                down->evidence.back() != nullptr ? down->evidence.back() : down->evidence[0];
+            const Micros grace =
+                down->until && down->count == 0 ? 0 : std::max(4 * timeout_, 6 * kSecond);
+            const Micros until = down->until.value_or(last->at) + (down->until ? grace / 6 : grace);
+            return until >= from ? &*down : nullptr;
         }
         return nullptr;
     }
@@ -228,26 +357,60 @@ class CauseClassifier {
         const LogEvent* const gives =
             LogEventIndex::First(own, kTransfersLeadership, kTransfersToCompact);
         const LogEvent* const stops = LogEventIndex::First(own, kStops);
-        const bool at_once = elected() && next_.at - about < timeout_ * 3 / 4 + leeway();
+        const LogEvent* const removal = Removal();
+        const bool at_once = elected() && next_.at - about < timeout_ / 2 + leeway();
         const bool willing =
             follower_timeouts_.empty() && (end_ == nullptr || !end_->Is(kNoQuorum, kStarts));
-        if (told == nullptr && (gives == nullptr || !willing || (stops != nullptr && !at_once)))
+        if (told == nullptr && (gives == nullptr || !willing ||
+                                ((stops != nullptr || removal != nullptr) && !at_once)))
             return std::nullopt;
         const bool compacts = gives != nullptr && gives->Is(kTransfersToCompact);
-        const ChangeCause cause = stops != nullptr ? ChangeCause::kTransferredToStop
-                                  : compacts       ? ChangeCause::kTransferredToCompact
-                                                   : ChangeCause::kTransferred;
-        return Diagnosis{cause, {stops, gives, told}, {}, (gives != nullptr ? gives : told)->at};
+        const ChangeCause cause = removal != nullptr ? ChangeCause::kTransferredToLeave
+                                  : stops != nullptr ? ChangeCause::kTransferredToStop
+                                  : compacts         ? ChangeCause::kTransferredToCompact
+                                                     : ChangeCause::kTransferred;
+        return Diagnosis{
+            cause, {removal, stops, gives, told}, {}, (gives != nullptr ? gives : told)->at};
+    }
+
+    // Returns a line that removes the old leader while it leads, or null. A successor may also
+    // remove a leader that has failed.
+    [[nodiscard]] const LogEvent* Removal() const {
+        const Micros from = std::max(old_.at, lost_leadership_at_ - 4 * timeout_);
+        const Micros noticed =
+            follower_timeouts_.empty() ? lost_leadership_at_ : EarliestTimeout()->at;
+        for (const auto near : {lines_.Of(old_.leader, from, lost_leadership_at_ + leeway()),
+                                lines_.About(old_.leader, from, noticed - timeout_ / 4)}) {
+            for (const LogEvent* line : near) {
+                if (line->Is(kRemoves) && line->peer == old_.leader &&
+                    line->detail != EventDetail::kReplayed)
+                    return line;
+            }
+        }
+        return nullptr;
+    }
+
+    [[nodiscard]] Verdict Removed() const {
+        const LogEvent* const removal = Removal();
+        if (removal == nullptr) return std::nullopt;
+        return Diagnosis{ChangeCause::kRemoved, {removal}, {}, removal->at};
     }
 
     // The old leader went down while still leader, and no later than the followers noticed.
     [[nodiscard]] Verdict Ended() const {
+        if (end_ != nullptr && end_->Is(kCrashes) && end_->at <= next_.at + uncertainty_)
+            return Diagnosis{ChangeCause::kCrashed, {end_}, {}, lost_leadership_at_};
         if (end_ != nullptr && !end_->Is(kStarts, kStops) && !trace_[old_.leader].shares_file)
             return std::nullopt;
         const Incident* down =
             DownWithin(old_.leader, std::max(old_.at, lost_leadership_at_ - 4 * timeout_),
                        lost_leadership_at_ + leeway() + timeout_ / 10);
         if (down != nullptr && down->from + uncertainty_ < old_.at) down = nullptr;
+        // It may have come back and been elected again, unseen.
+        if (down != nullptr && LogEventIndex::First(lines_.About(old_.leader, down->from + kSecond,
+                                                                 lost_leadership_at_),
+                                                    kSeesLeader) != nullptr)
+            down = nullptr;
         if (down == nullptr) return EndedUnseen();
         Diagnosis reason{
             down->evidence[0]->Is(kStops) ? ChangeCause::kStopped : ChangeCause::kProcessEnded,
@@ -260,12 +423,13 @@ class CauseClassifier {
         Evidence starts;
         Micros last_alive = kDistantPast;
         for (const NodeId id : trace_.ids()) {
+            if (!lines_.IsMember(id, lost_leadership_at_)) continue;
             const LogEvent* const start = down->until ? StartNear(id, *down->until) : nullptr;
             if (start == nullptr || lines_.Before(*start) == nullptr) return reason;
             starts.push_back(start);
             last_alive = std::max(last_alive, lines_.Before(*start)->at);
         }
-        if (starts.size() < 2 || last_alive >= next_.at ||
+        if (starts.size() < std::max<std::size_t>(voters_, 2) || last_alive >= next_.at ||
             last_alive + uncertainty_ >= std::ranges::min(starts)->at)
             return reason;
         return Diagnosis{ChangeCause::kAllRestarted,
@@ -289,7 +453,8 @@ class CauseClassifier {
     [[nodiscard]] Verdict EndedUnseen() const {
         if (end_ != nullptr && end_->Is(kStops) && end_->at <= next_.at + uncertainty_)
             return Diagnosis{ChangeCause::kStopped, {end_}, {}, lost_leadership_at_};
-        if (end_ == nullptr || !end_->Is(kStarts)) return std::nullopt;
+        if (end_ == nullptr) return ClosedConnections();
+        if (!end_->Is(kStarts)) return std::nullopt;
         const LogEvent* const last = lines_.Before(*end_);
         if (last == nullptr || last->at > lost_leadership_at_ + uncertainty_) return std::nullopt;
         const LogEvent* const closed = LogEventIndex::First(
@@ -299,29 +464,80 @@ class CauseClassifier {
         return Diagnosis{ChangeCause::kProcessEnded, {last, end_}, {}, UnheardSince(), end_->at};
     }
 
+    // Without the old leader's log: it closed its connections, and the followers timed out one
+    // election timeout later. After a stall or a partition, connections close only afterwards.
+    [[nodiscard]] Verdict ClosedConnections() const {
+        if (!trace_.has_timestamps || (!timed() && follower_timeouts_.empty())) return std::nullopt;
+        const Micros noticed = follower_timeouts_.empty() ? next_.at : EarliestTimeout()->at;
+        const Micros from = std::max(old_.at, noticed - timeout_ * 5 / 2 - leeway());
+        // A system without leader stickiness may react to the closed connection itself.
+        const Micros until = trace_.system->sticky_leader ? noticed - timeout_ / 2 + leeway() / 2
+                                                          : noticed + timeout_ / 50;
+        if (trace_.Covers(old_.leader, noticed, noticed)) return std::nullopt;
+        const LogEvent* closed = nullptr;
+        for (const LogEvent* line : lines_.About(old_.leader, from - 10 * kSecond, until)) {
+            if (line->Is(kUnresponsive) && line->at >= old_.at) return std::nullopt;
+            if (line->Is(kReaches)) closed = nullptr;
+            if (line->Is(kConnectionClosed) && line->at >= from && closed == nullptr) closed = line;
+        }
+        if (closed == nullptr) return std::nullopt;
+        return Diagnosis{ChangeCause::kProcessEnded, {closed, EarliestTimeout()}, {}, closed->at};
+    }
+
+    // A slow write is logged when it ends, which may be long after the election that it caused.
+    [[nodiscard]] const LogEvent* SlowWrite() const {
+        constexpr Micros kLongestWrite = 600 * kSecond;
+        if (!trace_.system->disk_blocks_heartbeats) return nullptr;
+        const Micros grain = end_->whole_seconds ? kSecond : 0;
+        const Micros ended = std::min(lost_leadership_at_ + leeway(), end_->at + grain);
+        const auto own = lines_.Of(old_.leader);
+        auto line = std::ranges::lower_bound(own, std::max(ended - 3 * timeout_ - grain, old_.at),
+                                             {}, &LogEvent::at);
+        for (int left = 2000; line != own.end() && left > 0; ++line, --left) {
+            const LogEvent& one = **line;
+            if (one.Is(kStarts) || one.at > ended + kLongestWrite) break;
+            if (!one.Is(kSlowDisk) || one.length < timeout_ * 7 / 10) continue;
+            if (!trace_.has_timestamps) return &one < end_ ? &one : nullptr;
+            // Later writes are those of a follower.
+            return one.at - one.length <= ended - timeout_ / 2 ? &one : nullptr;
+        }
+        return nullptr;
+    }
+
+    // Returns whether the old leader's log rules out that it was waiting for its disk.
+    [[nodiscard]] bool DiskIsRuledOut() const {
+        constexpr Micros kReportAwaited = 12 * kSecond;
+        if (!trace_.system->disk_blocks_heartbeats) return true;
+        const auto own = lines_.Of(old_.leader, end_->at - 2 * timeout_, end_->at + kReportAwaited);
+        if (LogEventIndex::First(own, kUnresponsive, kConnectionRefused) != nullptr) return true;
+        return trace_.Covers(old_.leader, end_->at, end_->at + kReportAwaited) &&
+               LogEventIndex::First(own, kStarts) == nullptr;
+    }
+
     [[nodiscard]] Verdict Stalled() const {
         if (end_ == nullptr) return std::nullopt;
         const Micros grain = end_->whole_seconds ? kSecond : 0;
-        const auto own = lines_.Of(
-            old_.leader, std::max(std::min(lost_leadership_at_, end_->at - 2 * timeout_), old_.at),
-            end_->at + timeout_ / 2 + grain);
-        const LogEvent* stall = nullptr;
-        for (const LogEvent* line : own) {
+        const LogEvent* stall = SlowWrite();
+        for (const LogEvent* line :
+             lines_.Of(old_.leader,
+                       std::max(std::min(lost_leadership_at_, end_->at - 2 * timeout_), old_.at),
+                       end_->at + timeout_ / 2 + grain)) {
             // etcd logs the delay beyond two heartbeat intervals, measured from the last heartbeat
             // that it sent, even if that was in an earlier term.
-            const bool began_as_leader = !old_.election_seen || !trace_.has_timestamps ||
+            const bool began_as_leader = old_.timing == ElectionTiming::kLate ||
+                                         !trace_.has_timestamps ||
                                          line->at - line->length >= old_.at - grain;
-            if (!line->Is(kStalled, kSlowDisk) || line->length < timeout_ * 7 / 10 ||
-                !began_as_leader)
-                continue;
-            if (stall == nullptr || line->Is(kSlowDisk)) stall = line;
+            if (stall == nullptr && line->Is(kStalled) && line->length >= timeout_ * 7 / 10 &&
+                began_as_leader)
+                stall = line;
         }
         if (stall == nullptr) return StalledForLong();
         return Diagnosis{stall->Is(kSlowDisk) ? ChangeCause::kStalledOnDisk : ChangeCause::kStalled,
                          {stall, EarliestTimeout()},
                          {},
-                         stall->at - stall->length,
-                         stall->at};
+                         stall->at - (trace_.has_timestamps ? stall->length : 0),
+                         stall->at,
+                         stall->length};
     }
 
     // The old leader's log shows a stall, but not its duration.
@@ -345,9 +561,12 @@ class CauseClassifier {
         const auto lost = LostAt();
         const int within = trace_.system->notice_delay_percent;
         if (!lost || end_ == nullptr || end_->Is(kStarts) || within == 0) return std::nullopt;
-        if (!trace_.has_timestamps || trace_[old_.leader].shares_file) return std::nullopt;
+        if (!trace_.known_program || !trace_.Covers(old_.leader, *lost - timeout_, end_->at))
+            return std::nullopt;
+        const Micros delay = timeout_ * within / 100;
         const Micros due =
-            *lost + timeout_ * within / (trace_.timeout_logged ? 100 : 50) + uncertainty_;
+            *lost + uncertainty_ +
+            (trace_.timeout_logged ? delay : std::max(2 * delay, trace_.system->notice_delay_min));
         const auto own = lines_.Of(old_.leader, *lost - timeout_ / 2, end_->at);
         if (own.empty() || own[0]->at <= due || lines_.Before(*own[0]) == nullptr)
             return std::nullopt;
@@ -363,8 +582,7 @@ class CauseClassifier {
         if (end_ == nullptr || end_->Is(kStarts, kStops)) return std::nullopt;
         Diagnosis others{ChangeCause::kOthersDown, {end_}};
         std::size_t running = 0;
-        for (const NodeId id : trace_.ids()) {
-            if (id == old_.leader) continue;
+        for (const NodeId id : others_) {
             const Incident* const down =
                 DownWithin(id, std::max(lost_leadership_at_ - 2 * timeout_, old_.at),
                            lost_leadership_at_ + leeway());
@@ -372,12 +590,19 @@ class CauseClassifier {
             const auto own = lines_.Of(id, lost_leadership_at_ - 2 * timeout_ - uncertainty_,
                                        std::min(next_.at, lost_leadership_at_ + 3 * timeout_) +
                                            uncertainty_ + timeout_ / 10);
-            if (down == nullptr &&
-                LogEventIndex::First(own, kTimesOut, kVotes, kSeesLeader, kKeepsLeader) != nullptr)
+            const auto runs = [](const LogEvent* line) {
+                return line->Is(kTimesOut, kVotes, kKeepsLeader) ||
+                       (line->Is(kSeesLeader) && line->term != 0);
+            };
+            if (down == nullptr && std::ranges::any_of(own, runs) &&
+                LogEventIndex::First(own, kStarts) == nullptr)
                 ++running;
         }
         const std::size_t gone = others.evidence.size() - 1;
-        if (gone > 0 && trace_.servers.size() - gone < majority_) return others;
+        // Without the line itself, the old leader's log must show how its leadership ended.
+        const bool witnessed = end_->Is(kNoQuorum) || trace_.Covers(old_.leader, old_.at, end_->at);
+        if (auto reason = end_->Is(kNoQuorum) ? NewMember() : std::nullopt) return reason;
+        if (gone > voters_ - majority() && witnessed) return others;
         if (!end_->Is(kNoQuorum)) return std::nullopt;
         const LogEvent* const before = lines_.Before(*end_);
         if (before != nullptr && before->Is(kStalled) && before->length == 0) return std::nullopt;
@@ -388,11 +613,36 @@ class CauseClassifier {
             trace_.has_timestamps && end_->at + unsure > LostAt().value_or(end_->at) + due;
         const bool on_time = before != nullptr && before->Is(kUnresponsive) && before->length > 0;
         if (late && !on_time && SignOfLife() == nullptr) return std::nullopt;
-        const bool without_it = elected() && next_.leader != old_.leader &&
-                                BackAt().value_or(next_.at) > next_.at + uncertainty_;
-        const ChangeCause cause =
-            running >= majority_ || without_it ? ChangeCause::kCutOff : ChangeCause::kNoMajority;
+        // The others elected a leader before it was in contact again.
+        const bool without_it = timed() && next_.leader != old_.leader && gone == 0 &&
+                                BackAt().value_or(next_.at) > next_.at + uncertainty_ &&
+                                next_.at - lost_leadership_at_ < 4 * timeout_;
+        const bool saw_closes =
+            LogEventIndex::First(lines_.Of(old_.leader, end_->at - 2 * timeout_, end_->at),
+                                 kConnectionClosed, kConnectionRefused) != nullptr;
+        const bool others_ran = running >= majority() || (without_it && !saw_closes);
+        const bool may_have_stalled = (!DiskIsRuledOut() && !saw_closes) ||
+                                      (end_->detail == EventDetail::kMayBeLate && !LostAt());
+        const ChangeCause cause = may_have_stalled ? ChangeCause::kQuorumOrStall
+                                  : others_ran     ? ChangeCause::kCutOff
+                                                   : ChangeCause::kNoMajority;
         return Diagnosis{cause, {end_, EarliestTimeout()}, {}, UnheardSince(), BackAt()};
+    }
+
+    // A voter counts from the moment it is added, even if it has not started.
+    [[nodiscard]] Verdict NewMember() const {
+        const LogEvent* added = nullptr;
+        for (const LogEvent* line : lines_.Of(old_.leader, end_->at - 3 * timeout_, end_->at)) {
+            if (line->Is(kAdds) && line->detail == EventDetail::kNone && line->peer != old_.leader)
+                added = line;
+            if (added != nullptr && line->Is(kReaches) && line->peer == added->peer)
+                added = nullptr;
+        }
+        if (added == nullptr || added->peer == kNobody) return std::nullopt;
+        return Diagnosis{.cause = ChangeCause::kNewMember,
+                         .evidence = {added, end_},
+                         .other = added->peer,
+                         .length = trace_.has_timestamps ? end_->at - added->at : 0};
     }
 
     // Returns a line from either side that shows which server brought the higher term, or null.
@@ -408,7 +658,11 @@ class CauseClassifier {
     // if there is none or it also logged errors about other servers.
     [[nodiscard]] const LogEvent* MissedAlone(NodeId other) const {
         const LogEvent* complaint = nullptr;
-        for (const LogEvent* line : lines_.Of(old_.leader, end_->at - 4 * timeout_, end_->at)) {
+        // Connections time out after up to ten seconds.
+        const Micros from = std::max(old_.at, end_->at - std::max(4 * timeout_, 11 * kSecond));
+        for (const LogEvent* line : lines_.Of(old_.leader, from, end_->at)) {
+            if (line->Is(kReaches) && line->peer == other && line->at < end_->at - timeout_)
+                complaint = nullptr;
             if (!line->Is(kUnresponsive, kConnectionRefused)) continue;
             if (line->peer != other) return nullptr;
             if (line->at - line->repeats < end_->at - timeout_) complaint = line;
@@ -419,8 +673,10 @@ class CauseClassifier {
     // A higher term deposed the leader while a majority still followed it. The other server is
     // blamed if it had been out of contact for longer than the remaining followers would wait.
     [[nodiscard]] Verdict Disturbed() const {
+        if (end_ == nullptr && Abandoned() == nullptr) return DisturbedByWriter();
         if (end_ == nullptr || !end_->Is(kHigherTerm) || Abandoned() != nullptr)
             return std::nullopt;
+        if (end_->detail == EventDetail::kFromLeader) return std::nullopt;
         if (!trace_.system->sticky_leader) return DisturbedAcrossOneLink();
         const LogEvent* const messenger = Messenger();
         if (messenger == nullptr || (elected() && next_.at + uncertainty_ < end_->at))
@@ -436,13 +692,26 @@ class CauseClassifier {
         const bool for_long =
             (term != 0 && messenger->term >= term + 2) ||
             (alarm != nullptr && end_->at - alarm->at > timeout_ * 3 / 2 + uncertainty_);
-        const bool from_before =
-            old_.election_seen && trace_.has_timestamps && end_->at - old_.at < timeout_ / 2;
+        const bool from_before = old_.timing != ElectionTiming::kLate && trace_.has_timestamps &&
+                                 end_->at - old_.at < timeout_ / 2;
         const ChangeCause cause = for_long || from_before || MissedAlone(other) != nullptr
                                       ? ChangeCause::kDisrupted
                                       : ChangeCause::kEitherUnreachable;
         return Diagnosis{
             cause, {alarm != nullptr ? alarm : MissedAlone(other), messenger, end_}, other};
+    }
+
+    // Without the old leader's log: a server that had campaigned alone for several terms rejected a
+    // message of the old leader, which was therefore still leading, and the election followed.
+    [[nodiscard]] Verdict DisturbedByWriter() const {
+        if (!elected() || old_.last_term == 0) return std::nullopt;
+        for (const LogEvent* line : lines_.About(old_.leader, next_.at - 3 * timeout_, next_.at)) {
+            if (line->Is(kRejectsStaleTerm) && line->term >= old_.last_term + 2 &&
+                line->term < next_.term)
+                return Diagnosis{
+                    ChangeCause::kDisrupted, {FirstTimeoutOf(line->server), line}, line->server};
+        }
+        return std::nullopt;
     }
 
     // For systems without leader stickiness: only the link between the old and new leader failed.
@@ -470,10 +739,10 @@ class CauseClassifier {
     // A partition: the old leader was running meanwhile, or it learned of the election immediately
     // although its own messages were lost (a one-way partition).
     [[nodiscard]] Verdict RanUnheard() const {
-        if (end_ == nullptr || follower_timeouts_.empty() || !elected() ||
+        if (end_ == nullptr || follower_timeouts_.empty() || !timed() ||
             !trace_.system->sticky_leader)
             return std::nullopt;
-        if (end_->Is(kStarts, kStops) || !timed()) return std::nullopt;
+        if (end_->Is(kStarts, kStops) || !DiskIsRuledOut()) return std::nullopt;
         const Micros soon = timeout_ / 10;
         const bool one_way =
             uncertainty_ <= 2 * soon && next_.at - follower_timeouts_.back()->at < soon &&
@@ -488,11 +757,30 @@ class CauseClassifier {
                          BackAt()};
     }
 
+    // For systems that do not log why a leader steps down. It did so after its successor's
+    // election, and still heard of no leader for a while: it was running, but unreachable.
+    [[nodiscard]] Verdict SteppedDownAlone() const {
+        if (end_ == nullptr || !end_->Is(kHasNoLeader) || !timed()) return std::nullopt;
+        const Micros alone_until = end_->at + timeout_;
+        if (next_.at + uncertainty_ + timeout_ / 4 > end_->at ||
+            BackAt().value_or(alone_until) < alone_until ||
+            !trace_.Covers(old_.leader, next_.at, alone_until))
+            return std::nullopt;
+        return Diagnosis{
+            ChangeCause::kCutOff, {end_}, {}, std::max(next_.at - timeout_, old_.at), BackAt()};
+    }
+
     [[nodiscard]] Diagnosis NotKnown() const {
+        if (end_ != nullptr && end_->Is(kHasNoLeader) && timed() && uncertainty_ < kSecond &&
+            std::abs(next_.at - end_->at) < timeout_ / 10)
+            return {ChangeCause::kTransferOrElection, {end_}};
         const bool missed =
             !follower_timeouts_.empty() || (LostAt() && trace_.system->sticky_leader);
+        const bool witnessed = end_ != nullptr && (trace_[old_.leader].periods.empty() ||
+                                                   trace_.Covers(old_.leader, lost_leadership_at_,
+                                                                 lost_leadership_at_));
         const ChangeCause cause = !trace_.HasLog(old_.leader) ? ChangeCause::kLogMissing
-                                  : end_ == nullptr           ? ChangeCause::kLogEnds
+                                  : !witnessed                ? ChangeCause::kLogEnds
                                   : missed                    ? ChangeCause::kPauseOrPartition
                                                               : ChangeCause::kNoEvidence;
         Diagnosis reason{cause, {EarliestTimeout(), end_}};
@@ -511,7 +799,8 @@ class CauseClassifier {
     const LeaderTerm& old_;
     const LeaderTerm& next_;
     const Micros timeout_;
-    const std::size_t majority_;
+    std::vector<NodeId> others_{};  // The other members when leadership was lost.
+    std::size_t voters_ = 0;
     Micros uncertainty_ = 0;         // When comparing two servers' timestamps.
     const LogEvent* end_ = nullptr;  // See `EndOfLeadership`; null if not logged.
     Micros lost_leadership_at_ = 0;  // Time of `end_` or of the election, if earlier.

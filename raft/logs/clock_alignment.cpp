@@ -46,6 +46,7 @@ EventRelation RelationOf(const LogEvent& one, const LogEvent& next) {
     const bool may_be = about_it || next.peer == kNobody;
     const bool answers =
         (one.Is(kAsksPreVote, kCampaigns) && next.Is(kKeepsLeader, kRejectsVote) && may_be) ||
+        (one.Is(kWins) && next.Is(kSeesLeader) && next.term == 0 && about_it) ||
         (one.Is(kWins) && next.Is(kFollows) && next.term == 0 && may_be) ||
         (one.Is(kReaches) && one.peer == next.server && next.Is(kReaches, kFollows) && may_be) ||
         (one.Is(kRejectsStaleTerm) && one.peer == next.server && next.Is(kHigherTerm)) ||
@@ -168,7 +169,7 @@ std::vector<const LogEvent*> LinesToCompare(const std::vector<LogEvent>& log_eve
     std::vector<const LogEvent*> lines;
     for (auto one = log_events.rbegin(); one != log_events.rend() && lines.size() < most; ++one) {
         if (one->Is(LogEventKind::kConnectionRefused, LogEventKind::kUnresponsive,
-                    LogEventKind::kStalled, LogEventKind::kSlowDisk))
+                    LogEventKind::kStalled, LogEventKind::kSlowDisk, LogEventKind::kHasNoLeader))
             continue;
         const LogEvent* const later = lines.empty() ? nullptr : lines.back();
         if (later != nullptr && later->event_kind == one->event_kind && later->peer == one->peer &&
@@ -244,6 +245,15 @@ void AlignClocks(std::vector<std::vector<LogEvent>> by_server, ClusterTrace& tra
         }
         log_events = std::vector<LogEvent>();
     }
+    for (TraceServer& server : trace.servers) {
+        if (!trace.has_timestamps) server.periods.clear();
+        for (LoggedPeriod& period : server.periods) {
+            period = {period.from - server.clock.ahead, period.until - server.clock.ahead};
+            trace.ends_at = std::max(trace.ends_at, period.until);
+        }
+    }
+    for (const LogEvent& log_event : trace.log_events)
+        trace.ends_at = std::max(trace.ends_at, log_event.at);
     std::ranges::stable_sort(trace.log_events, {}, [&](const LogEvent& log_event) {
         return std::tuple(log_event.at, one_clock ? log_event.file : 0,
                           one_clock ? log_event.line : 0);

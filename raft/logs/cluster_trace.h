@@ -5,6 +5,7 @@
 // causes from the resulting trace alone.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -22,6 +23,7 @@ enum class LogEventKind : std::uint8_t {
     // Process lifecycle.
     kStarts,
     kStops,       // It shuts down gracefully.
+    kCrashes,     // It logs a panic or a fatal error.
     kBootstraps,  // It starts without any persistent state.
     kStalled,     // It has just been paused for `length`.
     kSlowDisk,    // A disk write took `length`.
@@ -37,12 +39,14 @@ enum class LogEventKind : std::uint8_t {
     kTransfersToCompact,   // It transfers leadership in order to write a snapshot.
     kHigherTerm,           // It saw the higher `term` in a message from `peer`.
     kRejectsStaleTerm,     // It rejects `peer`, whose term is below its own `term`.
-    kSeesLeader,           // It learns that `peer` leads `term`.
     kLostLeader,           // `peer` was its leader, in `term` if the line proves that.
+    kSeesLeader,           // It learns that `peer` leads `term`.
+    kHasNoLeader,          // It knows no leader.
     // Votes.
     kVotes,  // It grants its vote in `term` to `peer`.
     kRejectsVote,
     kKeepsLeader,  // It ignores the candidate `peer`, since it still hears a leader (§4.2.3).
+    kVoteDenied,   // `peer` rejects its vote request.
     kCountsVote,   // It receives the vote of `peer`.
     // Connectivity and membership.
     kReaches,            // It has contact with `peer`.
@@ -51,7 +55,7 @@ enum class LogEventKind : std::uint8_t {
     kUnresponsive,       // `peer` has not answered for `length`.
     kConnectionError,    // In pattern tables only: one of the three above, per the error text.
     kAdds,               // `peer` is added to the configuration.
-    kRemoves,            // `peer` is removed from the configuration.
+    kRemoves,            // `peer` is removed from the configuration; it may be the writer.
     kSendsSnapshot,
     kInstallsSnapshot,
     // Only in the JSONL format.
@@ -61,6 +65,27 @@ enum class LogEventKind : std::uint8_t {
     kNamesServer,     // Names the writer, or names `peer` as a member, possibly with an alias.
     kAlias,           // Gives two names of one server.
     kReportsTimeout,  // The election timeout is `length`.
+    kReportsVoters,   // The configuration has `voters` voters.
+    kAsksVote,        // It sends a vote request to `peer`.
+};
+
+// Refines the kind of an event.
+enum class EventDetail : std::uint8_t {
+    kNone,
+    kLaunch,        // `kStarts`: the first line of the process, as opposed to the start of Raft.
+    kLostEntries,   // `kCrashes`: its Raft log is shorter than what it had acknowledged.
+    kLogBehind,     // `kRejectsVote`: the candidate's log is not up to date.
+    kAlreadyVoted,  // `kRejectsVote`
+    kNotVoter,      // The candidate, the added member or the writer (`kHasNoLeader`) has no vote.
+    kReplayed,      // `kAdds`, `kRemoves`: an old change, applied again after a start.
+    kFromLeader,    // `kHigherTerm`: the message is from the leader of that term.
+    kMayBeLate,     // `kNoQuorum`: the lines that would show whether it was on time are missing.
+    // Connection errors.
+    kAnyAddress,  // The address may be a client's, or that of a member known by another name.
+    kNoRoute,
+    kNoSuchHost,
+    kTls,
+    kOtherCluster,  // The peer has another cluster id.
 };
 
 [[nodiscard]] constexpr bool IsAboutElection(LogEventKind event_kind) {
@@ -74,18 +99,29 @@ struct LogEvent {
     Micros repeats = 0;  // For how long before `at` the same line was being repeated.
     Micros length = 0;   // A duration whose meaning depends on the kind.
     Term term = 0;
-    Index index = 0;         // `kCommits`: commitIndex. `kChangesLog`: first changed index.
+    Term last_log_term = 0;  // Of the candidate that the line is about.
+    // `kCommits`: commitIndex. `kChangesLog`: first changed index. Connection errors without a
+    // `peer`: position in `ClusterTrace::addresses`, from 1.
+    Index index = 0;
     Entries entries{};       // `kChangesLog`: the log from `index` on.
     std::uint64_t line = 0;  // Line number, from 1.
     std::uint32_t file = 0;  // Index into `ClusterTrace::files`.
     NodeId server{};         // The writer, or `kNobody` if a shared file does not identify it.
     NodeId peer{};
     LogEventKind event_kind = LogEventKind::kStarts;
+    EventDetail detail = EventDetail::kNone;
+    // The number of voters as last logged by the writer. If only the quorum was logged, the largest
+    // number that has this quorum.
+    std::uint8_t voters = 0;
     bool whole_seconds = false;  // The true time may be up to a second after `at`.
 
     template <class... Kinds>
     [[nodiscard]] bool Is(Kinds... kinds) const {
         return ((event_kind == kinds) || ...);
+    }
+    [[nodiscard]] bool IsConnectionError() const {
+        return Is(LogEventKind::kConnectionRefused, LogEventKind::kConnectionClosed,
+                  LogEventKind::kUnresponsive);
     }
 };
 
@@ -101,12 +137,20 @@ struct ClockOffset {
     Micros uncertainty = 0;  // In either direction.
 };
 
+// A period of which one file holds every line that a server wrote.
+struct LoggedPeriod {
+    Micros from = 0;
+    Micros until = 0;
+};
+
 // A server that appears in the logs.
 struct TraceServer {
     std::string name{};
     std::vector<std::string> other_names{};  // Ids and addresses.
     std::vector<std::uint32_t> files{};      // Empty if only other servers' logs mention it.
     bool shares_file = false;                // Some of its lines cannot be told from another's.
+    bool anonymous = false;                  // No line names it; it may be listed twice.
+    std::vector<LoggedPeriod> periods{};     // Empty if it shares a file or has no timestamps.
     ClockOffset clock{};
 };
 
@@ -118,18 +162,30 @@ struct ClusterTrace {
     std::string product{};  // "Vault"
     std::string group{};    // If servers run several groups: "queue 'q' in vhost '/'".
     std::vector<std::string> files{};
-    std::vector<TraceServer> servers{};  // Element 0 is NodeId{1}.
-    std::vector<LogEvent> log_events{};  // Sorted by time on the reference clock.
-    NodeId reference{};                  // The server whose clock is used, if any.
-    Micros zone = 0;                     // UTC offset of the logs' time zone.
-    bool has_timestamps =
-        true;  // If false, times are synthetic and only reflect line and term order.
+    std::vector<TraceServer> servers{};    // Element 0 is NodeId{1}.
+    std::vector<LogEvent> log_events{};    // Sorted by time on the reference clock.
+    NodeId reference{};                    // The server whose clock is used, if any.
+    Micros zone = 0;                       // UTC offset of the logs' time zone.
+    std::vector<std::string> addresses{};  // Those in errors that belong to no known server.
+    // If false, times are synthetic and only reflect line and term order.
+    bool has_timestamps = true;
+    bool has_year = true;  // If false, the year is assumed to be the most recent possible one.
+    // Whether the program's timeouts and log lines are known, and not only its Raft library.
+    bool known_program = true;
+    Micros ends_at = 0;  // Time of the last line of any log.
     Micros election_timeout = 0;
     bool timeout_logged = false;  // If false, `election_timeout` is the product's default.
 
     // REQUIRES: `id` is a server of this trace, not `kNobody`.
     [[nodiscard]] const TraceServer& operator[](NodeId id) const { return servers[Number(id) - 1]; }
     [[nodiscard]] bool HasLog(NodeId id) const { return !(*this)[id].files.empty(); }
+    // Returns whether one file holds all that `id` logged in [from, until]. Only then is the
+    // absence of a line evidence.
+    [[nodiscard]] bool Covers(NodeId id, Micros from, Micros until) const {
+        return std::ranges::any_of((*this)[id].periods, [&](const LoggedPeriod& period) {
+            return period.from <= from && until <= period.until;
+        });
+    }
     [[nodiscard]] std::vector<NodeId> ids() const {
         std::vector<NodeId> all;
         for (std::uint32_t i = 1; i <= servers.size(); ++i) all.push_back(NodeId{i});

@@ -1,14 +1,11 @@
-// Splits input into lines, parses lines into log events, and groups the events into traces.
+// Splits input into lines, and parses the lines into segments of log events.
 #include "raft/logs/log_reader.h"
 
 #include <algorithm>
-#include <map>
-#include <tuple>
+#include <limits>
 #include <utility>
 
-#include "raft/logs/clock_alignment.h"
-#include "raft/logs/timestamps.h"
-#include "raft/sim/cluster/options.h"
+#include "raft/base/text.h"
 
 namespace raft::logs {
 
@@ -19,86 +16,91 @@ constexpr std::size_t kLineOfSystem = 4096;   // Only this prefix of a system's 
 constexpr std::uint64_t kLineLongest = 64U << 20U;
 constexpr std::size_t kLoggedNamesMax = 20'000;
 constexpr std::size_t kSegmentsMax = 1000;
-constexpr std::size_t kGroupsMax = 20;
 
 bool Mentions(std::string_view line, std::string_view text) {
     return line.find(text) != std::string_view::npos;
 }
 
-// Returns the kind of connection error, or nullopt if it is local or unrecognized.
-std::optional<LogEventKind> ClassifyConnectionError(std::string_view line) {
+// Sets the kind of a connection error. Returns false if it is local or unrecognized.
+bool ClassifyConnectionError(std::string_view line, LogEvent& error) {
     using enum LogEventKind;
-    constexpr std::pair<std::string_view, LogEventKind> kErrors[] = {
-        {"refused", kConnectionRefused}, {"timeout", kUnresponsive},
-        {"EOF", kConnectionClosed},      {"by peer", kConnectionClosed},
-        {"timed out", kUnresponsive},    {"time limit", kUnresponsive},
-        {"deadline", kUnresponsive},     {"route to host", kUnresponsive},
-        {"no such host", kUnresponsive}};
-    for (const auto& [words, event_kind] : kErrors) {
-        if (Mentions(line, words)) return event_kind;
+    constexpr LinePattern kErrors[] = {{kConnectionRefused, "refused"},
+                                       {kUnresponsive, "x509: ", EventDetail::kTls},
+                                       {kUnresponsive, "tls: ", EventDetail::kTls},
+                                       {kUnresponsive, "ID mismatch", EventDetail::kOtherCluster},
+                                       {kUnresponsive, "no such host", EventDetail::kNoSuchHost},
+                                       {kUnresponsive, "route to host", EventDetail::kNoRoute},
+                                       {kUnresponsive, "is unreachable", EventDetail::kNoRoute},
+                                       {kUnresponsive, "timeout"},
+                                       {kConnectionClosed, "EOF"},
+                                       {kConnectionClosed, "by peer"},
+                                       {kUnresponsive, "timed out"},
+                                       {kUnresponsive, "time limit"},
+                                       {kUnresponsive, "deadline"}};
+    for (const LinePattern& known : kErrors) {
+        if (!Mentions(line, known.pattern)) continue;
+        error.event_kind = known.event_kind;
+        if (error.detail == EventDetail::kNone) error.detail = known.detail;
+        return true;
     }
-    return std::nullopt;
+    return false;
 }
 
-// Docker's files escape the line once more, and hclog's JSON has "term":4 for term=4.
+// Undoes the JSON escapes of Docker's log files.
 std::string_view Unwrapped(std::string_view line, std::string& room) {
-    const bool docker = line.starts_with("{\"log\":");
-    const bool hclog = Mentions(line, "@message");
-    if (!docker && !hclog) return line;
+    if (!line.starts_with("{\"log\":")) return line;
     room.clear();
-    if (docker) line = line.substr(0, line.rfind("\\n\""));
-    for (const char c : line) {
-        if (hclog && c == ':' && room.ends_with('"')) {
-            room.back() = '=';
-        } else if (c != '\\') {
-            room += c;
+    line = line.substr(0, line.rfind("\\n\""));
+    for (std::size_t i = 0; i < line.size(); ++i) {
+        if (line[i] != '\\') {
+            room += line[i];
+        } else if (line.substr(i).starts_with("\\u003e")) {
+            room += '>';
+            i += 5;
         }
     }
     return room;
 }
 
-// Returns whether a server logs this repeatedly for as long as a peer is unreachable.
+// Returns the kind of archive that begins with `bytes`, or "".
+std::string_view ArchiveKindOf(std::string_view bytes) {
+    constexpr std::pair<std::string_view, std::string_view> kSignatures[] = {
+        {"PK\x03\x04", "zip"}, {"\3757zXZ", "xz"},   {"\x28\xB5\x2F\xFD", "zstd"},
+        {"BZh9", "bzip2"},     {"7z\xBC\xAF", "7z"}, {"\x04\x22\x4D\x18", "lz4"},
+        {"Rar!", "rar"},       {"\x1F\x8B", "gzip"}, {"LPKSHHRH", "journal"},
+        {"\xFF\xFE", "UTF-16"}};
+    for (const auto& [signature, kind] : kSignatures) {
+        if (bytes.starts_with(signature)) return kind;
+    }
+    constexpr std::size_t kTarSignatureAt = 257;
+    const bool tar = bytes.size() > kTarSignatureAt && bytes[kTarSignatureAt - 1] == '\0' &&
+                     bytes.substr(kTarSignatureAt).starts_with("ustar");
+    return tar ? "tar" : "";
+}
+
+MsgId AdviceOnArchive(std::string_view kind) {
+    if (kind == "journal")
+        return _("{file} is a binary journal; convert it to text with journalctl --file");
+    if (kind == "UTF-16") return _("{file} is encoded in UTF-16; convert it to UTF-8 first");
+    return _(
+        "{file} is an archive ({format}); unpack it first, and pass the files or their folder");
+}
+
+// Returns whether a server logs this repeatedly for as long as a fault lasts.
 bool IsRepeatingError(const LogEvent& log_event) {
-    return log_event.Is(LogEventKind::kConnectionRefused, LogEventKind::kUnresponsive) &&
+    return log_event.Is(LogEventKind::kConnectionRefused, LogEventKind::kUnresponsive,
+                        LogEventKind::kHasNoLeader) &&
            log_event.length == 0;
 }
 
-// Rotated files overlap, and collectors deliver a line twice.
-void DropCopies(std::vector<LogEvent>& log_events) {
-    const auto what = [](const LogEvent& one) {
-        return std::tie(one.at, one.event_kind, one.peer, one.term, one.length);
-    };
-    std::vector<LogEvent> once;
-    for (const LogEvent& log_event : log_events) {
-        auto before = once.rbegin();
-        const auto near = [&] {
-            return before != once.rend() && before->at == log_event.at &&
-                   before - once.rbegin() < 60;
-        };
-        while (near() && what(*before) != what(log_event)) ++before;
-        const bool copy = near() && (!log_event.whole_seconds || before->file != log_event.file ||
-                                     before->line + 1 == log_event.line);
-        if (!copy) once.push_back(log_event);
-    }
-    log_events = std::move(once);
-}
-
-void FindElectionTimeout(std::vector<std::vector<LogEvent>>& by_server, ClusterTrace& trace) {
-    Micros set = 0;
-    Micros shortest = 0;  // Of the timeouts that expired.
-    for (auto& log_events : by_server) {
-        for (const LogEvent& one : log_events) {
-            if (one.length < 10 * kMillisecond || one.length > 600 * kSecond) continue;
-            if (one.Is(LogEventKind::kReportsTimeout)) set = std::max(set, one.length);
-            if (one.Is(LogEventKind::kTimesOut) && (shortest == 0 || one.length < shortest))
-                shortest = one.length;
+// Returns the first product before `limit` that has a mark in `line`, or else `limit`.
+std::size_t ProductOf(const LogFormat& system, std::string_view line, std::size_t limit) {
+    for (std::size_t product = 0; product < limit; ++product) {
+        for (const std::string_view mark : SplitAt(system.products[product].marks, '|')) {
+            if (Mentions(line, mark)) return product;
         }
-        std::erase_if(log_events,
-                      [](const LogEvent& one) { return one.Is(LogEventKind::kReportsTimeout); });
     }
-    if (set == 0) set = shortest < kSecond ? shortest : shortest / kSecond * kSecond;
-    trace.timeout_logged = set > 0;
-    if (set > 0) trace.election_timeout = set;
+    return limit;
 }
 
 }  // namespace
@@ -112,6 +114,13 @@ void LogReader::BeginFile(std::string name) {
 void LogReader::EndFile() {
     if (files_.empty()) return;
     if (!file_.unfinished.empty()) ReadLine(file_.unfinished);
+    // The unrecognized lines of a file show what time it covers, if it has only one writer.
+    if (segments_.size() == file_.first_segment + 1 && segments_.back().has_timestamps) {
+        LoggedPeriod& period = segments_.back().period;
+        const auto last = ParseLinePrefix(file_.last_line, now_).timestamp;
+        period.from = std::min(period.from, file_.begins_at.value_or(period.from));
+        if (last) period.until = std::max(period.until, last->at);
+    }
     if (file_.backwards >= 3 && 3 * file_.backwards > 2 * file_.forwards) {
         for (; segments_.size() > file_.first_segment; segments_.pop_back())
             kept_ -= segments_.back().log_events.size();
@@ -124,12 +133,28 @@ void LogReader::EndFile() {
         caveats_.push_back(FormatText(_("{sentence} ({n} lines were skipped)"),
                                       {{"sentence", file_.first_problem}, {"n", file_.problems}}));
     }
+    if (file_is_archive() || !file_.unsupported.empty()) {
+        const MsgId words = file_is_archive() ? AdviceOnArchive(file_.archive)
+                                              : _("{file} has lines of {format}, which is not "
+                                                  "supported; search it for \"leader\" "
+                                                  "instead, or convert it to the JSON lines that "
+                                                  "raftarium explain --help describes");
+        caveats_.push_back(
+            FormatText(words, {{"file", files_.back()},
+                               {"format", file_is_archive() ? file_.archive : file_.unsupported}}));
+        if (refusal_.empty()) refusal_ = caveats_.back();
+        return;
+    }
     if (file_.known || file_.problems > 0) return;
     caveats_.push_back(
         FormatText(_("{file}: no Raft log lines were found"), {{"file", files_.back()}}));
 }
 
 bool LogReader::Feed(std::string_view bytes) {
+    if (file_.line == 0 && file_.unfinished.empty() && !file_is_archive())
+        file_.archive = ArchiveKindOf(bytes);
+    if (file_is_archive()) return false;
+    std::string_view last_line;
     const auto keep = [&](std::string_view part) {
         file_.unfinished += part.substr(0, kLineKept - file_.unfinished.size());
         file_.unfinished_size += part.size();
@@ -137,13 +162,16 @@ bool LogReader::Feed(std::string_view bytes) {
     for (auto end = bytes.find('\n'); end != std::string_view::npos; end = bytes.find('\n')) {
         if (file_.unfinished.empty()) {
             ReadLine(bytes.substr(0, std::min(end, kLineKept)));
+            if (end > 0) last_line = bytes.substr(0, end);
         } else {
             keep(bytes.substr(0, end));
-            ReadLine(std::exchange(file_.unfinished, {}));
+            file_.last_line = std::exchange(file_.unfinished, {});
+            ReadLine(file_.last_line);
             file_.unfinished_size = 0;
         }
         bytes.remove_prefix(end + 1);
     }
+    if (!last_line.empty()) file_.last_line = last_line.substr(0, kLineOfSystem);
     keep(bytes);
     return file_.unfinished_size < kLineLongest;
 }
@@ -151,6 +179,9 @@ bool LogReader::Feed(std::string_view bytes) {
 void LogReader::ReadLine(std::string_view line) {
     file_.line += 1;
     if (line.size() < 12) return;
+    if (!file_.begins_at && file_.line <= 100) {
+        if (const auto first = ParseLinePrefix(line, now_).timestamp) file_.begins_at = first->at;
+    }
     // Test output may precede the first JSONL line. Detection is slow, so give up eventually.
     const bool may_be_own = file_.is_jsonl || (!file_.known && file_.line < 100'000);
     if (may_be_own && JsonlReader::LooksLikeJsonl(line)) return ReadJsonlLine(line);
@@ -160,47 +191,84 @@ void LogReader::ReadLine(std::string_view line) {
 void LogReader::ReadSystemLine(std::string_view line) {
     patterns_.Match(line, matches_);
     if (matches_.empty()) return;
-    file_.known = true;
     const LogFormat& system = *matches_[0].system;
+    if (&system == &kUnsupported) {
+        file_.unsupported =
+            system.products[static_cast<std::size_t>(matches_[0].row - system.lines.data())].name;
+        return;
+    }
     const LinePrefix head = ParseLinePrefix(line, now_);
-    LogSegment& segment =
-        SegmentFor(&system, NameOf(head.host), NameOf(head.program),
-                   head.timestamp ? std::optional(head.timestamp->at) : std::nullopt);
+    LogSegment* const segment = PlaceLine(system, line, head);
+    if (segment == nullptr) return;
+    file_.known = true;
     const LogTimestamp timestamp =
-        head.timestamp.value_or(LogTimestamp{.zone = segment.zone, .whole_seconds = true});
-    segment.zone = timestamp.zone;
+        head.timestamp.value_or(LogTimestamp{.zone = segment->zone, .whole_seconds = true});
+    segment->zone = timestamp.zone;
     // Timestamps of different hosts are not comparable.
-    if (head.timestamp && segment.host == segments_[file_.first_segment].host) {
+    if (head.timestamp && segment->host == segments_[file_.first_segment].host) {
         const Micros step = timestamp.at - std::exchange(file_.last_at, timestamp.at);
         if (step > 0) file_.forwards += 1;
         if (step <= (timestamp.whole_seconds ? -kSecond : -20 * kMillisecond)) file_.backwards += 1;
     }
-    const NameId group = GroupOf(system, line);
+    KeepMatches(*segment, line, timestamp);
+}
+
+LogSegment* LogReader::PlaceLine(const LogFormat& system, std::string_view line,
+                                 const LinePrefix& head) {
+    constexpr std::size_t kLinesWithMarks = 100;
+    const NameId host = NameOf(head.host);
+    const NameId program = NameOf(head.program);
+    const auto at = head.timestamp ? std::optional(head.timestamp->at) : std::nullopt;
+    const LogFormat* writer = &system;
+    for (std::size_t i = segments_.size(); writer == &kAnyProgram; --i) {
+        if (i == file_.first_segment) return nullptr;
+        const LogSegment& known = segments_[i - 1];
+        if (known.host == host && known.program == program) writer = known.system;
+    }
+    LogSegment& segment = SegmentFor(writer, host, program, at);
+    if (++segment.lines <= kLinesWithMarks)
+        segment.product = ProductOf(*writer, line, segment.product);
+    segment.year_assumed |= head.year_assumed;
+    if (!year_error_) year_error_ = head.year_error;
+    return &segment;
+}
+
+void LogReader::KeepMatches(LogSegment& segment, std::string_view line, LogTimestamp timestamp) {
+    using enum LogEventKind;
+    const LogFormat& system = *segment.system;
+    NameId group = 0;
+    if (system.group_of != nullptr) {
+        group = NameOf(system.group_of(line));
+        if (group == 0) group = NameOf(system.group_of(files_.back()));
+    }
     std::uint64_t said = 0;
     for (const LineMatch& match : matches_) {
         const std::uint64_t kind = std::uint64_t{1} << static_cast<unsigned>(match.row->event_kind);
-        if ((std::exchange(said, said | kind) & kind) != 0 &&
-            match.row->event_kind != LogEventKind::kNamesServer)
+        if ((std::exchange(said, said | kind) & kind) != 0 && match.row->event_kind != kNamesServer)
             continue;
-        const auto event_kind = match.row->event_kind == LogEventKind::kConnectionError
-                                    ? ClassifyConnectionError(line)
-                                    : match.row->event_kind;
-        const NameId peer = NameOf(match.peer);
+        NamedLogEvent named{{.at = timestamp.at,
+                             .length = match.length,
+                             .term = match.term,
+                             .last_log_term = match.last_log_term,
+                             .event_kind = match.row->event_kind,
+                             .detail = match.row->detail,
+                             .voters = match.voters,
+                             .whole_seconds = timestamp.whole_seconds},
+                            NameOf(match.self),
+                            NameOf(match.peer),
+                            NameOf(match.label),
+                            group};
+        if (named.self != 0) segment.self = named.self;
+        const NameId subject = named.peer != 0 ? named.peer : segment.self;
         const NameId alias = NameOf(match.alias);
-        const NameId label = NameOf(match.label);
-        if (peer != 0 && alias != 0 && names_.aliases.size() < kLoggedNamesMax)
-            names_.aliases.insert({peer, alias});
-        if (peer != 0 && label != 0) names_.labels[peer] = label;
-        if (!event_kind || event_kind == LogEventKind::kAlias) continue;
-        Keep(segment, {{.at = timestamp.at,
-                        .length = match.length,
-                        .term = match.term,
-                        .event_kind = *event_kind,
-                        .whole_seconds = timestamp.whole_seconds},
-                       NameOf(match.self),
-                       peer,
-                       label,
-                       group});
+        if (subject != 0 && alias != 0 && names_.aliases.size() < kLoggedNamesMax)
+            names_.aliases.insert({subject, alias});
+        if (named.peer != 0 && named.label != 0) names_.labels[named.peer] = named.label;
+        LogEvent& log_event = named.log_event;
+        if (log_event.Is(kAlias)) continue;
+        if (log_event.Is(kConnectionError) && !ClassifyConnectionError(line, log_event)) continue;
+        if (system.refine_event != nullptr) system.refine_event(line, log_event);
+        Keep(segment, std::move(named));
     }
 }
 
@@ -237,14 +305,6 @@ NameId LogReader::NameOf(std::string_view text) {
     return name_ids_[names_.texts.emplace_back(text)] = id;
 }
 
-NameId LogReader::GroupOf(const LogFormat& system, std::string_view line) {
-    if (system.group_of != nullptr) return NameOf(system.group_of(line));
-    for (const Product& product : system.products) {
-        if (!product.mark.empty() && Mentions(line, product.mark)) return NameOf(product.name);
-    }
-    return 0;
-}
-
 // Returns the segment for the next line. A jump back in time starts a new segment, since it means
 // that another server's log was concatenated.
 LogSegment& LogReader::SegmentFor(const LogFormat* system, NameId host, NameId program,
@@ -257,6 +317,7 @@ LogSegment& LogReader::SegmentFor(const LogFormat* system, NameId host, NameId p
         if (at && !segment.has_timestamps) {
             for (NamedLogEvent& named : segment.log_events) named.log_event.at = *at;
             segment.has_timestamps = true;
+            segment.period = {*at, *at};
         }
         const bool back = at && !segment.log_events.empty() &&
                           *at < segment.log_events.back().log_event.at - 2 * kSecond;
@@ -264,7 +325,13 @@ LogSegment& LogReader::SegmentFor(const LogFormat* system, NameId host, NameId p
         break;
     }
     const auto file = static_cast<std::uint32_t>(files_.size() - 1);
-    return segments_.emplace_back(LogSegment{system, file, host, program, at.has_value()});
+    return segments_.emplace_back(LogSegment{.system = system,
+                                             .file = file,
+                                             .host = host,
+                                             .program = program,
+                                             .has_timestamps = at.has_value(),
+                                             .product = system->products.size() - 1,
+                                             .period = {at.value_or(0), at.value_or(0)}});
 }
 
 void LogReader::Keep(LogSegment& segment, NamedLogEvent named) {
@@ -273,6 +340,8 @@ void LogReader::Keep(LogSegment& segment, NamedLogEvent named) {
     log_event.file = segment.file;
     log_event.line = file_.line;
     if (!log_events.empty()) log_event.at = std::max(log_event.at, log_events.back().log_event.at);
+    log_event.at = std::max(log_event.at, segment.period.from);
+    segment.period.until = std::max(segment.period.until, log_event.at);
     // Keep only the first and the last of a run of repeated connection errors.
     for (std::size_t back = 1;
          IsRepeatingError(log_event) && back <= std::min<std::size_t>(log_events.size(), 8);
@@ -281,7 +350,8 @@ void LogReader::Keep(LogSegment& segment, NamedLogEvent named) {
         if (!IsRepeatingError(before->log_event) ||
             log_event.at - before->log_event.at > 12 * kSecond)
             break;
-        if (before->peer != named.peer || before->log_event.event_kind != log_event.event_kind)
+        if (before->peer != named.peer || before->group != named.group ||
+            before->log_event.event_kind != log_event.event_kind)
             continue;
         log_event.repeats = before->log_event.repeats + log_event.at - before->log_event.at + 1;
         if (before->log_event.repeats == 0) break;
@@ -291,97 +361,32 @@ void LogReader::Keep(LogSegment& segment, NamedLogEvent named) {
     }
     log_events.push_back(std::move(named));
     if (++kept_ < kLogEventsMax) return;
-    auto& most = std::ranges::max_element(segments_, {}, [](const LogSegment& one) {
-                     return one.log_events.size();
-                 })->log_events;
+    LogSegment& longest = *std::ranges::max_element(
+        segments_, {}, [](const LogSegment& one) { return one.log_events.size(); });
+    auto& most = longest.log_events;
     const std::size_t oldest = most.size() / 4;
     most.erase(most.begin(), most.begin() + static_cast<std::ptrdiff_t>(oldest));
     kept_ -= oldest;
+    longest.period.from = most.front().log_event.at;
+    file_.begins_at = std::numeric_limits<Micros>::max();
     forgot_ = true;
-}
-
-ClusterTrace LogReader::BuildTrace(const LogFormat& system, NameId group) const {
-    const std::string& name = names_.texts[group];
-    const auto named = std::ranges::find(system.products, name, &Product::name);
-    const Product& product = named == system.products.end() ? system.products.back() : *named;
-    ClusterTrace trace{.system = &system,
-                       .product = std::string(product.name),
-                       .group = product.name == name ? "" : name,
-                       .files = files_,
-                       .election_timeout = product.election_timeout};
-    std::vector<LogSegment> segments;
-    for (const LogSegment& segment : segments_) {
-        if (segment.system != &system) continue;
-        if (std::ranges::find(segment.log_events, group, &NamedLogEvent::group) ==
-            segment.log_events.end())
-            continue;
-        if (segments.empty()) trace.zone = segment.zone;
-        trace.has_timestamps &= segment.has_timestamps;
-        std::erase_if(segments.emplace_back(segment).log_events, [&](const NamedLogEvent& one) {
-            return one.group != 0 && one.group != group;
-        });
-    }
-    auto by_server = IdentifyServers(std::move(segments), names_, trace);
-    FindElectionTimeout(by_server, trace);
-    for (std::size_t server = 1; server < by_server.size(); ++server) {
-        // JSONL lines are deltas, so keep their order regardless of their timestamps.
-        for (std::size_t i = 1; &system == &kJsonlFormat && i < by_server[server].size(); ++i) {
-            by_server[server][i].at =
-                std::max(by_server[server][i].at, by_server[server][i - 1].at);
-        }
-        std::ranges::stable_sort(by_server[server], {}, &LogEvent::at);
-        if (system.infer_events == nullptr) continue;
-        DropCopies(by_server[server]);
-        system.infer_events(by_server[server], trace.election_timeout);
-    }
-    AlignClocks(std::move(by_server), trace);
-    return trace;
 }
 
 LogImport LogReader::Finish() {
     EndFile();
-    struct Group {
-        const LogFormat* system = nullptr;
-        NameId name = 0;
-        std::size_t lines = 0;  // Number of election events.
-    };
-    std::map<std::pair<std::string_view, NameId>, Group> found;
-    for (const LogSegment& segment : segments_) {
-        for (const NamedLogEvent& named : segment.log_events) {
-            if (!IsAboutElection(named.log_event.event_kind)) continue;
-            Group& group = found[{segment.system->products[0].name, named.group}];
-            group = {segment.system, named.group, group.lines + 1};
-        }
-    }
-    std::vector<Group> groups;
-    for (const auto& [key, group] : found) {
-        // Lines that name no group belong to those that are named.
-        if (!groups.empty() && groups.back().system == group.system && groups.back().name == 0)
-            groups.pop_back();
-        groups.push_back(group);
-    }
-    std::ranges::stable_sort(groups, std::greater(), &Group::lines);
-    if (groups.size() > kGroupsMax) {
-        caveats_.push_back(FormatText(_("of {n} Raft groups, only the {most} least stable are "
-                                        "reported; select the lines of another with grep"),
-                                      {{"n", groups.size()}, {"most", kGroupsMax}}));
-        groups.resize(kGroupsMax);
-    }
     if (forgot_) {
         caveats_.emplace_back(
             _("the logs are too long, so their beginnings were skipped; pass those parts "
               "separately to analyze them"));
     }
-    LogImport reading{.caveats = std::move(caveats_)};
-    for (const Group& group : groups) {
-        ClusterTrace trace = BuildTrace(*group.system, group.name);
-        if (trace.servers.size() == sim::kServersMax && group.system != &kJsonlFormat) {
-            reading.caveats.emplace_back(
-                _("these logs name 99 servers or more, which is too many for one cluster"));
-            continue;
-        }
-        if (!trace.servers.empty()) reading.traces.push_back(std::move(trace));
+    for (LogSegment& segment : segments_) {
+        if (!segment.year_assumed || !year_error_) continue;
+        segment.year_assumed = false;
+        segment.period = {segment.period.from + *year_error_, segment.period.until + *year_error_};
+        for (NamedLogEvent& named : segment.log_events) named.log_event.at += *year_error_;
     }
+    LogImport reading{.caveats = std::move(caveats_), .refusal = std::move(refusal_)};
+    BuildTraces(segments_, names_, files_, reading);
     return reading;
 }
 

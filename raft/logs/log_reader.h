@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,17 +13,10 @@
 #include "raft/logs/jsonl_reader.h"
 #include "raft/logs/pattern_matcher.h"
 #include "raft/logs/server_identity.h"
+#include "raft/logs/timestamps.h"
+#include "raft/logs/trace_builder.h"
 
 namespace raft::logs {
-
-// The result of reading a set of log files.
-struct LogImport {
-    // One per system and Raft group, ordered by number of election events, most first. Empty if no
-    // election-related line was recognized.
-    std::vector<ClusterTrace> traces{};
-    // Warnings about input that was skipped, one sentence each.
-    std::vector<LocalizedText> caveats{};
-};
 
 // Call `BeginFile` and `Feed` for each file, then `Finish`. Memory is bounded for any input: at
 // most `kLogEventsMax` events are retained, and the oldest are dropped.
@@ -35,10 +30,13 @@ class LogReader {
     // Ends the previous file and starts a new one. `name` is used when lines are cited.
     void BeginFile(std::string name);
     // Consumes the next chunk of the current file; chunks may split lines. Returns false if the
-    // file does not look like text (a line exceeds 64 MiB), in which case the rest can be skipped.
+    // file is an archive or does not look like text (a line exceeds 64 MiB), in which case the rest
+    // can be skipped.
     bool Feed(std::string_view bytes);
     // Returns whether any line of the current file has been recognized so far.
     [[nodiscard]] bool file_is_known() const { return file_.known; }
+    // Returns whether the current file is an archive. `Finish` reports it.
+    [[nodiscard]] bool file_is_archive() const { return !file_.archive.empty(); }
     // Builds the traces. Call once, after the last file.
     [[nodiscard]] LogImport Finish();
 
@@ -46,17 +44,18 @@ class LogReader {
     void EndFile();  // Adds the file's caveats; drops its events if they are out of time order.
     void ReadLine(std::string_view line);
     void ReadSystemLine(std::string_view line);
+    // Returns the segment of a matching line, with its period and product updated. Returns null for
+    // a line of any program that follows no line of a known one.
+    LogSegment* PlaceLine(const LogFormat& system, std::string_view line, const LinePrefix& head);
+    void KeepMatches(LogSegment& segment, std::string_view line, LogTimestamp timestamp);
     void ReadJsonlLine(std::string_view line);
     // Interns a name. Returns 0 if it is empty or unprintable, or if the table is full.
     NameId NameOf(std::string_view text);
-    // For a system without groups, returns the product that the line mentions, or 0.
-    NameId GroupOf(const LogFormat& system, std::string_view line);
     // Finds or starts a segment. Gives the time `at` to its events if they had no timestamps.
     LogSegment& SegmentFor(const LogFormat* system, NameId host, NameId program,
                            std::optional<Micros> at);
     // Appends the event. Collapses repeated errors, and drops old events at `kLogEventsMax`.
     void Keep(LogSegment& segment, NamedLogEvent named);
-    [[nodiscard]] ClusterTrace BuildTrace(const LogFormat& system, NameId group) const;
 
     // Parser state of the current file.
     struct File {
@@ -64,9 +63,13 @@ class LogReader {
         std::string unfinished{};           // Start of an incomplete line, possibly truncated.
         std::uint64_t unfinished_size = 0;  // Its length before truncation.
         std::size_t first_segment = 0;
-        Micros last_at = 0;           // Timestamp of the last recognized line.
-        std::uint64_t forwards = 0;   // How often the timestamps increased.
-        std::uint64_t backwards = 0;  // How often they decreased.
+        Micros last_at = 0;                 // Timestamp of the last recognized line.
+        std::uint64_t forwards = 0;         // How often the timestamps increased.
+        std::uint64_t backwards = 0;        // How often they decreased.
+        std::optional<Micros> begins_at{};  // Timestamp of the first line, recognized or not.
+        std::string last_line{};
+        std::string_view archive{};      // The kind of archive that it is, if any.
+        std::string_view unsupported{};  // An unsupported system whose lines it holds, if any.
         bool known = false;
         bool is_jsonl = false;
         std::uint64_t problems = 0;
@@ -81,9 +84,11 @@ class LogReader {
     LoggedNames names_{};
     std::map<std::string_view, NameId> name_ids_{};
     std::deque<LogSegment> segments_{};
-    std::size_t kept_ = 0;  // Number of events in all segments.
-    bool forgot_ = false;   // Whether old events were dropped.
+    std::size_t kept_ = 0;                // Number of events in all segments.
+    bool forgot_ = false;                 // Whether old events were dropped.
+    std::optional<Micros> year_error_{};  // See `LinePrefix`.
     std::vector<LocalizedText> caveats_{};
+    LocalizedText refusal_{};           // See `LogImport`.
     std::vector<LineMatch> matches_{};  // Scratch space for one line.
     std::string plain_{};               // Scratch space for one unescaped line.
 };

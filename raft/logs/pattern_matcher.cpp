@@ -75,10 +75,16 @@ bool TakeLoggedDuration(std::string_view& text, Micros& length) {
 
 bool TakePlaceholder(std::string_view gap, std::string_view& text, LineMatch& match) {
     if (gap == "length") return TakeLoggedDuration(text, match.length);
-    if (gap == "term") {
+    if (gap == "term" || gap == "logterm") {
         const auto term = TakeDigits(text, 12);
-        match.term = static_cast<Term>(term.value_or(0));
+        (gap == "term" ? match.term : match.last_log_term) = static_cast<Term>(term.value_or(0));
         return term.has_value();
+    }
+    if (gap == "voters" || gap == "quorum") {
+        const std::int64_t count = TakeDigits(text, 2).value_or(0);
+        if (count == 0) return false;
+        match.voters = static_cast<std::uint8_t>(gap == "voters" ? count : 2 * count - 1);
+        return true;
     }
     const std::string_view name = TakeLoggedName(text);
     if (name.empty()) return false;
@@ -89,13 +95,33 @@ bool TakePlaceholder(std::string_view gap, std::string_view& text, LineMatch& ma
     return true;
 }
 
+// Returns the part of a piece before its first placeholder or =.
+std::string_view LiteralPrefixOf(std::string_view piece) {
+    std::size_t size = 0;
+    while (size < piece.size() && piece[size] != '{' && piece[size] != '=') ++size;
+    return piece.substr(0, size);
+}
+
+// Consumes what separates a field's name from its value.
+bool TakeFieldSeparator(std::string_view& text) {
+    for (const std::string_view separator : {"=", "\": ", "\":"}) {
+        if (!text.starts_with(separator)) continue;
+        text.remove_prefix(separator.size());
+        return true;
+    }
+    return false;
+}
+
 bool BeginsWithPiece(std::string_view text, std::string_view piece, LineMatch& match) {
     while (true) {
-        const std::string_view letters = piece.substr(0, piece.find('{'));
+        const std::string_view letters = LiteralPrefixOf(piece);
         if (!text.starts_with(letters)) return false;
         if (letters.size() == piece.size()) return true;
+        const bool is_field = piece[letters.size()] == '=';
         text.remove_prefix(letters.size());
         piece.remove_prefix(letters.size() + 1);
+        if (is_field && !TakeFieldSeparator(text)) return false;
+        if (is_field) continue;
         const std::string_view gap = piece.substr(0, piece.find('}'));
         if (!TakePlaceholder(gap, text, match)) return false;
         piece.remove_prefix(gap.size() + 1);
@@ -105,7 +131,7 @@ bool BeginsWithPiece(std::string_view text, std::string_view piece, LineMatch& m
 // Returns the first literal run of a piece, skipping a leading placeholder.
 std::string_view FirstLettersOf(std::string_view piece) {
     if (piece.starts_with('{')) piece.remove_prefix(piece.find('}') + 1);
-    return piece.substr(0, piece.find('{'));
+    return LiteralPrefixOf(piece);
 }
 
 // `at` is the position of the piece's first literal run in the line.
@@ -138,7 +164,9 @@ bool HasPattern(std::string_view line, std::size_t key, LineMatch& match) {
         rest.remove_prefix(piece.size() + 1);
         piece = rest.substr(0, rest.find('|'));
         const bool optional = piece.starts_with('?');
-        if (!HasPiece(line, piece.substr(optional ? 1 : 0), match) && !optional) return false;
+        const bool forbidden = piece.starts_with('!');
+        const bool found = HasPiece(line, piece.substr(optional || forbidden ? 1 : 0), match);
+        if (!optional && found == forbidden) return false;
     }
     return true;
 }
@@ -149,7 +177,7 @@ std::string_view KeyOf(const LinePattern& row) {
     std::string_view rest = row.pattern.substr(0, row.pattern.find('|'));
     std::string_view key;
     while (!rest.empty()) {
-        const std::string_view run = rest.substr(0, rest.find_first_of("{}"));
+        const std::string_view run = rest.substr(0, rest.find_first_of("{}="));
         if (run.size() > key.size()) key = run;
         rest.remove_prefix(std::min(run.size() + 1, rest.size()));
     }

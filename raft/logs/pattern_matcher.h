@@ -19,6 +19,8 @@ struct LineMatch {
     std::string_view alias{};
     std::string_view label{};
     Term term = 0;
+    Term last_log_term = 0;
+    std::uint8_t voters = 0;
     Micros length = 0;
 };
 

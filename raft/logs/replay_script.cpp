@@ -28,6 +28,8 @@ Observation SeenIn(const LogEvent& log_event) {
                          log_event.peer != log_event.server;
     if (follows || log_event.Is(kStarts, kFollows, kNoQuorum, kHigherTerm))
         seen.state = ObservedServerState::kFollower;
+    if (log_event.Is(kSeesLeader, kHasNoLeader) && log_event.peer != log_event.server)
+        seen.state = ObservedServerState::kFollower;
     if (log_event.Is(kAsksPreVote)) seen.state = ObservedServerState::kPreCandidate;
     if (log_event.Is(kCampaigns)) seen.state = ObservedServerState::kCandidate;
     if (log_event.Is(kWins)) seen.state = ObservedServerState::kLeader;
@@ -163,14 +165,14 @@ class ReplayScriptWriter {
         for (const LogEvent& log_event : log_events) {
             const bool own = log_event.peer == log_event.server && !log_event.Is(kVotes);
             if (log_event.server == kNobody || own ||
-                log_event.Is(kLostLeader, kBootstraps, kReaches))
+                log_event.Is(kLostLeader, kBootstraps, kReaches, kVoteDenied))
                 continue;
             const LogEvent* const last =
                 std::exchange(before[{log_event.server, log_event.peer}], &log_event);
             const bool again = last != nullptr && last->event_kind == log_event.event_kind &&
                                last->term == log_event.term;
             if (again && log_event.Is(kConnectionRefused, kConnectionClosed, kUnresponsive,
-                                      kRejectsStaleTerm, kHigherTerm, kKeepsLeader))
+                                      kRejectsStaleTerm, kHigherTerm, kKeepsLeader, kHasNoLeader))
                 continue;
             // etcd logs both "higher term" and "became follower" for a single step.
             const bool said = log_event.Is(kFollows) && !steps_.empty() &&
@@ -194,7 +196,7 @@ class ReplayScriptWriter {
             if (cause == ChangeCause::kLogMissing || cause == ChangeCause::kLogEnds ||
                 cause == ChangeCause::kPauseOrPartition ||
                 (change.from != kNobody && !trace_.HasLog(change.from) &&
-                 cause < ChangeCause::kStopped)) {
+                 cause < ChangeCause::kCrashed)) {
                 if (trace_.system != &kJsonlFormat)
                     LoseSightOf(change.from, change.reason.since.value_or(to.at));
             }
@@ -361,7 +363,8 @@ std::vector<TraceViolation> FindTraceViolations(const ClusterTrace& trace) {
     std::set<Property> broken;
     for (const LogEvent& log_event : trace.log_events) {
         if (log_event.server == kNobody ||
-            (trace.system != &kJsonlFormat && !log_event.Is(LogEventKind::kWins)))
+            (trace.system != &kJsonlFormat &&
+             (!log_event.Is(LogEventKind::kWins) || log_event.term == 0)))
             continue;
         Observation seen = SeenIn(log_event);
         if (log_event.Is(LogEventKind::kStops)) seen.state = ObservedServerState::kDown;

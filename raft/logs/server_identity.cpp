@@ -28,13 +28,6 @@ std::string WithoutDomain(const std::string& host) {
     return numeric ? host : host.substr(0, host.find('.'));
 }
 
-// Returns whether the peer is certainly a member. A connection error may concern any client.
-bool NamesMember(const LogEvent& log_event) {
-    return !log_event.Is(LogEventKind::kConnectionRefused, LogEventKind::kConnectionClosed,
-                         LogEventKind::kUnresponsive) ||
-           log_event.length > 0;
-}
-
 class ServerIdentifier {
   public:
     ServerIdentifier(std::vector<LogSegment> segments, const LoggedNames& names,
@@ -42,12 +35,12 @@ class ServerIdentifier {
         : segments_(std::move(segments)),
           names_(names),
           trace_(trace),
-          same_as_(names.texts.size() + segments_.size()) {
-        std::iota(same_as_.begin(), same_as_.end(), NameId{0});
-    }
+          same_as_(names.texts.size() + segments_.size()) {}
 
     std::vector<std::vector<LogEvent>> Find() {
         JoinAliases();
+        JoinLabels();
+        FindMembers();
         for (LogSegment& segment : segments_) AttributeBySelfNames(segment);
         for (LogSegment& segment : segments_) AttributeByWins(segment);
         for (std::size_t i = 0; i < segments_.size(); ++i) AttributeByElimination(i);
@@ -56,10 +49,7 @@ class ServerIdentifier {
     }
 
   private:
-    NameId Root(NameId name) {
-        while (same_as_[name] != name) name = same_as_[name] = same_as_[same_as_[name]];
-        return name;
-    }
+    NameId Root(NameId name) { return same_as_.Root(name); }
 
     // Merges addresses into ids. Two ids are never merged, because an address can be reused.
     void JoinAliases() {
@@ -67,14 +57,57 @@ class ServerIdentifier {
             NameId one = Root(pair.first);
             NameId other = Root(pair.second);
             if (IsAddress(names_.texts[one])) std::swap(one, other);
-            if (IsAddress(names_.texts[other])) same_as_[other] = one;
+            if (IsAddress(names_.texts[other])) same_as_.Join(one, other);
         }
+    }
+
+    // Returns the only server with this address or on this host, or 0.
+    NameId ServerAt(NameId place, const std::set<NameId>& addresses) {
+        if (IsAddress(names_.texts[place]) && addresses.contains(place)) return Root(place);
+        std::set<NameId> found;
+        for (const NameId address : addresses) {
+            if (HostOf(names_.texts[address]) == names_.texts[place]) found.insert(Root(address));
+        }
+        return found.size() == 1 ? *found.begin() : 0;
+    }
+
+    // Consul announces a leader by its node name, which Raft's own lines do not use. A winner
+    // announces itself at once.
+    void JoinLabels() {
+        std::set<NameId> announced;
+        std::set<NameId> addresses;
+        for (const LogSegment& segment : segments_) {
+            const NamedLogEvent* won = nullptr;
+            for (const NamedLogEvent& named : segment.log_events) {
+                const LogEvent& one = named.log_event;
+                if (IsAddress(names_.texts[named.self])) addresses.insert(named.self);
+                if (IsAddress(names_.texts[named.peer]) && NamesMember(named))
+                    addresses.insert(named.peer);
+                if (one.Is(LogEventKind::kNamesServer) && named.self != 0 && named.peer == 0)
+                    won = &named;
+                if (!one.Is(LogEventKind::kSeesLeader) || segment.system != &kHashiCorp) continue;
+                announced.insert(named.peer);
+                if (won != nullptr && one.at - won->log_event.at < kSecond / 10)
+                    same_as_.Join(won->self, named.peer);
+            }
+        }
+        for (const NameId name : announced) {
+            for (const auto& [place, label] : names_.labels) {
+                if (Root(name) != name ||
+                    WithoutDomain(names_.texts[label]) != WithoutDomain(names_.texts[name]))
+                    continue;
+                if (const NameId server = ServerAt(place, addresses)) same_as_.Join(server, name);
+            }
+        }
+    }
+
+    void FindMembers() {
         for (LogSegment& segment : segments_) {
             for (NamedLogEvent& named : segment.log_events) {
                 named.self = Root(named.self);
                 named.peer = Root(named.peer);
                 const LogEvent& log_event = named.log_event;
-                if (named.peer != 0 && NamesMember(log_event)) members_.try_emplace(named.peer);
+                if (NamesMember(named)) members_.try_emplace(named.peer);
                 if (log_event.Is(LogEventKind::kSeesLeader, LogEventKind::kLostLeader) &&
                     log_event.term != 0) {
                     leaders_[log_event.term] = named.peer;
@@ -144,7 +177,7 @@ class ServerIdentifier {
     }
 
     // Attributes a segment to the writer of another rotation of the same log, or to the only server
-    // that it does not mention. Failing that, if it takes part in elections, it is a new server.
+    // that it does not mention. Failing that, it is a new server.
     void AttributeByElimination(std::size_t position) {
         LogSegment& segment = segments_[position];
         if (IsAttributed(segment)) return;
@@ -161,12 +194,11 @@ class ServerIdentifier {
             const NameId writer = other.log_events.back().self;
             if (writer != 0 && !peers.contains(writer)) return AttributeTo(segment, writer);
         }
-        if (!elects) return;
         std::vector<NameId> left;
         for (const auto& [name, member] : members_) {
             if (!member.writes && !peers.contains(name)) left.push_back(name);
         }
-        const bool found = left.size() == 1 && members_.size() >= 3;
+        const bool found = elects && left.size() == 1 && members_.size() >= 3 && peers.size() > 2;
         AttributeTo(segment, found ? left[0] : static_cast<NameId>(names_.texts.size() + position));
     }
 
@@ -182,6 +214,9 @@ class ServerIdentifier {
             for (const NamedLogEvent& named : segment.log_events) {
                 if (named.self == 0) continue;
                 Member& member = members_[named.self];
+                member.server.anonymous = named.self >= names_.texts.size();
+                if (&named == &segment.log_events.front() && !member.server.shares_file)
+                    member.server.periods.push_back(segment.period);
                 if (named.label != 0) member.choices.assign(1, names_.texts[named.label]);
                 if (std::ranges::count(member.server.files, segment.file) > 0) continue;
                 member.server.files.push_back(segment.file);
@@ -214,9 +249,17 @@ class ServerIdentifier {
             member.choices.push_back(std::exchange(name, host));
         }
         for (const std::string& name : member.server.other_names) member.choices.push_back(name);
+    }
+
+    // A file name is the last resort, and must not take another server's name away.
+    void AddFileNames(Member& member) const {
         for (const std::uint32_t file : member.server.files) {
-            member.choices.push_back(
-                trace_.files[file].substr(0, trace_.files[file].rfind(".log")));
+            const std::string& name = trace_.files[file];
+            const std::string stem = name.substr(0, name.rfind(".log"));
+            const bool taken = std::ranges::any_of(members_, [&](const auto& other) {
+                return std::ranges::count(other.second.choices, stem) > 0;
+            });
+            member.choices.push_back(taken ? name : stem);
         }
     }
 
@@ -230,6 +273,7 @@ class ServerIdentifier {
             }
         }
         for (Member* member : all) AddChoices(*member);
+        for (Member* member : all) AddFileNames(*member);
         for (Member* member : all) {
             const auto unique = std::ranges::find_if(member->choices, [&](const std::string& name) {
                 return std::ranges::none_of(all, [&](const Member* other) {
@@ -250,6 +294,12 @@ class ServerIdentifier {
         }
     }
 
+    Index NumberOfAddress(NameId name) {
+        const auto [known, added] = addresses_.try_emplace(name, addresses_.size() + 1);
+        if (added) trace_.addresses.push_back(names_.texts[name]);
+        return known->second;
+    }
+
     std::vector<std::vector<LogEvent>> LogEventsByServer() {
         const auto id = [&](NameId name) {
             return members_.contains(name) ? members_[name].id : kNobody;
@@ -260,6 +310,10 @@ class ServerIdentifier {
                 LogEvent& log_event = named.log_event;
                 log_event.server = id(named.self);
                 log_event.peer = id(named.peer);
+                if (log_event.Is(LogEventKind::kRemoves) && named.peer == 0)
+                    log_event.peer = log_event.server;
+                if (log_event.IsConnectionError() && log_event.peer == kNobody && named.peer != 0)
+                    log_event.index = NumberOfAddress(named.peer);
                 if (!log_event.Is(LogEventKind::kNamesServer))
                     by_server[Number(log_event.server)].push_back(std::move(log_event));
             }
@@ -271,13 +325,22 @@ class ServerIdentifier {
     std::vector<LogSegment> segments_;
     const LoggedNames& names_;
     ClusterTrace& trace_;
-    // Union-find parents: all names, then one placeholder per segment.
-    std::vector<NameId> same_as_;
+    DisjointSets same_as_;  // All names, then one placeholder per segment.
+    std::map<NameId, Index> addresses_{};
     std::map<NameId, Member> members_{};
     std::map<Term, NameId> leaders_{};  // As named by their followers.
 };
 
 }  // namespace
+
+DisjointSets::DisjointSets(std::size_t size) : parents_(size) {
+    std::iota(parents_.begin(), parents_.end(), NameId{0});
+}
+
+NameId DisjointSets::Root(NameId element) {
+    while (parents_[element] != element) element = parents_[element] = parents_[parents_[element]];
+    return element;
+}
 
 std::vector<std::vector<LogEvent>> IdentifyServers(std::vector<LogSegment> segments,
                                                    const LoggedNames& names, ClusterTrace& trace) {

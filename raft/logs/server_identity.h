@@ -40,8 +40,30 @@ struct LogSegment {
     NameId host = 0;     // From the log collector's prefix.
     NameId program = 0;  // From the log collector's prefix.
     bool has_timestamps = false;
-    Micros zone = 0;  // UTC offset.
+    bool year_assumed = false;
+    Micros zone = 0;          // UTC offset.
+    std::size_t product = 0;  // Index into `LogFormat::products`.
+    std::size_t lines = 0;    // Number of recognized lines.
+    NameId self = 0;          // The writer, as last named.
+    LoggedPeriod period{};
     std::deque<NamedLogEvent> log_events{};
+};
+
+// Returns whether the peer is certainly a member, as opposed to any address that failed.
+[[nodiscard]] inline bool NamesMember(const NamedLogEvent& named) {
+    return named.peer != 0 && named.log_event.detail != EventDetail::kAnyAddress;
+}
+
+// A union-find structure over the numbers below its size.
+class DisjointSets {
+  public:
+    explicit DisjointSets(std::size_t size);
+    [[nodiscard]] NameId Root(NameId element);
+    // Merges two sets. The root of `kept` stays the root.
+    void Join(NameId kept, NameId other) { parents_[Root(other)] = Root(kept); }
+
+  private:
+    std::vector<NameId> parents_;
 };
 
 // Fills in the servers of the trace, whose system and files must already be set. Returns the events

@@ -3,7 +3,9 @@
 #include <utility>
 #include <variant>
 
+#include "raft/base/text.h"
 #include "raft/logs/analysis_report.h"
+#include "raft/logs/log_format.h"
 #include "raft/logs/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/print.h"
@@ -98,7 +100,8 @@ std::vector<FaultCommand> FaultCommandsOf(const ClusterTrace& trace, const LogAn
             AddCut(trace, one, guess, faults);
         // Only this server lost the leader; the others still heard from it.
         const bool alone = change == nullptr
-                               ? analysis.now != kNobody
+                               ? analysis.last && (analysis.changes.empty() ||
+                                                   analysis.changes.back().to.leader != kNobody)
                                : change->from != kNobody && one.from < BeginningOf(*change);
         if (one.kind != Kind::kFailedElections || !alone) continue;
         one.from -= timeout * 3 / 2;
@@ -108,7 +111,7 @@ std::vector<FaultCommand> FaultCommandsOf(const ClusterTrace& trace, const LogAn
     }
     for (const LeaderChange& change : analysis.changes) {
         const ChangeCause cause = change.reason.cause;
-        if (cause < ChangeCause::kTransferred || cause > ChangeCause::kTransferredToCompact ||
+        if (cause < ChangeCause::kTransferred || cause > ChangeCause::kTransferredToLeave ||
             change.to.leader == kNobody)
             continue;
         faults.push_back({BeginningOf(change), "transfer " + raft::PrintServer(change.to.leader)});
@@ -170,8 +173,10 @@ void SetUpLike(ScriptBuilder& builder, const ClusterTrace& trace) {
     for (const NodeId id : trace.ids())
         builder.text += "# " + raft::PrintServer(id) + " = " + trace[id].name + "\n";
     builder.Do("cluster " + std::to_string(trace.servers.size()));
-    std::string like = trace.product == "hashicorp/raft" ? "nomad" : trace.product;
-    for (char& letter : like) letter |= ' ';
+    std::string like = trace.product;
+    if (trace.system == &kHashiCorp && !sim::FindProfile(ToLower(like))) like = "nomad";
+    if (trace.system == &kEtcd) like = "etcd";
+    like = ToLower(like);
     if (sim::FindProfile(like)) builder.Do("like " + like);
     const NodeOptions options = builder.cluster.options().node;
     const Micros timeout = trace.election_timeout;

@@ -1,8 +1,11 @@
-// Parses timestamps in the formats of ISO 8601, Go's log package and syslog.
+// Parses timestamps in the formats of ISO 8601, Go's log package, zap, glog and syslog.
 #include "raft/logs/timestamps.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
+
+#include "raft/base/text.h"
 
 namespace raft::logs {
 
@@ -46,6 +49,9 @@ std::optional<LogTimestamp> TakeTimeOfDay(std::string_view& text) {
     LogTimestamp timestamp{.whole_seconds = text.size() < 3 || text[2] != '.'};
     const auto seconds = TakeDecimal(text);
     if (!seconds || *hour > 23 || *minute > 59 || *seconds > 61 * kSecond) return std::nullopt;
+    // TiDB's programs put a space before the zone.
+    if (text.size() > 6 && text[0] == ' ' && (text[1] == '+' || text[1] == '-') && text[4] == ':')
+        text.remove_prefix(1);
     const bool west = text.starts_with('-');
     if (!TakeChar(text, 'Z') && TakeChar(text, '+', '-')) {
         timestamp.zone = TakeDigits(text, 2).value_or(0) * 60;
@@ -67,18 +73,50 @@ std::optional<LogTimestamp> TakeDateAndTime(std::string_view& text) {
     return timestamp;
 }
 
-// Returns the first timestamp near the start of `text`, and advances `text` past it.
-std::optional<LogTimestamp> SkipToTimestamp(std::string_view& text) {
-    constexpr std::size_t kHeadSize = 240;
+constexpr std::size_t kHeadSize = 240;  // Timestamps are searched in this prefix of a line.
+
+// Returns the first timestamp near the start of `text`, and advances `text` past it. If given,
+// `skipped` is set to the text before it.
+std::optional<LogTimestamp> SkipToTimestamp(std::string_view& text,
+                                            std::string_view* skipped = nullptr) {
     const std::string_view head = text.substr(0, kHeadSize);
     for (auto at = head.find("20"); at != std::string_view::npos; at = head.find("20", at + 1)) {
         std::string_view rest = text.substr(at);
         if (const auto timestamp = TakeDateAndTime(rest)) {
+            if (skipped != nullptr) *skipped = head.substr(0, at);
             text = rest;
             return timestamp;
         }
     }
     return std::nullopt;
+}
+
+// zap's default: "ts":1531181998.756
+std::optional<LogTimestamp> FindUnixTimestamp(std::string_view line) {
+    const std::size_t at = line.substr(0, kHeadSize).find("\"ts\":");
+    if (at == std::string_view::npos) return std::nullopt;
+    line.remove_prefix(at + 5);
+    const Micros time = TakeDecimal(line).value_or(0);
+    if (time < MidnightOf(2000, 1, 1) || time >= MidnightOf(2100, 1, 1)) return std::nullopt;
+    return LogTimestamp{.at = time};
+}
+
+// Returns the start of the most recent such day that is not after `now`.
+Micros MidnightOfRecent(std::int64_t month, std::int64_t day, Micros now) {
+    const Micros latest = now + 2 * kOneDay;  // Allows for any time zone.
+    const bool to_come = MidnightOf(YearOf(latest), month, day) > latest;
+    return MidnightOf(YearOf(latest) - (to_come ? 1 : 0), month, day);
+}
+
+// glog: "I1223 05:49:51.210000"
+std::optional<LogTimestamp> ParseGlogTimestamp(std::string_view line, Micros now) {
+    if (!TakeChar(line, 'I', 'W') && !TakeChar(line, 'E', 'F')) return std::nullopt;
+    const auto month = TakeDigits(line, 2).value_or(0);
+    const auto day = TakeDigits(line, 2).value_or(0);
+    if (month < 1 || month > 12 || day < 1 || day > 31 || !TakeChar(line, ' ')) return std::nullopt;
+    auto timestamp = TakeTimeOfDay(line);
+    if (timestamp) timestamp->at += MidnightOfRecent(month, day, now);
+    return timestamp;
 }
 
 // "Dec 23 05:49:51"
@@ -93,9 +131,7 @@ std::optional<LogTimestamp> TakeSyslogTimestamp(std::string_view& line, Micros n
     auto timestamp = day && TakeChar(text, ' ') ? TakeTimeOfDay(text) : std::nullopt;
     if (!timestamp) return std::nullopt;
     const auto month = static_cast<std::int64_t>(position / 4 + 1);
-    const Micros latest = now + 2 * kOneDay;  // Allows for any time zone.
-    const bool to_come = MidnightOf(YearOf(latest), month, *day) > latest;
-    timestamp->at += MidnightOf(YearOf(latest) - (to_come ? 1 : 0), month, *day);
+    timestamp->at += MidnightOfRecent(month, *day, now);
     line = text;
     return timestamp;
 }
@@ -104,6 +140,15 @@ std::string_view ContainerOf(std::string_view line) {
     if (line.starts_with("[pod/")) return line.substr(5, line.find('/', 5) - 5);
     const std::string_view first = TakeUpToSpace(line);
     return TakeUpToSpace(line) == "|" ? first : std::string_view();
+}
+
+// Returns the name of a host or file that a tool such as grep put before the timestamp, or "".
+std::string_view SourceIn(std::string_view prefix) {
+    const std::string_view word = Trim(prefix, " \t|:[");
+    const auto has = [&](std::string_view any) { return word.find_first_of(any) != word.npos; };
+    const bool is_name =
+        word.size() <= 100 && !has(" \"=\x1b") && has("abcdefghijklmnopqrstuvwxyz");
+    return is_name && (has("0123456789") || word.ends_with(".log")) ? word : std::string_view();
 }
 
 }  // namespace
@@ -132,19 +177,40 @@ std::optional<PartsPerMillion> TakeDecimal(std::string_view& text) {
 
 LinePrefix ParseLinePrefix(std::string_view line, Micros now) {
     LinePrefix head;
-    if (line.starts_with('{')) return {SkipToTimestamp(line)};
+    if (line.starts_with('{')) {
+        head.timestamp = FindUnixTimestamp(line);
+        if (!head.timestamp) head.timestamp = SkipToTimestamp(line);
+        return head;
+    }
     head.host = ContainerOf(line.substr(0, 100));
     head.timestamp = TakeSyslogTimestamp(line, now);
-    if (!head.timestamp) head.timestamp = SkipToTimestamp(line);
+    if (!head.timestamp) head.timestamp = ParseGlogTimestamp(line, now);
+    head.year_assumed = head.timestamp.has_value();
+    std::string_view prefix;
+    if (!head.timestamp) head.timestamp = SkipToTimestamp(line, &prefix);
     if (!head.timestamp) return head;
+    if (head.host.empty() && !prefix.empty()) head.host = SourceIn(prefix);
     const std::string_view host = TakeUpToSpace(line);
     const std::string_view program = TakeUpToSpace(line);
-    if (!program.ends_with("]:")) return head;
+    const bool is_syslog = program.ends_with("]:") && !program.starts_with('[');
+    if (!is_syslog) return head;
     head.host = host.substr(0, 100);
     head.program = program.substr(0, program.find('['));
+    const auto own = SkipToTimestamp(line);
+    if (own && head.year_assumed) {
+        const Micros days = (own->at - head.timestamp->at) / kOneDay;
+        const Micros error =
+            MidnightOf(YearOf(own->at), 3, 1) - MidnightOf(YearOf(head.timestamp->at), 3, 1);
+        const Micros local = own->at + own->zone;
+        // Before March, the leap days between the two years are those of the years before.
+        const Micros winter =
+            MidnightOf(YearOf(own->at), 1, 1) - MidnightOf(YearOf(head.timestamp->at), 1, 1);
+        head.year_error = std::abs(days) < 300                      ? 0
+                          : local < MidnightOf(YearOf(local), 3, 1) ? winter
+                                                                    : error;
+    }
     // The program's own timestamp is more precise, but may be in another zone or absent on other
     // lines, so only its seconds are used.
-    const auto own = SkipToTimestamp(line);
     if (own && !own->whole_seconds && head.timestamp->whole_seconds) {
         const Micros end = head.timestamp->at + kSecond;
         const Micros earlier = ((end - own->at) % kOneMinute + kOneMinute) % kOneMinute;

@@ -23,9 +23,12 @@ struct LinePrefix {
     // kubectl's "[pod/db1/etcd] ". Otherwise empty.
     std::string_view host{};
     std::string_view program{};  // Syslog's "etcd".
+    bool year_assumed = false;   // The timestamp has no year.
+    // If the program's own timestamp shows the year: what to add to correct the assumed one.
+    std::optional<Micros> year_error{};
 };
 
-// Parses the start of `line`. Syslog timestamps have no year and get the latest one that does not
+// Parses the start of `line`. Timestamps without a year get the latest one that does not
 // put them after the Unix time `now` (with two days of tolerance).
 [[nodiscard]] LinePrefix ParseLinePrefix(std::string_view line, Micros now);
 

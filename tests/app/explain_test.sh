@@ -1,7 +1,10 @@
 #!/bin/bash
-# Tests `raftarium explain` on logs of real clusters with known injected faults (logs/*/truth.txt).
+# Tests `raftarium explain` on logs of real clusters with known injected faults (logs/*/truth.json),
+# and on excerpts.
 . "$(dirname "$0")/program.sh"
 logs=$PWD/tests/app/logs
+excerpts=$PWD/tests/app/log_excerpts
+property=$PWD/tests/app/explain_property.py
 guide=$PWD/docs/tools/explain.md
 cd "$folder" || exit 1
 
@@ -10,7 +13,8 @@ changes() {
     "$program" explain --json "$@" | python3 -c '
 import json, sys
 for c in json.load(sys.stdin)["changes"]:
-    if "metadata" not in c.get("group", ""): print(c["term"], c["evidence"][-1]["file"][:2], c["why"])'
+    if not c.get("group", "").startswith(("RabbitMQ metadata", "stream")):
+        print(c["term"], c["evidence"][-1]["file"][:2], c["why"])'
 }
 says() {
     local text=$1
@@ -19,20 +23,43 @@ says() {
     grep -qF -- "$text" said || fail "$*: no \"$text\" in: $(head -c 600 said)"
 }
 
-for run in "$logs"/*; do
+# No statement is wrong, whichever parts of the logs are given.
+python3 "$property" "$program" --variants "$([ "${RAFTARIUM_FULL:-}" = 1 ] && echo 300 || echo 15)" >said ||
+    fail "$(cat said)"
+
+# The complete logs show every election, and its cause except where two causes leave the same lines.
+declare -A unknown_causes=([rabbitmq]=2 [nats]=3 [ovsdb-4]=1 [swarm]=1)
+for truth in "$logs"/*/truth.json; do
+    run=${truth%/*}
     changes "$run"/*.gz >found
-    # In "A or B", B is a weaker true cause, and the most that these logs prove.
-    sed '/^#/d; s/[^ ]* or //' "$run/truth.txt" >truth
-    # RabbitMQ's logs leave some causes unknown, but none may be wrong.
-    if [[ $run == */rabbitmq ]]; then
-        for term in $(awk '$3 == "None" && $1 != 1 {print $1}' found); do sed -i "/^$term /s/[^ ]*\$/None/" truth; done
-    fi
-    diff truth found || fail "$run: other changes than there were"
+    [ "$(wc -l <found)" = "$(grep -c '"why"' "$truth")" ] || fail "$run: other elections: $(cat found)"
+    [ "$(grep -c 'None$' found)" -le "${unknown_causes[${run##*/}]:-0}" ] ||
+        fail "$run: more unknown causes: $(cat found)"
     "$program" explain "$run"/*.gz -o night.raft >/dev/null && "$program" run night.raft >story ||
         fail "$run: its recording does not play"
     "$program" explain "$run"/*.gz --as-script >try.raft && "$program" run try.raft >/dev/null ||
         fail "$run: its faults do not play"
 done
+
+# Each line of expected.txt has an input and a text that its report has or, after !, does not have.
+while read -r input text; do
+    "$program" explain "$excerpts/$input" >said 2>&1
+    if [[ $text == !* ]]; then
+        ! grep -qF -- "${text#!}" said || fail "$input: \"${text#!}\" in: $(cat said)"
+    else
+        grep -qF -- "$text" said || fail "$input: no \"$text\" in: $(cat said)"
+    fi
+done <"$excerpts/expected.txt"
+
+# Clusters are told apart without help from the file names.
+cp "$excerpts/ovn-two-databases/ovsdb-server-nb.log" a.log
+cp "$excerpts/ovn-two-databases/ovsdb-server-sb.log" b.log
+says "hold 2 Raft groups" explain a.log b.log
+says "OVSDB, southbound" explain "$excerpts/ovn-two-databases" --group south
+! grep -q northbound said || fail "--group: $(cat said)"
+says "no Raft group has this name" explain a.log --group west
+python3 -m zipfile -c bundle.zip a.log && says "archive (zip); unpack it" explain bundle.zip
+tar czf bundle.tgz a.log && says "archive (tar); unpack it" explain bundle.tgz
 
 # The result does not depend on how the lines are wrapped or passed.
 mkdir plain syslog docker

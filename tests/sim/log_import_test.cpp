@@ -9,8 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/logs/analysis_report.h"
+#include "raft/base/text.h"
 #include "raft/logs/log_reader.h"
+#include "raft/logs/text_report.h"
 #include "raft/logs/timestamps.h"
 #include "raft/logs/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
@@ -56,6 +57,11 @@ ChangeCause FindingOf(const std::vector<std::string>& files) {
     return AnalyzeTrace(Read(files).traces.at(0)).changes.back().reason.cause;
 }
 
+std::string ReportOf(const ClusterTrace& trace) {
+    const LogAnalysis analysis = AnalyzeTrace(trace);
+    return TextReport(trace, analysis, FindOutcome(trace, analysis)).Text(Language::kEnglish);
+}
+
 sim::Cluster Played(const std::string& text) {
     const auto script = sim::ParseScript(text);
     REQUIRE_MESSAGE(std::holds_alternative<sim::Script>(script), text);
@@ -76,16 +82,19 @@ std::string Own(int server, const std::string& fields) {
 
 // Returns a random line that matches the pattern.
 std::string LineLike(const LinePattern& row, std::mt19937& rng) {
-    std::string pattern(row.pattern);
-    std::ranges::replace_if(
-        pattern, [](char c) { return c == '|' || c == '?'; }, ' ');
+    std::string pattern;
+    for (std::string_view piece : SplitAt(row.pattern, '|')) {
+        if (piece.starts_with('?')) piece.remove_prefix(1);
+        if (!piece.starts_with('!')) pattern += std::string(piece) + " ";
+    }
     for (auto at = pattern.find('{'); at != std::string::npos; at = pattern.find('{')) {
         const std::size_t size = pattern.find('}') - at + 1;
         const std::string gap = pattern.substr(at, size);
         pattern.replace(at, size,
-                        gap == "{term}"     ? std::to_string(rng() % 7)
-                        : gap == "{length}" ? std::to_string(rng() % 9000)
-                                            : "n" + std::to_string(rng() % 3));
+                        gap.ends_with("term}")                   ? std::to_string(rng() % 7)
+                        : gap == "{voters}" || gap == "{quorum}" ? std::to_string(1 + rng() % 3)
+                        : gap == "{length}"                      ? std::to_string(rng() % 9000)
+                                                                 : "n" + std::to_string(rng() % 3));
     }
     return pattern + (rng() % 2 == 0 ? " refused" : " EOF");
 }
@@ -116,6 +125,9 @@ TEST_CASE("log import: timestamps with time zones, leap years and the syslog for
     CHECK(read("Dec 31 23:59:59 db1 etcd[7]: x") == "2025-12-31T23:59:59.000");
     CHECK(read("Jan  1 08:00:01 db1 vault[7]: 2026-01-01T00:00:01.500Z") ==
           "2026-01-01T08:00:01.500");
+    CHECK(read(R"({"level":"info","ts":1531181998.7567253})") == "2018-07-10T00:19:58.756");
+    CHECK(read("[2026/03/09 07:00:00.000 +08:00] [INFO]") == "2026-03-08T23:00:00.000");
+    CHECK(read("I1223 05:49:51.210000 7 node.go:1] x") == "2025-12-23T05:49:51.210");
     CHECK(ParseLinePrefix("[pod/db1/etcd] x", 0).host == "db1");
 }
 
@@ -136,22 +148,33 @@ TEST_CASE("log import: the old leader's log determines the cause of a leader cha
     CHECK(FindingOf(Failover(At(16000, deposed))) == ChangeCause::kFellSilent);
     CHECK(FindingOf(Failover(At(11400, "wal: sync duration of 1.6s") + At(11500, deposed))) ==
           ChangeCause::kStalledOnDisk);
-    CHECK(
-        FindingOf(Failover(At(11500, "aa stepped down to follower since quorum is not active"))) ==
-        ChangeCause::kCutOff);
+    // A slow write is logged when it ends, so a log that ends sooner does not rule it out.
+    const std::string steps_down =
+        At(11500, "aa stepped down to follower since quorum is not active");
+    CHECK(FindingOf(Failover(steps_down)) == ChangeCause::kQuorumOrStall);
+    CHECK(FindingOf(Failover(steps_down + At(15000, "slow fdatasync took=5.2s"))) ==
+          ChangeCause::kStalledOnDisk);
+    CHECK(FindingOf(Failover(steps_down + At(30000, "any other line"))) == ChangeCause::kCutOff);
     CHECK(FindingOf(Failover(At(16000, "restarting member aa in cluster 1"))) ==
           ChangeCause::kProcessEnded);
+}
+
+TEST_CASE("log import: silence between two files of one server is not a stall") {
+    std::vector<std::string> files = Failover("");
+    files.push_back(
+        At(16000, "aa [term: 2] received a MsgApp message with higher term from bb [term: 3]"));
+    CHECK(FindingOf(files) == ChangeCause::kLogEnds);
 }
 
 TEST_CASE("log import: without timestamps, events are ordered by term") {
     const LogImport reading =
         Read({"bb became leader at term 3\n",
               "aa became leader at term 2\naa stepped down to follower since quorum\n"});
-    const ClusterTrace& trace = reading.traces.at(0);
-    const std::string text = AnalysisReporter(trace).Text(AnalyzeTrace(trace), Language::kEnglish);
-    CHECK_MESSAGE(text.find("\nbb leads term 3, because aa had not heard from a majority") !=
-                      std::string::npos,
-                  text);
+    const std::string text = ReportOf(reading.traces.at(0));
+    CHECK_MESSAGE(
+        text.find(" bb leads term 3; the cause is unknown: aa had not heard from a majority") !=
+            std::string::npos,
+        text);
 }
 
 TEST_CASE("log import: a replay shows only what the logs contain, and is read-only") {
@@ -240,7 +263,7 @@ TEST_CASE("log import: corrupted and mixed logs give an analysis and a valid scr
         }
         for (const ClusterTrace& trace : Read(files).traces) {
             const LogAnalysis analysis = AnalyzeTrace(trace);
-            CHECK_FALSE(AnalysisReporter(trace).Text(analysis, Language::kEnglish).empty());
+            CHECK_FALSE(ReportOf(trace).empty());
             (void)FindTraceViolations(trace);
             Played(trace);
             if (seed % 25 == 0) Played(SimulationScript(trace, analysis, Language::kEnglish));

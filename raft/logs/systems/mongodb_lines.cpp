@@ -6,7 +6,8 @@ namespace raft::logs {
 constexpr Product kMongoDbProducts[] = {{"MongoDB", 10 * kSecond}};
 
 constexpr LinePattern kMongoDbLines[] = {
-    {LogEventKind::kStarts, R"(MongoDB starting"|?"host":{label})"},
+    {LogEventKind::kStarts, R"(MongoDB starting"|?"host":{label})", EventDetail::kLaunch},
+    {LogEventKind::kCrashes, R"("msg":"Fatal assertion)"},
     {LogEventKind::kStops, "the ReplicationCoordinator for shutdown"},
     {LogEventKind::kNamesServer, R"(Found self in config|"hostAndPort":{self})"},
     {LogEventKind::kNamesServer, R"("host":{peer}","arbiterOnly"|config in use)"},
@@ -33,13 +34,16 @@ constexpr LinePattern kMongoDbLines[] = {
      "Responding to vote request|false, term: {term}|voteGranted: false"},
     {LogEventKind::kCountsVote,
      R"(VoteRequester processResponse|"term":{term},"dryRun":false,"vote":"yes","from":{peer})"},
+    {LogEventKind::kVoteDenied, R"(VoteRequester processResponse|"vote":"no","from":{peer}|staler)",
+     EventDetail::kLogBehind},
+    {LogEventKind::kVoteDenied, R"(VoteRequester processResponse|"vote":"no","from":{peer})"},
     {LogEventKind::kConnectionError, R"(Member is now in state|"hostAndPort":{peer})"},
     {LogEventKind::kConnectionError, R"(Heartbeat failed after max retries|"target":{peer})"},
     {LogEventKind::kInstallsSnapshot, "Starting initial sync attempt"},
 };
 
 // A "PRIMARY" line has no term and can be stale. Right after a vote, it gets that vote's term.
-static void InferMongoDbEvents(std::vector<LogEvent>& log_events, Micros /*election_timeout*/) {
+static void InferMongoDbEvents(std::vector<LogEvent>& log_events, const ClusterTrace& /*trace*/) {
     const LogEvent* vote = nullptr;
     for (LogEvent& log_event : log_events) {
         if (log_event.Is(LogEventKind::kVotes)) vote = &log_event;

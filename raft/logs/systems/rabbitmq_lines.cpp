@@ -1,4 +1,8 @@
-// Log patterns for RabbitMQ 4.2.5. Each quorum queue and the metadata store is a Raft group.
+// Log patterns for RabbitMQ 4.2.5 and 4.3.6. Each quorum queue and the metadata store is a Raft
+// group.
+#include <string>
+#include <utility>
+
 #include "raft/logs/log_format.h"
 
 namespace raft::logs {
@@ -6,7 +10,7 @@ namespace raft::logs {
 constexpr Product kRabbitMqProducts[] = {{"RabbitMQ", 5 * kSecond}};
 
 constexpr LinePattern kRabbitMqLines[] = {
-    {LogEventKind::kStarts, "starting Ra system: coordination"},
+    {LogEventKind::kStarts, "starting Ra system: coordination|?/coordination/{self}"},
     {LogEventKind::kNamesServer, "node           : {self}"},
     {LogEventKind::kStops, "SIGTERM received - shutting down"},
     {LogEventKind::kStops, "RabbitMQ is asked to stop"},
@@ -14,24 +18,53 @@ constexpr LinePattern kRabbitMqLines[] = {
     {LogEventKind::kTimesOut, "may be down, setting pre-vote timeout"},
     {LogEventKind::kWins, "candidate -> leader in term: {term}"},
     {LogEventKind::kTransfersLeadership, "leader -> await_condition in term: {term}"},
+    {LogEventKind::kHigherTerm, " abdicates term|leader saw |,{peer}|for term {term}"},
     {LogEventKind::kHigherTerm, "leader -> follower in term: {term}"},
     {LogEventKind::kSeesLeader, "detected a new leader |,{peer}|in term {term}"},
     {LogEventKind::kVotes, "granting vote for |,{peer}|for term {term}"},
+    {LogEventKind::kRejectsVote, "declining vote for |,{peer}|for term {term}",
+     EventDetail::kLogBehind},
+    {LogEventKind::kUnresponsive, "': net tick |Node {peer}| missed"},
     {LogEventKind::kConnectionClosed, " down: connection_closed|node {peer}"},
     {LogEventKind::kUnresponsive, " down: net_tick_timeout|node {peer}"},
     {LogEventKind::kReaches, "rabbit on node {peer}| up"},
 };
 
-static std::string_view RabbitMqGroupOf(std::string_view line) {
+static std::string RabbitMqGroupOf(std::string_view line) {
     for (const char* const name : {"queue '", "RabbitMQ metadata store", "rabbit_stream_coord"}) {
         const std::size_t at = line.find(name);
-        if (at != std::string_view::npos) return line.substr(at, line.find(": ", at) - at);
+        if (at != std::string_view::npos)
+            return std::string(line.substr(at, line.find(": ", at) - at));
     }
     return {};
 }
 
+// A follower that enters a new term announces its previous leader again, with the new term.
+static void DropStaleLeaders(std::vector<LogEvent>& log_events) {
+    std::vector<LogEvent> read;
+    LogEvent vote;
+    LogEvent known;
+    for (const LogEvent& one : log_events) {
+        if (one.Is(LogEventKind::kVotes)) vote = one;
+        if (one.Is(LogEventKind::kSeesLeader)) {
+            const bool stale = vote.term == one.term
+                                   ? vote.peer != one.peer
+                                   : known.peer == one.peer && known.term != one.term;
+            // Without an earlier line, only the next one shows that a line was stale.
+            if (!stale && !read.empty() && read.back().Is(LogEventKind::kSeesLeader) &&
+                read.back().term == one.term && read.back().peer != one.peer)
+                read.pop_back();
+            if (stale) continue;
+            known = one;
+        }
+        read.push_back(one);
+    }
+    log_events = std::move(read);
+}
+
 // Before joining the cluster, each server leads a metadata store of its own and then discards it.
-static void InferRabbitMqEvents(std::vector<LogEvent>& log_events, Micros /*election_timeout*/) {
+static void InferRabbitMqEvents(std::vector<LogEvent>& log_events, const ClusterTrace& /*trace*/) {
+    DropStaleLeaders(log_events);
     Term later = kNumberMax;
     for (auto log_event = log_events.rbegin(); log_event != log_events.rend(); ++log_event) {
         if (log_event->Is(LogEventKind::kWins) && log_event->term >= later)

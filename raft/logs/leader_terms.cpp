@@ -1,0 +1,209 @@
+// Finds who led which term, from the winners' own lines and from what other servers saw.
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "raft/logs/log_analysis.h"
+
+namespace raft::logs {
+
+namespace {
+
+// Returns how closely a line in which a server names its leader follows the election.
+ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
+                        const LogEvent& sighting) {
+    using enum LogEventKind;
+    if (sighting.Is(kLostLeader)) return ElectionTiming::kLate;
+    int timeouts = 0;
+    bool had_leader = false;
+    const LogEvent* line = lines.Before(sighting);
+    for (int left = 100; line != nullptr && left > 0; line = lines.Before(*line), --left) {
+        if (line->Is(kVotes) && line->term == sighting.term &&
+            sighting.at - line->at <= trace.election_timeout + kSecond)
+            return ElectionTiming::kExact;
+        had_leader = line->Is(kSeesLeader, kLostLeader);
+        if (had_leader) break;
+        // A server that was down, stalled, deposed or isolated may hear of the election much later.
+        timeouts += line->Is(kTimesOut) ? 1 : 0;
+        if (line->Is(kStarts, kStalled, kWins, kNoQuorum, kHigherTerm, kHasNoLeader) ||
+            timeouts > 1)
+            return ElectionTiming::kLate;
+    }
+    const bool prompt = sighting.Is(kSeesLeader) && had_leader;
+    return prompt ? ElectionTiming::kPrompt : ElectionTiming::kLate;
+}
+
+// Returns the leaders whose term is logged, in term order, and then inserts by time the wins that
+// have no term.
+std::vector<LeaderTerm> FindWinners(const ClusterTrace& trace, const LogEventIndex& lines) {
+    using enum LogEventKind;
+    std::multimap<Term, LeaderTerm> found;
+    std::map<Term, Micros> votes;  // The last voting activity in each term.
+    for (const LogEvent& one : trace.log_events) {
+        if (one.Is(kCampaigns, kVotes, kRejectsVote)) votes[one.term] = one.at;
+        if (!one.Is(kWins) || one.server == kNobody) continue;
+        const auto same = found.find(one.term);
+        if (one.term == 0 || same == found.end() || same->second.leader != one.server)
+            found.insert({one.term, {one.server, one.term, &one, one.at}});
+    }
+    for (const LogEvent& one : trace.log_events) {
+        if (!one.Is(kSeesLeader, kLostLeader) || one.peer == kNobody || one.term == 0) continue;
+        const auto same = found.find(one.term);
+        if (same != found.end() && same->second.timing == ElectionTiming::kExact) continue;
+        LeaderTerm seen{one.peer, one.term, &one, one.at, TimingOf(trace, lines, one)};
+        if (one.Is(kLostLeader) && votes.contains(one.term))
+            seen.at = std::min(votes[one.term], one.at);
+        if (same == found.end()) {
+            found.insert({one.term, seen});
+        } else if (seen.timing < same->second.timing) {
+            same->second = seen;
+        }
+    }
+    std::vector<LeaderTerm> numbered;
+    std::vector<LeaderTerm> unnumbered;
+    for (const auto& [term, one] : found) (term == 0 ? unnumbered : numbered).push_back(one);
+    std::vector<LeaderTerm> all;
+    auto next = unnumbered.begin();
+    for (const LeaderTerm& one : numbered) {
+        for (; next != unnumbered.end() && next->at < one.at; ++next) all.push_back(*next);
+        all.push_back(one);
+    }
+    all.insert(all.end(), next, unnumbered.end());
+    return all;
+}
+
+// Merges lines that name a leader without a term into the list of winners. Such a line can be late
+// or repeated, so it adds a leader only if no known one explains it.
+class SightingMerger {
+  public:
+    SightingMerger(const ClusterTrace& trace, const LogEventIndex& lines)
+        : trace_(trace), lines_(lines), winners_(FindWinners(trace, lines)) {
+        for (const TraceServer& server : trace.servers)
+            slack_ = std::max(slack_, 2 * kSecond + server.clock.uncertainty);
+    }
+
+    std::vector<LeaderTerm> Merge() {
+        using enum LogEventKind;
+        for (const LogEvent& one : trace_.log_events) {
+            if (!one.Is(kSeesLeader, kFollows) || one.peer == kNobody || one.term != 0) continue;
+            while (next_ < winners_.size() &&
+                   winners_[next_].at <= one.at + SlackBetween(one, winners_[next_]))
+                AddNextWinner();
+            if (IsNews(one))
+                all_.push_back({one.peer, 0, &one, one.at, TimingOf(trace_, lines_, one)});
+        }
+        while (next_ < winners_.size()) AddNextWinner();
+        return std::move(all_);
+    }
+
+  private:
+    // A follower may log the leader before the leader does, or seem to because of their clocks.
+    [[nodiscard]] Micros SlackBetween(const LogEvent& sighting, const LeaderTerm& winner) const {
+        const bool same = !winner.proof->Is(LogEventKind::kLostLeader) &&
+                          winner.proof->server != sighting.server &&
+                          MayBeSame(sighting.peer, winner.leader);
+        return same ? slack_ : 0;
+    }
+
+    // Returns whether two servers may be one that the logs call by two unrelated names.
+    [[nodiscard]] bool MayBeSame(NodeId sighted, NodeId other) const {
+        if (sighted == other) return true;
+        const TraceServer& server = trace_[sighted];
+        const bool bare = server.other_names.empty() && !trace_[other].other_names.empty();
+        return server.files.empty() && (trace_[other].anonymous || bare);
+    }
+
+    void AddNextWinner() {
+        const LeaderTerm& winner = winners_[next_++];
+        const bool continues = !all_.empty() && all_.back().term == 0 &&
+                               winner.proof->Is(LogEventKind::kLostLeader) &&
+                               MayBeSame(all_.back().leader, winner.leader);
+        if (!continues) return all_.push_back(winner);
+        // It may have been elected again meanwhile, so the term is not certainly the sighted one.
+        all_.back().leader = winner.leader;
+        all_.back().last_term = winner.term;
+    }
+
+    [[nodiscard]] bool IsNews(const LogEvent& sighting) const {
+        if (all_.empty()) return true;
+        const LeaderTerm& current = all_.back();
+        if (current.leader == sighting.peer) return false;
+        if (WinsWouldShow(sighting.peer, current.at, sighting)) return false;
+        const bool other_writer = current.proof->server != sighting.server;
+        const Micros since = sighting.at - current.at;
+        if (since <= slack_ && (other_writer || current.proof->Is(LogEventKind::kWins)) &&
+            MayBeSame(sighting.peer, current.leader))
+            return false;
+        const bool was_before = all_.size() > 1 && all_.end()[-2].leader == sighting.peer;
+        if (was_before && other_writer && since <= slack_ + trace_.election_timeout) return false;
+        // A deposed leader that has not noticed yet still calls itself the leader.
+        if (was_before && current.term != 0 && since <= 4 * trace_.election_timeout) return false;
+        return next_ == winners_.size() || current.term == 0 ||
+               winners_[next_].term != current.term + 1 ||
+               winners_[next_].proof->Is(LogEventKind::kLostLeader);
+    }
+
+    [[nodiscard]] bool WinsWouldShow(NodeId server, Micros from, const LogEvent& sighting) const {
+        return trace_.Covers(server, from, sighting.at - slack_);
+    }
+
+    const ClusterTrace& trace_;
+    const LogEventIndex& lines_;
+    const std::vector<LeaderTerm> winners_;
+    std::size_t next_ = 0;  // The first winner that is not yet in `all_`.
+    Micros slack_ = 0;      // By how much a sighting may seem to precede the win.
+    std::vector<LeaderTerm> all_{};
+};
+
+// Returns a leader from before `first` that is known only by the way its leadership ends.
+std::optional<LeaderTerm> FindUnseenLeader(const ClusterTrace& trace, const LeaderTerm* first) {
+    using enum LogEventKind;
+    for (const LogEvent& one : trace.log_events) {
+        if (first != nullptr && &one >= first->proof) break;
+        // A higher-term line without a term number is logged only by a leader that steps down.
+        const bool leads = one.Is(kNoQuorum, kTransfersLeadership, kTransfersToCompact) ||
+                           (one.Is(kHigherTerm) && one.term == 0);
+        const NodeId leader = one.Is(kLostLeader, kToldToCampaign) ? one.peer
+                              : leads                              ? one.server
+                                                                   : kNobody;
+        if (leader == kNobody) continue;
+        if (first != nullptr && first->timing == ElectionTiming::kLate && first->leader == leader &&
+            first->proof->Is(kLostLeader))
+            break;
+        return LeaderTerm{leader, 0, &one, one.at, ElectionTiming::kLate};
+    }
+    return std::nullopt;
+}
+
+// Returns the earliest time from which the first leader can have led without interruption.
+Micros EarliestStartOf(const ClusterTrace& trace, const LogEventIndex& lines,
+                       const LeaderTerm& first) {
+    using enum LogEventKind;
+    Micros start = trace.log_events[0].at;
+    const Micros limit = first.proof->server == first.leader
+                             ? first.proof->at - 1
+                             : first.proof->at - 4 * trace.election_timeout;
+    for (const LogEvent* line : lines.Of(first.leader, start, limit)) {
+        if (line->Is(kStarts, kTimesOut, kAsksPreVote, kCampaigns) &&
+            line->line != first.proof->line)
+            start = line->at + 1;
+    }
+    return start;
+}
+
+}  // namespace
+
+std::vector<LeaderTerm> FindLeaderTerms(const ClusterTrace& trace, const LogEventIndex& lines) {
+    std::vector<LeaderTerm> all = SightingMerger(trace, lines).Merge();
+    if (const auto unseen = FindUnseenLeader(trace, all.empty() ? nullptr : all.data()))
+        all.insert(all.begin(), *unseen);
+    if (!all.empty() && all[0].timing == ElectionTiming::kLate &&
+        !all[0].proof->Is(LogEventKind::kSeesLeader, LogEventKind::kFollows) &&
+        all[0].at == all[0].proof->at)
+        all[0].at = EarliestStartOf(trace, lines, all[0]);
+    for (LeaderTerm& one : all) one.last_term = std::max(one.last_term, one.term);
+    return all;
+}
+
+}  // namespace raft::logs

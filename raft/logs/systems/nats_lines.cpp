@@ -1,0 +1,73 @@
+// Log patterns for NATS JetStream. Observed in 2.15.1. The metadata, each stream and each consumer
+// is a Raft group. At info level, NATS logs neither terms nor candidacies.
+#include <string>
+#include <utility>
+
+#include "raft/logs/log_format.h"
+
+namespace raft::logs {
+
+constexpr Product kNatsProducts[] = {{"NATS", 4 * kSecond}};
+
+constexpr LinePattern kNatsLines[] = {
+    {LogEventKind::kStarts, "Starting nats-server", EventDetail::kLaunch},
+    {LogEventKind::kBootstraps, "JetStream cluster bootstrapping"},
+    {LogEventKind::kStops, "Initiating Shutdown..."},
+    {LogEventKind::kStops, "Entering lame duck mode"},
+    {LogEventKind::kNamesServer, "]   Name:     {self}"},
+    {LogEventKind::kAlias, "Listening for route connections on {alias}|! 0.0.0.0:|! [::]:|! :"},
+    {LogEventKind::kAlias, "Router connection closed|{alias} - rid:|Remote: {peer}"},
+    {LogEventKind::kWins, "Self is new JetStream cluster metadata leader"},
+    {LogEventKind::kWins, "cluster new stream leader for"},
+    {LogEventKind::kWins, "cluster new consumer leader for"},
+    {LogEventKind::kSeesLeader, "cluster new metadata leader: {peer}"},
+    {LogEventKind::kHasNoLeader, "cluster no metadata leader"},
+    {LogEventKind::kHasNoLeader, "has NO quorum, stalled"},
+    {LogEventKind::kRemoves, "our server was removed from the cluster"},
+    {LogEventKind::kStalled, "Readloop processing time: {length}| - rid:"},
+    {LogEventKind::kConnectionError, "Error trying to connect to route|dial tcp {peer}",
+     EventDetail::kAnyAddress},
+    {LogEventKind::kUnresponsive,
+     "Router connection closed: Stale Connection|{peer} - rid:", EventDetail::kAnyAddress},
+};
+
+static std::string NatsGroupOf(std::string_view text) {
+    if (text.find("metadata leader") != std::string_view::npos) return "meta";
+    const std::size_t open = text.find(" '");
+    const std::size_t close = text.rfind('\'');
+    if (open == std::string_view::npos || close <= open + 1) return {};
+    const bool consumer = text.substr(0, open).find("consumer") != std::string_view::npos;
+    return (consumer ? "consumer" : "stream") + std::string(text.substr(open, close - open + 1));
+}
+
+// A leader that shuts down or is removed tries to transfer leadership, without logging that. A
+// metadata leader that shuts down also logs that it has no leader. If it does not, it had already
+// lost its leadership silently, which happens when it is removed.
+static void InferNatsEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
+    using enum LogEventKind;
+    std::vector<LogEvent> read;
+    bool leads = false;
+    for (std::size_t i = 0; i < log_events.size(); ++i) {
+        const LogEvent& one = log_events[i];
+        if (leads && one.Is(kStops, kRemoves)) {
+            const bool steps_down = i + 1 < log_events.size() &&
+                                    log_events[i + 1].Is(kHasNoLeader, kSeesLeader, kStops);
+            const bool silent = one.Is(kStops) && trace.group == "meta" && !steps_down;
+            read.push_back(one);
+            read.back().event_kind = silent ? kHasNoLeader : kTransfersLeadership;
+            read.back().peer = kNobody;
+        }
+        if (one.Is(kWins, kStarts, kStops, kRemoves, kSeesLeader, kHasNoLeader))
+            leads = one.Is(kWins);
+        read.push_back(one);
+    }
+    log_events = std::move(read);
+}
+
+constexpr LogFormat kNats{.products = kNatsProducts,
+                          .lines = kNatsLines,
+                          .sticky_leader = false,
+                          .infer_events = InferNatsEvents,
+                          .group_of = NatsGroupOf};
+
+}  // namespace raft::logs

@@ -1,0 +1,513 @@
+// Chooses the likely cause and the advice for the summary, and lays out the report.
+#include "raft/logs/text_report.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <functional>
+#include <iterator>
+#include <map>
+#include <utility>
+
+#include "raft/logs/log_format.h"
+#include "raft/logs/timestamps.h"
+
+namespace raft::logs {
+
+namespace {
+
+constexpr MsgId kCheckDisk =
+    _("Measure the fsync latency of {old}'s disk, and look for other writers on it.");
+constexpr MsgId kCheckStall =
+    _("Check {old}'s machine for CPU starvation, swapping, VM pauses and disk latency.");
+constexpr MsgId kCheckCrash =
+    _("Read the error in the cited line. Restarting will not help if it repeats.");
+constexpr MsgId kCheckExit =
+    _("Check the service manager's and the kernel's log on {old} for a restart, a kill or a lack "
+      "of memory.");
+constexpr MsgId kAddOlderLogs = _("Add older logs, and those of the other servers.");
+constexpr MsgId kAddAllLogs = _("Add the log of each server, in a separate file.");
+constexpr MsgId kCheckDebugLogs = _("Check the logs of all servers at debug level.");
+
+struct CauseRow {
+    CauseNames names{};
+    MsgId advice{};
+};
+
+// In the order of `ChangeCause`.
+constexpr CauseRow kCauseRows[] = {
+    {{"started", "bootstrap"}},
+    {{"handed-over", "transfer"}},
+    {{"handed-over", "transfer-to-stop"}},
+    {{"handed-over", "transfer-to-snapshot"}},
+    {{"handed-over", "removed"}},
+    {{"other", "removed"}, _("Next time, transfer leadership before you remove the leader.")},
+    {{"process-ended", "crash"}, kCheckCrash},
+    {{"process-ended", "shutdown"},
+     _("If the shutdown was not planned, find out what stopped {old}.")},
+    {{"process-ended", "exit"}, kCheckExit},
+    {{"restarted-all", "restart-all"},
+     _("If this was not planned, look for a power failure or an update of all machines at once.")},
+    {{"stood-still", "stall"}, kCheckStall},
+    {{"stood-still", "slow-disk"}, kCheckDisk},
+    {{"stood-still", "silence"}, kCheckStall},
+    {{"cut-off", "partition"},
+     _("Check the network between {old} and the other servers, in both directions.")},
+    {{"lost-majority", "others-down"}, _("Find out why the other servers were down.")},
+    {{"lost-majority", "new-member"},
+     _("Start {other}, or check its address. Next time, add a member as a learner first.")},
+    {{"lost-majority", "no-quorum"},
+     _("Check whether the other servers were slow, down or partitioned from {old}.")},
+    {{"disturbed-by-higher-term", "higher-term"},
+     _("Find out why {other} was disconnected. Pre-vote, where available, prevents such "
+       "elections.")},
+    {{nullptr, "no-previous-leader"}, kAddOlderLogs},
+    {{nullptr, "after-start"}, kAddOlderLogs},
+    {{nullptr, "leader-between"}, kAddAllLogs},
+    {{nullptr, "log-missing"}, _("Add the log of {old}.")},
+    {{nullptr, "maybe-leader-between"}, kAddAllLogs},
+    {{nullptr, "log-incomplete"},
+     _("Check the rest of {old}'s log, and its machine's system log.")},
+    {{nullptr, "no-quorum-or-stall"},
+     _("Check the rest of {old}'s log, and its machine's system log.")},
+    {{nullptr, "transfer-or-election"}, kCheckDebugLogs},
+    {{nullptr, "pause-or-partition"},
+     _("Check the load of {old}'s machine and disk, and then its network.")},
+    {{nullptr, "either-unreachable"}, kCheckDebugLogs},
+    {{nullptr, "no-evidence"}, kCheckDebugLogs},
+};
+static_assert(std::size(kCauseRows) == kChangeCauseCount);
+
+struct ObstacleText {
+    MsgId clause{};
+    MsgId advice{};
+};
+
+ObstacleText TextOfObstacle(const LogEvent& line) {
+    constexpr MsgId kCheckLink =
+        _("Check that {peer} is running, and the network and firewall between it and {server}.");
+    switch (line.detail) {
+        case EventDetail::kLogBehind:
+            return {_("{peer} rejected it because its log is behind"),
+                    _("{server} cannot win with its log. Check why {peer}, or another server with "
+                      "a longer log, does not win.")};
+        case EventDetail::kAlreadyVoted:
+            return {_("{peer} had already voted in that term"),
+                    _("If split votes repeat, check whether disk or network latency is close to "
+                      "the election timeout.")};
+        case EventDetail::kNotVoter:
+            return {_("{peer} does not count it as a voter"),
+                    _("Compare the member lists of {server} and {peer}.")};
+        case EventDetail::kNoRoute:
+            return {_("there is no route to {peer}"), kCheckLink};
+        case EventDetail::kNoSuchHost:
+            return {_("the name of {peer} does not resolve"), _("Check the DNS record of {peer}.")};
+        case EventDetail::kTls:
+            return {_("the TLS handshake with {peer} fails"),
+                    _("Check the peer certificates of {server} and {peer}: expiry, names and CA.")};
+        case EventDetail::kOtherCluster:
+            return {_("{peer} has another cluster ID"),
+                    _("Find out which of {server} and {peer} was initialized again.")};
+        default:
+            break;
+    }
+    switch (line.event_kind) {
+        case LogEventKind::kConnectionRefused:
+            return {_("{peer} refuses connections"),
+                    _("Start {peer}, or check why it does not listen on its peer address.")};
+        case LogEventKind::kConnectionClosed:
+            return {_("{peer} closed its connection"), kCheckLink};
+        case LogEventKind::kUnresponsive:
+            return {_("{peer} does not reply"), kCheckLink};
+        case LogEventKind::kKeepsLeader:
+            return {_("{peer} ignored it because it still had a leader"),
+                    _("Check the network between {server} and the leader.")};
+        default:
+            return {_("{peer} rejected it"), _("The log of {peer} says why it rejected {server}.")};
+    }
+}
+
+// Formats a text about the candidate and the other server of an obstacle.
+LocalizedText AboutObstacle(const ClusterTrace& trace, const MsgId& words, NodeId candidate,
+                            const LogEvent& line) {
+    const NodeId peer = line.server == candidate ? line.peer : line.server;
+    const std::string name = peer != kNobody   ? trace[peer].name
+                             : line.index != 0 ? trace.addresses[line.index - 1]
+                                               : "?";
+    return FormatText(words, {{"server", trace[candidate].name}, {"peer", name}});
+}
+
+// Counts the leader changes by cause, most frequent first: "slow-disk 31, unknown 2".
+LocalizedText TallyOfCauses(const std::vector<LeaderChange>& changes) {
+    std::map<std::string, int> counts;
+    int total = 0;
+    for (const LeaderChange& change : changes) {
+        if (change.to.leader == kNobody) continue;
+        counts[change.reason.known() ? NamesOfCause(change.reason).cause : "unknown"] += 1;
+        total += 1;
+    }
+    if (total < 2) return {};
+    std::multimap<int, std::string, std::greater<>> by_count;
+    for (const auto& [word, count] : counts) by_count.emplace(count, word);
+    std::string all;
+    for (const auto& [count, word] : by_count)
+        all += (all.empty() ? "" : ", ") + word + " " + std::to_string(count);
+    return FormatText(_("{n} elections, by cause: {reasons}."),
+                      {{"n", total}, {"reasons", LocalizedText(all)}});
+}
+
+}  // namespace
+
+CauseNames NamesOfCause(const Diagnosis& reason) {
+    CauseNames names = kCauseRows[static_cast<std::size_t>(reason.cause)].names;
+    if (reason.then_ended) names.why = "process-ended";
+    return names;
+}
+
+// ---- Summary ----
+
+std::string TextReport::When(const LogEvent& line) const {
+    if (trace_.has_timestamps) return words_.Time(line.at);
+    return trace_.files[line.file] + ":" + std::to_string(line.line);
+}
+
+LocalizedText TextReport::DescribeState() const {
+    const std::optional<LeaderTerm>& last = analysis_.last;
+    const LocalizedText leader =
+        !last ? LocalizedText()
+        : last->last_term == 0
+            ? LocalizedText(words_.Name(last->leader))
+            : FormatText(_("{server} (term {term})"),
+                         {{"server", words_.Name(last->leader)}, {"term", last->last_term}});
+    if (outcome_.state == Outcome::State::kLeader) {
+        const bool own = trace_.Covers(last->leader, trace_.ends_at, trace_.ends_at);
+        return FormatText(
+            own ? _("{leader} leads at the end of its log.")
+                : _("The last known leader is {leader}; no later line contradicts that."),
+            {{"leader", leader}});
+    }
+    const LocalizedText state =
+        outcome_.state == Outcome::State::kNoLeader
+            ? _("There is no working leader: too many voters are down or without a leader.")
+            : _("These logs do not show who leads, if anyone.");
+    if (!last) return state;
+    return FollowedBy(
+        state, FormatText(_("The last leader that they name is {leader}."), {{"leader", leader}}));
+}
+
+bool TextReport::BlameCrash(Summary& summary) const {
+    for (auto one = analysis_.incidents.rbegin(); one != analysis_.incidents.rend(); ++one) {
+        if (one->kind != Incident::Kind::kCrashed) continue;
+        const auto later = lines_.Of(one->server, *one->until + 1, trace_.ends_at);
+        if (LogEventIndex::First(later, LogEventKind::kWins, LogEventKind::kSeesLeader) != nullptr)
+            continue;
+        summary.cause = words_.Describe(*one);
+        summary.next =
+            one->evidence.back()->detail != EventDetail::kLostEntries
+                ? LocalizedText(kCheckCrash)
+                : FormatText(_("{server} has lost entries that it had acknowledged. Remove it from "
+                               "the cluster, and add it again with an empty data directory."),
+                             {{"server", words_.Name(one->server)}});
+        return true;
+    }
+    return false;
+}
+
+bool TextReport::BlameCampaign(Summary& summary) const {
+    const Campaign* worst = nullptr;
+    const auto rank = [](const Campaign& one) {
+        return std::pair(one.unreachable(), one.obstacles.size());
+    };
+    for (const LeaderlessServer& server : outcome_.leaderless) {
+        const Campaign& campaign = server.campaign;
+        const auto own =
+            lines_.Of(campaign.server, server.since != nullptr ? server.since->at : trace_.ends_at,
+                      trace_.ends_at);
+        const auto barred = std::ranges::find_if(own, [](const LogEvent* line) {
+            return line->Is(LogEventKind::kHasNoLeader) && line->detail == EventDetail::kNotVoter;
+        });
+        if (barred != own.end() && campaign.rounds == 0) {
+            const std::string name = words_.Name(campaign.server);
+            summary.cause = words_.Sentence(
+                FormatText(
+                    _("{server} does not campaign, because it is not a voter in its configuration"),
+                    {{"server", name}}),
+                {*barred});
+            summary.next = FormatText(
+                _("Check that the cluster was bootstrapped, and that {server} has joined it."),
+                {{"server", name}});
+            return true;
+        }
+        const bool tried =
+            campaign.rounds > 0 || campaign.obstacles.size() > campaign.unreachable();
+        // A change of leader explains more than the rejection of some candidate.
+        if (server.since == nullptr && !analysis_.changes.empty()) continue;
+        if (tried && (worst == nullptr || rank(campaign) > rank(*worst))) worst = &campaign;
+    }
+    if (worst == nullptr || worst->obstacles.empty()) return false;
+    const std::size_t reachable = worst->voters - std::min(worst->unreachable(), worst->voters);
+    const bool too_few = reachable < worst->votes_needed;
+    summary.cause =
+        words_.Sentence(FormatText(too_few ? _("{server} reaches at most {n} of the {needed} "
+                                               "voters that it needs, counting itself: {obstacles}")
+                                           : _("{server} has not won an election: {obstacles}"),
+                                   {{"server", words_.Name(worst->server)},
+                                    {"n", std::max<std::size_t>(reachable, 1)},
+                                    {"needed", worst->votes_needed},
+                                    {"obstacles", DescribeObstacles(*worst)}}),
+                        worst->obstacles);
+    for (const LogEvent* line :
+         std::span(worst->obstacles).first(std::min<std::size_t>(worst->obstacles.size(), 2)))
+        summary.next = FollowedBy(summary.next, AboutObstacle(trace_, TextOfObstacle(*line).advice,
+                                                              worst->server, *line));
+    return true;
+}
+
+bool TextReport::BlameChange(Summary& summary, std::size_t groups) const {
+    if (analysis_.changes.empty()) return false;
+    const LeaderChange& change = analysis_.changes.back();
+    const Diagnosis& reason = change.reason;
+    const std::string time = words_.Time(change.to.at);
+    if (reason.cause == ChangeCause::kAfterStart) {
+        summary.cause = words_.Sentence(
+            FormatText(
+                groups > 1
+                    ? _("{server} started at {time}, and {length} later it led {n} Raft groups")
+                    : _("{server} started at {time}, and {length} later it won an election"),
+                {{"server", words_.Name(change.to.leader)},
+                 {"time", When(*reason.evidence[0])},
+                 {"length", words_.Length(reason.length)},
+                 {"n", groups}}),
+            reason.evidence);
+    } else {
+        const LocalizedText when =
+            time.empty() ? _("The last change of leader")
+                         : FormatText(_("The last change of leader, at {time},"), {{"time", time}});
+        summary.cause =
+            words_.Sentence(FormatText(reason.known() ? _("{change} happened because {why}")
+                                                      : _("{change} has no known cause: {why}"),
+                                       {{"change", when}, {"why", words_.DescribeCause(change)}}),
+                            reason.evidence);
+    }
+    const MsgId advice = kCauseRows[static_cast<std::size_t>(reason.cause)].advice;
+    if (!advice.empty())
+        summary.next = FormatText(
+            advice, {{"old", words_.Name(change.from)}, {"other", words_.Name(reason.other)}});
+    return true;
+}
+
+// Names the worst disk or stall if nothing else has a cause, without claiming that it is one.
+bool TextReport::BlameIncident(Summary& summary) const {
+    const Incident* worst = nullptr;
+    for (const Incident& one : analysis_.incidents) {
+        if (one.kind != Incident::Kind::kSlowDisk && one.kind != Incident::Kind::kStall) continue;
+        const auto rank = [](const Incident& it) { return std::pair(it.kind, it.longest); };
+        if (worst == nullptr || rank(one) > rank(*worst)) worst = &one;
+    }
+    if (worst == nullptr) return false;
+    summary.cause =
+        FollowedBy(summary.cause.empty() ? _("These logs show no election.") : summary.cause,
+                   words_.Describe(*worst));
+    summary.next =
+        FollowedBy(FormatText(worst->kind == Incident::Kind::kSlowDisk ? kCheckDisk : kCheckStall,
+                              {{"old", words_.Name(worst->server)}}),
+                   summary.next);
+    return true;
+}
+
+Summary TextReport::Summarize(std::size_t groups) const {
+    Summary summary{DescribeState()};
+    if (trace_.system == &kJsonlFormat) return summary;
+    if (outcome_.state != Outcome::State::kLeader &&
+        (BlameCrash(summary) || BlameCampaign(summary)))
+        return summary;
+    if (BlameChange(summary, groups) && analysis_.changes.back().reason.known()) return summary;
+    if (summary.cause.empty() && (BlameCrash(summary) || BlameCampaign(summary))) return summary;
+    if (summary.cause.empty() && !outcome_.leaderless.empty()) {
+        summary.cause = _("No line shows why no leader is elected.");
+        summary.next = kAddAllLogs;
+    }
+    if (!BlameIncident(summary) && summary.cause.empty())
+        summary.cause = _("These logs show no election.");
+    return summary;
+}
+
+// ---- Campaigns ----
+
+LocalizedText TextReport::DescribeObstacles(const Campaign& campaign) const {
+    LocalizedText all;
+    for (const LogEvent* line : campaign.obstacles) {
+        const LocalizedText one =
+            AboutObstacle(trace_, TextOfObstacle(*line).clause, campaign.server, *line);
+        all = all.empty() ? one
+                          : FormatText(_("{first}; {second}"), {{"first", all}, {"second", one}});
+    }
+    return all;
+}
+
+LocalizedText TextReport::Describe(const LeaderlessServer& server) const {
+    const Campaign& campaign = server.campaign;
+    const std::string name = words_.Name(campaign.server);
+    LocalizedText text =
+        server.since == nullptr
+            ? words_.Sentence(FormatText(_("{server} asked for votes"), {{"server", name}}), {})
+            : words_.Sentence(
+                  FormatText(server.lost == kNobody
+                                 ? _("{server} has had no leader since {time} or earlier")
+                                 : _("{server} lost its leader {old} at {time}, and no later line "
+                                     "shows a new one"),
+                             {{"server", name},
+                              {"old", words_.Name(server.lost)},
+                              {"time", When(*server.since)}}),
+                  {server.since});
+    if (campaign.rounds > 0) {
+        text = FollowedBy(text, FormatText(campaign.rounds == 1 ? _("It campaigned once.")
+                                                                : _("It campaigned {n} times."),
+                                           {{"n", campaign.rounds}}));
+    }
+    if (campaign.votes_needed > 1)
+        text =
+            FollowedBy(text, FormatText(_("It needs {n} votes."), {{"n", campaign.votes_needed}}));
+    if (campaign.obstacles.empty()) return text;
+    return FollowedBy(text, words_.Sentence(DescribeObstacles(campaign), campaign.obstacles));
+}
+
+LocalizedText TextReport::Describe(const Incident& incident) const {
+    LocalizedText text = words_.Describe(incident);
+    if (incident.kind != Incident::Kind::kFailedElections) return text;
+    const Campaign campaign = ReviewCampaign(trace_, lines_, incident.server, incident.from,
+                                             *incident.until + trace_.election_timeout / 2);
+    if (campaign.obstacles.empty()) return text;
+    return FollowedBy(text,
+                      words_.Sentence(FormatText(_("At that time: {obstacles}"),
+                                                 {{"obstacles", DescribeObstacles(campaign)}}),
+                                      campaign.obstacles));
+}
+
+// ---- Layout ----
+
+LocalizedText TextReport::DescribeServer(NodeId id) const {
+    const TraceServer& server = trace_[id];
+    const ClockOffset& clock = server.clock;
+    std::string who = server.name;
+    for (const std::string& name : server.other_names) who += " = " + name;
+    if (server.files.empty())
+        return FormatText(_("{who}: its log is missing"), {{"who", LocalizedText(who)}});
+    for (const std::uint32_t file : server.files)
+        who += (file == server.files[0] ? ": " : ", ") + trace_.files[file];
+    if (trace_.reference == kNobody) return LocalizedText(who);
+    const MsgId how = id == trace_.reference ? _("{who}; all times are as in its log")
+                      : clock.basis == ClockOffset::Basis::kUnknown && clock.ahead == 0
+                          ? _("{who}; no line shows whether its clock is right")
+                      : clock.ahead == 0 ? _("{who}; its clock agrees ({sure})")
+                      : clock.ahead > 0  ? _("{who}; its clock is {by} s ahead ({sure})")
+                                         : _("{who}; its clock is {by} s behind ({sure})");
+    const MsgId sure = clock.basis == ClockOffset::Basis::kProved ? _("proven to within {doubt}")
+                       : clock.basis == ClockOffset::Basis::kEstimated
+                           ? _("estimated to within {doubt}")
+                           : _("or more");
+    return FormatText(
+        how,
+        {{"who", LocalizedText(who)},
+         {"by", SecondsText(std::abs(clock.ahead), 3)},
+         {"sure",
+          FormatText(sure, {{"doubt", words_.Length(clock.uncertainty + kMillisecond - 1)}})}});
+}
+
+std::string TextReport::Timeline(Language language) const {
+    const auto line = [&](const LocalizedText& phrase) { return phrase.In(language) + "\n"; };
+    const std::string first_day = words_.Date(trace_.log_events[0].at);
+    std::string day = first_day;
+    const auto row = [&](Micros at, const LocalizedText& what) {
+        if (!trace_.has_timestamps) return "  " + line(what);
+        const std::string its = words_.Date(at);
+        const bool dated = trace_.system != &kJsonlFormat && std::exchange(day, its) != its;
+        return (dated ? "  " + its + "\n" : "") + "  " + words_.Time(at) + "  " + line(what);
+    };
+    std::string text;
+    if (analysis_.before || !analysis_.changes.empty()) text += "\n" + line(_("Leaders:"));
+    if (analysis_.before) {
+        text += "  " + line(words_.Sentence(
+                           FormatText(_("The first leader that the logs name is {server}"),
+                                      {{"server", words_.Name(analysis_.before->leader)}}),
+                           {analysis_.before->proof}));
+    }
+    for (const LeaderChange& change : analysis_.changes)
+        text += row(change.to.at, words_.Describe(change));
+    std::string others;
+    for (const Incident& incident : analysis_.incidents) {
+        // These repeat a slow disk or the cause of a change, for the replay.
+        if ((incident.kind == Incident::Kind::kStall &&
+             incident.evidence[0]->Is(LogEventKind::kSlowDisk)) ||
+            (incident.kind == Incident::Kind::kUnresponsive && incident.count == 0))
+            continue;
+        others += row(incident.from, Describe(incident));
+    }
+    return others.empty() ? text : text + "\n" + line(_("Other events:")) + others;
+}
+
+std::string TextReport::Text(Language language, std::span<const std::string> alike) const {
+    constexpr std::size_t kGroupsNamed = 5;
+    const auto line = [&](const LocalizedText& phrase) { return phrase.In(language) + "\n"; };
+    const auto part = [&](const MsgId& words, const LocalizedText& what) {
+        return what.empty() ? "" : line(FormatText(words, {{"what", what}}));
+    };
+    std::string text = line(words_.Title());
+    std::string names;
+    for (std::size_t i = 0; i < std::min(alike.size(), kGroupsNamed + 1); ++i)
+        names += (i == 0 ? "" : ", ") + (i == kGroupsNamed ? "..." : alike[i]);
+    if (!alike.empty()) {
+        text += line(FormatText(_("Groups with the same leaders at the same times ({n}): {groups}"),
+                                {{"n", alike.size()}, {"groups", LocalizedText(names)}}));
+    }
+    const Summary summary = Summarize(alike.size() + 1);
+    text += "\n" + part(_("At the end: {what}"), summary.state) +
+            part(_("Likely cause: {what}"), summary.cause) +
+            part(_("Check next: {what}"), summary.next) +
+            part(_("In total: {what}"), TallyOfCauses(analysis_.changes));
+    if (!outcome_.leaderless.empty()) text += "\n" + line(_("Servers without a leader:"));
+    for (const LeaderlessServer& server : outcome_.leaderless)
+        text += "  " + line(Describe(server));
+    text += Timeline(language) + "\n" + line(_("Servers:"));
+    for (const NodeId id : trace_.ids()) text += "  " + line(DescribeServer(id));
+    if (!trace_.has_timestamps)
+        text += line(_("Not all logs have timestamps, so events are ordered by line and term."));
+    return text;
+}
+
+std::string TextReport::WithNames(std::string_view text) const {
+    std::string named;
+    while (!text.empty()) {
+        std::string_view rest = text.substr(1);
+        const auto number =
+            static_cast<std::uint32_t>(text[0] == 'S' ? TakeDigits(rest, 2).value_or(0) : 0);
+        const bool server = number >= 1 && number <= trace_.servers.size();
+        named += server ? words_.Name(NodeId{number}) : std::string(1, text[0]);
+        text = server ? rest : text.substr(1);
+    }
+    return named;
+}
+
+std::string TextReport::Verdict(std::span<const TraceViolation> trace_violations,
+                                Language language) const {
+    const bool own = trace_.system == &kJsonlFormat;
+    if (trace_violations.empty() && !own) return {};
+    std::string text = "\n";
+    for (const TraceViolation& found_violation : trace_violations) {
+        const LocalizedText what = FormatText(
+            _("{property} is violated: {detail}"),
+            {{"property", NamesOf(found_violation.violation.property)},
+             {"detail", LocalizedText(WithNames(found_violation.violation.detail.In(language)))}});
+        text += words_.Sentence(what, {found_violation.line}).In(language) + "\n";
+    }
+    const auto commits = [](const LogEvent& one) { return one.Is(LogEventKind::kCommits); };
+    const bool whole = HasLogContents(trace_) && std::ranges::any_of(trace_.log_events, commits);
+    const MsgId last = !own ? _("These are probably the logs of two clusters, or of one that was "
+                                "recreated. In that case, the causes above are unreliable.")
+                       : !trace_violations.empty() ? MsgId()
+                       : whole                     ? _("All five properties hold in this run.")
+                               : _("Election Safety holds in this run. Print \"log\" and "
+                                   "\"commit\" too, to check all five properties.");
+    return last.empty() ? text : text + last.In(language) + "\n";
+}
+
+}  // namespace raft::logs
