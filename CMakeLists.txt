@@ -1,6 +1,7 @@
 # Builds Raftarium. Each folder of raft/, render/ and app/ is one library with its own
 # CMakeLists.txt.
 cmake_minimum_required(VERSION 3.25)
+set(CMAKE_OSX_DEPLOYMENT_TARGET 13.3 CACHE STRING "The oldest macOS that the program runs on")
 project(raftarium VERSION 0.1.0 LANGUAGES C CXX ASM)
 include(GNUInstallDirs)
 
@@ -38,13 +39,19 @@ if(RAFTARIUM_SANITIZE)
     endif()
 endif()
 
+if(WIN32)
+    # Unity builds exceed the 65,535 sections of an ordinary object file.
+    add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wa,-mbig-obj>)
+    # No DLLs, the same stack size as on Linux, and no translation of line endings in files.
+    add_link_options(-static -Wl,--stack,8388608 -l:binmode.o)
+endif()
+
 if(EMSCRIPTEN)
     # In the web app, download size matters most.
     add_compile_options(-Oz)
-    set(dependencies fetch assets web imgui utfcpp zlib fonts)
+    set(dependencies fetch assets headers zlib imgui fonts)
 else()
-    set(dependencies fetch assets glfw glad imgui spdlog nlohmann_json utfcpp zlib libpng libgif
-        libuv libwebp cli11 cairo fonts)
+    set(dependencies fetch assets headers libraries glfw imgui fonts)
 endif()
 # Third-party sources are not written for unity builds.
 block(PROPAGATE RAFTARIUM_FONTS)

@@ -4,8 +4,7 @@
 # Test files are found by name instead of being listed, so that none can be forgotten. A script runs
 # in the source root, receives the path of raftarium as its first argument, and can skip itself with
 # tests/skip.sh.
-include(${PROJECT_SOURCE_DIR}/third_party/doctest.cmake)
-if(NOT doctest_FOUND)
+if(NOT TARGET doctest::doctest)
     message(WARNING "No tests in this build: doctest is missing (run third_party/install tests).")
     return()
 endif()
@@ -48,7 +47,10 @@ function(raftarium_test_program name folder)
     list(FILTER sources EXCLUDE REGEX "(locate_text|monkey|frame_text)\\.cpp$")
     add_executable(${name}_tests ${sources})
     target_link_libraries(${name}_tests PRIVATE ${program_LIBRARIES} test_main)
-    set(labels ${folder})
+    if(WIN32)
+        target_link_libraries(${name}_tests PRIVATE windows_resources)
+    endif()
+    set(labels ${folder} portable)
     if(program_CORE)
         list(APPEND labels core)
         add_dependencies(core_tests ${name}_tests)
@@ -57,7 +59,7 @@ function(raftarium_test_program name folder)
             target_compile_options(${name}_tests PRIVATE -fno-sanitize=all)
         endif()
     endif()
-    raftarium_test(${folder} COMMAND $<TARGET_FILE:${name}_tests> LABELS ${labels} TIMEOUT 900)
+    raftarium_test(${folder} COMMAND ${name}_tests LABELS ${labels} TIMEOUT 900)
 endfunction()
 
 raftarium_test_program(protocol protocol CORE LIBRARIES raft_protocol)
@@ -67,8 +69,20 @@ raftarium_test_program(regression regressions CORE LIBRARIES raft_course raft_lo
 raftarium_test_program(paper paper LIBRARIES raft_course)
 raftarium_test_program(render render LIBRARIES frame_text app_session)
 raftarium_test_program(app app LIBRARIES frame_text app_desktop)
+add_dependencies(app_tests raftarium)  # It starts the program as a subprocess.
 raftarium_test_program(screen screen LIBRARIES frame_text app_desktop)
 raftarium_test_program(lint lint LIBRARIES raft_base)
+
+# Prints every event of some runs, so that the builds of two compilers can be compared.
+add_executable(dump_runs determinism/dump_runs.cpp)
+target_link_libraries(dump_runs PRIVATE raft_course)
+
+# The tests with the label `portable` run on all systems. The rest need Linux and Debian's tools.
+raftarium_test(platform/smoke COMMAND bash tests/platform/smoke ${CMAKE_CROSSCOMPILING_EMULATOR}
+    $<TARGET_FILE:raftarium> LABELS platform portable TIMEOUT 600)
+if(WIN32 OR APPLE)
+    return()
+endif()
 
 # For the tests of the real window: one locates text on the screen, the other sends random input.
 add_executable(locate_text screen/locate_text.cpp)
@@ -76,10 +90,6 @@ add_executable(monkey screen/monkey.cpp screen/input_driver.cpp)
 foreach(name locate_text monkey)
     target_link_libraries(${name} PRIVATE frame_text app_desktop)
 endforeach()
-
-# Prints every event of some runs, so that the builds of two compilers can be compared.
-add_executable(dump_runs determinism/dump_runs.cpp)
-target_link_libraries(dump_runs PRIVATE raft_course)
 
 if(TARGET raftarium)
     file(GLOB_RECURSE scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.sh)
@@ -99,6 +109,10 @@ if(TARGET raftarium)
         # Browsers start early, and one at a time, because each runs many processes.
         if(folder STREQUAL "web")
             set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
+        endif()
+        # These compile the program for another system.
+        if(folder STREQUAL "platform")
+            set_tests_properties(${name} PROPERTIES LABELS "platform;full" TIMEOUT 7200)
         endif()
         # This test measures real time, so nothing else may use the disk.
         if(name STREQUAL "screen/kill")

@@ -22,7 +22,7 @@ bool LinesMatch(const std::string& expected, const std::string& actual, int tole
     while (*a != '\0' && *a != '"' && *a != '#') {
         char* a_end = nullptr;
         char* b_end = nullptr;
-        const long difference = std::strtol(a, &a_end, 10) - std::strtol(b, &b_end, 10);
+        const long long difference = std::strtoll(a, &a_end, 10) - std::strtoll(b, &b_end, 10);
         if (a_end != a && b_end != b) {
             if (std::abs(difference) > tolerance) return false;
             a = a_end;
@@ -81,7 +81,8 @@ void CheckGolden(const std::string& name, const std::string& actual, int toleran
 
 int main(int argc, char** argv) {
     constexpr int kSkippedStatus = 77;
-    setenv("LC_ALL", "C", 1);  // Tests compare English output.
+    static char english[] = "LC_ALL=C";  // Tests compare English output.
+    putenv(english);
     const int status = doctest::Context(argc, argv).run();
     return status == 0 && skipped ? kSkippedStatus : status;
 }

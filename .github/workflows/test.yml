@@ -34,3 +34,55 @@ jobs:
             echo "RAFTARIUM_BASE=$BASE" >>"$GITHUB_ENV"
           fi
       - run: tests/run ${{ inputs.full && '--full' || '' }}
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2  # tests/run creates environment.yml with it.
+        with:
+          init-shell: none
+      - run: tests/run
+      - name: Install the bundle and test it without the build's libraries
+        run: |
+          build/third_party/conda/bin/cmake --install build/release --prefix "$RUNNER_TEMP"
+          rm -r build
+          codesign --verify --deep --strict "$RUNNER_TEMP/Raftarium.app"
+          tests/platform/smoke "$RUNNER_TEMP/Raftarium.app/Contents/MacOS/raftarium"
+
+  windows-build:
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 60
+    steps:
+      - run: apt-get update && apt-get install -y ca-certificates doctest-dev git
+      - uses: actions/checkout@v4
+      - run: third_party/windows
+      - run: cmake --preset windows -DRAFTARIUM_WERROR=ON -DCMAKE_EXE_LINKER_FLAGS=-s
+      - run: cmake --build build/windows
+      - uses: actions/upload-artifact@v4
+        with:
+          name: windows-programs
+          path: build/windows/*.exe
+          retention-days: 7
+
+  windows:
+    needs: windows-build
+    runs-on: windows-latest
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: windows-programs
+          path: build/windows
+      - run: tests/platform/smoke build/windows/raftarium.exe
+      - name: Run the unit tests
+        run: |
+          status=0
+          for program in build/windows/*_tests.exe; do "$program" || status=1; done
+          exit $status

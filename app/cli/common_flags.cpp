@@ -3,6 +3,7 @@
 #include "app/cli/common_flags.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 
 #include "app/os/files.h"
@@ -20,7 +21,16 @@ namespace app::cli {
 
 namespace {
 
-// Parses two numbers with `separator` between them.
+// Like `ParseExactNumber`. The standard library of macOS has no std::from_chars for double.
+std::optional<double> ParseDecimal(const std::string& text) {
+    if (text.empty() || text.find_first_not_of("0123456789.eE-") != std::string::npos)
+        return std::nullopt;
+    char* end = nullptr;
+    const double number = std::strtod(text.c_str(), &end);
+    return *end == '\0' ? std::optional(number) : std::nullopt;
+}
+
+// Parses two integers with `separator` between them.
 template <class Number>
 std::optional<std::pair<Number, Number>> ParseNumberPair(std::string_view text, char separator) {
     const std::size_t at = text.find(separator);
@@ -55,9 +65,10 @@ ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example) {
 
 ValueSyntax<double> SpeedSyntax() {
     const auto parse = [](const std::string& text) {
-        auto speed = raft::sim::ParseExactNumber<double>(text);
-        if (const auto ratio = ParseNumberPair<double>(text, '/'); ratio && ratio->second > 0)
-            speed = ratio->first / ratio->second;
+        const std::size_t slash = text.find('/');
+        const auto above = ParseDecimal(text.substr(0, slash));
+        const auto below = slash == std::string::npos ? 1.0 : ParseDecimal(text.substr(slash + 1));
+        const auto speed = above && below > 0 ? std::optional(*above / *below) : std::nullopt;
         return speed >= 0.001 && speed <= 10 ? speed : std::nullopt;
     };
     return {"SPEED", parse, _("simulated seconds per second, from 1/1000 to 10"), "1/20"};
@@ -154,7 +165,7 @@ void AddViewFlags(CommandLine& args, std::vector<render::views::ViewKind>& shown
 void AddFigureFlags(CommandLine& args, double& width, bool& serif) {
     const auto parse = [](std::string text) {
         if (text.ends_with("mm")) text.resize(text.size() - 2);
-        const auto millimetres = raft::sim::ParseExactNumber<double>(text);
+        const auto millimetres = ParseDecimal(text);
         return millimetres >= 40 && millimetres <= 1000 ? millimetres : std::nullopt;
     };
     args.Add("--width",
@@ -374,7 +385,9 @@ Result<Done> CampaignOptions::Prepare(const CommandLine& args,
     }
     std::error_code problem;
     // -o also used to name the directory.
-    if (out.ends_with('/') || std::filesystem::is_directory(out, problem)) out.swap(out_dir);
+    if ((!out.empty() && !std::filesystem::path(out).has_filename()) ||
+        std::filesystem::is_directory(out, problem))
+        out.swap(out_dir);
     if (json && out == kStandardOutput) out.clear();  // The JSON contains the scripts.
     if (!out.empty() && out != kStandardOutput && failures_max != 1)
         return Error{_("-o FILE holds only one failure; use --out-dir DIR with --failures")};

@@ -1,9 +1,7 @@
 // `raftarium explain`: analyzes the logs of a real cluster and reports why its leader changed.
-#include <unistd.h>
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
-#include <csignal>
 #include <cstdlib>
 #include <limits>
 
@@ -69,7 +67,7 @@ struct ExplainOptions {
 Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
     using std::chrono::steady_clock;
     session::LogFiles files(options.files);
-    const TerminationSignals ctrl_c(nullptr, {SIGINT});
+    const TerminationSignals ctrl_c(nullptr, TerminationSignals::Set::kInterrupt);
     ProgressLine progress;
     auto hint_at = steady_clock::now() + std::chrono::seconds(10);
     while (!files.Step() && !ctrl_c.received()) {
@@ -377,7 +375,7 @@ Result<int> ExplainMain(CommandLine& args) {
 
     options.language = args.language();
     options.files = args.operands();
-    if (options.files.empty() && isatty(STDIN_FILENO) != 0) {
+    if (options.files.empty() && IsTerminal(Stream::kInput)) {
         return Error{
             _("explain needs the logs of the servers: raftarium explain s1.log s2.log s3.log")};
     }

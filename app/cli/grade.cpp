@@ -17,6 +17,7 @@
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
+#include "app/os/system.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/link.h"
@@ -159,7 +160,7 @@ std::vector<FoundFile> FilesIn(const std::vector<std::string>& named) {
     for (FoundFile& one : all) {
         const bool below = named.size() == 1 && one.path != named[0];
         const files::path path(one.path);
-        one.shown = below ? path.lexically_relative(named[0]).string() : one.path;
+        one.shown = below ? path.lexically_relative(named[0]).generic_string() : one.path;
     }
     // Remove duplicates, as when a directory and a file in it are both given.
     std::set<std::string> known;
@@ -366,13 +367,8 @@ std::string OfAll(std::size_t count, std::size_t all, const raft::sim::Translato
 
 // Converts a UTC timestamp to local time, as in "2026-12-23 16:18"; "" if it is invalid.
 std::string LocalTime(const std::string& utc) {
-    std::tm parts{};
-    const char* const end = strptime(utc.c_str(), "%Y-%m-%dT%H:%M:%SZ", &parts);
-    if (end == nullptr || *end != '\0') return "";
-    const std::time_t moment = timegm(&parts);
-    localtime_r(&moment, &parts);
-    std::array<char, 32> text{};
-    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M", &parts)};
+    const auto moment = ParseUtc(utc);
+    return moment ? FormatUtc(ToLocalTime(*moment), "%Y-%m-%d %H:%M") : "";
 }
 
 // Returns the student's name, with the file name added if that is ambiguous.

@@ -2,7 +2,6 @@
 
 #include "app/cli/render_command.h"
 
-#include <unistd.h>
 #include <algorithm>
 #include <filesystem>
 #include <iomanip>
@@ -374,7 +373,7 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
             _("cannot write {out}; the supported formats are {formats}"),
             {{"out", out}, {"formats", ".png, .svg, .pdf, .gif, .webp, .mp4, .webm"}})};
     }
-    if (out == kStandardOutput && isatty(STDOUT_FILENO) == 1)
+    if (out == kStandardOutput && IsTerminal(Stream::kOutput))
         return Error{_("-o - writes a PNG image; redirect it to a file or a pipe")};
     // Times that are named by events can be compared only after the run.
     if (flags.from && flags.to && flags.from->is_absolute() && flags.to->is_absolute() &&
@@ -593,7 +592,8 @@ Result<RenderOptions> ParseRenderLine(const std::string& line, const RenderOptio
     std::istringstream text(line);
     for (std::string word; text >> std::quoted(word, '\'');) words.push_back(word);
     const std::string name = words.size() > 2 ? words[2] : "";
-    if (name.empty() || name == "-" || name.starts_with('.') || name.find('/') != std::string::npos)
+    if (name.empty() || name == "-" || name.starts_with('.') ||
+        name.find_first_of(kPathSeparators) != std::string::npos)
         return Error{_("render must begin with a file name, without a directory")};
     words[2] = (std::filesystem::path(options.out_dir) / name).string();
     CommandLine args("render", std::move(words));

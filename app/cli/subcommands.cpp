@@ -3,7 +3,6 @@
 #include "app/cli/subcommands.h"
 
 #include <algorithm>
-#include <csignal>
 #include <string_view>
 #include <utility>
 
@@ -50,10 +49,8 @@ Result<int> RunSubcommand(CommandLine& args, const WindowRunner& run_window) {
 }
 
 int RunProgram(std::vector<std::string> words, const WindowRunner& run_window) {
+    InitStandardStreams();
     InitLogging();
-    // Exit silently when a reader such as `head` closes the pipe, even if the parent process
-    // ignored SIGPIPE.
-    std::signal(SIGPIPE, SIG_DFL);
     CommandLine args = FindSubcommand(std::move(words));
     const Result<int> status = RunSubcommand(args, run_window);
     if (!status.ok()) return ReportError(status.error(), args.language());

@@ -253,7 +253,7 @@ Result<int> TestMain(CommandLine& args) {
         return Error{ready.error()};
 
     // Dying of SIGPIPE would leave the servers running.
-    const TerminationSignals signals(nullptr, {SIGINT, SIGTERM, SIGHUP, SIGPIPE});
+    const TerminationSignals signals(nullptr, TerminationSignals::Set::kBrokenPipe);
     if (!options.replay.empty()) {
         const auto text = ReadWholeFile(options.replay);
         if (!text.ok()) return Error{text.error()};

@@ -5,9 +5,7 @@
 // Stop GLFW from including its own OpenGL header.
 #define GLFW_INCLUDE_NONE
 #include <GLFW/glfw3.h>
-#include <glad/gl.h>
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -17,8 +15,10 @@
 
 #include "app/cli/subcommands.h"
 #include "app/export/figure_files.h"
+#include "app/os/desktop.h"
 #include "app/os/files.h"
 #include "app/os/locale.h"
+#include "app/os/system.h"
 #include "app/os/terminal.h"
 #include "app/session/main_loop.h"
 #include "app/session/scenarios.h"
@@ -29,6 +29,7 @@
 #include "imgui_impl_glfw.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
+#include "render/views/actions.h"
 
 namespace app::desktop {
 
@@ -61,6 +62,17 @@ Error NoWindow() {
         {{"why", LastGlfwError()}})};
 }
 
+Error NoOpenGl() {
+    return Error{
+        _("cannot open a window, because no graphics driver with OpenGL 3.3 was found. Update the "
+          "driver, or use Raftarium's web app, which runs in a browser. The subcommands work "
+          "without OpenGL; see raftarium --help.")};
+}
+
+bool IsWindows() {
+    return glfwGetPlatform() == GLFW_PLATFORM_WIN32;
+}
+
 struct EndGlfw {
     void operator()(GLFWwindow* window) const {
         if (window != nullptr) glfwDestroyWindow(window);
@@ -69,31 +81,36 @@ struct EndGlfw {
 };
 using Window = std::unique_ptr<GLFWwindow, EndGlfw>;
 
-// Returns --size, or else 1600x900 limited to 95% of the screen.
-exports::PixelSize WindowSize(const cli::WindowOptions& options) {
-    if (options.size) return *options.size;
-    exports::PixelSize size{1600, 900};
+// Returns the default place of the window: 1600x900 in the middle of the screen, limited to 95% of
+// the screen. On Windows, it grows with the monitor's scale and leaves room for the title bar.
+Area DefaultArea() {
+    Area area{0, 0, 1600, 900};
     GLFWmonitor* monitor = glfwGetPrimaryMonitor();
-    if (monitor == nullptr) return size;
-    int x = 0;
-    int y = 0;
-    int width = 0;
-    int height = 0;
-    glfwGetMonitorWorkarea(monitor, &x, &y, &width, &height);
-    if (width <= 0 || height <= 0) return size;
-    size.width = std::min(size.width, width * 95 / 100);
-    size.height = std::min(size.height, height * 95 / 100);
-    return size;
+    if (monitor == nullptr) return area;
+    Area screen;
+    glfwGetMonitorWorkarea(monitor, &screen.x, &screen.y, &screen.width, &screen.height);
+    if (screen.width <= 0 || screen.height <= 0) return area;
+    float scale = 1;
+    if (IsWindows()) glfwGetMonitorContentScale(monitor, &scale, nullptr);
+    const auto scaled = [&](int size) {
+        return static_cast<int>(static_cast<float>(size) * scale);
+    };
+    area.width = std::min(scaled(area.width), screen.width * 95 / 100);
+    area.height = std::min(scaled(area.height), screen.height * (IsWindows() ? 90 : 95) / 100);
+    area.x = screen.x + (screen.width - area.width) / 2;
+    area.y = screen.y + (screen.height - area.height) / 2;
+    return area;
 }
 
 Result<Window> OpenWindow(const cli::WindowOptions& options) {
     glfwSetErrorCallback(OnGlfwError);
-#ifdef __linux__
     // GLFW would otherwise try Wayland first, whose library prints an error if there is no session.
-    // The hint makes glfwInit fail where GLFW has no X11 backend, as on macOS and Windows.
-    const char* const wayland = std::getenv("WAYLAND_DISPLAY");
-    if (wayland == nullptr || *wayland == '\0') glfwInitHint(GLFW_PLATFORM, GLFW_PLATFORM_X11);
-#endif
+    if (glfwPlatformSupported(GLFW_PLATFORM_X11) == GLFW_TRUE &&
+        Environment("WAYLAND_DISPLAY").empty()) {
+        glfwInitHint(GLFW_PLATFORM, GLFW_PLATFORM_X11);
+    }
+    // On macOS, GLFW would otherwise change the working directory to the inside of the bundle.
+    glfwInitHint(GLFW_COCOA_CHDIR_RESOURCES, GLFW_FALSE);
     if (glfwInit() == GLFW_FALSE) return NoWindow();
     glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
     glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 3);
@@ -103,14 +120,20 @@ Result<Window> OpenWindow(const cli::WindowOptions& options) {
     // The desktop finds the window's icon by this id.
     glfwWindowHintString(GLFW_WAYLAND_APP_ID, "raftarium");
 #endif
-    const exports::PixelSize size = WindowSize(options);
-    Window window(glfwCreateWindow(size.width, size.height, "Raftarium", nullptr, nullptr));
-    if (window == nullptr) return NoWindow();
-    glfwMakeContextCurrent(window.get());
-    if (gladLoadGL(reinterpret_cast<GLADloadfunc>(glfwGetProcAddress)) == 0) {
-        LastGlfwError() = "the graphics driver does not support OpenGL 3.3";
-        return NoWindow();
+    Area area = DefaultArea();
+    if (options.size) area = {area.x, area.y, options.size->width, options.size->height};
+    // Windows keeps the window's apparent size when it moves to another monitor. It does not place
+    // or size a new window well, so that is done here, before the window is shown.
+    glfwWindowHint(GLFW_SCALE_TO_MONITOR, IsWindows() ? GLFW_TRUE : GLFW_FALSE);
+    glfwWindowHint(GLFW_VISIBLE, IsWindows() ? GLFW_FALSE : GLFW_TRUE);
+    Window window(glfwCreateWindow(area.width, area.height, "Raftarium", nullptr, nullptr));
+    if (window == nullptr) return NoOpenGl();
+    if (IsWindows()) {
+        glfwSetWindowMonitor(window.get(), nullptr, area.x, area.y, area.width, area.height,
+                             GLFW_DONT_CARE);
+        glfwShowWindow(window.get());
     }
+    glfwMakeContextCurrent(window.get());
     glfwSwapInterval(1);
     return window;
 }
@@ -267,8 +290,9 @@ class ScriptReloader {
         }
         if (!session_.ReloadScript(std::move(script))) {
             return tell(raft::FormatText(
-                _("{file} has changed. Press Ctrl+R to reload it and discard your actions."),
-                {{"file", path}}));
+                _("{file} has changed. Press {keys} to reload it and discard your actions."),
+                {{"file", path},
+                 {"keys", views::ShortcutLabel(views::Action::kRestart, ui_.language)}}));
         }
         if (!problem) return;
         tell(raft::FormatText(_("{file}: {sentence}"),
@@ -304,6 +328,7 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& sess
 }  // namespace
 
 int RunWindow(const cli::WindowOptions& options) {
+    CloseOwnConsole();
     const TerminationSignals signals(glfwPostEmptyEvent);
     const LockedFile own(session::SessionFilePath());
     session::SessionFile file(own.path());
@@ -312,13 +337,17 @@ int RunWindow(const cli::WindowOptions& options) {
     start.fresh = start.fresh || !own.first();
     auto session = session::StartSession(start, file);
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
-    if (!session.ok()) return ReportError(session.error(), output_language);
+    const auto fail = [&](const raft::LocalizedText& message) {
+        AlertIfUnseen(message.In(output_language));
+        return ReportError(message, output_language);
+    };
+    if (!session.ok()) return fail(session.error());
     // With --new, a lesson also restarts from its first page.
     if (options.start.fresh && session.value().lesson().homework().page > 0) {
         session.value().Apply(views::Restart{});
     }
     const auto window = OpenWindow(options);
-    if (!window.ok()) return ReportError(window.error(), output_language);
+    if (!window.ok()) return fail(window.error());
 
     views::UiState ui;
     session::SettingsFile settings(session::SettingsPath());
@@ -332,8 +361,7 @@ int RunWindow(const cli::WindowOptions& options) {
     session::Gui gui(session::ScaleOf(SurfaceOf(drawn_on)) * ui.size_factor);
     ListenForInput(drawn_on);
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(drawn_on, true)) {
-        return ReportError(_("cannot initialize graphics: the driver does not support OpenGL 3.3"),
-                           output_language);
+        return fail(NoOpenGl().sentence);
     }
     if (!options.start.at && !options.start.link) session.value().Narrate();
     const auto begin_frame = [drawn_on] {

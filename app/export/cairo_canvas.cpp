@@ -9,10 +9,10 @@
 #include <array>
 #include <cmath>
 #include <cstdlib>
-#include <ctime>
 #include <initializer_list>
 #include <vector>
 
+#include "app/os/system.h"
 #include "app/session/assets.h"
 #include "raft/base/text.h"
 #include "render/widgets/svg_canvas.h"
@@ -236,13 +236,8 @@ cairo_status_t Append(void* file, const unsigned char* bytes, unsigned size) {
 
 // Returns SOURCE_DATE_EPOCH (default: 0) as a timestamp like "2026-12-18T12:00:00Z".
 std::string DateOfSource() {
-    const char* const epoch = std::getenv("SOURCE_DATE_EPOCH");
-    const std::time_t seconds = epoch == nullptr ? 0 : std::strtoll(epoch, nullptr, 10);
-    std::tm parts{};
-    std::array<char, 32> text{};
-    if (gmtime_r(&seconds, &parts) == nullptr) return "1970-01-01T00:00:00Z";
-    std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%SZ", &parts);
-    return text.data();
+    const std::string date = FormatUtc(std::atoll(Environment("SOURCE_DATE_EPOCH").c_str()));
+    return date.empty() ? FormatUtc(0) : date;
 }
 
 // Adds the resolution to a PNG. Cairo omits it, and readers then assume 72 dpi.

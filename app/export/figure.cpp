@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "app/export/headless_imgui.h"
+#include "app/os/system.h"
 #include "app/session/frame.h"
 #include "app/session/learning.h"
 #include "imgui.h"
@@ -543,16 +544,13 @@ static Result<Figure> DrawKnowledge(const views::UiState& ui) {
     render::DisplayList& paper = *figure.drawing;
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
     const render::UiContext ui_context{.theme = theme, .fonts = imgui.fonts(), .paper = &paper};
-    const std::time_t seconds = std::time_t{ui.today} * 86'400;
-    std::tm day{};
-    std::array<char, 16> date{};
-    std::strftime(date.data(), date.size(), "%Y-%m-%d", gmtime_r(&seconds, &day));
+    const std::string date = FormatUtc(std::int64_t{ui.today} * 86'400, "%Y-%m-%d");
     const std::string name = ui.student.data();
     imgui.Frame([&] {
         paper.Text({kMargin, kMargin}, figure.title,
                    {theme.ink, theme.type.title * 1.3F, render::FontKind::kSemiBold});
         paper.Text({kMargin, kMargin + 28},
-                   name + (name.empty() ? "" : " · ") + date.data() + " · " + figure.description,
+                   name + (name.empty() ? "" : " · ") + date + " · " + figure.description,
                    {theme.ink_soft, theme.type.small});
         Vec2 at{kMargin, kMargin + 46};
         for (const views::ReviewCard& card : cards) {

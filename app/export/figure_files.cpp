@@ -2,20 +2,17 @@
 
 #include "app/export/figure_files.h"
 
-#include <unistd.h>
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <iterator>
-#include <sstream>
 #include <utility>
 #include <vector>
 
 #include "app/export/cairo_canvas.h"
 #include "app/export/slide_files.h"
 #include "app/export/window_recorder.h"
+#include "app/os/desktop.h"
 #include "app/os/files.h"
-#include "app/os/subprocess.h"
 #include "app/session/session_file.h"
 #include "raft/sim/script/lesson_commands.h"
 
@@ -143,27 +140,6 @@ void SaveFigure(session::Session& session, views::UiState& window,
     }
     session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(names)}}),
                     raft::sim::Tone::kGood});
-}
-
-// ---- Opening the system's file manager ----
-
-static bool CanShowFolders() {
-    static const bool can = [] {
-        const char* const path = std::getenv("PATH");
-        std::istringstream folders(path == nullptr ? "" : path);
-        for (std::string folder; std::getline(folders, folder, ':');) {
-            if (access((folder + "/xdg-open").c_str(), X_OK) == 0) return true;
-        }
-        return false;
-    }();
-    return can;
-}
-
-static void ShowFolderOf(const std::string& file) {
-    // The shell starts xdg-open in the background and exits at once, so waiting is brief.
-    Subprocess shell({.arguments = {"sh", "-c", "xdg-open \"$1\" &", "sh",
-                                    std::filesystem::path(file).parent_path().string()}});
-    if (!shell.start_error()) shell.Wait();
 }
 
 session::Platform DesktopPlatform() {

@@ -2,7 +2,6 @@
 
 #include "app/export/window_recorder.h"
 
-#include <unistd.h>
 #include <algorithm>
 #include <vector>
 
@@ -50,7 +49,7 @@ void WindowRecorder::Press(session::Session& session,
                      : session::ReplayScriptText(session.history(), session.history().cursor(),
                                                  title, session.document().runner()));
     if (!written.ok()) return session.Notify({written.error(), Tone::kBad});
-    std::vector<std::string> words{"/proc/self/exe",
+    std::vector<std::string> words{ExecutablePath(),
                                    "render",
                                    script,
                                    "--out=" + path_,
@@ -69,7 +68,7 @@ void WindowRecorder::Press(session::Session& session,
     from_.reset();
     // Its standard output is meant for command-line users.
     renderer_ = std::make_shared<Subprocess>(
-        Subprocess::Options{.arguments = words, .errors = STDERR_FILENO});
+        Subprocess::Options{.arguments = words, .errors = Subprocess::kOwnErrors});
     if (renderer_->start_error()) {
         renderer_.reset();
         return session.Notify({_("The video could not be created."), Tone::kBad});

@@ -1,8 +1,24 @@
-# Access to the operating system. The web app needs only files.
+# Access to the operating system. The web app needs only files and the calendar.
 raftarium_library(app_os
-    files.cpp)
+    files.cpp
+    system.cpp)
 target_link_libraries(app_os PUBLIC raft_sim nlohmann_json::nlohmann_json)
-if(NOT EMSCRIPTEN)
-    target_sources(app_os PRIVATE subprocess.cpp terminal.cpp)
-    target_link_libraries(app_os PUBLIC log_library PRIVATE uv_library)
+if(EMSCRIPTEN)
+    target_sources(app_os PRIVATE files_posix.cpp)
+    return()
+endif()
+
+target_sources(app_os PRIVATE subprocess.cpp terminal.cpp)
+target_link_libraries(app_os PUBLIC log_library PRIVATE uv_library)
+if(WIN32)
+    target_sources(app_os PRIVATE desktop_windows.cpp files_windows.cpp)
+    # The macros of <windows.h> must not reach the other files.
+    set_target_properties(app_os PROPERTIES UNITY_BUILD OFF)
+else()
+    target_sources(app_os PRIVATE desktop_posix.cpp files_posix.cpp)
+endif()
+if(APPLE)
+    target_sources(app_os PRIVATE desktop_macos.cpp)
+    set_source_files_properties(desktop_macos.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    target_link_libraries(app_os PRIVATE "-framework CoreFoundation")
 endif()

@@ -1,9 +1,9 @@
 // File utilities: atomic writes, size-limited reads, change detection and locks.
 #pragma once
 
-#include <unistd.h>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -28,7 +28,13 @@ class UniqueFd {
     [[nodiscard]] int number() const { return fd_; }
     [[nodiscard]] bool ok() const { return fd_ >= 0; }
     // Returns false if close(2) fails, for example because the disk turns out to be full.
-    bool Close() { return !ok() || close(std::exchange(fd_, -1)) == 0; }
+    bool Close();
+    // Returns the descriptor, which the caller then owns.
+    [[nodiscard]] int Release() { return std::exchange(fd_, -1); }
+    // Returns the number of bytes read, 0 at the end of the file, or -1 on an error.
+    [[nodiscard]] int Read(std::span<char> buffer) const;
+    // False for a pipe or a device.
+    [[nodiscard]] bool IsRegularFile() const;
 
   private:
     int fd_;
@@ -40,9 +46,20 @@ class UniqueFd {
 // larger is another kind of file or an endless device.
 constexpr std::size_t kInputBytesMax = std::size_t{64} << 20U;
 
-// The paths that "-" stands for on the command line.
+// The characters that separate the components of a path.
+#ifdef _WIN32
+inline constexpr std::string_view kPathSeparators = "/\\";
+#else
+inline constexpr std::string_view kPathSeparators = "/";
+#endif
+
+// The paths that "-" stands for on the command line. The functions here accept them on all systems.
 inline constexpr const char* kStandardInput = "/dev/stdin";
 inline constexpr const char* kStandardOutput = "/dev/stdout";
+
+// Opens a file for reading bytes. Does not wait for a FIFO's writer. On failure, the result is not
+// `ok` and errno is set.
+[[nodiscard]] UniqueFd OpenForReading(const std::string& path);
 
 // Reads a file, or a pipe until all writers have closed it. Returns an error if it is unreadable, a
 // directory, an empty pipe, or larger than `kInputBytesMax`.
@@ -63,10 +80,12 @@ inline constexpr const char* kStandardOutput = "/dev/stdout";
 // Checks, without writing, that permissions allow `WriteFileAtomically` to write `path`. Call it
 // before long work in order to fail early.
 [[nodiscard]] Result<Done> CheckWritable(const std::string& path);
+// The same check, with errno set on failure. For a folder: whether files can be created in it.
+[[nodiscard]] bool IsWritable(const std::string& path);
 
 // ---- Watching a file ----
 
-// Detects changes to a file by polling stat(2).
+// Detects changes to a file by polling its size and modification time.
 class FileWatcher {
   public:
     // Returns true once per change, after the file has been stable for `kEvery`. `real` is the
@@ -95,6 +114,10 @@ class FileWatcher {
 };
 
 // ---- Locking a file ----
+
+// Waits until no other process has locked `folder`, and locks it until the result is closed. If
+// locking is impossible, the result is not `ok`.
+[[nodiscard]] UniqueFd LockFolder(const std::string& folder);
 
 // Claims a path for this process by locking PATH.lock. The operating system releases the lock
 // however the process ends.

@@ -1,23 +1,26 @@
 // The language of the system locale.
 #pragma once
 
-#include <cstdlib>
-#include <string_view>
+#include <string>
 
+#include "app/os/desktop.h"
+#include "app/os/system.h"
 #include "raft/base/i18n.h"
 
 namespace app {
 
 // Returns the language of the first of LC_ALL, LC_MESSAGES and LANG that is set, as POSIX
-// specifies. Returns English if none is set or there is no translation.
+// specifies, or else the desktop's language. Returns English if there is no translation.
 [[nodiscard]] inline raft::Language LanguageOfLocale() {
+    std::string locale;
     for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
-        const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): never changed.
-        if (value == nullptr || *value == '\0') continue;
-        const std::string_view code = std::string_view(value).substr(0, 2);  // "zh" of "zh_CN".
-        return raft::LanguageOf(code).value_or(raft::Language::kEnglish);
+        if (locale.empty()) locale = Environment(name);
     }
-    return raft::Language::kEnglish;
+#ifndef __EMSCRIPTEN__  // The page sets LANG.
+    if (locale.empty()) locale = DesktopLocale();
+#endif
+    // "zh" of "zh_CN" or "zh-Hans".
+    return raft::LanguageOf(locale.substr(0, 2)).value_or(raft::Language::kEnglish);
 }
 
 }  // namespace app

@@ -36,7 +36,54 @@ void CloseUvHandle(uv_handle_t* handle, void* /*unused*/ = nullptr) {
     if (uv_is_closing(handle) == 0) uv_close(handle, nullptr);
 }
 
+// libuv's error codes are negated errno values on Unix, but not on Windows.
+class UvCategory final : public std::error_category {
+  public:
+    [[nodiscard]] const char* name() const noexcept override { return "libuv"; }
+    [[nodiscard]] std::string message(int code) const override { return uv_strerror(code); }
+    [[nodiscard]] std::error_condition default_error_condition(int code) const noexcept override {
+        if (code == UV_ENOENT) return std::errc::no_such_file_or_directory;
+        return {code, *this};
+    }
+};
+
 }  // namespace
+
+#ifdef _WIN32
+// A child and its descendants, as a job object. They are also killed if this process ends.
+class ProcessGroup {
+  public:
+    // Ctrl+C does not reach a child that has its own console. Without a console, every console
+    // program that the child starts would open a window. libuv kills a child at exit unless it is
+    // detached.
+    static unsigned SpawnFlags(bool own_group) {
+        return own_group ? UV_PROCESS_WINDOWS_HIDE_CONSOLE : UV_PROCESS_DETACHED;
+    }
+    void Adopt(uv_process_t& leader) {
+        job_.reset(CreateJobObjectW(nullptr, nullptr));
+        JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
+        limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
+        SetInformationJobObject(job_.get(), JobObjectExtendedLimitInformation, &limits,
+                                sizeof limits);
+        AssignProcessToJobObject(job_.get(), leader.process_handle);
+    }
+    void Kill(uv_process_t& leader) {
+        uv_process_kill(&leader, SIGKILL);
+        job_.reset();
+    }
+
+  private:
+    std::unique_ptr<void, decltype(&CloseHandle)> job_{nullptr, CloseHandle};
+};
+#else
+// A child and its descendants, as the process group that a detached child leads.
+class ProcessGroup {
+  public:
+    static unsigned SpawnFlags(bool own_group) { return own_group ? UV_PROCESS_DETACHED : 0; }
+    void Adopt(uv_process_t& /*leader*/) {}
+    void Kill(uv_process_t& leader) { uv_kill(-leader.pid, SIGKILL); }
+};
+#endif
 
 // This process's end of a pipe to the child.
 struct ChildPipe {
@@ -47,18 +94,28 @@ struct ChildPipe {
 
     uv_stream_t* stream() { return reinterpret_cast<uv_stream_t*>(&handle); }
 
-    // Returns a libuv error code. UV_CREATE_PIPE would make a socket, which the child could not
-    // open as /dev/stdout or /dev/stderr.
-    int Open(uv_loop_t* loop, bool to_child) {
-        std::array<uv_file, 2> ends{};
-        if (const int error = uv_pipe(ends.data(), 0, 0)) return error;
-        child_end = ends[to_child ? 0 : 1];
+    // Describes the child's end in `stdio`. Returns a libuv error code.
+    int Open(uv_loop_t* loop, bool to_child, uv_stdio_container_t& stdio) {
         uv_pipe_init(loop, &handle, 0);
         handle.data = this;
-        const int error = uv_pipe_open(&handle, ends[to_child ? 1 : 0]);
-        if (error != 0 || to_child) return error;
-        reading = true;
-        return uv_read_start(stream(), Allocate, OnRead);
+#ifdef _WIN32
+        // libuv gives the child a hidden console only if it inherits no descriptor.
+        stdio.flags = static_cast<uv_stdio_flags>(UV_CREATE_PIPE |
+                                                  (to_child ? UV_READABLE_PIPE : UV_WRITABLE_PIPE));
+        stdio.data.stream = stream();
+        return 0;
+#else
+        // UV_CREATE_PIPE would make a socket, which the child could not open as /dev/stdout.
+        std::array<uv_file, 2> ends{};
+        if (const int error = uv_pipe(ends.data(), 0, 0)) return error;
+        stdio.flags = UV_INHERIT_FD;
+        stdio.data.fd = child_end = ends[to_child ? 0 : 1];
+        return uv_pipe_open(&handle, ends[to_child ? 1 : 0]);
+#endif
+    }
+
+    void StartReading() {
+        reading = uv_read_start(stream(), Allocate, OnRead) == 0;
     }
 
     void CloseChildEnd() {
@@ -85,6 +142,7 @@ struct Subprocess::Handles {
     uv_timer_t timer{};  // Limits how long `Poll` blocks.
     uv_process_t process{};
     std::array<ChildPipe, 3> pipes{};  // Standard input, output and error.
+    ProcessGroup group{};
     bool has_loop = false;
     bool must_kill = false;
     int start_error = 0;  // A libuv error code.
@@ -103,9 +161,10 @@ int Subprocess::Handles::Start(const Options& options) {
     const std::array streams{options.input, options.output, options.errors};
     std::array<uv_stdio_container_t, 3> stdio{};
     for (std::size_t i = 0; i < streams.size(); ++i) {
-        if (const int error = streams[i] == kPipe ? pipes[i].Open(&loop, i == 0) : 0) return error;
         stdio[i].flags = streams[i] == kNullDevice ? UV_IGNORE : UV_INHERIT_FD;
-        stdio[i].data.fd = streams[i] == kPipe ? pipes[i].child_end : streams[i];
+        stdio[i].data.fd = streams[i];
+        if (streams[i] != kPipe) continue;
+        if (const int error = pipes[i].Open(&loop, i == 0, stdio[i])) return error;
     }
     std::vector<char*> arguments;
     for (const std::string& word : options.arguments)
@@ -115,7 +174,7 @@ int Subprocess::Handles::Start(const Options& options) {
     uv_process_options_t spawn{};
     spawn.file = arguments[0];
     spawn.args = arguments.data();
-    spawn.flags = options.own_group ? UV_PROCESS_DETACHED : 0;
+    spawn.flags = ProcessGroup::SpawnFlags(options.own_group);
     spawn.stdio_count = stdio.size();
     spawn.stdio = stdio.data();
     spawn.exit_cb = [](uv_process_t* child, std::int64_t code, int signal) {
@@ -124,6 +183,10 @@ int Subprocess::Handles::Start(const Options& options) {
     process.data = this;
     const int error = uv_spawn(&loop, &process, &spawn);
     must_kill = error == 0 && options.own_group;
+    if (must_kill) group.Adopt(process);
+    for (std::size_t i = 1; i < streams.size() && error == 0; ++i) {
+        if (streams[i] == kPipe) pipes[i].StartReading();
+    }
     // The child's end of its input stays open here too, so that writing never raises SIGPIPE.
     pipes[1].CloseChildEnd();
     pipes[2].CloseChildEnd();
@@ -136,6 +199,12 @@ Subprocess::Subprocess(const Options& options) : handles_(std::make_unique<Handl
     handles_->start_error = handles_->Start(options);
 }
 
+std::string ExecutablePath() {
+    std::array<char, 4096> path{};
+    std::size_t size = path.size();
+    return uv_exepath(path.data(), &size) == 0 ? std::string(path.data(), size) : "raftarium";
+}
+
 Subprocess::~Subprocess() {
     if (!handles_->has_loop) return;
     if (handles_->must_kill) Kill();
@@ -146,9 +215,8 @@ Subprocess::~Subprocess() {
 }
 
 std::error_code Subprocess::start_error() const {
-    // On Unix, libuv's error codes are negated errno values. On Windows they are its own.
-    const int error = handles_->start_error;
-    return {error == UV_ENOENT ? ENOENT : -error, std::generic_category()};
+    static const UvCategory category;
+    return {handles_->start_error, category};
 }
 
 void Subprocess::Send(std::string_view bytes) {
@@ -208,11 +276,7 @@ Subprocess::Exit Subprocess::Wait() {
 
 Subprocess::Exit Subprocess::Kill() {
     handles_->must_kill = false;
-#ifdef _WIN32
-    uv_process_kill(&handles_->process, SIGKILL);  // Descendants are not killed.
-#else
-    uv_kill(-handles_->process.pid, SIGKILL);
-#endif
+    handles_->group.Kill(handles_->process);
     return Wait();
 }
 

@@ -11,6 +11,9 @@
 
 namespace app {
 
+// Returns the path of the running program, for starting it again as a child.
+[[nodiscard]] std::string ExecutablePath();
+
 // A child process and the pipes to it. All I/O happens inside the methods, on the calling thread.
 // Different threads may use different subprocesses at the same time.
 class Subprocess {
@@ -18,6 +21,7 @@ class Subprocess {
     // Values for a standard stream, besides a file descriptor of this process.
     static constexpr int kPipe = -1;
     static constexpr int kNullDevice = -2;
+    static constexpr int kOwnErrors = 2;  // This process's standard error.
 
     struct Options {
         // The program, which is looked up in PATH, and its arguments. Must not be empty.

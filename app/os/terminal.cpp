@@ -4,16 +4,17 @@
 
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
-#include <unistd.h>
 #include <algorithm>
 #include <array>
 #include <atomic>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <memory>
 #include <string>
 #include <utility>
 
+#include "app/os/terminal_native.h"
 #include "raft/base/text.h"
 
 namespace app {
@@ -42,7 +43,7 @@ std::string WithoutControls(std::string_view text) {
 
 void Write(std::string_view text, std::FILE* file) {
     const std::string safe = WithoutControls(text);
-    std::fwrite(safe.data(), 1, safe.size(), file);
+    if (std::fwrite(safe.data(), 1, safe.size(), file) < safe.size()) native::OnWriteError(file);
 }
 
 spdlog::logger& Logger() {
@@ -68,7 +69,8 @@ int ReportError(const raft::LocalizedText& message, raft::Language language) {
 }
 
 bool FlushStdout() {
-    return std::fflush(stdout) == 0 && std::ferror(stdout) == 0;
+    if (std::fflush(stdout) != 0) native::OnWriteError(stdout);
+    return std::ferror(stdout) == 0;
 }
 
 namespace {
@@ -107,7 +109,7 @@ void PrintError(std::string_view text) {
 }
 
 ProgressLine::ProgressLine(bool enabled)
-    : enabled_(enabled && isatty(STDERR_FILENO) == 1),
+    : enabled_(enabled && IsTerminal(Stream::kError)),
       next_update_(std::chrono::steady_clock::now() + std::chrono::milliseconds(500)) {}
 
 void ProgressLine::Update(const std::function<std::string()>& text) {
@@ -151,13 +153,21 @@ void SettleSignalState(SignalState state) {
     signal_state.notify_all();
 }
 
+bool IsBrokenPipe([[maybe_unused]] int signal) {
+#ifdef SIGPIPE
+    return signal == SIGPIPE;
+#else
+    return false;
+#endif
+}
+
 void OnTerminationSignal(int signal) {
     const std::int64_t now_ms =
         std::chrono::steady_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
     // timeout(1) signals a process and then its group. That counts as one signal.
     // SIGPIPE repeats with every write, so it never asks for an immediate exit.
     std::int64_t first_ms = 0;
-    if (signal != SIGPIPE && !first_signal_ms.compare_exchange_strong(first_ms, now_ms) &&
+    if (!IsBrokenPipe(signal) && !first_signal_ms.compare_exchange_strong(first_ms, now_ms) &&
         now_ms - first_ms > 100)
         std::_Exit(128 + signal);
     SettleSignalState(kSignalReceived);
@@ -165,11 +175,10 @@ void OnTerminationSignal(int signal) {
 
 }  // namespace
 
-TerminationSignals::TerminationSignals(std::function<void()> wake,
-                                       std::initializer_list<int> signals) {
+TerminationSignals::TerminationSignals(std::function<void()> wake, Set set) {
     signal_state = kSignalAwaited;
     first_signal_ms = 0;
-    for (const int signal : signals) {
+    for (const int signal : native::SignalsIn(set)) {
         previous_handlers_[signal] = std::signal(signal, OnTerminationSignal);
         if (previous_handlers_[signal] == SIG_IGN) std::signal(signal, SIG_IGN);
     }

@@ -2,9 +2,7 @@
 #pragma once
 
 #include <chrono>
-#include <csignal>
 #include <functional>
-#include <initializer_list>
 #include <map>
 #include <string>
 #include <string_view>
@@ -14,6 +12,15 @@
 #include "raft/base/i18n.h"
 
 namespace app {
+
+// Call once, at the start of the program. Afterwards the standard streams carry bytes unchanged, a
+// terminal shows them as UTF-8, and the program exits silently if a reader such as `head` closes
+// the pipe.
+void InitStandardStreams();
+
+// The values are the file descriptors.
+enum class Stream { kInput, kOutput, kError };
+[[nodiscard]] bool IsTerminal(Stream stream);
 
 // Writes to standard output, buffered. Control characters other than tab and newline are escaped.
 void Print(std::string_view text);
@@ -67,9 +74,15 @@ void LogWarning(std::string_view text);
 // parent process set to be ignored, as nohup does, stay ignored. At most one object may exist.
 class TerminationSignals {
   public:
+    // The signals to catch. Each set includes the previous one. Windows has only Ctrl+C.
+    enum class Set {
+        kInterrupt,    // SIGINT
+        kTermination,  // SIGTERM and SIGHUP
+        kBrokenPipe,   // SIGPIPE
+    };
+
     // If `wake` is not null, it is called on another thread when the first signal arrives.
-    explicit TerminationSignals(std::function<void()> wake = nullptr,
-                                std::initializer_list<int> signals = {SIGINT, SIGTERM, SIGHUP});
+    explicit TerminationSignals(std::function<void()> wake = nullptr, Set set = Set::kTermination);
     ~TerminationSignals();
     TerminationSignals(const TerminationSignals&) = delete;
     TerminationSignals& operator=(const TerminationSignals&) = delete;

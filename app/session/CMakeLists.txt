@@ -26,5 +26,5 @@ raftarium_library(app_session
     undo_stack.cpp)
 target_link_libraries(app_session
     PUBLIC app_os render_views nlohmann_json::nlohmann_json
-    PRIVATE glad imgui_backends zlib_library)
+    PRIVATE imgui_backends zlib_library)
 raftarium_embed_assets(app_session "${RAFTARIUM_FONTS}")

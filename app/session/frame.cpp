@@ -3,7 +3,6 @@
 
 #include "app/session/frame.h"
 
-#include <glad/gl.h>
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -23,6 +22,7 @@
 #include "app/session/session_file.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
+#include "opengl_functions.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/screen.h"

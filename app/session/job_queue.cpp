@@ -2,9 +2,8 @@
 
 #include "app/session/job_queue.h"
 
-#include <sys/random.h>
-#include <unistd.h>
 #include <algorithm>
+#include <random>
 #include <utility>
 #include <variant>
 
@@ -50,10 +49,9 @@ raft::MsgId NoFurther(StepUnit unit) {
 
 // Returns a random nonzero id for a piece of homework.
 std::uint64_t RandomHomeworkId() {
-    std::uint64_t number = 0;
-    // If `getentropy` fails, the id is 1 and no longer unique.
-    while (number == 0 && getentropy(&number, sizeof(number)) == 0) continue;
-    return number == 0 ? 1 : number;
+    std::random_device device;
+    const std::uint64_t high = device();
+    return std::max<std::uint64_t>(high << 32U | device(), 1);
 }
 
 std::size_t BookmarkCount(const raft::sim::History& history) {

@@ -8,6 +8,7 @@
 #include <ctime>
 #include <string>
 
+#include "app/os/system.h"
 #include "raft/course/exercise_scheduler.h"
 
 namespace app::session {
@@ -81,10 +82,7 @@ static const Scenario& LessonOf(const raft::course::RuleCard& card) {
 
 raft::course::Day Today() {
     constexpr std::time_t kSecondsOfDay = 86'400;
-    const std::time_t now = std::time(nullptr);
-    std::tm local{};
-    localtime_r(&now, &local);
-    return static_cast<raft::course::Day>((now + local.tm_gmtoff) / kSecondsOfDay);
+    return static_cast<raft::course::Day>(ToLocalTime(std::time(nullptr)) / kSecondsOfDay);
 }
 
 void NoteLearning(const Session& session, views::UiState& ui) {

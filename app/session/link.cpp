@@ -607,7 +607,7 @@ void CopyLink(Session& session, views::UiState& ui) {
     std::string text = FormatLink(link);
     if (text.size() > kLinkLengthMax) {
         return tell(raft::FormatText(_("the link would have {n} characters, but the limit is "
-                                       "{most}; save the run as a script instead (Ctrl+S)"),
+                                       "{most}; save the run as a script instead"),
                                      {{"n", text.size()}, {"most", kLinkLengthMax}}));
     }
     const bool command = link.base.empty();

@@ -1,15 +1,13 @@
 // Expands paths to a list of log files and reads them chunk by chunk.
 #include "app/session/log_files.h"
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <ctime>
 #include <filesystem>
 #include <memory>
+#include <utility>
 
 #ifndef __EMSCRIPTEN__
 #include <zlib.h>
@@ -23,15 +21,14 @@ namespace app::session {
 
 constexpr std::size_t kLogFilesMax = 1000;
 
-// Takes ownership of the descriptor `file`.
-static ReadBytes MakeByteReader(int file) {
+static ReadBytes MakeByteReader(UniqueFd file) {
 #ifdef __EMSCRIPTEN__
     // The browser has already decompressed gzipped files.
-    return [open = std::make_shared<UniqueFd>(file)](std::span<char> buffer) {
-        return static_cast<int>(read(open->number(), buffer.data(), buffer.size()));
+    return [open = std::make_shared<UniqueFd>(std::move(file))](std::span<char> buffer) {
+        return open->Read(buffer);
     };
 #else
-    const std::shared_ptr<gzFile_s> open(gzdopen(file, "rb"), gzclose);
+    const std::shared_ptr<gzFile_s> open(gzdopen(file.Release(), "rb"), gzclose);
     return [open](std::span<char> buffer) {
         const int size = gzread(open.get(), buffer.data(), static_cast<unsigned>(buffer.size()));
         int problem = Z_OK;
@@ -57,7 +54,7 @@ LogFiles::LogFiles(const std::vector<std::string>& paths)
     std::string_view folder = paths_.empty() ? std::string_view() : paths_[0];
     for (const std::string& path : paths_)
         folder = {folder.begin(), std::ranges::mismatch(folder, path).in1};
-    common_prefix_ = folder.rfind('/') + 1;
+    common_prefix_ = folder.find_last_of(kPathSeparators) + 1;
 }
 
 void LogFiles::AddFolder(const std::string& folder) {
@@ -78,18 +75,15 @@ void LogFiles::AddFolder(const std::string& folder) {
 
 void LogFiles::OpenNext() {
     const std::string& path = paths_[next_++];
-    // O_NONBLOCK: opening a FIFO without a writer must not block.
-    const int file = path == "-" ? dup(STDIN_FILENO) : open(path.c_str(), O_RDONLY | O_NONBLOCK);
-    if (file < 0) {
+    UniqueFd file = OpenForReading(path == "-" ? kStandardInput : path);
+    if (!file.ok()) {
         error_ = raft::FormatText(_("cannot read the log {file}: {why}"),
                                   {{"file", path}, {"why", std::strerror(errno)}});
         return;
     }
-    if (path != "-") fcntl(file, F_SETFL, 0);
-    struct stat about {};
-    may_be_endless_ = fstat(file, &about) != 0 || !S_ISREG(about.st_mode);
+    may_be_endless_ = !file.IsRegularFile();
     bytes_ = 0;
-    read_ = MakeByteReader(file);
+    read_ = MakeByteReader(std::move(file));
     std::string name = path == "-" ? "stdin" : path.substr(common_prefix_);
     // Sanitize the name, since it appears in messages and script lines.
     const bool text = !raft::FindInvalidUtf8(name);
@@ -139,7 +133,8 @@ Result<raft::logs::LogImport> LogFiles::TakeResult() {
 bool LooksLikeLog(const std::string& path) {
     if (path.ends_with(".raft")) return false;
     for (const char* const ending : {".log", ".gz", ".jsonl"}) {
-        if (path.find(ending, path.rfind('/') + 1) != std::string::npos) return true;
+        if (path.find(ending, path.find_last_of(kPathSeparators) + 1) != std::string::npos)
+            return true;
     }
     const std::string beginning = ReadFileHead(path);
     return beginning.starts_with('{') ||

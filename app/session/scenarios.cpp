@@ -13,6 +13,7 @@
 #include <variant>
 
 #include "app/os/files.h"
+#include "app/os/system.h"
 #include "app/session/assets.h"
 #include "app/session/link.h"
 #include "app/session/parse_values.h"
@@ -412,12 +413,7 @@ std::string ResolveGameId(const std::string& id) {
                std::to_string(now.time_since_epoch() / std::chrono::milliseconds(1) % 99991 + 1);
     }
     if (id != missing + "today") return id;
-    const std::time_t seconds = std::chrono::system_clock::to_time_t(now);
-    std::tm day{};
-    localtime_r(&seconds, &day);
-    char text[sizeof "2026-12-23"];
-    std::strftime(text, sizeof text, "%Y-%m-%d", &day);
-    return missing + text;
+    return missing + FormatUtc(ToLocalTime(std::chrono::system_clock::to_time_t(now)), "%Y-%m-%d");
 }
 
 std::span<const raft::course::SystemsGuideSection> FieldGuide() {

@@ -2,17 +2,13 @@
 
 #include "app/session/session_file.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
-#include <array>
-#include <cstdlib>
 #include <ctime>
 #include <filesystem>
 #include <system_error>
 #include <utility>
 
 #include "app/os/files.h"
+#include "app/os/system.h"
 #include "app/session/session.h"
 #include "raft/base/text.h"
 #include "raft/sim/history/history_script.h"
@@ -25,12 +21,6 @@ namespace {
 namespace files = std::filesystem;
 
 constexpr int kPreviousMax = 5;
-
-// Returns the environment variable, or "" if it is unset.
-std::string Environment(const char* name) {
-    const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nothing changes it.
-    return value == nullptr ? "" : value;
-}
 
 std::string NumberedSession(const std::string& path, const char* name, int number) {
     return (files::path(path).parent_path() / (name + std::to_string(number) + ".raft")).string();
@@ -67,9 +57,7 @@ std::error_code RotateSessions(const std::string& path) {
     std::error_code problem;
     if (!files::exists(path, problem)) return problem;
     // All windows share these files, so lock the directory.
-    const UniqueFd folder(
-        open(files::path(path).parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (folder.ok()) (void)flock(folder.number(), LOCK_EX);
+    const UniqueFd lock = LockFolder(files::path(path).parent_path().string());
     const std::string newest = NumberedSession(path, "previous-", 1);
     // Already rotated by an earlier save that then failed.
     if (files::equivalent(path, newest, problem)) return {};
@@ -89,15 +77,8 @@ std::error_code RotateSessions(const std::string& path) {
 
 }  // namespace
 
-std::string UserPath(const char* variable, const std::string& in_home, const std::string& name) {
-    const std::string folder = Environment(variable);
-    if (!folder.empty()) return folder + "/raftarium/" + name;
-    const std::string home = Environment("HOME");
-    return home.empty() ? "" : home + in_home + "/raftarium/" + name;
-}
-
 std::string SessionFilePath() {
-    return UserPath("XDG_STATE_HOME", "/.local/state", "last.raft");
+    return UserFilePath(UserFolder::kState, "last.raft");
 }
 
 SessionFile::SessionFile(std::string path) : path_(std::move(path)) {}
@@ -228,7 +209,8 @@ void RememberHomework(LoadedScript& script) {
     constexpr std::uintmax_t kBytesMax = std::uintmax_t{4} << 20U;  // Larger files are not lessons.
     std::error_code problem;
     files::file_time_type newest = files::file_time_type::min();
-    for (const std::string& path : ScriptsIn(files::path(SessionFilePath()).parent_path())) {
+    const std::string folder = files::path(SessionFilePath()).parent_path().string();
+    for (const std::string& path : ScriptsIn(folder)) {
         const files::file_time_type written = files::last_write_time(path, problem);
         const bool may_be =
             !problem && written > newest && files::file_size(path, problem) <= kBytesMax;
@@ -253,14 +235,14 @@ void RestoreProgress(LoadedScript& script) {
 std::string ExportFolder() {
     std::error_code problem;
     std::string here = files::current_path(problem).string();
-    if (!problem && access(here.c_str(), W_OK) == 0) return here;
-    const std::string home = Environment("HOME");
+    if (!problem && IsWritable(here)) return here;
+    const std::string home = HomeFolder();
     return home.empty() ? here : home;
 }
 
 std::string FullPath(const std::string& typed, const std::string& ending) {
     files::path path = typed;
-    if (typed.starts_with("~/")) path = files::path(Environment("HOME")) / typed.substr(2);
+    if (typed.starts_with("~/")) path = files::path(HomeFolder()) / typed.substr(2);
     if (path.is_relative()) path = files::path(ExportFolder()) / path;
     std::string full = path.lexically_normal().string();
     return full.ends_with(ending) ? full : full + ending;
@@ -325,15 +307,6 @@ std::string NameOfLesson(const LoadedScript& script) {
     return stem.empty() ? "lesson" : stem;
 }
 
-// The current UTC timestamp: "2026-12-23T08:18:29Z".
-std::string TimeOfDay() {
-    const std::time_t now = std::time(nullptr);
-    std::tm parts{};
-    gmtime_r(&now, &parts);
-    std::array<char, 32> text{};
-    return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%SZ", &parts)};
-}
-
 bool HoldsHomework(const std::string& path, std::uint64_t number) {
     if (number == 0) return false;
     const auto saved = SavedSessionIn(path);
@@ -383,7 +356,8 @@ Result<std::string> HandIn(const Session& session, const std::string& name) {
     for (int again = 2; files::exists(path, problem) && !HoldsHomework(path, number); ++again) {
         path = FullPath(stem + "-" + std::to_string(again), ".raft");
     }
-    const auto written = WriteFileAtomically(path, SessionText(session, name, TimeOfDay()));
+    const auto written =
+        WriteFileAtomically(path, SessionText(session, name, FormatUtc(std::time(nullptr))));
     return written.ok() ? Result<std::string>(path) : Error{written.error()};
 }
 

@@ -1,7 +1,7 @@
 // Autosave, session export, and the choice of the session that the window starts with.
 //
 // The current session is saved as raftarium/last.raft in the user's state directory
-// (XDG_STATE_HOME, default ~/.local/state). The file is replaced atomically and is at most a second
+// (`UserFolder::kState`). The file is replaced atomically and is at most a second
 // out of date. Earlier sessions are previous-1.raft (the newest) to previous-5.raft next to it.
 //
 // Only the session that wrote the file, or was loaded from it, overwrites it. Before any other
@@ -24,10 +24,6 @@
 
 namespace app::session {
 
-// Returns $`variable`/raftarium/`name` or, if that variable is unset, the same under
-// $HOME`in_home`. Returns "" if HOME is unset too.
-[[nodiscard]] std::string UserPath(const char* variable, const std::string& in_home,
-                                   const std::string& name);
 // Returns the path of last.raft, or "" if there is no state directory.
 [[nodiscard]] std::string SessionFilePath();
 

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "app/os/files.h"
+#include "app/os/system.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/session_file.h"
@@ -124,7 +125,7 @@ void ForLengths(Ui& ui, Visit visit) {
 }  // namespace
 
 std::string SettingsPath() {
-    return UserPath("XDG_CONFIG_HOME", "/.config", "settings.json");
+    return UserFilePath(UserFolder::kSettings, "settings.json");
 }
 
 std::string SettingsText(const UiState& ui) {

@@ -1,7 +1,7 @@
 // Loads and saves the user's settings: the persistent part of `UiState`.
 //
 // They are a JSON object in raftarium/settings.json in the user's configuration directory
-// (XDG_CONFIG_HOME, default ~/.config), which is replaced atomically. A missing or invalid value
+// (`UserFolder::kSettings`), which is replaced atomically. A missing or invalid value
 // keeps its default. A file that is not JSON is renamed rather than overwritten.
 #pragma once
 

@@ -7,7 +7,7 @@ add_library(app_web OBJECT
     console.cpp
     screen_reader.cpp
     web_platform.cpp)
-target_link_libraries(app_web PUBLIC app_export glad imgui_backends)
+target_link_libraries(app_web PUBLIC app_export imgui_backends)
 target_compile_options(app_web PRIVATE -fno-exceptions)
 if(RAFTARIUM_FONTS MATCHES "Inter-Regular")
     target_compile_definitions(imgui PRIVATE IMGUI_DISABLE_DEFAULT_FONT)

@@ -25,6 +25,13 @@ constexpr int kCtrl = ImGuiMod_Ctrl;
 constexpr int kShift = ImGuiMod_Shift;
 constexpr int kAlt = ImGuiMod_Alt;
 
+// On macOS, Dear ImGui reports the Command key as Ctrl.
+#ifdef __APPLE__
+constexpr const char* kCtrlName = "Cmd ";
+#else
+constexpr const char* kCtrlName = "Ctrl ";
+#endif
+
 // ---- Helpers for building the table ----
 
 KeyChord Held(KeyChord chord) {
@@ -215,7 +222,7 @@ std::vector<ActionSpec> HistoryActions() {
     };
     return {
         Within(ActionScope::kTasks, Named(Action::kUndo, std::move(undo))),
-        Within(ActionScope::kTasks, std::move(redo)),
+        Within(ActionScope::kTasks, Named(Action::kRedo, std::move(redo))),
         Named(Action::kRestart,
               Row(_("Start over"), _("Reload the scenario or lesson, discarding your actions."),
                   {DesktopOrWebKey(kCtrl, kShift) | ImGuiKey_R}, PostsIntent(Restart{}))),
@@ -555,7 +562,7 @@ std::string ShortcutLabel(const ActionSpec& row, Language language) {
     const auto with = [&](int modifier, const char* text) {
         return (chord.keys & modifier) != 0 ? text : "";
     };
-    return std::string(with(kCtrl, "Ctrl ")) + with(kShift, "Shift ") + name();
+    return std::string(with(kCtrl, kCtrlName)) + with(kShift, "Shift ") + name();
 }
 
 std::string ShortcutLabel(Action action, Language language) {

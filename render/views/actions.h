@@ -53,6 +53,7 @@ enum class Action : std::uint8_t {
     kAddServer,
     kMore,
     kUndo,
+    kRedo,
     kRestart,
     kSave,
     kFigure,

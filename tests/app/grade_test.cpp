@@ -85,7 +85,9 @@ TEST_CASE("grade: a folder is searched recursively, and every student's subfolde
     folder.Write(in("Carl_14_file") + "screen.png", "\x89PNG");
     folder.Write(in("Dora_15_file") + "Dora.ZIP", "PK\x03\x04");
     folder.Write(in("__MACOSX/Anna_12_file") + "._lesson-1-Anna.raft", "\x05\x16");
+#ifndef _WIN32  // There, creating a symbolic link needs a privilege.
     std::filesystem::create_directory_symlink(folder.At(""), folder.At("Anna_12_file/back"));
+#endif
     const std::vector<raft::course::GradedSubmission> all = cli::GradeFiles({folder.At("")});
     INFO(Told(all));
     REQUIRE(all.size() == 4);
@@ -196,7 +198,11 @@ TEST_CASE("grade: the output overwrites only an earlier grade table") {
     folder.Write("bert.raft", WorkOf("Bert"));
     folder.Write("notes.txt", "what to say tomorrow\n");
     folder.Write("hidden.csv", WorkOf("Carl"));
+#ifdef _WIN32
+    std::filesystem::create_hard_link(folder.At("hidden.csv"), folder.At("link.csv"));
+#else
     std::filesystem::create_symlink("notes.txt", folder.At("link.csv"));
+#endif
     const auto grade = [&](const std::string& out) {
         cli::CommandLine args("grade", {folder.At("bert.raft"), "-o", folder.At(out)});
         const Result<int> status = cli::GradeMain(args);

@@ -5,9 +5,11 @@
 #include "app/session/session_file.h"
 
 #include <doctest/doctest.h>
+#ifndef _WIN32
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#endif
 
 #include <csignal>
 #include <filesystem>
@@ -106,6 +108,7 @@ TEST_CASE("session file: a session in which nothing happened is not kept") {
     CHECK(opened.value().document().playback().playing());
 }
 
+#ifndef _WIN32  // Needs fork.
 TEST_CASE("session file: killed at any moment, the session is there again, a second old at most") {
     const TempDir folder;
     constexpr std::size_t kFrames = 2'000;
@@ -154,6 +157,7 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
     }
     munmap(memory, sizeof(Shared));
 }
+#endif
 
 TEST_CASE("session file: what is no script gets one sentence that says what it is") {
     const TempDir folder;

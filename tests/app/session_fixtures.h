@@ -1,10 +1,9 @@
 // Fixtures for tests of saved sessions: a temporary directory and a non-trivial session.
 #pragma once
 
-#include <unistd.h>
-
 #include <filesystem>
 #include <fstream>
+#include <random>
 #include <sstream>
 #include <string>
 #include <utility>
@@ -18,15 +17,20 @@ namespace views = render::views;
 class TempDir {
   public:
     TempDir() {
-        std::string pattern =
-            (std::filesystem::temp_directory_path() / "raftarium-XXXXXX").string();
-        path_ = mkdtemp(pattern.data());
+        std::random_device random;
+        do {
+            path_ =
+                std::filesystem::temp_directory_path() / ("raftarium-" + std::to_string(random()));
+        } while (!std::filesystem::create_directory(path_));
+        path_ = std::filesystem::canonical(path_);
     }
     ~TempDir() { std::filesystem::remove_all(path_); }
     TempDir(const TempDir&) = delete;
     TempDir& operator=(const TempDir&) = delete;
 
-    [[nodiscard]] std::string At(const std::string& name) const { return path_ + "/" + name; }
+    [[nodiscard]] std::string At(const std::string& name) const {
+        return (path_ / name).make_preferred().string();
+    }
     [[nodiscard]] std::string last() const { return At("last.raft"); }
 
     void Write(const std::string& name, const std::string& text) const {
@@ -39,7 +43,7 @@ class TempDir {
     }
 
   private:
-    std::string path_{};
+    std::filesystem::path path_{};
 };
 
 // Returns a session with user commands, a branch, a bookmark and an unfinished scenario.

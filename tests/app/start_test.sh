@@ -7,6 +7,7 @@ set -uo pipefail
 unset DISPLAY WAYLAND_DISPLAY
 mkdir -p "$folder"/{app,third_party,build/release,bin}
 cp app/run "$folder/app/run"
+cp third_party/environment "$folder/third_party"
 ln -s "$program" "$folder/build/release/raftarium"
 touch "$folder/build/release/build.ninja"
 printf '#!/bin/sh\n' | tee "$folder/third_party/install" "$folder/bin/cmake" >"$folder/bin/none"

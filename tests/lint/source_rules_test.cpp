@@ -77,6 +77,14 @@ bool ReachesUp(const std::string& path, std::string_view line) {
     return LayerOf(line) > LayerOf(path);
 }
 
+bool IsSystemSpecific(const std::string& path, const std::string& line) {
+    if (path.starts_with("app/os/") || path.starts_with("tests/")) return false;
+    for (const char* header : {"<unistd.h>", "<fcntl.h>", "<poll.h>", "<sys/", "<windows.h>"}) {
+        if (line.starts_with(std::string("#include ") + header)) return true;
+    }
+    return false;
+}
+
 int CountErrors(const std::string& path) {
     int errors = 0;
     const auto report = [&](std::size_t line, const std::string& what) {
@@ -96,6 +104,7 @@ int CountErrors(const std::string& path) {
         if (!path.starts_with("tests/") && HasChinese(line.substr(0, line.find("//")))) {
             report(number, "Chinese belongs in assets/translations, where translators find it");
         }
+        if (IsSystemSpecific(path, line)) report(number, "only app/os/ includes system headers");
         if (ReachesUp(path, line)) report(number, "includes a folder of a higher layer");
         for (const Ban& ban : kBans) {
             if (path.starts_with(ban.folder) && line.find(ban.text) != std::string::npos) {

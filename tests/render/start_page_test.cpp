@@ -115,7 +115,8 @@ TEST_CASE("start page: keys act on the live cluster, not on the session's") {
 }
 
 TEST_CASE("start page: the file browser lists folders first, opens scripts and reports errors") {
-    const auto folder = std::filesystem::temp_directory_path() / "raftarium-start-page-test";
+    const auto folder = std::filesystem::canonical(std::filesystem::temp_directory_path()) /
+                        "raftarium-start-page-test";
     std::filesystem::remove_all(folder);
     std::filesystem::create_directories(folder / "b-folder");
     for (const char* name : {"a.raft", "c.raft", ".hidden.raft", "notes.txt"}) {
@@ -127,10 +128,10 @@ TEST_CASE("start page: the file browser lists folders first, opens scripts and r
     start.ClickRow("file");
     CHECK(start.ShowsText("Parent folder b-folder a.raft c.raft"));
     CHECK_FALSE(start.ShowsText("notes"));
-    CHECK(start.Click({(folder / "b-folder").c_str(), "###item"}).empty());
+    CHECK(start.Click({(folder / "b-folder").string().c_str(), "###item"}).empty());
     CHECK_FALSE(start.ShowsText("c.raft"));
-    CHECK(start.Click({folder.c_str(), "###item"}).empty());
-    CHECK(start.Click({(folder / "c.raft").c_str(), "###item"}) ==
+    CHECK(start.Click({folder.string().c_str(), "###item"}).empty());
+    CHECK(start.Click({(folder / "c.raft").string().c_str(), "###item"}) ==
           Intents{OpenScenario{(folder / "c.raft").string()}});
     std::filesystem::current_path(before);
     std::filesystem::remove_all(folder);

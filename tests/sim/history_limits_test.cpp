@@ -3,7 +3,11 @@
 // Checkpoints and event summaries are evicted, yet every position and summary must remain
 // recoverable.
 #include <doctest/doctest.h>
+#ifdef __APPLE__
+#include <malloc/malloc.h>
+#else
 #include <malloc.h>
+#endif
 
 #include <string>
 #include <vector>
@@ -24,8 +28,17 @@ struct Seen {
 };
 
 std::size_t BytesInUse() {
+#if defined(__APPLE__)
+    return mstats().bytes_used;
+#elif defined(_WIN32)
+    std::size_t bytes = 0;
+    for (_HEAPINFO block{}; _heapwalk(&block) == _HEAPOK;)
+        bytes += block._useflag == _USEDENTRY ? block._size : 0;
+    return bytes;
+#else
     const struct mallinfo2 info = mallinfo2();
     return info.uordblks + info.hblkhd;
+#endif
 }
 
 }  // namespace

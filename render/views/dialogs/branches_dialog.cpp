@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "raft/sim/script/history_commands.h"
+#include "render/views/actions.h"
 #include "render/views/views.h"
 #include "render/widgets/fuzzy_match.h"
 
@@ -187,9 +188,9 @@ class HistoryBar {
         const ButtonStyle look{.bare = true, .enabled = !command.empty()};
         if (IconButton(view_, "###redo", Icon::kRedo, Left(Width("", true)), look))
             view_.Do(raft::sim::Redo{});
-        const std::string text =
-            view_.translator.Say(_("Redo: {command}"), {{"command", command}}) +
-            view_.Say(_(" (Ctrl Y)"));
+        const std::string text = view_.translator.Say(
+            _("Redo: {command} ({keys})"),
+            {{"command", command}, {"keys", ShortcutLabel(Action::kRedo, view_.ui.language)}});
         TooltipForLastItem(view_,
                            command.empty() ? view_.Say(_("Nothing to redo.")) : text.c_str());
     }

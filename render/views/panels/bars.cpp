@@ -465,9 +465,10 @@ class PlaybackRow {
         const bool on = IsOn(view_.ui, action);
         if (TextButton(view_, id, "", box, {.on = on, .bare = true})) Perform(view_, action);
         if (action == Action::kUndo && !view_.app_state.undo.empty() && ImGui::IsItemHovered()) {
-            const Placeholders undone{{"command", view_.app_state.undo}};
+            const Placeholders undone{{"command", view_.app_state.undo},
+                                      {"keys", ShortcutLabel(action, view_.ui.language)}};
             TooltipForLastItem(view_,
-                               view_.translator.Say(_("Undo {command} (Ctrl Z)"), undone).c_str());
+                               view_.translator.Say(_("Undo {command} ({keys})"), undone).c_str());
         } else {
             ActionTooltip(view_, action);
         }

@@ -1,0 +1,225 @@
+// POSIX implementation of the file utilities. Handles symbolic links, modes, devices and full
+// disks.
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "app/os/files.h"
+#include "app/os/files_native.h"
+
+namespace app {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+// Reads to the end of the file, or until `text` exceeds the limit. On failure returns false with
+// errno set.
+bool ReadToEnd(int file, std::string& text) {
+    constexpr int kMomentMs = 1000;
+    std::array<char, 65536> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init)
+    bool waited = false;
+    while (text.size() <= kInputBytesMax) {
+        const ssize_t count = read(file, buffer.data(), buffer.size());
+        if (count > 0) {
+            text.append(buffer.data(), static_cast<std::size_t>(count));
+            continue;
+        }
+        if (count == 0 && (waited || !text.empty())) return true;
+        if (count < 0 && errno != EAGAIN && errno != EINTR) return false;
+        // A FIFO that no writer has opened yet reports end of file at once. Give a writer that was
+        // started together with this program one second to open it.
+        waited = count == 0;
+        pollfd more{file, POLLIN, 0};
+        (void)poll(&more, 1, waited ? kMomentMs : -1);
+    }
+    return true;
+}
+
+// Retries after partial writes and EINTR. On failure returns false with errno set.
+bool WriteAll(int file, std::string_view bytes) {
+    while (!bytes.empty()) {
+        const ssize_t count = write(file, bytes.data(), bytes.size());
+        if (count < 0 && errno != EINTR) return false;
+        if (count > 0) bytes.remove_prefix(static_cast<std::size_t>(count));
+    }
+    return true;
+}
+
+// Also succeeds on file systems that do not support fsync.
+bool SyncToDisk(int file) {
+    return fsync(file) == 0 || errno == EINVAL;
+}
+
+// Writes in place, without truncating: for devices, pipes, and any path to standard output.
+bool WriteThrough(const std::string& path, bool is_output, std::string_view bytes) {
+    UniqueFd file(is_output ? dup(STDOUT_FILENO) : open(path.c_str(), O_WRONLY | O_CLOEXEC));
+    return file.ok() && WriteAll(file.number(), bytes) && file.Close();
+}
+
+// Follows a chain of symbolic links; the target need not exist. REQUIRES: there is no cycle.
+fs::path ResolveSymlinks(fs::path path) {
+    std::error_code problem;
+    while (fs::is_symlink(path, problem)) {
+        path = path.parent_path() / fs::read_symlink(path, problem);
+    }
+    return path;
+}
+
+// Creates a new file in `folder`, stores its name in `path`, and returns its descriptor or -1.
+int CreateTempFile(const fs::path& folder, std::string& path) {
+    int file = -1;
+    for (int number = 1; file < 0 && (number == 1 || errno == EEXIST); ++number) {
+        path = folder / (".raftarium-" + std::to_string(getpid()) + "-" + std::to_string(number));
+        file = open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    }
+    return file;
+}
+
+// Copies the mode of `other` and, if permitted, its owner.
+bool CopyOwnerAndMode(int file, const struct stat& other) {
+    [[maybe_unused]] const bool given = fchown(file, other.st_uid, other.st_gid) == 0;
+    return fchmod(file, other.st_mode & 07777U) == 0;
+}
+
+#ifndef __EMSCRIPTEN__  // The web build has no signals.
+// Blocks termination signals while it exists, so that no temporary file is left behind.
+class ScopedSignalBlock {
+  public:
+    ScopedSignalBlock() {
+        sigset_t ends;
+        sigemptyset(&ends);
+        for (const int number : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, number);
+        pthread_sigmask(SIG_BLOCK, &ends, &before_);
+    }
+    ~ScopedSignalBlock() { pthread_sigmask(SIG_SETMASK, &before_, nullptr); }
+    ScopedSignalBlock(const ScopedSignalBlock&) = delete;
+    ScopedSignalBlock& operator=(const ScopedSignalBlock&) = delete;
+
+  private:
+    sigset_t before_{};
+};
+#endif
+
+// Writes a temporary file and renames it to `path`. `old` is null if `path` does not exist.
+bool ReplaceFile(const fs::path& path, const struct stat* old, std::string_view bytes) {
+#ifndef __EMSCRIPTEN__
+    const ScopedSignalBlock signals;
+#endif
+    if (old != nullptr && access(path.c_str(), W_OK) != 0) return false;
+    const fs::path folder = path.has_parent_path() ? path.parent_path() : fs::path(".");
+    std::string fresh;
+    UniqueFd file(CreateTempFile(folder, fresh));
+    if (!file.ok()) return false;
+    const bool placed = (old == nullptr || CopyOwnerAndMode(file.number(), *old)) &&
+                        WriteAll(file.number(), bytes) && SyncToDisk(file.number()) &&
+                        file.Close() && std::rename(fresh.c_str(), path.c_str()) == 0;
+    if (!placed) {
+        const int why = errno;
+        unlink(fresh.c_str());
+        errno = why;
+        return false;
+    }
+    // Sync the directory; otherwise a power failure could undo the rename.
+    const UniqueFd listed(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (listed.ok()) (void)SyncToDisk(listed.number());
+    return true;
+}
+
+// Returns -1 with errno set on failure. A FIFO opens at once, even if it has no writer.
+int OpenWithoutBlocking(const std::string& path) {
+    // Standard input cannot be reopened by its path if it is a socket or belongs to another user.
+    if (path == kStandardInput) return dup(STDIN_FILENO);
+    return open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+}
+
+}  // namespace
+
+bool UniqueFd::Close() {
+    return !ok() || close(Release()) == 0;
+}
+
+int UniqueFd::Read(std::span<char> buffer) const {
+    return static_cast<int>(read(fd_, buffer.data(), buffer.size()));
+}
+
+bool UniqueFd::IsRegularFile() const {
+    struct stat found {};
+    return fstat(fd_, &found) == 0 && S_ISREG(found.st_mode);
+}
+
+UniqueFd OpenForReading(const std::string& path) {
+    UniqueFd file(OpenWithoutBlocking(path));
+    if (file.ok() && path != kStandardInput) fcntl(file.number(), F_SETFL, 0);
+    return file;
+}
+
+bool native::ReadAll(const std::string& path, std::string& text) {
+    const UniqueFd file(OpenWithoutBlocking(path));
+    return file.ok() && ReadToEnd(file.number(), text);
+}
+
+bool IsStandardOutput(const std::string& path) {
+    // On macOS, this path is a device of its own.
+    if (path == kStandardOutput) return true;
+    struct stat found {};
+    struct stat output {};
+    return stat(path.c_str(), &found) == 0 && fstat(STDOUT_FILENO, &output) == 0 &&
+           output.st_dev == found.st_dev && output.st_ino == found.st_ino;
+}
+
+bool native::WriteAtomically(const std::string& path, std::string_view bytes) {
+    const bool is_output = IsStandardOutput(path);
+    struct stat old {};
+    const bool there = stat(path.c_str(), &old) == 0;
+    if (is_output || (there && !S_ISREG(old.st_mode))) return WriteThrough(path, is_output, bytes);
+    if (!there && errno != ENOENT) return false;
+    return ReplaceFile(ResolveSymlinks(path), there ? &old : nullptr, bytes);
+}
+
+bool IsWritable(const std::string& path) {
+    const bool there = access(path.c_str(), F_OK) == 0;
+    if (!there && errno != ENOENT) return false;
+    const fs::path target = ResolveSymlinks(path);
+    const fs::path folder = target.has_parent_path() ? target.parent_path() : fs::path(".");
+    return access(there ? target.c_str() : folder.c_str(), W_OK) == 0;
+}
+
+FileWatcher::FileVersion FileWatcher::FileVersionOf(const std::string& path) {
+    struct stat found {};
+    if (stat(path.c_str(), &found) != 0 || !S_ISREG(found.st_mode)) return {};
+#ifdef __APPLE__
+    const timespec changed = found.st_mtimespec;
+#else
+    const timespec changed = found.st_mtim;
+#endif
+    return {.file = found.st_ino,
+            .size = found.st_size,
+            .seconds = changed.tv_sec,
+            .nanoseconds = changed.tv_nsec};
+}
+
+UniqueFd native::TryLock(const std::string& path) {
+    UniqueFd file(open(path.c_str(), O_CREAT | O_RDWR | O_CLOEXEC, 0600));
+    const bool taken =
+        file.ok() && flock(file.number(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+    return taken ? UniqueFd(-1) : std::move(file);
+}
+
+UniqueFd LockFolder(const std::string& folder) {
+    UniqueFd lock(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (lock.ok()) (void)flock(lock.number(), LOCK_EX);
+    return lock;
+}
+
+}  // namespace app

@@ -1,0 +1,43 @@
+# The dependencies of Raftarium, as a conda-forge environment for Linux and macOS.
+#
+# On systems without apt-get, app/run and tests/run create it in build/third_party/conda. CMake
+# downloads the rest: the sources of Dear ImGui and GLFW, and the fonts.
+name: raftarium
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # Tools.
+  - c-compiler
+  - cxx-compiler
+  - cmake >=3.25
+  - ninja
+  # Code generation: translations and font subsets.
+  - gettext-tools
+  - python
+  - fonttools
+  # Header-only libraries.
+  - cli11 >=2.1
+  - doctest
+  - fmt
+  - nlohmann_json >=3.9
+  - spdlog
+  - utfcpp
+  # Compiled libraries.
+  - cairo
+  - freetype
+  - giflib
+  - libpng
+  - libuv >=1.41
+  - libwebp-base
+  - zlib
+  # Headers for GLFW on Linux. On macOS they are not used.
+  - xorg-libx11
+  - xorg-libxcursor
+  - xorg-libxext
+  - xorg-libxfixes
+  - xorg-libxi
+  - xorg-libxinerama
+  - xorg-libxrandr
+  - xorg-libxrender
+  - xorg-xorgproto

@@ -1,0 +1,77 @@
+// Tests app/os, which has separate implementations for POSIX systems and for Windows.
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <string>
+#include <system_error>
+#include <vector>
+
+#include "app/os/files.h"
+#include "app/os/subprocess.h"
+#include "app/os/system.h"
+#include "tests/app/session_fixtures.h"
+
+namespace app::os_test {
+
+TEST_CASE("os: a file with a Unicode name holds any bytes, and can be replaced") {
+    const TempDir folder;
+    const std::string path = folder.At("选举 é.raft");
+    const std::string bytes("a\r\nb\n\x1A\0c", 8);
+    REQUIRE(WriteFileAtomically(path, "old").ok());
+    REQUIRE(WriteFileAtomically(path, bytes).ok());
+    CHECK(ReadWholeFile(path).value() == bytes);
+    CHECK(ReadFileHead(path) == bytes);
+    CHECK(folder.Read("选举 é.raft") == bytes);
+    CHECK(ScriptsIn(folder.At("")) == std::vector{path});
+}
+
+TEST_CASE("os: errors name their cause") {
+    const TempDir folder;
+    const std::string missing = folder.At("none/a.raft");
+    CHECK(IsWritable(folder.At("")));
+    CHECK(CheckWritable(folder.At("a.raft")).ok());
+    CHECK(CheckWritable(missing).error().english().ends_with("No such file or directory"));
+    CHECK(
+        WriteFileAtomically(missing, "").error().english().ends_with("No such file or directory"));
+    CHECK(ReadWholeFile(folder.At("")).error().english().find("is a folder") != std::string::npos);
+}
+
+TEST_CASE("os: a locked file is taken until its owner is destroyed") {
+    const TempDir folder;
+    {
+        const LockedFile first(folder.last());
+        const LockedFile second(folder.last());
+        CHECK(first.first());
+        CHECK(second.path() == folder.At("last-2.raft"));
+    }
+    CHECK(LockedFile(folder.last()).first());
+}
+
+TEST_CASE("os: timestamps are parsed strictly") {
+    CHECK(FormatUtc(1'798'013'909) == "2026-12-23T08:18:29Z");
+    CHECK(ParseUtc("2026-12-23T08:18:29Z") == 1'798'013'909);
+    CHECK(ParseUtc("2040-02-29T00:00:00Z") == 2'214'086'400);
+    for (const char* text : {"", "2026-02-30T08:18:29Z", "2026-12-23T08:18:29",
+                             "2026-12-23T24:00:00Z", "2026-12-23T08:18:29Z and more"}) {
+        CHECK_FALSE(ParseUtc(text).has_value());
+    }
+}
+
+TEST_CASE("os: a subprocess exchanges lines through pipes, and can be killed") {
+    const auto program = std::filesystem::path(ExecutablePath()).replace_filename("raftarium");
+    Subprocess child({.arguments = {program.string(), "drive"},
+                      .input = Subprocess::kPipe,
+                      .output = Subprocess::kPipe,
+                      .own_group = true});
+    REQUIRE_FALSE(child.start_error());
+    child.Send("run 1ms\n");
+    while (child.receiving() && !child.output().ends_with("}\n")) child.Poll();
+    CHECK(child.output().starts_with("{"));
+    CHECK_FALSE(child.exit().has_value());
+    CHECK_FALSE(child.Kill().ok());
+
+    const Subprocess missing({.arguments = {"raftarium-no-such-program"}});
+    CHECK(missing.start_error() == std::errc::no_such_file_or_directory);
+}
+
+}  // namespace app::os_test
