@@ -15,6 +15,7 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_report.h"
+#include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/review_page.h"
 #include "render/views/dialogs/experiment_charts.h"
@@ -164,12 +165,20 @@ Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions
     return shots;
 }
 
+std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& lines) {
+    std::vector<const raft::sim::Annotation*> annotations;
+    for (const auto* line : lines) annotations.push_back(line->command.As<raft::sim::Annotation>());
+    return annotations;
+}
+
 // ---- Alt text ----
 
 // "S1: 1 1 4; S2: 1"
-std::string TermsInLogs(const raft::sim::Cluster& cluster, raft::Language language) {
+std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSettings& settings,
+                        raft::Language language) {
     std::string text;
     for (const raft::sim::Server& server : cluster.servers()) {
+        if (raft::Contains(settings.hidden_servers, server.id())) continue;
         const raft::Log& log = server.node().log();
         text += (text.empty() ? "" : "; ") + raft::PrintServer(server.id()) + ":";
         if (log.last_index() == 0) text.append(" ").append(_("none").In(language));
@@ -183,6 +192,8 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, raft::Language langua
 
 std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
                            const AnnotationLines& left_out, raft::Language language) {
+    const views::FigureSettings settings =
+        views::FigureSettingsOf(shots.front().session->script().script, language);
     std::string text;
     const auto add = [&](const std::string& more) {
         if (!more.empty()) text += (text.empty() ? "" : " ") + more;
@@ -201,8 +212,9 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
                     .In(language));
         }
         if (logs) {
-            add(raft::FormatText(_("Terms of the log entries: {logs}."),
-                                 {{"logs", raft::LocalizedText(TermsInLogs(cluster, language))}})
+            add(raft::FormatText(
+                    _("Terms of the log entries: {logs}."),
+                    {{"logs", raft::LocalizedText(TermsInLogs(cluster, settings, language))}})
                     .In(language));
         }
         for (const auto* line : shot.annotations) {
@@ -213,7 +225,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
             add(raft::sim::PrintScreenTargets(note.at) + to + ": " + note.text.In(language) + ".");
         }
     }
-    return text;
+    return raft::sim::Translator(language, false, &settings.names).Relabel(text);
 }
 
 // ---- Layout ----
@@ -227,6 +239,7 @@ class FigureLayout {
           ui_(ui),
           options_(options),
           range_(range),
+          settings_(views::FigureSettingsOf(shots.front().session->script().script, ui.language)),
           width_(static_cast<float>(options.width * kPointsInMillimetre / kUnit)),
           theme_(render::MakeTheme(ui.theme)),
           imgui_({width_, kTallest}, options.serif),
@@ -309,7 +322,6 @@ class FigureLayout {
     [[nodiscard]] static float HeightOf(views::ViewKind view, const Shot& shot, float wide) {
         using views::ViewKind;
         const auto servers = static_cast<float>(shot.session->cluster().servers().size());
-        if (view == views::ViewById("diagram")) return 54 + servers * 62;
         if (view == views::ViewById("terms")) return 110 + servers * 20;
         if (view == views::ViewById("roles")) return 240 + servers * 4;
         if (view == views::ViewById("clients")) return 210;
@@ -320,6 +332,8 @@ class FigureLayout {
 
     Drawing Print(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         ui_.session_view_state = {};
+        panel.settings = &settings_;
+        panel.annotations = AnnotationsIn(shot.annotations);
         const views::FigurePanel wanted = panel;
         Drawing paper;
         // The layout settles in the second frame; only the last frame is used.
@@ -373,6 +387,11 @@ class FigureLayout {
 
     // Draws one panel per view. Each note goes on the first panel that shows its target.
     Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float wide) {
+        const auto hidden = [&](const raft::sim::Server& server) {
+            return raft::Contains(settings_.hidden_servers, server.id());
+        };
+        if (std::ranges::all_of(shot.session->cluster().servers(), hidden))
+            return Error{_("the script hides all servers; remove one from its hide commands")};
         std::vector<Drawing> panels;
         AnnotationLines left = shot.annotations;
         for (const views::ViewKind view : options_.views) {
@@ -380,10 +399,11 @@ class FigureLayout {
             auto drawn = PanelOf(shot, view, wide, panel);
             if (!drawn.ok()) return Error{drawn.error()};
             render::DisplayList& paper = *panels.emplace_back(std::move(drawn.value()));
-            std::erase_if(left, [&](const auto* line) {
-                return views::Annotate(KitFor(paper), paper, wide, panel.anchors,
-                                       *line->command.template As<raft::sim::Annotation>(),
-                                       ui_.language);
+            panel.annotations = AnnotationsIn(left);
+            const auto missed = views::Annotate(KitFor(paper), paper, wide, panel,
+                                                shot.session->cluster(), ui_.language);
+            std::erase_if(left, [&](const raft::sim::Script::Line* line) {
+                return std::ranges::count(missed, line->command.As<raft::sim::Annotation>()) == 0;
             });
         }
         for (const auto* line : left) {
@@ -434,6 +454,15 @@ class FigureLayout {
                       shots_.front().session->script().title.In(ui_.language),
                       AltTextOfShots(shots_, HasLogs(), left_out_, ui_.language),
                       warnings_};
+        for (const views::ViewKind view : options_.views) {
+            const std::string_view id = views::RowOf(view).id;
+            if (settings_.hidden_servers.empty() || id == "ring" || id == "logs" ||
+                id == "diagram" || id == "terms")
+                continue;
+            figure.warnings.push_back(raft::FormatText(
+                _("the {view} view cannot hide servers; only ring, logs, diagram and terms can"),
+                {{"view", id}}));
+        }
         if (unlabelled_ > 0) {
             figure.warnings.emplace_back() =
                 raft::FormatText(_("the figure has no room for {n} of its labels; choose a shorter "
@@ -447,6 +476,7 @@ class FigureLayout {
     views::UiState& ui_;
     const FigureOptions& options_;
     const session::ResolvedTimeRange range_;
+    const views::FigureSettings settings_;
     const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
     HeadlessImgui imgui_;

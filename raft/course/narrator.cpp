@@ -11,6 +11,7 @@
 #include "raft/protocol/configuration.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/history/playback.h"
+#include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -29,7 +30,8 @@ const sim::Say* SaidBy(const sim::Script::Line& line) {
 
 // Returns whether the line only affects the display and does not start a page.
 bool IsPresentationOnly(const sim::Script::Line& line) {
-    return line.command.Is<sim::Show, sim::Focus, sim::LessonLink, sim::Annotation>();
+    return line.command.Is<sim::Show, sim::Focus, sim::LessonLink, sim::Annotation, sim::Footnote,
+                           sim::NameServer, sim::Hide, sim::SelectFields>();
 }
 
 // Returns whether a question or task comes next. It then shares a page with the preceding text.

@@ -10,6 +10,7 @@
 #include "raft/logs/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/sim/script/trace_commands.h"
 
@@ -238,6 +239,9 @@ class ReplayScriptWriter {
 
     void WriteHead() {
         sim::BeginTrace begin{HasLogContents(trace_)};
+        start_ = now_;
+        if (trace_.has_timestamps && trace_.system != &kJsonlFormat)
+            begin.start = now_ + trace_.zone;
         std::string who;
         for (const NodeId id : trace_.ids()) {
             begin.names.push_back(trace_[id].name);
@@ -291,6 +295,10 @@ class ReplayScriptWriter {
         if (step.told != nullptr) {
             const std::string time = reporter_.Time(step.told->to.at);
             const LocalizedText what = reporter_.Describe(*step.told, false);
+            const LeaderTerm& to = step.told->to;
+            const NodeId server = to.leader != kNobody ? to.leader : step.told->from;
+            if (server != kNobody)
+                text_ += sim::Footnote{server, to.at - start_, InEveryLanguage(what)}.Text() + "\n";
             return Say(time.empty() ? what
                                     : FormatText(_("{source}: {sentence}"),
                                                  {{"source", time}, {"sentence", what}}));
@@ -333,6 +341,7 @@ class ReplayScriptWriter {
 
     // State of the script written so far. Its `seen` lines are numbered from 1.
     std::string text_{};
+    Micros start_ = 0;  // The trace's time at the script's time 0.
     Micros now_ = 0;
     std::size_t lines_ = 0;
     std::map<std::pair<NodeId, LogEventKind>, std::size_t> last_{};

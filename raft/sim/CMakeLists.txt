@@ -43,6 +43,7 @@ raftarium_library(raft_sim
     script/command_table.cpp
     script/expect_commands.cpp
     script/fault_commands.cpp
+    script/figure_commands.cpp
     script/help.cpp
     script/history_commands.cpp
     script/lesson_commands.cpp

@@ -4,7 +4,7 @@ raftarium_library(render_views
     bands.cpp
     cluster_actions.cpp
     cluster_display.cpp
-    figure_panel.cpp
+    annotations.cpp
     intent.cpp
     layout.cpp
     presenter.cpp

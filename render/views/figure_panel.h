@@ -2,6 +2,7 @@
 #pragma once
 
 #include <limits>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -17,16 +18,21 @@ struct Annotation;
 
 namespace render::views {
 
-// The column layout shared by all logs of a figure, so that they line up. Drawing a log extends it.
+struct FigureSettings;  // See annotations.h.
+
+// The layout shared by all logs of a figure, so that they line up. Drawing a log extends it.
 struct LogColumns {
     raft::Index first = std::numeric_limits<raft::Index>::max();
     raft::Index last = 1;
     float label_width = 0;    // Width of the longest command.
-    bool terms_only = false;  // The cells are too narrow for commands.
+    bool terms_only = false;  // The cells show no commands.
     // Which marks the legend must explain.
     bool commit = false;
     bool progress = false;
     bool dashed = false;
+    // Space for annotations: right of the logs, and below each server's log (S1 first).
+    float room_right = 0;
+    std::vector<float> room_below{};
 };
 
 // Where a server, log entry or message was drawn, so that annotations can point at it.
@@ -34,6 +40,7 @@ struct Anchor {
     // Exactly one item; a message is given by type, sender and receiver.
     raft::sim::ScreenTargets thing{};
     Rect box{};
+    bool vacant = false;  // A slot beyond the end of a log.
 };
 
 // Passed to a view as `View::panel` while it draws a figure.
@@ -45,18 +52,17 @@ struct FigurePanel {
     std::span<const raft::sim::ScreenPart> without{};
     bool legend = true;  // Set for only one panel of a figure.
     LogColumns logs{};
+    const FigureSettings* settings = nullptr;  // Never null while a view draws.
+    // The annotations that may be added to the panel, so that the view can leave space for them.
+    std::vector<const raft::sim::Annotation*> annotations{};
 
     // ---- Output ----
     std::vector<Anchor> anchors{};
+    std::optional<Rect> time_axis{};  // From the x of `from` to the x of `to`, if drawn to scale.
+    std::vector<Rect> backgrounds{};  // Filled rectangles that annotations may cover.
     raft::LocalizedText fit_error{};  // Why the content cannot be shown in full; empty if it can.
     bool crowded = false;             // The content fits, but more width would help.
     std::size_t unlabelled = 0;       // The number of labels omitted for lack of space.
 };
-
-// Adds the annotation's text and arrows to `sketch`, which holds one panel of `width`, where they
-// hide the least. Returns false and draws nothing if a target is not among `anchors`.
-[[nodiscard]] bool Annotate(const UiContext& ui_context, DisplayList& sketch, float width,
-                            std::span<const Anchor> anchors,
-                            const raft::sim::Annotation& annotation, raft::Language language);
 
 }  // namespace render::views

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "render/views/actions.h"
+#include "render/views/annotations.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/views.h"
 
@@ -321,7 +322,7 @@ void DrawViewForFigure(const UiContext& ui_context, const AppState& app_state, U
                        FigurePanel& panel, DrawView draw, const Rect& area) {
     std::vector<Intent> intents;
     const View view{ui_context, app_state.history.cluster(),
-                    app_state,  Translator(ui.language, ui.class_names),
+                    app_state,  Translator(ui.language, ui.class_names, &panel.settings->names),
                     ui,         intents,
                     &panel};
     BeginScreen(ui_context.theme, FromImgui(ImGui::GetIO().DisplaySize));

@@ -70,6 +70,8 @@ says "half.gz: only the first" explain half.gz "$logs/etcd/s2.log.gz"
 says "does not contain enough" drive < <(cat night.raft; echo why not leader)
 says "do not contain the data for this view" render night.raft --figure logs -o logs.svg
 "$program" render night.raft --figure diagram -o night.svg >/dev/null
+grep -Eq '>[0-9]{2}:[0-9]{2}:[0-9]{2}\.[0-9]: .* leads term [0-9]+, because ' night.svg ||
+    fail "the diagram has no wall-clock times and causes"
 for word in ">link cut<" ">stopped<" ">?<"; do grep -qF "$word" night.svg || fail "no $word in the diagram"; done
 
 # The Python example from the guide.

@@ -6,6 +6,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <map>
 
 #include "app/os/files.h"
@@ -82,6 +83,40 @@ bool Has(const std::string& text, const std::string& part) {
     return text.find(part) != std::string::npos;
 }
 
+// Returns the bounds of each text in the SVG, from the top of its capitals to its baseline.
+std::vector<std::pair<std::string, render::Rect>> TextBoxes(const std::string& svg) {
+    std::vector<std::pair<std::string, render::Rect>> boxes;
+    for (auto at = svg.find("<text "); at != svg.npos; at = svg.find("<text ", at + 1)) {
+        const std::size_t begin = svg.find('>', at) + 1;
+        const std::string tag = svg.substr(at, begin - at);
+        const auto number = [&](const std::string& name) {
+            const std::size_t found = tag.find(name + "=\"");
+            return found == tag.npos ? 0 : std::stof(tag.substr(found + name.size() + 2));
+        };
+        const float size = number("font-size");
+        const float width = Has(tag, "textLength") ? number("textLength") : size / 2;
+        const float left = number(" x") - width * (Has(tag, "\"middle\"") ? 0.5F
+                                                   : Has(tag, "\"end\"")  ? 1
+                                                                          : 0);
+        boxes.emplace_back(
+            svg.substr(begin, svg.find('<', begin) - begin),
+            render::Rect{{left, number(" y") - size * 0.75F}, {left + width, number(" y")}});
+    }
+    return boxes;
+}
+
+render::Rect BoxOfText(const std::string& svg, const std::string& text) {
+    const auto boxes = TextBoxes(svg);
+    const auto found =
+        std::ranges::find_if(boxes, [&](const auto& one) { return one.first == text; });
+    REQUIRE_MESSAGE(found != boxes.end(), text);
+    return found->second;
+}
+
+exports::FigureOptions Of(const char* view, double width = 180) {
+    return {.views = {*views::FindViewById(view)}, .width = width};
+}
+
 constexpr const char* kRun = "seed 3\nrun until leader\nput x 1\nrun 100ms\ncrash S1\nrun 300ms\n";
 
 }  // namespace
@@ -145,13 +180,16 @@ TEST_CASE("figure: each moment gets one panel letter, however many views it has"
 TEST_CASE("figure: the gallery has the paper's logs, entry by entry") {
     CHECK(Read(OfGallery("figure-7.svg")) == R"(
 1 2 3 4 5 6 7 8 9 10 11 12
-S1 1 1 1 4 4 5 5 6 6 6 leads term 8
-S2 1 1 1 4 4 5 5 6 6 (a)
-S3 1 1 1 4 (b)
-S4 1 1 1 4 4 5 5 6 6 6 6 (c)
-S5 1 1 1 4 4 5 5 6 6 6 7 7 (d)
-S6 1 1 1 4 4 4 4 (e)
-S7 1 1 1 2 2 2 3 3 3 3 3 (f)
+leader 1 1 1 4 4 5 5 6 6 6 leads term 8
+(a) 1 1 1 4 4 5 5 6 6
+(b) 1 1 1 4
+missing entries
+extra
+(c) 1 1 1 4 4 5 5 6 6 6 6
+(d) 1 1 1 4 4 5 5 6 6 6 7 7
+(e) 1 1 1 4 4 4 4
+(f) 1 1 1 2 2 2 3 3 3 3 3
+conflicting entries
 number in entry: term
 )");
     CHECK(Has(Read(OfGallery("figure-8.svg")), R"(
@@ -217,11 +255,11 @@ TEST_CASE("figure: the other views omit nothing in a narrow figure") {
 
 TEST_CASE("figure: each arrow of a time diagram has its own label, also in a column") {
     for (const double width : {88.9, 180.0}) {
-        const std::string svg =
-            DrawnAs("run 20ms\ntimeout S2\nrun 1s\n", {.views = {views::ViewById("diagram")},
-                                                       .from = At("election:1"),
-                                                       .to = At("election:1+10ms"),
-                                                       .width = width});
+        const std::string svg = DrawnAs("fields none\nrun 20ms\ntimeout S2\nrun 1s\n",
+                                        {.views = {views::ViewById("diagram")},
+                                         .from = At("election:1"),
+                                         .to = At("election:1+10ms"),
+                                         .width = width});
         CHECK(Times(svg, ">timeout<") == 1);
         CHECK(Times(svg, ">RequestVote<") == 4);
         CHECK(Times(svg, ">granted<") == 4);
@@ -284,6 +322,89 @@ TEST_CASE("figure: an annotation appears at its own moment, in the chosen langua
         exports::DrawFigure(session, ui, exports::FigureOptions()).value().warnings;
     REQUIRE(warnings.size() == 1);
     CHECK(warnings[0].english().starts_with("line 2 annotates something"));
+}
+
+TEST_CASE("figure: messages show their fields, on the arrows or in a key") {
+    exports::FigureOptions options = Of("diagram");
+    options.from = At("20ms");
+    const std::string repair = DrawnAs(OfGallery("log-repair.raft"), options);
+    CHECK(Has(Read(repair), "\nprevLogIndex=4 prevLogIndex=3 prevLogIndex=2\n"));
+    CHECK(Has(Read(repair), "\nprevLogTerm=3 prevLogTerm=2 prevLogTerm=1\n"));
+    CHECK(Has(repair, ">entries=[2, 3]<"));
+    CHECK(Times(repair, ">success=false<") == 2);
+    CHECK_FALSE(Has(repair, "leaderCommit"));
+
+    options = Of("diagram", 88.9);
+    const std::string election = DrawnAs("timeout S2\nrun 30ms\n", options);
+    CHECK(Times(election, ">RequestVote: term=1, lastLogIndex=0, lastLogTerm=0<") == 1);
+    CHECK(Times(election, ">1<") == 4 + 1);
+
+    const std::string logs = DrawnAs(
+        "given S1 term 2 log [1:x=1 2:x=2]\ntimeout S1\nrun 3ms\narrow RequestVote S1 -> S3\n",
+        Of("logs"));
+    CHECK(Has(logs, ">lastLogTerm=2<"));
+    CHECK(Has(logs, ">term=3<"));
+}
+
+TEST_CASE("figure: servers can be renamed and hidden") {
+    const std::string script = "name S1 \"alpha\" zh \"甲\"\nhide S2 S4\ntimeout S1\nrun 100ms\n";
+    for (const char* view : {"ring", "logs", "diagram", "terms"}) {
+        CAPTURE(view);
+        const std::string svg = DrawnAs(script, Of(view));
+        CHECK(Has(svg, ">alpha<"));
+        CHECK(Has(svg, ">S3<"));
+        for (const char* gone : {"S1", ">S2<", ">S4<"}) CHECK_FALSE(Has(svg, gone));
+        CHECK(Has(DrawnAs(script + "hide none\n", Of(view), kChinese), ">S2<"));
+    }
+    CHECK(Has(DrawnAs(script, Of("story"), kChinese), "甲"));
+    CHECK(Has(TriedAs("cluster 2\nhide S1 S2\n", Of("logs")), "hides all servers"));
+}
+
+TEST_CASE("figure: a brace spans its range, also over empty slots, and moves the next row down") {
+    const std::string script = "cluster 2\ngiven S1 term 9 log [7 8]\ngiven S2 term 9 log [9]\n";
+    const std::string svg = DrawnAs(script + "brace log S1 3..5 \"gap\"\n", Of("logs"));
+    const render::Rect text = BoxOfText(svg, "gap");
+    CHECK(text.center().x == doctest::Approx(BoxOfText(svg, "4").center().x).epsilon(0.01));
+    CHECK(text.min.y > BoxOfText(svg, "term 8").max.y);
+    CHECK(text.max.y < BoxOfText(svg, "term 9").min.y);
+    CHECK(Has(TriedAs(script + "box log S1 99999999999\n", Of("logs")), "columns"));
+}
+
+TEST_CASE("figure: a trace has real names, wall-clock times and footnotes") {
+    const std::string trace =
+        "cluster 2\nrecorded start \"2026-12-31T23:59:55.5\" \"db1\" \"db2\"\nrun 2s\n"
+        "seen S2 leader term 4 \"won\"\nfootnote S2 at 2s \"S1 had exited.\"\nrun 8s\n";
+    const std::string svg = DrawnAs(trace, Of("diagram"));
+    for (const char* text : {">db2<", ">23:59:58<", ">2026-12-31<", ">00:00:00<", ">2027-01-01<",
+                             ">23:59:57.5: db1 had exited.<"})
+        CHECK_MESSAGE(Has(svg, text), text);
+    CHECK_FALSE(Has(DrawnAs(trace + "hide footnotes\n", Of("diagram")), "exited"));
+}
+
+TEST_CASE("figure: no two texts of an annotated figure overlap") {
+    const std::pair<const char*, const char*> figures[] = {
+        {"figure-6", "logs"},      {"figure-7", "logs"},
+        {"figure-8", "logs"},      {"consistency-check", "logs"},
+        {"log-repair", "diagram"}, {"election-restriction", "diagram"}};
+    for (const auto& [name, view] : figures) {
+        const std::string script = OfGallery(name + std::string(".raft"));
+        for (const auto& [width, language] : {std::pair(88.9, raft::Language::kEnglish),
+                                              {88.9, kChinese},
+                                              {180, raft::Language::kEnglish}}) {
+            exports::FigureOptions options = Of(view, width);
+            if (Has(script, "\nbookmark")) options.moments = {At("bookmarks")};
+            const auto boxes = TextBoxes(DrawnAs(script, options, language));
+            std::string overlaps;
+            for (std::size_t a = 0; a < boxes.size(); ++a) {
+                for (std::size_t b = 0; b < a; ++b) {
+                    if (boxes[a].second.Overlaps(boxes[b].second))
+                        overlaps +=
+                            script.substr(0, 20) + boxes[a].first + "/" + boxes[b].first + " ";
+                }
+            }
+            CHECK(overlaps == "");
+        }
+    }
 }
 
 TEST_CASE("figure: an SVG has no ids or styles that could clash, and names common fonts") {

@@ -40,6 +40,18 @@ constexpr Row kWords[] = {
      "expected a stage (take, step, persist, send, apply or advance), found \"sned\"; did you mean "
      "\"send\"?"},
     {"at 1000001s crash S1", 4, "1000001s is too long; the maximum is 1000000s"},
+    {"box log S1 5..2", 12, "the range 5..2 is reversed; put the lower index first"},
+    {"box log S1 1..201", 12, "the range 1..201 is too long; the limit is 200 entries"},
+    {"box log S1 2..", 12, "expected an index, or a range like 2..5, found \"2..\""},
+    {"brace RequestVote", 7, "a brace spans servers or entries; use note or box for a message"},
+    {"arrow S1 \"x\"", 10, "expected to, found a string in quotes"},
+    {"name S1 \"\"", 9, "a server's name must be one line of text, and not empty"},
+    {"fields term term", 13, "\"term\" is given twice"},
+    {"hide log S1 2", 6,
+     "expected servers like S4 S5, messages like AppendEntriesReply, commands, footnotes or none, "
+     "found \"log\""},
+    {"recorded start \"2026-02-30T00:00:00\"", 16,
+     "expected a date and time like \"2026-12-23T05:49:51.210\""},
     {"say hello", 5, "expected a string in double quotes, found \"hello\""},
     {"say \"hello\" zh 你好", 16, "expected a string in double quotes, found \"你好\""},
     {"say \"hello\" \"你好\"", 13, "expected the end of the line, found a string in quotes"},

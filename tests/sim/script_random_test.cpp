@@ -9,6 +9,7 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/manual_commands.h"
@@ -17,6 +18,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
+#include "raft/sim/script/trace_commands.h"
 #include "tests/sim/random_values.h"
 #include "tests/translation_checks.h"
 
@@ -139,6 +141,43 @@ LocalizedText AnyPhrase(ValueGenerator& draw) {
     return Bilingual(draw.Text() + "x", draw.Text() + "x");
 }
 
+Command AnyOfFigures(ValueGenerator& draw) {
+    Annotation annotation{.kind = draw.OneOf(Annotation::Kind::kBrace),
+                          .at = draw.AnyScreenTargets()};
+    switch (draw.In(0, 8)) {
+        case 0:
+            return Footnote{draw.Server(), draw.AnyDuration(), AnyPhrase(draw)};
+        case 1:
+            return NameServer{draw.Server(), LocalizedText("db \"1\"")};
+        case 2:
+            if (annotation.at.entries.empty()) return Hide{.things = annotation.at};
+            return Hide{draw.OneOf(Hide::What::kNone)};
+        case 3:
+            if (draw.Maybe()) return SelectFields{};
+            return SelectFields{{RpcField::kConflictIndex, draw.OneOf(RpcField::kConflictTerm)}};
+        case 4:
+            return BeginTrace{draw.Maybe(), {draw.Title()}, draw.In(0, 4'000'000'000'000'000)};
+        default:
+            break;
+    }
+    if (annotation.at.messages && annotation.kind == Annotation::Kind::kBrace)
+        annotation.kind = Annotation::Kind::kBox;
+    if (annotation.kind == Annotation::Kind::kArrow) {
+        if (!annotation.at.messages || draw.Maybe()) annotation.to = draw.AnyScreenTargets();
+    } else if (!annotation.at.servers.empty() && draw.Maybe()) {
+        annotation.during = Range{kMillisecond, draw.In(1, 500) * kMillisecond};
+    }
+    // A range of entries, sometimes longer than one `log` may be.
+    if (!annotation.at.entries.empty() && draw.Maybe()) {
+        const auto last = static_cast<Index>(draw.In(2, 450));
+        for (Index index = 1; index <= last; ++index)
+            annotation.at.entries.push_back({NodeId{1}, index});
+    }
+    if (annotation.kind == Annotation::Kind::kNote || draw.Maybe())
+        annotation.text = AnyPhrase(draw);
+    return annotation;
+}
+
 Command AnyOfLesson(ValueGenerator& draw) {
     switch (draw.In(0, 13)) {
         case 0: {
@@ -176,10 +215,8 @@ Command AnyOfLesson(ValueGenerator& draw) {
         case 9:
             return RenderCommand{draw.Title()};
         case 10:
-            return Annotation{.at = draw.AnyScreenTargets(), .text = AnyPhrase(draw)};
         case 11:
-            return Annotation{draw.AnyScreenTargets(), draw.AnyScreenTargets(),
-                              draw.Maybe() ? AnyPhrase(draw) : LocalizedText()};
+            return AnyOfFigures(draw);
         case 12:
             return LessonLink{AnyPhrase(draw), draw.Title()};
         default:
@@ -293,7 +330,7 @@ TEST_CASE("script: whatever is printed parses to the same, and prints the same a
         CHECK(Print(again) == printed);
     }
     // Commands without a generator above are tested only with their example.
-    CHECK(kinds.size() >= 73);
+    CHECK(kinds.size() >= 78);
     for (const CommandSpec& row : CommandSpecs()) {
         if (row.parse == nullptr) continue;
         const Command example = std::get<Command>(*ParseLine(row.example));

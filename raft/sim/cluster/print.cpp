@@ -152,8 +152,15 @@ std::string PrintScreenTargets(const ScreenTargets& things) {
     std::string text;
     const auto add = [&](const std::string& one) { text += (text.empty() ? "" : " ") + one; };
     for (const NodeId server : things.servers) add(PrintServer(server));
-    for (const auto& entry : things.entries) {
-        add("log " + PrintServer(entry.server) + " " + std::to_string(entry.index));
+    const auto& entries = things.entries;
+    for (std::size_t i = 0; i < entries.size();) {
+        const auto [server, first] = entries[i];
+        Index count = 1;
+        while (++i < entries.size() && count < kIndexRangeMax &&
+               entries[i] == ScreenTargets::EntryOf{server, first + count})
+            count += 1;
+        add("log " + PrintServer(server) + " " + std::to_string(first) +
+            (count > 1 ? ".." + std::to_string(first + count - 1) : ""));
     }
     if (things.messages) add(PrintFilter(*things.messages));
     return text;

@@ -42,6 +42,9 @@ namespace raft::sim {
 // Whether `text` can be used as a name or value without quotes.
 [[nodiscard]] bool IsBareWord(std::string_view text);
 
+// The maximum number of entries in a range such as `log S1 2..5`.
+inline constexpr Index kIndexRangeMax = 200;
+
 // ---- Keywords ----
 
 // The keywords that `goto` accepts besides times and bookmarks.

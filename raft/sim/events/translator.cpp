@@ -167,6 +167,26 @@ std::string Front(std::string_view text, Language language, const std::vector<Pa
     return std::string(text.substr(0, length));
 }
 
+// Returns the element of `names` for a word such as "S3", or null if there is none.
+const std::string* CustomName(std::string_view word, const std::vector<std::string>* names) {
+    if (names == nullptr || !word.starts_with('S') || word.starts_with("S0")) return nullptr;
+    const auto number = ParseExactNumber<std::size_t>(word.substr(1));
+    if (!number || *number > names->size() || (*names)[*number - 1].empty()) return nullptr;
+    return &(*names)[*number - 1];
+}
+
+std::string WithCustomNames(std::string_view text, const std::vector<std::string>& names) {
+    std::string renamed;
+    while (!text.empty()) {
+        std::size_t length = 1;
+        while (IsWordPart(text[0]) && length < text.size() && IsWordPart(text[length])) length += 1;
+        const std::string* const name = CustomName(text.substr(0, length), &names);
+        renamed += name != nullptr ? std::string_view(*name) : text.substr(0, length);
+        text.remove_prefix(length);
+    }
+    return renamed;
+}
+
 }  // namespace
 
 std::string RelabelForClass(std::string_view text, Language language) {
@@ -219,7 +239,7 @@ std::string Translator::Say(const MsgId& words, const Placeholders& gaps) const 
 
 EventDescription Translator::Tell(const Event& event) const {
     EventDescription sentence = Describe(event, language_);
-    if (!class_names_) return sentence;
+    if (!class_names_ && names_ == nullptr) return sentence;
     sentence.rule = Relabel(std::move(sentence.rule));
     // Leave the quoted command unchanged, since it must be typed that way.
     const auto* command = std::get_if<CommandEvent>(&event.body);
@@ -234,12 +254,14 @@ EventDescription Translator::Tell(const Event& event) const {
 }
 
 std::string Translator::Relabel(std::string text) const {
+    if (names_ != nullptr) text = WithCustomNames(text, *names_);
     if (class_names_) text = RelabelForClass(text, language_);
     return text;
 }
 
 std::string Translator::Server(NodeId id) const {
     const std::string name = PrintServer(id);
+    if (const std::string* const custom = CustomName(name, names_)) return *custom;
     return class_names_ ? PupilOf(name, language_) : name;
 }
 

@@ -51,8 +51,11 @@ using Placeholders = std::vector<std::pair<std::string_view, std::string>>;
 class Translator {
   public:
     Translator() = default;
-    explicit Translator(Language language, bool class_names = false)
-        : language_(language), class_names_(class_names) {}
+    // `names` replaces S1, S2 and so on, except where it is empty or too short. It may be null,
+    // and must otherwise outlive the translator.
+    explicit Translator(Language language, bool class_names = false,
+                        const std::vector<std::string>* names = nullptr)
+        : language_(language), class_names_(class_names), names_(names) {}
 
     [[nodiscard]] Language language() const { return language_; }
     [[nodiscard]] bool class_names() const { return class_names_; }
@@ -64,7 +67,7 @@ class Translator {
     [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps) const;
     // Describes `event`: its sentence, the rule that it follows and the citations.
     [[nodiscard]] EventDescription Tell(const Event& event) const;
-    // Applies `RelabelForClass` to already translated text if classroom names are enabled.
+    // Applies the custom server names and, if enabled, `RelabelForClass` to translated text.
     [[nodiscard]] std::string Relabel(std::string text) const;
     // Returns the display name, "S3" or "Charlie". Commands use `PrintServer` instead.
     [[nodiscard]] std::string Server(NodeId id) const;
@@ -78,6 +81,7 @@ class Translator {
   private:
     Language language_ = Language::kEnglish;
     bool class_names_ = false;
+    const std::vector<std::string>* names_ = nullptr;
 };
 
 }  // namespace raft::sim

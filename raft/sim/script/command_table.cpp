@@ -71,7 +71,8 @@ std::span<const CommandSpec> CommandSpecs() {
         for (const auto category :
              {SetupCommandSpecs, TraceCommandSpecs, TimeCommandSpecs, HistoryCommandSpecs,
               FaultCommandSpecs, ManualCommandSpecs, MessageCommandSpecs, ClientCommandSpecs,
-              ProtocolCommandSpecs, ExpectCommandSpecs, LessonCommandSpecs, QuerySpecs}) {
+              ProtocolCommandSpecs, ExpectCommandSpecs, LessonCommandSpecs, FigureCommandSpecs,
+              QuerySpecs}) {
             for (const CommandSpec& row : category()) rows.push_back(row);
         }
         return rows;

@@ -56,6 +56,10 @@ struct CommandSpec {
 [[nodiscard]] std::vector<CommandSpec> ProtocolCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> ExpectCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> LessonCommandSpecs();
+[[nodiscard]] std::vector<CommandSpec> FigureCommandSpecs();
+
+// Like `ReadObjectRefs`, but fails if there are none.
+ScreenTargets ReadRequiredObjectRefs(TokenReader& reader);
 
 // Returns the whole table, including queries.
 [[nodiscard]] std::span<const CommandSpec> CommandSpecs();

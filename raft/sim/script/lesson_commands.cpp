@@ -12,12 +12,6 @@
 
 namespace raft::sim {
 
-namespace {
-
-constexpr MsgId kThingParts =
-    _("THING: servers, like S1 S3; entries, like log S1 2; messages, like AppendEntries S1 -> S3.");
-
-// Like `ReadObjectRefs`, but fails if there are none.
 ScreenTargets ReadRequiredObjectRefs(TokenReader& reader) {
     ScreenTargets things = ReadObjectRefs(reader);
     if (things.empty()) {
@@ -27,8 +21,6 @@ ScreenTargets ReadRequiredObjectRefs(TokenReader& reader) {
     }
     return things;
 }
-
-}  // namespace
 
 // ---- say ----
 
@@ -124,7 +116,8 @@ constexpr CommandSpec kFocusCommand{
     .usage = "focus THING ...",
     .sentence = _("Highlights servers, entries or messages until the next step."),
     .example = "focus S3",
-    .parts = kThingParts,
+    .parts = _("THING: servers, like S1 S3; entries, like log S1 2; messages, like AppendEntries "
+               "S1 -> S3."),
     .parse = &ParseFocus,
 };
 
@@ -459,46 +452,6 @@ std::string RenderCommand::Text() const {
     return "render " + PrintText(call);
 }
 
-// ---- note, arrow ----
-
-static Command ParseNote(TokenReader& reader) {
-    return Annotation{.at = ReadRequiredObjectRefs(reader), .text = ReadLocalizedText(reader)};
-}
-
-static Command ParseArrow(TokenReader& reader) {
-    Annotation arrow{.at = ReadRequiredObjectRefs(reader)};
-    if (!reader.TakeWord("to")) reader.FailExpected(LocalizedText("to"));
-    arrow.to = ReadRequiredObjectRefs(reader);
-    if (!reader.AtEnd()) arrow.text = ReadLocalizedText(reader);
-    return arrow;
-}
-
-constexpr CommandSpec kNoteCommand{
-    .word = "note",
-    .category = CommandCategory::kTeaching,
-    .usage = "note THING ... TEXT [zh TEXT]",
-    .sentence = _("Adds an annotation to the figure of the next bookmark or render."),
-    .example = "note log S3 2 \"on a majority\"",
-    .parts = kThingParts,
-    .parse = &ParseNote,
-};
-
-constexpr CommandSpec kArrowCommand{
-    .word = "arrow",
-    .category = CommandCategory::kTeaching,
-    .usage = "arrow THING to THING ... [TEXT [zh TEXT]]",
-    .sentence = _("Adds arrows to the figure of the next bookmark or render."),
-    .example = "arrow log S1 2 to log S3 2",
-    .parts = kThingParts,
-    .parse = &ParseArrow,
-};
-
-std::string Annotation::Text() const {
-    if (to.empty()) return "note " + PrintScreenTargets(at) + " " + PrintPhrase(text);
-    return "arrow " + PrintScreenTargets(at) + " to " + PrintScreenTargets(to) +
-           (text.empty() ? "" : " " + PrintPhrase(text));
-}
-
 // ---- scene ----
 
 static Command ParseScene(TokenReader& reader) {
@@ -524,10 +477,10 @@ std::string Scene::Text() const {
 // ---- Command table entries ----
 
 std::vector<CommandSpec> LessonCommandSpecs() {
-    return {kSayCommand,  kPauseHereCommand, kShowCommand,  kFocusCommand, kLessonLinkCommand,
-            kAskCommand,  kChoiceCommand,    kBuildCommand, kPieceCommand, kTaskCommand,
-            kHintCommand, kOfferCommand,     kBeCommand,    kDoneCommand,  kRenderCommand,
-            kNoteCommand, kArrowCommand,     kSceneCommand};
+    return {kSayCommand,        kPauseHereCommand, kShowCommand,   kFocusCommand,
+            kLessonLinkCommand, kAskCommand,       kChoiceCommand, kBuildCommand,
+            kPieceCommand,      kTaskCommand,      kHintCommand,   kOfferCommand,
+            kBeCommand,         kDoneCommand,      kRenderCommand, kSceneCommand};
 }
 
 }  // namespace raft::sim

@@ -182,18 +182,6 @@ struct RenderCommand {
     bool operator==(const RenderCommand&) const = default;
 };
 
-// `note` or `arrow`: annotates the figure of the next bookmark or the next `render`, whichever
-// comes first.
-struct Annotation {
-    ScreenTargets at{};
-    ScreenTargets to{};    // Targets of arrows from `at`; empty for a note.
-    LocalizedText text{};  // May be empty for an arrow.
-
-    static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
-    bool operator==(const Annotation&) const = default;
-};
-
 // `scene "NAME"`: starts a section that runs only when a choice leads to it. The section extends to
 // the next `scene` or the end of the script.
 struct Scene {

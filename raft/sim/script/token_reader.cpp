@@ -1003,13 +1003,39 @@ MessageSelector ReadSelector(TokenReader& reader) {
     return selector;
 }
 
+// Reads "4" or "2..5", and returns the first and the last index.
+static std::pair<Index, Index> ReadIndexRange(TokenReader& reader) {
+    const std::size_t at = reader.Offset();
+    const std::string_view word = reader.PeekWord();
+    const std::size_t dots = word.find("..");
+    if (dots == std::string_view::npos) {
+        const Index index = ReadNumber(reader, kAnIndex);
+        return {index, index};
+    }
+    TokenReader first(word.substr(0, dots), reader.names());
+    TokenReader last(word.substr(dots + 2), reader.names());
+    const std::pair range{ReadNumber(first, kAnIndex), ReadNumber(last, kAnIndex)};
+    if (first.failed() || last.failed()) {
+        reader.FailExpected(_("an index, or a range like 2..5"));
+    } else if (range.first > range.second) {
+        reader.Fail(at, FormatText(_("the range {word} is reversed; put the lower index first"),
+                                   {{"word", word}}));
+    } else if (range.second - range.first >= kIndexRangeMax) {
+        reader.Fail(at, FormatText(_("the range {word} is too long; the limit is {most} entries"),
+                                   {{"word", word}, {"most", kIndexRangeMax}}));
+    }
+    reader.TakeAnyWord();
+    return reader.failed() ? std::pair<Index, Index>() : range;
+}
+
 ScreenTargets ReadObjectRefs(TokenReader& reader) {
     ScreenTargets things;
     while (NextIsServer(reader)) things.servers.push_back(ReadServer(reader));
     if (!things.servers.empty()) return things;
     while (reader.TakeWord("log")) {
         const NodeId server = ReadServer(reader);
-        things.entries.push_back({server, ReadNumber(reader, kAnIndex)});
+        const auto [first, last] = ReadIndexRange(reader);
+        for (Index i = 0; i <= last - first; ++i) things.entries.push_back({server, first + i});
     }
     if (!things.entries.empty()) return things;
     if (const auto type = TakeMessageType(reader)) {

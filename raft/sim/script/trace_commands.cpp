@@ -2,6 +2,9 @@
 #include "raft/sim/script/trace_commands.h"
 
 #include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstdio>
 #include <utility>
 
 #include "raft/sim/cluster/message_delivery.h"
@@ -13,8 +16,48 @@ namespace raft::sim {
 
 // ---- recorded ----
 
+// Formats microseconds since 1970 as "2026-12-23T05:49:51.210000".
+static std::string PrintWallClock(Micros at) {
+    namespace chrono = std::chrono;
+    const chrono::sys_time<chrono::microseconds> time{chrono::microseconds(at)};
+    const auto midnight = chrono::floor<chrono::days>(time);
+    const chrono::year_month_day date(midnight);
+    const chrono::hh_mm_ss clock(time - midnight);
+    std::array<char, 96> text{};
+    std::snprintf(text.data(), text.size(), "%04d-%02u-%02uT%02d:%02d:%02d.%06d",
+                  static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
+                  static_cast<unsigned>(date.day()), static_cast<int>(clock.hours().count()),
+                  static_cast<int>(clock.minutes().count()),
+                  static_cast<int>(clock.seconds().count()),
+                  static_cast<int>(clock.subseconds().count()));
+    return text.data();
+}
+
+// The inverse of `PrintWallClock`. The fraction of a second may be shorter or missing.
+static Micros ReadWallClock(TokenReader& reader) {
+    namespace chrono = std::chrono;
+    constexpr MsgId kWanted = _("a date and time like \"2026-12-23T05:49:51.210\"");
+    constexpr std::string_view kPattern = "0000-00-00T00:00:00.000000";
+    const std::size_t at = reader.Offset();
+    std::string text = reader.TakeText(kWanted);
+    if (text.size() < kPattern.size()) text += kPattern.substr(text.size());
+    const auto number = [&](std::size_t first, std::size_t digits) {
+        return ParseExactNumber<unsigned>(std::string_view(text).substr(first, digits)).value_or(0);
+    };
+    const chrono::sys_days day = chrono::year(static_cast<int>(number(0, 4))) /
+                                 chrono::month(number(5, 2)) / chrono::day(number(8, 2));
+    const Micros seconds = Micros{day.time_since_epoch().count()} * 86'400 + number(11, 2) * 3600 +
+                           number(14, 2) * 60 + number(17, 2);
+    const Micros time = seconds * kSecond + number(20, 6);
+    // A malformed or impossible date prints differently.
+    if (PrintWallClock(time) != text)
+        reader.Fail(at, FormatText(_("expected {what}"), {{"what", kWanted}}));
+    return time;
+}
+
 static Command ParseRecorded(TokenReader& reader) {
     BeginTrace begin{.logs = reader.TakeWord("logs")};
+    if (reader.TakeWord("start")) begin.start = ReadWallClock(reader);
     while (!reader.AtEnd()) begin.names.push_back(reader.TakeText(_("a server's name in quotes")));
     return begin;
 }
@@ -22,17 +65,19 @@ static Command ParseRecorded(TokenReader& reader) {
 constexpr CommandSpec kRecordedCommand{
     .word = "recorded",
     .category = CommandCategory::kSetUp,
-    .usage = "recorded [logs] [\"NAME\"...]",
+    .usage = "recorded [logs] [start \"DATE-AND-TIME\"] [\"NAME\"...]",
     .sentence = _("Marks this script as an imported trace of a real cluster, as written by "
                   "raftarium explain."),
     .example = "recorded \"db1\" \"db2\" \"db3\"",
     .parts = _("Nothing is simulated; only \"seen\" lines take effect. With \"logs\", entries and "
-               "commits are known too."),
+               "commits are known too.\n\"start\" gives the wall-clock time of time 0, like "
+               "\"2026-12-23T05:49:51.210\", for the axes of figures."),
     .parse = &ParseRecorded,
 };
 
 std::string BeginTrace::Text() const {
     std::string line = logs ? "recorded logs" : "recorded";
+    if (start) line += " start " + PrintText(PrintWallClock(*start));
     for (const std::string& name : names) line += " " + PrintText(name);
     return line;
 }

@@ -15,11 +15,14 @@
 
 namespace raft::sim {
 
-// `recorded [logs] "db1" "db2"`: puts the cluster in trace mode. Must directly follow `cluster`.
+// `recorded [logs] [start "2026-12-23T05:49:51.210"] "db1" "db2"`: puts the cluster in trace mode.
+// Must directly follow `cluster`.
 struct BeginTrace {
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     bool logs = false;                 // The trace includes log entries and commit indexes.
     std::vector<std::string> names{};  // The real servers' names, S1 first.
+    // The wall-clock time of time 0 in the logs' time zone, in microseconds since 1970.
+    std::optional<Micros> start{};
 
     [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/shapes.h"
@@ -25,6 +26,7 @@ constexpr float kIndicesHeight = 22;  // The header row.
 constexpr float kLogsKeyHeight = 26;  // The key and the scroll buttons.
 constexpr float kLogsFirstRow = 3;    // Top margin for a selected entry's brackets.
 constexpr float kProgressHeight = 15;
+constexpr float kBandMargin = 4;  // Left of the names in a figure.
 constexpr float kRowMost = 64;
 constexpr float kRowMostInLesson = 84;
 constexpr float kRowLeast = 17;  // Minimum readable height; beyond that, rows scroll.
@@ -51,6 +53,7 @@ void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at) {
 float LogsNameWidth(const View& view, Canvas& canvas, float size) {
     float width = 0;
     for (const Server& server : view.cluster.servers()) {
+        if (IsHidden(view, server.id())) continue;
         const std::string name = view.translator.Server(server.id());
         width = std::max(width, canvas.MeasureText(name, {{}, size, FontKind::kSemiBold}).x);
     }
@@ -67,8 +70,15 @@ void DrawLogsName(const View& view, Canvas& canvas, const Server& server, Vec2 a
                  theme.Term(HueOf(server.node().current_term())).rim);
 }
 
+// Returns the cell at `index` in a row of a figure.
+Rect SlotRect(const LogRowLayout& row, Index index) {
+    const float gap = row.terms_only ? 1.2F : 2.5F;
+    return {{ColumnLeftX(row, index) + gap, row.corner.y},
+            {ColumnLeftX(row, index + 1) - gap, row.corner.y + row.height}};
+}
+
 // Draws the leader's matchIndex and nextIndex for server `id`, in a strip of `height` that is
-// attached to the bottom of its log.
+// attached to the bottom of its log. A figure also outlines the slot at nextIndex.
 void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogRowLayout& row,
                   float height) {
     const Theme& theme = view.theme;
@@ -92,6 +102,13 @@ void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogRo
             return canvas.Text({x + icon, y}, text, style);
         }
     };
+    const Index next = progress->next_index;
+    if (view.panel != nullptr && next >= row.first && next < row.first + row.columns) {
+        const Rect slot = SlotRect(row, next);
+        const bool vacant = next > view.cluster.server(id).node().log().last_index();
+        canvas.StrokeRect(slot.Inset(vacant ? 0.5F : -1), theme.radius_small,
+                          {theme.accent, vacant ? theme.thin : theme.line});
+    }
     mark(progress->match_index, "matchIndex", "match", theme.good, DrawMatch);
     mark(progress->next_index, "nextIndex", "next", theme.accent, DrawNext);
 }
@@ -130,7 +147,8 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right,
 
 // Extends the figure's shared columns to cover this cluster's logs.
 void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
-    constexpr Index kMeasuredMax = 1000;  // No figure has space for more.
+    constexpr float kMessageArrowWidth = 135;  // With its fields.
+    constexpr Index kMeasuredMax = 1000;       // No figure has space for more.
     const TextStyle label{{}, view.theme.type.small, FontKind::kSemiBold};
     const bool commits = view.Shows(Part::kCommit);
     for (const Server& server : view.cluster.servers()) {
@@ -138,10 +156,12 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
         const raft::Log& log = node.log();
         // Compacted entries share one column. One more after the leader's log is for nextIndex.
         const bool leads = view.Shows(Part::kProgress) && view.cluster.leader() == server.id();
+        if (leads) all.last = std::max(all.last, log.last_index() + 1);
+        all.progress |= leads;
+        if (IsHidden(view, server.id())) continue;
         if (log.last_index() > 0)
             all.first = std::min(all.first, std::max<Index>(log.base().index, 1));
-        all.last = std::max(all.last, log.last_index() + (leads ? 1 : 0));
-        all.progress |= leads;
+        all.last = std::max(all.last, log.last_index());
         all.commit |= commits && node.commit_index() > 0;
         const Index last = std::min(log.last_index(), log.first_index() + kMeasuredMax);
         for (Index index = log.first_index(); index <= last; ++index) {
@@ -150,6 +170,23 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
             all.dashed |= (commits || view.InLesson()) && !cell.committed;
         }
     }
+    // Annotations may refer to empty slots beyond all logs.
+    for (const raft::sim::Annotation* annotation : view.panel->annotations) {
+        if (annotation->kind == raft::sim::Annotation::Kind::kArrow && annotation->to.empty())
+            all.room_right = std::max(all.room_right, kMessageArrowWidth);
+        for (const auto* things : {&annotation->at, &annotation->to}) {
+            for (const auto& entry : things->entries) {
+                all.last = std::max(all.last, entry.index);
+                if (entry.index > 0) all.first = std::min(all.first, entry.index);
+            }
+        }
+    }
+    all.room_right = std::max(all.room_right, WidthOfSideBraces(view, canvas));
+}
+
+// Wide cells have room for the names of the marks.
+float ProgressStripHeight(const View& view, const LogRowLayout& row) {
+    return row.terms_only ? 9 : view.theme.type.tiny + 1;
 }
 
 // Lays out the first server's row in width `room`. Returns nullopt if not even the terms fit.
@@ -163,13 +200,16 @@ std::optional<LogRowLayout> FigureRowLayout(const View& view, Canvas& canvas, fl
     WidenColumns(view, canvas, all);
     LogRowLayout row{.first = std::min(all.first, all.last)};
     row.columns = all.last - row.first + 1;
+    // Texts on the right get their space unless that would crowd the entries.
+    const float spare = room - kTermRoomy * static_cast<float>(row.columns);
+    room -= Clamp(spare, 0.0F, all.room_right);
     const float each = room / static_cast<float>(row.columns);
     const float whole = Clamp(all.label_width + 10, kCommandLeast, kCommandMost);
-    all.terms_only = row.terms_only = each < whole;
+    all.terms_only = row.terms_only = each < whole || panel.settings->hides_commands;
     row.pitch = row.terms_only ? std::min(each, kTermMost) : whole;
     row.height = row.terms_only ? 18 : 30;
-    row.row = row.height + (all.progress ? 14 : 4);
-    panel.crowded = each < kTermRoomy;
+    row.row = row.height + (all.progress ? ProgressStripHeight(view, row) + 7 : 4);
+    panel.crowded = spare < all.room_right;
     const TextStyle style{{}, view.theme.type.small, FontKind::kSemiBold};
     const float least =
         canvas.MeasureText(std::to_string(view.cluster.highest_term()), style).x + 4;
@@ -181,10 +221,41 @@ std::optional<LogRowLayout> FigureRowLayout(const View& view, Canvas& canvas, fl
     return std::nullopt;
 }
 
+// Draws one server's name and log, starting at x = `left`, and anchors the server and its slots.
+void DrawFigureRow(const View& view, Canvas& canvas, const Server& server, const LogRowLayout& row,
+                   float left) {
+    const Theme& theme = view.theme;
+    FigurePanel& panel = *view.panel;
+    const raft::Log& log = server.node().log();
+    const Index end = row.first + row.columns;
+    const float strip = ProgressStripHeight(view, row);
+    Rect line{
+        {left, row.corner.y},
+        {ColumnLeftX(row, std::max(log.last_index() + 1, row.first)), row.corner.y + row.height}};
+    const Vec2 name{left, line.center().y};
+    if (panel.logs.progress) {
+        // One band behind the log and its marks shows which server they belong to.
+        line = {line.min - Vec2{kBandMargin, 2.5F},
+                {ColumnLeftX(row, end) + 2, line.max.y + strip}};
+        canvas.FillRect(line, theme.radius_small, theme.track);
+        panel.backgrounds.push_back(line);
+    }
+    DrawLogsName(view, canvas, server, name, theme.type.body);
+    DrawLog(view, canvas, server.node(), row);
+    if (view.Shows(Part::kProgress)) DrawProgress(view, canvas, server.id(), row, strip);
+    view.AnchorAt(line, server.id());
+    for (Index index = row.first; index < end; ++index) {
+        if (index >= log.first_index() && index <= log.last_index()) continue;
+        panel.anchors.push_back(
+            {{.entries = {{server.id(), index}}}, SlotRect(row, index), index > log.last_index()});
+    }
+}
+
 void DrawLogsInFigure(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    const float names = LogsNameWidth(view, canvas, theme.type.body);
+    const float margin = view.Shows(Part::kProgress) ? kBandMargin : 0;
+    const float names = margin + LogsNameWidth(view, canvas, theme.type.body);
     auto row = FigureRowLayout(view, canvas, area.width() - names - theme.space.hair);
     if (!row) return;
     const TextStyle style{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kCenter};
@@ -196,15 +267,19 @@ void DrawLogsInFigure(const View& view, const Rect& area) {
         canvas.Text({ColumnLeftX(*row, index) + row->pitch / 2, area.min.y + style.size / 2},
                     std::to_string(index), style);
     }
+    // The same panel may have been used to measure the logs at another time.
+    view.panel->anchors.clear();
+    view.panel->backgrounds.clear();
+    std::vector<float>& below = view.panel->logs.room_below;
+    below.resize(std::max(below.size(), view.cluster.servers().size()));
     for (const Server& server : view.cluster.servers()) {
-        const Index behind = std::max(server.node().log().last_index() + 1, row->first);
-        const Rect line{{area.min.x, row->corner.y},
-                        {ColumnLeftX(*row, behind), row->corner.y + row->height}};
-        DrawLogsName(view, canvas, server, {line.min.x, line.center().y}, theme.type.body);
-        DrawLog(view, canvas, server.node(), *row);
-        if (view.Shows(Part::kProgress)) DrawProgress(view, canvas, server.id(), *row, 9);
-        view.AnchorAt(line, server.id());
+        if (IsHidden(view, server.id())) continue;
+        DrawFigureRow(view, canvas, server, *row, area.min.x + margin);
         row->corner.y += row->row;
+        float& extra = below[SlotOf(view.cluster, server.id())];
+        for (const Rect& brace : AreasOfBracesBelow(view, canvas, area.width()))
+            extra = std::max(extra, brace.max.y + theme.space.tight - row->corner.y);
+        row->corner.y += extra;
     }
 }
 

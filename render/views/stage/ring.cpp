@@ -16,6 +16,7 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/script.h"
+#include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
 #include "render/views/panels/why_not_card.h"
@@ -156,6 +157,9 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     if (focused != nullptr && focused->fate == raft::sim::MessageFate::kDelivered)
         all.push_back(
             {.message = &focused->message, .id = focused->id, .progress = 1, .gone = true});
+    std::erase_if(all, [&](const ShownMessage& one) {
+        return IsHidden(view, raft::TypeOf(*one.message), one.message->from, one.message->to);
+    });
     return all;
 }
 
@@ -513,6 +517,7 @@ class Ring {
     void PlaceServerLabels() {
         for (Slot slot = 0; slot < servers_.size(); ++slot) {
             if (ring_.detail != DetailLevel::kFull && !IsProminent(slot)) continue;
+            if (IsHidden(view_, NodeAt(slot))) continue;
             RingLabel label = ServerLabel(view_, servers_[slot]);
             const Vec2 at = ring_.nodes[slot];
             const float gap = ring_.node_radius * (kTimerReach + 0.1F);
@@ -557,7 +562,7 @@ class Ring {
             const raft::sim::Request& last = *requests.back();
             for (const raft::sim::Request* request : requests) {
                 if ((request == &last || request->waiting()) && request->asked &&
-                    view_.cluster.Has(request->server))
+                    view_.cluster.Has(request->server) && !IsHidden(view_, request->server))
                     client_lines_.push_back(
                         {*box, SlotOf(view_.cluster, request->server), request->waiting()});
             }
@@ -640,6 +645,7 @@ class Ring {
         std::vector<ShownLink> links;
         for (Slot a = 0; a < servers_.size(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
+                if (IsHidden(view_, NodeAt(a)) || IsHidden(view_, NodeAt(b))) continue;
                 const bool cut = IsCut(a, b) || IsCut(b, a);
                 const bool held = IsHeld(network_, NodeAt(a), NodeAt(b)) ||
                                   IsHeld(network_, NodeAt(b), NodeAt(a));
@@ -765,7 +771,8 @@ class Ring {
         }
         if (ring_.detail == DetailLevel::kSmall) ChooseNames(places);
         for (Slot slot = 0; slot < places.size(); ++slot) {
-            if (drag_.server != slot) DrawServer(view_, canvas_, servers_[slot], places[slot]);
+            if (drag_.server != slot && !IsHidden(view_, NodeAt(slot)))
+                DrawServer(view_, canvas_, servers_[slot], places[slot]);
         }
         // The dragged server is on top.
         if (drag_.server && *drag_.server < places.size()) {

@@ -291,7 +291,9 @@ RingLabel ServerLabel(const View& view, const raft::sim::Server& server) {
             {view.Say(_("You", "the server that the student plays")), true, theme.accent});
     if (const auto& recorded = view.cluster.recorded()) {
         const std::string& name = recorded->names[SlotOf(view.cluster, server.id())];
-        if (!name.empty()) label.lines.push_back({name});
+        // A figure has the name in the disc, where a long one is hard to read.
+        const bool legible = name.size() <= 10 && name == view.translator.Server(server.id());
+        if (!name.empty() && !legible) label.lines.push_back({name});
     }
     if (server.up() && view.Shows(raft::sim::ScreenPart::kVotes)) {
         AddVoteLines(view, server.node(), label);

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "raft/sim/history/history_queries.h"
+#include "render/views/annotations.h"
 #include "render/views/bands.h"
 #include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
@@ -525,7 +526,8 @@ class TermStrip {
     void DrawRows() {
         const Rect rows{{room_.min.x, strip_.max.y + theme_.space.small}, room_.max};
         const auto& servers = view_.cluster.servers();
-        const auto count = static_cast<float>(servers.size());
+        const auto count = static_cast<float>(std::ranges::count_if(
+            servers, [&](const auto& server) { return !IsHidden(view_, server.id()); }));
         const float pitch = Clamp(rows.height() / count, Px(15), Px(34));
         BeginPanel("###term-rows", rows, theme_.panel, true);
         ImguiCanvas canvas = WindowCanvas(view_);
@@ -533,8 +535,9 @@ class TermStrip {
         ImGui::Dummy({1, std::max(pitch * count - 1, 1.0F)});
         const raft::sim::IndexedPath path(view_.app_state.history,
                                           view_.app_state.history.branch());
-        for (std::size_t slot = 0; slot < servers.size(); ++slot) {
-            const float y = start.y + pitch * (static_cast<float>(slot) + 0.5F);
+        for (std::size_t slot = 0, row = 0; slot < servers.size(); ++slot) {
+            if (IsHidden(view_, NodeAt(slot))) continue;
+            const float y = start.y + pitch * (static_cast<float>(row++) + 0.5F);
             DrawEllipsized(canvas, {start.x, y}, view_.translator.Server(NodeAt(slot)),
                            {theme_.ink, theme_.type.tiny, FontKind::kSemiBold},
                            names_ - theme_.space.tight);

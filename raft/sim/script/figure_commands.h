@@ -1,0 +1,108 @@
+// Script commands that annotate and configure exported figures. None affects the cluster.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/command_args.h"
+#include "raft/sim/cluster/time.h"
+
+namespace raft::sim {
+
+// `note`, `arrow`, `box` or `brace`: annotates the figure of the next bookmark or the next
+// `render`, whichever comes first.
+struct Annotation {
+    enum class Kind : std::uint8_t { kNote, kArrow, kBox, kBrace };
+
+    Kind kind = Kind::kNote;
+    ScreenTargets at{};
+    // Narrows the servers in `at` to this time range of a sequence diagram. Not for arrows.
+    std::optional<Range> during{};
+    // The targets of arrows. If empty, the arrows are the messages in flight that `at` matches.
+    ScreenTargets to{};
+    LocalizedText text{};  // May be empty, except for a note.
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Annotation&) const = default;
+};
+
+// The remaining commands apply to all panels of every figure that is rendered after them.
+
+// `footnote S2 at 1.5s "TEXT"`: a numbered mark on a sequence diagram, with its text below.
+struct Footnote {
+    NodeId server{};
+    Micros at = 0;
+    LocalizedText text{};
+
+    // Not `kLesson`, so that a saved session keeps the footnotes of an imported trace.
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
+    static constexpr bool kAllowedOnTrace = true;
+    static constexpr bool kNotAFault = true;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Footnote&) const = default;
+};
+
+// `name S1 "TEXT"`: the name under which figures show a server.
+struct NameServer {
+    NodeId server{};
+    LocalizedText name{};  // One line, not empty.
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const NameServer&) const = default;
+};
+
+// `hide S4 S5`: leaves something out of figures, in addition to what is already hidden.
+struct Hide {
+    enum class What : std::uint8_t {
+        kCommands,   // The commands in log entries, leaving their terms.
+        kFootnotes,  // All footnotes.
+        kNone,       // Cancels all earlier `hide` commands.
+    };
+
+    std::optional<What> what{};
+    ScreenTargets things{};  // If `what` is unset: servers or messages.
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const Hide&) const = default;
+};
+
+// The RPC fields that a figure can show, in the order of Figures 2 and 13 of the Raft paper. The
+// last three are not in the paper; see `AppendEntriesReply`.
+enum class RpcField : std::uint8_t {
+    kTerm,
+    kPrevLogIndex,
+    kPrevLogTerm,
+    kEntries,
+    kLeaderCommit,
+    kSuccess,
+    kLastLogIndex,
+    kLastLogTerm,
+    kVoteGranted,
+    kLastIncludedIndex,
+    kLastIncludedTerm,
+    kOffset,
+    kDone,
+    kMatchIndex,
+    kConflictTerm,
+    kConflictIndex,
+};
+// Returns a name such as "prevLogIndex", or null if `field` is out of range.
+[[nodiscard]] const char* NameOf(RpcField field);
+
+// `fields prevLogIndex prevLogTerm`: selects the RPC fields that label messages in figures.
+struct SelectFields {
+    std::vector<RpcField> fields{};  // In display order; empty for `fields none`.
+
+    static constexpr CommandKind kKind = CommandKind::kLesson;
+    [[nodiscard]] std::string Text() const;
+    bool operator==(const SelectFields&) const = default;
+};
+
+}  // namespace raft::sim

@@ -1,0 +1,653 @@
+// Reads a figure's settings from its script, and places its notes, arrows, boxes and braces.
+#include "render/views/annotations.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <limits>
+#include <map>
+#include <variant>
+
+#include "raft/sim/script/trace_commands.h"
+#include "render/views/shapes.h"
+
+namespace render::views {
+
+// ---- Settings ----
+
+static void ApplyHide(const raft::sim::Hide& hide, FigureSettings& settings, bool& footnotes) {
+    using enum raft::sim::Hide::What;
+    for (const raft::NodeId id : hide.things.servers) settings.hidden_servers.push_back(id);
+    if (hide.things.messages) settings.hidden_messages.push_back(*hide.things.messages);
+    if (hide.what == kCommands) settings.hides_commands = true;
+    if (hide.what == kFootnotes) footnotes = false;
+    if (hide.what != kNone) return;
+    settings.hidden_servers.clear();
+    settings.hidden_messages.clear();
+    settings.hides_commands = false;
+    footnotes = true;
+}
+
+FigureSettings FigureSettingsOf(const raft::sim::Script& script, raft::Language language) {
+    using raft::sim::RpcField;
+    FigureSettings settings;
+    for (int field = 0; field <= static_cast<int>(RpcField::kLastIncludedTerm); ++field)
+        settings.fields.push_back(static_cast<RpcField>(field));
+    bool footnotes = true;
+    for (const auto& line : script.lines) {
+        const raft::sim::Command& command = line.command;
+        if (const auto* trace = command.As<raft::sim::BeginTrace>()) {
+            settings.names = trace->names;
+            settings.wall_clock = trace->start;
+        } else if (const auto* name = command.As<raft::sim::NameServer>()) {
+            const std::size_t number = raft::Number(name->server);
+            settings.names.resize(std::max(settings.names.size(), number));
+            settings.names[number - 1] = name->name.In(language);
+        } else if (const auto* hide = command.As<raft::sim::Hide>()) {
+            ApplyHide(*hide, settings, footnotes);
+        } else if (const auto* selected = command.As<raft::sim::SelectFields>()) {
+            settings.fields = selected->fields;
+        } else if (const auto* footnote = command.As<raft::sim::Footnote>()) {
+            const auto later = std::ranges::upper_bound(settings.footnotes, footnote->at, {},
+                                                        &raft::sim::Footnote::at);
+            settings.footnotes.insert(later, *footnote);
+        }
+    }
+    std::ranges::sort(settings.hidden_servers);
+    if (!footnotes) settings.footnotes.clear();
+    return settings;
+}
+
+static bool FilterCovers(const raft::sim::MessageFilter& filter,
+                         const raft::sim::MessageFilter& message) {
+    return filter.type == message.type && (!filter.from || filter.from == message.from) &&
+           (!filter.to || filter.to == message.to);
+}
+
+bool IsHidden(const View& view, raft::NodeId server) {
+    return view.panel != nullptr && raft::Contains(view.panel->settings->hidden_servers, server);
+}
+
+bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from, raft::NodeId to) {
+    if (view.panel == nullptr) return false;
+    return IsHidden(view, from) || IsHidden(view, to) ||
+           std::ranges::any_of(view.panel->settings->hidden_messages, [&](const auto& filter) {
+               return FilterCovers(filter, {type, from, to});
+           });
+}
+
+// ---- RPC fields ----
+
+// Returns "[4:x=1, 4:y=2]", or "[4, 4]" without commands. The middle of a long list is elided.
+static std::string EntryListText(const raft::Entries& entries, bool commands) {
+    const std::size_t most = commands ? 3 : 8;
+    std::string text;
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        if (i > 0) text += ", ";
+        if (entries.size() > most && i + 1 == most - 1) {
+            text += "…, ";
+            i = entries.size() - 1;
+        }
+        text += std::to_string(entries[i].term);
+        if (commands) text += ":" + raft::sim::PrintEntryContent(entries[i]);
+    }
+    return "[" + text + "]";
+}
+
+std::vector<std::string> RpcFieldTexts(const raft::Message& message,
+                                       const FigureSettings& settings) {
+    using enum raft::sim::RpcField;
+    std::map<raft::sim::RpcField, std::string> values;
+    const auto number = [&](raft::sim::RpcField field, std::uint64_t value) {
+        values[field] = std::to_string(value);
+    };
+    const auto flag = [&](raft::sim::RpcField field, bool value) {
+        values[field] = value ? "true" : "false";
+    };
+    number(kTerm, message.term);
+    if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
+        number(kPrevLogIndex, append->prev_log.index);
+        number(kPrevLogTerm, append->prev_log.term);
+        values[kEntries] = EntryListText(append->entries, !settings.hides_commands);
+        number(kLeaderCommit, append->leader_commit);
+    } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
+        flag(kSuccess, reply->success);
+        if (reply->success) number(kMatchIndex, reply->match_index);
+        if (reply->conflict_index > 0) number(kConflictTerm, reply->conflict_term);
+        if (reply->conflict_index > 0) number(kConflictIndex, reply->conflict_index);
+    } else if (const auto* request = std::get_if<raft::RequestVote>(&message.body)) {
+        number(kLastLogIndex, request->last_log.index);
+        number(kLastLogTerm, request->last_log.term);
+    } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
+        flag(kVoteGranted, vote->vote_granted);
+    } else if (const auto* chunk = std::get_if<raft::InstallSnapshot>(&message.body)) {
+        number(kLastIncludedIndex, chunk->last_included.index);
+        number(kLastIncludedTerm, chunk->last_included.term);
+        number(kOffset, chunk->offset);
+        flag(kDone, chunk->done);
+    }
+    std::vector<std::string> texts;
+    for (const raft::sim::RpcField field : settings.fields) {
+        if (values.contains(field)) texts.push_back(NameOf(field) + ("=" + values[field]));
+    }
+    return texts;
+}
+
+// ---- Annotations ----
+
+namespace {
+
+using raft::sim::Annotation;
+using raft::sim::ScreenTargets;
+
+constexpr float kBraceDepth = 7;
+constexpr float kNoteWidthMax = 140;
+constexpr float kSideTextWidthMax = 80;
+
+// Returns the anchors of `things`, or none if one is missing. If several messages match, uses the
+// last.
+std::vector<const Anchor*> AnchorsOf(const ScreenTargets& things, const FigurePanel& panel) {
+    std::vector<const Anchor*> found;
+    const auto find = [&](const auto& is_it) {
+        const auto anchor = std::find_if(panel.anchors.rbegin(), panel.anchors.rend(),
+                                         [&](const Anchor& one) { return is_it(one.thing); });
+        found.push_back(anchor == panel.anchors.rend() ? nullptr : &*anchor);
+    };
+    for (const raft::NodeId id : things.servers)
+        find([&](const auto& one) { return !one.servers.empty() && one.servers[0] == id; });
+    for (const auto& entry : things.entries)
+        find([&](const auto& one) { return !one.entries.empty() && one.entries[0] == entry; });
+    if (const auto& wanted = things.messages)
+        find([&](const auto& one) { return one.messages && FilterCovers(*wanted, *one.messages); });
+    if (std::ranges::count(found, nullptr) > 0) found.clear();
+    return found;
+}
+
+// Returns a rectangle for each server, message or range of consecutive entries in `things`, or
+// none if the panel does not show them all. `during` narrows servers to a time range.
+std::vector<Rect> RectsOf(const ScreenTargets& things, const FigurePanel& panel,
+                          const std::optional<raft::sim::Range>& during = {}) {
+    if (during && (!panel.time_axis || during->low < panel.from || during->high > panel.to))
+        return {};
+    const auto x_of = [&](Micros at) {
+        const auto part = static_cast<float>(at - panel.from);
+        return panel.time_axis->min.x +
+               panel.time_axis->width() * part / static_cast<float>(panel.to - panel.from);
+    };
+    std::vector<Rect> rects;
+    ScreenTargets::EntryOf next;
+    for (const Anchor* anchor : AnchorsOf(things, panel)) {
+        const Rect& box = anchor->box;
+        const auto& entries = anchor->thing.entries;
+        if (during) {
+            rects.push_back({{x_of(during->low), box.min.y}, {x_of(during->high), box.max.y}});
+        } else if (!entries.empty() && entries[0] == next) {
+            rects.back() = Union(rects.back(), box);
+        } else {
+            rects.push_back(box);
+        }
+        if (!entries.empty()) next = {entries[0].server, entries[0].index + 1};
+    }
+    return rects;
+}
+
+// Like `RectsOf`, but merges rectangles as long as that encloses nothing else of their kind.
+std::vector<Rect> GroupsOf(const Annotation& annotation, const FigurePanel& panel) {
+    std::vector<Rect> groups = RectsOf(annotation.at, panel, annotation.during);
+    const std::vector<const Anchor*> targets = AnchorsOf(annotation.at, panel);
+    std::vector<Rect> others;
+    for (const Anchor& one : panel.anchors) {
+        if (one.thing.servers.empty() != annotation.at.servers.empty() || one.thing.messages ||
+            std::ranges::count(targets, &one) > 0)
+            continue;
+        others.push_back(one.box.Inset(1));
+        if (annotation.during && panel.time_axis) others.back().max.x = panel.time_axis->max.x + 1;
+    }
+    for (std::size_t a = 0; a < groups.size(); ++a) {
+        for (std::size_t b = a + 1; b < groups.size(); ++b) {
+            const Rect both = Union(groups[a], groups[b]);
+            if (std::ranges::any_of(others, [&](const Rect& one) { return one.Overlaps(both); }))
+                continue;
+            groups[a] = both;
+            groups.erase(groups.begin() + static_cast<std::ptrdiff_t>(b));
+            b = a;
+        }
+    }
+    return groups;
+}
+
+// The wrapped text of an annotation.
+struct NoteText {
+    std::vector<std::string> lines{};
+    Vec2 size{};
+};
+
+TextStyle NoteStyle(const Theme& theme, Align align = Align::kLeft) {
+    return {theme.alarm, theme.type.tiny, FontKind::kSemiBold, align};
+}
+
+NoteText WrapNote(const UiContext& ui_context, Canvas& canvas, const std::string& text,
+                  float width) {
+    const TextStyle style = NoteStyle(ui_context.theme);
+    NoteText note;
+    for (const auto line :
+         WrapLines(FontOf(ui_context.fonts, style.font), style.size, text, width)) {
+        note.lines.emplace_back(line);
+        note.size = {std::max(note.size.x, canvas.MeasureText(line, style).x),
+                     note.size.y + style.size};
+    }
+    return note;
+}
+
+struct BraceBelow {
+    Rect brace{};
+    NoteText text{};
+    Rect text_box{};
+};
+
+bool IsSideBrace(const Annotation& annotation) {
+    return annotation.kind == Annotation::Kind::kBrace && !annotation.at.servers.empty() &&
+           !annotation.during;
+}
+
+// Lays out the braces below entries and time ranges. One that would touch an earlier one goes
+// below it.
+std::vector<BraceBelow> LayOutBracesBelow(const UiContext& ui_context, Canvas& canvas,
+                                          const FigurePanel& panel, float width,
+                                          raft::Language language) {
+    std::vector<BraceBelow> braces;
+    for (const Annotation* annotation : panel.annotations) {
+        if (annotation->kind != Annotation::Kind::kBrace || IsSideBrace(*annotation)) continue;
+        const std::string text = annotation->text.In(language);
+        for (const Rect& span : RectsOf(annotation->at, panel, annotation->during)) {
+            float top = span.max.y + 2;
+            for (const Rect& band : panel.backgrounds) {
+                if (band.Overlaps(span)) top = band.max.y + 1;
+            }
+            NoteText note = WrapNote(ui_context, canvas, text,
+                                     std::min(width, std::max(span.width(), kNoteWidthMax)));
+            const float left = Clamp(span.center().x - note.size.x / 2, 0.0F, width - note.size.x);
+            const float pad = note.lines.empty() ? 0 : 3;
+            const auto touches = [&](const BraceBelow& other) {
+                const Rect brace{{span.min.x, top}, {span.max.x, top + kBraceDepth}};
+                const Rect words{{left - pad, brace.max.y},
+                                 Vec2{left + pad, brace.max.y} + note.size};
+                return brace.Overlaps(other.brace) || brace.Overlaps(other.text_box) ||
+                       words.Overlaps(other.brace) || words.Overlaps(other.text_box);
+            };
+            while (std::ranges::any_of(braces, touches)) top += 2;
+            const Vec2 corner{left, top + kBraceDepth};
+            braces.push_back(
+                {{{span.min.x, top}, {span.max.x, corner.y}}, note, {corner, corner + note.size}});
+        }
+    }
+    return braces;
+}
+
+// Draws a curly brace from `from` to `to`. `depth` leads from its ends to the level of its tip.
+void DrawBrace(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, Vec2 depth) {
+    constexpr int kSteps = 5;
+    const float length = std::max(Distance(from, to), 1.0F);
+    const Vec2 tip = Lerp(from, to, 0.5F) + depth;
+    for (const auto& [end, other] : {std::pair(from, to), {to, from}}) {
+        const Vec2 inward = (other - end) * (std::min(kBraceDepth * 0.7F, length / 4) / length);
+        const Vec2 half = depth * 0.5F;
+        std::vector<Vec2> points;
+        for (const auto& [a, b, c] : {std::array{end, end + half, end + half + inward},
+                                      std::array{tip - half - inward, tip - half, tip}}) {
+            for (int i = 0; i <= kSteps; ++i) {
+                const float t = static_cast<float>(i) / kSteps;
+                points.push_back(Lerp(Lerp(a, b, t), Lerp(b, c, t), t));
+            }
+        }
+        canvas.Polyline(points, {theme.alarm, theme.thin * 1.2F});
+    }
+}
+
+// Returns where the line from the center of `box` to `point` leaves the box.
+Vec2 EdgeTowards(const Rect& box, Vec2 point) {
+    const auto inside = ClipSegment(box.center(), point, box);
+    return inside ? inside->second : box.center();
+}
+
+Vec2 NearestIn(const Rect& box, Vec2 point) {
+    return {Clamp(point.x, box.min.x, box.max.x), Clamp(point.y, box.min.y, box.max.y)};
+}
+
+// Returns the free rectangle of `size` whose leader lines to `things` are shortest and cross the
+// least. `boxes` are occupied. There always is a free one below `drawn`, their bounds.
+Rect PlaceForNote(const Rect& drawn, std::span<const Rect> boxes, float width, Vec2 size,
+                  std::span<const Rect> things) {
+    constexpr float kStep = 4;
+    constexpr float kCrossing = 30;  // The cost of a crossing, in pixels of length.
+    constexpr float kApart = 12;     // Minimum length of a leader line.
+    Rect best;
+    float least = std::numeric_limits<float>::max();
+    // Align the search grid so that one row is level with the first target.
+    const float level = things.front().center().y - size.y / 2;
+    const float top = level - std::floor(std::max(level - drawn.min.y, 0.0F) / kStep) * kStep;
+    for (float y = top; y < drawn.max.y + 3 * kApart; y += kStep) {
+        for (float x = 0; x == 0 || x + size.x <= width; x += kStep) {
+            const Rect position{{x, y}, Vec2{x, y} + size};
+            float cost = 0;
+            for (const Rect& thing : things) {
+                const Vec2 end = NearestIn(thing, position.center());
+                const Vec2 off = position.center() - thing.center();
+                cost += Distance(NearestIn(position, end), end) +
+                        std::min(std::abs(off.x), std::abs(off.y)) / 2 + std::abs(off.y) / 4;
+            }
+            const auto within = [&](float margin) {
+                return [around = position.Inset(-margin)](const Rect& box) {
+                    return around.Overlaps(box);
+                };
+            };
+            if (cost >= least || std::ranges::any_of(things, within(kApart)) ||
+                std::ranges::any_of(boxes, within(2)))
+                continue;
+            for (const Rect& thing : things) {
+                const Vec2 end = NearestIn(thing, position.center());
+                for (const Rect& box : boxes) {
+                    if (!box.Overlaps(thing) && ClipSegment(NearestIn(position, end), end, box))
+                        cost += kCrossing;
+                }
+            }
+            if (cost >= least) continue;
+            least = cost;
+            best = position;
+        }
+    }
+    return best;
+}
+
+// Draws the annotations of one panel: first all shapes, and then the texts, which avoid them.
+class Annotator {
+  public:
+    Annotator(const UiContext& ui_context, DisplayList& sketch, float width,
+              const FigurePanel& panel, raft::Language language)
+        : ui_context_(ui_context),
+          theme_(ui_context.theme),
+          sketch_(sketch),
+          width_(width),
+          panel_(panel),
+          language_(language) {}
+
+    // Returns false and draws nothing if the panel does not show a target.
+    bool DrawShapes(const Annotation& annotation, const raft::sim::Cluster& cluster) {
+        const std::string text = annotation.text.In(language_);
+        if (annotation.kind == Annotation::Kind::kArrow && annotation.to.empty())
+            return DrawMessages(*annotation.at.messages, text, cluster);
+        std::vector<Rect> at = RectsOf(annotation.at, panel_, annotation.during);
+        const std::vector<Rect> to = RectsOf(annotation.to, panel_);
+        if (at.empty() || to.empty() != annotation.to.empty()) return false;
+        OutlineVacantSlots(annotation.at);
+        OutlineVacantSlots(annotation.to);
+        switch (annotation.kind) {
+            case Annotation::Kind::kNote:
+                // A leader line alone would not show the extent of a range.
+                if (at.size() < annotation.at.entries.size() ||
+                    (annotation.during && annotation.during->low < annotation.during->high))
+                    DrawBoxes(at);
+                break;
+            case Annotation::Kind::kArrow:
+                for (const Rect& from : std::exchange(at, {})) {
+                    for (const Rect& end : to)
+                        at = {DrawArrow(from, end, !annotation.to.servers.empty())};
+                }
+                break;
+            case Annotation::Kind::kBox:
+                at = GroupsOf(annotation, panel_);
+                DrawBoxes(at);
+                break;
+            case Annotation::Kind::kBrace:
+                return true;  // See `DrawBraces`.
+        }
+        if (!text.empty()) notes_.push_back({text, at, kNoteWidthMax});
+        return true;
+    }
+
+    void DrawBraces() {
+        for (const BraceBelow& one :
+             LayOutBracesBelow(ui_context_, sketch_, panel_, width_, language_)) {
+            DrawBrace(sketch_, theme_, one.brace.min, {one.brace.max.x, one.brace.min.y},
+                      {0, kBraceDepth});
+            // Arrows may pass behind the text.
+            if (panel_.time_axis) sketch_.FillRect(one.text_box, 0, theme_.panel);
+            Write(one.text, one.text_box, Align::kCenter);
+        }
+        for (const Annotation* annotation : panel_.annotations) {
+            if (!IsSideBrace(*annotation)) continue;
+            for (const Rect& group : GroupsOf(*annotation, panel_))
+                DrawSideBrace(group, annotation->text.In(language_));
+        }
+    }
+
+    void DrawNotes() {
+        for (const Note& note : notes_) {
+            const NoteText text =
+                WrapNote(ui_context_, sketch_, note.text, std::min(width_, note.width_max));
+            std::vector<Rect> boxes = sketch_.boxes();
+            std::erase_if(boxes, [&](const Rect& box) {
+                return std::ranges::count(panel_.backgrounds, box) > 0;
+            });
+            // A text may lie on a background, but not across its edge.
+            for (const Rect& band : panel_.backgrounds) {
+                for (const float y : {band.min.y, band.max.y})
+                    boxes.push_back({{band.min.x, y}, {band.max.x, y}});
+            }
+            const Rect place =
+                PlaceForNote(sketch_.Bounds(), boxes, width_, text.size, note.things);
+            Write(text, place, Align::kLeft);
+            for (const Rect& thing : note.things) {
+                const Vec2 end = NearestIn(thing, place.center());
+                sketch_.Line(NearestIn(place.Inset(-2), end), end, {theme_.alarm, theme_.thin});
+                sketch_.Disc(end, theme_.line, theme_.alarm);
+            }
+        }
+    }
+
+  private:
+    struct Note {
+        std::string text{};
+        std::vector<Rect> things{};  // Where its leader lines end.
+        float width_max = 0;
+    };
+
+    void Write(const NoteText& text, const Rect& box, Align align) {
+        const TextStyle style = NoteStyle(theme_, align);
+        Vec2 at = box.min + Vec2{box.width() * AlignFraction(align), style.size / 2};
+        for (const std::string& line : text.lines) {
+            sketch_.Text(at, line, style);
+            at.y += style.size;
+        }
+    }
+
+    // The outline is dotted, because dashes mean "not committed".
+    void OutlineVacantSlots(const ScreenTargets& things) {
+        for (const Anchor* anchor : AnchorsOf(things, panel_)) {
+            if (!anchor->vacant) continue;
+            sketch_.StrokeRect(anchor->box.Inset(1.5F), theme_.radius_small,
+                               {theme_.ink_soft, theme_.thin, 1, 1.5F});
+        }
+    }
+
+    // Draws a box around each of `rects`, and grows the rectangle to that box.
+    void DrawBoxes(std::vector<Rect>& rects) {
+        // Servers on the ring are discs, with a timer around them.
+        float margin = 1.8F;
+        for (const Anchor& one : panel_.anchors) {
+            if (!one.thing.servers.empty() && std::abs(one.box.width() - one.box.height()) < 0.1F)
+                margin = std::max(margin, one.box.width() * (kTimerReach - 1) * 0.7F);
+        }
+        for (Rect& rect : rects) {
+            rect = rect.Inset(-margin);
+            sketch_.StrokeRect(rect, theme_.radius_small, {theme_.alarm, theme_.line});
+        }
+    }
+
+    // Returns the right edge of everything drawn between the top and the bottom of `rows`.
+    [[nodiscard]] float RightEdgeBeside(const Rect& rows) const {
+        float right = rows.max.x;
+        for (const Rect& box : sketch_.boxes()) {
+            if (box.min.y < rows.max.y && box.max.y > rows.min.y)
+                right = std::max(right, box.max.x);
+        }
+        return right;
+    }
+
+    void DrawSideBrace(const Rect& group, const std::string& text) {
+        const float x = RightEdgeBeside(group) + theme_.space.tight;
+        DrawBrace(sketch_, theme_, {x, group.min.y}, {x, group.max.y}, {kBraceDepth, 0});
+        const Vec2 tip{x + kBraceDepth, group.center().y};
+        const float left = tip.x + theme_.space.tight;
+        const NoteText note = WrapNote(ui_context_, sketch_, text,
+                                       Clamp(width_ - left, kSideTextWidthMax, kNoteWidthMax));
+        const Vec2 corner{left, tip.y - note.size.y / 2};
+        const Rect box{corner, corner + note.size};
+        const auto covered = [&](const Rect& other) { return other.Overlaps(box.Inset(1)); };
+        if (box.max.x <= width_ && std::ranges::none_of(sketch_.boxes(), covered))
+            return Write(note, box, Align::kLeft);
+        if (!text.empty()) notes_.push_back({text, {{tip, tip}}, kNoteWidthMax});
+    }
+
+    // Draws an arrow for the latest matching message in flight on each link.
+    bool DrawMessages(const raft::sim::MessageFilter& filter, const std::string& text,
+                      const raft::sim::Cluster& cluster) {
+        if (panel_.time_axis) return false;  // A sequence diagram has its own arrows.
+        std::map<std::pair<raft::NodeId, raft::NodeId>, const raft::sim::InFlightMessage*> latest;
+        for (const raft::sim::InFlightMessage* flight : cluster.network().InFlight()) {
+            const raft::Message& message = flight->message;
+            if (!FilterCovers(filter, {raft::TypeOf(message), message.from, message.to})) continue;
+            auto& known = latest[{message.from, message.to}];
+            if (known == nullptr || known->id < flight->id) known = flight;
+        }
+        bool drawn = false;
+        for (const auto& [link, flight] : latest) {
+            const std::vector<Rect> ends = RectsOf({.servers = {link.first, link.second}}, panel_);
+            if (ends.empty()) continue;
+            std::string label = raft::NameOf(raft::TypeOf(flight->message));
+            // An imported trace need not record the fields.
+            if (!cluster.recorded()) {
+                for (const std::string& field : RpcFieldTexts(flight->message, *panel_.settings))
+                    label += "\n" + field;
+            }
+            notes_.push_back(
+                {text.empty() ? label : text, {DrawArrow(ends[0], ends[1], true)}, kNoteWidthMax});
+            drawn = true;
+        }
+        return drawn;
+    }
+
+    // Returns the control points of a cubic curve between two items of one column. It curves to
+    // the right, around the items in between.
+    [[nodiscard]] std::array<Vec2, 4> CurveInColumn(const Rect& from, const Rect& to,
+                                                    bool rows) const {
+        const Rect both = Union(from, to);
+        const float side = to.center().y > from.center().y ? 1 : -1;
+        Vec2 begin{from.max.x, from.center().y};
+        Vec2 end{to.max.x, to.center().y};
+        float right = both.max.x;
+        for (const Anchor& one : panel_.anchors) {
+            if (one.vacant || one.thing.entries.empty()) continue;
+            if (rows && one.box.Overlaps({both.min, {1e6F, both.max.y}}))
+                right = std::max(right, one.box.max.x);
+            // Use a corner rather than cross the next entry.
+            if (one.box.Contains(begin + Vec2{8, 0})) begin.y += side * from.height() / 2;
+            if (one.box.Contains(end + Vec2{8, 0})) end.y -= side * to.height() / 2;
+        }
+        const float height = std::abs(end.y - begin.y);
+        const float x = right + (right - std::min(begin.x, end.x)) / 3 + 10 + height * 0.15F;
+        const float pull = rows ? 0 : (end.y - begin.y) / 3;
+        return {begin, Vec2{x, begin.y + pull}, Vec2{x, end.y - pull}, end};
+    }
+
+    // Returns the control points of a cubic curve that bends toward the emptier side.
+    [[nodiscard]] std::array<Vec2, 4> CurveAcross(const Rect& from, const Rect& to) const {
+        const Vec2 way = to.center() - from.center();
+        const Vec2 middle = Lerp(from.center(), to.center(), 0.5F);
+        const Vec2 aside = Vec2{way.y, -way.x} * 0.25F;
+        const auto hidden = [&](float side) {
+            float area = 0;
+            for (const Anchor& one : panel_.anchors) {
+                if (!one.vacant && one.box.Inset(-4).Contains(middle + aside * side))
+                    area += one.box.width() * one.box.height();
+            }
+            return area;
+        };
+        const Vec2 bend = hidden(0.5F) <= hidden(-0.5F) ? middle + aside : middle - aside;
+        const Vec2 begin = EdgeTowards(from, bend);
+        const Vec2 end = EdgeTowards(to, bend);
+        return {begin, Lerp(begin, bend, 2.0F / 3), Lerp(end, bend, 2.0F / 3), end};
+    }
+
+    // Draws an arrow, curved so that it differs from messages and links. `servers` says that its
+    // ends are servers. Returns its midpoint, as an empty rectangle.
+    Rect DrawArrow(const Rect& from, const Rect& to, bool servers) {
+        constexpr int kSteps = 16;
+        constexpr float kHead = 7;
+        const bool apart = from.min.x >= to.max.x || to.min.x >= from.max.x;
+        const auto [a, b, c, d] = apart ? CurveAcross(from, to) : CurveInColumn(from, to, servers);
+        std::vector<Vec2> points;
+        for (int i = 0; i <= kSteps; ++i) {
+            const float t = static_cast<float>(i) / kSteps;
+            const Vec2 middle = Lerp(b, c, t);
+            points.push_back(
+                Lerp(Lerp(Lerp(a, b, t), middle, t), Lerp(middle, Lerp(c, d, t), t), t));
+        }
+        const Vec2 midpoint = points[kSteps / 2];
+        // End the line inside the head, so that the tip stays sharp.
+        while (points.size() > 2 && Distance(points.back(), d) < kHead) points.pop_back();
+        const Vec2 neck = points.back();
+        points.push_back(Lerp(d, neck, kHead / 2 / std::max(Distance(neck, d), kHead)));
+        sketch_.Polyline(points, {theme_.alarm, theme_.line});
+        DrawArrowHead(sketch_, neck, d, kHead, 0.4F, theme_.alarm);
+        return {midpoint, midpoint};
+    }
+
+    const UiContext& ui_context_;
+    const Theme& theme_;
+    DisplayList& sketch_;
+    const float width_;
+    const FigurePanel& panel_;
+    const raft::Language language_;
+    std::vector<Note> notes_{};
+};
+
+}  // namespace
+
+std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width) {
+    std::vector<Rect> areas;
+    for (const BraceBelow& one :
+         LayOutBracesBelow(view, canvas, *view.panel, width, view.ui.language))
+        areas.push_back(Union(one.brace, one.text_box));
+    return areas;
+}
+
+float WidthOfSideBraces(const View& view, Canvas& canvas) {
+    std::map<raft::NodeId, float> widths;  // Braces that share a server stand side by side.
+    float widest = 0;
+    for (const Annotation* annotation : view.panel->annotations) {
+        if (!IsSideBrace(*annotation)) continue;
+        const std::string text = annotation->text.In(view.ui.language);
+        const float own = kBraceDepth + view.theme.space.medium +
+                          WrapNote(view, canvas, text, kSideTextWidthMax).size.x;
+        for (const raft::NodeId id : annotation->at.servers)
+            widest = std::max(widest, widths[id] += own);
+    }
+    return widest;
+}
+
+std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList& sketch,
+                                        float width, const FigurePanel& panel,
+                                        const raft::sim::Cluster& cluster,
+                                        raft::Language language) {
+    Annotator annotator(ui_context, sketch, width, panel, language);
+    std::vector<const Annotation*> left_out;
+    for (const Annotation* annotation : panel.annotations) {
+        if (!annotator.DrawShapes(*annotation, cluster)) left_out.push_back(annotation);
+    }
+    annotator.DrawBraces();
+    annotator.DrawNotes();
+    return left_out;
+}
+
+}  // namespace render::views

@@ -1,0 +1,53 @@
+// Applies a script's figure commands (raft/sim/script/figure_commands.h) to the panels of a figure.
+// Lengths are in the drawing units of the panel.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/script.h"
+#include "render/views/view.h"
+
+namespace render::views {
+
+// The settings that all panels of a figure share.
+struct FigureSettings {
+    std::vector<std::string> names{};            // S1 first; empty or missing for the usual name.
+    std::vector<raft::NodeId> hidden_servers{};  // Sorted.
+    std::vector<raft::sim::MessageFilter> hidden_messages{};
+    bool hides_commands = false;
+    std::vector<raft::sim::RpcField> fields{};     // The fields that label messages.
+    std::vector<raft::sim::Footnote> footnotes{};  // Sorted by time.
+    std::optional<Micros> wall_clock{};            // See `BeginTrace::start`.
+};
+
+// Collects the settings from all lines of `script`. Where lines disagree, the last one wins.
+[[nodiscard]] FigureSettings FigureSettingsOf(const raft::sim::Script& script,
+                                              raft::Language language);
+
+// Return whether the figure being drawn leaves out a server or a message; false outside figures.
+[[nodiscard]] bool IsHidden(const View& view, raft::NodeId server);
+[[nodiscard]] bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from,
+                            raft::NodeId to);
+
+// Returns "prevLogIndex=4" and so on, for each of `settings.fields` that `message` has.
+[[nodiscard]] std::vector<std::string> RpcFieldTexts(const raft::Message& message,
+                                                     const FigureSettings& settings);
+
+// Returns the areas that the braces below entries or time ranges will cover, with their texts.
+// Considers only targets that the view has anchored so far. REQUIRES: `view.panel` is set.
+[[nodiscard]] std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width);
+// Returns the width that braces on the right of servers need. REQUIRES: `view.panel` is set.
+[[nodiscard]] float WidthOfSideBraces(const View& view, Canvas& canvas);
+
+// Adds `panel.annotations` to `sketch`, which holds one panel of `cluster` that is `width` wide.
+// Texts go where they cover nothing. Returns the annotations that were left out because the panel
+// does not show one of their targets.
+[[nodiscard]] std::vector<const raft::sim::Annotation*> Annotate(const UiContext& ui_context,
+                                                                 DisplayList& sketch, float width,
+                                                                 const FigurePanel& panel,
+                                                                 const raft::sim::Cluster& cluster,
+                                                                 raft::Language language);
+
+}  // namespace render::views
