@@ -503,7 +503,9 @@ class Diagram {
             message == nullptr ? nullptr : std::get_if<raft::AppendEntries>(&message->body);
         if (append == nullptr || append->entries.empty() || view_.panel != nullptr)
             return raft::NameOf(arrow.type);
-        return view_.translator.Count(append->entries.size(), _("{n} entry"), _("{n} entries"));
+        if (append->entries.size() == 1) return sim::PrintEntryContent(append->entries[0]);
+        return view_.translator.Say(_("{n} entries"),
+                                    {{"n", std::to_string(append->entries.size())}});
     }
 
     // Places the label on its arrow, preferably at the end where the arrows of a broadcast or of
