@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "app/cli/command_line.h"
-#include "app/export/offscreen.h"
+#include "app/export/image.h"
 #include "app/session/session_file.h"
 #include "render/widgets/theme.h"
 
@@ -50,6 +50,7 @@ Result<int> LinkMain(CommandLine& args);
 Result<int> ListMain(CommandLine& args);
 Result<int> RenderMain(CommandLine& args);
 Result<int> RunMain(CommandLine& args);
+Result<int> SlidesMain(CommandLine& args);
 Result<int> TestMain(CommandLine& args);
 
 }  // namespace app::cli

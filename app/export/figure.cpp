@@ -9,12 +9,15 @@
 #include <deque>
 #include <utility>
 
+#include "app/export/headless_imgui.h"
+#include "app/os/system.h"
 #include "app/session/frame.h"
 #include "app/session/learning.h"
 #include "imgui.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_report.h"
+#include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/review_page.h"
 #include "render/views/dialogs/experiment_charts.h"
@@ -30,53 +33,6 @@ using render::Vec2;
 
 // Points per drawing unit, chosen so that the smallest text is 8 points high.
 constexpr double kUnit = 0.775;
-
-// A temporary ImGui context without a renderer. Its fonts serve only to measure text.
-class HeadlessImgui {
-  public:
-    HeadlessImgui(Vec2 size, bool serif) : window_(ImGui::GetCurrentContext()) {
-        ImGui::SetCurrentContext(ImGui::CreateContext());
-        ImGuiIO& io = ImGui::GetIO();
-        io.IniFilename = nullptr;
-        io.LogFilename = nullptr;
-        io.DisplaySize = render::ToImgui(size);
-        io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
-        fonts_ = session::LoadFonts(1, serif);
-    }
-    ~HeadlessImgui() {
-        for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-            texture->SetTexID(ImTextureID_Invalid);
-            texture->SetStatus(ImTextureStatus_Destroyed);
-        }
-        ImGui::DestroyContext();
-        ImGui::SetCurrentContext(window_);
-    }
-    HeadlessImgui(const HeadlessImgui&) = delete;
-    HeadlessImgui& operator=(const HeadlessImgui&) = delete;
-
-    [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
-
-    template <class Draw>
-    void Frame(const Draw& draw) {
-        ImGui::GetIO().DeltaTime = 1.0F / 60;
-        ImGui::NewFrame();
-        draw();
-        ImGui::Render();
-        for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-            if (texture->Status == ImTextureStatus_WantDestroy) {
-                texture->SetTexID(ImTextureID_Invalid);
-                texture->SetStatus(ImTextureStatus_Destroyed);
-            } else if (texture->Status != ImTextureStatus_OK) {
-                texture->SetTexID(1);
-                texture->SetStatus(ImTextureStatus_OK);
-            }
-        }
-    }
-
-  private:
-    ImGuiContext* window_;  // The previous context, possibly mid-frame; may be null.
-    render::UiFonts fonts_{};
-};
 
 // ---- The times shown in a figure ----
 
@@ -164,12 +120,20 @@ Result<std::vector<Shot>> ShotsOf(session::Session& session, const FigureOptions
     return shots;
 }
 
+std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& lines) {
+    std::vector<const raft::sim::Annotation*> annotations;
+    for (const auto* line : lines) annotations.push_back(line->command.As<raft::sim::Annotation>());
+    return annotations;
+}
+
 // ---- Alt text ----
 
 // "S1: 1 1 4; S2: 1"
-std::string TermsInLogs(const raft::sim::Cluster& cluster, raft::Language language) {
+std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSettings& settings,
+                        raft::Language language) {
     std::string text;
     for (const raft::sim::Server& server : cluster.servers()) {
+        if (raft::Contains(settings.hidden_servers, server.id())) continue;
         const raft::Log& log = server.node().log();
         text += (text.empty() ? "" : "; ") + raft::PrintServer(server.id()) + ":";
         if (log.last_index() == 0) text.append(" ").append(_("none").In(language));
@@ -183,6 +147,8 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, raft::Language langua
 
 std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
                            const AnnotationLines& left_out, raft::Language language) {
+    const views::FigureSettings settings =
+        views::FigureSettingsOf(shots.front().session->script().script, language);
     std::string text;
     const auto add = [&](const std::string& more) {
         if (!more.empty()) text += (text.empty() ? "" : " ") + more;
@@ -201,8 +167,9 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
                     .In(language));
         }
         if (logs) {
-            add(raft::FormatText(_("Terms of the log entries: {logs}."),
-                                 {{"logs", raft::LocalizedText(TermsInLogs(cluster, language))}})
+            add(raft::FormatText(
+                    _("Terms of the log entries: {logs}."),
+                    {{"logs", raft::LocalizedText(TermsInLogs(cluster, settings, language))}})
                     .In(language));
         }
         for (const auto* line : shot.annotations) {
@@ -213,7 +180,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
             add(raft::sim::PrintScreenTargets(note.at) + to + ": " + note.text.In(language) + ".");
         }
     }
-    return text;
+    return raft::sim::Translator(language, false, &settings.names).Relabel(text);
 }
 
 // ---- Layout ----
@@ -227,6 +194,7 @@ class FigureLayout {
           ui_(ui),
           options_(options),
           range_(range),
+          settings_(views::FigureSettingsOf(shots.front().session->script().script, ui.language)),
           width_(static_cast<float>(options.width * kPointsInMillimetre / kUnit)),
           theme_(render::MakeTheme(ui.theme)),
           imgui_({width_, kTallest}, options.serif),
@@ -264,12 +232,36 @@ class FigureLayout {
         };
         if (HasLogs()) below(&views::DrawLogsLegend);
         // A run with an injected bug must be marked as such. The ring view does that itself.
-        if (std::ranges::count(options_.views, views::ViewById("ring")) == 0) {
-            below([](const views::View& view, const Rect& area) {
-                views::DrawBugBanner(view, *view.paper, area);
-            });
-        }
+        if (std::ranges::count(options_.views, views::ViewById("ring")) == 0)
+            below(&DrawBannerAlone);
         return Finish(*sketch);
+    }
+
+    [[nodiscard]] Result<FigureSteps> DrawSteps() {
+        separate_ = true;
+        views::FigurePanel panel{.without = options_.without};
+        if (HasLogs()) {
+            for (const Shot& shot : shots_)
+                Print(shot, panel, &views::DrawLogs, {width_, kTallest});
+            logs_ = panel.logs;
+        }
+        FigureSteps all;
+        for (const Shot& shot : shots_) {
+            auto panels = PanelsOf(shot, width_);
+            if (!panels.ok()) return Error{panels.error()};
+            FigureSteps::Step& step = all.steps.emplace_back();
+            for (Drawing& drawing : panels.value()) step.views.push_back(std::move(drawing));
+            // The ring names the bugs itself, except in a lesson.
+            const bool named = std::ranges::count(options_.views, views::ViewById("ring")) > 0 &&
+                               !shot.session->lesson().InLesson();
+            step.banner = named ? std::make_unique<render::DisplayList>(metrics_)
+                                : Print(shot, panel, &DrawBannerAlone, {width_, 28});
+            step.description = AltTextOfShots({shot}, HasLogs(), left_out_, ui_.language);
+        }
+        panel.logs = logs_;
+        all.legend = Print(shots_.back(), panel, &views::DrawLogsLegend, {kTallest, 28});
+        all.warnings = warnings_;
+        return all;
     }
 
   private:
@@ -278,6 +270,9 @@ class FigureLayout {
     static constexpr float kBetween = 14;
     static constexpr float kTallest = 8000;  // Maximum panel height, about two metres.
 
+    static void DrawBannerAlone(const views::View& view, const Rect& area) {
+        views::DrawBugBanner(view, *view.paper, area);
+    }
     [[nodiscard]] bool HasLogs() const {
         return std::ranges::count(options_.views, views::ViewById("logs")) > 0;
     }
@@ -309,7 +304,6 @@ class FigureLayout {
     [[nodiscard]] static float HeightOf(views::ViewKind view, const Shot& shot, float wide) {
         using views::ViewKind;
         const auto servers = static_cast<float>(shot.session->cluster().servers().size());
-        if (view == views::ViewById("diagram")) return 54 + servers * 62;
         if (view == views::ViewById("terms")) return 110 + servers * 20;
         if (view == views::ViewById("roles")) return 240 + servers * 4;
         if (view == views::ViewById("clients")) return 210;
@@ -320,6 +314,8 @@ class FigureLayout {
 
     Drawing Print(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         ui_.session_view_state = {};
+        panel.settings = &settings_;
+        panel.annotations = AnnotationsIn(shot.annotations);
         const views::FigurePanel wanted = panel;
         Drawing paper;
         // The layout settles in the second frame; only the last frame is used.
@@ -357,7 +353,11 @@ class FigureLayout {
         }
         ui_.stage_view = view;
         for (float tall = HeightOf(view, shot, wide); tall <= kTallest; tall *= 1.2F) {
-            panel = {from, to, range_.from.has_value(), options_.without, &shot == &shots_.front(),
+            panel = {from,
+                     to,
+                     range_.from.has_value(),
+                     options_.without,
+                     separate_ || &shot == &shots_.front(),
                      logs_};
             Drawing paper = Print(shot, panel, views::RowOf(view).draw, {wide, tall});
             if (!panel.fit_error.empty()) return Error{panel.fit_error};
@@ -373,6 +373,11 @@ class FigureLayout {
 
     // Draws one panel per view. Each note goes on the first panel that shows its target.
     Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float wide) {
+        const auto hidden = [&](const raft::sim::Server& server) {
+            return raft::Contains(settings_.hidden_servers, server.id());
+        };
+        if (std::ranges::all_of(shot.session->cluster().servers(), hidden))
+            return Error{_("the script hides all servers; remove one from its hide commands")};
         std::vector<Drawing> panels;
         AnnotationLines left = shot.annotations;
         for (const views::ViewKind view : options_.views) {
@@ -380,10 +385,11 @@ class FigureLayout {
             auto drawn = PanelOf(shot, view, wide, panel);
             if (!drawn.ok()) return Error{drawn.error()};
             render::DisplayList& paper = *panels.emplace_back(std::move(drawn.value()));
-            std::erase_if(left, [&](const auto* line) {
-                return views::Annotate(KitFor(paper), paper, wide, panel.anchors,
-                                       *line->command.template As<raft::sim::Annotation>(),
-                                       ui_.language);
+            panel.annotations = AnnotationsIn(left);
+            const auto missed = views::Annotate(KitFor(paper), paper, wide, panel,
+                                                shot.session->cluster(), ui_.language);
+            std::erase_if(left, [&](const raft::sim::Script::Line* line) {
+                return std::ranges::count(missed, line->command.As<raft::sim::Annotation>()) == 0;
             });
         }
         for (const auto* line : left) {
@@ -434,6 +440,15 @@ class FigureLayout {
                       shots_.front().session->script().title.In(ui_.language),
                       AltTextOfShots(shots_, HasLogs(), left_out_, ui_.language),
                       warnings_};
+        for (const views::ViewKind view : options_.views) {
+            const std::string_view id = views::RowOf(view).id;
+            if (settings_.hidden_servers.empty() || id == "ring" || id == "logs" ||
+                id == "diagram" || id == "terms")
+                continue;
+            figure.warnings.push_back(raft::FormatText(
+                _("the {view} view cannot hide servers; only ring, logs, diagram and terms can"),
+                {{"view", id}}));
+        }
         if (unlabelled_ > 0) {
             figure.warnings.emplace_back() =
                 raft::FormatText(_("the figure has no room for {n} of its labels; choose a shorter "
@@ -447,6 +462,7 @@ class FigureLayout {
     views::UiState& ui_;
     const FigureOptions& options_;
     const session::ResolvedTimeRange range_;
+    const views::FigureSettings settings_;
     const float width_;  // In drawing units, like all lengths here.
     const render::Theme theme_;
     HeadlessImgui imgui_;
@@ -456,6 +472,7 @@ class FigureLayout {
     AnnotationLines left_out_{};
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t unlabelled_ = 0;
+    bool separate_ = false;  // Each shot is a figure of its own.
 };
 
 Result<Figure> DrawShots(const std::vector<Shot>& shots, views::UiState& ui,
@@ -498,6 +515,25 @@ Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
     return DrawShots(shots.value(), ui, options);
 }
 
+Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, views::UiState& ui,
+                                    const FigureOptions& options) {
+    std::vector<Shot> shots;
+    raft::sim::Micros last = 1;
+    for (const FigureStep& step : steps) {
+        Shot& shot = shots.emplace_back(Shot{step.session});
+        for (std::size_t i = step.first_line; i < step.end_line; ++i) {
+            const raft::sim::Script::Line& line = step.session->script().script.lines[i];
+            if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);
+        }
+        last = std::max(last, step.session->history().now());
+    }
+    // All steps share one time axis, except in the sequence diagram, which follows the step.
+    session::ResolvedTimeRange range;
+    if (std::ranges::count(options.views, views::ViewById("diagram")) == 0) range.to = last;
+    ui.reduced_motion = true;
+    return FigureLayout(shots, ui, options, range).DrawSteps();
+}
+
 // Draws the cluster on the lesson page that introduces the rule.
 static Result<Figure> DrawRule(const raft::course::RuleCard& card, raft::Language language) {
     session::Session session = session::SessionAt(card);
@@ -538,16 +574,13 @@ static Result<Figure> DrawKnowledge(const views::UiState& ui) {
     render::DisplayList& paper = *figure.drawing;
     const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
     const render::UiContext ui_context{.theme = theme, .fonts = imgui.fonts(), .paper = &paper};
-    const std::time_t seconds = std::time_t{ui.today} * 86'400;
-    std::tm day{};
-    std::array<char, 16> date{};
-    std::strftime(date.data(), date.size(), "%Y-%m-%d", gmtime_r(&seconds, &day));
+    const std::string date = FormatUtc(std::int64_t{ui.today} * 86'400, "%Y-%m-%d");
     const std::string name = ui.student.data();
     imgui.Frame([&] {
         paper.Text({kMargin, kMargin}, figure.title,
                    {theme.ink, theme.type.title * 1.3F, render::FontKind::kSemiBold});
         paper.Text({kMargin, kMargin + 28},
-                   name + (name.empty() ? "" : " · ") + date.data() + " · " + figure.description,
+                   name + (name.empty() ? "" : " · ") + date + " · " + figure.description,
                    {theme.ink_soft, theme.type.small});
         Vec2 at{kMargin, kMargin + 46};
         for (const views::ReviewCard& card : cards) {

@@ -2,22 +2,26 @@
 
 #include "app/export/figure_files.h"
 
-#include <unistd.h>
 #include <algorithm>
-#include <array>
-#include <cstdlib>
 #include <filesystem>
-#include <sstream>
+#include <iterator>
 #include <utility>
 #include <vector>
 
 #include "app/export/cairo_canvas.h"
+#include "app/export/slide_files.h"
 #include "app/export/window_recorder.h"
+#include "app/os/desktop.h"
 #include "app/os/files.h"
-#include "app/os/subprocess.h"
 #include "app/session/session_file.h"
+#include "raft/sim/script/lesson_commands.h"
 
 namespace app::exports {
+
+static CairoTarget CairoTargetOf(const Figure& figure, CairoFormat kind, const render::Rect& area) {
+    const double unit = figure.width * kPointsInMillimetre / static_cast<double>(area.width());
+    return {kind, area, unit, figure.serif, figure.title, figure.description};
+}
 
 std::string EncodeFigure(const Figure& figure, FigureFormat format) {
     if (format == FigureFormat::kSvg) return SvgOf(figure);
@@ -28,22 +32,94 @@ std::string EncodeFigure(const Figure& figure, FigureFormat format) {
     render::Rect area = figure.drawing->area();
     const int pages = kind == CairoFormat::kPdf ? figure.page_count : 1;
     if (pages > 1) area.max.y = area.min.y + area.height() / static_cast<float>(pages);
-    const double unit = figure.width * kPointsInMillimetre / static_cast<double>(area.width());
-    return RenderWithCairo(
-        {kind, area, unit, figure.serif, figure.title, figure.description, pages}, *figure.drawing,
-        [&](render::Canvas& canvas) { figure.drawing->DrawOn(canvas); });
+    std::vector<CairoPage> parts;
+    for (int page = 0; page < pages; ++page)
+        parts.push_back({figure.drawing.get(), {0, -area.height() * static_cast<float>(page)}});
+    return RenderWithCairo(CairoTargetOf(figure, kind, area), parts);
+}
+
+std::string EncodePdf(std::span<const Figure> pages) {
+    std::vector<CairoPage> parts;
+    for (const Figure& page : pages) parts.push_back({page.drawing.get()});
+    const Figure& first = pages.front();
+    return RenderWithCairo(CairoTargetOf(first, CairoFormat::kPdf, first.drawing->area()), parts);
+}
+
+// ---- The export dialog ----
+
+// Draws the steps of the open script or, if it has no texts, the bookmarks of the current run.
+static Result<Deck> DrawDeckOf(session::Session& session, const views::UiState& window) {
+    const session::LoadedScript& open = session.script();
+    DeckPart part{open};
+    const auto is_page = [](const raft::sim::Script::Line& line) {
+        return line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::Task>();
+    };
+    if (std::ranges::none_of(open.script.lines, is_page)) {
+        auto run = session::LoadScriptText(
+            open.source, session::ReplayScriptText(session.history(), session.history().cursor(),
+                                                   "", session.document().runner()));
+        if (!run.ok()) return Error{run.error()};
+        part.script = std::move(run.value());
+        part.script.title = open.title;
+    }
+    part.script.homework = {};  // The student's answers would change the steps.
+    part.script.class_names = window.class_names;
+    return DrawDeck({part}, {.language = window.language});
+}
+
+static views::FigurePreview PreviewFigureOrSlides(session::Session& session,
+                                                  const views::UiState& window,
+                                                  const views::FigureRequest& request) {
+    if (!request.slides) return PreviewFigure(session, window, request);
+    const auto deck = DrawDeckOf(session, window);
+    if (!deck.ok()) return {.why_not = deck.error()};
+    return {DrawDeckOverview(deck.value()).drawing};
+}
+
+static Result<std::vector<OutputFile>> SlideFilesOf(session::Session& session,
+                                                    const views::UiState& window,
+                                                    const views::SaveFigure& request,
+                                                    const std::string& stem) {
+    const auto deck = DrawDeckOf(session, window);
+    if (!deck.ok()) return Error{deck.error()};
+    std::vector<OutputFile> files;
+    for (const std::string& ending : request.endings) {
+        if (ending == ".pdf") {
+            files.push_back({stem + ending, EncodePdf(DrawDeckPages(deck.value(), false))});
+        } else if (ending == ".pptx") {
+            if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
+            const auto bytes = EncodePptx(deck.value(), [] { return false; });
+            if (!bytes.ok()) return Error{bytes.error()};
+            files.push_back({stem + ending, bytes.value()});
+        } else {
+            std::ranges::move(MarkdownFiles(deck.value(), stem), std::back_inserter(files));
+        }
+    }
+    return files;
+}
+
+static Result<std::vector<OutputFile>> FigureFilesOf(session::Session& session,
+                                                     const views::UiState& window,
+                                                     const views::SaveFigure& request,
+                                                     const std::string& stem) {
+    const auto figure = DrawFigure(session, window, request.figure);
+    if (!figure.ok()) return Error{figure.error()};
+    std::vector<OutputFile> files;
+    for (const std::string& ending : request.endings) {
+        const FigureFormat format = ending == ".svg"   ? FigureFormat::kSvg
+                                    : ending == ".pdf" ? FigureFormat::kPdf
+                                    : ending == ".png" ? FigureFormat::kPng
+                                                       : FigureFormat::kCsv;
+        files.push_back({stem + ending, EncodeFigure(figure.value(), format)});
+    }
+    return files;
 }
 
 void SaveFigure(session::Session& session, views::UiState& window,
                 const views::SaveFigure& request) {
-    constexpr std::array<std::pair<std::string_view, FigureFormat>, 4> kFormats{
-        {{".svg", FigureFormat::kSvg},
-         {".pdf", FigureFormat::kPdf},
-         {".png", FigureFormat::kPng},
-         {".csv", FigureFormat::kCsv}}};
     window.figure_file.clear();
     std::string stem = session::FullPath(request.path, "");
-    for (const auto& [ending, format] : kFormats) {
+    for (const std::string_view ending : {".svg", ".pdf", ".png", ".csv", ".pptx"}) {
         if (stem.ends_with(ending)) stem.resize(stem.size() - ending.size());
     }
     std::error_code problem;
@@ -52,49 +128,23 @@ void SaveFigure(session::Session& session, views::UiState& window,
         [&](const std::string& ending) { return std::filesystem::exists(stem + ending, problem); });
     if (there != request.endings.end() && !session.document().MayWrite(stem + *there)) return;
 
-    const auto drawn = DrawFigure(session, window, request.figure);
-    if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
-    const Figure& figure = drawn.value();
-    std::string files;
-    for (const auto& [ending, format] : kFormats) {
-        const std::string own(ending);
-        if (std::find(request.endings.begin(), request.endings.end(), own) ==
-            request.endings.end()) {
-            continue;
-        }
-        const auto written = WriteFileAtomically(stem + own, EncodeFigure(figure, format));
-        if (!written.ok()) return session.Notify({written.error(), raft::sim::Tone::kBad});
-        if (files.empty()) window.figure_file = stem + own;
-        files += files.empty() ? stem + own : ", " + own;
+    const auto files =
+        (request.figure.slides ? SlideFilesOf : FigureFilesOf)(session, window, request, stem);
+    const auto written = files.ok() ? WriteFilesTogether(files.value()) : Error{files.error()};
+    if (!written.ok()) return session.Notify({written.error(), raft::sim::Tone::kBad});
+    std::string names;
+    for (const std::string& ending : request.endings) {
+        if (names.empty()) window.figure_file = stem + ending;
+        const std::string folder = std::filesystem::path(stem).filename().string();
+        names += names.empty() ? stem + ending : ", " + (ending.empty() ? folder + "/" : ending);
     }
-    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(files)}}),
+    session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(names)}}),
                     raft::sim::Tone::kGood});
-}
-
-// ---- Opening the system's file manager ----
-
-static bool CanShowFolders() {
-    static const bool can = [] {
-        const char* const path = std::getenv("PATH");
-        std::istringstream folders(path == nullptr ? "" : path);
-        for (std::string folder; std::getline(folders, folder, ':');) {
-            if (access((folder + "/xdg-open").c_str(), X_OK) == 0) return true;
-        }
-        return false;
-    }();
-    return can;
-}
-
-static void ShowFolderOf(const std::string& file) {
-    // The shell starts xdg-open in the background and exits at once, so waiting is brief.
-    Subprocess shell({.arguments = {"sh", "-c", "xdg-open \"$1\" &", "sh",
-                                    std::filesystem::path(file).parent_path().string()}});
-    if (!shell.start_error()) shell.Wait();
 }
 
 session::Platform DesktopPlatform() {
     const auto recorder = std::make_shared<WindowRecorder>();
-    return {.preview_figure = PreviewFigure,
+    return {.preview_figure = PreviewFigureOrSlides,
             .save_figure = SaveFigure,
             .writes_pdf = true,
             .show_folder_of = CanShowFolders() ? ShowFolderOf : nullptr,

@@ -3,7 +3,6 @@
 
 #include "app/session/frame.h"
 
-#include <glad/gl.h>
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -23,6 +22,7 @@
 #include "app/session/session_file.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
+#include "opengl_functions.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/screen.h"
@@ -329,12 +329,6 @@ void Gui::Draw(int width, int height) {
     glClearColor(0, 0, 0, 1);
     glClear(GL_COLOR_BUFFER_BIT);
     ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
-}
-
-void Gui::SkipDrawing() {
-    for (ImTextureData* texture : *ImGui::GetDrawData()->Textures) {
-        if (texture->Status != ImTextureStatus_OK) ImGui_ImplOpenGL3_UpdateTexture(texture);
-    }
 }
 
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,

@@ -10,6 +10,7 @@
 #include "raft/logs/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/sim/script/trace_commands.h"
 
@@ -27,6 +28,8 @@ Observation SeenIn(const LogEvent& log_event) {
     const bool follows = log_event.Is(kSeesLeader, kVotes) && log_event.term != 0 &&
                          log_event.peer != log_event.server;
     if (follows || log_event.Is(kStarts, kFollows, kNoQuorum, kHigherTerm))
+        seen.state = ObservedServerState::kFollower;
+    if (log_event.Is(kSeesLeader, kHasNoLeader) && log_event.peer != log_event.server)
         seen.state = ObservedServerState::kFollower;
     if (log_event.Is(kAsksPreVote)) seen.state = ObservedServerState::kPreCandidate;
     if (log_event.Is(kCampaigns)) seen.state = ObservedServerState::kCandidate;
@@ -163,14 +166,14 @@ class ReplayScriptWriter {
         for (const LogEvent& log_event : log_events) {
             const bool own = log_event.peer == log_event.server && !log_event.Is(kVotes);
             if (log_event.server == kNobody || own ||
-                log_event.Is(kLostLeader, kBootstraps, kReaches))
+                log_event.Is(kLostLeader, kBootstraps, kReaches, kVoteDenied))
                 continue;
             const LogEvent* const last =
                 std::exchange(before[{log_event.server, log_event.peer}], &log_event);
             const bool again = last != nullptr && last->event_kind == log_event.event_kind &&
                                last->term == log_event.term;
             if (again && log_event.Is(kConnectionRefused, kConnectionClosed, kUnresponsive,
-                                      kRejectsStaleTerm, kHigherTerm, kKeepsLeader))
+                                      kRejectsStaleTerm, kHigherTerm, kKeepsLeader, kHasNoLeader))
                 continue;
             // etcd logs both "higher term" and "became follower" for a single step.
             const bool said = log_event.Is(kFollows) && !steps_.empty() &&
@@ -194,7 +197,7 @@ class ReplayScriptWriter {
             if (cause == ChangeCause::kLogMissing || cause == ChangeCause::kLogEnds ||
                 cause == ChangeCause::kPauseOrPartition ||
                 (change.from != kNobody && !trace_.HasLog(change.from) &&
-                 cause < ChangeCause::kStopped)) {
+                 cause < ChangeCause::kCrashed)) {
                 if (trace_.system != &kJsonlFormat)
                     LoseSightOf(change.from, change.reason.since.value_or(to.at));
             }
@@ -238,6 +241,9 @@ class ReplayScriptWriter {
 
     void WriteHead() {
         sim::BeginTrace begin{HasLogContents(trace_)};
+        start_ = now_;
+        if (trace_.has_timestamps && trace_.system != &kJsonlFormat)
+            begin.start = now_ + trace_.zone;
         std::string who;
         for (const NodeId id : trace_.ids()) {
             begin.names.push_back(trace_[id].name);
@@ -291,6 +297,10 @@ class ReplayScriptWriter {
         if (step.told != nullptr) {
             const std::string time = reporter_.Time(step.told->to.at);
             const LocalizedText what = reporter_.Describe(*step.told, false);
+            const LeaderTerm& to = step.told->to;
+            const NodeId server = to.leader != kNobody ? to.leader : step.told->from;
+            if (server != kNobody)
+                text_ += sim::Footnote{server, to.at - start_, InEveryLanguage(what)}.Text() + "\n";
             return Say(time.empty() ? what
                                     : FormatText(_("{source}: {sentence}"),
                                                  {{"source", time}, {"sentence", what}}));
@@ -333,6 +343,7 @@ class ReplayScriptWriter {
 
     // State of the script written so far. Its `seen` lines are numbered from 1.
     std::string text_{};
+    Micros start_ = 0;  // The trace's time at the script's time 0.
     Micros now_ = 0;
     std::size_t lines_ = 0;
     std::map<std::pair<NodeId, LogEventKind>, std::size_t> last_{};
@@ -361,7 +372,8 @@ std::vector<TraceViolation> FindTraceViolations(const ClusterTrace& trace) {
     std::set<Property> broken;
     for (const LogEvent& log_event : trace.log_events) {
         if (log_event.server == kNobody ||
-            (trace.system != &kJsonlFormat && !log_event.Is(LogEventKind::kWins)))
+            (trace.system != &kJsonlFormat &&
+             (!log_event.Is(LogEventKind::kWins) || log_event.term == 0)))
             continue;
         Observation seen = SeenIn(log_event);
         if (log_event.Is(LogEventKind::kStops)) seen.state = ObservedServerState::kDown;
