@@ -2,7 +2,7 @@
 # CMakeLists.txt.
 cmake_minimum_required(VERSION 3.25)
 set(CMAKE_OSX_DEPLOYMENT_TARGET 13.3 CACHE STRING "The oldest macOS that the program runs on")
-project(raftarium VERSION 0.1.0 LANGUAGES C CXX ASM)
+project(raftarium VERSION 0.9.0 LANGUAGES C CXX ASM)
 include(GNUInstallDirs)
 
 option(RAFTARIUM_TESTS "Build the tests (needs doctest)" ON)
@@ -66,7 +66,6 @@ add_custom_target(fonts DEPENDS ${RAFTARIUM_FONTS})
 # produce different runs.
 add_library(project_options INTERFACE)
 target_include_directories(project_options INTERFACE ${PROJECT_SOURCE_DIR})
-target_compile_definitions(project_options INTERFACE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 target_compile_options(project_options INTERFACE
     -ffp-contract=off -Wall -Wextra -Wpedantic -Wshadow -Wconversion)
 if(EMSCRIPTEN)

@@ -22,3 +22,5 @@ if(APPLE)
     set_source_files_properties(desktop_macos.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_link_libraries(app_os PRIVATE "-framework CoreFoundation")
 endif()
+# Defined here, so that a new version does not recompile raft/ and render/.
+target_compile_definitions(app_os PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
