@@ -27,6 +27,7 @@ dependencies:
   - cairo
   - freetype
   - giflib
+  - minizip
   - libpng
   - libuv >=1.41
   - libwebp-base

@@ -3,6 +3,7 @@ raftarium_library(app_cli
     command_line.cpp
     common_flags.cpp
     drive_command.cpp
+    exam_command.cpp
     experiment.cpp
     explain.cpp
     explore.cpp

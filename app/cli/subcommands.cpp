@@ -19,11 +19,11 @@ struct SubcommandSpec {
 };
 
 constexpr SubcommandSpec kSubcommands[] = {
-    {"drive", DriveMain},        {"experiment", nullptr}, {"explain", ExplainMain},
-    {"explore", ExploreMain},    {"export", ExportMain},  {"fuzz", FuzzMain, "check"},
-    {"grade", GradeMain},        {"link", LinkMain},      {"list", ListMain},
-    {"render", RenderMain},      {"run", RunMain},        {"slides", SlidesMain},
-    {"test", TestMain, "storm"},
+    {"drive", DriveMain},        {"exam", ExamMain},          {"experiment", nullptr},
+    {"explain", ExplainMain},    {"explore", ExploreMain},    {"export", ExportMain},
+    {"fuzz", FuzzMain, "check"}, {"grade", GradeMain},        {"link", LinkMain},
+    {"list", ListMain},          {"render", RenderMain},      {"run", RunMain},
+    {"slides", SlidesMain},      {"test", TestMain, "storm"},
 };
 
 }  // namespace

@@ -33,6 +33,7 @@ Subcommands:
   raftarium fuzz                   check safety and liveness in random runs with faults
   raftarium test ./my-raft         test your own Raft implementation with injected faults
   raftarium explain LOG...         explain the leader changes in the logs of a real cluster
+  raftarium exam -o exam.pdf       generate an exam for print, Moodle or Canvas
   raftarium grade FILE...          grade lessons that students have submitted
 
 Each subcommand has its own --help. In place of a file, - means standard input or output.

@@ -6,6 +6,8 @@ target_link_libraries(app_export PUBLIC app_session)
 if(NOT EMSCRIPTEN)
     target_sources(app_export PRIVATE
         cairo_canvas.cpp
+        exam_drawing.cpp
+        exam_formats.cpp
         ffmpeg_encoder.cpp
         figure_files.cpp
         gif_encoder.cpp
@@ -18,6 +20,8 @@ if(NOT EMSCRIPTEN)
         video.cpp
         video_palette.cpp
         webp_encoder.cpp
-        window_recorder.cpp)
-    target_link_libraries(app_export PRIVATE cairo_library gif_library png_library webp_library)
+        window_recorder.cpp
+        zip_archive.cpp)
+    target_link_libraries(app_export PRIVATE
+        cairo_library gif_library minizip_library png_library webp_library)
 endif()

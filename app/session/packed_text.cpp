@@ -17,12 +17,13 @@ namespace {
 constexpr std::string_view kBase64Url =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-std::string EncodeBase64Url(const std::vector<Bytef>& bytes) {
+// Omits the padding.
+std::string EncodeBase64Url(std::string_view bytes) {
     std::string text;
     unsigned bits = 0;
     unsigned pending = 0;  // The number of low bits of `bits` that are not yet written.
-    for (const Bytef byte : bytes) {
-        bits = bits << 8U | byte;
+    for (const char byte : bytes) {
+        bits = bits << 8U | static_cast<unsigned char>(byte);
         for (pending += 8; pending >= 6; pending -= 6)
             text += kBase64Url[bits >> (pending - 6) & 63U];
     }
@@ -47,11 +48,18 @@ std::vector<Bytef> DecodeBase64Url(std::string_view text) {
 
 }  // namespace
 
+std::string EncodeBase64(std::string_view bytes) {
+    std::string text = EncodeBase64Url(bytes);
+    for (char& c : text) c = c == '-' ? '+' : c == '_' ? '/' : c;
+    return text.append((4 - text.size() % 4) % 4, '=');
+}
+
 std::string PackText(std::string_view text) {
     uLongf size = compressBound(text.size());
-    std::vector<Bytef> stream(size);
-    const int status = compress2(stream.data(), &size, reinterpret_cast<const Bytef*>(text.data()),
-                                 text.size(), Z_BEST_COMPRESSION);
+    std::string stream(size, '\0');
+    const int status =
+        compress2(reinterpret_cast<Bytef*>(stream.data()), &size,
+                  reinterpret_cast<const Bytef*>(text.data()), text.size(), Z_BEST_COMPRESSION);
     RAFT_CHECK(status == Z_OK);
     stream.resize(size);
     return "2." + EncodeBase64Url(stream) + "." + std::to_string(text.size());

@@ -24,4 +24,7 @@ inline constexpr std::size_t kPackedTextMax = 64'000;
 // or of another version.
 [[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed);
 
+// Returns `bytes` in standard base64 with padding (RFC 4648 §4), which links do not use.
+[[nodiscard]] std::string EncodeBase64(std::string_view bytes);
+
 }  // namespace app::session

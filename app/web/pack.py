@@ -112,7 +112,7 @@ def chinese():
     patterns = ("raft/**/*", "render/**/*", "app/session/*", "app/web/*", "app/os/files.*",
                 "app/export/figure.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
-                  if path.suffix in (".h", ".cpp"))
+                  if path.suffix in (".h", ".cpp") and not path.match("raft/course/exam*"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",
         "--from-code=UTF-8", "-o", "used.pot", *used)
     catalog = run("msgcomm", root / "assets/translations/zh.po", "used.pot")

@@ -20,3 +20,6 @@ raftarium_library(raft_course
     practice/puzzles.cpp
     practice/script_draft.cpp)
 target_link_libraries(raft_course PUBLIC raft_verify)
+if(NOT EMSCRIPTEN)
+    target_sources(raft_course PRIVATE exam.cpp exam_questions.cpp)
+endif()

@@ -56,30 +56,6 @@ std::string PenOf(const Stroke& stroke) {
     return text;
 }
 
-std::string Escaped(std::string_view text) {
-    std::string escaped;
-    for (const char c : text) {
-        switch (c) {
-            case '&':
-                escaped += "&amp;";
-                break;
-            case '<':
-                escaped += "&lt;";
-                break;
-            case '>':
-                escaped += "&gt;";
-                break;
-            case '"':
-                escaped += "&quot;";
-                break;
-            default:
-                // Drop control characters, which XML forbids.
-                if (static_cast<unsigned char>(c) >= 0x20) escaped += c;
-        }
-    }
-    return escaped;
-}
-
 std::string RectOf(const Rect& rect, float corner_radius) {
     std::string text = "<rect x=\"" + Number(rect.min.x) + "\" y=\"" + Number(rect.min.y) +
                        "\" width=\"" + Number(std::max(rect.width(), 0.0F)) + "\" height=\"" +
@@ -102,6 +78,30 @@ std::string PointsOf(std::span<const Vec2> points) {
 }
 
 }  // namespace
+
+std::string EscapeXml(std::string_view text) {
+    std::string escaped;
+    for (const char c : text) {
+        switch (c) {
+            case '&':
+                escaped += "&amp;";
+                break;
+            case '<':
+                escaped += "&lt;";
+                break;
+            case '>':
+                escaped += "&gt;";
+                break;
+            case '"':
+                escaped += "&quot;";
+                break;
+            default:
+                // Drop control characters, which XML forbids.
+                if (static_cast<unsigned char>(c) >= 0x20) escaped += c;
+        }
+    }
+    return escaped;
+}
 
 FontMetrics FontMetricsOf(FontKind font, bool serif) {
     if (font == FontKind::kMono) return {1.32F, 1.02F};
@@ -184,7 +184,7 @@ void SvgCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
     }
     if (fonts != usual) element += " font-family=\"" + fonts + "\"";
     if (style.font == FontKind::kSemiBold) element += " font-weight=\"600\"";
-    Add(element + Paint("fill", style.color) + ">" + Escaped(text) + "</text>");
+    Add(element + Paint("fill", style.color) + ">" + EscapeXml(text) + "</text>");
 }
 
 Vec2 SvgCanvas::MeasureText(std::string_view text, const TextStyle& style) {
@@ -210,8 +210,8 @@ std::string SvgCanvas::File(const Rect& area, double width_mm, std::string_view 
            Point(area.max - area.min) + "\" role=\"img\" font-family=\"" +
            std::string(serif_ ? kSerifFonts : kSansFonts) +
            "\" style=\"font-variant-numeric:tabular-nums\" xml:space=\"preserve\">\n<title>" +
-           Escaped(title) + "</title>\n<desc>" + Escaped(description) + "</desc>\n" + elements_ +
-           "</svg>\n";
+           EscapeXml(title) + "</title>\n<desc>" + EscapeXml(description) + "</desc>\n" +
+           elements_ + "</svg>\n";
 }
 
 }  // namespace render

@@ -16,6 +16,9 @@ struct FontMetrics {
 };
 [[nodiscard]] FontMetrics FontMetricsOf(FontKind font, bool serif);
 
+// Escapes `text` for an XML element or a double-quoted attribute, and drops control characters.
+[[nodiscard]] std::string EscapeXml(std::string_view text);
+
 // Collects SVG elements. Numbers are rounded to two decimals, so the output is the same on every
 // platform. Text is measured by another canvas, since the file embeds no fonts. The output has no
 // ids and no CSS rules, so any number of drawings can be inlined in one web page.

@@ -18,13 +18,13 @@ while read -r flag expected; do
     done
     [ "$found" = " $expected" ] || fail "$flag is a flag of:$found"
 done <<'END'
---output   experiment explain explore export fuzz grade link list render run slides test
+--output   exam experiment explain explore export fuzz grade link list render run slides test
 --out-dir  fuzz render slides test
 --json     experiment explain explore fuzz grade link list run test
 --jobs     experiment explore fuzz test
 --shard    experiment explore fuzz test
 --seeds    experiment fuzz test
---seed     drive experiment explore export fuzz render run test
+--seed     drive exam experiment explore export fuzz render run test
 --like     drive experiment explore export fuzz render run
 --set      drive experiment explore export fuzz render run
 END
@@ -38,7 +38,7 @@ while read -r file arguments; do
     "$program" "${words[@]}" -o - >printed 2>/dev/null
     cmp -s printed "$file" || fail "$arguments -o - differs"
     [ ! -e ./- ] || fail "$arguments -o - created ./-"
-    [[ ${words[0]} =~ ^(export|render|slides)$ ]] && continue
+    [[ ${words[0]} =~ ^(exam|export|render|slides)$ ]] && continue
     "$program" "${words[@]}" --json >json
     [ -s json ] && python3 -m json.tool --json-lines json >/dev/null || fail "$arguments --json"
 done <<'END'
@@ -51,6 +51,7 @@ slides.pdf    slides a.raft
 runs.csv      experiment failover runs 2
 explore.raft  explore --break vote-for-all
 explain.raft  explain a.log
+exam.json     exam --seed 1 --count 1
 grades.csv    grade a.raft
 fuzz.raft     fuzz --seeds 1..50 --jobs 1 --break vote-for-all
 test.raft     test --seed 1 false

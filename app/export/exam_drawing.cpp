@@ -1,0 +1,415 @@
+// Lays out the figures and pages of an exam. No information is conveyed by color alone.
+
+#include "app/export/exam_drawing.h"
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <utility>
+
+#include "raft/base/text.h"
+#include "render/widgets/widgets.h"
+
+namespace app::exports {
+
+namespace exam_layout {
+namespace {
+
+using raft::course::Exam;
+using raft::course::ExamQuestion;
+using raft::course::LetterAt;
+using raft::course::ServerTable;
+using render::Align;
+using render::Canvas;
+using render::Color;
+using render::DisplayList;
+using render::FontKind;
+using render::Rect;
+using render::Stroke;
+using render::TextStyle;
+using render::Vec2;
+
+// Lengths are in drawing units of half a point.
+constexpr auto kUnitsInMillimetre = static_cast<float>(2 * kPointsInMillimetre);
+constexpr float kPageMargin = 18 * kUnitsInMillimetre;
+constexpr float kIndent = 48;      // Of a question's text, for its number.
+constexpr float kLeading = 1.15F;  // The distance between lines, in line heights.
+
+constexpr Color kInk{0, 0, 0};
+constexpr Color kSoftInk{70, 70, 70};
+constexpr Stroke kRule{kInk, 1.2F};
+constexpr TextStyle kTitle{kInk, 38, FontKind::kSemiBold};
+constexpr TextStyle kBody{kInk, 24};
+constexpr TextStyle kStrong{kInk, 24, FontKind::kSemiBold};
+constexpr TextStyle kSmall{kSoftInk, 21};
+
+constexpr TextStyle Aligned(TextStyle style, Align align) {
+    style.align = align;
+    return style;
+}
+
+// ---- The figure of a question ----
+
+// Returns a pale color, on which black text stays legible in a photocopy.
+Color FillOfTerm(raft::Term term) {
+    static const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
+    const Color fill = theme.Term(static_cast<std::size_t>(term - 1)).fill;
+    const auto pale = [](std::uint8_t value) { return static_cast<std::uint8_t>(128 + value / 2); };
+    return {pale(fill.r), pale(fill.g), pale(fill.b)};
+}
+
+// Draws the table with its upper left corner at the origin.
+std::shared_ptr<DisplayList> TableDrawing(Canvas& metrics, const ServerTable& table,
+                                          raft::Language language) {
+    constexpr float kHeading = 30;
+    auto drawing = std::make_shared<DisplayList>(metrics);
+    const auto width_of = [&](std::string_view text) {
+        return metrics.MeasureText(text, kSmall).x;
+    };
+    Vec2 cell{44, 32};
+    std::size_t longest = 0;
+    for (const ServerTable::Row& row : table.rows) {
+        longest = std::max(longest, row.log.size());
+        for (const ServerTable::LogCell& entry : row.log) {
+            if (!entry.command.empty()) cell = {std::max(cell.x, width_of(entry.command) + 14), 48};
+        }
+    }
+    const auto top_of = [&](std::size_t row) {
+        return kHeading + static_cast<float>(row) * (cell.y + 6);
+    };
+    for (std::size_t row = 0; row < table.rows.size(); ++row) {
+        drawing->Text({0, top_of(row) + cell.y / 2}, table.rows[row].server, kStrong);
+    }
+    float x = 52;
+    for (std::size_t column = 0; column < table.columns.size(); ++column) {
+        float width = width_of(table.columns[column]);
+        for (const ServerTable::Row& row : table.rows) {
+            width = std::max(width, metrics.MeasureText(row.values[column], kBody).x);
+        }
+        drawing->Text({x + width / 2, kHeading / 2}, table.columns[column],
+                      Aligned(kSmall, Align::kCenter));
+        for (std::size_t row = 0; row < table.rows.size(); ++row) {
+            drawing->Text({x + width / 2, top_of(row) + cell.y / 2}, table.rows[row].values[column],
+                          Aligned(kBody, Align::kCenter));
+        }
+        x += width + 26;
+    }
+    const auto left_of = [&](std::size_t i) { return x + static_cast<float>(i) * cell.x; };
+    for (std::size_t i = 0; i < longest; ++i) {
+        drawing->Text({left_of(i) + cell.x / 2, kHeading / 2}, std::to_string(i + 1),
+                      Aligned(kSmall, Align::kCenter));
+    }
+    drawing->Text({left_of(longest) + 8, kHeading / 2}, _("log index").In(language), kSmall);
+    for (std::size_t row = 0; row < table.rows.size(); ++row) {
+        for (std::size_t i = 0; i < table.rows[row].log.size(); ++i) {
+            const ServerTable::LogCell& entry = table.rows[row].log[i];
+            const Vec2 corner{left_of(i), top_of(row)};
+            const Rect box{corner, corner + cell};
+            drawing->FillRect(box, 0, FillOfTerm(entry.term));
+            drawing->StrokeRect(box.Inset(-0.5F), 0, kRule);
+            drawing->Text(box.center() - Vec2{0, entry.command.empty() ? 0.0F : 10.0F},
+                          std::to_string(entry.term), Aligned(kStrong, Align::kCenter));
+            if (entry.command.empty()) continue;
+            drawing->Text(box.center() + Vec2{0, 11}, entry.command,
+                          {kInk, kSmall.size, FontKind::kRegular, Align::kCenter});
+        }
+    }
+    return drawing;
+}
+
+// ---- Pages ----
+
+// A piece of a page that is never split. Its content is added from top to bottom.
+class Block {
+  public:
+    Block(Canvas& metrics, const render::UiFonts& fonts, float width)
+        : drawing_(metrics), fonts_(fonts), width_(width) {}
+
+    void Skip(float height) { height_ += height; }
+    // Draws one line beside whatever is added next.
+    void Label(float x, std::string_view text, const TextStyle& style) {
+        drawing_.Text({x, height_ + style.size / 2}, text, style);
+    }
+    void Paragraph(std::string_view text, const TextStyle& style, float indent = 0) {
+        ImFont* const font = render::FontOf(fonts_, style.font);
+        // Keep "[1 1 3]" and "{S1 S2}" on one line: wrap a copy with commas for their spaces.
+        std::string joined(text);
+        bool inside = false;
+        for (char& c : joined) {
+            inside = c == '[' || c == '{' || (inside && c != ']' && c != '}');
+            if (inside && c == ' ') c = ',';
+        }
+        for (const auto line : render::WrapLines(font, style.size, joined, width_ - indent)) {
+            const auto start = static_cast<std::size_t>(line.data() - joined.data());
+            Label(indent, text.substr(start, line.size()), style);
+            Skip(style.size * kLeading);
+        }
+    }
+    // Calls `draw(i, corner)` for `count` cells of equal size, in rows of equal length.
+    template <class Draw>
+    void Grid(std::size_t count, Vec2 cell, float indent, const Draw& draw) {
+        const auto fit = static_cast<std::size_t>(std::max((width_ - indent) / cell.x, 1.0F));
+        const std::size_t rows = (count + fit - 1) / fit;
+        const std::size_t columns = (count + rows - 1) / rows;
+        for (std::size_t i = 0; i < count; ++i) {
+            draw(i, Vec2{indent + static_cast<float>(i % columns) * cell.x, height_});
+            if ((i + 1) % columns == 0 || i + 1 == count) Skip(cell.y);
+        }
+    }
+
+    [[nodiscard]] DisplayList& canvas() { return drawing_; }
+    [[nodiscard]] float width() const { return width_; }
+    [[nodiscard]] float height() const { return height_; }
+
+  private:
+    DisplayList drawing_;
+    const render::UiFonts& fonts_;
+    const float width_;
+    float height_ = 0;
+};
+
+// Distributes blocks over pages. A section starts on a new page and has its own page numbers.
+class PageFlow {
+  public:
+    PageFlow(Canvas& metrics, const render::UiFonts& fonts, PaperSize paper, std::string title,
+             raft::Language language)
+        : metrics_(metrics),
+          fonts_(fonts),
+          paper_(paper),
+          size_(Vec2{paper.width, paper.height} * kUnitsInMillimetre),
+          title_(std::move(title)),
+          language_(language) {}
+
+    // Calls `fill` with an empty block, and places it `space` below the previous one.
+    template <class Fill>
+    void Add(float space, const Fill& fill) {
+        Block block(metrics_, fonts_, size_.x - 2 * kPageMargin);
+        fill(block);
+        y_ += space;
+        if (section_pages() == 0 || y_ + block.height() > size_.y - kPageMargin) NewPage();
+        block.canvas().DrawOn(*pages_.back().drawing, {kPageMargin, y_});
+        y_ += block.height();
+    }
+    void NewPage() {
+        pages_.push_back({.drawing = std::make_shared<DisplayList>(metrics_),
+                          .width = paper_.width,
+                          .title = title_});
+        pages_.back().drawing->set_area({{}, size_});
+        y_ = kPageMargin;
+    }
+    // Draws the footers of the section's pages.
+    void EndSection(const std::string& name) {
+        const float y = size_.y - kPageMargin * 0.65F;
+        for (std::size_t i = 0; i < section_pages(); ++i) {
+            DisplayList& page = *pages_[section_start_ + i].drawing;
+            const auto number = raft::FormatText(_("Page {page} of {pages}"),
+                                                 {{"page", i + 1}, {"pages", section_pages()}});
+            page.Text({kPageMargin, y}, render::Ellipsize(page, name, kSmall, size_.x / 2), kSmall);
+            page.Text({size_.x - kPageMargin, y}, number.In(language_),
+                      Aligned(kSmall, Align::kRight));
+        }
+        section_start_ = pages_.size();
+    }
+
+    [[nodiscard]] std::size_t section_pages() const { return pages_.size() - section_start_; }
+    [[nodiscard]] std::vector<Figure> TakePages() { return std::move(pages_); }
+
+  private:
+    Canvas& metrics_;
+    const render::UiFonts& fonts_;
+    const PaperSize paper_;
+    const Vec2 size_;
+    const std::string title_;
+    const raft::Language language_;
+    std::vector<Figure> pages_{};
+    std::size_t section_start_ = 0;
+    float y_ = 0;
+};
+
+// Returns "Variant B", or "" if the exam has one variant.
+std::string VariantName(const Exam& exam, std::size_t variant) {
+    if (exam.variants.size() == 1) return "";
+    return raft::FormatText(_("Variant {letter}"), {{"letter", LetterAt(variant)}})
+        .In(exam.plan.language);
+}
+
+void AddExamHeading(Block& block, const Exam& exam, std::size_t variant) {
+    const raft::Language language = exam.plan.language;
+    block.Paragraph(VariantTitle(exam, variant), kTitle);
+    block.Skip(30);
+    const float half = block.width() / 2;
+    for (const auto& [x, words] :
+         {std::pair(0.0F, _("Name:")), std::pair(half, _("Student ID:"))}) {
+        block.Label(x, words.In(language), kBody);
+        const float from = x + block.canvas().MeasureText(words.In(language), kBody).x + 10;
+        const float y = block.height() + kBody.size;
+        block.canvas().Line({from, y}, {x + half - 24, y}, kRule);
+    }
+    block.Skip(48);
+    block.Paragraph(exam.instructions, kBody);
+    block.Skip(8);
+    block.Paragraph(_("Where the choices have circles, mark exactly one. Where they have squares, "
+                      "mark all that apply; at least one does.")
+                        .In(language),
+                    kBody);
+}
+
+void AddChoices(Block& block, const ExamQuestion& question) {
+    constexpr float kTextLeft = 58;
+    DisplayList& canvas = block.canvas();
+    float widest = 0;
+    for (const auto& choice : question.choices) {
+        widest = std::max(widest, canvas.MeasureText(choice.text, kBody).x);
+    }
+    const Vec2 cell{kTextLeft + widest + 36, 34};
+    block.Grid(question.choices.size(), cell, kIndent, [&](std::size_t i, Vec2 corner) {
+        const Vec2 center = corner + Vec2{10, cell.y / 2};
+        if (question.multiple) {
+            canvas.StrokeRect(Rect{center, center}.Inset(-10), 0, kRule);
+        } else {
+            canvas.Arc(center, 10, {}, kRule);
+        }
+        canvas.Text(corner + Vec2{27, cell.y / 2}, LetterAt(i) + ")", kStrong);
+        canvas.Text(corner + Vec2{kTextLeft, cell.y / 2}, question.choices[i].text, kBody);
+    });
+}
+
+void AddQuestion(Block& block, std::size_t number, const ExamQuestion& question,
+                 const DisplayList& figure) {
+    block.Label(kIndent - 10, std::to_string(number) + ".", Aligned(kStrong, Align::kRight));
+    block.Paragraph(question.text, kBody, kIndent);
+    const Vec2 size = figure.Bounds().max;
+    const float scale = std::min(1.0F, (block.width() - kIndent) / size.x);
+    figure.DrawOn(block.canvas(), {kIndent, block.height() + 4}, scale);
+    block.Skip(size.y * scale + 14);
+    AddChoices(block, question);
+}
+
+void AddAnswerGrid(Block& block, const std::vector<ExamQuestion>& questions) {
+    constexpr Vec2 kCell{156, 34};
+    block.Grid(questions.size(), kCell, 0, [&](std::size_t i, Vec2 corner) {
+        DisplayList& canvas = block.canvas();
+        canvas.StrokeRect(Rect{corner, corner + kCell}.Inset(-0.5F), 0, kRule);
+        canvas.Text(corner + Vec2{46, kCell.y / 2}, std::to_string(i + 1) + ".",
+                    Aligned(kSmall, Align::kRight));
+        canvas.Text(corner + Vec2{56, kCell.y / 2}, AnswerLetters(questions[i]), kStrong);
+    });
+}
+
+void AddExplanation(Block& block, std::size_t number, const ExamQuestion& question) {
+    std::string answer;
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        if (question.choices[i].correct) {
+            answer += LetterAt(i) + ") " + question.choices[i].text + "    ";
+        }
+    }
+    block.Label(kIndent - 10, std::to_string(number) + ".", Aligned(kStrong, Align::kRight));
+    block.Paragraph(answer, kStrong, kIndent);
+    block.Paragraph(question.explanation, kBody, kIndent);
+    block.Paragraph("raftarium " + question.exercise, {kSoftInk, 21, FontKind::kMono}, kIndent);
+}
+
+}  // namespace
+}  // namespace exam_layout
+
+ExamPainter::ExamPainter(raft::Language language)
+    : language_(language),
+      imgui_({100, 100}, false),
+      list_(ImGui::GetDrawListSharedData()),
+      metrics_(list_, imgui_.fonts()) {}
+
+std::string_view ExamPainter::MissingGlyph(std::string_view text) {
+    ImFont* const font = imgui_.fonts().semibold;
+    for (const raft::Utf8Char& character : raft::Utf8Chars(text)) {
+        const bool present = font != nullptr && character.code <= IM_UNICODE_CODEPOINT_MAX &&
+                             font->IsGlyphInFont(static_cast<ImWchar>(character.code));
+        if (!present && character.code > 0x7E) return character.bytes;
+    }
+    return {};
+}
+
+Figure ExamPainter::DrawTable(const raft::course::ServerTable& table) {
+    Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics_),
+                  .description = table.description};
+    imgui_.Frame([&] {
+        const auto drawing = exam_layout::TableDrawing(metrics_, table, language_);
+        const render::Vec2 size = drawing->Bounds().max;
+        const render::Rect area{{-6, -4}, {std::ceil(size.x) + 6, std::ceil(size.y) + 6}};
+        figure.drawing->FillRect(area, 0, {255, 255, 255});
+        drawing->DrawOn(*figure.drawing);
+        figure.drawing->set_area(area);
+        figure.width = area.width() / exam_layout::kUnitsInMillimetre;
+    });
+    return figure;
+}
+
+std::vector<Figure> ExamPainter::DrawQuestions(const raft::course::Exam& exam, PaperSize paper) {
+    using namespace exam_layout;
+    PageFlow flow(metrics_, imgui_.fonts(), paper, exam.plan.title, language_);
+    imgui_.Frame([&] {
+        for (std::size_t variant = 0; variant < exam.variants.size(); ++variant) {
+            flow.Add(0, [&](Block& block) { AddExamHeading(block, exam, variant); });
+            std::size_t number = 0;
+            for (const ExamQuestion& question : exam.variants[variant]) {
+                const auto figure = TableDrawing(metrics_, question.figure, language_);
+                flow.Add(26,
+                         [&](Block& block) { AddQuestion(block, ++number, question, *figure); });
+            }
+            if (exam.variants.size() > 1 && flow.section_pages() % 2 == 1) {
+                flow.NewPage();
+                flow.Add(0, [&](Block& block) {
+                    block.Paragraph(_("This page is intentionally blank.").In(language_), kSmall);
+                });
+            }
+            flow.EndSection(VariantName(exam, variant));
+        }
+    });
+    return flow.TakePages();
+}
+
+std::vector<Figure> ExamPainter::DrawKey(const raft::course::Exam& exam, PaperSize paper,
+                                         const std::string& command) {
+    using namespace exam_layout;
+    const auto key_of = [&](const std::string& title) {
+        return raft::FormatText(_("Answer key: {title}"), {{"title", raft::LocalizedText(title)}})
+            .In(language_);
+    };
+    PageFlow flow(metrics_, imgui_.fonts(), paper, key_of(exam.plan.title), language_);
+    imgui_.Frame([&] {
+        for (std::size_t variant = 0; variant < exam.variants.size(); ++variant) {
+            flow.Add(0, [&](Block& block) {
+                block.Paragraph(key_of(VariantTitle(exam, variant)), kTitle);
+                block.Paragraph(command, {kSoftInk, 21, FontKind::kMono});
+                block.Skip(16);
+                AddAnswerGrid(block, exam.variants[variant]);
+                block.Skip(16);
+                block.Paragraph(_("The command below each explanation opens the same situation as "
+                                  "an interactive exercise.")
+                                    .In(language_),
+                                kSmall);
+            });
+            std::size_t number = 0;
+            for (const ExamQuestion& question : exam.variants[variant]) {
+                flow.Add(16, [&](Block& block) { AddExplanation(block, ++number, question); });
+            }
+            flow.EndSection(VariantName(exam, variant));
+        }
+    });
+    return flow.TakePages();
+}
+
+std::string AnswerLetters(const raft::course::ExamQuestion& question) {
+    std::string letters;
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        if (!question.choices[i].correct) continue;
+        letters += (letters.empty() ? "" : " ") + raft::course::LetterAt(i);
+    }
+    return letters;
+}
+
+std::string VariantTitle(const raft::course::Exam& exam, std::size_t variant) {
+    const std::string name = exam_layout::VariantName(exam, variant);
+    return name.empty() ? exam.plan.title : exam.plan.title + " · " + name;
+}
+
+}  // namespace app::exports

@@ -1,0 +1,54 @@
+// Draws exams: the figure of each question, and the pages of the exam and of its answer key.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/export/figure.h"
+#include "app/export/headless_imgui.h"
+#include "raft/course/exam.h"
+#include "render/widgets/imgui_canvas.h"
+
+namespace app::exports {
+
+// In millimetres.
+struct PaperSize {
+    float width = 0;
+    float height = 0;
+};
+inline constexpr PaperSize kA4Paper{210, 297};
+inline constexpr PaperSize kLetterPaper{215.9F, 279.4F};
+
+// Holds the fonts. The figures that it returns may outlive it.
+class ExamPainter {
+  public:
+    explicit ExamPainter(raft::Language language);
+
+    // Returns the first character of `text` that the fonts lack, or "" if there is none.
+    [[nodiscard]] std::string_view MissingGlyph(std::string_view text);
+
+    // Draws the figure of a question on a white background, at the size that it has in the PDF.
+    [[nodiscard]] Figure DrawTable(const raft::course::ServerTable& table);
+    // Returns the pages that the students get. They reveal neither the answers nor the seed. If
+    // there are several variants, each has an even number of pages, for two-sided printing.
+    [[nodiscard]] std::vector<Figure> DrawQuestions(const raft::course::Exam& exam,
+                                                    PaperSize paper);
+    // Returns the pages of the answer key. It quotes `command`, which recreates the exam.
+    [[nodiscard]] std::vector<Figure> DrawKey(const raft::course::Exam& exam, PaperSize paper,
+                                              const std::string& command);
+
+  private:
+    raft::Language language_;
+    HeadlessImgui imgui_;
+    ImDrawList list_;
+    render::ImguiCanvas metrics_;
+};
+
+// Returns the letters of the correct choices: "B", or "A C".
+[[nodiscard]] std::string AnswerLetters(const raft::course::ExamQuestion& question);
+// Returns "TITLE · Variant B", or only the title if the exam has one variant.
+[[nodiscard]] std::string VariantTitle(const raft::course::Exam& exam, std::size_t variant);
+
+}  // namespace app::exports

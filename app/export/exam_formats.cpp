@@ -1,0 +1,355 @@
+// Writes exams as JSON, Moodle XML and QTI 2.1. The XML uses only what the importers of Moodle and
+// Canvas understand; the comments name their requirements.
+
+#include "app/export/exam_formats.h"
+
+#include <algorithm>
+#include <cmath>
+#include <initializer_list>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/export/exam_drawing.h"
+#include "app/export/figure_files.h"
+#include "app/export/zip_archive.h"
+#include "app/os/json_line.h"
+#include "app/session/packed_text.h"
+#include "raft/base/text.h"
+#include "raft/course/practice/script_draft.h"
+#include "render/widgets/svg_canvas.h"
+
+namespace app::exports {
+
+namespace exam_encoding {
+namespace {
+
+using raft::course::Exam;
+using raft::course::ExamChoice;
+using raft::course::ExamQuestion;
+using raft::course::LetterAt;
+using raft::course::ServerTable;
+using raft::course::practice::FormatLine;
+using render::EscapeXml;
+
+// ---- JSON ----
+
+Json TableJson(const ServerTable& table, ExamPainter& painter) {
+    Json rows = Json::array();
+    for (const ServerTable::Row& row : table.rows) {
+        Json log = Json::array();
+        for (const ServerTable::LogCell& cell : row.log) {
+            log.push_back({{"term", cell.term}});
+            if (!cell.command.empty()) log.back()["command"] = cell.command;
+        }
+        rows.push_back({{"server", row.server}, {"values", row.values}, {"log", std::move(log)}});
+    }
+    return {{"columns", table.columns},
+            {"rows", std::move(rows)},
+            {"description", table.description},
+            {"svg", SvgOf(painter.DrawTable(table))}};
+}
+
+Json QuestionJson(const ExamQuestion& question, ExamPainter& painter) {
+    Json choices = Json::array();
+    Json answer = Json::array();
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        choices.push_back({{"label", LetterAt(i)}, {"text", question.choices[i].text}});
+        if (question.choices[i].correct) answer.push_back(LetterAt(i));
+    }
+    return {{"topic", RowOf(question.topic).id}, {"exercise", question.exercise},
+            {"question", question.text},         {"figure", TableJson(question.figure, painter)},
+            {"multiple", question.multiple},     {"choices", std::move(choices)},
+            {"answer", std::move(answer)},       {"explanation", question.explanation}};
+}
+
+// ---- Shared by Moodle and QTI ----
+
+constexpr std::string_view kXmlDeclaration = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+
+// Returns a prefix for identifiers and file names. An importer may replace what it has imported
+// under the same identifier, so it differs between exams. Students can see it, so it hashes only
+// what they see anyway.
+std::string IdOfExam(const Exam& exam) {
+    std::uint64_t hash = raft::Fnv1a(exam.plan.title);
+    for (const ExamQuestion& question : exam.variants.front()) {
+        hash = raft::Fnv1a(question.text + question.figure.description, hash);
+    }
+    return "raft" + std::to_string(hash % 10'000'000'000);
+}
+
+// Returns the number of question `index`, with leading zeros so that names sort correctly.
+std::string PaddedNumber(const Exam& exam, std::size_t index) {
+    const std::string number = std::to_string(index + 1);
+    return std::string(std::to_string(exam.plan.questions).size() - number.size(), '0') + number;
+}
+
+// A question as a learning management system shows it.
+struct WebQuestion {
+    std::string id{};
+    std::string name{};   // XML-escaped: the number and the topic.
+    std::string xhtml{};  // Paragraphs with the text, the figure and the instructions.
+    std::string png{};    // The contents of the file ID.png.
+};
+
+// `image_folder` precedes the figure's file name in its URL.
+WebQuestion MakeWebQuestion(const Exam& exam, std::size_t variant, std::size_t index,
+                            const std::string& image_folder, ExamPainter& painter) {
+    const ExamQuestion& question = exam.variants[variant][index];
+    const std::string number =
+        PaddedNumber(exam, index) + (exam.variants.size() > 1 ? LetterAt(variant) : "");
+    const std::string id = IdOfExam(exam) + "_" + number;
+    Figure figure = painter.DrawTable(question.figure);
+    // Figures are encoded at 300 dpi. Half of that keeps an exam within common upload limits.
+    const long css_pixels = std::lround(figure.width / 25.4 * 96 * 1.1);
+    figure.width /= 2;
+    return {id, EscapeXml(number + " " + RowOf(question.topic).title.In(exam.plan.language)),
+            FormatLine("<p>{text}</p>\n"
+                       "<p><img src=\"{src}.png\" alt=\"{alt}\" width=\"{width}\"/></p>\n"
+                       "<p><small>{instructions}</small></p>\n",
+                       {{"text", EscapeXml(question.text)},
+                        {"src", image_folder + id},
+                        {"alt", EscapeXml(question.figure.description)},
+                        {"width", css_pixels},
+                        {"instructions", EscapeXml(exam.instructions)}}),
+            EncodeFigure(figure, FigureFormat::kPng)};
+}
+
+// ---- Moodle XML ----
+
+// `path` is a list of names. It has no "$course$/top/" prefix, so Moodle uses the question bank
+// that the teacher imports into.
+std::string MoodleCategory(const std::vector<std::string>& path) {
+    std::string text;
+    for (const std::string& name : path) {
+        // A doubled slash is a literal one, and must not touch a separator.
+        if (!text.empty()) text += text.ends_with('/') ? " /" : "/";
+        for (const char c : name) text.append(c == '/' ? 2 : 1, c);
+    }
+    return "<question type=\"category\"><category><text>" + EscapeXml(text) +
+           "</text></category></question>\n";
+}
+
+// Returns the choice's share of the mark in percent. Selecting every choice of a question with
+// several answers scores 0. Moodle accepts only certain shares, among them 1/n for n up to 10.
+std::string MoodleFraction(const ExamQuestion& question, const ExamChoice& choice) {
+    if (!question.multiple) return choice.correct ? "100" : "0";
+    const auto alike = std::ranges::count(question.choices, choice.correct, &ExamChoice::correct);
+    const std::string digits = std::to_string((10'000'000 + alike / 2) / alike);
+    return (choice.correct ? "" : "-") + digits.substr(0, digits.size() - 5) + "." +
+           digits.substr(digits.size() - 5);
+}
+
+std::string MoodleQuestion(const ExamQuestion& question, const WebQuestion& web) {
+    const auto html_text = [](const std::string& text) {
+        return EscapeXml("<p>" + EscapeXml(text) + "</p>");
+    };
+    std::string answers;
+    for (const ExamChoice& choice : question.choices) {
+        answers += FormatLine(
+            "  <answer fraction=\"{fraction}\" format=\"html\"><text>{text}</text></answer>\n",
+            {{"fraction", MoodleFraction(question, choice)}, {"text", html_text(choice.text)}});
+    }
+    return FormatLine(R"(<question type="multichoice">
+  <name><text>{name}</text></name>
+  <questiontext format="html">
+    <text>{html}</text>
+    <file name="{id}.png" path="/" encoding="base64">{png}</file>
+  </questiontext>
+  <generalfeedback format="html"><text>{explanation}</text></generalfeedback>
+  <defaultgrade>1</defaultgrade>
+  <single>{single}</single>
+  <shuffleanswers>false</shuffleanswers>
+  <answernumbering>ABCD</answernumbering>
+{answers}</question>
+)",
+                      {{"name", web.name},
+                       {"html", EscapeXml(web.xhtml)},
+                       {"id", web.id},
+                       {"png", session::EncodeBase64(web.png)},
+                       {"explanation", html_text(question.explanation)},
+                       {"single", std::string(question.multiple ? "false" : "true")},
+                       {"answers", answers}});
+}
+
+// ---- QTI 2.1 ----
+
+constexpr std::string_view kQtiNamespaces =
+    R"(xmlns="http://www.imsglobal.org/xsd/imsqti_v2p1"
+  xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+  xsi:schemaLocation="http://www.imsglobal.org/xsd/imsqti_v2p1 )"
+    "http://www.imsglobal.org/xsd/qti/qtiv2p1/imsqti_v2p1.xsd\"";
+
+// Canvas reads the answer from correctResponse and the text from the paragraphs of itemBody. Its
+// Classic Quizzes recognize general feedback by "general_" in the identifier, and its New Quizzes
+// take the points from normalMaximum.
+constexpr std::string_view kQtiItem = R"(<assessmentItem {namespaces}
+  identifier="{id}" title="{name}" xml:lang="{language}" adaptive="false" timeDependent="false">
+<responseDeclaration identifier="RESPONSE" cardinality="{cardinality}" baseType="identifier">
+  <correctResponse>{correct}</correctResponse>
+</responseDeclaration>
+<outcomeDeclaration identifier="SCORE" cardinality="single" baseType="float" normalMaximum="1">
+  <defaultValue><value>0</value></defaultValue>
+</outcomeDeclaration>
+<outcomeDeclaration identifier="FEEDBACK" cardinality="single" baseType="identifier"/>
+<itemBody>
+{xhtml}<choiceInteraction responseIdentifier="RESPONSE" shuffle="false" maxChoices="{most}">
+{choices}</choiceInteraction>
+</itemBody>
+<responseProcessing>
+  <responseCondition>
+    <responseIf>
+      <match><variable identifier="RESPONSE"/><correct identifier="RESPONSE"/></match>
+      <setOutcomeValue identifier="SCORE"><baseValue baseType="float">1</baseValue>
+      </setOutcomeValue>
+    </responseIf>
+  </responseCondition>
+  <setOutcomeValue identifier="FEEDBACK"><baseValue baseType="identifier">general_fb</baseValue>
+  </setOutcomeValue>
+</responseProcessing>
+<modalFeedback outcomeIdentifier="FEEDBACK" identifier="general_fb" showHide="show">
+  <p>{explanation}</p>
+</modalFeedback>
+</assessmentItem>
+)";
+
+// Canvas turns the title of a visible section into a question of its own.
+constexpr std::string_view kQtiTest = R"(<assessmentTest {namespaces}
+  identifier="{id}" title="{title}">
+<outcomeDeclaration identifier="SCORE" cardinality="single" baseType="float"/>
+<testPart identifier="part" navigationMode="nonlinear" submissionMode="simultaneous">
+<assessmentSection identifier="section" title="{title}" visible="false">
+{items}</assessmentSection>
+</testPart>
+<outcomeProcessing>
+  <setOutcomeValue identifier="SCORE"><sum><testVariables variableIdentifier="SCORE"/></sum>
+  </setOutcomeValue>
+</outcomeProcessing>
+</assessmentTest>
+)";
+
+// Canvas tells QTI 2 from QTI 1.2 by the schema element.
+constexpr std::string_view kQtiManifest =
+    R"(<manifest xmlns="http://www.imsglobal.org/xsd/imscp_v1p1" identifier="{id}">
+<metadata><schema>QTIv2.1 Package</schema><schemaversion>1.0.0</schemaversion></metadata>
+<organizations/>
+<resources>
+{resources}</resources>
+</manifest>
+)";
+
+std::string QtiItem(const ExamQuestion& question, const WebQuestion& web, raft::Language language) {
+    std::string choices;
+    std::string correct;
+    for (std::size_t i = 0; i < question.choices.size(); ++i) {
+        choices += "  <simpleChoice identifier=\"" + LetterAt(i) + "\">" +
+                   EscapeXml(question.choices[i].text) + "</simpleChoice>\n";
+        if (question.choices[i].correct) correct += "<value>" + LetterAt(i) + "</value>";
+    }
+    return std::string(kXmlDeclaration) +
+           FormatLine(kQtiItem,
+                      {{"namespaces", std::string(kQtiNamespaces)},
+                       {"id", web.id},
+                       {"name", web.name},
+                       {"language", std::string(raft::CodeOf(language))},
+                       {"cardinality", std::string(question.multiple ? "multiple" : "single")},
+                       {"correct", correct},
+                       {"xhtml", web.xhtml},
+                       {"most", question.multiple ? question.choices.size() : 1},
+                       {"choices", choices},
+                       {"explanation", EscapeXml(question.explanation)}});
+}
+
+// Returns the manifest's entry for the file ID.xml. `kind` is "item" or "test".
+std::string QtiResource(const std::string& kind, const std::string& id, const std::string& more) {
+    return FormatLine(
+        "<resource identifier=\"{id}\" type=\"imsqti_{kind}_xmlv2p1\" href=\"{id}.xml\">\n"
+        "  <file href=\"{id}.xml\"/>\n{more}</resource>\n",
+        {{"kind", kind}, {"id", id}, {"more", more}});
+}
+
+}  // namespace
+}  // namespace exam_encoding
+
+std::optional<std::string> EncodeExamJson(const raft::course::Exam& exam,
+                                          const raft::course::ExamProgress& progress) {
+    ExamPainter painter(exam.plan.language);
+    Json variants = Json::array();
+    std::size_t done = 0;
+    for (const auto& variant : exam.variants) {
+        Json questions = Json::array();
+        for (const raft::course::ExamQuestion& question : variant) {
+            if (!progress(done++)) return std::nullopt;
+            questions.push_back(exam_encoding::QuestionJson(question, painter));
+        }
+        const std::string name = raft::course::LetterAt(variants.size());
+        variants.push_back({{"name", name}, {"questions", std::move(questions)}});
+    }
+    const Json json{{"title", exam.plan.title},
+                    {"version", RAFTARIUM_VERSION},
+                    {"seed", std::to_string(exam.plan.seed)},
+                    {"level", exam.plan.level},
+                    {"language", raft::CodeOf(exam.plan.language)},
+                    {"instructions", exam.instructions},
+                    {"variants", std::move(variants)}};
+    return Line(json) + "\n";
+}
+
+std::optional<std::string> EncodeMoodleXml(const raft::course::Exam& exam,
+                                           const raft::course::ExamProgress& progress) {
+    using namespace exam_encoding;
+    ExamPainter painter(exam.plan.language);
+    std::string xml = std::string(kXmlDeclaration) + "<quiz>\n" + MoodleCategory({exam.plan.title});
+    std::size_t done = 0;
+    for (std::size_t index = 0; index < exam.plan.questions; ++index) {
+        if (exam.variants.size() > 1) {
+            xml += MoodleCategory({exam.plan.title, PaddedNumber(exam, index)});
+        }
+        for (std::size_t variant = 0; variant < exam.variants.size(); ++variant) {
+            if (!progress(done++)) return std::nullopt;
+            xml +=
+                MoodleQuestion(exam.variants[variant][index],
+                               MakeWebQuestion(exam, variant, index, "@@PLUGINFILE@@/", painter));
+        }
+    }
+    return xml + "</quiz>\n";
+}
+
+std::optional<std::string> EncodeQtiPackage(const raft::course::Exam& exam,
+                                            const raft::course::ExamProgress& progress) {
+    using namespace exam_encoding;
+    ExamPainter painter(exam.plan.language);
+    std::vector<ZipEntry> files = {{"imsmanifest.xml", ""}};
+    std::string resources;
+    for (std::size_t variant = 0; variant < exam.variants.size(); ++variant) {
+        std::string items;
+        std::string dependencies;
+        for (std::size_t index = 0; index < exam.plan.questions; ++index) {
+            if (!progress(variant * exam.plan.questions + index)) return std::nullopt;
+            WebQuestion web = MakeWebQuestion(exam, variant, index, "", painter);
+            files.push_back(
+                {web.id + ".xml", QtiItem(exam.variants[variant][index], web, exam.plan.language)});
+            files.push_back({web.id + ".png", std::move(web.png)});
+            resources += QtiResource("item", web.id, "  <file href=\"" + web.id + ".png\"/>\n");
+            // Canvas finds the item by this identifier, not by href.
+            items += FormatLine("  <assessmentItemRef identifier=\"{id}\" href=\"{id}.xml\"/>\n",
+                                {{"id", web.id}});
+            dependencies += "  <dependency identifierref=\"" + web.id + "\"/>\n";
+        }
+        const std::string id = IdOfExam(exam) + "_test" + LetterAt(variant);
+        files.push_back(
+            {id + ".xml",
+             std::string(kXmlDeclaration) +
+                 FormatLine(kQtiTest, {{"namespaces", std::string(kQtiNamespaces)},
+                                       {"id", id},
+                                       {"title", EscapeXml(VariantTitle(exam, variant))},
+                                       {"items", items}})});
+        resources += QtiResource("test", id, dependencies);
+    }
+    files.front().bytes =
+        std::string(kXmlDeclaration) +
+        FormatLine(kQtiManifest, {{"id", IdOfExam(exam)}, {"resources", resources}});
+    return EncodeZip(files);
+}
+
+}  // namespace app::exports

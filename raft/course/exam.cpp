@@ -1,0 +1,83 @@
+// Assembles the variants of an exam from distinct questions.
+
+#include "raft/course/exam.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "raft/base/random.h"
+
+namespace raft::course {
+
+namespace {
+
+// Draws the questions of one exam in order.
+class QuestionPicker {
+  public:
+    explicit QuestionPicker(const Exam& exam) : exam_(exam), rng_(exam.plan.seed) {}
+
+    // Returns the next question of the exam's last variant, or nullopt if none is found.
+    std::optional<ExamQuestion> Next(Exercise topic) {
+        constexpr std::size_t kExerciseSeeds = 1'000'000;  // Short enough to type.
+        constexpr int kAttempts = 1000;
+        constexpr int kRepeatsBeforeSharing = 5;
+        constexpr int kMissesBeforeAnyCase = 500;
+        const std::size_t variant = exam_.variants.size() - 1;
+        int repeats = 0;
+        int misses = 0;
+        for (int attempt = 0; attempt < kAttempts; ++attempt) {
+            auto question = MakeExamQuestion(topic, rng_.Below(kExerciseSeeds), exam_.plan.level,
+                                             exam_.plan.language);
+            if (!question) continue;
+            if (!HasWantedCase(*question) && ++misses <= kMissesBeforeAnyCase) continue;
+            const auto [last, fresh] =
+                used_.emplace(question->text + question->figure.description, variant);
+            if (!fresh && (last->second == variant || ++repeats <= kRepeatsBeforeSharing)) continue;
+            last->second = variant;
+            return question;
+        }
+        return std::nullopt;
+    }
+
+  private:
+    [[nodiscard]] bool HasWantedCase(const ExamQuestion& question) const {
+        const std::vector<ExamQuestion>& first = exam_.variants.front();
+        if (exam_.variants.size() > 1) {
+            return question.rule_case == first[exam_.variants.back().size()].rule_case;
+        }
+        std::vector<std::size_t> uses(question.rule_cases);
+        for (const ExamQuestion& each : first) {
+            if (each.topic == question.topic) uses[each.rule_case] += 1;
+        }
+        return uses[question.rule_case] == std::ranges::min(uses);
+    }
+
+    const Exam& exam_;
+    Rng rng_;
+    // Maps the text and figure of each question so far to the last variant that has it.
+    std::map<std::string, std::size_t> used_{};
+};
+
+}  // namespace
+
+std::optional<Exam> MakeExam(const ExamPlan& plan, const ExamProgress& progress) {
+    constexpr MsgId kInstructions =
+        _("Assume Raft as described in the paper, without snapshots or pre-vote. Each box in a "
+          "figure is a log entry and shows the entry's term. [1 1 3] stands for three entries with "
+          "the terms 1, 1 and 3.");
+    Exam exam{.plan = plan, .instructions = kInstructions.In(plan.language)};
+    QuestionPicker picker(exam);
+    for (std::size_t variant = 0; variant < plan.variants; ++variant) {
+        std::vector<ExamQuestion>& questions = exam.variants.emplace_back();
+        for (std::size_t i = 0; i < plan.questions; ++i) {
+            if (!progress(variant * plan.questions + i)) return std::nullopt;
+            auto question = picker.Next(plan.topics[i % plan.topics.size()]);
+            if (!question) return std::nullopt;
+            questions.push_back(*std::move(question));
+        }
+    }
+    return exam;
+}
+
+}  // namespace raft::course
