@@ -22,9 +22,9 @@ namespace app::exports {
 namespace {
 
 // A new folder in the system's temporary directory. The destructor removes it with its contents.
-class TemporaryFolder {
+class FfmpegFolder {
   public:
-    TemporaryFolder() {
+    FfmpegFolder() {
         const std::filesystem::path parent = std::filesystem::temp_directory_path(error_);
         std::random_device random;
         while (!error_ && path_.empty()) {
@@ -32,11 +32,11 @@ class TemporaryFolder {
             if (std::filesystem::create_directory(path, error_)) path_ = path;
         }
     }
-    ~TemporaryFolder() {
+    ~FfmpegFolder() {
         if (!path_.empty()) std::filesystem::remove_all(path_, error_);
     }
-    TemporaryFolder(const TemporaryFolder&) = delete;
-    TemporaryFolder& operator=(const TemporaryFolder&) = delete;
+    FfmpegFolder(const FfmpegFolder&) = delete;
+    FfmpegFolder& operator=(const FfmpegFolder&) = delete;
 
     // Why the folder could not be created; false on success.
     [[nodiscard]] std::error_code error() const { return error_; }
@@ -185,7 +185,7 @@ class FfmpegProcess {
 
     PixelSize size_;
     Yuv420Image image_;
-    TemporaryFolder folder_{};
+    FfmpegFolder folder_{};
     std::optional<Subprocess> ffmpeg_{};  // Killed before its folder is removed.
 };
 
