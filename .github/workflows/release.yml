@@ -29,7 +29,7 @@ jobs:
       - run: app/packaging/pack ${{ matrix.target }}
       - uses: actions/upload-artifact@v4
         with:
-          name: ${{ matrix.target }}
+          name: package-${{ matrix.target }}
           path: build/packages/raftarium*
   macos:
     runs-on: macos-latest
@@ -42,7 +42,7 @@ jobs:
         shell: bash -el {0}
       - uses: actions/upload-artifact@v4
         with:
-          name: macos
+          name: package-macos
           path: build/packages/raftarium*
   publish:
     if: github.ref_type == 'tag'
@@ -55,6 +55,7 @@ jobs:
       - uses: actions/download-artifact@v4
         with:
           path: build/packages
+          pattern: package-*
           merge-multiple: true
       - run: app/packaging/pack checksums
       - run: app/packaging/pack notes "$GITHUB_REF_NAME" >build/notes.md

@@ -145,14 +145,6 @@ std::optional<Error> CompleteExamPlan(const CommandLine& args, ExamPlan& plan) {
     return std::nullopt;
 }
 
-// Two paths of one file give the same result, whether or not the file exists.
-std::filesystem::path ResolvedPath(const std::string& path) {
-    std::error_code problem;
-    const auto absolute = std::filesystem::absolute(path, problem);
-    const auto resolved = std::filesystem::weakly_canonical(absolute, problem);
-    return problem ? absolute : resolved;
-}
-
 // Determines the format and the key's path, and checks that all files can be written.
 std::optional<Error> CompleteExamOutput(const CommandLine& args, ExamOptions& options) {
     const std::string& out = options.out;
@@ -177,7 +169,7 @@ std::optional<Error> CompleteExamOutput(const CommandLine& args, ExamOptions& op
     if (options.format == ExamFormat::kPdf) {
         if (!args.Given("--key")) options.key = out.substr(0, out.size() - 4) + "-key.pdf";
         if (!raft::ToLower(options.key).ends_with(".pdf") ||
-            ResolvedPath(options.key) == ResolvedPath(out)) {
+            ResolvePath(options.key) == ResolvePath(out)) {
             return Error{_("--key must name a .pdf file other than the exam")};
         }
         const std::string glyph(

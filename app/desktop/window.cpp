@@ -305,8 +305,16 @@ class ScriptReloader {
     session::Stopwatch clock_{};
 };
 
+bool IsEmpty(GLFWwindow* window) {
+    int width = 0;
+    int height = 0;
+    glfwGetFramebufferSize(window, &width, &height);
+    return width == 0 || height == 0;
+}
+
 void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& session,
              views::UiState& ui, const TerminationSignals& signals) {
+    constexpr double kMinimizedWaitSeconds = 0.5;
     FullScreen full_screen;
     ScriptReloader follower(session, ui);
     glfwSetWindowUserPointer(window, &loop);
@@ -316,6 +324,12 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& sess
         if (follower.Follow()) loop.Wake();
         // Do not redraw after waking only to poll the file.
         if (follows && !loop.due()) continue;
+        // Windows gives a minimized window the size 0x0, which has no layout.
+        if (IsEmpty(window)) {
+            loop.Save();
+            glfwWaitEventsTimeout(kMinimizedWaitSeconds);
+            continue;
+        }
         full_screen.Follow(window, ui.fullscreen);
         loop.Draw();
         glfwSwapBuffers(window);

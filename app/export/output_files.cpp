@@ -42,10 +42,8 @@ class FileTransaction {
     }
 
     Result<Done> Stage(const OutputFile& file) {
-        std::error_code problem;
-        // Follow symbolic links, as `WriteFileAtomically` does.
-        const fs::path target = fs::weakly_canonical(fs::absolute(file.path, problem), problem);
-        if (!problem) problem = CreateFolder(target.parent_path());
+        const fs::path target = ResolvePath(file.path);
+        std::error_code problem = CreateFolder(target.parent_path());
         if (problem) return CannotWriteOutput(file.path, problem);
         const fs::file_status old = fs::status(target, problem);
         if (fs::exists(old) && !fs::is_regular_file(old)) {

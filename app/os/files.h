@@ -71,6 +71,10 @@ inline constexpr const char* kStandardOutput = "/dev/stdout";
 // Returns the sorted paths of the .raft files in `folder`; empty if it is unreadable.
 [[nodiscard]] std::vector<std::string> ScriptsIn(const std::string& folder);
 
+// Returns an absolute path without "." and "..", whether or not the file exists. Symbolic links are
+// resolved, except on Windows. If that fails, the result still names the same file.
+[[nodiscard]] std::string ResolvePath(const std::string& path);
+
 // Whether the path leads to the same file as standard output, as /dev/stdout does.
 [[nodiscard]] bool IsStandardOutput(const std::string& path);
 // Replaces the file atomically: on failure it is unchanged and no temporary file remains. The mode

@@ -187,6 +187,14 @@ bool native::WriteAtomically(const std::string& path, std::string_view bytes) {
     return ReplaceFile(ResolveSymlinks(path), there ? &old : nullptr, bytes);
 }
 
+std::string ResolvePath(const std::string& path) {
+    std::error_code problem;
+    const fs::path absolute = fs::absolute(path, problem);
+    if (problem) return path;
+    const fs::path resolved = fs::weakly_canonical(absolute, problem);
+    return (problem ? absolute : resolved).string();
+}
+
 bool IsWritable(const std::string& path) {
     const bool there = access(path.c_str(), F_OK) == 0;
     if (!there && errno != ENOENT) return false;

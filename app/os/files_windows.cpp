@@ -209,6 +209,15 @@ bool native::WriteAtomically(const std::string& path, std::string_view bytes) {
     return WriteAndRename(target, bytes);
 }
 
+// std::filesystem would drop one of the two slashes that begin a network path.
+std::string ResolvePath(const std::string& path) {
+    constexpr DWORD kLengthMax = 32'767;
+    std::wstring full(kLengthMax, L'\0');
+    const DWORD size = GetFullPathNameW(Wide(path).c_str(), kLengthMax, full.data(), nullptr);
+    if (size == 0 || size >= kLengthMax) return path;
+    return std::filesystem::path(full.substr(0, size)).string();
+}
+
 // `_waccess` would ignore access control lists.
 bool IsWritable(const std::string& path) {
     if (path == kStandardOutput || OpenExisting(Wide(path), GENERIC_WRITE).ok()) return true;
@@ -231,8 +240,9 @@ FileWatcher::FileVersion FileWatcher::FileVersionOf(const std::string& path) {
 }
 
 UniqueFd native::TryLock(const std::string& path) {
+    // Readers, such as backup programs, must not count as the holder of the lock.
     UniqueFd file =
-        Open(Wide(path), GENERIC_WRITE, OPEN_ALWAYS, FILE_ATTRIBUTE_NORMAL, /*share=*/0);
+        Open(Wide(path), GENERIC_WRITE, OPEN_ALWAYS, FILE_ATTRIBUTE_NORMAL, FILE_SHARE_READ);
     if (!file.ok() && errno == EBUSY) errno = EWOULDBLOCK;
     return file;
 }

@@ -43,6 +43,10 @@ class UvCategory final : public std::error_category {
     [[nodiscard]] std::string message(int code) const override { return uv_strerror(code); }
     [[nodiscard]] std::error_condition default_error_condition(int code) const noexcept override {
         if (code == UV_ENOENT) return std::errc::no_such_file_or_directory;
+        if (code == UV_EMFILE) return std::errc::too_many_files_open;
+        if (code == UV_ENFILE) return std::errc::too_many_files_open_in_system;
+        if (code == UV_EAGAIN) return std::errc::resource_unavailable_try_again;
+        if (code == UV_ENOMEM) return std::errc::not_enough_memory;
         return {code, *this};
     }
 };

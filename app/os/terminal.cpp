@@ -42,8 +42,8 @@ std::string WithoutControls(std::string_view text) {
 }
 
 void Write(std::string_view text, std::FILE* file) {
-    const std::string safe = WithoutControls(text);
-    if (std::fwrite(safe.data(), 1, safe.size(), file) < safe.size()) native::OnWriteError(file);
+    // On a Windows console, fwrite would write one byte at a time and split UTF-8 sequences.
+    if (std::fputs(WithoutControls(text).c_str(), file) == EOF) native::OnWriteError(file);
 }
 
 spdlog::logger& Logger() {

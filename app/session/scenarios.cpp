@@ -66,7 +66,7 @@ std::string ScenarioOf(const LoadedScript& script) {
     if (!std::filesystem::exists(script.source, problem)) return script.source;
     // A lesson is saved in full, and a submission should not reveal the student's paths.
     if (!script.lesson.empty()) return std::filesystem::path(script.source).filename().string();
-    return std::filesystem::absolute(script.source, problem).string();
+    return ResolvePath(script.source);
 }
 
 struct SessionParser {

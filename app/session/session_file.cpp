@@ -243,8 +243,8 @@ std::string ExportFolder() {
 std::string FullPath(const std::string& typed, const std::string& ending) {
     files::path path = typed;
     if (typed.starts_with("~/")) path = files::path(HomeFolder()) / typed.substr(2);
-    if (path.is_relative()) path = files::path(ExportFolder()) / path;
-    std::string full = path.lexically_normal().string();
+    if (!path.has_root_path()) path = files::path(ExportFolder()) / path;
+    std::string full = (ResolvePath(path.parent_path().string()) / path.filename()).string();
     return full.ends_with(ending) ? full : full + ending;
 }
 
