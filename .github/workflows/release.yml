@@ -35,11 +35,10 @@ jobs:
     runs-on: macos-latest
     steps:
       - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v2  # Creates the environment of environment.yml.
         with:
-          environment-file: environment.yml
+          init-shell: none
       - run: app/packaging/pack macos
-        shell: bash -el {0}
       - uses: actions/upload-artifact@v4
         with:
           name: package-macos
