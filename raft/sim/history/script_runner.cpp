@@ -204,6 +204,7 @@ bool ScriptRunner::StepOne(History& history, Stop* stop) {
         PassStep(history, *steps);
     } else {
         history.StepEvent();
+        if (auto* until = std::get_if<Until>(&state.wait)) until->between = false;
     }
     Settle(history);
     return run_lines(history.now());
