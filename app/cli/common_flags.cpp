@@ -54,13 +54,14 @@ ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example) {
 }
 
 ValueSyntax<double> SpeedSyntax() {
-    const auto parse = [](const std::string& text) {
+    const auto parse = [](const std::string& text) -> std::optional<double> {
+        if (text == "auto") return kAutoSpeed;
         auto speed = raft::sim::ParseExactNumber<double>(text);
         if (const auto ratio = ParseNumberPair<double>(text, '/'); ratio && ratio->second > 0)
             speed = ratio->first / ratio->second;
         return speed >= 0.001 && speed <= 10 ? speed : std::nullopt;
     };
-    return {"SPEED", parse, _("simulated seconds per second, from 1/1000 to 10"), "1/20"};
+    return {"SPEED", parse, _("auto, or simulated seconds per second, from 1/1000 to 10"), "1/20"};
 }
 
 ValueSyntax<exports::PixelSize> SizeSyntax() {

@@ -40,8 +40,9 @@ ValueSyntax<T> ChoiceSyntax(std::vector<std::pair<std::string, T>> choices) {
 // "3..7", or one number.
 [[nodiscard]] ValueSyntax<session::NumberRange> RangeSyntax(const char* example);
 [[nodiscard]] ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example);
-// Simulated seconds per second: "1/50", "0.02", "10".
+// Simulated seconds per second, as "0.05" or "1/20"; "auto" gives `kAutoSpeed`.
 [[nodiscard]] ValueSyntax<double> SpeedSyntax();
+constexpr double kAutoSpeed = 0;
 [[nodiscard]] ValueSyntax<exports::PixelSize> SizeSyntax();  // "WxH", from 320x240 to 7680x4320.
 [[nodiscard]] ValueSyntax<std::uint64_t> SeedSyntax();
 [[nodiscard]] ValueSyntax<render::ThemeKind> ThemeSyntax();

@@ -4,6 +4,9 @@
 
 #include <unistd.h>
 #include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <cstdlib>
 #include <filesystem>
 #include <iomanip>
 #include <sstream>
@@ -40,7 +43,8 @@ FILE is a script, a link, the name of a scenario, or - for standard input. The e
 selects the format:
   .png                    a screenshot, or with --figure a figure; -o - also writes PNG
   .svg .pdf               a figure: only views, with the script's notes and arrows
-  .gif .webp .mp4 .webm   a video, and its last frame as a .png file; MP4 and WebM need ffmpeg
+  .gif .webp .mp4 .webm   a video, and its last frame as .png; MP4 and WebM need ffmpeg, and
+                          also get their captions as WebVTT (.vtt)
 
 Without -o, the script's own render commands are executed, such as:
   render "logs.pdf --figure logs --width 88.9mm"
@@ -50,8 +54,9 @@ optional offset (election:2-10ms). An election lasts from its first candidate to
 
 {options}
 
-A video shows the main view, the dock and a caption. It shows the whole window if --panel opens the
-timeline, the story or the inspector. The same arguments always produce the same image.
+A video shows a caption for each event, the main view and the dock. It shows the whole window if
+--panel opens the timeline, the story or the inspector. Without a time range, a pace or a caption,
+--captions is the default. The same arguments always produce the same image.
 
 Exit status: 0 success, 1 the script failed (the output ends there), 2 usage or I/O error.
 
@@ -228,17 +233,18 @@ void AddVideoFlags(CommandLine& args, RenderFlags& flags) {
     args.Add("--length",
              ValueSyntax<raft::sim::Micros>{"DURATION", parse_length,
                                             _("a duration from a second to an hour"), "20s"},
-             flags.video.length, _("Playing time of the video, such as 20s"));
+             flags.video.length, _("Scale the automatic speed to this playing time, such as 20s"));
     args.Add("--speed", SpeedSyntax(), flags.speed,
-             _("Simulated seconds per second, from 1/1000 to 10"));
+             _("auto (the default), which slows down for events, or simulated seconds per second, "
+               "from 1/1000 to 10"));
     args.Add("--captions", flags.video.narrated,
-             _("Show each text of the script long enough to be read"));
+             _("Stop at each text of the script, long enough for it to be read"));
     args.AddRepeatable(
         "--caption",
         ValueSyntax<exports::VideoCaption>{
             "TEXT", ParseCaption, _("text, optionally preceded by @TIME"), "'@crash:1 S1 crashes'"},
         flags.video.captions,
-        _("Caption to show instead of the script's texts (repeatable); '@crash:1 TEXT' starts at "
+        _("Caption to show instead of the automatic ones (repeatable); '@crash:1 TEXT' starts at "
           "that time"));
     args.Add("--title", "TEXT", flags.video.title, _("Title above the video"));
     args.Add("--fps", CountSyntax(1, 60, "30"), flags.video.fps,
@@ -285,23 +291,57 @@ std::optional<Error> CheckFlagsApply(const CommandLine& args, bool figure, bool 
 std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderFlags& flags,
                                           RenderOptions& options) {
     // Each of these pairs would set the pace, or the captions, in two ways.
+    const bool fixed_speed = flags.speed.value_or(kAutoSpeed) != kAutoSpeed;
     for (const char* const narration : {"--page", "--captions"}) {
-        for (const char* const other : {"--length", "--speed", "--caption"}) {
+        for (const char* const other : {"--length", "--caption"}) {
             if (auto error = args.Conflict(narration, other)) return error;
         }
+        if (auto error = args.Conflict(narration, "--speed"); error && fixed_speed) return error;
     }
-    if (auto error = args.Conflict("--speed", "--length")) return error;
+    if (auto error = args.Conflict("--speed", "--length"); error && fixed_speed) return error;
+    options.narrated_by_default = !flags.from && !flags.to && !flags.speed && !flags.video.length &&
+                                  flags.video.captions.empty();
     exports::VideoOptions& video = options.video.emplace(flags.video);
     video.format = VideoFormatOf(options.out).value();
     video.from = flags.from;
     video.to = flags.to;
     video.pages = flags.pages;
     video.narrated = video.narrated || video.pages;
-    if (flags.speed) video.speed = raft::sim::SpeedFrom(*flags.speed);
+    if (fixed_speed) video.speed = raft::sim::SpeedFrom(*flags.speed);
     const bool gif = video.format == exports::VideoFormat::kGif;
     if (!args.Given("--fps") && (gif || video.format == exports::VideoFormat::kWebp))
         video.fps = 20;
     if (gif && video.fps > 50) return Error{_("--fps: a GIF has at most 50 frames per second")};
+    return std::nullopt;
+}
+
+// Whether a --panel flag opens a part that only the layout of the full window has.
+bool OpensWindowPanel(const RenderOptions& options) {
+    return std::ranges::any_of(options.panels, [](const PanelSwitch& one) {
+        return one.open && (one.panel == nullptr || one.panel == &views::UiState::timeline_open ||
+                            one.panel == &views::UiState::risk_open);
+    });
+}
+
+// Whether to use the slide layout rather than that of the full window.
+bool IsSlide(const RenderOptions& options) {
+    return options.alone || (options.video && !OpensWindowPanel(options));
+}
+
+// Returns an error if a flag has no effect on the layout of this screenshot or video.
+std::optional<Error> CheckLayoutFlags(const CommandLine& args, const RenderOptions& options) {
+    if (auto error = args.Conflict("--alone", "--view")) return error;
+    const bool opens_dock = std::ranges::any_of(options.panels, [](const PanelSwitch& one) {
+        return one.open && one.panel == &views::UiState::dock_open;
+    });
+    if (options.alone && (opens_dock || OpensWindowPanel(options)))
+        return Error{_("--alone draws only the main view, so --panel cannot open another part")};
+    for (const char* const flag : {"--title", "--caption"}) {
+        if (IsSlide(options) || !args.Given(flag)) continue;
+        return Error{raft::FormatText(
+            _("{flag} does not apply to a video of the whole window; omit it, or omit --panel"),
+            {{"flag", flag}})};
+    }
     return std::nullopt;
 }
 
@@ -385,6 +425,7 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
     if (error) return *error;
     error = video ? CompleteVideoOptions(args, flags, options)
                   : CompleteImageOptions(flags, figure, options);
+    if (!error && !figure) error = CheckLayoutFlags(args, options);
     if (error) return *error;
     ApplyLinkDefaults(args, flags, options);
     return std::nullopt;
@@ -393,15 +434,6 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
 // ---- Rendering ----
 
 namespace {
-
-// Whether to use the slide layout rather than that of the full window.
-bool IsSlide(const RenderOptions& options) {
-    using views::UiState;
-    const auto of_window = [](const PanelSwitch& one) {
-        return one.open && (one.panel == nullptr || one.panel == &UiState::timeline_open);
-    };
-    return options.alone || (options.video && std::ranges::none_of(options.panels, of_window));
-}
 
 // Returns the tab that --view, --panel or --select asks for, in that order of priority.
 std::optional<views::ViewKind> RequestedTab(const RenderOptions& options) {
@@ -437,16 +469,7 @@ views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScr
         ui.slide = {.title = options.video ? options.video->title : "", .alone = options.alone};
         ui.dock_view = views::FindViewById(script.view).value_or(views::ViewById("logs"));
         ui.caption_open = options.video || options.page;
-        if (options.video) {
-            // Use the layout of a small window at any size, since slides are read from far away.
-            const render::Vec2 size{static_cast<float>(options.size.width),
-                                    static_cast<float>(options.size.height)};
-            const float high = script.lesson.empty() ? 540 : 630;
-            const float scale =
-                std::min(size.x / (options.alone ? 1.3F : 16.0F / 9), size.y) / high;
-            ui.size_factor =
-                scale / views::SuggestedScale(size) / render::MakeTheme(options.theme).scale;
-        }
+        if (options.video) exports::ScaleForVideo(ui, options.size, script);
     }
     for (const PanelSwitch& one : options.panels) {
         if (one.panel != nullptr) ui.*one.panel = one.open;
@@ -514,6 +537,56 @@ Result<bool> WriteScreenshot(session::Session& session, views::UiState& ui,
     return written.ok() ? Result<bool>(true) : Error{written.error()};
 }
 
+// Runs `job` with a progress line. Returns false if a signal interrupted it.
+bool RunWithProgress(raft::Job& job, const TerminationSignals& signals, Language language) {
+    ProgressLine line;
+    const auto begin = std::chrono::steady_clock::now();
+    while (!signals.received()) {
+        if (job.Step()) return true;
+        const double done = job.progress().value_or(0);
+        if (done <= 0) continue;
+        line.Update([&] {
+            const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - begin;
+            const double left = passed.count() * (1 - done) / done;
+            return raft::FormatText(_("recording: {percent}%, {seconds} s left"),
+                                    {{"percent", static_cast<std::size_t>(done * 100)},
+                                     {"seconds", static_cast<std::size_t>(left) + 1}})
+                .In(language);
+        });
+    }
+    return false;
+}
+
+// Returns false if a signal interrupted the export.
+Result<bool> WriteVideo(session::Session& session, const views::UiState& ui,
+                        const RenderOptions& options) {
+    const session::LoadedScript& script = session.script();
+    const bool has_texts = std::ranges::any_of(script.script.lines, [](const auto& line) {
+        return line.command.template Is<raft::sim::Say>();
+    });
+    exports::VideoOptions video = *options.video;
+    video.narrated = video.narrated || (options.narrated_by_default && has_texts && !script.saved);
+    if (video.narrated && !script.lesson.empty() && !options.alone &&
+        (options.view || options.stage))
+        return Error{
+            _("a lesson chooses its own views; omit --view and --main-view, or add --alone")};
+
+    // Planning can be slow and writes nothing, so a signal during it exits immediately.
+    std::atomic<bool> planning = true;
+    const TerminationSignals signals([&planning] {
+        if (planning) std::_Exit(kExitInterrupted);
+    });
+    const auto started = exports::VideoExport::Start(session, ui, video, options.size, options.out);
+    planning = false;
+    if (!started.ok()) return Error{started.error()};
+    exports::VideoExport& job = *started.value();
+    if (!RunWithProgress(job, signals, options.language)) return false;
+    if (job.error()) return *job.error();
+    for (const raft::LocalizedText& warning : job.warnings())
+        ReportError(warning, options.language);
+    return true;
+}
+
 // Returns an error message if --page is out of range, else an empty one. A lesson has one extra
 // page, its summary, after the last text.
 raft::LocalizedText CheckPageNumber(const session::Session& session, std::size_t texts,
@@ -543,6 +616,8 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     } else if (options.at) {
         const auto there = session::GoToTime(session, *options.at);
         if (!there.ok()) return Error{there.error()};
+        // The script's latest text describes an earlier instant.
+        if (!session.document().problem()) session.document().OutdateNotice();
     } else if (!session.script().saved) {
         session.document().FinishScript();
     }
@@ -558,10 +633,9 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     if (!options.page && !options.at)
         ui.why_not =
             raft::course::GoalAt(session.script().script, session.script().script.lines.size());
-    const auto written =
-        options.video ? exports::RecordVideo(session, ui, *options.video, options.size, options.out)
-        : options.figure ? WriteFigure(session, ui, options)
-                         : WriteScreenshot(session, ui, options);
+    const auto written = options.video    ? WriteVideo(session, ui, options)
+                         : options.figure ? WriteFigure(session, ui, options)
+                                          : WriteScreenshot(session, ui, options);
     if (!written.ok()) return Error{written.error()};
     if (!written.value()) return kExitInterrupted;
     if (options.video) {

@@ -43,6 +43,7 @@ struct RenderOptions {
     std::optional<exports::FigureOptions> figure{};
     bool text_as_paths = false;
     std::optional<exports::VideoOptions> video{};
+    bool narrated_by_default = false;  // No flag chooses the range, pace or captions of `video`.
 };
 
 // Parses and validates the arguments of `render`.

@@ -58,7 +58,8 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     args.Add("--new", start.fresh, _("Start a new session instead of resuming the last one"));
     args.Add("--at", DurationSyntax("300ms"), start.at, _("Skip to this time, such as 300ms"));
     args.Add("--speed", SpeedSyntax(), start.speed,
-             _("Simulated seconds per second, from 1/1000 to 10"));
+             _("auto (the default), which slows down for events, or simulated seconds per second, "
+               "from 1/1000 to 10"));
     args.Add("--seed", SeedSyntax(), start.seed, _("Random seed (default: the script's own)"));
     args.Add("--size", SizeSyntax(), options.size, _("Size in pixels (default: 1600x900)"));
     args.Add("--theme", ThemeSyntax(), options.theme, _("Color theme"));
@@ -70,6 +71,7 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
         Print("Raftarium " RAFTARIUM_VERSION "\n");
         return 0;
     }
+    if (start.speed == kAutoSpeed) start.speed.reset();
     options.language = args.given_language();
     if (!args.operands().empty()) start.file = InputPath(args.operands().front());
     if (session::IsLink(start.file)) {

@@ -6,6 +6,7 @@ target_link_libraries(app_export PUBLIC app_session)
 if(NOT EMSCRIPTEN)
     target_sources(app_export PRIVATE
         cairo_canvas.cpp
+        event_player.cpp
         ffmpeg_encoder.cpp
         figure_files.cpp
         gif_encoder.cpp
@@ -14,6 +15,7 @@ if(NOT EMSCRIPTEN)
         rasterizer.cpp
         video.cpp
         video_palette.cpp
+        video_timeline.cpp
         webp_encoder.cpp
         window_recorder.cpp)
     target_link_libraries(app_export PRIVATE cairo_library gif_library png_library webp_library)

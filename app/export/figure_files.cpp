@@ -98,8 +98,7 @@ session::Platform DesktopPlatform() {
             .save_figure = SaveFigure,
             .writes_pdf = true,
             .show_folder_of = CanShowFolders() ? ShowFolderOf : nullptr,
-            .toggle_recording = std::bind_front(&WindowRecorder::Press, recorder),
-            .poll_recording = std::bind_front(&WindowRecorder::Follow, recorder)};
+            .toggle_recording = std::bind_front(&WindowRecorder::Press, recorder)};
 }
 
 }  // namespace app::exports

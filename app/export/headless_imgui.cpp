@@ -17,8 +17,8 @@ void MarkDestroyed(ImTextureData& texture) {
 }  // namespace
 
 HeadlessImgui::HeadlessImgui(render::Vec2 size, bool serif, float scale)
-    : previous_(ImGui::GetCurrentContext()) {
-    ImGui::SetCurrentContext(ImGui::CreateContext());
+    : previous_(ImGui::GetCurrentContext()), context_(ImGui::CreateContext()) {
+    ImGui::SetCurrentContext(context_);
     ImGuiIO& io = ImGui::GetIO();
     io.IniFilename = nullptr;
     io.LogFilename = nullptr;
@@ -29,12 +29,15 @@ HeadlessImgui::HeadlessImgui(render::Vec2 size, bool serif, float scale)
 }
 
 HeadlessImgui::~HeadlessImgui() {
+    if (ImGui::GetCurrentContext() != context_) previous_ = ImGui::GetCurrentContext();
+    ImGui::SetCurrentContext(context_);
     for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) MarkDestroyed(*texture);
     ImGui::DestroyContext();
     ImGui::SetCurrentContext(previous_);
 }
 
 void HeadlessImgui::Frame(const std::function<void()>& draw, float seconds) {
+    ImGui::SetCurrentContext(context_);
     ImGui::GetIO().DeltaTime = seconds;
     ImGui::NewFrame();
     draw();

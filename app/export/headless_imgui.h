@@ -9,7 +9,8 @@
 
 namespace app::exports {
 
-// Makes a new ImGui context current for its lifetime, and then restores the previous one.
+// Owns an ImGui context, which the constructor and `Frame` make current. If it is still current in
+// the destructor, the previous one is restored.
 class HeadlessImgui {
   public:
     // `size` is in pixels. `serif` and `scale` are passed to `session::LoadFonts`.
@@ -26,6 +27,7 @@ class HeadlessImgui {
 
   private:
     ImGuiContext* previous_;  // Possibly in the middle of a frame; may be null.
+    ImGuiContext* context_;
     render::UiFonts fonts_{};
     ImTextureID last_texture_id_ = 0;
 };

@@ -57,15 +57,20 @@ bool WriteRows(png_structp png, png_infop info, std::string* file, const Image& 
 
 }  // namespace
 
-Result<Done> WritePng(const Image& image, const std::string& path, const char* mark) {
+Result<std::string> EncodePng(const Image& image, const char* mark) {
     std::string file;
     png_structp png = png_create_write_struct(PNG_LIBPNG_VER_STRING, nullptr, nullptr, nullptr);
     png_infop info = png == nullptr ? nullptr : png_create_info_struct(png);
     std::vector<png_byte> row(static_cast<std::size_t>(image.size.width) * 3);
     const bool drawn = info != nullptr && WriteRows(png, info, &file, image, row.data(), mark);
     png_destroy_write_struct(&png, &info);
-    if (!drawn) return Error{"cannot write " + path + ": libpng ran out of memory"};
-    return WriteFileAtomically(path, file);
+    if (!drawn) return Error{"libpng ran out of memory"};
+    return file;
+}
+
+Result<Done> WritePng(const Image& image, const std::string& path) {
+    const auto file = EncodePng(image);
+    return file.ok() ? WriteFileAtomically(path, file.value()) : Error{file.error()};
 }
 
 }  // namespace app::exports

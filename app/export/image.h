@@ -41,10 +41,11 @@ struct Image {
     }
 };
 
-// Writes `image` atomically as an RGB PNG. It uses compression level 3 without filtering, which is
-// six times faster than the default and barely larger for drawings. `mark`, if not null, is stored
-// as a comment of at most 63 bytes.
-[[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path,
-                                    const char* mark = nullptr);
+// Returns `image` as an RGB PNG file. It uses compression level 3 without filtering, which is six
+// times faster than the default and barely larger for drawings. `mark`, if not null, is stored as a
+// comment of at most 63 bytes.
+[[nodiscard]] Result<std::string> EncodePng(const Image& image, const char* mark = nullptr);
+// Encodes `image` and writes it atomically.
+[[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path);
 
 }  // namespace app::exports

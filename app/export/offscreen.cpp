@@ -23,11 +23,9 @@ OffscreenRenderer::OffscreenRenderer(PixelSize size)
       rasterizer_(size),
       platform_(DesktopPlatform()) {}
 
-void OffscreenRenderer::Frame(session::Session& session, views::UiState& ui,
-                              raft::sim::Micros real) {
+void OffscreenRenderer::Frame(session::Session& session, views::UiState& ui, float seconds) {
     ui.scale = scale_ * ui.size_factor;
-    imgui_.Frame([&] { session::RunFrame(session, ui, imgui_.fonts(), platform_, real); },
-                 real > 0 ? static_cast<float>(real) / raft::sim::kSecond : 1.0F / 60);
+    imgui_.Frame([&] { session::RunFrame(session, ui, imgui_.fonts(), platform_, 0); }, seconds);
 }
 
 const Image& OffscreenRenderer::Picture() {

@@ -14,16 +14,18 @@ namespace app::exports {
 
 namespace views = render::views;
 
-// Runs the whole UI for any number of frames. Its ImGui context is current while it exists.
+// Runs the whole UI for any number of frames. See `HeadlessImgui` for its ImGui context.
 class OffscreenRenderer {
   public:
     explicit OffscreenRenderer(PixelSize size);
 
-    // Runs one frame, `real` after the previous one, and applies its intents. Nothing is
-    // rasterized.
-    void Frame(session::Session& session, views::UiState& ui, raft::sim::Micros real = 0);
+    // Runs one frame and applies its intents. Animations advance by `seconds` > 0, but no simulated
+    // time passes. Nothing is rasterized.
+    void Frame(session::Session& session, views::UiState& ui, float seconds = 1.0F / 60);
     // Rasterizes the last frame. The next call updates the same image. REQUIRES: a frame has run.
-    [[nodiscard]] const Image& Picture();
+    const Image& Picture();
+    // The result of the last call of `Picture`.
+    [[nodiscard]] const Image& image() const { return rasterizer_.image(); }
     // The regions that the last call of `Picture` redrew; see `Rasterizer::damage`.
     [[nodiscard]] std::span<const PixelRect> damage() const { return rasterizer_.damage(); }
 

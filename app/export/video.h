@@ -1,51 +1,89 @@
 // Video export: renders a time range of a script as a video or an animation.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "app/export/offscreen.h"
 #include "app/export/video_encoder.h"
+#include "app/export/video_timeline.h"
 #include "app/os/result.h"
-#include "app/session/parse_values.h"
 #include "app/session/session.h"
-#include "app/session/time_spec.h"
-#include "raft/sim/history/playback.h"
+#include "raft/base/job.h"
 #include "render/views/ui_state.h"
 
 namespace app::exports {
 
-namespace views = render::views;
+// Enlarges the UI to the layout of a small window, since videos are read from far away.
+// REQUIRES: `ui.slide` and `ui.theme` are set.
+void ScaleForVideo(views::UiState& ui, PixelSize size, const session::LoadedScript& script);
 
-// A caption that is shown below a video from `from` until the next caption starts.
-struct VideoCaption {
-    session::TimeSpec from{};
+// A caption, and the frames `begin` <= i < `end` that show it.
+struct CaptionCue {
+    std::size_t begin = 0;
+    std::size_t end = 0;
     std::string text{};
 };
 
-// The format, time range, pace and texts of a video or animation.
-struct VideoOptions {
-    VideoFormat format = VideoFormat::kGif;
-    std::optional<session::TimeSpec> from{};  // Default: the start of the script.
-    std::optional<session::TimeSpec> to{};    // Default: the end of the script.
-    // The pace. At most one of the next three is set.
-    std::optional<raft::sim::Speed> speed{};
-    std::optional<raft::sim::Micros> length{};  // Playing time of the video.
-    bool narrated = false;  // Hold each text of the script long enough to be read.
-    std::optional<session::NumberRange> pages{};  // If `narrated`: record only these pages.
-    std::uint32_t fps = 30;
-    std::string title{};
-    std::vector<VideoCaption> captions{};  // Shown instead of the script's texts.
-};
+// Returns the cues as a WebVTT file (https://www.w3.org/TR/webvtt1/). Blank cues are left out.
+[[nodiscard]] std::string WebVttOf(const std::vector<CaptionCue>& cues, std::uint32_t fps);
 
-// Writes the video to `path`, and its last frame next to it as a PNG poster. The output is
-// deterministic, because only simulated time decides what each frame shows. Returns false, having
-// written nothing, if a signal interrupted it.
+// Writes a video, its last frame as NAME.png and, for MP4 and WebM, its captions as NAME.vtt. The
+// latter two replace only such files of an earlier video.
 //
-// REQUIRES: `session` has just been opened.
-[[nodiscard]] Result<bool> RecordVideo(session::Session& session, const views::UiState& ui,
-                                       const VideoOptions& video, PixelSize size,
-                                       const std::string& path);
+// A slice is one image. Nothing is written before the last slice, so an export that
+// fails or is cancelled changes no file. The output is deterministic.
+//
+// A slice restores the current ImGui context, so it may run during a frame of the window.
+class VideoExport : public raft::Job {
+  public:
+    // Moves `session` to the start of the video. Returns an error if `path` is not writable, or for
+    // the reasons of `VideoTimeline::Start`.
+    // REQUIRES: `session` has just been opened, and outlives the result.
+    [[nodiscard]] static Result<std::unique_ptr<VideoExport>> Start(session::Session& session,
+                                                                    const views::UiState& ui,
+                                                                    const VideoOptions& video,
+                                                                    PixelSize size,
+                                                                    const std::string& path);
+    ~VideoExport() override;
+
+    [[nodiscard]] std::optional<float> progress() const override;
+    // Why the video was not written, once the job is done.
+    [[nodiscard]] const std::optional<Error>& error() const { return error_; }
+
+    // Why the poster or the captions were not written, although the video was.
+    [[nodiscard]] const std::vector<raft::LocalizedText>& warnings() const { return warnings_; }
+
+  private:
+    struct Pass;
+
+    VideoExport(VideoOptions video, PixelSize size, std::string path);
+
+    [[nodiscard]] bool has_work() const override { return !written_ && !error_; }
+    void RunSlice(std::int64_t events) override;
+    [[nodiscard]] Result<Done> EncodeNextImage();
+    [[nodiscard]] Result<Done> WriteFiles();
+    // Writes NAME`extension`. On failure, adds a warning.
+    void WriteCompanion(const char* extension, const std::string& bytes);
+
+    VideoOptions video_;
+    PixelSize size_;
+    std::string path_;
+    // GIF and WebP need their palette first. A pass at a low frame rate collects `colors_`.
+    std::unique_ptr<session::Session> sample_session_{};
+    std::unique_ptr<Pass> sample_;
+    ColorCounts colors_{};
+    std::unique_ptr<Pass> main_;
+    std::optional<VideoEncoder> encoder_{};
+    std::vector<CaptionCue> cues_{};
+
+    bool written_ = false;
+    std::optional<Error> error_{};
+    std::vector<raft::LocalizedText> warnings_{};
+};
 
 }  // namespace app::exports

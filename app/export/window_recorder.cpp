@@ -1,25 +1,88 @@
-// Desktop video recording: saves the run as a script and spawns `raftarium render` on it.
+// Desktop video recording: turns the run into a script, and exports a GIF of that script.
 
 #include "app/export/window_recorder.h"
 
-#include <unistd.h>
 #include <algorithm>
-#include <vector>
+#include <memory>
+#include <string>
+#include <utility>
 
+#include "app/export/video.h"
 #include "app/os/files.h"
-#include "app/os/subprocess.h"
 #include "app/session/session.h"
 #include "app/session/session_file.h"
 #include "render/views/views.h"
 
 namespace app::exports {
 
+namespace {
+
+// An export in progress, with the session that it plays.
+struct RecordingExport {
+    std::string title{};
+    std::string script{};
+    std::string path{};
+    std::unique_ptr<session::Session> session{};
+    std::unique_ptr<VideoExport> job{};
+};
+
+Result<Done> StartRecordingExport(RecordingExport& recording, const VideoOptions& video,
+                                  const views::ToggleVideoRecording& appearance) {
+    constexpr PixelSize kSize{1280, 720};
+    auto script = session::LoadScriptText(recording.title, recording.script);
+    if (!script.ok()) return Error{script.error()};
+    views::UiState ui;
+    ui.theme = appearance.theme;
+    ui.language = appearance.language;
+    ui.class_names = script.value().class_names;
+    ui.slide = {.alone = !video.narrated};
+    if (!video.narrated) ui.stage_view = appearance.stage;
+    ScaleForVideo(ui, kSize, script.value());
+    recording.session = std::make_unique<session::Session>(std::move(script.value()));
+    recording.path = session::UnusedPath(recording.title, session::ExportFolder(), ".gif");
+    auto job = VideoExport::Start(*recording.session, ui, video, kSize, recording.path);
+    if (!job.ok()) return Error{job.error()};
+    recording.job = std::move(job.value());
+    return Done{};
+}
+
+// Saves the script next to the video, so that it can be rendered again with other options. Returns
+// the result of the whole export.
+raft::sim::Notice FinishRecordingExport(const RecordingExport& recording) {
+    using raft::sim::Tone;
+    if (recording.job->error()) return {recording.job->error()->sentence, Tone::kBad, true};
+    const auto written = WriteFileAtomically(
+        session::UnusedPath(recording.title, session::ExportFolder(), ".raft"), recording.script);
+    if (!written.ok()) return {written.error(), Tone::kBad, true};
+    return {raft::FormatText(_("Saved as {path}. The script next to it reproduces the video."),
+                             {{"path", raft::LocalizedText(recording.path)}}),
+            Tone::kGood, true};
+}
+
+// Queues the export in `session`, whose job dialog shows the progress and a Cancel button.
+void QueueRecordingExport(session::Session& session, std::shared_ptr<RecordingExport> recording) {
+    // These two stay in place when a session is moved.
+    session::JobQueue& jobs = session.jobs();
+    session::Document& document = session.document();
+    jobs.Append([&jobs, &document, recording = std::move(recording)] {
+        if (!recording->job->Step()) {
+            jobs.SetStatus(
+                {.what = _("Exporting the video"), .detail = raft::LocalizedText(recording->path)},
+                recording->job->progress());
+            return false;
+        }
+        jobs.SetStatus({});
+        document.SetNotice(FinishRecordingExport(*recording));
+        return true;
+    });
+}
+
+}  // namespace
+
 void WindowRecorder::Press(session::Session& session,
                            const views::ToggleVideoRecording& appearance) {
     using raft::sim::Tone;
     const raft::sim::Micros now = session.history().now();
-    if (writes())
-        return session.Notify({_("The previous video is still being written."), Tone::kPlain});
     // A lesson is recorded by page range, because its clock may pause or restart.
     const raft::course::Narration narration = session.narration();
     const std::string& lesson = session.script().homework.lesson;
@@ -41,58 +104,24 @@ void WindowRecorder::Press(session::Session& session,
                  {{"time", raft::sim::TimeText(now)}}),
              Tone::kPlain});
     }
-    const std::string title = session.script().title.english();
-    path_ = session::UnusedPath(title, session::ExportFolder(), ".gif");
-    // The script stays next to the video, so that it can be rendered again with other options.
-    const std::string script = session::UnusedPath(title, session::ExportFolder(), ".raft");
-    const auto written = WriteFileAtomically(
-        script, told ? lesson
-                     : session::ReplayScriptText(session.history(), session.history().cursor(),
-                                                 title, session.document().runner()));
-    if (!written.ok()) return session.Notify({written.error(), Tone::kBad});
-    std::vector<std::string> words{"/proc/self/exe",
-                                   "render",
-                                   script,
-                                   "--out=" + path_,
-                                   "--size=1280x720",
-                                   "--theme=" + std::string(render::NameOf(appearance.theme)),
-                                   "--lang=" + std::string(raft::CodeOf(appearance.language))};
+    const auto recording = std::make_shared<RecordingExport>();
+    recording->title = session.script().title.english();
+    VideoOptions video{.narrated = told, .fps = 20};
     if (told) {
-        words.push_back("--page=" + std::to_string(page_) + ".." + std::to_string(page));
+        recording->script = lesson;
+        video.pages = {page_, page};
     } else {
-        words.insert(
-            words.end(),
-            {"--from=" + std::to_string(*from_) + "us", "--to=" + std::to_string(now) + "us",
-             "--speed=" + std::to_string(raft::sim::ToDouble(session.speed())), "--alone",
-             "--stage=" + std::string(views::RowOf(appearance.stage).id)});
+        recording->script =
+            session::ReplayScriptText(session.history(), session.history().cursor(),
+                                      recording->title, session.document().runner());
+        video.from = {.offset = *from_};
+        video.to = {.offset = now};
+        if (!session.document().auto_speed()) video.speed = session.speed();
     }
     from_.reset();
-    // Its standard output is meant for command-line users.
-    renderer_ = std::make_shared<Subprocess>(
-        Subprocess::Options{.arguments = words, .errors = STDERR_FILENO});
-    if (renderer_->start_error()) {
-        renderer_.reset();
-        return session.Notify({_("The video could not be created."), Tone::kBad});
-    }
-    session.Notify({raft::FormatText(_("Writing {path}…"), {{"path", raft::LocalizedText(path_)}}),
-                    Tone::kPlain});
-}
-
-bool WindowRecorder::Follow(session::Session& session) {
-    if (!writes()) return false;
-    renderer_->Poll(/*wait=*/false);
-    const auto exit = renderer_->exit();
-    if (!exit) return true;
-    renderer_.reset();
-    if (!exit->ok()) {
-        session.Notify({_("The video could not be created."), raft::sim::Tone::kBad});
-        return false;
-    }
-    session.Notify(
-        {raft::FormatText(_("Saved as {path}. The script next to it reproduces the video."),
-                          {{"path", raft::LocalizedText(path_)}}),
-         raft::sim::Tone::kGood});
-    return false;
+    const auto started = StartRecordingExport(*recording, video, appearance);
+    if (!started.ok()) return session.Notify({started.error(), Tone::kBad});
+    QueueRecordingExport(session.front(), recording);
 }
 
 }  // namespace app::exports

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/os/terminal.h"
 #include "app/session/analyses.h"
@@ -348,6 +349,20 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const views::Intent& intent : intents) Dispatch(session, ui, platform, intent);
+}
+
+std::string CaptionOf(Session& session, views::UiState& ui) {
+    const Platform none;
+    const views::AppState app_state = ProgramOf(session.front(), ui, none);
+    const render::Theme theme = render::MakeTheme(ui.theme);
+    const render::UiFonts fonts;
+    std::vector<views::Intent> intents;
+    return views::CaptionText({{.theme = theme, .fonts = fonts, .controls = !ui.slide},
+                               app_state.history.cluster(),
+                               app_state,
+                               raft::sim::Translator(ui.language, ui.class_names),
+                               ui,
+                               intents});
 }
 
 void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,

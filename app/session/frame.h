@@ -1,6 +1,8 @@
 // Renders one frame of a session with Dear ImGui, on any OpenGL context.
 #pragma once
 
+#include <string>
+
 #include "app/session/platform.h"
 #include "app/session/session.h"
 #include "render/views/ui_state.h"
@@ -48,6 +50,9 @@ class Gui {
 // builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and `Render`.
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
               const Platform& platform, raft::sim::Micros real);
+
+// Returns the caption that the next frame would show. Needs no ImGui context.
+[[nodiscard]] std::string CaptionOf(Session& session, views::UiState& ui);
 
 // Like `RunFrame`, but builds a single view for a figure, and no time passes.
 void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,

@@ -116,7 +116,8 @@ void JobQueue::Clear() {
 
 void JobQueue::Cancel() {
     tasks_.clear();
-    const bool back = command_run_.before != nullptr || lesson_.narration().page > 0;
+    const bool back = progress_ || command_run_.before != nullptr || lesson_.narration().page > 0;
+    SetStatus({});
     history_.CancelRun(std::exchange(command_run_, {}));
     lesson_.CancelLookAhead();
     if (runner_.is_seeking(history_)) runner_.Jump(history_, runner_.next_line(history_));
@@ -136,7 +137,7 @@ views::JobStatus JobQueue::status() const {
 
 std::optional<float> JobQueue::progress() const {
     const Micros until = status().until;
-    if (until <= from_) return std::nullopt;
+    if (progress_ || until <= from_) return progress_;
     const float share =
         static_cast<float>(history_.now() - from_) / static_cast<float>(until - from_);
     return std::clamp(share, 0.0F, 1.0F);

@@ -160,7 +160,6 @@ std::optional<double> MainLoop::pause() const {
     if (file_.has_unsaved_changes(session_) || settings_.has_unsaved_changes(ui_)) {
         return session_.unsaved().empty() ? kSave : kTryAgain;
     }
-    if (writes_video_) return kBlink;
     if (ui_.tooltip_seconds_left > 0) return static_cast<double>(ui_.tooltip_seconds_left);
     return std::nullopt;
 }
@@ -207,7 +206,6 @@ void MainLoop::Frame(Micros real, float seconds) {
     }
     gui_.NewFrame();
     ui_.today = Today();
-    if (platform_.poll_recording) writes_video_ = platform_.poll_recording(session_);
     RunFrame(session_, ui_, gui_.fonts(), platform_, real);
     ImGui::Render();
 }

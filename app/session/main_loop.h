@@ -139,7 +139,6 @@ class MainLoop {
     SessionFile& file_;
     SettingsFile& settings_;
     Platform platform_;
-    bool writes_video_ = false;
     Stopwatch stopwatch_{};
     Stopwatch unsaved_{};  // Time since the last call of `Save`.
     InputSequencer order_;

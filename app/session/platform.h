@@ -28,8 +28,6 @@ struct Platform {
     std::function<void()> choose_file{};
     // Starts recording the window as a video, or stops and has the video written.
     std::function<void(Session&, const views::ToggleVideoRecording&)> toggle_recording{};
-    // Called once per frame. Returns whether a video is still being written.
-    std::function<bool(Session&)> poll_recording{};
 };
 
 }  // namespace app::session

@@ -64,6 +64,11 @@ class Narrator {
         return moving_.has_value() || running_ || !showing_.empty();
     }
 
+    // Returns the position that the running animation leads to; nullopt if there is none.
+    [[nodiscard]] std::optional<sim::Position> destination() const {
+        return moving_ ? std::optional(pages_[moving_->to].cursor.position) : std::nullopt;
+    }
+
     // The caller's history and script runner, on which the methods below operate.
     struct Run {
         sim::History& history;

@@ -260,9 +260,13 @@ void DrawSlide(const View& view, Vec2 size) {
     const UiState& ui = view.ui;
     const std::string& title = ui.slide->title;
     const bool side = !ui.slide->alone && ui.dock_open && ui.dock_view != ui.stage_view;
-    const ScreenLayout layout =
-        LayOutPresentation(size, title.empty() ? 0 : size.y * 0.11F,
-                           {.scale = theme.scale, .side = side, .caption = ui.caption_open});
+    // The caption is at the top, because a video player's controls cover the bottom.
+    const float title_height = title.empty() ? 0 : std::round(size.y * 0.11F);
+    ScreenLayout layout =
+        LayOutPresentation(size, title_height + (ui.caption_open ? size.y * 0.15F : 0),
+                           {.scale = theme.scale, .side = side, .caption = false});
+    if (ui.caption_open) layout.caption = {{0, title_height}, layout.top.max};
+    layout.top.max.y = title_height;
     ImguiCanvas canvas = WindowCanvas(view);
     if (!title.empty()) {
         TextStyle style{theme.ink, layout.top.height() * 0.58F, FontKind::kSemiBold,

@@ -103,15 +103,14 @@ TEST_CASE("options: a video has a time range, a speed and a frame rate") {
 }
 
 TEST_CASE("options: a screenshot has views, panels, a selection and server names") {
-    const auto options =
-        RenderOptionsOf({"x", "-o", "x.png", "--view", "members", "--main-view", "terms", "--names",
-                         "class", "--panel", "story=off", "--panel", "caption=on", "--alone",
-                         "--lang", "zh", "--select", "S3"});
+    const auto options = RenderOptionsOf(
+        {"x", "-o", "x.png", "--view", "members", "--main-view", "terms", "--names", "class",
+         "--panel", "story=off", "--panel", "caption=on", "--lang", "zh", "--select", "S3"});
     CHECK(options.size == exports::PixelSize{1600, 900});
     CHECK(options.view == views::ViewById("members"));
     CHECK(options.stage == views::ViewById("terms"));
     CHECK(options.class_names);
-    CHECK(options.alone);
+    CHECK(RenderOptionsOf({"x", "-o", "x.png", "--alone"}).alone);
     CHECK(options.language == kChinese);
     CHECK(options.select == raft::course::Target{raft::course::TargetKind::kServer, 2, 0});
     REQUIRE(options.panels.size() == 2);
@@ -184,6 +183,10 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
         {"render x -o x.mp4 --fps 0", "from 1 to 60"},
         {"render x -o x.gif --captions --speed 1", "--captions and --speed"},
         {"render x -o x.gif --length 9s --speed 1", "--speed and --length"},
+        {"render x -o x.png --alone --view logs", "--alone and --view"},
+        {"render x -o x.gif --alone --panel timeline=on", "--panel cannot open another part"},
+        {"render x -o x.gif --panel timeline=on --title T", "--title does not apply"},
+        {"render x -o x.gif --panel story=on --caption C", "--caption does not apply"},
         {"render x -o x.gif --length 9ms", "from a second to an hour"},
         {"render x -o x.gif --caption @soon", "invalid value \"@soon\" for --caption"},
         {"fuzz --jobs 1025", "from 0 to 1024"},

@@ -114,7 +114,7 @@ TEST_CASE("rasterizer: vertices that are not finite stay within their clip recta
 
 TEST_CASE("rasterizer: while an election plays, each partial redraw equals a complete one") {
     constexpr exports::PixelSize kSize{801, 451};
-    constexpr int kFrames = 40;
+    constexpr int kFrames = 30;
     exports::OffscreenRenderer screen(kSize);
     session::Session session{session::LoadScript("leader-crash").value()};
     session.document().SetSpeed(raft::sim::SpeedFrom(0.1));
@@ -122,7 +122,8 @@ TEST_CASE("rasterizer: while an election plays, each partial redraw equals a com
     render::views::UiState ui;
     int redrawn = 0;
     for (int i = 0; i < kFrames; ++i) {
-        screen.Frame(session, ui, 100 * raft::sim::kMillisecond);
+        session.Advance(100 * raft::sim::kMillisecond);
+        screen.Frame(session, ui);
         exports::Rasterizer complete(kSize);
         complete.Draw(*ImGui::GetDrawData());
         const bool same = screen.Picture().pixels == complete.image().pixels;

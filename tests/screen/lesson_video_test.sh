@@ -20,6 +20,6 @@ palette "stop recording"
     fail "no video of two texts"
 is_there() { cmp ./*.gif ../wanted.gif; }
 wait_for "the video of the second and the third text" is_there
-# 1.5 seconds for each text, and one frame between them.
+# 1.5 seconds for each text.
 hundredths=$(identify -format '%T\n' ../wanted.gif | awk '{ sum += $1 } END { print sum }')
-[ "$hundredths" = 305 ] || fail "two short texts take $hundredths hundredths of a second"
+[ "$hundredths" = 300 ] || fail "two short texts take $hundredths hundredths of a second"

@@ -212,7 +212,7 @@ bool Pacer::TakeNewEvents(const History& history, const FindEvent& find) {
         const Event* event = find(id);
         if (event == nullptr || event->at < cluster.now()) break;
         if (std::holds_alternative<CommandEvent>(event->body)) repeats_.clear();
-        if (const auto* said = std::get_if<SayEvent>(&event->body))
+        if (const auto* said = std::get_if<SayEvent>(&event->body); said && !said->text.empty())
             dwell = std::max(dwell, ReadingTime(said->text));
     }
     if (const EventId moment =

@@ -91,6 +91,12 @@ class NarrationStrip {
     // The bounds that the strip needs, including its padding.
     [[nodiscard]] Rect bounds() const { return area_.Inset(-theme_.space.medium); }
 
+    // Moves the strip vertically, so that its bounds begin at `top`.
+    void MoveTo(float top) {
+        const Vec2 shift{0, top - bounds().min.y};
+        area_ = {area_.min + shift, area_.max + shift};
+    }
+
     void Draw() {
         BeginPanel("###telling", bounds(), theme_.panel);
         ImguiCanvas canvas = WindowCanvas(view_);
@@ -172,7 +178,10 @@ class NarrationStrip {
 
     void AddPageTexts(std::vector<Text>& texts) const {
         const bool moves = narration_.state == State::kMoves;
-        Add(texts, narration_.text, moves ? theme_.ink_soft : theme_.ink, 1, FontKind::kRegular);
+        // A video plays the way to the next page slowly, and describes its events.
+        Add(texts,
+            moves && view_.ui.slide ? raft::LocalizedText(CaptionText(view_)) : narration_.text,
+            moves ? theme_.ink_soft : theme_.ink, 1, FontKind::kRegular);
         if (!moves) Add(texts, narration_.prompt, theme_.accent);
         if (narration_.state == State::kDone) Add(texts, _("Task complete."), theme_.good);
         if (narration_.state == State::kTask) {
@@ -983,6 +992,11 @@ void DrawLesson(const View& view, Vec2 screen) {
                          screen.y * (narrow ? 0.56F : 0.5F));
     DrawLessonBar(view, {{0, 0}, {screen.x, bar}});
     Rect picture{{0, bar}, {screen.x, strip.bounds().min.y}};
+    if (view.ui.slide) {
+        // A video player's controls would cover text at the bottom.
+        strip.MoveTo(bar);
+        picture = {{0, strip.bounds().max.y}, screen};
+    }
     DrawLessonBanners(view, picture);
     view.ViewState<LessonLayout>() = {picture};
     DrawPicture(view, picture);

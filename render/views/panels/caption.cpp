@@ -196,9 +196,10 @@ std::string CaptionText(const View& view) {
     if (const auto& slide = view.ui.slide) {
         if (slide->caption) return *slide->caption;
         const Narration& narration = app_state.narration;
-        for (const raft::LocalizedText* said :
-             {&narration.reply, &narration.prompt, &narration.text, &app_state.notice.text}) {
-            if (!said->empty()) return view.translator.Say(*said);
+        // Once time passes, the text of the page that was left may no longer be true.
+        const bool on_page = narration.state != Narration::State::kMoves;
+        for (const auto* said : {&narration.reply, &narration.prompt, &narration.text}) {
+            if (on_page && !said->empty()) return view.translator.Say(*said);
         }
     }
     if (const Notice* notice = NoticeInCaption(view)) return view.translator.Say(notice->text);

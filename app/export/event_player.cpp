@@ -1,0 +1,101 @@
+// Carries out the pacer's strides in fixed ticks, and fast-forwards through idle stretches.
+
+#include "app/export/event_player.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "raft/sim/history/moments.h"
+
+namespace app::exports {
+
+namespace {
+
+using raft::sim::Micros;
+
+// Short enough for smooth motion when `--length` slows a video down tenfold.
+constexpr Micros kTick = 2 * raft::sim::kMillisecond;
+// Longer than the pacer shows any moment.
+constexpr Micros kPatience = 3 * raft::sim::kSecond;
+
+// Returns the pacer's budget for one tick, `idle` after the latest moment. It grows with the cube
+// of the time, so that two minutes of heartbeats take about eight seconds, and five hours twenty.
+Micros BudgetOfTick(Micros idle) {
+    constexpr Micros kGrowsForMs = 20'000;
+    const Micros ms = std::clamp<Micros>((idle - kPatience) / 1000, 0, kGrowsForMs);
+    return kTick + kTick * ms * ms * ms / 1'000'000'000;
+}
+
+}  // namespace
+
+EventPlayer::EventPlayer(End end) : end_(end) {
+    if (end_.position) end_.time = end_.position->at;
+}
+
+Micros EventPlayer::Duration(session::Document document, End end, Micros limit) {
+    EventPlayer player(end);
+    player.PlayUntil(document, limit);
+    return player.played_;
+}
+
+void EventPlayer::PlayUntil(session::Document& document, Micros real) {
+    while (!ended_ && played_ + kTick <= real) Tick(document);
+}
+
+void EventPlayer::Tick(session::Document& document) {
+    // Bounds the work of one tick; a busy cluster then plays more slowly.
+    constexpr int kStridesMax = 2000;
+    played_ += kTick;
+    idle_ += kTick;
+    pacer_.BeginFrame(BudgetOfTick(idle_));
+    const raft::sim::History& history = document.history();
+    // The pacer allows time to read each text that it finds, so it gets them without their words.
+    raft::sim::Event blank;
+    const raft::sim::FindEvent find = [&](raft::sim::EventId id) -> const raft::sim::Event* {
+        const raft::sim::Event* const event = document.Find(id);
+        if (event == nullptr || !std::holds_alternative<raft::sim::SayEvent>(event->body))
+            return event;
+        blank = *event;
+        blank.body = raft::sim::SayEvent{};
+        return &blank;
+    };
+    for (int i = 0; i < kStridesMax; ++i) {
+        ended_ = AtEnd(document);
+        if (ended_) return;
+        const auto stride = pacer_.Next(
+            history, find, end_.position ? std::nullopt : document.runner().NextLineDue(history));
+        if (!stride) return;
+        // A step is taken in the microsecond after `until`.
+        ended_ = end_.time && stride->until + (stride->step ? 1 : 0) > *end_.time;
+        if (ended_) return;
+        const raft::sim::EventId before = history.cluster().last_event();
+        CarryOut(document, *stride);
+        const raft::sim::Cluster& cluster = history.cluster();
+        if (LastMoment(find, before, cluster.last_event(), 0, IsUnderLoad(cluster)) == 0) continue;
+        // What is left of a fast-forward budget must not shorten this moment.
+        if (idle_ > kPatience) pacer_ = {};
+        idle_ = 0;
+    }
+}
+
+bool EventPlayer::AtEnd(const session::Document& document) const {
+    const raft::sim::History& history = document.history();
+    if (end_.position) return history.position() >= *end_.position;
+    if (document.problem() || history.full()) return true;
+    return !end_.time && document.runner().finished(history);
+}
+
+void EventPlayer::CarryOut(session::Document& document,
+                           const raft::sim::Pacer::Stride& stride) const {
+    raft::sim::History& history = document.history();
+    if (end_.position) {
+        if (stride.until > history.now()) history.RunUntil(stride.until);
+        if (stride.step) history.StepEvent();
+        return document.Sync();
+    }
+    document.SkipTo(stride.until);
+    if (stride.step) document.StepOne();
+    while (document.runner().is_seeking(history)) document.RunDueLines();
+}
+
+}  // namespace app::exports

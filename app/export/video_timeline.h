@@ -1,0 +1,105 @@
+// Decides what each frame of a video shows. It moves a session through time and draws nothing.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/export/event_player.h"
+#include "app/export/video_encoder.h"
+#include "app/os/result.h"
+#include "app/session/parse_values.h"
+#include "app/session/session.h"
+#include "app/session/time_spec.h"
+#include "raft/sim/history/playback.h"
+#include "render/views/ui_state.h"
+
+namespace app::exports {
+
+namespace views = render::views;
+
+// A caption that is shown from `from` until the next caption starts.
+struct VideoCaption {
+    session::TimeSpec from{};
+    std::string text{};
+};
+
+// The format, time range, pace and texts of a video or animation.
+struct VideoOptions {
+    VideoFormat format = VideoFormat::kGif;
+    std::optional<session::TimeSpec> from{};  // Default: the start of the script.
+    std::optional<session::TimeSpec> to{};    // Default: the end of the script.
+    // The pace. At most one of the next three is set; with none, the speed is automatic.
+    std::optional<raft::sim::Speed> speed{};
+    std::optional<raft::sim::Micros> length{};  // Automatic speed, scaled to this playing time.
+    bool narrated = false;  // Stop at each text of the script, long enough for it to be read.
+    std::optional<session::NumberRange> pages{};  // If `narrated`: record only these pages.
+    std::uint32_t fps = 30;
+    std::string title{};
+    std::vector<VideoCaption> captions{};  // Shown instead of the descriptions of events.
+};
+
+// A script's text describes one instant, so it is shown only while the clock stands at that
+// instant. While time passes, the caption describes the latest event, as in the sandbox.
+class VideoTimeline {
+  public:
+    // Moves `session` to the start of the video. Returns an error if the range or the pages do not
+    // exist, or if the video would be too long.
+    // REQUIRES: `session` has just been opened, and outlives the result.
+    [[nodiscard]] static Result<VideoTimeline> Start(session::Session& session,
+                                                     const VideoOptions& video);
+
+    // Prepares the session and `ui` for the next image. Returns the number of frames for which that
+    // image is shown, or 0 after the last one.
+    [[nodiscard]] std::size_t Next(views::UiState& ui);
+    // The text of the current image: its caption, or all texts of its page, one per line.
+    [[nodiscard]] std::string Caption(views::UiState& ui) const;
+    // The fraction of the video that is done, in [0, 1].
+    [[nodiscard]] float progress() const;
+
+  private:
+    // A stretch in which time passes. Frame i, from 0 to `frames`, shows the state after
+    // `real` * i / `per` of playback.
+    struct Clip {
+        raft::sim::Micros real = raft::sim::kSecond;
+        raft::sim::Micros per = 1;
+        raft::sim::Micros frames = 0;
+        raft::sim::Micros next = 0;           // The frame that comes next.
+        std::optional<EventPlayer> player{};  // Nullopt at a fixed speed.
+
+        [[nodiscard]] raft::sim::Micros RealAt(raft::sim::Micros frame) const {
+            return frame * real / per;
+        }
+    };
+
+    VideoTimeline(session::Session& session, std::uint32_t fps) : session_(&session), fps_(fps) {}
+
+    [[nodiscard]] Result<Done> GoToFirstPage(const VideoOptions& video);
+    [[nodiscard]] Result<Done> PlanClip(const VideoOptions& video);
+    [[nodiscard]] std::size_t NextOfClip(views::UiState& ui);
+    [[nodiscard]] std::size_t NextOfPages(const views::UiState& ui);
+    // Plays one frame of the way to the next page. Returns false once the session is on a page.
+    [[nodiscard]] bool PlayToPage();
+    [[nodiscard]] bool IsPastEnd() const;
+    // The number of frames in `real`, rounded up.
+    [[nodiscard]] raft::sim::Micros FramesIn(raft::sim::Micros real) const;
+
+    session::Session* session_;
+    std::uint32_t fps_;
+    session::ResolvedTimeRange range_{};
+    std::map<raft::sim::Micros, std::string> captions_{};
+    std::optional<Clip> clip_{};  // The whole video or, if `narrated_`, the way to the next page.
+    std::size_t held_ = 0;        // Extra frames for the last image of a video without pages.
+    bool over_ = false;           // The last image has been returned.
+
+    bool narrated_ = false;
+    std::size_t last_page_ = std::numeric_limits<std::size_t>::max();
+    std::size_t page_frames_ = 0;  // Frames that have shown the current page.
+    bool page_read_ = false;       // The next image leaves the current page.
+};
+
+}  // namespace app::exports

@@ -1,0 +1,190 @@
+// Tests the pace and the captions of videos frame by frame, without drawing them.
+#include "app/export/video_timeline.h"
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "app/export/video.h"
+#include "app/session/scenarios.h"
+#include "raft/sim/script/lesson_commands.h"
+
+namespace app::video_timeline_test {
+
+namespace {
+
+using exports::VideoOptions;
+using raft::sim::Cluster;
+using raft::sim::kMillisecond;
+using raft::sim::kSecond;
+using raft::sim::Micros;
+
+struct Shot {
+    std::string caption{};
+    Micros at = 0;
+    std::size_t frames = 0;
+};
+
+// Plays the video. Calls `check`, if there is one, with each image's caption and cluster.
+std::vector<Shot> Play(const session::LoadedScript& script, const VideoOptions& video,
+                       const std::function<void(const std::string&, const Cluster&)>& check = {}) {
+    session::Session session(script);
+    auto timeline = exports::VideoTimeline::Start(session, video);
+    REQUIRE(timeline.ok());
+    render::views::UiState ui;
+    ui.slide.emplace();
+    std::vector<Shot> shots;
+    while (const std::size_t frames = timeline.value().Next(ui)) {
+        shots.push_back({timeline.value().Caption(ui), session.cluster().now(), frames});
+        if (check) check(shots.back().caption, session.cluster());
+        REQUIRE(shots.size() < 20'000);
+    }
+    return shots;
+}
+
+// The number of frames that show a time in [`from`, `to`].
+std::size_t FramesBetween(const std::vector<Shot>& shots, Micros from, Micros to = 3600 * kSecond) {
+    std::size_t frames = 0;
+    for (const Shot& shot : shots) frames += shot.at >= from && shot.at <= to ? shot.frames : 0;
+    return frames;
+}
+
+Micros TimeOf(const session::LoadedScript& script, const char* time, session::Edge edge) {
+    return session::TimeOf(script, session::ParseTimeSpec(time).value(), edge).value();
+}
+
+// Checks a caption against the cluster's state. An unknown kind of sentence counts as false.
+bool IsTrue(const std::string& caption, const Cluster& cluster) {
+    std::vector<std::uint32_t> n;  // The numbers in the caption, including those of servers.
+    for (std::size_t i = 0; i < caption.size(); ++i) {
+        if (caption[i] >= '0' && caption[i] <= '9')
+            n.push_back(static_cast<std::uint32_t>(caption[i] - '0'));
+    }
+    if (n.empty()) return false;
+    const auto says = [&](const char* words) { return caption.find(words) != caption.npos; };
+    const auto node = [&](std::size_t i) -> const raft::Node& {
+        return cluster.server(raft::NodeId{n.at(i)}).node();
+    };
+    const auto is = [&](std::size_t i, raft::Role role) {
+        return cluster.server(raft::NodeId{n.at(i)}).up() && node(i).role() == role;
+    };
+    using enum raft::Role;
+    if (says("crashed.")) return !cluster.server(raft::NodeId{n[0]}).up();
+    if (says("became a candidate")) return is(0, kCandidate) && node(0).current_term() == n[1];
+    if (says("voted for")) return node(0).voted_for() == node(1).id() && is(1, kCandidate);
+    if (says("required votes")) return is(0, kCandidate) && node(1).voted_for() == node(0).id();
+    if (says("became leader")) return is(0, kLeader) && node(0).current_term() == n[1];
+    if (says("accepted 1 entry")) return is(2, kLeader) && node(0).log().last_index() > n[3];
+    if (says("a client command")) return is(0, kLeader) && node(0).log().last_index() == n[1];
+    if (says("set matchIndex")) return is(1, kLeader) && node(0).log().last_index() >= n[3];
+    if (says("committed entry")) return is(0, kLeader) && node(0).commit_index() == n[1];
+    if (says("succeeded")) return node(2).commit_index() >= n[3];
+    return says("sent \"put") && !cluster.requests().empty();
+}
+
+VideoOptions Failover() {
+    return {.from = session::ParseTimeSpec("crash:1"),
+            .to = session::ParseTimeSpec("election:2+50ms"),
+            .length = 20 * kSecond};
+}
+
+}  // namespace
+
+TEST_CASE("video: each caption of the failover is true of its frame") {
+    const auto script = session::LoadScript("leader-crash").value();
+    std::vector<std::string> captions;
+    Play(script, Failover(), [&](const std::string& caption, const Cluster& cluster) {
+        captions.push_back(caption);
+        INFO(caption, " at ", cluster.now());
+        CHECK(IsTrue(caption, cluster));
+    });
+    CHECK(captions.front() == "S1 crashed.");
+    for (const char* const words : {"became a candidate", "voted for S2", "became leader"}) {
+        CAPTURE(words);
+        const auto has_them = [&](const std::string& one) { return one.find(words) != one.npos; };
+        CHECK(std::ranges::count_if(captions, has_them) >= 30);  // For a second.
+    }
+}
+
+TEST_CASE("video: the election takes longer than the wait for it, and --length is exact") {
+    const auto script = session::LoadScript("leader-crash").value();
+    const Micros begins = TimeOf(script, "election:2", session::Edge::kBeginning);
+    const Micros won = TimeOf(script, "election:2", session::Edge::kEnd);
+    const std::vector<Shot> shots = Play(script, Failover());
+    CHECK(FramesBetween(shots, 0) == 20 * 30);
+    CHECK(FramesBetween(shots, 0, begins - 1) < 3 * 30);
+    CHECK(FramesBetween(shots, begins, won) > 5 * 30);
+    CHECK(shots.back().at == won + 50 * kMillisecond);
+}
+
+TEST_CASE("video: a long idle stretch is fast-forwarded, and the event after it is not") {
+    const auto script = session::LoadScriptText(
+                            "idle", "cluster 3\nrun until leader\nrun 60s\ncrash S1\nrun 90ms\n")
+                            .value();
+    const std::vector<Shot> shots = Play(script, {.fps = 10});
+    const Micros crash = TimeOf(script, "crash:1", session::Edge::kEnd);
+    CHECK(FramesBetween(shots, kSecond, crash - 1) < 12 * 10);
+    CHECK(FramesBetween(shots, crash) >= (2 + 2) * 10);  // Including the hold at the end.
+    CHECK(shots.back().at == crash + 90 * kMillisecond);
+}
+
+TEST_CASE("video: the frame rate does not change the playing time") {
+    const auto script = session::LoadScript("leader-crash").value();
+    VideoOptions video = Failover();
+    video.length.reset();
+    video.fps = 10;
+    const std::size_t slow = FramesBetween(Play(script, video), 0);
+    video.fps = 50;
+    const std::size_t fast = FramesBetween(Play(script, video), 0);
+    CHECK(fast <= 5 * slow);
+    CHECK(fast + 10 >= 5 * slow);
+}
+
+TEST_CASE("video: narration shows every text of a scenario, each at one instant only") {
+    const auto script = session::LoadScript("leader-crash").value();
+    const std::vector<Shot> shots = Play(script, {.narrated = true, .fps = 10});
+    for (const auto& line : script.script.lines) {
+        const auto* const say = line.command.As<raft::sim::Say>();
+        if (say == nullptr) continue;
+        const std::string text = say->text.english();
+        CAPTURE(text);
+        const auto first = std::ranges::find(shots, text, &Shot::caption);
+        REQUIRE(first != shots.end());
+        std::size_t frames = 0;
+        for (const Shot& shot : shots) {
+            if (shot.caption != text) continue;
+            CHECK(shot.at == first->at);
+            frames += shot.frames;
+        }
+        CHECK(frames * 2 >= text.size());  // At most 20 characters per second.
+    }
+}
+
+TEST_CASE("video: every lesson and scenario plays to its end, narrated and at automatic speed") {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        CAPTURE(scenario.id);
+        const auto script = session::LoadScript(scenario.id).value();
+        CHECK_FALSE(Play(script, {.narrated = true, .fps = 1}).empty());
+        session::Session finished(script);
+        finished.document().FinishScript();
+        if (!scenario.lesson.empty() || finished.cluster().now() == 0) continue;
+        CHECK(Play(script, {.length = 5 * kSecond, .fps = 2}).back().at ==
+              finished.cluster().now());
+    }
+}
+
+TEST_CASE("video: WebVTT cues are timed by frames, escaped, and never blank") {
+    const std::string file = exports::WebVttOf(
+        {{0, 1, "a --> <b> & c"}, {1, 45, " "}, {45, 30 * 3661, "one\n\r\ntwo"}}, 30);
+    CHECK(file.starts_with("WEBVTT\n\n"));
+    CHECK(file.substr(file.find("00:")) ==
+          "00:00:00.000 --> 00:00:00.033\na --&gt; &lt;b&gt; &amp; c\n\n"
+          "00:00:01.500 --> 01:01:01.000\none\ntwo\n");
+}
+
+}  // namespace app::video_timeline_test
