@@ -64,14 +64,15 @@ ValueSyntax<raft::sim::Micros> DurationSyntax(const char* example) {
 }
 
 ValueSyntax<double> SpeedSyntax() {
-    const auto parse = [](const std::string& text) {
+    const auto parse = [](const std::string& text) -> std::optional<double> {
+        if (text == "auto") return kAutoSpeed;
         const std::size_t slash = text.find('/');
         const auto above = ParseDecimal(text.substr(0, slash));
         const auto below = slash == std::string::npos ? 1.0 : ParseDecimal(text.substr(slash + 1));
         const auto speed = above && below > 0 ? std::optional(*above / *below) : std::nullopt;
         return speed >= 0.001 && speed <= 10 ? speed : std::nullopt;
     };
-    return {"SPEED", parse, _("simulated seconds per second, from 1/1000 to 10"), "1/20"};
+    return {"SPEED", parse, _("auto, or simulated seconds per second, from 1/1000 to 10"), "1/20"};
 }
 
 ValueSyntax<exports::PixelSize> SizeSyntax() {

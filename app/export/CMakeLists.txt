@@ -6,6 +6,7 @@ target_link_libraries(app_export PUBLIC app_session)
 if(NOT EMSCRIPTEN)
     target_sources(app_export PRIVATE
         cairo_canvas.cpp
+        event_player.cpp
         exam_drawing.cpp
         exam_formats.cpp
         ffmpeg_encoder.cpp
@@ -19,6 +20,7 @@ if(NOT EMSCRIPTEN)
         slides.cpp
         video.cpp
         video_palette.cpp
+        video_timeline.cpp
         webp_encoder.cpp
         window_recorder.cpp
         zip_archive.cpp)

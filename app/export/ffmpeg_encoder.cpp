@@ -2,50 +2,21 @@
 
 #include <array>
 #include <cstdint>
-#include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <memory>
 #include <optional>
-#include <random>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
 
+#include "app/export/output_files.h"
 #include "app/export/video_encoder.h"
 #include "app/os/subprocess.h"
 
 namespace app::exports {
 
 namespace {
-
-// A new folder in the system's temporary directory. The destructor removes it with its contents.
-class FfmpegFolder {
-  public:
-    FfmpegFolder() {
-        const std::filesystem::path parent = std::filesystem::temp_directory_path(error_);
-        std::random_device random;
-        while (!error_ && path_.empty()) {
-            const auto path = parent / ("raftarium-" + std::to_string(random()));
-            if (std::filesystem::create_directory(path, error_)) path_ = path;
-        }
-    }
-    ~FfmpegFolder() {
-        if (!path_.empty()) std::filesystem::remove_all(path_, error_);
-    }
-    FfmpegFolder(const FfmpegFolder&) = delete;
-    FfmpegFolder& operator=(const FfmpegFolder&) = delete;
-
-    // Why the folder could not be created; false on success.
-    [[nodiscard]] std::error_code error() const { return error_; }
-    [[nodiscard]] const std::filesystem::path& path() const { return path_; }
-
-  private:
-    std::error_code error_{};
-    std::filesystem::path path_{};
-};
 
 // An image in planar Y'CbCr 4:2:0, with the BT.709 matrix and limited range (ITU-R BT.709-6, items
 // 3.2 to 3.4). Converting here rather than in ffmpeg restricts the work to the changed pixels, and
@@ -133,16 +104,13 @@ class FfmpegProcess {
     explicit FfmpegProcess(PixelSize size) : size_(size), image_(size) {}
 
     [[nodiscard]] Result<Done> Begin(std::uint32_t fps, VideoFormat format) {
-        if (folder_.error()) {
-            return Error{raft::FormatText(_("cannot create a temporary folder: {why}"),
-                                          {{"why", folder_.error().message()}})};
-        }
+        if (auto made = folder_.Check(); !made.ok()) return made;
         // Ctrl+C must reach only this process, which then kills ffmpeg.
-        ffmpeg_.emplace(
-            Subprocess::Options{.arguments = ArgumentsFor(size_, fps, format, output().string()),
-                                .input = Subprocess::kPipe,
-                                .errors = Subprocess::kPipe,
-                                .own_group = true});
+        ffmpeg_.emplace(Subprocess::Options{
+            .arguments = ArgumentsFor(size_, fps, format, folder_.PathOf(kOutputName)),
+            .input = Subprocess::kPipe,
+            .errors = Subprocess::kPipe,
+            .own_group = true});
         const std::error_code error = ffmpeg_->start_error();
         if (!error) return Done{};
         if (error == std::errc::no_such_file_or_directory) {
@@ -166,15 +134,11 @@ class FfmpegProcess {
     [[nodiscard]] Result<std::string> Finish() {
         ffmpeg_->CloseInput();
         if (!ffmpeg_->Wait().ok()) return Failed();
-        // A video may be larger than the limit of `ReadWholeFile`.
-        std::ifstream file(output(), std::ios::binary);
-        std::string bytes(std::istreambuf_iterator<char>(file), {});
-        if (bytes.empty()) return Failed();
-        return bytes;
+        return folder_.Read(kOutputName);
     }
 
   private:
-    [[nodiscard]] std::filesystem::path output() const { return folder_.path() / "video"; }
+    static constexpr const char* kOutputName = "video";
 
     [[nodiscard]] Error Failed() {
         const std::string why = LastLine(ffmpeg_->errors());
@@ -185,7 +149,7 @@ class FfmpegProcess {
 
     PixelSize size_;
     Yuv420Image image_;
-    FfmpegFolder folder_{};
+    TemporaryFolder folder_{};
     std::optional<Subprocess> ffmpeg_{};  // Killed before its folder is removed.
 };
 

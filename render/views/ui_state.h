@@ -63,7 +63,7 @@ class ViewStateStore {
 // The presentation layout for screenshots and videos: the stage and large text, without controls.
 struct Slide {
     std::string title{};
-    // Defaults to the script's latest narration, or else the latest major event.
+    // Defaults to the text of the current page, or else to the sandbox's caption.
     std::optional<std::string> caption{};
     bool alone = false;  // Show only the main view, even in a lesson.
 };
