@@ -11,6 +11,7 @@
 #include <cstdlib>
 #include <ctime>
 #include <initializer_list>
+#include <map>
 #include <vector>
 
 #include "app/session/assets.h"
@@ -32,17 +33,11 @@ constexpr double kTurn = 2 * 3.14159265358979323846;
 // A font fallback chain: each character uses the first face that has it.
 class Faces {
   public:
-    Faces(FT_Library library, std::initializer_list<const char*> names) {
-        for (const char* name : names) Load(library, name);
-    }
-    ~Faces() {
-        for (const Face& face : faces_) {
-            cairo_font_face_destroy(face.cairo);
-            FT_Done_Face(face.letters);
+    Faces(std::initializer_list<const char*> names) {
+        for (const char* name : names) {
+            if (const Face face = Load(name); face.cairo != nullptr) faces_.push_back(face);
         }
     }
-    Faces(const Faces&) = delete;
-    Faces& operator=(const Faces&) = delete;
 
     // Calls `run(face, text)` for each part of the text that one face can show.
     template <class Run>
@@ -68,15 +63,20 @@ class Faces {
         cairo_font_face_t* cairo{};
     };
 
-    void Load(FT_Library library, const char* name) {
+    // Returns null pointers if the font is missing. Faces are never freed: Cairo caches their state
+    // by address, and would draw glyphs of the wrong size with a new face at the same address.
+    static Face Load(const char* name) {
+        static FT_Library library{};
+        static auto& loaded = *new std::map<std::string, Face>;
+        if (library == nullptr) FT_Init_FreeType(&library);
+        Face& face = loaded[name];
         const auto bytes = session::FindAsset(name);
-        if (!bytes) return;
-        Face face;
+        if (face.cairo != nullptr || !bytes) return face;
         const auto* const data = reinterpret_cast<const FT_Byte*>(bytes->data());
         const auto size = static_cast<FT_Long>(bytes->size());
-        if (FT_New_Memory_Face(library, data, size, 0, &face.letters) != 0) return;
-        face.cairo = cairo_ft_font_face_create_for_ft_face(face.letters, FT_LOAD_NO_HINTING);
-        faces_.push_back(face);
+        if (FT_New_Memory_Face(library, data, size, 0, &face.letters) == 0)
+            face.cairo = cairo_ft_font_face_create_for_ft_face(face.letters, FT_LOAD_NO_HINTING);
+        return face;
     }
     [[nodiscard]] std::size_t FaceFor(FT_ULong code) const {
         for (std::size_t i = 0; i < faces_.size(); ++i) {
@@ -94,10 +94,9 @@ class CairoCanvas final : public render::Canvas {
         : cairo_(cairo),
           metrics_(&metrics),
           serif_(serif),
-          regular_(Library(), {serif ? kSerif : kSans, kSans, "fonts/NotoSansSC-Regular.otf"}),
-          semibold_(Library(),
-                    {serif ? kStrongSerif : kStrongSans, kStrongSans, "fonts/NotoSansSC-Bold.otf"}),
-          mono_(Library(), {"fonts/JetBrainsMono-Regular.ttf", "fonts/NotoSansSC-Regular.otf"}) {}
+          regular_({serif ? kSerif : kSans, kSans, "fonts/NotoSansSC-Regular.otf"}),
+          semibold_({serif ? kStrongSerif : kStrongSans, kStrongSans, "fonts/NotoSansSC-Bold.otf"}),
+          mono_({"fonts/JetBrainsMono-Regular.ttf", "fonts/NotoSansSC-Regular.otf"}) {}
 
     void set_metrics(render::Canvas& metrics) { metrics_ = &metrics; }
 
@@ -171,14 +170,6 @@ class CairoCanvas final : public render::Canvas {
     static constexpr const char* kSerif = "fonts/LiberationSerif-Regular.ttf";
     static constexpr const char* kStrongSerif = "fonts/LiberationSerif-Bold.ttf";
 
-    static FT_Library Library() {
-        static FT_Library library = [] {
-            FT_Library made{};
-            FT_Init_FreeType(&made);
-            return made;
-        }();
-        return library;
-    }
     void Ink(Color color) {
         cairo_set_source_rgba(cairo_, color.r / 255.0, color.g / 255.0, color.b / 255.0,
                               color.a / 255.0);

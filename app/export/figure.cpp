@@ -337,7 +337,10 @@ class FigureLayout {
                                  {{"time", raft::sim::TimeText(to)}})};
         }
         ui_.stage_view = view;
-        for (float tall = HeightOf(view, shot, wide); tall <= kTallest; tall *= 1.2F) {
+        // A slide is wider than it is high.
+        const bool low = separate_ && view == views::ViewById("inside");
+        for (float tall = low ? wide / 2 : HeightOf(view, shot, wide); tall <= kTallest;
+             tall *= 1.2F) {
             panel = {from,
                      to,
                      range_.from.has_value(),

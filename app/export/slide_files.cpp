@@ -67,17 +67,23 @@ std::string SlideCss(const std::string& selector) {
     const auto pixels = [](float length) {
         return std::to_string(static_cast<int>(length)) + "px";
     };
-    const std::string left = pixels(kSlideFigureBox.min.x);
-    return selector + " { display: block; box-sizing: border-box; height: 720px; padding: " +
-           pixels(kSlideTitleBox.min.y) + " " + left + " 0; text-align: left; }\n" + selector +
-           " h2 { margin: 0; font-size: 35px; line-height: " +
-           pixels(kSlideFigureBox.min.y - kSlideTitleBox.min.y) +
-           "; text-transform: none; white-space: nowrap; }\n" + selector +
-           " p { margin: 0; font-size: 26px; line-height: 32px; }\n" + selector +
-           " p img { display: block; margin: 0 0 " +
-           pixels(kSlideCaptionBox.min.y - kSlideFigureBox.max.y) +
-           "; width: " + pixels(kSlideFigureBox.width()) +
-           "; height: " + pixels(kSlideFigureBox.height()) + "; max-width: none; }\n";
+    const std::string sides = " " + pixels(kSlideFigureBox.min.x);
+    const auto rule = [&](const char* inner, const std::string& declarations) {
+        return selector + inner + " { " + declarations + "; }\n";
+    };
+    // The children have the padding, because reveal.js removes that of a slide when it prints.
+    return rule("",
+                "display: block; align-content: start; height: 720px; padding: 0; "
+                "text-align: left") +
+           rule(" h2", "margin: 0; padding: " + pixels(kSlideTitleBox.min.y) + sides +
+                           " 0; font-size: 35px; line-height: " +
+                           pixels(kSlideFigureBox.min.y - kSlideTitleBox.min.y) +
+                           "; text-transform: none; white-space: nowrap") +
+           rule(" p", "margin: 0; padding: 0" + sides + "; font-size: 26px; line-height: 32px") +
+           rule(" p img", "display: block; margin: 0 0 " +
+                              pixels(kSlideCaptionBox.min.y - kSlideFigureBox.max.y) +
+                              "; width: " + pixels(kSlideFigureBox.width()) + "; height: " +
+                              pixels(kSlideFigureBox.height()) + "; max-width: none");
 }
 
 // The visible part of a slide in CommonMark.
@@ -164,6 +170,7 @@ std::string QuartoMarkdown(const Deck& deck) {
     include-in-header:
       text: |
         <style>
+        .reveal #title-slide h1 { font-size: 63px; }
         )";
     for (const char c : SlideCss(".reveal .slides section.raftarium"))
         text += c == '\n' ? std::string("\n        ") : std::string(1, c);
@@ -197,7 +204,7 @@ std::string PptxPlaceholder(int id, const std::string& kind, const render::Rect&
            R"(><a:noAutofit/></a:bodyPr><a:lstStyle><a:lvl1pPr marL="0" indent="0" algn="l">)"
            R"(<a:spcBef><a:spcPts val="0"/></a:spcBef><a:buNone/><a:defRPr sz=")" +
            std::to_string(size) + (title ? R"(" b="1)" : "") +
-           R"("/></a:lvl1pPr></a:lstStyle><a:p/></p:txBody></p:sp>)";
+           R"("><a:latin typeface="Arial"/></a:defRPr></a:lvl1pPr></a:lstStyle><a:p/></p:txBody></p:sp>)";
 }
 
 // The layout that pandoc uses for text followed by an image. In its own version, the image gets
@@ -225,7 +232,9 @@ std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& fol
     for (std::size_t i = 0; i < deck.slides.size() && !cancelled(); ++i) {
         const Slide& slide = deck.slides[i];
         const std::string image = SlideImageName(deck, i, ".png");
-        files.push_back({folder.PathOf(image), EncodeFigure(slide.figure, FigureFormat::kPng)});
+        Figure figure = slide.figure;
+        figure.width = 170;  // About 2,000 pixels; pandoc scales it to the placeholder.
+        files.push_back({folder.PathOf(image), EncodeFigure(figure, FigureFormat::kPng)});
         // Without a paragraph, pandoc would choose another layout. Alt text would become visible.
         text += "## " + MarkdownText(slide.title) + "\n\n" +
                 (slide.caption.empty() ? "&nbsp;\n\n" : MarkdownParagraphs(slide.caption)) +

@@ -5,11 +5,13 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <initializer_list>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 #include "app/export/headless_imgui.h"
 #include "raft/sim/events/describe.h"
@@ -61,10 +63,14 @@ std::ptrdiff_t ClusterNumberAt(const raft::sim::Script& script, std::size_t end)
     });
 }
 
+bool IsBuiltinScenario(const session::LoadedScript& script) {
+    return script.lesson.empty() && session::FindScenario(script.source);
+}
+
 // Built-in scenarios end with an invitation to experiment, which makes no sense on a slide. Removes
 // it from the last text, and removes that text if nothing else remains.
 void RemoveInvitation(session::LoadedScript& script, raft::Language language) {
-    if (!script.lesson.empty() || !session::FindScenario(script.source)) return;
+    if (!IsBuiltinScenario(script)) return;
     auto& lines = script.script.lines;
     const auto last = std::ranges::adjacent_find(lines, [](const auto& one, const auto& next) {
         return one.command.template Is<raft::sim::Say>() &&
@@ -141,6 +147,9 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& list, s
     } else {
         session.document().FinishScript();
     }
+    // Keep "x = 1" on one line.
+    for (auto at = step.text.find(" = "); at != std::string::npos; at = step.text.find(" = ", at))
+        step.text.replace(at, 3, "\u00A0=\u00A0");
     if (!session.history().full()) return step;
     return ErrorIn(session.script(),
                    _("reaching these points in time takes too many events; choose fewer or earlier "
@@ -269,7 +278,8 @@ std::string EventsText(const SlideStep& step, raft::Language language) {
     std::vector<std::pair<int, raft::sim::EventId>> notable;
     for (auto id = last; id > *step.previous_event && last - id < kSearchedMax; --id) {
         const raft::sim::Event* const event = document.Find(id);
-        if (event != nullptr && raft::sim::IsNotable(*event, under_load))
+        if (event != nullptr && raft::sim::IsNotable(*event, under_load) &&
+            !std::holds_alternative<raft::sim::CommandEvent>(event->body))
             notable.emplace_back(-raft::sim::MomentRank(*event), id);
     }
     std::ranges::sort(notable);
@@ -332,99 +342,147 @@ bool StepShows(const SlideStep& step, ScreenPart part) {
            std::ranges::count(*page.parts, part) > 0;
 }
 
-bool StepHasLogs(const SlideStep& step) {
-    return StepShows(step, ScreenPart::kLogs) &&
-           std::ranges::any_of(step.session->cluster().servers(), [](const auto& server) {
-               return server.node().log().last_index() > 0;
-           });
+// Whether the English text of one of the steps contains one of `words`.
+bool Mentions(std::span<const SlideStep> steps, std::initializer_list<std::string_view> words) {
+    return std::ranges::any_of(steps, [&](const SlideStep& step) {
+        const std::string text = step.session->narration().text.english();
+        return std::ranges::any_of(
+            words, [&](std::string_view word) { return text.find(word) != std::string::npos; });
+    });
+}
+
+// Usually the cluster, and beside it the script's own view if that suits a slide, or else the logs.
+std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
+                                          const session::LoadedScript& script) {
+    constexpr views::ViewKind kRing = views::ViewById("ring");
+    constexpr views::ViewKind kLogs = views::ViewById("logs");
+    if (script.view == "inside") return {views::ViewById("inside")};
+    if (script.view == "members") return {kRing, views::ViewById("members")};
+    if (script.view == "clients") return {kRing, views::ViewById("clients")};
+    // In a scenario about elections, the leader's no-op entry alone does not call for the logs.
+    const bool ignores_one = IsBuiltinScenario(script) && !Mentions(steps, {"entr", "log"});
+    const auto has_logs = [&](const SlideStep& step) {
+        return StepShows(step, ScreenPart::kLogs) &&
+               std::ranges::any_of(step.session->cluster().servers(), [&](const auto& server) {
+                   return server.node().log().last_index() > (ignores_one ? 1U : 0U);
+               });
+    };
+    const auto has_ring = [](const SlideStep& step) { return StepShows(step, ScreenPart::kRing); };
+    if (std::ranges::none_of(steps, has_logs)) return {kRing};
+    if (std::ranges::none_of(steps, has_ring)) return {kLogs};
+    return {kRing, kLogs};
 }
 
 FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& part,
                               const DeckOptions& deck) {
-    constexpr views::ViewKind kRing = views::ViewById("ring");
-    FigureOptions options{.views = part.views, .without = deck.without};
-    if (options.views.empty()) {
-        const bool logs = std::ranges::any_of(steps, StepHasLogs);
-        const auto has_ring = [](const auto& step) { return StepShows(step, ScreenPart::kRing); };
-        if (!logs || std::ranges::any_of(steps, has_ring)) options.views.push_back(kRing);
-        if (logs) options.views.push_back(views::ViewById("logs"));
-    }
-    // As in the window, nextIndex and matchIndex are shown only where they are the topic.
-    const auto names_progress = [](const SlideStep& step) {
-        return step.text.find("nextIndex") != std::string::npos ||
-               step.text.find("matchIndex") != std::string::npos;
-    };
-    if (part.script.lesson.empty() && std::ranges::none_of(steps, names_progress))
+    FigureOptions options{
+        .views = part.views.empty() ? DefaultViews(steps, part.script) : part.views,
+        .without = deck.without};
+    // A lesson chooses its own marks. Elsewhere, some are shown only where they are the topic.
+    if (part.script.lesson.empty() && !Mentions(steps, {"nextIndex", "matchIndex"}))
         options.without.push_back(ScreenPart::kProgress);
-    // At these printed widths, the smallest text is about 13 points high on a 10-inch slide.
-    options.width = options.views.size() > 1 || options.views.front() == kRing ? 112 : 220;
+    if (IsBuiltinScenario(part.script)) {
+        if (!Mentions(steps, {"appl", "state", "read", "value", "snapshot"}))
+            options.without.push_back(ScreenPart::kValues);
+        if (!Mentions(steps, {"client", "Client", "C1", "C2", "read", "write"}))
+            options.without.push_back(ScreenPart::kClients);
+    }
+    // The views lay themselves out for this printed width, and are then enlarged.
+    const bool wide = options.views.size() == 1 && options.views[0] != views::ViewById("ring");
+    options.width = wide ? 220 : 126;
     return options;
 }
 
 // Where the drawings of one view go on all slides of a section.
 struct ViewPlacement {
-    Rect bounds{};  // Of the view at all steps together, in its own coordinates.
+    Rect bounds{};     // Of the view at all steps together, in its own coordinates.
+    float height = 0;  // The height that it may take up on the slide.
     Vec2 origin{};
     float scale = 1;
 };
 
-// Arranges the views side by side, each as large as its share of `area` allows.
-std::vector<ViewPlacement> PlaceViews(const FigureSteps& drawn, const Rect& area) {
-    constexpr float kGap = 48;
-    constexpr float kScaleMax = 2.4F;
-    std::vector<ViewPlacement> placements(drawn.steps.front().views.size());
+// Sets the origins and scales, so that the views stand side by side within `width`. They have the
+// same scale, except that none exceeds its height.
+void PlaceViews(std::span<ViewPlacement> placements, float width) {
+    constexpr float kGapMin = 32;
+    constexpr float kMargin = 10;  // Above and below.
     const auto count = static_cast<float>(placements.size());
-    const float share = (area.width() + kGap) / count - kGap;
-    for (std::size_t view = 0; view < placements.size(); ++view) {
-        std::optional<Rect> bounds;
-        for (const FigureSteps::Step& step : drawn.steps) {
-            if (step.views[view]->boxes().empty()) continue;
-            const Rect own = step.views[view]->Bounds();
-            bounds = render::Union(bounds.value_or(own), own);
+    const float room = std::max(width - (count - 1) * kGapMin, width / 2);
+    float used = 0;
+    for (float scale = count > 1 ? 2 : 2.6F; used == 0 || used > room; scale *= 0.98F) {
+        used = 0;
+        for (ViewPlacement& place : placements) {
+            place.scale = std::min(scale, (place.height - 2 * kMargin) / place.bounds.height());
+            used += place.bounds.width() * place.scale;
         }
-        ViewPlacement& place = placements[view];
-        place.bounds = bounds.value_or(Rect()).Inset(-2);
-        place.scale = std::min(
-            {kScaleMax, share / place.bounds.width(), area.height() / place.bounds.height()});
-        const Vec2 center{area.min.x + static_cast<float>(view) * (share + kGap) + share / 2,
-                          area.center().y};
-        place.origin = center - place.bounds.center() * place.scale;
     }
-    return placements;
+    // What is left beyond the minimum gaps is shared evenly, also with the margins.
+    const float spare = (room - used) / (count + 1);
+    float left = spare;
+    for (ViewPlacement& place : placements) {
+        place.origin = Vec2{left, place.height / 2} -
+                       Vec2{place.bounds.min.x, place.bounds.center().y} * place.scale;
+        left +=
+            place.bounds.width() * place.scale + spare + (width - room) / std::max(count - 1, 1.0F);
+    }
 }
 
-// Draws the figures of steps that show the same cluster. The strip at the bottom has the legend of
-// the logs on the right, and the banner of an injected bug on the left.
+// Returns the union of the bounds of one view at all steps. It is never empty.
+Rect BoundsAtAllSteps(const FigureSteps& drawn, std::size_t view) {
+    std::optional<Rect> bounds;
+    for (const FigureSteps::Step& step : drawn.steps) {
+        if (step.views[view]->boxes().empty()) continue;
+        const Rect own = step.views[view]->Bounds();
+        bounds = render::Union(bounds.value_or(own), own);
+    }
+    return bounds.value_or(Rect()).Inset(-2);
+}
+
+// Draws the figures of steps that show the same cluster. A strip at the bottom has the legend below
+// the logs, and the banner of an injected bug on the left. Unless `all_views`, the logs stay hidden
+// while a lesson hides them.
 std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const FigureSteps& drawn,
                                    const FigureOptions& options, bool all_views, SlideText& type) {
-    constexpr float kStripScale = 1.5F;
-    constexpr float kStripHeight = 34;
+    constexpr float kStripScale = 1.6F;
+    constexpr float kStripHeight = 36;
     constexpr Vec2 kSize{kSlideFigureBox.width(), kSlideFigureBox.height()};
-    const auto placements = PlaceViews(drawn, {{}, kSize - Vec2{0, kStripHeight}});
-    const auto draw_in_strip = [&](Figure& figure, const render::DisplayList& item, float x,
-                                   float align) {
+    const bool banner = std::ranges::any_of(
+        drawn.steps, [](const FigureSteps::Step& step) { return !step.banner->boxes().empty(); });
+    const auto is_logs = [&](std::size_t view) {
+        return options.views[view] == views::ViewById("logs");
+    };
+    std::vector<ViewPlacement> placements;
+    for (std::size_t view = 0; view < options.views.size(); ++view) {
+        placements.push_back({BoundsAtAllSteps(drawn, view),
+                              kSize.y - (banner || is_logs(view) ? kStripHeight : 0)});
+    }
+    PlaceViews(placements, kSize.x);
+    // Draws `item` centered on `x`, as far as the edges allow, and ending at `bottom`.
+    const auto draw_small = [&](Figure& figure, const render::DisplayList& item, float x,
+                                float bottom) {
         const Rect bounds = item.Bounds();
-        const float scale = std::min(kStripScale, kSize.x / 2 / std::max(bounds.width(), 1.0F));
+        const float scale = std::min(kStripScale, kSize.x * 0.45F / std::max(bounds.width(), 1.0F));
         const float width = bounds.width() * scale;
-        const float left = std::clamp(x - width * align, 0.0F, kSize.x - width);
+        const float left = std::clamp(x - width / 2, 2.0F, kSize.x - width - 2);
         item.DrawOn(*figure.drawing,
-                    Vec2{left, kSize.y - 2} - Vec2{bounds.min.x, bounds.max.y} * scale, scale);
+                    Vec2{left, bottom - 2} - Vec2{bounds.min.x, bounds.max.y} * scale, scale);
     };
     std::vector<Figure> figures;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         Figure& figure = figures.emplace_back(type.Blank(kSize));
         figure.description = drawn.steps[i].description;
+        const bool hides_logs =
+            !all_views && placements.size() > 1 && !StepShows(steps[i], ScreenPart::kLogs);
         for (std::size_t view = 0; view < placements.size(); ++view) {
-            const bool logs = options.views[view] == views::ViewById("logs");
-            const bool hidden = !StepShows(steps[i], ScreenPart::kLogs);
-            if (logs && hidden && !all_views && placements.size() > 1) continue;
+            if (is_logs(view) && hides_logs) continue;
             const ViewPlacement& place = placements[view];
             drawn.steps[i].views[view]->DrawOn(*figure.drawing, place.origin, place.scale);
-            if (!logs) continue;
-            const float middle = place.origin.x + place.bounds.center().x * place.scale;
-            draw_in_strip(figure, *drawn.legend, middle, 0.5F);
+            if (!is_logs(view)) continue;
+            const Vec2 foot =
+                place.origin + Vec2{place.bounds.center().x, place.bounds.max.y} * place.scale;
+            draw_small(figure, *drawn.legend, foot.x, banner ? kSize.y : foot.y + kStripHeight);
         }
-        draw_in_strip(figure, *drawn.steps[i].banner, 0, 0);
+        draw_small(figure, *drawn.steps[i].banner, 0, kSize.y);
     }
     return figures;
 }

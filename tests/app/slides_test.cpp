@@ -77,9 +77,13 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
     const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
     for (const session::Scenario& scenario : session::Scenarios()) {
         if (!full && !sample.contains(scenario.id)) continue;
-        for (const Language language : {Language::kEnglish, raft::kChinese}) {
+        for (const Language language : {Language::kEnglish, kChinese}) {
             CAPTURE(scenario.id);
-            const exports::Deck deck = DeckOf(Builtin(scenario.id), language);
+            exports::DeckPart part = Builtin(scenario.id);
+            // In the membership view, a server moves when it joins or leaves a configuration.
+            if (part.script.view == "members")
+                part.views = {views::ViewById("ring"), views::ViewById("logs")};
+            const exports::Deck deck = DeckOf(part, language);
             CHECK(deck.warnings.empty());
             CheckNothingMoves(deck);
             for (const exports::Slide& slide : deck.slides) {
@@ -100,8 +104,8 @@ TEST_CASE("slides: a log entry keeps its place while the logs grow") {
     std::set<std::string> places;
     for (const exports::Slide& slide : DeckOf(part).slides) {
         const std::string svg = exports::SvgOf(slide.figure);
-        const std::size_t at = svg.rfind("<text ", svg.find(">x = 1<"));
-        REQUIRE(Has(svg, ">x = 1<"));
+        const std::size_t at = svg.rfind("<text ", svg.find(">x=1<"));
+        REQUIRE(Has(svg, ">x=1<"));
         places.insert(svg.substr(at, svg.find(" textLength", at) - at));
     }
     CHECK(places.size() == 1);
@@ -153,6 +157,18 @@ TEST_CASE("slides: a script's text cannot become markup") {
         CHECK(Has(file.bytes, "\n\\(a\\) C\\_old \\<b\\> --\\> \\$x\\$\n"));
         CHECK(Has(file.bytes, "\n\\-\\-\\-\n"));
         CHECK_FALSE(Has(file.bytes, "<b> -->"));
+    }
+}
+
+TEST_CASE("slides: an image does not depend on those that were encoded before it") {
+    const exports::Deck deck = DeckOf(Builtin("figure-8"));
+    std::map<const exports::Slide*, std::string> first;
+    for (std::size_t i = 0; i < 4 * deck.slides.size(); ++i) {
+        const exports::Slide& slide = deck.slides[i % deck.slides.size()];
+        exports::Figure small = slide.figure;
+        small.width = 30;
+        const std::string png = exports::EncodeFigure(small, exports::FigureFormat::kPng);
+        CHECK((first.emplace(&slide, png).first->second == png));
     }
 }
 
