@@ -61,9 +61,9 @@ void CheckNothingMoves(const exports::Deck& deck) {
         CHECK(drawn == slide.figure.drawing->area());
     }
     for (const auto& [key, positions] : seen) {
-        const std::string name = key.second;
-        CAPTURE(name);
-        CHECK_MESSAGE(positions.size() <= 2, Joined({positions.begin(), positions.end()}));
+        const std::string where = key.second + "\n" + Joined({positions.begin(), positions.end()});
+        CAPTURE(where);
+        CHECK(positions.size() <= 2);
     }
 }
 
