@@ -31,7 +31,7 @@ Example:
 }  // namespace
 
 Result<int> LinkMain(CommandLine& args) {
-    std::string base;
+    std::string base = session::SiteUrl();
     std::string out;
     bool json = false;
     args.Add("--base", "URL", base, _("Address of the web app that the link opens"));

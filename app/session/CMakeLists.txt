@@ -3,6 +3,7 @@ raftarium_library(app_session
     analyses.cpp
     assets.cpp
     background_save.cpp
+    clicker.cpp
     demo_cluster.cpp
     document.cpp
     drive.cpp
@@ -27,4 +28,11 @@ raftarium_library(app_session
 target_link_libraries(app_session
     PUBLIC app_os render_views nlohmann_json::nlohmann_json
     PRIVATE imgui_backends zlib_library)
+
+set(RAFTARIUM_SITE_URL "" CACHE STRING "Address of the published web app, which shared links open")
+if(NOT RAFTARIUM_SITE_URL MATCHES "^(https?://[^# \"]+)?$")
+    message(FATAL_ERROR "RAFTARIUM_SITE_URL is \"${RAFTARIUM_SITE_URL}\"; it must be empty or "
+        "the address of the web app, such as https://example.org/raftarium/")
+endif()
+target_compile_definitions(app_session PRIVATE RAFTARIUM_SITE_URL="${RAFTARIUM_SITE_URL}")
 raftarium_embed_assets(app_session "${RAFTARIUM_FONTS}")

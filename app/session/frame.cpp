@@ -116,7 +116,7 @@ void FollowSession(Session& session, views::UiState& ui) {
         ui.dock_view = *view;
     }
     // The start page has its own message for this.
-    if (lesson && session.document().continued() && !ui.start_open) {
+    if (lesson && session.document().continued() && !ui.start_open && !ui.slide) {
         ui.told =
             raft::FormatText(_("Resumed where you left off. Press {key} to restart the lesson."),
                              {{"key", views::ShortcutLabel(views::Action::kRestart, ui.language)}})
@@ -234,7 +234,7 @@ std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
 std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
                                            raft::sim::Micros real) {
     std::shared_ptr<DemoCluster>& demo = DemoOf(ui);
-    if (!ui.start_open || ui.review_open || ui.real_systems_page || ui.downloading) {
+    if (!ui.start_open || ui.review_open || ui.real_systems_page) {
         demo.reset();
         return std::nullopt;
     }

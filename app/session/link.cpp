@@ -109,7 +109,7 @@ bool Keep(std::optional<Value> value, To& to) {
     return true;
 }
 
-constexpr std::array<LinkPart, 9> kLinkParts{
+constexpr std::array<LinkPart, 11> kLinkParts{
     {{"src", "https://example.org/demo.raft",
       [](const std::string& value, Link& link) {
           link.src = value;
@@ -134,6 +134,16 @@ constexpr std::array<LinkPart, 9> kLinkParts{
           raft::sim::TokenReader reader(value, {});
           link.experiment = raft::verify::ReadPlan(reader).Text();
           return !reader.failed();
+      }},
+     {"until", "600ms",
+      [](const std::string& value, Link& link) {
+          if (Keep(CountIn(value), link.until_page)) return link.until_page > 0;
+          return Keep(ParseDuration(value), link.until);
+      }},
+     {"bare", "",
+      [](const std::string& value, Link& link) {
+          link.bare = true;
+          return value.empty();
       }},
      {"lang", "zh",
       [](const std::string& value, Link& link) {
@@ -182,7 +192,7 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
     if (row == kLinkParts.data() + kLinkParts.size()) {
         return Error{raft::FormatText(
             _("the link has an unknown parameter \"{part}\"; valid parameters are src, page, "
-              "freely, at, after, do, experiment, lang, stage and theme"),
+              "freely, at, after, do, experiment, until, bare, lang, stage and theme"),
             {{"part", part}})};
     }
     if (row->take(*value, link)) return std::nullopt;
@@ -194,6 +204,10 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
 }
 
 }  // namespace
+
+std::string SiteUrl() {
+    return RAFTARIUM_SITE_URL;
+}
 
 bool IsLink(std::string_view text) {
     return text.starts_with('#') || IsAddress(text) || text.starts_with("file://");
@@ -248,6 +262,9 @@ std::string FormatLink(const Link& link) {
         actions += (actions.empty() ? "" : ";") + Escaped(act);
     if (!actions.empty()) say("do", actions);
     if (!link.experiment.empty()) say("experiment", Escaped(link.experiment));
+    if (link.until_page > 0) say("until", std::to_string(link.until_page));
+    if (link.until) say("until", raft::sim::PrintDuration(*link.until));
+    if (link.bare) text += "&bare";
     if (link.language) say("lang", std::string(raft::CodeOf(*link.language)));
     if (link.stage) say("stage", views::RowOf(*link.stage).id);
     if (link.theme) say("theme", std::string(render::NameOf(*link.theme)));
@@ -327,6 +344,7 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     ui.language = link.language.value_or(ui.language);
     ui.theme = link.theme.value_or(ui.theme);
     if (link.stage) views::PutOnStage(ui, *link.stage);
+    if (link.bare) ui.slide = views::Slide{.bare = true};
     if (!link.base.empty()) ui.link_base = link.base;
     if (link.outdated) ui.told = kLessonRewritten.In(ui.language);
     ui.start_open = false;
@@ -600,7 +618,7 @@ void CopyLink(Session& session, views::UiState& ui) {
     };
     if (!found.ok()) return tell(found.error());
     Link link = found.value();
-    link.base = ui.link_base;
+    link.base = ui.link_base.empty() ? SiteUrl() : ui.link_base;
     link.language = ui.language;
     link.theme = ui.theme;
     if (session.script().lesson.empty() && !ui.experiment_open) link.stage = ui.stage_view;

@@ -15,6 +15,8 @@
 //                 then run these: durations, commands, and line ranges of the scenario
 //     experiment=failover+servers+3
 //                 open the experiments page on top
+//     until=7     embedded in a slide: the clicker stops at this page, or at a time such as 600ms
+//     bare        show the cluster, the logs and a caption, without controls
 //
 // A link can do only what a script can do. It reads and writes no files.
 #pragma once
@@ -53,6 +55,9 @@ struct Link {
     std::optional<views::ViewKind> stage{};
     std::optional<render::ThemeKind> theme{};
     std::string experiment{};
+    std::size_t until_page = 0;  // 0: "until=" names no page.
+    std::optional<raft::sim::Micros> until{};
+    bool bare = false;
     // The link named a position in a lesson that has since been rewritten. The position is dropped.
     bool outdated = false;
 
@@ -63,6 +68,9 @@ struct Link {
 
 // The longest link that is generated. RFC 9110 §4.1 recommends support for URLs of this length.
 inline constexpr std::size_t kLinkLengthMax = 8000;
+
+// The address of the published web app: the CMake variable RAFTARIUM_SITE_URL. Empty by default.
+[[nodiscard]] std::string SiteUrl();
 
 // Whether `text` is meant as a link: it starts with "#", "http://", "https://" or "file://".
 [[nodiscard]] bool IsLink(std::string_view text);
@@ -113,7 +121,7 @@ class LinkNavigator {
 // Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
 [[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
                                                      const std::string& base);
-// Applies the link's language, theme, main view, base URL and experiment to `ui`.
+// Applies the link's language, theme, main view, layout, base URL and experiment to `ui`.
 void ApplyLinkAppearance(const Link& link, views::UiState& ui);
 
 // Replaces `session` with the link's target. On failure, puts the error in `UiState::told`.

@@ -12,6 +12,7 @@ function fatal(english, inChinese) {
   if (canvas.hidden) return;
   splash.textContent = chinese ? inChinese : english;
   for (const part of document.body.children) part.hidden = part !== splash;
+  if (window.parent !== window) window.parent.postMessage({raftarium: {failed: true}}, '*');
 }
 
 function reportMissingFile(name) {

@@ -6,12 +6,16 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <memory>
 #include <string>
+#include <system_error>
 #include <utility>
 
 #include "app/os/files.h"
+#include "app/os/json_line.h"
 #include "app/os/locale.h"
+#include "app/session/clicker.h"
 #include "app/session/drive.h"
 #include "app/session/link.h"
 #include "app/session/main_loop.h"
@@ -92,7 +96,7 @@ app::session::Session Opened(const LaunchRequest& wish, app::session::SessionFil
 // The whole application state. It lives as long as the page.
 struct WebApp {
     explicit WebApp(const LaunchRequest& wish)
-        : ui(Remembered(wish.looks)), session(Opened(wish, file, ui)) {
+        : launch(wish), ui(Remembered(wish.looks)), session(Opened(wish, file, ui)) {
         ui.link_base = wish.base;
         ui.start_open = ui.show_start_page && wish.link.empty();
     }
@@ -100,6 +104,13 @@ struct WebApp {
     // Returns the saved settings or, on the first visit, defaults that match the browser.
     [[nodiscard]] render::views::UiState Remembered(const std::string& looks);
 
+    // Replaces the UI state and the session with those of a <raftarium-view>. `suspended` is the
+    // result of `SuspendView` for the same link, or empty.
+    void OpenView(const std::string& address, const std::string& suspended);
+    // Returns all that `OpenView` needs to resume the view in another instance of the program.
+    [[nodiscard]] std::string SuspendView();
+
+    LaunchRequest launch;
     app::session::SessionFile file{app::session::SessionFilePath()};
     app::session::SettingsFile settings{app::session::SettingsPath()};
     render::views::UiState ui{};
@@ -111,6 +122,11 @@ struct WebApp {
     std::string clipboard{};
     std::string answer{};  // Backs the strings returned to JavaScript.
     app::web::ScreenReaderFeed spoken{};
+
+    // In a <raftarium-view>: its link, where that link starts, and the document that it opened.
+    app::session::Link view_link{};
+    app::session::ClickerStop view_start{};
+    std::size_t view_document = 0;
 };
 
 WebApp* page = nullptr;
@@ -222,6 +238,59 @@ void WebApp::Begin() {
                                                     app::web::WebPlatform());
 }
 
+void WebApp::OpenView(const std::string& address, const std::string& suspended) {
+    const auto state = app::Json::parse(suspended, nullptr, false);
+    const bool resumes = state.is_object();
+    const auto link = app::session::ParseLink(address);
+    view_link = link.ok() ? link.value() : app::session::Link();
+    LaunchRequest wish = launch;
+    wish.link = address;
+    // An instance that draws the still images opens one view after another.
+    std::error_code problem;
+    std::filesystem::create_directories(std::filesystem::path(file.path()).parent_path(), problem);
+    std::filesystem::remove(file.path(), problem);
+    if (resumes && state.contains("session")) {
+        // Without a link, the autosaved session is opened.
+        if (app::WriteFileAtomically(file.path(), state.value("session", "")).ok()) wish.link = "";
+    } else if (resumes && link.ok() && state["page"] != state["start-page"]) {
+        app::session::Link later = view_link;
+        later.page = state.value("page", std::size_t{1});
+        later.at.reset();
+        wish.link = app::session::FormatLink(later);
+    }
+    ui = Remembered(wish.looks);
+    ui.link_base = wish.base;
+    session = Opened(wish, file, ui);
+    session.FinishWork();
+    ui.start_open = address.empty() && !resumes;
+    view_document = wish.link.empty() ? 0 : session.document().id();
+    view_start = app::session::CurrentStop(session);
+    if (!resumes) return;
+    view_start = {state.value("start-page", std::size_t{0}),
+                  state.value("start-us", raft::sim::Micros{0})};
+    if (link.ok()) app::session::ApplyLinkAppearance(view_link, ui);
+    (void)app::session::ApplySettings(state.value("settings", ""), ui);
+    ui.start_open = state.value("start-open", false);
+}
+
+std::string WebApp::SuspendView() {
+    session.FinishWork();
+    app::Json state{{"start-page", view_start.page},
+                    {"start-us", view_start.at},
+                    {"start-open", ui.start_open},
+                    {"settings", app::session::SettingsText(ui)}};
+    // A saved session keeps the narration only of lessons and built-in scenarios, so a view that
+    // has only been read is reopened from its link.
+    const raft::course::Narrator& narrator = session.lesson().narrator();
+    if (session.document().id() == view_document && narrator.on() && narrator.answered().empty() &&
+        !session.document().modified()) {
+        state["page"] = app::session::CurrentStop(session).page;
+    } else {
+        state["session"] = app::session::SessionText(session);
+    }
+    return app::Line(state);
+}
+
 // Uses the WebGL 2 context that app/web/load.js has already requested.
 void UseCanvas() {
     EmscriptenWebGLContextAttributes wishes;
@@ -242,11 +311,9 @@ EMSCRIPTEN_KEEPALIVE void resize_surface(float width, float height, float pixels
     page->loop->Wake();
 }
 
-// Only draws, because most of the program may still be downloading.
-EMSCRIPTEN_KEEPALIVE void draw_first_frame() {
-    page->ui.downloading = true;
+// Only draws: for a still image, or while most of the program is still downloading.
+EMSCRIPTEN_KEEPALIVE void draw_only() {
     page->loop->Draw();
-    page->ui.downloading = false;
 }
 
 // Draws a frame. Returns the seconds until the next one is due; negative: only after input.
@@ -427,6 +494,42 @@ EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
 EMSCRIPTEN_KEEPALIVE void open_link(const char* link) {
     app::session::OpenLink(page->session, page->ui, link);
     page->loop->Wake();
+}
+
+// Opens the link of a <raftarium-view>. The file `suspended` is empty, or holds the result of
+// `suspend_view` for that link.
+EMSCRIPTEN_KEEPALIVE void open_view(const char* link, const char* suspended) {
+    const auto text = app::ReadWholeFile(suspended);
+    page->OpenView(link, text.ok() ? text.value() : "");
+    page->loop->Wake();
+    // Some panels are laid out from the previous frame, so run hidden frames before the first one.
+    page->loop->order().BeforePress();
+    page->loop->order().BeforePress();
+}
+
+// Returns the state of the view. Valid until another string is returned.
+EMSCRIPTEN_KEEPALIVE const char* suspend_view() {
+    page->answer = page->SuspendView();
+    return page->answer.c_str();
+}
+
+// Takes a clicker's step. Returns false if the view has no further step in that direction.
+EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
+    if (page->ui.start_open || page->ui.experiment_open || page->ui.what_if_open) return false;
+    page->ui.told.clear();
+    page->ui.selected = {};
+    // Discard the time since the last frame, which would cut the animation short.
+    page->loop->Draw();
+    page->loop->Wake();
+    return forward != 0
+               ? app::session::ClickForward(page->session, page->view_link, page->view_start)
+               : app::session::ClickBack(page->session, page->view_start);
+}
+
+// Whether a text field, menu or dialog is open, which needs the arrow keys, Space and Escape.
+EMSCRIPTEN_KEEPALIVE bool needs_keys() {
+    return ImGui::GetIO().WantTextInput || page->ui.menu_shown || page->ui.zoom > 1 ||
+           render::views::HasOpenDialog(page->ui);
 }
 
 // Opens a file that JavaScript has written to the virtual file system.

@@ -4,6 +4,9 @@
 
 const textInput = document.querySelector('textarea');
 const embedded = window.parent !== window;
+// Whether this page belongs to a <raftarium-view>, which opens the link (embed.js).
+const hosted = embedded && location.search === '?view';
+const tellParent = news => window.parent.postMessage({raftarium: news}, '*');
 
 // The Emscripten module. Until it is fully loaded, a proxy queues the calls to it.
 const queuedCalls = [];
@@ -29,6 +32,9 @@ aside.querySelector('button').addEventListener('click', () => {
 
 let frameRequest = 0;  // The pending animation frame, or 0.
 let sleepTimer = 0;
+let drawsFrames = !hosted;
+let shownSize = [960, 540];  // In CSS pixels, when the canvas was last part of the layout.
+let hostScale = 1;  // The factor by which the embedding page magnifies this one.
 
 function wake() {
   clearTimeout(sleepTimer);
@@ -39,7 +45,7 @@ function draw() {
   cancelAnimationFrame(frameRequest);
   clearTimeout(sleepTimer);
   frameRequest = 0;
-  if (!isRunning || canvas.hidden) return;
+  if (!isRunning || !drawsFrames || canvas.hidden) return;
   const seconds = program._draw_frame();
   updateTextFocus();
   updateLanguage();
@@ -49,13 +55,15 @@ function draw() {
   announce();
   if (seconds === 0) wake();
   if (seconds > 0) sleepTimer = setTimeout(wake, seconds * 1000);
+  if (seconds !== 0 && hosted) tellParent({idle: true});
 }
 
 // Resizing clears the canvas, so the caller must draw a frame before the browser paints.
 function fit(module) {
-  const pixelRatio = window.devicePixelRatio || 1;
+  const pixelRatio = (window.devicePixelRatio || 1) * hostScale;
   const wide = canvas.clientWidth, tall = canvas.clientHeight;
   if (!wide || !tall) return;
+  shownSize = [wide, tall];
   canvas.width = Math.round(wide * pixelRatio);
   canvas.height = Math.round(tall * pixelRatio);
   module._resize_surface(wide, tall, canvas.width, canvas.height);
@@ -228,6 +236,11 @@ function key(event) {
   if (event.key === 'Tab' && !program._wants_text()) return;
   const ctrl = mac ? event.metaKey || event.ctrlKey : event.ctrlKey;
   const held = (ctrl ? 1 : 0) | (event.shiftKey ? 2 : 0) | (event.altKey ? 4 : 0);
+  if (down && hosted && isForHost(event, held)) {
+    event.preventDefault();
+    const {key, code, keyCode, shiftKey} = event;
+    return tellParent({key: {key, code, keyCode, shiftKey}});
+  }
   if (down && isBrowserShortcut(event, held)) return;
   const text = call('key', event.key, event.code, down ? 1 : 0, event.repeat ? 1 : 0, held);
   wake();
@@ -413,19 +426,26 @@ function announce() {
     while (said.children.length > 20) said.firstChild.remove();
   }
   const now = read('last_command');
-  if (embedded && (news || now !== done)) {
-    window.parent.postMessage({raftarium: {did: now !== done ? now : '', said: news}}, '*');
-  }
+  if (embedded && (news || now !== done)) tellParent({did: now !== done ? now : '', said: news});
   done = now;
 }
 
 const answer = line => JSON.parse(program.ccall('answer', 'string', ['string'], [line]));
 
-window.addEventListener('message', event => {
-  const line = event.data?.raftarium;
-  if (typeof line !== 'string' || !isRunning) return;
-  event.source.postMessage({raftarium: {line, answer: answer(line)}}, {targetOrigin: '*'});
-  wake();
+// A request is a script command or, from a <raftarium-view>, an object that names one of
+// `viewCalls`. Requests are answered in order.
+let requests = Promise.resolve();
+window.addEventListener('message', ({source, data}) => {
+  const request = data?.raftarium;
+  const isCommand = typeof request === 'string';
+  const isCall = hosted && source === window.parent && Object.hasOwn(viewCalls, request?.call);
+  if (!isRunning || !(isCommand || isCall)) return;
+  requests = requests.then(async () => {
+    const reply = isCommand ? {line: request, answer: answer(request)} :
+                              {answer: await viewCalls[request.call](request)};
+    source.postMessage({raftarium: reply}, {targetOrigin: '*'});
+    if (isCommand) wake();
+  }).catch(reportCrash);
 });
 for (const button of document.querySelectorAll('.spoken button')) {
   button.addEventListener('click', () => {
@@ -444,6 +464,67 @@ document.querySelector('.spoken form').addEventListener('submit', async event =>
   field.value = '';
   wake();
 });
+
+// ---- Inside a <raftarium-view> ----
+
+const kSuspended = '/tmp/suspended.json';
+let isOnSlide = false;
+
+// Whether the embedding page handles this key. It steps the view with a clicker's keys, and a deck
+// also needs those that blank the screen or show all slides.
+function isForHost({key}, held) {
+  if (held & 5) return false;
+  if (/^Page(Up|Down)$/.test(key)) return true;
+  return isOnSlide && /^(Arrow.*|Escape|[ .b])$/.test(key) && !program._needs_keys();
+}
+
+async function openView({link, script, suspended}) {
+  if (script) program.FS.writeFile(kFetched, script);
+  if (!script && program.FS.analyzePath(kFetched).exists) program.FS.unlink(kFetched);
+  program.FS.writeFile(kSuspended, suspended);
+  call('open_view', link, kSuspended);
+  await updateLanguage();
+}
+
+// The canvas can be read only in the task that has drawn it.
+function takePicture() {
+  program._draw_only();
+  return canvas.toDataURL();
+}
+
+const viewCalls = {
+  configure({scale, clicker}) {
+    isOnSlide = clicker;
+    if (scale === hostScale) return;
+    hostScale = scale;
+    fit(program);
+    draw();
+  },
+  async open(request) {
+    viewCalls.configure(request);
+    await openView(request);
+    drawsFrames = true;
+    draw();
+  },
+  // Returns the image of a view, which does not run. `size` is in CSS pixels.
+  async paint(request) {
+    [canvas.style.width, canvas.style.height] = request.size.map(length => `${length}px`);
+    hostScale = request.scale;
+    fit(program);
+    await openView(request);
+    return takePicture();
+  },
+  // Returns whether the view had another step.
+  step({forward}) {
+    wake();
+    return Boolean(program._step_view(forward ? 1 : 0));
+  },
+  save: () => ({
+    suspended: read('suspend_view'),
+    picture: takePicture(),
+    size: shownSize,
+  }),
+};
 
 // ---- Languages ----
 
@@ -635,10 +716,11 @@ function show(module) {
   // Resolve a script URL that is relative to the page.
   const {href} = Object.assign(document.createElement('a'), {href: urlOptions.get('src')});
   const link = location.hash.replace(/([#&]src=)[^&]+/, `$1${encodeURIComponent(href)}`);
+  const base = hosted ? new URL('index.html', location).href : location.href.split('#')[0];
   try {
-    module.callMain([location.href.split('#')[0], link, kFetched, appearance]);
+    module.callMain([base, link, kFetched, appearance]);
     fit(module);
-    module._draw_first_frame();
+    if (!hosted) module._draw_only();
   } catch (error) {
     if (error instanceof CodeNotLoaded) return false;
     throw error;
@@ -657,7 +739,7 @@ function run(module) {
   new ResizeObserver(() => { fit(program); draw(); }).observe(canvas);
   resolveRunning();
   performance.mark('whole');
-  if (embedded) window.parent.postMessage({raftarium: {ready: true}}, '*');
+  if (embedded) tellParent({ready: true});
   if (!embedded) offline?.register('offline.js').catch(() => {});
 }
 
@@ -675,7 +757,7 @@ async function start(nextPart, requestedTranslations) {
   translations = requestedTranslations ?? (known ? fetchTranslations() : null);
   const parts = [await first, script, await translations ?? await name];
   // The first part is enough only for the start page: it lacks the scenarios' commands (pack.py).
-  const quick = !known && !location.hash && await instantiate(...parts);
+  const quick = !known && !hosted && !location.hash && await instantiate(...parts);
   const shown = quick && show(quick);
   const module = shown ? quick : await instantiate(...parts);
   await module.complete(await rest);

@@ -47,7 +47,7 @@ async function visit(language, [wide, tall, pixelRatio, appearance, tick]) {
                 ['zh', catalog, catalog.length]);
   program.callMain(['https://example.org/raftarium/', '', '/tmp/fetched.raft', appearance]);
   program._resize_surface(wide, tall, wide * pixelRatio, tall * pixelRatio);
-  for (let i = 0; i < 3; ++i) program._draw_first_frame();
+  for (let i = 0; i < 3; ++i) program._draw_only();
   // The program will not run again, so the profile can overwrite its memory.
   const {buffer} = Object.values(exported).find(one => one instanceof WebAssembly.Memory);
   return new Uint8Array(buffer, 0, exported.__write_profile(0, buffer.byteLength));

@@ -624,6 +624,8 @@ void HandleEscape(const View& view) {
         ui.zoom = 1;
     } else if (ui.presenting) {
         ui.presenting = false;
+    } else if (IsBare(ui)) {
+        ui.slide.reset();
     } else if (!ui.told.empty()) {
         ui.told.clear();
     } else if (ui.selected.kind != TargetKind::kNone) {

@@ -32,7 +32,8 @@ void PutOnStage(UiState& ui, ViewKind view) {
 Theme ThemeFor(const UiState& ui, Vec2 window) {
     // Present mode uses the layout of a 960x540 window at any size.
     const float far = std::min(window.x / 960, window.y / 540) / MakeTheme(ui.theme).scale;
-    return ThemeWithin(window, ui.theme, ui.presenting ? std::max(ui.scale, far) : ui.scale);
+    const bool projected = ui.presenting || IsBare(ui);
+    return ThemeWithin(window, ui.theme, projected ? std::max(ui.scale, far) : ui.scale);
 }
 
 // ---- The dock, whose tabs overflow into a menu, and the stage ----
@@ -288,6 +289,11 @@ void DrawSlide(const View& view, Vec2 size) {
     RowOf(ui.stage_view).draw(view, stage);
 }
 
+View WithoutControlsIfBare(View view) {
+    view.controls = view.controls && !IsBare(view.ui);
+    return view;
+}
+
 void DrawPages(const View& view, const ScreenLayout& layout, Vec2 screen) {
     const UiState& ui = view.ui;
     DrawStartPage(view, screen);
@@ -346,7 +352,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     // Panels below a dialog show no tooltips.
     context.tooltips = tooltips && !IsModalOpen(context);
     const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);
-    if (ui.slide) {
+    if (ui.slide && !ui.slide->bare) {
         context.controls = context.tooltips = false;
         BeginScreen(theme, size);
         context.InLesson() && !ui.slide->alone ? DrawLesson(context, size)
@@ -370,7 +376,9 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     if (ui.start_open || covered) {
         // The page covers the panels. The web app also shows it before their code has loaded.
     } else if (context.InLesson()) {
-        DrawLesson(context, size);
+        DrawLesson(WithoutControlsIfBare(context), size);
+    } else if (ui.slide) {
+        DrawSlide(WithoutControlsIfBare(context), size);
     } else {
         DrawPanels(context, layout);
         const Rect strip{{0, size.y - RiskStripHeight(context, size)}, size};

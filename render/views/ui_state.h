@@ -66,6 +66,7 @@ struct Slide {
     // Defaults to the text of the current page, or else to the sandbox's caption.
     std::optional<std::string> caption{};
     bool alone = false;  // Show only the main view, even in a lesson.
+    bool bare = false;   // A link's bare view: keys, context menus and dialogs still work.
 };
 
 // Seconds for which a tooltip stays after the pointer stops moving.
@@ -96,7 +97,7 @@ struct UiState {
     std::vector<std::string> answers{};
     raft::course::ReviewState knowledge{};
 
-    // The web app's URL, which prefixes shared links; empty if unknown.
+    // The web app's URL, which prefixes shared links; empty: the one configured at build time.
     std::string link_base{};
 
     // Panel sizes set by dragging a splitter, in unscaled pixels; 0 means automatic.
@@ -127,9 +128,7 @@ struct UiState {
     // If set, the real-systems page replaces the start page: an index into `Profiles()`, or 0 for
     // the overview.
     std::optional<std::uint8_t> real_systems_page{};
-    bool sandbox = false;  // Show all panels while experimenting within a lesson.
-    bool downloading =
-        false;  // The web app lacks most of its code, so it runs no live cluster yet.
+    bool sandbox = false;            // Show all panels while experimenting within a lesson.
     raft::course::Day today = 0;     // Set by the app.
     std::array<char, 64> student{};  // The name on the exported review page; NUL-terminated.
     bool palette_open = false;       // The command palette.
@@ -147,7 +146,7 @@ struct UiState {
 
     ScreenLayout layout{};  // The layout of the latest frame. Set by `DrawScreen`.
 
-    // Only `raftarium render` sets these.
+    // Set by `raftarium render`; `slide` also by a link to a bare view.
     std::optional<Slide> slide{};  // If set, replaces the normal layout.
     bool dock_open = true;         // Show the logs and the tabbed panel.
     bool caption_open = true;
@@ -189,6 +188,10 @@ struct UiState {
     bool bookmark_open = false;       // The dialog that names a bookmark.
 };
 
+// Returns whether `ui` shows a link's bare view.
+[[nodiscard]] inline bool IsBare(const UiState& ui) {
+    return ui.slide && ui.slide->bare;
+}
 // Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
 [[nodiscard]] ViewKind UpperSideView(const UiState& ui);
 // Returns the view in the tabbed panel: `dock_view`, or the first tab if that is shown elsewhere.

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "app/session/clicker.h"
 #include "app/session/link.h"
 #include "raft/base/random.h"
 #include "tests/app/helpers.h"
@@ -127,7 +128,53 @@ std::string ToSyntaxError(const std::string& text) {
     return there.ok() ? "" : there.error().english();
 }
 
+// Clicks to the end of the view and back to its start, and returns where it ended.
+session::ClickerStop ClickThrough(const std::string& text) {
+    constexpr int kClicksMax = 200;
+    INFO(text);
+    const session::Link link = session::ParseLink(text).value();
+    session::Session session = Opened(text);
+    const std::size_t document = session.document().id();
+    const session::ClickerStop start = session::CurrentStop(session);
+    CHECK_FALSE(session::ClickBack(session, start));
+    int clicks = 0;
+    while (clicks < kClicksMax && session::ClickForward(session, link, start)) clicks += 1;
+    CHECK(clicks < kClicksMax);
+    const session::ClickerStop end = session::CurrentStop(session);
+    CHECK_FALSE(session::ClickForward(session, link, start));
+    CHECK(session::CurrentStop(session).at == end.at);
+    CHECK(session.document().id() == document);
+    for (clicks = 0; clicks < kClicksMax && session::ClickBack(session, start);) clicks += 1;
+    CHECK(session::CurrentStop(session).page == start.page);
+    CHECK(session::CurrentStop(session).at == start.at);
+    return end;
+}
+
 }  // namespace
+
+TEST_CASE("links: a clicker reaches the last page of every scenario, stops there, and returns") {
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        INFO(scenario.id);
+        session::Session session(session::LoadBuiltin(scenario.id).value());
+        const std::size_t pages = session.GoToPage(session::kLinkLastPage);
+        const std::size_t summary = session.script().lesson.empty() ? 0 : 1;
+        CHECK(ClickThrough("#" + scenario.id).page == pages + summary);
+    }
+}
+
+TEST_CASE("links: a clicker stays between the link's position and its until parameter") {
+    CHECK(ClickThrough("#leader-crash&page=3&until=5&bare").page == 5);
+    CHECK(ClickThrough("#leader-crash&page=3&until=3").page == 3);
+    CHECK(ClickThrough("#first-election&at=100ms&until=900ms").at == 900 * kMillisecond);
+}
+
+TEST_CASE("links: without narration, a clicker stops whether or not the cluster settles") {
+    CHECK(ClickThrough("#first-election&at=2s").at == 2000 * kMillisecond);
+    const Micros elected = ClickThrough("#do=timeout+S1").at;
+    CHECK(elected > 0);
+    CHECK(elected < 300 * kMillisecond);
+    CHECK(ClickThrough("#do=crash+S1;crash+S2;crash+S3").at > 1000 * kMillisecond);
+}
 
 TEST_CASE("links: every text of every scenario opens by its number, with its question waiting") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
@@ -217,8 +264,9 @@ TEST_CASE("links: what makes no sense gets a sentence that names it") {
     for (const char* text :
          {"#", "https://example.org/", "#figure-8&page=0", "#figure-8&at=soon", "#figure-8&x=1",
           "#figure-8&do=crsh+S1", "#figure-8&do=crash+S9", "#figure-8&do=%7", "#a%FFb",
-          "#figure-8&after=9999", "#figure-8&do=9999", "#figure-8&do=crash+S1;crash+S1",
-          "#src=https://example.org/a.raft", "#src=/etc/passwd", "#../../etc/passwd"}) {
+          "#figure-8&until=0", "#figure-8&until=soon", "#figure-8&bare=1", "#figure-8&after=9999",
+          "#figure-8&do=9999", "#figure-8&do=crash+S1;crash+S1", "#src=https://example.org/a.raft",
+          "#src=/etc/passwd", "#../../etc/passwd"}) {
         INFO(text);
         CHECK_FALSE(ToSyntaxError(text).empty());
     }

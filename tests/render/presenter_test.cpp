@@ -106,6 +106,21 @@ TEST_CASE("trail: follows the pointer, fades, and then stops requesting frames")
     CHECK_FALSE(screen.ui.wants_frame);
 }
 
+TEST_CASE("a bare view scales like present mode, its keys work, and Escape leaves it") {
+    HeadlessScreen screen;
+    screen.Play("timeout S1\nrun until leader\n");
+    screen.Frame();
+    const auto forward = screen.Press(ImGuiKey_RightArrow);
+    screen.ui.slide = Slide{.bare = true};
+    Frames(screen, 2);
+    CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
+    CHECK(screen.Press(ImGuiKey_RightArrow) == forward);
+    screen.Press(ImGuiKey_3);
+    CHECK(screen.Press(ImGuiKey_C).size() == 1);
+    screen.Press(ImGuiKey_Escape);
+    CHECK_FALSE(screen.ui.slide.has_value());
+}
+
 TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leaves") {
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");

@@ -77,7 +77,7 @@ const kBrowsers = {
 
 const kKeys = {
   Enter: '\uE006', Shift: '\uE008', Control: '\uE009', Alt: '\uE00A', Escape: '\uE00C',
-  Space: ' ', PageDown: '\uE00F', ArrowLeft: '\uE012',
+  Space: ' ', PageUp: '\uE00E', PageDown: '\uE00F', ArrowLeft: '\uE012',
 };
 
 // Run the exit handlers, which kill the browsers.
@@ -93,7 +93,8 @@ class Browser {
     driver.unref();
     const end = () => driver.exitCode ?? driver.signalCode ?? process.kill(-driver.pid, 'SIGKILL');
     process.on('exit', end);
-    const browser = Object.assign(new Browser(), {end, url: `http://127.0.0.1:${port}`});
+    const browser = Object.assign(new Browser(), {end, processGroup: driver.pid});
+    browser.url = `http://127.0.0.1:${port}`;
     await until(command, () => browser.send('/status'));
     const timeouts = {script: kTimeout, pageLoad: kTimeout};
     const session =

@@ -944,6 +944,8 @@ void AdvanceNarration(const View& view) {
                                                                         : Intent{Play{}});
     } else if (narration.state != State::kEnds || narration.scene) {
         view.PostIntent(NarratorRequest{Wish::kOn});
+    } else if (IsBare(view.ui)) {
+        // A bare view shows one lesson only.
     } else if (narration.yours) {
         constexpr std::uint32_t kFuzzRuns = 10'000;
         view.PostIntent(StartFuzzing{kFuzzRuns, narration.yours});
@@ -983,14 +985,15 @@ void DrawNarration(const View& view, const Rect& area) {
 }
 
 void DrawLesson(const View& view, Vec2 screen) {
-    const float bar = 48 * view.theme.scale;
+    // The page around a bare view has its own title.
+    const float bar = IsBare(view.ui) ? 0 : 48 * view.theme.scale;
     const bool narrow = IsNarrow({{0, 0}, screen}, view.theme);
     // Most pages fit this height, so the illustration rarely moves. A video has no row of buttons.
     const float usual = (view.controls ? 216.0F : 164.0F) * view.theme.scale;
     const float height = Clamp(usual, screen.y * (narrow ? 0.32F : 0.28F), screen.y * 0.38F);
     NarrationStrip strip(view, {{0, screen.y - height}, screen},
                          screen.y * (narrow ? 0.56F : 0.5F));
-    DrawLessonBar(view, {{0, 0}, {screen.x, bar}});
+    if (bar > 0) DrawLessonBar(view, {{0, 0}, {screen.x, bar}});
     Rect picture{{0, bar}, {screen.x, strip.bounds().min.y}};
     if (view.ui.slide) {
         // A video player's controls would cover text at the bottom.

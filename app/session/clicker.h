@@ -1,0 +1,28 @@
+// Steps through a session on a slide, and decides when the presentation should move on instead.
+#pragma once
+
+#include <cstddef>
+
+#include "app/session/link.h"
+#include "app/session/session.h"
+#include "raft/sim/cluster/time.h"
+
+namespace app::session {
+
+// A point that a clicker can reach.
+struct ClickerStop {
+    std::size_t page = 0;  // From 1; a lesson's summary follows its last page. 0: no narration.
+    raft::sim::Micros at = 0;
+};
+
+[[nodiscard]] ClickerStop CurrentStop(const Session& session);
+
+// Goes to the next page or, without narration, to the next event. Returns false, and stays, at the
+// end: the `until` parameter of `link`, the last page or, without narration, the point after the
+// script's last line at which the cluster has settled. `start` is where `link` opened the session.
+bool ClickForward(Session& session, const Link& link, const ClickerStop& start);
+
+// Goes to the previous page or event. Returns false, and stays, at `start`.
+bool ClickBack(Session& session, const ClickerStop& start);
+
+}  // namespace app::session
