@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/os/terminal.h"
 #include "app/session/analyses.h"
@@ -115,7 +116,7 @@ void FollowSession(Session& session, views::UiState& ui) {
         ui.dock_view = *view;
     }
     // The start page has its own message for this.
-    if (lesson && session.document().continued() && !ui.start_open) {
+    if (lesson && session.document().continued() && !ui.start_open && !ui.slide) {
         ui.told =
             raft::FormatText(_("Resumed where you left off. Press {key} to restart the lesson."),
                              {{"key", views::ShortcutLabel(views::Action::kRestart, ui.language)}})
@@ -233,7 +234,7 @@ std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
 std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
                                            raft::sim::Micros real) {
     std::shared_ptr<DemoCluster>& demo = DemoOf(ui);
-    if (!ui.start_open || ui.review_open || ui.real_systems_page || ui.downloading) {
+    if (!ui.start_open || ui.review_open || ui.real_systems_page) {
         demo.reset();
         return std::nullopt;
     }
@@ -348,6 +349,20 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const views::Intent& intent : intents) Dispatch(session, ui, platform, intent);
+}
+
+std::string CaptionOf(Session& session, views::UiState& ui) {
+    const Platform none;
+    const views::AppState app_state = ProgramOf(session.front(), ui, none);
+    const render::Theme theme = render::MakeTheme(ui.theme);
+    const render::UiFonts fonts;
+    std::vector<views::Intent> intents;
+    return views::CaptionText({{.theme = theme, .fonts = fonts, .controls = !ui.slide},
+                               app_state.history.cluster(),
+                               app_state,
+                               raft::sim::Translator(ui.language, ui.class_names),
+                               ui,
+                               intents});
 }
 
 void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,
