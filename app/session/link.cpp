@@ -95,13 +95,6 @@ std::optional<std::size_t> CountIn(std::string_view text) {
     return count && *count <= kMost ? count : std::nullopt;
 }
 
-// One link parameter. `take` stores the value in the link and returns false if it is invalid.
-struct LinkPart {
-    std::string_view key;
-    const char* example;
-    bool (*take)(const std::string& value, Link& link);
-};
-
 template <class Value, class To>
 bool Keep(std::optional<Value> value, To& to) {
     if (!value) return false;
@@ -109,51 +102,63 @@ bool Keep(std::optional<Value> value, To& to) {
     return true;
 }
 
-constexpr std::array<LinkPart, 11> kLinkParts{
+constexpr std::array<LinkParameter, 13> kLinkParameters{
     {{"src", "https://example.org/demo.raft",
+      "Download the script from this URL. Web app only. A script on another site needs "
+      "cross-origin access (CORS).",
       [](const std::string& value, Link& link) {
           link.src = value;
           return IsAddress(value);
       }},
-     {"page", "5",
+     {"story", "2.…", "The script itself, as written by `raftarium link`.", nullptr},
+     {"page", "5", "Go to this page, counted from 1. `page=end` goes past the last one.",
       [](const std::string& value, Link& link) {
           if (value == "end") link.page = kLinkLastPage;
           return value == "end" || (Keep(CountIn(value), link.page) && link.page > 0);
       }},
-     {"freely", "",
+     {"freely", "", "Leave that page to experiment with its cluster.",
       [](const std::string& value, Link& link) {
           link.in_sandbox = true;
           return value.empty();
       }},
-     {"at", "3.2s",
+     {"at", "3.2s", "Go to this simulated time.",
       [](const std::string& value, Link& link) { return Keep(ParseDuration(value), link.at); }},
      {"after", "12",
+      "Branch off after this many actions of the script. It takes precedence over `at`.",
       [](const std::string& value, Link& link) { return Keep(CountIn(value), link.after); }},
-     {"experiment", "figure-16",
+     {"do", "crash+S3;20ms;14-16",
+      "Then run these items in order: commands, durations, and line numbers or ranges of the "
+      "script.",
+      nullptr},
+     {"experiment", "figure-16", "Open the experiments page with these arguments of `experiment`.",
       [](const std::string& value, Link& link) {
           raft::sim::TokenReader reader(value, {});
           link.experiment = raft::verify::ReadPlan(reader).Text();
           return !reader.failed();
       }},
      {"until", "600ms",
+      "The last page or time to which a clicker steps in an embedded view. Ignored elsewhere.",
       [](const std::string& value, Link& link) {
           if (Keep(CountIn(value), link.until_page)) return link.until_page > 0;
           return Keep(ParseDuration(value), link.until);
       }},
      {"bare", "",
+      "Hide the bars and buttons. Keys and the servers' menus still work, and `Esc` shows the full "
+      "interface, except in a slide deck. `render` ignores it.",
       [](const std::string& value, Link& link) {
           link.bare = true;
           return value.empty();
       }},
-     {"lang", "zh",
+     {"lang", "zh", "The language: `en` or `zh`.",
       [](const std::string& value, Link& link) {
           return Keep(raft::LanguageOf(value), link.language);
       }},
-     {"stage", "logs",
+     {"stage", "logs", "The main view.",
       [](const std::string& value, Link& link) {
           return Keep(views::FindViewById(value), link.stage);
       }},
-     {"theme", "projector", [](const std::string& value, Link& link) {
+     {"theme", "projector", "The theme: `light`, `dark` or `projector`.",
+      [](const std::string& value, Link& link) {
           return Keep(render::ThemeNamed(value), link.theme);
       }}}};
 
@@ -187,9 +192,10 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
     }
     const auto value = Unescaped(escaped);
     if (!value) return NoTextIn(part);
-    const auto* const row = std::find_if(kLinkParts.data(), kLinkParts.data() + kLinkParts.size(),
-                                         [&](const LinkPart& one) { return one.key == key; });
-    if (row == kLinkParts.data() + kLinkParts.size()) {
+    const auto* const row =
+        std::find_if(kLinkParameters.data(), kLinkParameters.data() + kLinkParameters.size(),
+                     [&](const LinkParameter& one) { return one.key == key; });
+    if (row == kLinkParameters.data() + kLinkParameters.size()) {
         return Error{raft::FormatText(
             _("the link has an unknown parameter \"{part}\"; valid parameters are src, page, "
               "freely, at, after, do, experiment, until, bare, lang, stage and theme"),
@@ -207,6 +213,10 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
 
 std::string SiteUrl() {
     return RAFTARIUM_SITE_URL;
+}
+
+std::span<const LinkParameter> LinkParameters() {
+    return kLinkParameters;
 }
 
 bool IsLink(std::string_view text) {

@@ -3,26 +3,14 @@
 //     BASE#figure-8&at=3.2s&lang=zh&stage=logs&theme=projector
 //
 // BASE is the URL of the web app; the desktop program needs none. After the # comes a scenario id
-// (none for the sandbox), followed by these optional parameters, in this order:
-//
-//     src=URL     load the script from this URL instead of a scenario
-//     story=...   or embed the script, with its title and texts (app/session/packed_text.h)
-//     page=5      stop at this page; page=end: after the last page
-//     freely      enter "Try it yourself" from that page
-//     at=3.2s     go to this time
-//     after=12    or branch off after the scenario's first 12 actions
-//     do=20ms;crash+S3;14-16;5ms
-//                 then run these: durations, commands, and line ranges of the scenario
-//     experiment=failover+servers+3
-//                 open the experiments page on top
-//     until=7     embedded in a slide: the clicker stops at this page, or at a time such as 600ms
-//     bare        show the cluster, the logs and a caption, without controls
+// (none for a new cluster), followed by any of the `LinkParameters`.
 //
 // A link can do only what a script can do. It reads and writes no files.
 #pragma once
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,7 +27,7 @@ namespace app::session {
 // The value of `Link::page` for "page=end": a page number after the last page.
 inline constexpr std::size_t kLinkLastPage = 1'000'000;
 
-// A parsed link. The fields correspond to the parameters above.
+// A parsed link. The fields correspond to the `LinkParameters`.
 struct Link {
     std::string base{};
     std::string scenario{};
@@ -65,6 +53,17 @@ struct Link {
     [[nodiscard]] bool NamesMoment() const { return at || after || !actions.empty(); }
     bool operator==(const Link&) const = default;
 };
+
+// One parameter of a link. docs/reference/links.md is generated from these.
+struct LinkParameter {
+    std::string_view key;
+    const char* example;  // Of a value; empty if the parameter takes none.
+    const char* meaning;  // In Markdown.
+    // Stores the unescaped value in the link, and returns false if it is invalid. Null if the value
+    // has its own encoding.
+    bool (*take)(const std::string& value, Link& link);
+};
+[[nodiscard]] std::span<const LinkParameter> LinkParameters();
 
 // The longest link that is generated. RFC 9110 §4.1 recommends support for URLs of this length.
 inline constexpr std::size_t kLinkLengthMax = 8000;

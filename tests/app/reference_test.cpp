@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "app/cli/subcommands.h"
-#include "app/session/drive.h"
 #include "app/session/json.h"
+#include "app/session/link.h"
 #include "raft/base/text.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/bug_table.h"
@@ -71,7 +71,8 @@ std::string Commands() {
     std::string text;
     // The overview has a heading for each category, followed by one indented line per command.
     const std::string overview = raft::sim::Help();
-    for (const std::string_view line : raft::SplitAt(std::string_view(overview).substr(0, overview.rfind("\n\n")), '\n')) {
+    for (const std::string_view line :
+         raft::SplitAt(std::string_view(overview).substr(0, overview.rfind("\n\n")), '\n')) {
         if (line.empty()) continue;
         if (!line.starts_with(' ')) {
             text += "\n## " + std::string(line) + "\n";
@@ -79,7 +80,8 @@ std::string Commands() {
         }
         const raft::sim::CommandSpec& row = *raft::sim::FindCommand(raft::SplitWords(line).front());
         text += std::string("\n### ") + row.word + "\n\n" + row.sentence.english() + "\n";
-        const std::string parts = row.parts.empty() ? "" : row.parts.In(kEnglish) + std::string("\n\n");
+        const std::string parts =
+            row.parts.empty() ? "" : row.parts.In(kEnglish) + std::string("\n\n");
         text += Block("text", row.usage + ("\n\n" + parts) + "Example: " + row.example);
     }
     return text;
@@ -89,7 +91,8 @@ std::string Options() {
     std::string text = "\n## Options\n\nThese are the arguments of [`set`](#set).\n" +
                        TableHead({"Option", "Default", "Meaning"});
     for (const raft::sim::OptionSpec& row : raft::sim::kOptions) {
-        const auto usual = raft::sim::PrintOptionValue(ValueOf(raft::sim::ClusterOptions{}, row.which));
+        const auto usual =
+            raft::sim::PrintOptionValue(ValueOf(raft::sim::ClusterOptions{}, row.which));
         std::string meaning = row.sentence.english();
         const char* separator = " Values: ";
         for (const char* word : raft::sim::ValueWords(row.kind))
@@ -160,9 +163,19 @@ TEST_CASE("reference: the help of every subcommand") {
         if (name.empty()) continue;
         // The list of script commands has its own page.
         const std::string help = HelpOf(name);
-        text += "\n## " + name + "\n" + Block("text", help.substr(0, help.find("\nScript commands:")));
+        text +=
+            "\n## " + name + "\n" + Block("text", help.substr(0, help.find("\nScript commands:")));
     }
     CheckPage("cli.md", text);
+}
+
+TEST_CASE("reference: the parameters of links") {
+    std::string text = TableHead({"Parameter", "Example", "Meaning"});
+    for (const session::LinkParameter& row : session::LinkParameters()) {
+        const std::string value = *row.example == '\0' ? "" : std::string("=") + row.example;
+        text += Row({Code(row.key), Code(std::string(row.key) + value), row.meaning});
+    }
+    CheckPage("links.md", text);
 }
 
 TEST_CASE("reference: shortcuts, actions and views") {
@@ -179,7 +192,8 @@ TEST_CASE("reference: shortcuts, actions and views") {
         group = row.chapter;
         std::string keys;
         for (const views::KeyChord& chord : row.chords)
-            keys += (keys.empty() ? "" : ", ") + Code(ShortcutLabel(views::ActionSpec{.chords = {chord}}, kEnglish));
+            keys += (keys.empty() ? "" : ", ") +
+                    Code(ShortcutLabel(views::ActionSpec{.chords = {chord}}, kEnglish));
         text += Row({keys, row.title.english(), row.about.english()});
     }
     ImGui::DestroyContext(context);
@@ -204,7 +218,8 @@ TEST_CASE("reference: every field of the state is described, and every kind of e
             Json json = session::EventJson(*event);
             for (const char* common : {"id", "cause", "at_us"}) json.erase(common);
             EventExample& example = examples[json.at("kind")];
-            if (example.json.is_null()) example = {json, raft::sim::Describe(*event, kEnglish).text};
+            if (example.json.is_null())
+                example = {json, raft::sim::Describe(*event, kEnglish).text};
             for (const auto& [key, value] : json.items()) {
                 if (!example.json.contains(key)) example.other_fields.insert(key);
             }
@@ -222,7 +237,9 @@ TEST_CASE("reference: every field of the state is described, and every kind of e
             names += (names.empty() ? "" : ", ") + Code(field.name);
         text += Row({raft::NameOf(raft::TypeOf(message)), names});
     }
-    text += "\n## Event kinds\n\nThe examples come from the built-in scenarios, and omit `id`, `cause` and `at_us`.\n";
+    text +=
+        "\n## Event kinds\n\nThe examples come from the built-in scenarios, and omit `id`, `cause` "
+        "and `at_us`.\n";
     std::string others;
     for (const char* kind : raft::sim::kEventKinds) {
         const auto found = examples.find(kind);
