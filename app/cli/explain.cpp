@@ -249,6 +249,14 @@ class JsonExplanation {
     Json& all_;
 };
 
+// Quiet servers write their last lines at somewhat different times.
+bool HasLogToTheEnd(const logs::ClusterTrace& trace, raft::NodeId server) {
+    const auto late = [&](const logs::LoggedPeriod& period) {
+        return period.until >= trace.ends_at - 20 * raft::kSecond;
+    };
+    return trace.system == &logs::kJsonlFormat || std::ranges::any_of(trace[server].periods, late);
+}
+
 std::string ExplanationAsJson(const std::vector<Explained>& groups, Language language) {
     Json all = Json::object();
     for (const char* const list : {"summaries", "changes", "incidents", "servers", "violations"})
@@ -258,7 +266,7 @@ std::string ExplanationAsJson(const std::vector<Explained>& groups, Language lan
         const Explained& one = groups[0];
         if (one.outcome.state == logs::Outcome::State::kNoLeader) all["now"] = Json();
         if (one.outcome.state == logs::Outcome::State::kLeader &&
-            one.trace.HasLog(one.analysis.last->leader))
+            HasLogToTheEnd(one.trace, one.analysis.last->leader))
             all["now"] = one.trace[one.analysis.last->leader].name;
     }
     return Line(all) + "\n";

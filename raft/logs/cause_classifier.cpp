@@ -50,8 +50,7 @@ class CauseClassifier {
             reason.cause >= ChangeCause::kRemoved && reason.cause <= ChangeCause::kAllRestarted;
         const bool stepped_down = end_ != nullptr && end_->at <= next_.at;
         // A server that ended was still the leader only if a follower then timed out.
-        const bool missed =
-            ended && (!follower_timeouts_.empty() || reason.evidence[0]->server == old_.leader);
+        const bool missed = ended && !follower_timeouts_.empty();
         if (!elected() && !stepped_down && !missed && Abandoned() == nullptr) return change;
         // The old leader may have kept working between the fault and the first line about it.
         Micros over = std::min(lost_leadership_at_,
@@ -83,6 +82,7 @@ class CauseClassifier {
     }
 
     [[nodiscard]] Diagnosis Why() const {
+        if (!trace_.logs_step_down && !elected()) return {ChangeCause::kNoEvidence, {end_}};
         for (const auto rule :
              {&CauseClassifier::HandedOver, &CauseClassifier::Removed, &CauseClassifier::Ended,
               &CauseClassifier::Stalled, &CauseClassifier::FellSilent,
@@ -150,8 +150,9 @@ class CauseClassifier {
             alarm == nullptr ? nullptr : DownWithin(old_.leader, alarm->at, alarm->at + timeout_);
         const bool stayed_down =
             down != nullptr && down == DownWithin(old_.leader, next_.at - timeout_, next_.at);
-        return winners >= voters_ ||
-               (followers > 0 && followers + (stayed_down ? 1U : 0U) > voters_ - majority());
+        const std::size_t voters = std::max(voters_, others_.size() + 1);  // More may have joined.
+        return winners >= voters ||
+               (followers > 0 && followers + (stayed_down ? 1U : 0U) > (voters - 1) / 2);
     }
 
     [[nodiscard]] bool NamesLeaders(NodeId server) const {
@@ -161,9 +162,12 @@ class CauseClassifier {
 
     // Returns the first line that shows the old leader's end as it happens, or null.
     [[nodiscard]] const LogEvent* FirstAlarm() const {
+        const bool witnessed =
+            end_ != nullptr &&
+            (end_->Is(kNoQuorum) || end_ == old_.proof ||
+             trace_.Covers(old_.leader, std::min(old_.at + leeway(), end_->at), end_->at));
         const LogEvent* first =
-            end_ != nullptr && end_->at <= next_.at && !end_->Is(kStarts, kSeesLeader) ? end_
-                                                                                       : nullptr;
+            witnessed && end_->at <= next_.at && !end_->Is(kStarts, kSeesLeader) ? end_ : nullptr;
         const Incident* const down =
             DownWithin(old_.leader, lost_leadership_at_, lost_leadership_at_);
         const LogEvent* lost = nullptr;
@@ -172,12 +176,14 @@ class CauseClassifier {
             if (line->Is(kSeesLeader, kFollows) && lost != nullptr && line->server == lost->server)
                 lost = nullptr;
         }
-        // A server that has restarted may be timing out on a later leader.
+        // A server that has restarted, or does not log its leaders, may be timing out on a later
+        // one.
         const LogEvent* timeout = EarliestTimeout();
         if (timeout != nullptr &&
-            LogEventIndex::First(
-                lines_.Of(timeout->server, timeout->at - 4 * timeout_, timeout->at), kStarts) !=
-                nullptr)
+            (!NamesLeaders(timeout->server) ||
+             LogEventIndex::First(
+                 lines_.Of(timeout->server, timeout->at - 4 * timeout_, timeout->at), kStarts) !=
+                 nullptr))
             timeout = nullptr;
         for (const LogEvent* other :
              {lost, timeout, down != nullptr ? down->evidence[0] : nullptr}) {
@@ -227,6 +233,13 @@ class CauseClassifier {
 
     [[nodiscard]] std::size_t majority() const { return voters_ / 2 + 1; }
 
+    // Returns whether the time of a line can be compared with those in the old leader's log.
+    [[nodiscard]] bool IsComparable(const LogEvent& line) const {
+        if (line.server == old_.leader || line.server == kNobody) return true;
+        return trace_[line.server].clock.uncertainty + trace_[old_.leader].clock.uncertainty <=
+               4 * timeout_;
+    }
+
     // Tolerance for late timestamps. Capped, so that an unknown clock offset explains nothing away.
     [[nodiscard]] Micros leeway() const { return std::min(uncertainty_, kSecond); }
 
@@ -239,13 +252,22 @@ class CauseClassifier {
         // A log without the win that starts after the next election covers a different period.
         const bool covers =
             old_.proof->server == old_.leader || (!own.empty() && own[0]->at < next_.at);
-        if (!covers && old_.timing != ElectionTiming::kLate) return nullptr;
-        auto line = old_.proof->Is(kWins)
-                        ? std::ranges::upper_bound(own, old_.proof)
-                        : std::ranges::lower_bound(own, old_.at, {}, &LogEvent::at);
+        if (!covers) return nullptr;
+        // A follower that has just lost it shows that it led until shortly before.
+        const Micros doubt =
+            trace_[old_.leader].clock.uncertainty + (old_.proof->whole_seconds ? kSecond : 0);
+        const bool by_follower = old_.proof->server != old_.leader;
+        const Micros led =
+            by_follower ? std::max(old_.at, old_.proof->at - 4 * timeout_ - doubt) : old_.at;
+        auto line = old_.proof->Is(kWins) ? std::ranges::upper_bound(own, old_.proof)
+                                          : std::ranges::lower_bound(own, led, {}, &LogEvent::at);
         for (int beyond = 0; line != own.end() && beyond < 300; ++line) {
             const LogEvent& one = **line;
             if (one.at > next_.at) ++beyond;
+            // These may still be of the campaign that it won.
+            if (by_follower && one.at <= old_.at + doubt &&
+                one.Is(kTimesOut, kAsksPreVote, kToldToCampaign, kLostLeader))
+                continue;
             if (one.Is(kStarts, kStops, kCrashes, kNoQuorum, kTimesOut, kToldToCampaign,
                        kAsksPreVote, kHasNoLeader, kLostLeader) &&
                 (!one.Is(kLostLeader) || one.peer == one.server))
@@ -271,7 +293,7 @@ class CauseClassifier {
             const bool content = line->Is(kSeesLeader, kFollows) && line->peer == old_.leader &&
                                  line->term <= old_.term;
             const bool elects_it = line->Is(kFollows, kVotes) && line->at <= old_.at + uncertainty_;
-            if (content || elects_it || line->Is(kStarts)) first = nullptr;
+            if (content || elects_it || line->Is(kStarts, kWins)) first = nullptr;
             if (!line->Is(kTimesOut, kAsksPreVote, kCampaigns)) continue;
             if (first == nullptr || line->at - last > 4 * timeout_) first = line;
             last = line->at;
@@ -407,9 +429,12 @@ class CauseClassifier {
                        lost_leadership_at_ + leeway() + timeout_ / 10);
         if (down != nullptr && down->from + uncertainty_ < old_.at) down = nullptr;
         // It may have come back and been elected again, unseen.
-        if (down != nullptr && LogEventIndex::First(lines_.About(old_.leader, down->from + kSecond,
-                                                                 lost_leadership_at_),
-                                                    kSeesLeader) != nullptr)
+        if (down != nullptr &&
+            LogEventIndex::First(
+                lines_.About(old_.leader,
+                             down->count > 0 && down->until ? *down->until : down->from + kSecond,
+                             lost_leadership_at_),
+                kSeesLeader) != nullptr)
             down = nullptr;
         if (down == nullptr) return EndedUnseen();
         Diagnosis reason{
@@ -454,7 +479,7 @@ class CauseClassifier {
         if (end_ != nullptr && end_->Is(kStops) && end_->at <= next_.at + uncertainty_)
             return Diagnosis{ChangeCause::kStopped, {end_}, {}, lost_leadership_at_};
         if (end_ == nullptr) return ClosedConnections();
-        if (!end_->Is(kStarts)) return std::nullopt;
+        if (!end_->Is(kStarts) || !trace_.logs_step_down) return std::nullopt;
         const LogEvent* const last = lines_.Before(*end_);
         if (last == nullptr || last->at > lost_leadership_at_ + uncertainty_) return std::nullopt;
         const LogEvent* const closed = LogEventIndex::First(
@@ -586,7 +611,10 @@ class CauseClassifier {
             const Incident* const down =
                 DownWithin(id, std::max(lost_leadership_at_ - 2 * timeout_, old_.at),
                            lost_leadership_at_ + leeway());
-            if (down != nullptr) others.evidence.push_back(down->evidence[0]);
+            // A refusal from before its election says nothing about the end of its term.
+            if (down != nullptr && down->until.value_or(old_.at) >= old_.at &&
+                IsComparable(*down->evidence[0]))
+                others.evidence.push_back(down->evidence[0]);
             const auto own = lines_.Of(id, lost_leadership_at_ - 2 * timeout_ - uncertainty_,
                                        std::min(next_.at, lost_leadership_at_ + 3 * timeout_) +
                                            uncertainty_ + timeout_ / 10);
@@ -595,7 +623,7 @@ class CauseClassifier {
                        (line->Is(kSeesLeader) && line->term != 0);
             };
             if (down == nullptr && std::ranges::any_of(own, runs) &&
-                LogEventIndex::First(own, kStarts) == nullptr)
+                LogEventIndex::First(own, kStarts) == nullptr && MayBeMissedVoter(id))
                 ++running;
         }
         const std::size_t gone = others.evidence.size() - 1;
@@ -627,6 +655,18 @@ class CauseClassifier {
                                   : others_ran     ? ChangeCause::kCutOff
                                                    : ChangeCause::kNoMajority;
         return Diagnosis{cause, {end_, EarliestTimeout()}, {}, UnheardSince(), BackAt()};
+    }
+
+    // Returns false if the old leader listed the voters that it missed, and `server` is not among
+    // them.
+    [[nodiscard]] bool MayBeMissedVoter(NodeId server) const {
+        bool listed = false;
+        for (const LogEvent* line : lines_.Of(old_.leader, end_->at - 3 * timeout_, end_->at)) {
+            if (!line->Is(kUnresponsive) || line->length == 0) continue;
+            if (line->peer == server) return true;
+            listed = true;
+        }
+        return !listed;
     }
 
     // A voter counts from the moment it is added, even if it has not started.

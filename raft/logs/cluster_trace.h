@@ -172,7 +172,8 @@ struct ClusterTrace {
     bool has_year = true;  // If false, the year is assumed to be the most recent possible one.
     // Whether the program's timeouts and log lines are known, and not only its Raft library.
     bool known_program = true;
-    Micros ends_at = 0;  // Time of the last line of any log.
+    bool logs_step_down = true;  // If false, a leader may lose its leadership without a line.
+    Micros ends_at = 0;          // Time of the last line of any log.
     Micros election_timeout = 0;
     bool timeout_logged = false;  // If false, `election_timeout` is the product's default.
 

@@ -135,7 +135,7 @@ void FindDownsFromPeers(const ClusterTrace& trace, std::vector<Incident>& all) {
             closed[one.peer] = nullptr;
         }
         const LogEvent*& close = closed[one.peer];
-        const bool recent = close != nullptr && one.at - close->at < 10 * kSecond;
+        const bool recent = close != nullptr && one.at - close->at < 6 * kSecond;
         if (one.Is(LogEventKind::kConnectionClosed) && !recent) close = &one;
         if (!one.Is(LogEventKind::kConnectionRefused) || trace.Covers(one.peer, one.at, one.at))
             continue;

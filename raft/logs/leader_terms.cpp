@@ -22,6 +22,9 @@ ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
         if (line->Is(kVotes) && line->term == sighting.term &&
             sighting.at - line->at <= trace.election_timeout + kSecond)
             return ElectionTiming::kExact;
+        if (line->Is(kSeesLeader) && line->peer == sighting.peer && sighting.term == 0) break;
+        // It may have found the same leader again.
+        if (line->Is(kLostLeader) && line->peer == sighting.peer) break;
         had_leader = line->Is(kSeesLeader, kLostLeader);
         if (had_leader) break;
         // A server that was down, stalled, deposed or isolated may hear of the election much later.
@@ -169,7 +172,7 @@ std::optional<LeaderTerm> FindUnseenLeader(const ClusterTrace& trace, const Lead
                                                                    : kNobody;
         if (leader == kNobody) continue;
         if (first != nullptr && first->timing == ElectionTiming::kLate && first->leader == leader &&
-            first->proof->Is(kLostLeader))
+            one.Is(kLostLeader))
             break;
         return LeaderTerm{leader, 0, &one, one.at, ElectionTiming::kLate};
     }

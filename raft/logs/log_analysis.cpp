@@ -38,7 +38,8 @@ const LogEvent* FindBootstrap(const ClusterTrace& trace, const LeaderTerm* old,
     }
     if (founding == nullptr || old != nullptr || leader_term.last_term == 2) return founding;
     // With a later term or none, an earlier leader may be missing from the logs.
-    const bool soon = leader_term.at - founding->at <= 3 * trace.election_timeout + 2 * kSecond;
+    const bool soon = leader_term.timing != ElectionTiming::kLate &&
+                      leader_term.at - founding->at <= 3 * trace.election_timeout + 2 * kSecond;
     return soon && (leader_term.term != 0 || founders.size() > 1) ? founding : nullptr;
 }
 

@@ -182,11 +182,11 @@ class ServerIdentifier {
         LogSegment& segment = segments_[position];
         if (IsAttributed(segment)) return;
         std::set<NameId> peers;
-        bool elects = false;
+        bool elects = false;  // Without terms, too few members are named to tell which is left.
         for (const NamedLogEvent& named : segment.log_events) {
             if (!named.log_event.Is(LogEventKind::kNamesServer, LogEventKind::kAdds))
                 peers.insert(named.peer);
-            elects |= IsAboutElection(named.log_event.event_kind);
+            elects |= IsAboutElection(named.log_event.event_kind) && named.log_event.term != 0;
         }
         for (const LogSegment& other : segments_) {
             if (other.host != segment.host || BeforeRotation(other) != BeforeRotation(segment))
@@ -219,7 +219,8 @@ class ServerIdentifier {
                     member.server.periods.push_back(segment.period);
                 if (named.label != 0) member.choices.assign(1, names_.texts[named.label]);
                 if (std::ranges::count(member.server.files, segment.file) > 0) continue;
-                member.server.files.push_back(segment.file);
+                member.server.files.insert(
+                    std::ranges::upper_bound(member.server.files, segment.file), segment.file);
                 if (segment.host != 0)
                     member.choices.push_back(WithoutDomain(names_.texts[segment.host]));
             }
@@ -314,8 +315,13 @@ class ServerIdentifier {
                     log_event.peer = log_event.server;
                 if (log_event.IsConnectionError() && log_event.peer == kNobody && named.peer != 0)
                     log_event.index = NumberOfAddress(named.peer);
-                if (!log_event.Is(LogEventKind::kNamesServer))
-                    by_server[Number(log_event.server)].push_back(std::move(log_event));
+                if (log_event.Is(LogEventKind::kNamesServer)) continue;
+                // A timestamp of whole seconds must not precede the end of the previous file.
+                std::vector<LogEvent>& own = by_server[Number(log_event.server)];
+                if (log_event.whole_seconds && !own.empty() &&
+                    own.back().at - log_event.at < kSecond)
+                    log_event.at = std::max(log_event.at, own.back().at);
+                own.push_back(std::move(log_event));
             }
             segment.log_events.clear();
         }

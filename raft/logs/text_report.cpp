@@ -179,7 +179,8 @@ LocalizedText TextReport::DescribeState() const {
             : FormatText(_("{server} (term {term})"),
                          {{"server", words_.Name(last->leader)}, {"term", last->last_term}});
     if (outcome_.state == Outcome::State::kLeader) {
-        const bool own = trace_.Covers(last->leader, trace_.ends_at, trace_.ends_at);
+        const bool own =
+            trace_.logs_step_down && trace_.Covers(last->leader, trace_.ends_at, trace_.ends_at);
         return FormatText(
             own ? _("{leader} leads at the end of its log.")
                 : _("The last known leader is {leader}; no later line contradicts that."),

@@ -235,6 +235,11 @@ std::vector<LogSegment> CopySegmentsOf(const RaftGroup& group) {
         }
         if (!copy.log_events.empty()) copies.push_back(std::move(copy));
     }
+    // Rotated files can be given in any order, and their lines can have equal timestamps.
+    if (group.segments[0]->system != &kJsonlFormat)
+        std::ranges::stable_sort(copies, {}, [](const LogSegment& one) {
+            return std::pair(one.period.from, one.period.until);
+        });
     return copies;
 }
 
@@ -252,6 +257,8 @@ ClusterTrace BuildTrace(const RaftGroup& group, const LoggedNames& names,
         product = std::min(product, segment->product);
     }
     trace.product = system.products[product].name;
+    trace.logs_step_down =
+        system.verbose_group.empty() || system.verbose_group == names.texts[group.name];
     trace.known_program = system.products[product].election_timeout > 0;
     trace.election_timeout =
         trace.known_program ? system.products[product].election_timeout : kSecond;

@@ -15,8 +15,8 @@ constexpr Product kHashiCorpProducts[] = {
     {"hashicorp/raft"}};
 
 constexpr LinePattern kHashiCorpLines[] = {
-    {LogEventKind::kStarts, "initial configuration|servers="},
-    {LogEventKind::kStarts, "Initial configuration (index"},
+    {LogEventKind::kStarts, "initial configuration|servers=", EventDetail::kLaunch},
+    {LogEventKind::kStarts, "Initial configuration (index", EventDetail::kLaunch},
     {LogEventKind::kBootstraps, "nitial configuration|index=0"},
     {LogEventKind::kBootstraps, "security barrier initialized"},
     {LogEventKind::kReportsVoters, "nitial configuration|Suffrage"},

@@ -67,6 +67,7 @@ static void InferNatsEvents(std::vector<LogEvent>& log_events, const ClusterTrac
 constexpr LogFormat kNats{.products = kNatsProducts,
                           .lines = kNatsLines,
                           .sticky_leader = false,
+                          .verbose_group = "meta",
                           .infer_events = InferNatsEvents,
                           .group_of = NatsGroupOf};
 

@@ -10,7 +10,7 @@ namespace raft::logs {
 constexpr Product kOvsdbProducts[] = {{"OVSDB", kSecond}};
 
 constexpr LinePattern kOvsdbLines[] = {
-    {LogEventKind::kStarts, "local server ID is {self}"},
+    {LogEventKind::kStarts, "local server ID is {self}", EventDetail::kLaunch},
     {LogEventKind::kStops, "terminating with signal|fatal_signal"},
     {LogEventKind::kStalled, "Unreasonably long {length} poll interval|!timeval("},
     {LogEventKind::kSlowDisk, "Unreasonably long {length} poll interval|timeval(log_fsync"},
