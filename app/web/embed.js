@@ -200,8 +200,8 @@ if (!customElements.get('raftarium-view')) {
 
     // Resolves to whether the view has taken a step.
     async step(forward) {
-      const opened = this.start().then(() => true);
-      return await Promise.race([opened, this.program.overdue]) && this.ask({call: 'step', forward});
+      await Promise.race([this.start(), this.program.overdue]);
+      return !this.starting && this.ask({call: 'step', forward});
     }
 
     #onNews(news) {

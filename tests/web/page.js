@@ -352,8 +352,12 @@ testExtended('the service worker leaves the documentation below the app alone', 
 
 // ---- <raftarium-view> ----
 
-// A deck with the markup of reveal.js, and one view on each slide.
-const deckOf = links => `<script src=embed.js></script><div class="reveal ready"><div class=slides>
+// A deck with the markup of reveal.js, and one view on each slide. The time that a view has to start
+// expires only when a test calls `expiries`.
+const deckOf = links => `<script>
+    const expiries = [], later = setTimeout;
+    setTimeout = (what, after) => after === 20000 ? expiries.push(what) : later(what, after);
+    </script><script src=embed.js></script><div class="reveal ready"><div class=slides>
     ${links.map(link => `<section hidden><raftarium-view link="${link}"
         style="width: 480px"></raftarium-view></section>`).join('')}</div></div><script>
     const slides = [...document.querySelectorAll('section')];
@@ -378,6 +382,7 @@ testExtended('in a deck, only the visible view runs, and the clicker passes thro
   await waitInPage('three different images',
                    () => new Set(inside('img').map(image => image.naturalWidth && image.src)
                                      .filter(Boolean)).size === 3);
+  await run(() => expiries.forEach(expire => expire()));
   // With the focus in the view, to the lesson's summary and on, but not into lesson 2.
   await browser.click('mouse', [20, 20]);
   await until('the second slide', async () => {
