@@ -115,9 +115,10 @@ std::vector<std::string> ArgumentsFor(PixelSize size, std::uint32_t fps, VideoFo
         // The output inherits these tags, so that all players show the on-screen colors.
         "-colorspace", "bt709", "-color_primaries", "bt709", "-color_trc", "bt709", "-color_range",
         "tv", "-i", "pipe:0"};
-    const std::vector<std::string> mp4{"-c:v",      "libx264",    "-preset", "veryfast",
-                                       "-tune",     "animation",  "-crf",    "22",
-                                       "-movflags", "+faststart", "-f",      "mp4"};
+    const std::vector<std::string> mp4{
+        "-c:v", "libx264", "-preset", "veryfast", "-tune", "animation", "-crf", "22",
+        // On these drawings, more references and weighted prediction cost time and gain nothing.
+        "-x264-params", "bframes=2:ref=1:weightp=0", "-movflags", "+faststart", "-f", "mp4"};
     const std::vector<std::string> webm{"-c:v",    "libvpx-vp9", "-crf",     "30",        "-b:v",
                                         "0",       "-deadline",  "realtime", "-cpu-used", "6",
                                         "-row-mt", "1",          "-f",       "webm"};

@@ -25,7 +25,7 @@ expect_unchanged() {
 expect_all_unchanged() {
     expect_unchanged "$1" disk/a.raft export script.raft
     expect_unchanged "$1" disk/a.png render script.raft --size 320x240
-    expect_unchanged "$1" disk/b.gif render first-election --from 200ms --to 300ms
+    expect_unchanged "$1" disk/b.gif render first-election --from 200ms --to 300ms --length 1s
     expect_unchanged "$1" disk/a.svg render figure-8 --at 100ms,200ms --figure logs
 }
 
@@ -37,7 +37,7 @@ expect_all_unchanged "No space"
 [ $? = 2 ] && grep -q '^expect violation' out ||
     fail "a failure that cannot be written is not printed either: $(cat out err)"
 rm disk/spare  # With one free block, large files fail in the middle of the write.
-expect_unchanged "No space" disk/b.gif render first-election --from 200ms --to 300ms
+expect_unchanged "No space" disk/b.gif render first-election --from 200ms --to 300ms --length 1s
 expect_unchanged "No space" disk/a.svg render figure-8 --at 100ms,200ms --figure logs
 mount -o remount,ro disk
 expect_all_unchanged "Read-only"
