@@ -128,7 +128,7 @@ std::string RevealMarkdown(const Deck& deck) {
 
 std::string RevealPage(const Deck& deck) {
     return "<!doctype html>\n<html lang=\"" + LanguageTagOf(deck) + R"(">
-<!-- Shows reveal.md. Run `npm install reveal.js@6` in this folder, and open it through a web server. -->
+<!-- Shows reveal.md. Run `npm install reveal.js@6` here, and open it through a web server. -->
 <meta charset="utf-8">
 <title>Raft</title>
 <link rel="stylesheet" href="node_modules/reveal.js/dist/reveal.css">
@@ -199,12 +199,14 @@ std::string PptxPlaceholder(int id, const std::string& kind, const render::Rect&
            "/></p:nvPr></p:nvSpPr><p:spPr><a:xfrm><a:off x=" + units(box.min.x) +
            " y=" + units(box.min.y) + "/><a:ext cx=" + units(box.width()) +
            " cy=" + units(box.height()) +
-           R"(/></a:xfrm></p:spPr><p:txBody><a:bodyPr lIns="0" tIns="0" rIns="0" bIns="0" anchor=)" +
+           R"(/></a:xfrm></p:spPr><p:txBody>)"
+           R"(<a:bodyPr lIns="0" tIns="0" rIns="0" bIns="0" anchor=)" +
            (title ? "\"ctr\"" : "\"t\"") +
            R"(><a:noAutofit/></a:bodyPr><a:lstStyle><a:lvl1pPr marL="0" indent="0" algn="l">)"
            R"(<a:spcBef><a:spcPts val="0"/></a:spcBef><a:buNone/><a:defRPr sz=")" +
            std::to_string(size) + (title ? R"(" b="1)" : "") +
-           R"("><a:latin typeface="Arial"/></a:defRPr></a:lvl1pPr></a:lstStyle><a:p/></p:txBody></p:sp>)";
+           R"("><a:latin typeface="Arial"/></a:defRPr></a:lvl1pPr>)"
+           R"(</a:lstStyle><a:p/></p:txBody></p:sp>)";
 }
 
 // The layout that pandoc uses for text followed by an image. In its own version, the image gets

@@ -496,8 +496,17 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
     views::UiState ui;
     ui.language = options.language;
     ui.class_names = part.script.class_names;
-    const FigureOptions figure_options = FigureOptionsOf(steps, part, options);
-    const auto drawn = DrawFigureSteps(wanted, ui, figure_options);
+    FigureOptions figure_options = FigureOptionsOf(steps, part, options);
+    auto drawn = DrawFigureSteps(wanted, ui, figure_options);
+    if (!drawn.ok() && part.views.empty() && figure_options.views.size() > 1) {
+        const raft::LocalizedText warning = raft::FormatText(
+            _("the {view} view does not fit beside the cluster and was left out; try "
+              "{file}:{view}"),
+            {{"view", views::RowOf(figure_options.views.back()).id}, {"file", part.script.source}});
+        deck.warnings.push_back(ErrorIn(part.script, warning).sentence);
+        figure_options.views.pop_back();
+        drawn = DrawFigureSteps(wanted, ui, figure_options);
+    }
     if (!drawn.ok()) return ErrorIn(part.script, drawn.error());
     for (const raft::LocalizedText& warning : drawn.value().warnings)
         deck.warnings.push_back(ErrorIn(part.script, warning).sentence);

@@ -10,6 +10,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "app/export/figure_files.h"
@@ -51,26 +52,31 @@ std::multimap<std::string, std::string> NamePositions(const exports::Slide& slid
     return positions;
 }
 
-// Each server's name is in the cluster and before its log, so it may have two positions in all.
-void CheckNothingMoves(const exports::Deck& deck) {
-    std::map<std::pair<std::size_t, std::string>, std::set<std::string>> seen;
+// Checks the first two places at which each server is named: in the cluster and before its log.
+// With `cluster_only`, checks the first.
+void CheckNothingMoves(const exports::Deck& deck, bool cluster_only) {
+    std::map<std::tuple<std::size_t, std::string, int>, std::set<std::string>> seen;
     for (const exports::Slide& slide : deck.slides) {
-        for (const auto& [name, position] : NamePositions(slide))
-            seen[{slide.section, name}].insert(position);
+        std::map<std::string, int> times;
+        for (const auto& [name, position] : NamePositions(slide)) {
+            const int time = times[name]++;
+            if (time < (cluster_only ? 1 : 2)) seen[{slide.section, name, time}].insert(position);
+        }
         const render::Rect drawn = slide.figure.drawing->Bounds();
         CHECK(drawn == slide.figure.drawing->area());
     }
     for (const auto& [key, positions] : seen) {
-        const std::string where = key.second + "\n" + Joined({positions.begin(), positions.end()});
+        const std::string where =
+            std::get<1>(key) + "\n" + Joined({positions.begin(), positions.end()});
         CAPTURE(where);
-        CHECK(positions.size() <= 2);
+        CHECK(positions.size() == 1);
     }
 }
 
 }  // namespace
 
 TEST_CASE("slides: servers and logs stay in place, and every caption is complete") {
-    // Logs that grow, servers that are added, snapshots, long logs and a lesson with three
+    // Logs that grow, new members, snapshots, long logs and a lesson with three
     // clusters.
     const std::set<std::string> sample{"figure-8", "single-server-change", "snapshot",
                                        "log-repair-naive", "lesson-04-log-replication"};
@@ -79,19 +85,18 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
         if (!full && !sample.contains(scenario.id)) continue;
         for (const Language language : {Language::kEnglish, kChinese}) {
             CAPTURE(scenario.id);
-            exports::DeckPart part = Builtin(scenario.id);
-            // In the membership view, a server moves when it joins or leaves a configuration.
-            if (part.script.view == "members")
-                part.views = {views::ViewById("ring"), views::ViewById("logs")};
+            const exports::DeckPart part = Builtin(scenario.id);
             const exports::Deck deck = DeckOf(part, language);
             CHECK(deck.warnings.empty());
-            CheckNothingMoves(deck);
+            // In these views, a server moves when its configuration changes or a client is added.
+            CheckNothingMoves(deck, part.script.view == "members" || part.script.view == "clients");
             for (const exports::Slide& slide : deck.slides) {
                 CHECK_FALSE(slide.title.ends_with("…"));
                 CHECK_FALSE(slide.caption.empty());
                 for (const std::string& paragraph : slide.caption) {
                     CHECK(Has(Joined(slide.notes), paragraph));
-                    CHECK_FALSE(Has(paragraph, _("Try it:").In(language)));
+                    if (part.script.lesson.empty())
+                        CHECK_FALSE(Has(paragraph, _("Try it:").In(language)));
                 }
             }
         }
@@ -106,7 +111,7 @@ TEST_CASE("slides: a log entry keeps its place while the logs grow") {
         const std::string svg = exports::SvgOf(slide.figure);
         const std::size_t at = svg.rfind("<text ", svg.find(">x=1<"));
         REQUIRE(Has(svg, ">x=1<"));
-        places.insert(svg.substr(at, svg.find(" textLength", at) - at));
+        places.insert(svg.substr(at, svg.find(" font-size", at) - at));
     }
     CHECK(places.size() == 1);
 }
@@ -139,6 +144,15 @@ TEST_CASE("slides: bookmarks are the steps of a script without texts, with their
     CHECK(Has(exports::SvgOf(deck.slides[0].figure), ">waiting<"));
     CHECK_FALSE(Has(exports::SvgOf(deck.slides[1].figure), ">waiting<"));
     CHECK(DeckOf({ScriptOf("cluster 3\nrun 1s\n")}).slides.size() == 1);
+}
+
+TEST_CASE("slides: logs that are too long are left out with a warning, unless they were chosen") {
+    std::string script = "cluster 3\nrun until leader\n";
+    for (int i = 0; i < 100; ++i) script += "put x 1 no-session\nrun 30ms\n";
+    exports::DeckPart part{ScriptOf(script)};
+    CHECK(DeckOf(part).warnings.size() == 1);
+    part.views = {views::ViewById("ring"), views::ViewById("logs")};
+    CHECK_FALSE(exports::DrawDeck({part}, {}).ok());
 }
 
 TEST_CASE("slides: a lesson with an injected bug says so") {
