@@ -1,6 +1,7 @@
 // Classifies the cause of a leader change. There is one rule per cause, the most reliable first.
 #include <algorithm>
 #include <cstdlib>
+#include <set>
 #include <utility>
 
 #include "raft/logs/log_analysis.h"
@@ -192,6 +193,16 @@ class CauseClassifier {
         return first;
     }
 
+    // Returns whether the writer of the new leader's line named the old leader last.
+    [[nodiscard]] bool WinnerKnewOldLeader() const {
+        const LogEvent* line = lines_.Before(*next_.proof);
+        for (int left = 300; line != nullptr && left > 0; line = lines_.Before(*line), --left) {
+            if (line->Is(kWins, kStarts, kSeesLeader))
+                return line->Is(kSeesLeader) && line->peer == old_.leader;
+        }
+        return false;
+    }
+
     // Returns a diagnosis unless the logs rule out a leader between the two.
     [[nodiscard]] Verdict LeaderBetween() const {
         if (!elected() || trace_.system == &kJsonlFormat) return std::nullopt;
@@ -210,7 +221,7 @@ class CauseClassifier {
             return one.proof->server != kNobody &&
                    trace_[one.proof->server].clock.uncertainty > 2 * timeout_;
         };
-        if (!numbered && (unaligned(old_) || unaligned(next_)) &&
+        if (!numbered && (unaligned(old_) || unaligned(next_)) && !WinnerKnewOldLeader() &&
             next_.proof->server != old_.proof->server)
             return unknown;
         if (trace_.has_timestamps && AllElectionsShow()) return std::nullopt;
@@ -648,13 +659,33 @@ class CauseClassifier {
         const bool saw_closes =
             LogEventIndex::First(lines_.Of(old_.leader, end_->at - 2 * timeout_, end_->at),
                                  kConnectionClosed, kConnectionRefused) != nullptr;
-        const bool others_ran = running >= majority() || (without_it && !saw_closes);
+        const bool others_ran =
+            (running >= majority() || (without_it && !saw_closes)) && ShowsPartition();
         const bool may_have_stalled = (!DiskIsRuledOut() && !saw_closes) ||
                                       (end_->detail == EventDetail::kMayBeLate && !LostAt());
         const ChangeCause cause = may_have_stalled ? ChangeCause::kQuorumOrStall
                                   : others_ran     ? ChangeCause::kCutOff
                                                    : ChangeCause::kNoMajority;
         return Diagnosis{cause, {end_, EarliestTimeout()}, {}, UnheardSince(), BackAt()};
+    }
+
+    // Followers that were merely slow also time out, once their leader has stepped down. A
+    // partition
+    // shows in timeouts that precede the step-down, or in a silence that outlasts it.
+    [[nodiscard]] bool ShowsPartition() const {
+        if (Abandoned() != nullptr && Abandoned()->at + uncertainty_ <= end_->at + timeout_ / 2)
+            return true;
+        const Micros back = BackAt().value_or(trace_.ends_at);
+        std::set<NodeId> silent;
+        for (const LogEvent* line :
+             lines_.Of(old_.leader, end_->at, end_->at + 12 * kSecond + timeout_)) {
+            if (line->Is(kUnresponsive) && line->length == 0 && line->peer != kNobody)
+                silent.insert(line->peer);
+            const bool succeeded =
+                timed() && next_.leader != old_.leader && line->at > next_.at + uncertainty_;
+            if (succeeded && line->at < back && line->Is(kTimesOut)) return true;
+        }
+        return silent.size() >= majority();
     }
 
     // Returns false if the old leader listed the voters that it missed, and `server` is not among

@@ -154,7 +154,11 @@ TEST_CASE("log import: the old leader's log determines the cause of a leader cha
     CHECK(FindingOf(Failover(steps_down)) == ChangeCause::kQuorumOrStall);
     CHECK(FindingOf(Failover(steps_down + At(15000, "slow fdatasync took=5.2s"))) ==
           ChangeCause::kStalledOnDisk);
-    CHECK(FindingOf(Failover(steps_down + At(30000, "any other line"))) == ChangeCause::kCutOff);
+    // The followers may have been slow, unless it stays out of contact after the election.
+    const std::string later = At(30000, "any other line");
+    CHECK(FindingOf(Failover(steps_down + later)) == ChangeCause::kNoMajority);
+    CHECK(FindingOf(Failover(steps_down + At(13000, "aa is starting a new election at term 2") +
+                             later)) == ChangeCause::kCutOff);
     CHECK(FindingOf(Failover(At(16000, "restarting member aa in cluster 1"))) ==
           ChangeCause::kProcessEnded);
 }

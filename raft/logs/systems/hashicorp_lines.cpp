@@ -114,9 +114,28 @@ static std::optional<Micros> LateBy(const std::vector<LogEvent>& before, const L
     return on_time || shortest < election_timeout ? std::nullopt : std::optional(shortest);
 }
 
+// "peer has newer term" can come from the replication of an earlier term, or race with the loss of
+// the quorum. It deposed the leader only if that then became a follower for no other reason.
+static void DropHarmlessHigherTerms(std::vector<LogEvent>& log_events) {
+    using enum LogEventKind;
+    std::vector<LogEvent> read;
+    for (auto one = log_events.begin(); one != log_events.end(); ++one) {
+        if (one->Is(kHigherTerm)) {
+            const auto end = one + std::min<std::ptrdiff_t>(log_events.end() - one, 20);
+            const auto next = std::find_if(one, end, [&](const LogEvent& later) {
+                return later.Is(kFollows, kNoQuorum) || later.at - one->at > kSecond;
+            });
+            if (next != end && (!next->Is(kFollows) || next->at - one->at > 2 * kSecond)) continue;
+        }
+        read.push_back(*one);
+    }
+    log_events = std::move(read);
+}
+
 // "entering candidate state" names the term that the server wants to enter. It enters that term
 // immediately only without pre-vote, or after a leadership transfer (no timeout precedes it).
 static void InferHashiCorpEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
+    DropHarmlessHigherTerms(log_events);
     const bool no_pre_votes = std::ranges::any_of(log_events, [](const LogEvent& one) {
         return one.Is(LogEventKind::kWins) && one.term == 0;
     });
