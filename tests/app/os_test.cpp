@@ -15,13 +15,13 @@ namespace app::os_test {
 
 TEST_CASE("os: a file with a Unicode name holds any bytes, and can be replaced") {
     const TempDir folder;
-    const std::string path = folder.At("选举 é.raft");
+    const std::string path = folder.At("选举 é𠀀.raft");
     const std::string bytes("a\r\nb\n\x1A\0c", 8);
     REQUIRE(WriteFileAtomically(path, "old").ok());
     REQUIRE(WriteFileAtomically(path, bytes).ok());
     CHECK(ReadWholeFile(path).value() == bytes);
     CHECK(ReadFileHead(path) == bytes);
-    CHECK(folder.Read("选举 é.raft") == bytes);
+    CHECK(folder.Read("选举 é𠀀.raft") == bytes);
     CHECK(ScriptsIn(folder.At("")) == std::vector{path});
 }
 
