@@ -118,7 +118,9 @@ def check_site():
             # An absolute path would break under a base path, and is not found here either.
             target = pathlib.Path(os.path.normpath(path.parent / url.path)) if url.path else path
             target = target / "index.html" if target.is_dir() else target
-            if not target.exists() or (url.fragment and url.fragment not in parsed[target].anchors):
+            # The fragment of a link to the web app is not an anchor.
+            anchor = url.fragment if target != site / "index.html" else ""
+            if not target.exists() or (anchor and anchor not in parsed[target].anchors):
                 errors.append(f"{path.relative_to(site)}: the link {link} has no target")
         for link in page.views:
             if subprocess.run([program, "run", link], stdout=subprocess.DEVNULL).returncode > 1:
