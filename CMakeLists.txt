@@ -42,8 +42,8 @@ endif()
 if(WIN32)
     # Unity builds exceed the 65,535 sections of an ordinary object file.
     add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-Wa,-mbig-obj>)
-    # No DLLs, the same stack size as on Linux, and no translation of line endings in files.
-    add_link_options(-static -Wl,--stack,8388608 -l:binmode.o)
+    # No DLLs, and the same stack size as on Linux.
+    add_link_options(-static -Wl,--stack,8388608)
 endif()
 
 if(EMSCRIPTEN)

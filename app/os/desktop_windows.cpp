@@ -48,6 +48,7 @@ BOOL WINAPI OnConsoleEvent(DWORD /*event*/) {
 }  // namespace
 
 void InitStandardStreams() {
+    _fmode = _O_BINARY;  // Files that are opened later do not translate line endings either.
     // In text mode, Ctrl+Z ends the input from a console.
     if (!IsTerminal(Stream::kInput)) _setmode(_fileno(stdin), _O_BINARY);
     for (const Stream stream : {Stream::kOutput, Stream::kError}) {

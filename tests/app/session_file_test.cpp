@@ -39,7 +39,7 @@ std::string SentenceOf(const std::string& source) {
                               : damaged->sentence.english() + " / " + damaged->how_much.english();
 }
 
-std::size_t HashOf(const session::Session& session) {
+[[maybe_unused]] std::size_t HashOf(const session::Session& session) {
     return std::hash<std::string>()(StateOf(session.cluster()));
 }
 
