@@ -79,7 +79,8 @@ if (!customElements.get('raftarium-view')) {
       img, iframe { position: absolute; inset: 0; width: 100%; height: 100%; border: 0 }
       img { object-fit: contain }
       img:not([src]), iframe:not(.shown) { opacity: 0 }
-      @media print { iframe { opacity: 0 } }`);
+      progress { position: absolute; top: 0; left: 0; width: 100%; height: 8px }
+      @media print { iframe, progress { opacity: 0 } }`);
 
   // The state of one <raftarium-view>.
   class View {
@@ -96,12 +97,14 @@ if (!customElements.get('raftarium-view')) {
     #releaseTimer = 0;
     #saveTimer = 0;
     #image = new Image();
+    // The still image looks like the program, but ignores clicks until the program has started.
+    #progress = Object.assign(document.createElement('progress'), {hidden: true});
 
     constructor(element) {
       this.element = element;
       const root = element.attachShadow({mode: 'open'});
       root.adoptedStyleSheets = [style];
-      root.appendChild(document.createElement('div')).append(this.#image);
+      root.appendChild(document.createElement('div')).append(this.#image, this.#progress);
       element.addEventListener('pointerenter', () => {
         this.touched = performance.now();
         scheduleUpdate();
@@ -139,10 +142,12 @@ if (!customElements.get('raftarium-view')) {
       const program = new Program(this.#image.parentNode, news => this.#onNews(news));
       this.program = program;
       this.starting = true;
+      this.#progress.hidden = false;
       this.#options = '';
       return this.#opened = (async () => {
         await program.ask({...await this.#openRequest(), ...this.#surroundings()});
         if (program === this.program) this.starting = false;
+        this.#progress.hidden = !this.program || !this.starting;
         // Show the program's error message too, unless the author has supplied an image.
         if (!program.ended || !this.#image.src) program.frame.classList.add('shown');
         this.#saveSoon();

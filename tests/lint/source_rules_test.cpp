@@ -27,7 +27,7 @@ struct Ban {
 // clang-format off
 constexpr Ban kBans[] = {
     {"raft/",   "imgui",       "the model must not depend on the views"},
-    {"raft/",   "<chrono>",    "time is Micros on the cluster's clock"},
+    {"raft/",   "_clock::",    "time is Micros on the cluster's clock; <chrono> is for dates only"},
     {"raft/",   "<random>",    "randomness comes from raft/base/random.h"},
     {"raft/",   "<thread>",    "the cluster is single-threaded"},
     {"raft/",   "<atomic>",    "the cluster is single-threaded"},
