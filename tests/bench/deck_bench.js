@@ -10,6 +10,8 @@
 const {execFileSync} = require('child_process');
 const {existsSync, readdirSync, readFileSync} = require('fs');
 const {setTimeout: sleep} = require('timers/promises');
+// The baseline can take minutes to open on a busy machine.
+process.env.RAFTARIUM_PATIENCE ??= 600;
 const {Browser, serve} = require('../web/browser.js');
 
 const kRounds = process.env.RAFTARIUM_ROUNDS ?? 3;
