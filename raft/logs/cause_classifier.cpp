@@ -41,6 +41,8 @@ class CauseClassifier {
 
     [[nodiscard]] LeaderChange Result() const {
         if (auto hidden = LeaderBetween()) return {kNobody, next_, std::move(*hidden)};
+        if (elected() && MayHaveEndedBefore())
+            return {old_.leader, next_, {ChangeCause::kNoEvidence, {end_}}};
         LeaderChange change{old_.leader, next_, Why()};
         Diagnosis& reason = change.reason;
         if (const LogEvent* const sign = EndedAfterwards(reason)) {
@@ -83,7 +85,8 @@ class CauseClassifier {
     }
 
     [[nodiscard]] Diagnosis Why() const {
-        if (!trace_.logs_step_down && !elected()) return {ChangeCause::kNoEvidence, {end_}};
+        if ((!trace_.logs_step_down && !elected()) || MayHaveEndedBefore())
+            return {ChangeCause::kNoEvidence, {end_}};
         for (const auto rule :
              {&CauseClassifier::HandedOver, &CauseClassifier::Removed, &CauseClassifier::Ended,
               &CauseClassifier::Stalled, &CauseClassifier::FellSilent,
@@ -193,14 +196,15 @@ class CauseClassifier {
         return first;
     }
 
-    // Returns whether the writer of the new leader's line named the old leader last.
-    [[nodiscard]] bool WinnerKnewOldLeader() const {
+    // Returns the line in which the writer of the new leader's line last named a leader, or null if
+    // it has since restarted or led.
+    [[nodiscard]] const LogEvent* PreviousSighting() const {
         const LogEvent* line = lines_.Before(*next_.proof);
         for (int left = 300; line != nullptr && left > 0; line = lines_.Before(*line), --left) {
             if (line->Is(kWins, kStarts, kSeesLeader))
-                return line->Is(kSeesLeader) && line->peer == old_.leader;
+                return line->Is(kSeesLeader) ? line : nullptr;
         }
-        return false;
+        return nullptr;
     }
 
     // Returns a diagnosis unless the logs rule out a leader between the two.
@@ -221,7 +225,12 @@ class CauseClassifier {
             return one.proof->server != kNobody &&
                    trace_[one.proof->server].clock.uncertainty > 2 * timeout_;
         };
-        if (!numbered && (unaligned(old_) || unaligned(next_)) && !WinnerKnewOldLeader() &&
+        const LogEvent* const named = PreviousSighting();
+        const bool knew_old = named != nullptr && named->peer == old_.leader;
+        if (!numbered && named != nullptr && !knew_old && named->peer != next_.leader &&
+            named->at > old_.at + uncertainty_)
+            return unknown;
+        if (!numbered && (unaligned(old_) || unaligned(next_)) && !knew_old &&
             next_.proof->server != old_.proof->server)
             return unknown;
         if (trace_.has_timestamps && AllElectionsShow()) return std::nullopt;
@@ -249,6 +258,14 @@ class CauseClassifier {
         if (line.server == old_.leader || line.server == kNobody) return true;
         return trace_[line.server].clock.uncertainty + trace_[old_.leader].clock.uncertainty <=
                4 * timeout_;
+    }
+
+    // An unknown offset can be of any size, so it leaves the order of two servers' lines open.
+    [[nodiscard]] bool HaveKnownOffset(NodeId one, NodeId other) const {
+        if (one == other || one == kNobody || other == kNobody) return true;
+        if (!trace_.has_timestamps || trace_.system == &kJsonlFormat) return true;
+        return std::min(trace_[one].clock.basis, trace_[other].clock.basis) !=
+               ClockOffset::Basis::kUnknown;
     }
 
     // Tolerance for late timestamps. Capped, so that an unknown clock offset explains nothing away.
@@ -291,6 +308,17 @@ class CauseClassifier {
             if (one.Is(kCampaigns, kWins, kVotes, kSeesLeader) && one.term > old_.term) return &one;
         }
         return nullptr;
+    }
+
+    // Returns whether the clocks leave open that `end_` precedes the line of another server that
+    // shows the old leader leading. It would then be the end of something earlier.
+    [[nodiscard]] bool MayHaveEndedBefore() const {
+        const LogEvent& seen = *old_.proof;
+        if (end_ == nullptr || seen.server == kNobody || seen.server == old_.leader) return false;
+        if (!HaveKnownOffset(seen.server, old_.leader)) return true;
+        if (!end_->Is(kStarts, kStops, kCrashes) || !seen.Is(kSeesLeader, kFollows)) return false;
+        return end_->at <= seen.at + trace_[old_.leader].clock.uncertainty +
+                               trace_[seen.server].clock.uncertainty;
     }
 
     // Returns the event at which `server` began to time out on the old leader, or null if it was no
@@ -447,7 +475,7 @@ class CauseClassifier {
                              lost_leadership_at_),
                 kSeesLeader) != nullptr)
             down = nullptr;
-        if (down == nullptr) return EndedUnseen();
+        if (down == nullptr || !LedUntil(*down)) return EndedUnseen();
         Diagnosis reason{
             down->evidence[0]->Is(kStops) ? ChangeCause::kStopped : ChangeCause::kProcessEnded,
             down->evidence,
@@ -466,12 +494,44 @@ class CauseClassifier {
             last_alive = std::max(last_alive, lines_.Before(*start)->at);
         }
         if (starts.size() < std::max<std::size_t>(voters_, 2) || last_alive >= next_.at ||
-            last_alive + uncertainty_ >= std::ranges::min(starts)->at)
+            last_alive + uncertainty_ >= std::ranges::min(starts)->at || !WereDownTogether(starts))
             return reason;
         return Diagnosis{ChangeCause::kAllRestarted,
                          starts,
                          {},
                          std::min(*reason.since, std::ranges::min(starts)->at)};
+    }
+
+    // Returns false if only a peer shows the downtime, and that peer may not have been following
+    // the old leader just before. The leadership may then have ended at another time.
+    [[nodiscard]] bool LedUntil(const Incident& down) const {
+        const NodeId witness = down.evidence[0]->server;
+        if (end_ != nullptr || witness == old_.leader) return true;
+        const Micros recently = down.from - 2 * timeout_ - leeway();
+        for (const LogEvent* line : lines_.About(old_.leader, recently, down.from + 3 * timeout_)) {
+            if (line->Is(kLostLeader) && HaveKnownOffset(line->server, witness)) return true;
+        }
+        bool follows = HaveKnownOffset(witness, old_.proof->server) &&
+                       (witness == kNobody || trace_[witness].periods.empty() ||
+                        trace_.Covers(witness, std::min(old_.at + leeway(), down.from), down.from));
+        for (const LogEvent* line : lines_.Of(witness, old_.at, down.from)) {
+            if (line->Is(kStarts) || (line->Is(kTimesOut) && line->at < recently)) follows = false;
+            if (line->Is(kSeesLeader, kFollows) && line->peer != kNobody)
+                follows = line->peer == old_.leader && (line->term == 0 || line->term >= old_.term);
+        }
+        return follows;
+    }
+
+    // Silence does not show that a server was already down when the first one started again. That
+    // takes a start of its own, or a refused connection, at about that time.
+    [[nodiscard]] bool WereDownTogether(const Evidence& starts) const {
+        const Micros first = std::ranges::min(starts)->at;
+        const Micros soon = first + 3 * kSecond + leeway();
+        return std::ranges::all_of(starts, [&](const LogEvent* start) {
+            return start->at <= soon ||
+                   LogEventIndex::First(lines_.About(start->server, first, soon),
+                                        kConnectionRefused) != nullptr;
+        });
     }
 
     [[nodiscard]] const LogEvent* StartNear(NodeId server, Micros at) const {
@@ -516,7 +576,9 @@ class CauseClassifier {
             if (line->Is(kReaches)) closed = nullptr;
             if (line->Is(kConnectionClosed) && line->at >= from && closed == nullptr) closed = line;
         }
-        if (closed == nullptr) return std::nullopt;
+        const LogEvent* const notice = follower_timeouts_.empty() ? next_.proof : EarliestTimeout();
+        if (closed == nullptr || !HaveKnownOffset(closed->server, notice->server))
+            return std::nullopt;
         return Diagnosis{ChangeCause::kProcessEnded, {closed, EarliestTimeout()}, {}, closed->at};
     }
 
@@ -670,8 +732,7 @@ class CauseClassifier {
     }
 
     // Followers that were merely slow also time out, once their leader has stepped down. A
-    // partition
-    // shows in timeouts that precede the step-down, or in a silence that outlasts it.
+    // partition shows in timeouts that precede the step-down, or in a silence that outlasts it.
     [[nodiscard]] bool ShowsPartition() const {
         if (Abandoned() != nullptr && Abandoned()->at + uncertainty_ <= end_->at + timeout_ / 2)
             return true;

@@ -17,7 +17,9 @@ constexpr Micros kUnbounded = Micros{1} << 58U;
 constexpr Micros kAtOnce = 30 * kMillisecond;    // One message delay plus one disk write.
 constexpr Micros kSkewSearched = 90 * kSecond;   // For lines that cannot be paired by term.
 constexpr Micros kSkewOfUnknown = 10 * kSecond;  // Uncertainty assumed without any evidence.
-constexpr std::size_t kLinesCompared = 400;      // The most recent per server, as clocks drift.
+// NATS logs a new leader not in its Raft code, but when JetStream's monitor gets to the change.
+constexpr Micros kAtOnceInNats = 150 * kMillisecond;
+constexpr std::size_t kLinesCompared = 400;  // The most recent per server, as clocks drift.
 
 // How an event on one server is related in time to an event on another.
 enum class EventRelation : std::uint8_t {
@@ -37,6 +39,7 @@ EventRelation RelationOf(const LogEvent& one, const LogEvent& next) {
              (one.Is(kWins) && next.Is(kSeesLeader)))) {
             return EventRelation::kAfter;
         }
+        if (about_it && one.Is(kCampaigns) && next.Is(kSeesLeader)) return EventRelation::kLater;
         if (one.Is(kWins) && next.Is(kVotes)) return EventRelation::kTogether;
         if (one.Is(kSeesLeader) && next.Is(kSeesLeader)) return EventRelation::kPerhaps;
     }
@@ -60,7 +63,10 @@ EventRelation RelationOf(const LogEvent& one, const LogEvent& next) {
 // Estimates how far the clock of `other` is ahead of that of `base`.
 class ClockDifference {
   public:
-    ClockDifference(std::span<const LogEvent* const> base, std::span<const LogEvent* const> other) {
+    // `at_once` is the usual delay between related lines.
+    ClockDifference(std::span<const LogEvent* const> base, std::span<const LogEvent* const> other,
+                    Micros at_once)
+        : at_once_(at_once) {
         for (const LogEvent* mine : base) {
             for (const LogEvent* theirs : other) {
                 Add(*mine, *theirs, 1);
@@ -108,7 +114,7 @@ class ClockDifference {
     }
 
   private:
-    [[nodiscard]] Micros width() const { return whole_seconds_ ? kSecond / 2 : kAtOnce; }
+    [[nodiscard]] Micros width() const { return whole_seconds_ ? kSecond / 2 : at_once_; }
 
     // `sign`: 1 if `next` is on the other clock, -1 if `one` is.
     void Add(const LogEvent& one, const LogEvent& next, int sign) {
@@ -118,7 +124,7 @@ class ClockDifference {
         const Micros later = next.at - one.at;
         if (echo != EventRelation::kLater)
             met_.emplace_back(sign * later, (sign > 0 ? one : next).at);
-        const Micros at_once = one.whole_seconds || next.whole_seconds ? kSecond : kAtOnce;
+        const Micros at_once = one.whole_seconds || next.whole_seconds ? kSecond : at_once_;
         agree_ |= (echo == EventRelation::kTogether || echo == EventRelation::kAfter) &&
                   std::abs(later) <= at_once;
         if (echo < EventRelation::kAfter) return;
@@ -155,6 +161,7 @@ class ClockDifference {
                                 std::ranges::lower_bound(samples_, ahead - within));
     }
 
+    const Micros at_once_;
     std::vector<std::pair<Micros, Micros>> met_{};  // (offset sample, time on the base clock)
     std::vector<Micros> samples_{};
     bool agree_ = false;  // Some certainly related lines have matching timestamps.
@@ -193,6 +200,7 @@ void FindClocks(const std::vector<std::vector<LogEvent>>& by_server, ClusterTrac
     if (open.empty()) return;
     trace.reference = NodeId{static_cast<std::uint32_t>(open.begin()->first)};
     open.begin()->second = {{ClockOffset::Basis::kProved}, 0};
+    const Micros at_once = trace.system == &kNats ? kAtOnceInNats : kAtOnce;
     while (!open.empty()) {
         const auto next =
             std::ranges::max_element(open, {}, [](const auto& one) { return one.second.second; });
@@ -200,7 +208,8 @@ void FindClocks(const std::vector<std::vector<LogEvent>>& by_server, ClusterTrac
         const ClockOffset base = trace.servers[tied - 1].clock = next->second.first;
         open.erase(next);
         for (auto& [server, best] : open) {
-            const auto [clock, support] = ClockDifference(lines[tied], lines[server]).Best();
+            const auto [clock, support] =
+                ClockDifference(lines[tied], lines[server], at_once).Best();
             if (support <= best.second) continue;
             best = {{std::min(base.basis, clock.basis), base.ahead + clock.ahead,
                      base.uncertainty + clock.uncertainty},

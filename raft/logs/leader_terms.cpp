@@ -26,6 +26,10 @@ ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
         // It may have found the same leader again.
         if (line->Is(kLostLeader) && line->peer == sighting.peer) break;
         had_leader = line->Is(kSeesLeader, kLostLeader);
+        // Consul announces leaders by gossip, also to candidates. A follower that times out names
+        // the leader that it lost, so this server was following nobody.
+        if (line->Is(kSeesLeader) && sighting.term == 0 && timeouts > 0)
+            return ElectionTiming::kLate;
         if (had_leader) break;
         // A server that was down, stalled, deposed or isolated may hear of the election much later.
         timeouts += line->Is(kTimesOut) ? 1 : 0;

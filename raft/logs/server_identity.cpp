@@ -41,6 +41,7 @@ class ServerIdentifier {
         JoinAliases();
         JoinLabels();
         FindMembers();
+        FindSharedLogs();
         for (LogSegment& segment : segments_) AttributeBySelfNames(segment);
         for (LogSegment& segment : segments_) AttributeByWins(segment);
         for (std::size_t i = 0; i < segments_.size(); ++i) AttributeByElimination(i);
@@ -121,12 +122,44 @@ class ServerIdentifier {
         members_[writer].writes = true;
     }
 
+    // Identifies a log across its rotated files.
+    using LogKey = std::pair<NameId, std::string_view>;
+    [[nodiscard]] LogKey KeyOf(const LogSegment& segment) const {
+        return {segment.host, BeforeRotation(segment)};
+    }
+
+    // Finds the logs that several servers write, although one of their files may name only one. In
+    // those, a name on an anonymous line may be that of any of the writers.
+    void FindSharedLogs() {
+        for (const LogSegment& segment : segments_) {
+            NameId self = 0;
+            const NamedLogEvent* labeled = nullptr;
+            for (const NamedLogEvent& named : segment.log_events) {
+                // A server may be renamed, but not within a second.
+                const bool two_names = named.label != 0 && labeled != nullptr &&
+                                       named.label != labeled->label && trace_.has_timestamps &&
+                                       named.log_event.at - labeled->log_event.at < kSecond;
+                if (two_names || (named.self != 0 && self != 0 && named.self != self))
+                    shared_.insert(KeyOf(segment));
+                if (named.self != 0) self = named.self;
+                if (named.label != 0) labeled = &named;
+            }
+        }
+        for (LogSegment& segment : segments_) {
+            if (!shared_.contains(KeyOf(segment))) continue;
+            for (NamedLogEvent& named : segment.log_events) {
+                if (named.self == 0) named.label = 0;
+            }
+        }
+    }
+
     // In a file shared by several servers, an anonymous line is attributed from its context.
     void AttributeBySelfNames(LogSegment& segment) {
         std::set<NameId> selves;
         for (const NamedLogEvent& named : segment.log_events) selves.insert(named.self);
         const bool all_named = selves.erase(0) == 0;
-        if (selves.size() == 1) return AttributeTo(segment, *selves.begin());
+        if (selves.size() == 1 && !shared_.contains(KeyOf(segment)))
+            return AttributeTo(segment, *selves.begin());
         for (const NameId self : selves) {
             members_[self].writes = true;
             members_[self].server.shares_file |= !all_named;
@@ -334,6 +367,7 @@ class ServerIdentifier {
     DisjointSets same_as_;  // All names, then one placeholder per segment.
     std::map<NameId, Index> addresses_{};
     std::map<NameId, Member> members_{};
+    std::set<LogKey> shared_{};
     std::map<Term, NameId> leaders_{};  // As named by their followers.
 };
 
