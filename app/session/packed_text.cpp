@@ -55,11 +55,12 @@ std::string EncodeBase64(std::string_view bytes) {
 }
 
 std::string PackText(std::string_view text) {
-    uLongf size = compressBound(text.size());
+    const auto length = static_cast<uLong>(text.size());
+    uLongf size = compressBound(length);
     std::string stream(size, '\0');
     const int status =
         compress2(reinterpret_cast<Bytef*>(stream.data()), &size,
-                  reinterpret_cast<const Bytef*>(text.data()), text.size(), Z_BEST_COMPRESSION);
+                  reinterpret_cast<const Bytef*>(text.data()), length, Z_BEST_COMPRESSION);
     RAFT_CHECK(status == Z_OK);
     stream.resize(size);
     return "2." + EncodeBase64Url(stream) + "." + std::to_string(text.size());
@@ -72,8 +73,8 @@ std::optional<std::string> UnpackText(std::string_view packed) {
     if (!length || *length > kPackedTextMax) return std::nullopt;
     std::string text(*length, '\0');
     uLongf size = *length;
-    const int status =
-        uncompress(reinterpret_cast<Bytef*>(text.data()), &size, stream.data(), stream.size());
+    const int status = uncompress(reinterpret_cast<Bytef*>(text.data()), &size, stream.data(),
+                                  static_cast<uLong>(stream.size()));
     if (status != Z_OK || size != *length) return std::nullopt;
     return text;
 }

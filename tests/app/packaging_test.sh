@@ -8,11 +8,14 @@ set -uo pipefail
 require help2man dpkg-deb desktop-file-validate
 
 app/packaging/pack linux "$(dirname "$program")" "$folder/first" >/dev/null || fail "packing failed"
+mkdir "$folder/page" && touch "$folder/page/index.html"
+app/packaging/pack web "$folder/page" "$folder/first" >/dev/null || fail "packing the web app failed"
+cmake -E tar tf "$folder"/first/*-web.zip | grep -q /index.html || fail "the web package is empty"
 app/packaging/pack notes "v$("$program" --version | cut -d ' ' -f 2)" | grep -q '^- ' ||
     fail "there are no release notes for this version"
 ! app/packaging/pack notes v0.0.1 >/dev/null 2>&1 || fail "a tag of another version was accepted"
 cd "$folder" || exit 1
-[ "$(cd first && sha256sum -c SHA256SUMS | grep -c OK)" = 2 ] || fail "wrong checksums"
+[ "$(cd first && sha256sum -c SHA256SUMS | grep -c OK)" = 3 ] || fail "wrong checksums"
 
 # ---- The archive ----
 
