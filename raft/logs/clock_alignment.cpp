@@ -21,6 +21,8 @@ constexpr Micros kSkewOfUnknown = 10 * kSecond;  // Uncertainty assumed without 
 constexpr Micros kAtOnceInNats = 150 * kMillisecond;
 constexpr std::size_t kLinesCompared = 400;  // The most recent per server, as clocks drift.
 
+using ComparedLines = std::vector<const LogEvent*>;
+
 // How an event on one server is related in time to an event on another.
 enum class EventRelation : std::uint8_t {
     kNone,
@@ -85,8 +87,9 @@ class ClockDifference {
         }
     }
 
-    // Returns the best estimate and a score for the evidence behind it (higher is better).
-    [[nodiscard]] std::pair<ClockOffset, int> Best() const {
+    // Returns the best estimate and a score for the evidence behind it (higher is better). Without
+    // `estimate_skew`, a nonzero offset must be proved.
+    [[nodiscard]] std::pair<ClockOffset, int> Best(bool estimate_skew) const {
         if (least_ <= most_ && most_ - least_ <= 4 * width()) {
             const bool agree = least_ <= 0 && most_ >= 0;
             const Micros ahead = agree ? 0 : (least_ + most_) / 2;
@@ -106,11 +109,18 @@ class ClockDifference {
         const bool near = std::abs(best.second) <= width();
         if (for_none >= 2 && (near || for_none + 1 >= best.first))
             return {{ClockOffset::Basis::kEstimated, 0, uncertainty}, for_none};
-        const bool clear = best.first > rival && IsSignificant(best.second);
+        const bool clear = estimate_skew && best.first > rival && IsSignificant(best.second);
         if (clear)
             return {{ClockOffset::Basis::kEstimated, best.second, uncertainty}, best.first - rival};
         const Micros nearest = least_ <= most_ ? std::clamp<Micros>(0, least_, most_) : 0;
         return {{ClockOffset::Basis::kUnknown, nearest, kSkewOfUnknown}, 0};
+    }
+
+    // Returns whether these two logs rule out an offset, or fit equal clocks better.
+    [[nodiscard]] bool Contradicts(Micros ahead, Micros uncertainty) const {
+        if (least_ <= most_ && (ahead + uncertainty < least_ || ahead - uncertainty > most_))
+            return true;
+        return Support(0) > Around(ahead, uncertainty + width());
     }
 
   private:
@@ -188,11 +198,10 @@ std::vector<const LogEvent*> LinesToCompare(const std::vector<LogEvent>& log_eve
     return lines;
 }
 
-// Greedily aligns each remaining clock to the aligned clock with the best evidence.
-void FindClocks(const std::vector<std::vector<LogEvent>>& by_server, ClusterTrace& trace) {
-    std::vector<std::vector<const LogEvent*>> lines;
-    const std::size_t most = kLinesCompared * 8 / std::max<std::size_t>(by_server.size(), 8);
-    for (const auto& log_events : by_server) lines.push_back(LinesToCompare(log_events, most));
+// Greedily aligns each remaining clock to the aligned clock with the best evidence. `lines` is
+// indexed by server number.
+void TieClocks(std::span<const ComparedLines> lines, Micros at_once, bool estimate_skew,
+               ClusterTrace& trace) {
     std::map<std::size_t, std::pair<ClockOffset, int>> open;
     for (const NodeId id : trace.ids()) {
         if (trace.HasLog(id)) open[Number(id)] = {{.uncertainty = kSkewOfUnknown}, -1};
@@ -200,7 +209,6 @@ void FindClocks(const std::vector<std::vector<LogEvent>>& by_server, ClusterTrac
     if (open.empty()) return;
     trace.reference = NodeId{static_cast<std::uint32_t>(open.begin()->first)};
     open.begin()->second = {{ClockOffset::Basis::kProved}, 0};
-    const Micros at_once = trace.system == &kNats ? kAtOnceInNats : kAtOnce;
     while (!open.empty()) {
         const auto next =
             std::ranges::max_element(open, {}, [](const auto& one) { return one.second.second; });
@@ -209,13 +217,43 @@ void FindClocks(const std::vector<std::vector<LogEvent>>& by_server, ClusterTrac
         open.erase(next);
         for (auto& [server, best] : open) {
             const auto [clock, support] =
-                ClockDifference(lines[tied], lines[server], at_once).Best();
+                ClockDifference(lines[tied], lines[server], at_once).Best(estimate_skew);
             if (support <= best.second) continue;
             best = {{std::min(base.basis, clock.basis), base.ahead + clock.ahead,
                      base.uncertainty + clock.uncertainty},
                     support};
         }
     }
+}
+
+// Returns whether the logs of any two servers contradict the offset between their clocks.
+bool ClocksAreContradicted(std::span<const ComparedLines> lines, Micros at_once,
+                           const ClusterTrace& trace) {
+    for (const NodeId one : trace.ids()) {
+        for (const NodeId other : trace.ids()) {
+            const ClockOffset& base = trace[one].clock;
+            const ClockOffset& clock = trace[other].clock;
+            if (clock.ahead <= base.ahead ||
+                std::min(base.basis, clock.basis) == ClockOffset::Basis::kUnknown)
+                continue;
+            if (ClockDifference(lines[Number(one)], lines[Number(other)], at_once)
+                    .Contradicts(clock.ahead - base.ahead, base.uncertainty + clock.uncertainty))
+                return true;
+        }
+    }
+    return false;
+}
+
+// Unrelated lines of two logs can match by chance. If a third log reveals that, it is not known
+// which estimate is wrong, so all estimates of skew are dropped.
+void FindClocks(const std::vector<std::vector<LogEvent>>& by_server, ClusterTrace& trace) {
+    std::vector<ComparedLines> lines;
+    const std::size_t most = kLinesCompared * 8 / std::max<std::size_t>(by_server.size(), 8);
+    for (const auto& log_events : by_server) lines.push_back(LinesToCompare(log_events, most));
+    const Micros at_once = trace.system == &kNats ? kAtOnceInNats : kAtOnce;
+    TieClocks(lines, at_once, /*estimate_skew=*/true, trace);
+    if (ClocksAreContradicted(lines, at_once, trace))
+        TieClocks(lines, at_once, /*estimate_skew=*/false, trace);
 }
 
 // Assigns synthetic times: ten election timeouts per term, in protocol order within a term.

@@ -64,7 +64,14 @@ void AddChange(const ClusterTrace& trace, const LogEventIndex& lines, const Lead
     LeaderChange change = ExplainChange(trace, lines, analysis.incidents, old, next);
     if (change.from == kNobody) {
         LeaderChange end = ExplainChange(trace, lines, analysis.incidents, old, {.at = next.at});
-        if (end.leaderless &&
+        // If the same server was elected again at an unknown time, a fault that only others saw may
+        // have ended that later leadership.
+        const bool may_be_later =
+            next.leader == old.leader && next.timing == ElectionTiming::kLate &&
+            std::ranges::none_of(end.reason.evidence, [&](const LogEvent* line) {
+                return line != nullptr && line->server == old.leader;
+            });
+        if (end.leaderless && !may_be_later &&
             (end.reason.known() || end.reason.cause == ChangeCause::kQuorumOrStall))
             analysis.changes.push_back(std::move(end));
     }

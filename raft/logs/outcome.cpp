@@ -29,6 +29,7 @@ struct LeaderlessLines {
     const LogEvent* last = nullptr;
     NodeId lost{};
     bool names_leaders = false;  // Its log would show that it has found a leader.
+    bool gave_way = false;       // It became a follower after its last campaign.
 };
 
 LeaderlessLines FindLeaderlessLines(const ClusterTrace& trace, LogEventIndex::Span own) {
@@ -37,6 +38,8 @@ LeaderlessLines FindLeaderlessLines(const ClusterTrace& trace, LogEventIndex::Sp
         const bool names = found.names_leaders || line->Is(LogEventKind::kSeesLeader);
         if (ShowsLeader(*line) || line->Is(LogEventKind::kStops, LogEventKind::kCrashes))
             found = {.names_leaders = names};
+        if (line->Is(LogEventKind::kFollows) && found.last != nullptr)
+            found.gave_way = !found.last->Is(LogEventKind::kNoQuorum, LogEventKind::kHasNoLeader);
         if (!ShowsNoLeader(*line)) continue;
         // A server that stops campaigning may have found a leader without logging that.
         if (found.last != nullptr && !names &&
@@ -47,6 +50,7 @@ LeaderlessLines FindLeaderlessLines(const ClusterTrace& trace, LogEventIndex::Sp
         if (line->Is(LogEventKind::kLostLeader) && line->peer != line->server)
             found.lost = line->peer;
         found.last = line;
+        found.gave_way = false;
     }
     return found;
 }
@@ -120,7 +124,8 @@ class OutcomeFinder {
         const bool current =
             found.last->at >= recent_ ||
             (found.names_leaders && trace_.Covers(server, found.last->at, recent_));
-        if (!current) return false;
+        // A candidate that gave way may be following a leader that it does not log.
+        if (!current || (found.gave_way && !found.names_leaders)) return false;
         without_leader_ += 1;
         outcome_.leaderless.push_back(
             {found.first, found.lost,

@@ -221,17 +221,22 @@ class ServerIdentifier {
                 peers.insert(named.peer);
             elects |= IsAboutElection(named.log_event.event_kind) && named.log_event.term != 0;
         }
+        std::set<NameId> peers_of_rotations;
         for (const LogSegment& other : segments_) {
-            if (other.host != segment.host || BeforeRotation(other) != BeforeRotation(segment))
-                continue;
+            if (KeyOf(other) != KeyOf(segment)) continue;
             const NameId writer = other.log_events.back().self;
             if (writer != 0 && !peers.contains(writer)) return AttributeTo(segment, writer);
+            for (const NamedLogEvent& named : other.log_events) {
+                if (!named.log_event.Is(LogEventKind::kNamesServer, LogEventKind::kAdds))
+                    peers_of_rotations.insert(named.peer);
+            }
         }
         std::vector<NameId> left;
         for (const auto& [name, member] : members_) {
             if (!member.writes && !peers.contains(name)) left.push_back(name);
         }
-        const bool found = elects && left.size() == 1 && members_.size() >= 3 && peers.size() > 2;
+        const bool found = elects && left.size() == 1 && members_.size() >= 3 && peers.size() > 2 &&
+                           !peers_of_rotations.contains(left[0]);
         AttributeTo(segment, found ? left[0] : static_cast<NameId>(names_.texts.size() + position));
     }
 
