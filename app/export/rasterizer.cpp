@@ -44,6 +44,7 @@ Rgb BlendOver(Rgb source, Rgb target, std::uint32_t alpha) {
 
 // Rounds to the nearest value in [0, 255]. NaN gives 0.
 std::uint32_t RoundToByte(float value) {
+    // NOLINTNEXTLINE(bugprone-incorrect-roundings): the value is positive, and lround is slow.
     return value > 0 ? static_cast<std::uint32_t>(static_cast<int>(std::min(value, 255.0F) + 0.5F))
                      : 0;
 }

@@ -181,12 +181,12 @@ LocalizedText AnalysisReporter::DescribeCause(const LeaderChange& change) const 
     const bool measured = trace_.has_timestamps && reason.since && reason.until;
     const Micros length =
         reason.length == 0 && measured ? *reason.until - *reason.since : reason.length;
-    const LocalizedText why = FormatText(kCauseClauses[static_cast<std::size_t>(reason.cause)],
-                                         {{"old", Name(change.from)},
-                                          {"server", Name(change.to.leader)},
-                                          {"other", Name(reason.other)},
-                                          {"term", reason.term},
-                                          {"length", Length(length)}});
+    LocalizedText why = FormatText(kCauseClauses[static_cast<std::size_t>(reason.cause)],
+                                   {{"old", Name(change.from)},
+                                    {"server", Name(change.to.leader)},
+                                    {"other", Name(reason.other)},
+                                    {"term", reason.term},
+                                    {"length", Length(length)}});
     if (!reason.then_ended) return why;
     return FormatText(_("{why}, and then {old}'s process ended"),
                       {{"why", why}, {"old", Name(change.from)}});
@@ -205,7 +205,7 @@ LocalizedText AnalysisReporter::Describe(const LeaderChange& change, bool cite) 
                    {{"server", Name(to.leader)}, {"old", Name(change.from)}, {"term", to.term}});
     if (elected && to.timing == ElectionTiming::kLate && trace_.has_timestamps)
         who = FormatText(_("{who} (the time of its election is not logged)"), {{"who", who}});
-    const LocalizedText text =
+    LocalizedText text =
         Sentence(FormatText(!reason.known() ? _("{who}; the cause is unknown: {why}")
                             : again && reason.cause != ChangeCause::kFirstLeader
                                 ? _("{who}; it had lost its leadership because {why}")

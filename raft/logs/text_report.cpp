@@ -186,7 +186,7 @@ LocalizedText TextReport::DescribeState() const {
                 : _("The last known leader is {leader}; no later line contradicts that."),
             {{"leader", leader}});
     }
-    const LocalizedText state =
+    LocalizedText state =
         outcome_.state == Outcome::State::kNoLeader
             ? _("There is no working leader: too many voters are down or without a leader.")
             : _("These logs do not show who leads, if anyone.");

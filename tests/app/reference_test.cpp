@@ -141,7 +141,7 @@ void CollectFields(const Json& json, std::set<std::string>& names) {
 }
 
 // The first event of one kind, and the fields that only later ones had.
-struct EventExample {
+struct EventExample {  // NOLINT(bugprone-exception-escape): the destructor of Json allocates.
     Json json{};
     std::string description{};
     std::set<std::string> other_fields{};
