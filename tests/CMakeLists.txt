@@ -110,6 +110,10 @@ if(TARGET raftarium)
         if(folder STREQUAL "web")
             set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
         endif()
+        # These do not fit into the time limit of an ordinary run.
+        if(name MATCHES "^(protocol/mutations|screen/ten_tasks|web/firefox|web/webkit)$")
+            set_property(TEST ${name} APPEND PROPERTY LABELS full)
+        endif()
         # These compile the program for another system.
         if(folder STREQUAL "platform")
             set_tests_properties(${name} PROPERTIES LABELS "platform;full" TIMEOUT 7200)
@@ -123,14 +127,14 @@ endif()
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/bench/*.cpp)
 if(sources AND benchmark_FOUND)
-    add_executable(raftarium_bench ${sources})
+    add_executable(raftarium_bench EXCLUDE_FROM_ALL ${sources})
     target_link_libraries(raftarium_bench PRIVATE
         app_desktop benchmark::benchmark benchmark::benchmark_main)
     target_compile_options(raftarium_bench PRIVATE $<$<CONFIG:Release>:-O2>)
     # Checks only that the benchmarks run, and omits the largest inputs.
     raftarium_test(bench COMMAND $<TARGET_FILE:raftarium_bench> --benchmark_min_time=0.001
         "--benchmark_filter=-events:6000000|steps:15|OpenForHours|AllPanelsOf51"
-        LABELS bench TIMEOUT 300)
+        LABELS bench full TIMEOUT 300)
 endif()
 
 if(RAFTARIUM_FUZZ)
@@ -164,8 +168,8 @@ if(RAFTARIUM_FUZZ)
 endif()
 
 # The tests of the asan build, as tests of this build. They use fewer seeds, because sanitizers are
-# slow and find most faults in the first few runs. tests/run runs those labeled `full` only with
-# --full, because they need the whole simulator compiled a third time.
+# slow and find most faults in the first few runs. tests/run runs them only with --full, because
+# they need a third build.
 if(RAFTARIUM_OTHER_BUILDS)
     set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${PROJECT_SOURCE_DIR}/build/asan
         --no-tests=error --output-on-failure)
@@ -175,5 +179,5 @@ if(RAFTARIUM_OTHER_BUILDS)
     # The highest COST starts first.
     set_tests_properties(asan/protocol asan/simulator PROPERTIES TIMEOUT 1200 COST 1000
         ENVIRONMENT "RAFTARIUM_SEEDS=50" FAIL_REGULAR_EXPRESSION "\\(Skipped\\)")
-    set_property(TEST asan/simulator determinism/compilers APPEND PROPERTY LABELS full)
+    set_property(TEST asan/protocol asan/simulator determinism/compilers APPEND PROPERTY LABELS full)
 endif()
