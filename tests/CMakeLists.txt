@@ -111,7 +111,7 @@ if(TARGET raftarium)
             set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
         endif()
         # These do not fit into the time limit of an ordinary run.
-        if(name MATCHES "^(protocol/mutations|screen/ten_tasks|web/firefox|web/webkit)$")
+        if(name MATCHES "^(protocol/mutations|screen/ten_tasks|screen/monkey|web/firefox|web/webkit)$")
             set_property(TEST ${name} APPEND PROPERTY LABELS full)
         endif()
         # These compile the program for another system.
@@ -171,6 +171,11 @@ endif()
 # slow and find most faults in the first few runs. tests/run runs them only with --full, because
 # they need a third build.
 if(RAFTARIUM_OTHER_BUILDS)
+    # An ordinary run makes fewer random runs in the two slowest test programs.
+    foreach(name sim verify)
+        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=250)
+        raftarium_test(${name}/all_seeds COMMAND $<TARGET_FILE:${name}_tests> LABELS full TIMEOUT 900)
+    endforeach()
     set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${PROJECT_SOURCE_DIR}/build/asan
         --no-tests=error --output-on-failure)
     add_test(NAME asan/protocol COMMAND ${asan_ctest} --tests-regex "^protocol$")

@@ -151,8 +151,8 @@ const testAll = (title, body) => test(title, context => attempt(title, body).cat
   context.diagnostic(`retried after: ${error.message}`);
   return attempt(title, body);
 }));
-// To save time, the other cases run only in Chromium, and with RAFTARIUM_FULL=1 also in Firefox.
-const runsExtended = name === 'chromium' || (name === 'firefox' && process.env.RAFTARIUM_FULL);
+// To save time, the other cases run only with RAFTARIUM_FULL=1, in Chromium and Firefox.
+const runsExtended = name !== 'webkit' && Boolean(process.env.RAFTARIUM_FULL);
 const testExtended = runsExtended ? testAll : () => {};
 
 // ---- The first lesson ----
