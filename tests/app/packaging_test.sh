@@ -8,10 +8,10 @@ set -uo pipefail
 require help2man dpkg-deb desktop-file-validate
 
 app/packaging/pack linux "$(dirname "$program")" "$folder/first" >/dev/null || fail "packing failed"
-mkdir "$folder/page" && touch "$folder/page/index.html"
-app/packaging/pack web "$folder/page" "$folder/first" >/dev/null || fail "packing the web app failed"
-cmake -E tar tf "$folder"/first/*-web.zip | grep -q /index.html || fail "the web package is empty"
-app/packaging/pack notes "v$("$program" --version | cut -d ' ' -f 2)" | grep -q '^- ' ||
+mkdir "$folder/web-app" && touch "$folder/web-app/index.html"
+app/packaging/pack web "$folder/web-app" "$folder/first" >/dev/null || fail "packing the web app failed"
+cmake -E tar tf "$folder"/first/*-web.zip | grep /index.html >/dev/null || fail "the web package is empty"
+app/packaging/pack notes "v$("$program" --version | cut -d ' ' -f 2)" | grep '^- ' >/dev/null ||
     fail "there are no release notes for this version"
 ! app/packaging/pack notes v0.0.1 >/dev/null 2>&1 || fail "a tag of another version was accepted"
 cd "$folder" || exit 1
