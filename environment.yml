@@ -1,7 +1,7 @@
 # The dependencies of Raftarium, as a conda-forge environment for Linux and macOS.
 #
 # On systems without apt-get, app/run and tests/run create it in build/third_party/conda. CMake
-# downloads the rest: the sources of Dear ImGui and GLFW, and the fonts.
+# downloads the rest: the sources of Dear ImGui and GLFW. For the fonts, see third_party/README.md.
 name: raftarium
 channels:
   - conda-forge
