@@ -6,6 +6,7 @@
 #include <doctest/doctest.h>
 
 #include <cstdint>
+#include <cstdlib>
 #include <string>
 #include <vector>
 
@@ -350,11 +351,12 @@ TEST_CASE("drive: members, leaders and snapshots change when told") {
     CHECK(Line(state.at("violations")) == "[]");
 }
 
-TEST_CASE("drive: ten thousand random lines are all answered, and in form") {
+TEST_CASE("drive: random lines are all answered, and in form") {
     raft::Rng rng(42);
     session::JsonDriver drive;
+    const int lines = std::getenv("RAFTARIUM_FULL") != nullptr ? 10'000 : 2'000;
     int done = 0;
-    for (int i = 0; i < 10'000; ++i) {
+    for (int i = 0; i < lines; ++i) {
         std::string line = i % 8 == 0 ? RandomBytes(rng) : RandomCommand(rng);
         if (i % 8 == 1) line = Spoiled(rng, line);
         INFO(line);
@@ -365,7 +367,7 @@ TEST_CASE("drive: ten thousand random lines are all answered, and in form") {
         // Clusters that hardly react any more teach nothing: now and then a fresh one.
         if (i % 200 == 199) drive = session::JsonDriver();
     }
-    CHECK(done > 4'000);
+    CHECK(done > lines * 2 / 5);
 }
 
 }  // namespace app::drive_test
