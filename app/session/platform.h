@@ -26,6 +26,8 @@ struct Platform {
     std::function<void(const std::string& file)> show_folder_of{};
     // Opens a file picker, where paths cannot be typed.
     std::function<void()> choose_file{};
+    // Opens the documentation, if it is published beside the web app.
+    std::function<void()> open_documentation{};
     // Starts recording the window as a video, or stops and has the video written.
     std::function<void(Session&, const views::ToggleVideoRecording&)> toggle_recording{};
 };

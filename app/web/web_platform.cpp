@@ -21,6 +21,10 @@ namespace views = render::views;
 namespace {
 
 EM_JS(void, AskForFile, (), { Module.page.chooseFile(); });
+// app/packaging/site adds this link to the page.
+EM_JS(bool, HasDocumentation, (),
+      { return !!globalThis.document ?.querySelector('link[rel=help]'); });
+EM_JS(void, OpenDocumentation, (), { open(document.querySelector('link[rel=help]').href); });
 // `BeginCanvasRecording` returns false if the browser cannot record.
 EM_JS(bool, BeginCanvasRecording, (), { return Module.page.beginRecording(); });
 EM_JS(void, EndCanvasRecording, (const char* name),
@@ -39,7 +43,7 @@ void LendFonts() {
         int weight;
     } kFonts[] = {{"fonts/Inter-Regular.ttf", "Inter", 400},
                   {"fonts/Inter-SemiBold.ttf", "Inter", 600},
-                  {"fonts/JetBrainsMono-Regular.ttf", "JetBrains Mono", 400}};
+                  {"fonts/Mono-Regular.ttf", "JetBrains Mono", 400}};
     for (const auto& font : kFonts) {
         const auto bytes = session::FindAsset(font.path);
         if (!bytes) continue;
@@ -98,6 +102,7 @@ session::Platform WebPlatform() {
     return {.preview_figure = exports::PreviewFigure,
             .save_figure = DownloadFigure,
             .choose_file = AskForFile,
+            .open_documentation = HasDocumentation() ? OpenDocumentation : nullptr,
             .toggle_recording = [recording = false](session::Session& session,
                                                     const auto& /*looks*/) mutable {
                 ToggleCanvasRecording(session, recording);

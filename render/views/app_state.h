@@ -112,6 +112,8 @@ struct AppState {
     std::function<const raft::sim::Event*(raft::sim::EventId)> find{};
     // Opens a file picker on platforms without file paths; empty elsewhere.
     std::function<void()> choose_file{};
+    // Opens the documentation in the browser; empty if its address is unknown.
+    std::function<void()> open_documentation{};
     // Return a server, message, event or entry in the external JSON format, and its non-nested
     // fields.
     std::function<std::string(const Target&)> json = [](const Target&) { return std::string(); };

@@ -103,13 +103,15 @@ def check_site():
     # The sources of the web app stand in for its build, which needs Emscripten.
     web_app, site = scratch / "web-app", scratch / "site"
     web_app.mkdir()
-    (web_app / "index.html").touch()
+    (web_app / "index.html").write_text("<title>Raftarium</title>")
     (web_app / "embed.js").symlink_to(pathlib.Path("app/web/embed.js").resolve())
     (web_app / "icon.svg").symlink_to(pathlib.Path("app/packaging/raftarium.svg").resolve())
     if subprocess.run(["app/packaging/site", "--web-app", web_app, "--out-dir", site]).returncode != 0:
         errors.append("the site does not build")
         return
     parsed = {path: Links(path) for path in site.rglob("*.html")}
+    if not parsed[site / "index.html"].links:
+        errors.append("the web app does not link to the documentation")
     for path, page in parsed.items():
         for link in page.links:
             url = urllib.parse.urlsplit(urllib.parse.unquote(link))

@@ -66,6 +66,16 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     CHECK_FALSE(start.ui.start_open);
 }
 
+TEST_CASE("start page: the documentation is offered only where it is published") {
+    StartScreen start;
+    CHECK_FALSE(start.ShowsText("Documentation"));
+    bool opened = false;
+    start.app_state.open_documentation = [&] { opened = true; };
+    start.Frame();
+    start.ClickRow("docs");
+    CHECK(opened);
+}
+
 TEST_CASE("start page: a restored session is resumed unchanged") {
     StartScreen start;
     CHECK_FALSE(start.ShowsText("Resume"));

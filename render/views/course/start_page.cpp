@@ -463,6 +463,9 @@ void DrawOutline(const View& view, StartPage& page) {
         view.ui.review_open = true;
     if (DrawOutlineRow(view, list, {"file", view.Say(_("Open file…"))}, Icon::kLog))
         view.app_state.choose_file ? view.app_state.choose_file() : SetBrowsing(page, true);
+    if (view.app_state.open_documentation &&
+        DrawOutlineRow(view, list, {"docs", view.Say(_("Documentation"))}, Icon::kInfo))
+        view.app_state.open_documentation();
 }
 
 void DrawCoursePanel(const View& view, StartPage& page, const Rect& area) {
