@@ -1,7 +1,7 @@
 # The dependencies of Raftarium, as a conda-forge environment for Linux and macOS.
 #
 # On systems without apt-get, app/run and tests/run create it in build/third_party/conda. CMake
-# downloads the rest: the sources of Dear ImGui and GLFW. For the fonts, see third_party/README.md.
+# downloads the rest: the sources of Dear ImGui and GLFW.
 name: raftarium
 channels:
   - conda-forge
@@ -16,6 +16,11 @@ dependencies:
   - gettext-tools
   - python
   - fonttools
+  - harfbuzz
+  # Fonts. open-fonts has the monospaced and serif ones.
+  - font-inter
+  - font-ttf-noto-cjk
+  - open-fonts
   # Header-only libraries.
   - cli11 >=2.1
   - doctest

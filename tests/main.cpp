@@ -56,6 +56,10 @@ void Skip(const std::string& reason) {
 }
 
 void CheckGolden(const std::string& name, const std::string& actual, int tolerance) {
+#ifdef RAFTARIUM_OTHER_FONTS
+    if (name.starts_with("figures/") || name.starts_with("screens/"))
+        return Skip("the golden files of screens and figures need Debian 12's fonts");
+#endif
     const std::filesystem::path golden = "tests/golden/" + name;
     std::ifstream file(golden);
     const std::string expected(std::istreambuf_iterator<char>(file), {});

@@ -509,7 +509,7 @@ using PendingFiles = std::vector<exports::OutputFile>;
 // Writes the figure or, if `pending` is not null, appends it there.
 Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
                          const RenderOptions& options, PendingFiles* pending) {
-    if (options.figure->serif && !session::FindAsset("fonts/LiberationSerif-Regular.ttf")) {
+    if (options.figure->serif && !session::FindAsset("fonts/Serif-Regular.ttf")) {
         return Error{
             _("this raftarium was built without a serif font; install Debian's package "
               "fonts-liberation2 and rebuild it, or omit --font")};

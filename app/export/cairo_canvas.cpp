@@ -96,7 +96,7 @@ class CairoCanvas final : public render::Canvas {
           serif_(serif),
           regular_({serif ? kSerif : kSans, kSans, "fonts/NotoSansSC-Regular.otf"}),
           semibold_({serif ? kStrongSerif : kStrongSans, kStrongSans, "fonts/NotoSansSC-Bold.otf"}),
-          mono_({"fonts/JetBrainsMono-Regular.ttf", "fonts/NotoSansSC-Regular.otf"}) {}
+          mono_({"fonts/Mono-Regular.ttf", "fonts/NotoSansSC-Regular.otf"}) {}
 
     void set_metrics(render::Canvas& metrics) { metrics_ = &metrics; }
 
@@ -167,8 +167,8 @@ class CairoCanvas final : public render::Canvas {
   private:
     static constexpr const char* kSans = "fonts/Inter-Regular.ttf";
     static constexpr const char* kStrongSans = "fonts/Inter-SemiBold.ttf";
-    static constexpr const char* kSerif = "fonts/LiberationSerif-Regular.ttf";
-    static constexpr const char* kStrongSerif = "fonts/LiberationSerif-Bold.ttf";
+    static constexpr const char* kSerif = "fonts/Serif-Regular.ttf";
+    static constexpr const char* kStrongSerif = "fonts/Serif-Bold.ttf";
 
     void Ink(Color color) {
         cairo_set_source_rgba(cairo_, color.r / 255.0, color.g / 255.0, color.b / 255.0,

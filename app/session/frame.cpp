@@ -179,6 +179,7 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
             .story = document.story(),
             .find = [&](raft::sim::EventId id) { return document.Find(id); },
             .choose_file = platform.choose_file,
+            .open_documentation = platform.open_documentation,
             .json =
                 [&session](const raft::course::Target& target) {
                     const Json json = JsonOf(session, target);
@@ -295,12 +296,12 @@ render::UiFonts LoadFonts(float scale, bool serif) {
         AddFont(name, size * kInterLine / line, true);
         return font;
     };
-    fonts.regular = add("fonts/Inter-Regular.ttf", "fonts/LiberationSerif-Regular.ttf");
+    fonts.regular = add("fonts/Inter-Regular.ttf", "fonts/Serif-Regular.ttf");
     if (fonts.regular == nullptr) ImGui::GetIO().Fonts->AddFontDefault();
     MergeChinese(size, line, false);
-    fonts.semibold = add("fonts/Inter-SemiBold.ttf", "fonts/LiberationSerif-Bold.ttf");
+    fonts.semibold = add("fonts/Inter-SemiBold.ttf", "fonts/Serif-Bold.ttf");
     if (fonts.semibold != nullptr) MergeChinese(size, line, true);
-    fonts.mono = AddFont("fonts/JetBrainsMono-Regular.ttf", size);
+    fonts.mono = AddFont("fonts/Mono-Regular.ttf", size);
     if (fonts.mono != nullptr) MergeChinese(size, kMonoLine, false);
     return fonts;
 }

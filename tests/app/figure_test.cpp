@@ -156,7 +156,7 @@ TEST_CASE("figure: serif text is measured with the metrics of Times New Roman") 
     const std::string serif = DrawnAs(kRun, {.serif = true});
     CHECK(Has(serif, "'Times New Roman'"));
     CHECK_FALSE(Has(DrawnAs(kRun, {}), "Times"));
-    if (!session::FindAsset("fonts/LiberationSerif-Regular.ttf")) return;
+    if (!session::FindAsset("fonts/Serif-Regular.ttf")) return;
     // The advance widths of "term 1" in Times New Roman, in em: .278 .444 .333 .778 .25 .5
     CHECK(width(serif) == doctest::Approx(2.583).epsilon(0.01));
 }
