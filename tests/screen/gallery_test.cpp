@@ -140,6 +140,7 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
 TEST_CASE("gallery: every scenario can be drawn in every view, wherever the pointer is") {
     constexpr exports::PixelSize kSize{1440, 900};
     exports::OffscreenRenderer screen(kSize);
+    const int positions = std::getenv("RAFTARIUM_FULL") != nullptr ? 16 : 4;
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         auto script = session::LoadScript(scenario.id);
         REQUIRE(script.ok());
@@ -153,7 +154,7 @@ TEST_CASE("gallery: every scenario can be drawn in every view, wherever the poin
                 ui.language = view % 2 == 0 ? raft::Language::kEnglish : kChinese;
                 ui.selected = {raft::course::TargetKind::kServer,
                                static_cast<std::size_t>(view) % 3, 0};
-                for (int picture = 0; picture < 16; ++picture) {
+                for (int picture = view; picture < view + positions; ++picture) {
                     ImGui::GetIO().AddMousePosEvent(
                         static_cast<float>(kSize.width * (picture % 5 + 1)) / 8,
                         static_cast<float>(kSize.height * (picture % 7 + 1)) / 8);
