@@ -77,6 +77,12 @@ add_dependencies(app_tests raftarium)  # It starts the program as a subprocess.
 raftarium_test_program(screen screen LIBRARIES frame_text app_desktop)
 raftarium_test_program(lint lint LIBRARIES raft_base)
 
+# An ordinary run makes fewer random runs in the two slowest test programs.
+foreach(name sim verify)
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=250)
+    raftarium_test(${name}/all_seeds COMMAND $<TARGET_FILE:${name}_tests> LABELS full TIMEOUT 900)
+endforeach()
+
 # Prints every event of some runs, so that the builds of two compilers can be compared.
 add_executable(dump_runs determinism/dump_runs.cpp)
 target_link_libraries(dump_runs PRIVATE raft_course)
@@ -175,11 +181,6 @@ endif()
 # slow and find most faults in the first few runs. tests/run runs them only with --full, because
 # they need a third build.
 if(RAFTARIUM_OTHER_BUILDS)
-    # An ordinary run makes fewer random runs in the two slowest test programs.
-    foreach(name sim verify)
-        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=250)
-        raftarium_test(${name}/all_seeds COMMAND $<TARGET_FILE:${name}_tests> LABELS full TIMEOUT 900)
-    endforeach()
     set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${PROJECT_SOURCE_DIR}/build/asan
         --no-tests=error --output-on-failure)
     add_test(NAME asan/protocol COMMAND ${asan_ctest} --tests-regex "^protocol$")
