@@ -302,7 +302,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
         if (lesson.text.find("\ntask ") == std::string_view::npos) continue;
         CAPTURE(lesson.id);
         raft::Rng random(7);
-        for (std::uint64_t time = 0; time < Scaled(3); ++time) {
+        for (std::uint64_t time = 0; time < std::max<std::uint64_t>(Scaled(3), 1); ++time) {
             session::Session session = Told(lesson.id);
             bool own = false;  // Whether this run includes a random solution.
             std::size_t cluster = 0;
