@@ -54,6 +54,7 @@ nav:
       - Fuzzing (fuzz): docs/tools/fuzz.md
       - Model checking (explore): docs/tools/explore.md
       - Log analysis (explain): docs/tools/explain.md
+      - JSON traces (explain): docs/tools/json-trace.md
       - Your own Raft (test): docs/your-raft/README.md
       - Sharding: docs/tools/sharding.md
   - Real systems: docs/real-systems.md

@@ -11,6 +11,7 @@
 #include "app/os/terminal.h"
 #include "app/session/json.h"
 #include "app/session/log_files.h"
+#include "raft/logs/jsonl_run.h"
 #include "raft/logs/log_format.h"
 #include "raft/logs/text_report.h"
 #include "raft/logs/timestamps.h"
@@ -42,12 +43,15 @@ properties are then checked:
   {"at": 1.203, "server": "S1", "term": 4, "role": "leader", "vote": "S1",
    "log": [[1, "x=1"], [4, "x=2"]], "commit": 1}
 The roles are follower, precandidate, candidate, leader and down. An omitted field keeps its value.
+Other keys describe messages, faults and applied entries; see "JSON traces" in the documentation.
 
-Exit status: 0 success, 1 a safety property is violated, 2 usage error or nothing could be read.
+Exit status: 0 success, 1 a safety property is violated or a piped test failed, 2 usage error or
+nothing could be read.
 
 Examples:
   $ raftarium explain s1.log s2.log s3.log -o night.raft
   $ journalctl -u etcd | raftarium explain --terms 5..9
+  $ go test -v | raftarium explain -o run.raft
 )"),
     .operands_max = Usage::kUnlimited};
 
@@ -255,11 +259,52 @@ bool HasLogToTheEnd(const logs::ClusterTrace& trace, raft::NodeId server) {
     return trace.system == &logs::kJsonlFormat || std::ranges::any_of(trace[server].periods, late);
 }
 
-std::string ExplanationAsJson(const std::vector<Explained>& groups, Language language) {
+// Returns the failures of all runs in the input, other than those of the run `except`.
+std::vector<raft::LocalizedText> FailuresOf(const logs::LogImport& reading,
+                                            const logs::ClusterTrace* except) {
+    std::vector<raft::LocalizedText> failures;
+    for (const logs::ClusterTrace& trace : reading.traces) {
+        if (!trace.run || &trace == except) continue;
+        for (const logs::JsonlFailure& one : trace.run->failures) {
+            if (one.source >= logs::JsonlFailure::Source::kVerdict)
+                failures.push_back(DescribeTestFailure(one, trace.files[one.line.file]));
+        }
+    }
+    failures.insert(failures.end(), reading.failures.begin(), reading.failures.end());
+    return failures;
+}
+
+// Lists the result of every test in the input, and the failures that the report on `shown` lacks.
+std::string TestResultsText(const logs::LogImport& reading, const logs::ClusterTrace& shown,
+                            Language language) {
+    std::string text;
+    const auto add = [&](const raft::LocalizedText& line) { text += line.In(language) + "\n"; };
+    for (const raft::LocalizedText& failure : FailuresOf(reading, &shown)) add(failure);
+    const auto runs =
+        std::ranges::count_if(reading.traces, [](const auto& one) { return one.run != nullptr; });
+    if (runs > 1) {
+        add(raft::FormatText(_("This input holds {n} runs. To see another, use --group NAME."),
+                             {{"n", runs}}));
+        // The failed runs come first, and are listed last so that they stay on the screen.
+        for (const bool failed : {false, true}) {
+            for (const logs::ClusterTrace& trace : reading.traces) {
+                if (trace.run && trace.run->failures.empty() != failed)
+                    text += "  " + trace.group + ": " + JsonlConclusion(trace).In(language) + "\n";
+            }
+        }
+    }
+    return text.empty() ? text : "\n" + text;
+}
+
+std::string ExplanationAsJson(const logs::LogImport& reading, const std::vector<Explained>& groups,
+                              Language language) {
     Json all = Json::object();
     for (const char* const list : {"summaries", "changes", "incidents", "servers", "violations"})
         all[list] = Json::array();
     for (const Explained& one : groups) JsonExplanation(one, language, all).Append();
+    all["failures"] = Json::array();
+    for (const raft::LocalizedText& failure : FailuresOf(reading, nullptr))
+        all["failures"].push_back(failure.In(language));
     if (groups.size() == 1) {
         const Explained& one = groups[0];
         if (one.outcome.state == logs::Outcome::State::kNoLeader) all["now"] = Json();
@@ -294,6 +339,7 @@ std::string ExplanationAsText(const std::vector<Explained>& groups, Language lan
     constexpr std::size_t kReportsMax = 20;
     std::vector<std::pair<const Explained*, std::vector<std::string>>> reports;
     for (const Explained& one : groups) {
+        if (one.trace.run && &one != groups.data()) continue;  // See `TestResultsText`.
         const auto same = std::ranges::find_if(
             reports, [&](const auto& report) { return HaveSameHistory(*report.first, one); });
         if (same == reports.end()) {
@@ -334,6 +380,12 @@ Result<int> RunExplain(const ExplainOptions& options) {
         groups.back().outcome = FindOutcome(trace, groups.back().analysis);
         if (options.terms && !NarrowToTerms(groups.back(), *options.terms)) groups.pop_back();
     }
+    // A test's failure is never hidden, whatever is selected and wherever the output goes.
+    const auto failures = FailuresOf(reading.value(), nullptr);
+    if (groups.empty() || IsStandardOutput(options.out) ||
+        (options.as_script && options.out.empty())) {
+        for (const raft::LocalizedText& failure : failures) ReportError(failure, language);
+    }
     if (groups.empty() && !options.terms)
         return ReportError(_("no Raft group has this name; omit --group to list all groups"),
                            language);
@@ -342,7 +394,7 @@ Result<int> RunExplain(const ExplainOptions& options) {
             _("no leader was elected in these terms; omit --terms to list all elections"),
             language);
     const auto has_violation = [](const Explained& one) { return !one.trace_violations.empty(); };
-    const int status = std::ranges::any_of(groups, has_violation) ? 1 : 0;
+    const int status = !failures.empty() || std::ranges::any_of(groups, has_violation) ? 1 : 0;
     const Explained& first = groups[0];
     if (options.as_script || !options.out.empty()) {
         const std::string script =
@@ -351,7 +403,9 @@ Result<int> RunExplain(const ExplainOptions& options) {
         auto written = WriteOutput(options.out, script, options.files, "night.raft", status);
         if (!written.ok() || options.out.empty() || IsStandardOutput(options.out)) return written;
     }
-    Print(options.json ? ExplanationAsJson(groups, language) : ExplanationAsText(groups, language));
+    Print(options.json ? ExplanationAsJson(reading.value(), groups, language)
+                       : ExplanationAsText(groups, language) +
+                             TestResultsText(reading.value(), first.trace, language));
     if (!options.json) {
         Print("\n" +
               raft::FormatText(

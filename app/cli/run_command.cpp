@@ -59,11 +59,14 @@ std::string StoryLine(const raft::sim::Event& event, const raft::sim::Translator
 // Formats and clears the events that `history` has buffered.
 std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& options) {
     std::string text;
+    const auto& recorded = history.cluster().recorded();
+    const raft::sim::Translator translator(options.language, false,
+                                           recorded ? recorded->ShortNames() : nullptr);
     for (const raft::sim::Event& event : history.cluster().events()) {
         if (options.json) {
             text += Line(session::EventJson(event)) + "\n";
         } else if (options.all || raft::sim::IsMajorEvent(event)) {
-            text += StoryLine(event, raft::sim::Translator(options.language)) + "\n";
+            text += StoryLine(event, translator) + "\n";
         }
     }
     history.ClearEvents();

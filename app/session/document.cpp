@@ -97,7 +97,8 @@ void Document::PlayThrough() {
 }
 
 raft::sim::Speed Document::default_speed() const {
-    if (cluster().recorded() && !cluster().recorded()->logs) return raft::sim::SpeedFrom(2);
+    const auto& recorded = cluster().recorded();
+    if (recorded && !recorded->logs && !recorded->messages) return raft::sim::SpeedFrom(2);
     return raft::sim::Profiles()[cluster().options().like].speed;
 }
 

@@ -43,8 +43,10 @@ class Document {
     void SetAutoSpeed() { auto_speed_ = true; }
     [[nodiscard]] bool auto_speed() const { return auto_speed_; }
     // Whether automatic speed is in effect. An imported trace plays at `default_speed()` instead,
-    // because it has neither latencies nor timeouts to go by.
-    [[nodiscard]] bool paced() const { return auto_speed_ && !cluster().recorded(); }
+    // unless it has messages to go by.
+    [[nodiscard]] bool paced() const {
+        return auto_speed_ && (!cluster().recorded() || cluster().recorded()->messages);
+    }
     void CopySpeedFrom(const Document& other);
     // The fixed speed last set. It is `default_speed()` with automatic speed, or if that has
     // changed since and not `plays_through()`.

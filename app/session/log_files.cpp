@@ -118,6 +118,10 @@ Result<raft::logs::LogImport> LogFiles::TakeResult() {
     raft::logs::LogImport reading = reader_.Finish();
     reading.caveats.insert(reading.caveats.begin(), caveats_.begin(), caveats_.end());
     if (!reading.traces.empty()) return reading;
+    if (!reading.failures.empty()) {
+        return Error{raft::FormatText(_("this input has no trace and no Raft log. {sentence}"),
+                                      {{"sentence", reading.failures[0]}})};
+    }
     if (!reading.refusal.empty()) return Error{reading.refusal};
     if (reading.caveats.size() < paths_.size()) {
         return Error{

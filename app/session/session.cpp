@@ -446,9 +446,8 @@ static Result<LoadedScript> RecordingIn(LogFiles& files) {
     const auto reading = files.TakeResult();
     if (!reading.ok()) return Error{reading.error()};
     const raft::logs::ClusterTrace& trace = reading.value().traces[0];
-    return LoadScriptText(
-        "recording.raft",
-        ReplayScript(trace, AnalyzeTrace(trace), raft::kDistantPast, trace.log_events.back().at));
+    return LoadScriptText("recording.raft", ReplayScript(trace, AnalyzeTrace(trace),
+                                                         raft::kDistantPast, trace.ends_at));
 }
 
 void Session::OpenDropped(const std::vector<std::string>& paths) {

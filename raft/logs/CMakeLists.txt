@@ -3,7 +3,11 @@ raftarium_library(raft_logs
     analysis_report.cpp
     cause_classifier.cpp
     clock_alignment.cpp
+    jsonl_analysis.cpp
+    jsonl_line.cpp
     jsonl_reader.cpp
+    jsonl_run_builder.cpp
+    jsonl_script.cpp
     incidents.cpp
     leader_terms.cpp
     log_analysis.cpp

@@ -35,6 +35,12 @@ constexpr MsgId kCauseClauses[] = {
       "{other}"),
     _("{old} had not heard from a majority of the voters and stepped down"),
     _("{other} had been disconnected, and its higher term deposed the healthy leader {old}"),
+    _("{old} had been partitioned from half or more of the servers"),
+    _("{other} had started an election for term {term} before {old} won"),
+    _("{other} started an election after {length} in which the messages from {old} were lost or "
+      "late"),
+    _("{other} started an election after {length} without an AppendEntries from {old}, although "
+      "none was lost"),
     _("these logs do not name the previous leader"),
     _("{server} had started {length} earlier, and these logs do not name the previous leader"),
     _("a server that these logs do not name had led term {term}"),
@@ -149,7 +155,8 @@ std::string AnalysisReporter::Name(NodeId server) const {
 
 std::string AnalysisReporter::Time(Micros at) const {
     if (!trace_.has_timestamps) return {};
-    if (trace_.system == &kJsonlFormat) return SecondsText(std::max<Micros>(at, 0), 3) + " s";
+    if (trace_.system == &kJsonlFormat)
+        return SecondsText(std::max<Micros>(at + trace_.zone, 0), 3) + " s";
     return FormatTimestamp(at + trace_.zone).substr(11, 10);
 }
 
@@ -166,7 +173,8 @@ LocalizedText AnalysisReporter::Length(Micros length) const {
 }
 
 LocalizedText AnalysisReporter::Sentence(LocalizedText clause, const Evidence& evidence) const {
-    if (evidence.empty()) return FormatText(_("{what}."), {{"what", std::move(clause)}});
+    if (evidence.empty() || trace_.files[evidence[0]->file].empty())
+        return FormatText(_("{what}."), {{"what", std::move(clause)}});
     std::string lines;
     for (const LogEvent* line : evidence) {
         lines += (lines.empty() ? "" : ", ") + trace_.files[line->file] + ":" +

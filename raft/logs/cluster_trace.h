@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -61,6 +62,8 @@ enum class LogEventKind : std::uint8_t {
     // Only in the JSONL format.
     kChangesLog,
     kCommits,
+    kApplies,   // The entry at `index`; `entries` holds its command, if known.
+    kRestores,  // It applies a snapshot up to `index`.
     // Metadata, which is consumed while the trace is built.
     kNamesServer,     // Names the writer, or names `peer` as a member, possibly with an alias.
     kAlias,           // Gives two names of one server.
@@ -80,6 +83,8 @@ enum class EventDetail : std::uint8_t {
     kReplayed,      // `kAdds`, `kRemoves`: an old change, applied again after a start.
     kFromLeader,    // `kHigherTerm`: the message is from the leader of that term.
     kMayBeLate,     // `kNoQuorum`: the lines that would show whether it was on time are missing.
+    kKilled,        // `kStops` in the JSONL format: a crash.
+    kReplaced,      // `kStops` in the JSONL format: only its next start shows that it had stopped.
     // Connection errors.
     kAnyAddress,  // The address may be a client's, or that of a member known by another name.
     kNoRoute,
@@ -154,6 +159,7 @@ struct TraceServer {
     ClockOffset clock{};
 };
 
+struct JsonlRun;
 struct LogFormat;
 
 // The events of one Raft group, on a common timeline.
@@ -176,6 +182,8 @@ struct ClusterTrace {
     Micros ends_at = 0;          // Time of the last line of any log.
     Micros election_timeout = 0;
     bool timeout_logged = false;  // If false, `election_timeout` is the product's default.
+    // Set only for the JSONL format. There, `zone` is what is added to a time to display it.
+    std::shared_ptr<const JsonlRun> run{};
 
     // REQUIRES: `id` is a server of this trace, not `kNobody`.
     [[nodiscard]] const TraceServer& operator[](NodeId id) const { return servers[Number(id) - 1]; }

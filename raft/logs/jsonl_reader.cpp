@@ -1,219 +1,291 @@
-// Parses JSONL state reports and derives events from the difference to the previous state.
+// Splits a test's output into runs, and finds the failures that the test reports.
 #include "raft/logs/jsonl_reader.h"
 
 #include <algorithm>
-#include <cstdlib>
-#include <memory>
-#include <nlohmann/json.hpp>
+#include <iterator>
 #include <utility>
 
 #include "raft/base/text.h"
-#include "raft/logs/log_format.h"
-#include "raft/logs/timestamps.h"
-#include "raft/sim/cluster/options.h"
 
 namespace raft::logs {
 
-constexpr Product kJsonlProducts[] = {{"Raft", 150 * kMillisecond}};
-constexpr LogFormat kJsonlFormat{.products = kJsonlProducts, .sticky_leader = false};
-
 namespace {
 
-constexpr std::size_t kJsonlEntriesMax = 500'000;
-constexpr std::size_t kJsonlLogMax = 10'000;
-constexpr std::uint64_t kJsonlNumberLimit = 1'000'000'000'000;
-constexpr int kJsonlDepthMax = 64;
+constexpr std::size_t kOutputLineMax = 240;
+constexpr std::size_t kFailuresPerRunMax = 5;
+constexpr std::size_t kRunSizeKept = 150'000;  // For passed and for failed runs each.
 
-// Unlike `ordered_json`, this type is parsed and destroyed without recursion.
-using JsonValue = nlohmann::json;
-
-// Returns whether values are nested more than `levels` deep. Serializing is recursive, so a deeper
-// value could overflow the stack.
-bool NestsDeeperThan(const JsonValue& value, int levels) {
-    if (!value.is_structured()) return false;
-    const auto deeper = [&](const JsonValue& part) { return NestsDeeperThan(part, levels - 1); };
-    return levels == 0 || std::any_of(value.begin(), value.end(), deeper);
+bool HasPart(std::string_view text, std::string_view part) {
+    return text.find(part) != std::string_view::npos;
 }
 
-// Returns the JSON object that starts at the first brace, or null. A test framework or logger may
-// add text before and after it. The text after it may contain a few closing braces.
-JsonValue FirstObjectIn(std::string_view text) {
-    text.remove_prefix(std::min(text.find('{'), text.size()));
-    for (int attempts = 16; attempts > 0 && !text.empty(); --attempts) {
-        text = text.substr(0, text.rfind('}') + 1);
-        JsonValue object = JsonValue::parse(text, nullptr, /*allow_exceptions=*/false);
-        if (object.is_object()) return object;
-        if (!text.empty()) text.remove_suffix(1);
-    }
-    return nullptr;
+// Returns whether a test framework or runtime reports a failure in this line: Go, the 6.5840
+// tester, Python, Rust, Java, GoogleTest, TAP or a sanitizer.
+bool ReportsFailure(std::string_view line) {
+    constexpr std::string_view kBeginnings[] = {
+        "panic: ", "fatal error: ",       "Fatal: ", "FAIL: ", "FAILED ",
+        "not ok ", "Exception in thread "};
+    constexpr std::string_view kParts[] = {
+        "--- FAIL: ",    "WARNING: DATA RACE",  "Traceback (most recent call last)",
+        " panicked at ", "test result: FAILED", "[  FAILED  ]",
+        "Sanitizer: ",   "Segmentation fault"};
+    return std::ranges::any_of(kBeginnings, [&](auto one) { return line.starts_with(one); }) ||
+           std::ranges::any_of(kParts, [&](auto one) { return HasPart(line, one); });
 }
 
-// Sanitizes a value for display and for scripts. An altered value gets a hash of the original as a
-// suffix, so that different values stay different.
-std::string PlainValue(const JsonValue& value) {
-    const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
-    std::string plain;
-    for (const char c : text) {
-        if (c >= ' ' && c <= '~' && c != '"' && c != '\\' && plain.size() < 40) plain += c;
-    }
-    if (plain == text) return plain;
-    return plain + "~" + std::to_string(static_cast<std::uint32_t>(Fnv1a(text)));
+// Returns whether `go test` sums up a failure in this line. It is the only sign of a `log.Fatal`.
+bool SumsUpFailure(std::string_view line) {
+    return line == "FAIL" || line.starts_with("FAIL\t") || line.starts_with("FAIL ") ||
+           line.starts_with("exit status ") || line.starts_with("signal: ");
 }
 
-bool ReadWholeNumber(const JsonValue& value, std::uint64_t& number) {
-    if (!value.is_number_unsigned()) return false;
-    number = value.get<std::uint64_t>();
-    return number < kJsonlNumberLimit;
+// Returns whether the line names a place in the user's Go code, in a message or a stack trace.
+bool NamesGoSource(std::string_view line) {
+    return (line.starts_with(' ') || line.starts_with('\t')) && HasPart(line, ".go:") &&
+           !HasPart(line, "/src/runtime/") && !HasPart(line, "/src/testing/") &&
+           !HasPart(line, "_testmain.go");
 }
 
-// Parses seconds. The decimal text, such as 1.2 or 1.2e-05, avoids the rounding errors of a double.
-std::optional<Micros> SecondsOf(std::string_view value) {
-    auto seconds = TakeDecimal(value);
-    if (seconds && value.starts_with("e-")) {
-        value.remove_prefix(2);
-        for (auto left = TakeDigits(value, 2).value_or(0); left > 0; --left) *seconds /= 10;
-    }
-    return value.empty() ? seconds : std::nullopt;
+std::uint64_t InstanceKey(const std::string& server, const std::string& instance) {
+    return Fnv1a(instance, Fnv1a(server + "\n"));
 }
 
-// [1, 1, 2] or [[1, "x=1"], [2, "y=2"]]
-bool ReadJsonlLog(const JsonValue& value, std::vector<Entry>& entries) {
-    if (!value.is_array()) return value.is_null();
-    for (const JsonValue& item : value) {
-        Entry& entry = entries.emplace_back();
-        const JsonValue& term = item.is_array() && !item.empty() ? item[0] : item;
-        if (!ReadWholeNumber(term, entry.term) || entry.term == 0) return false;
-        if (item.size() < 2 || item[1].is_null()) continue;
-        Operation operation{.key = "c", .value = PlainValue(item[1])};
-        if (const std::size_t sign = operation.value.find('='); sign > 0 && sign < 20) {
-            operation.key = operation.value.substr(0, sign);
-            operation.value.erase(0, sign + 1);
-        }
-        entry.payload = std::make_shared<const Payload>(LogCommand{operation});
-    }
-    return true;
-}
-
-// The fields of one line. An absent field is unchanged.
-struct JsonlFields {
-    std::optional<Term> term{};
-    std::optional<LogEventKind> role{};
-    std::optional<std::vector<Entry>> log{};
-    Index snapshot = 0;  // The log starts after this index.
-    std::optional<Index> commit{};
-};
-
-// Parses one field. Returns a description of the expected value on error, and empty on success.
-MsgId ReadJsonlField(std::string_view key, const JsonValue& value, JsonlLine& line,
-                     JsonlFields& fields) {
-    constexpr std::pair<std::string_view, LogEventKind> kRoles[] = {
-        {"follower", LogEventKind::kFollows},
-        {"precandidate", LogEventKind::kAsksPreVote},
-        {"candidate", LogEventKind::kCampaigns},
-        {"leader", LogEventKind::kWins},
-        {"down", LogEventKind::kStops}};
-    if (key == "server") line.server = PlainValue(value);
-    if (key == "vote" && !value.is_null() && value != -1) line.vote = PlainValue(value);
-    if (key == "at" && !(line.at = SecondsOf(value.dump()))) return _("seconds, like 1.203");
-    if (key == "role") {
-        for (const auto& [word, role] : kRoles) {
-            if (EqualsIgnoreCase(PlainValue(value), word)) fields.role = role;
-        }
-        if (!fields.role) return _("follower, precandidate, candidate, leader or down");
-    }
-    if (key == "log" && !ReadJsonlLog(value, fields.log.emplace())) {
-        return _("like [1, 2] or [[1, \"x=1\"], [2, \"y=2\"]], without an entry of term 0");
-    }
-    std::uint64_t* const number = key == "term"       ? &fields.term.emplace()
-                                  : key == "commit"   ? &fields.commit.emplace()
-                                  : key == "snapshot" ? &fields.snapshot
-                                                      : nullptr;
-    if (number != nullptr && !ReadWholeNumber(value, *number)) return _("a non-negative integer");
-    return {};
-}
-
-void EmitLogChange(const JsonlFields& fields, JsonlReader::State& state, JsonlLine& line) {
-    const auto [gone, fresh] =
-        std::mismatch(state.log.begin(), state.log.end(), fields.log->begin(), fields.log->end());
-    if (gone == state.log.end() && fresh == fields.log->end()) return;
-    state.log.erase(gone, state.log.end());
-    line.log_events.push_back({.index = state.log.size() + 1,
-                               .entries = Entries({fresh, fields.log->end()}),
-                               .event_kind = LogEventKind::kChangesLog});
-    state.log.insert(state.log.end(), fresh, fields.log->end());
-}
-
-// Orders the events so that a server steps down before its log changes, and wins after.
-void EmitStateChanges(const JsonlFields& fields, JsonlReader::State& state, JsonlLine& line) {
-    using enum LogEventKind;
-    const Term term = fields.term.value_or(state.term);
-    const bool begins = state.role == kBootstraps || state.role == kStops;
-    const LogEventKind role =
-        fields.role.value_or(begins || term != state.term ? kFollows : state.role);
-    const bool changes = role != state.role || term != state.term;
-    const auto note = [&](LogEventKind event_kind) {
-        line.log_events.push_back({.term = term, .event_kind = event_kind});
-    };
-    if (state.role == kBootstraps && term <= 1) note(kBootstraps);
-    if (state.role == kStops && role != kStops) note(kStarts);
-    if (changes && role != kWins) note(role);
-    if (fields.log) EmitLogChange(fields, state, line);
-    if (changes && role == kWins) note(role);
-    if (term != state.term) state.vote.clear();
-    if (!line.vote.empty() && std::exchange(state.vote, line.vote) != line.vote) note(kVotes);
-    if (begins) state.commit = 0;
-    if (fields.commit && std::exchange(state.commit, *fields.commit) != *fields.commit) {
-        line.log_events.push_back({.index = state.commit, .event_kind = kCommits});
-    }
-    state.term = term;
-    state.role = role;
+// Returns the memory that a run takes, in units of about one event.
+std::size_t SizeOfRun(const ClusterTrace& trace) {
+    std::size_t size = 200 + trace.files.size();
+    size += trace.run->topologies.size() * (1 + trace.servers.size() / 10);
+    for (const JsonlNote& note : trace.run->notes) size += 1 + note.text.size() / 100;
+    for (const LogEvent& event : trace.log_events) size += 1 + event.entries.size();
+    for (const JsonlMessage& message : trace.run->messages) size += 3 + message.sent.entries.size();
+    return size;
 }
 
 }  // namespace
 
-bool JsonlReader::LooksLikeJsonl(std::string_view line) {
-    const auto has = [&](std::string_view key) { return line.find(key) != std::string_view::npos; };
-    return has("\"server\"") && has("{") &&
-           (has("\"at\"") || has("\"role\"") || has("\"commit\"") || has("\"vote\""));
+void JsonlReader::BeginFile(std::string name) {
+    files_.push_back(std::move(name));
+    at_ = kDistantPast;
+    retired_instances_.clear();
+    last_output_.clear();
+    file_failed_ = false;
+    details_wanted_ = 0;
 }
 
-JsonlLine JsonlReader::Read(std::string_view text) {
-    const JsonValue object = FirstObjectIn(text);
-    if (!object.is_object())
-        return {.problem =
-                    _("this is not a complete, valid JSON object; print each with one call")};
-    if (NestsDeeperThan(object, kJsonlDepthMax))
-        return {.problem = _("this JSON object is nested too deeply")};
+// ---- Lines of the trace ----
+
+bool JsonlReader::BeginsAnotherRun(const JsonlLine& line) const {
+    if (line.test && (line.server.empty() || *line.test != run_.name)) return true;
+    if (!line.IsFromServer()) return false;
+    const auto time = run_.state_times.find(line.server);
+    if (run_.instances.empty() && line.at && time != run_.state_times.end() &&
+        *line.at < time->second - kSecond / 2)
+        return true;
+    // Without -v, `go test` does not announce a test, and the lab's tester does so late.
+    const JsonlRunBuilder::Server* const server = run_.builder.Find(line.server);
+    if (!run_.ended) return false;
+    if (server == nullptr) return true;
+    return line.instance.empty() ? line.term.value_or(server->term) < server->term
+                                 : line.instance != server->instance;
+}
+
+bool JsonlReader::AdmitInstance(const JsonlLine& line) {
+    constexpr std::size_t kRetiredMax = 100'000;
+    if (line.instance.empty() || line.server.empty()) return true;
+    if (retired_instances_.size() > kRetiredMax) retired_instances_.clear();
+    return !retired_instances_.contains(InstanceKey(line.server, line.instance));
+}
+
+// Implementations number their roles in any order, so the first use of a number decides.
+bool JsonlReader::TranslateRole(JsonlLine& line) {
+    using enum LogEventKind;
+    const std::uint64_t number = *line.role_number;
+    if (!roles_.contains(number)) {
+        const JsonlRunBuilder::Server unseen;
+        const JsonlRunBuilder::Server* const known = run_.builder.Find(line.server);
+        const JsonlRunBuilder::Server& server = known != nullptr ? *known : unseen;
+        const auto taken = [&](LogEventKind role) {
+            return std::ranges::any_of(roles_, [&](const auto& one) { return one.second == role; });
+        };
+        const Term term = line.term.value_or(server.term);
+        const bool own_vote = line.vote == line.server;
+        const bool campaigned = server.role == kCampaigns || server.role == kAsksPreVote;
+        constexpr LogEventKind kUsual[] = {kFollows, kCampaigns, kWins};
+        std::optional<LogEventKind> role;
+        if (!taken(kFollows) && (term == 0 || (!own_vote && !line.vote.value_or("").empty()))) {
+            role = kFollows;
+        } else if (term > server.term && (own_vote || taken(kFollows))) {
+            role = taken(kCampaigns) ? kWins : kCampaigns;
+        } else if (term == server.term && taken(kFollows)) {
+            role = campaigned ? kWins : kAsksPreVote;
+        } else if (number < std::size(kUsual)) {
+            role = kUsual[number];
+        }
+        if (!role || taken(*role)) return false;
+        roles_[number] = *role;
+    }
+    line.role = roles_[number];
+    return true;
+}
+
+LocalizedText JsonlReader::ReadTraceLine(std::string_view text, std::uint64_t number) {
     JsonlLine line;
-    JsonlFields fields;
-    for (const auto& [key, value] : object.get_ref<const JsonValue::object_t&>()) {
-        const MsgId wanted = ReadJsonlField(key, value, line, fields);
-        if (wanted.empty()) continue;
-        return {.problem = FormatText(_("\"{key}\" must be {wanted}"),
-                                      {{"key", key}, {"wanted", wanted}})};
+    LocalizedText problem = ParseJsonlLine(text, line);
+    if (!problem.empty()) {
+        run_.builder.run().complete = false;
+        ReadTestOutput(text, number);  // A failure may have cut the line short.
+        return problem;
     }
-    if (line.server.empty() ||
-        (servers_.size() == sim::kServersMax && !servers_.contains(line.server))) {
-        return {.problem = _("\"server\" must name one of at most 99 servers")};
+    if (!line.test && !AdmitInstance(line)) return {};
+    if (BeginsAnotherRun(line)) {
+        EndRun();
+        if (line.test) retired_instances_.clear();
+        run_.name = line.test.value_or("");
     }
-    State& state = servers_[line.server];
-    if (fields.role == LogEventKind::kWins && fields.term.value_or(state.term) == 0)
-        return {.problem = _("a leader needs a \"term\" of at least 1")};
-    if (fields.log && fields.snapshot > committed_.size()) {
-        return {.problem = FormatText(_("the snapshot ends at index {index}, which no line has "
-                                        "shown to be in a log and committed"),
-                                      {{"index", fields.snapshot}})};
+    if (!AdmitInstance(line)) return {};
+    // The faults after a test's result only clean up, or set up the next test.
+    if (run_.ended) line.fault.reset();
+    if (line.role_number && !TranslateRole(line))
+        problem = _("the meaning of this \"role\" number is unknown; print the role's name");
+    at_ = line.at.value_or(at_);
+    const auto file = static_cast<std::uint32_t>(files_.size() - 1);
+    if (problem.empty())
+        problem = run_.builder.Add(line, {.at = at_, .line = number, .file = file});
+    if (!problem.empty()) run_.builder.run().complete = false;
+    if (!problem.empty() || run_.builder.Find(line.server) == nullptr) return problem;
+    if (line.at && line.IsFromServer()) run_.state_times[line.server] = *line.at;
+    if (line.instance.empty()) return {};
+    const std::string before = std::exchange(run_.instances[line.server], line.instance);
+    if (!before.empty() && before != line.instance)
+        retired_instances_.insert(InstanceKey(line.server, before));
+    return {};
+}
+
+// ---- The test's own output ----
+
+void JsonlReader::AddFailure(std::uint64_t number, const std::string& text) {
+    file_failed_ = true;
+    details_wanted_ = 0;
+    std::vector<JsonlFailure>& failures = run_.builder.run().failures;
+    if (failures.size() >= kFailuresPerRunMax) return;
+    const auto file = static_cast<std::uint32_t>(files_.size() - 1);
+    failures.push_back({.line = {.line = number, .file = file}, .text = LocalizedText(text)});
+    details_wanted_ = 3;
+    details_until_ = number + 40;
+}
+
+void JsonlReader::AddToLastFailure(std::string_view text) {
+    LocalizedText& all = run_.builder.run().failures.back().text;
+    all = LocalizedText(all.english() + "\n" + PrintableLine(text, kOutputLineMax));
+    details_wanted_ -= 1;
+}
+
+void JsonlReader::ReadTestOutput(std::string_view text, std::uint64_t number) {
+    constexpr std::string_view kBegins = "=== RUN ";
+    if (text.ends_with('\r')) text.remove_suffix(1);
+    const auto printable = [&] { return PrintableLine(text, kOutputLineMax); };
+    const bool lab_title = text.starts_with("Test") && text.ends_with("...") && HasPart(text, ": ");
+    if (text.starts_with(kBegins) || (lab_title && run_.ended && run_.instances.empty())) EndRun();
+    if (text.starts_with(kBegins)) {
+        run_.name = PrintableLine(text.substr(kBegins.size()), 100);
+        run_.began = true;
+    } else if (lab_title) {
+        if (run_.name.empty()) run_.name = PrintableLine(text.substr(0, text.size() - 3), 100);
+        run_.began = true;
+    } else if (ReportsFailure(text)) {
+        // With -v, the test's message precedes its result.
+        const bool result = HasPart(text, "--- FAIL: ");
+        const std::string message = result ? std::exchange(run_.last_message, {}) : "";
+        AddFailure(number, printable() + (message.empty() ? "" : "\n" + message));
+        run_.ended |= result;
+    } else if (SumsUpFailure(text)) {
+        if (!file_failed_)
+            AddFailure(number, (last_output_.empty() ? "" : last_output_ + "\n") + printable());
+        details_wanted_ = 0;
+        run_.ended = true;
+    } else if (HasPart(text, "--- PASS: ") || HasPart(text, "--- SKIP: ") ||
+               text.starts_with("  ... Passed") || text == "PASS" || text.starts_with("ok  \t")) {
+        details_wanted_ = 0;
+        last_output_.clear();
+        run_.ended = true;
+    } else if (!Trim(text).empty()) {
+        const bool wanted = details_wanted_ > 0 && number <= details_until_;
+        const bool exception = !text.starts_with(' ') && HasPart(text.substr(0, 40), "Error");
+        if (wanted && (NamesGoSource(text) || exception)) AddToLastFailure(text);
+        last_output_ = printable();
+        if (!wanted && text.starts_with("    ") && NamesGoSource(text))
+            run_.last_message = last_output_;
     }
-    if (fields.log)
-        fields.log->insert(fields.log->begin(), committed_.begin(),
-                           committed_.begin() + static_cast<std::ptrdiff_t>(fields.snapshot));
-    if (entries_ > kJsonlEntriesMax || (fields.log && fields.log->size() > kJsonlLogMax))
-        return {.problem = _("the logs are too long; use a shorter run")};
-    EmitStateChanges(fields, state, line);
-    while (committed_.size() < std::min<Index>(state.commit, state.log.size()))
-        committed_.push_back(state.log[committed_.size()]);
-    for (const LogEvent& log_event : line.log_events) entries_ += log_event.entries.size();
-    return line;
+}
+
+void JsonlReader::IgnoreTestOutput() {
+    const auto here = [&](const JsonlFailure& one) { return one.line.file + 1 == files_.size(); };
+    std::erase_if(run_.builder.run().failures, here);
+    file_failed_ = false;
+    details_wanted_ = 0;
+}
+
+// ---- Runs ----
+
+void JsonlReader::KeepFailures(const std::vector<JsonlFailure>& failures) {
+    constexpr std::size_t kFailuresMax = 20;
+    for (const JsonlFailure& failure : failures) {
+        if (result_.failures.size() < kFailuresMax)
+            result_.failures.push_back(DescribeTestFailure(failure, files_[failure.line.file]));
+    }
+}
+
+void JsonlReader::EndRun() {
+    Run run = std::exchange(run_, {});
+    at_ = kDistantPast;
+    details_wanted_ = 0;
+    last_output_.clear();
+    // Its servers may go on printing during the next test.
+    for (const auto& [server, instance] : run.instances)
+        retired_instances_.insert(InstanceKey(server, instance));
+    if (run.builder.empty()) return KeepFailures(run.builder.run().failures);
+    run.builder.run().unfinished = run.began && !run.ended;
+    ClusterTrace trace = run.builder.Finish(files_);
+    runs_ += 1;
+    trace.group = run.name.empty() && runs_ > 1 ? "#" + std::to_string(runs_) : run.name;
+    constexpr std::size_t kCaveatsMax = 10;
+    for (const LocalizedText& caveat : trace.run->caveats) {
+        if (result_.caveats.size() < kCaveatsMax) result_.caveats.push_back(caveat);
+    }
+    std::size_t& kept = trace.run->failures.empty() ? passed_size_ : failed_size_;
+    if (kept > kRunSizeKept) {
+        runs_dropped_ += 1;
+        return KeepFailures(trace.run->failures);
+    }
+    kept += SizeOfRun(trace);
+    result_.traces.push_back(std::move(trace));
+}
+
+void JsonlReader::Finish(LogImport& result) {
+    EndRun();
+    std::vector<ClusterTrace>& traces = result_.traces;
+    if (runs_ > 1 && traces[0].group.empty()) traces[0].group = "#1";
+    std::stable_partition(traces.begin(), traces.end(),
+                          [](const auto& one) { return !one.run->failures.empty(); });
+    std::ranges::move(traces, std::back_inserter(result.traces));
+    std::ranges::move(result_.caveats, std::back_inserter(result.caveats));
+    result.failures = std::move(result_.failures);
+    if (runs_dropped_ > 0) {
+        result.caveats.push_back(FormatText(
+            _("{n} more runs were checked, but not kept; to see one, run that test alone"),
+            {{"n", runs_dropped_}}));
+    }
+    std::string roles;
+    for (const auto& [number, role] : roles_) {
+        roles += (roles.empty() ? "" : ", ") + std::to_string(number) + " = ";
+        roles += role == LogEventKind::kWins        ? "leader"
+                 : role == LogEventKind::kCampaigns ? "candidate"
+                 : role == LogEventKind::kFollows   ? "follower"
+                                                    : "precandidate";
+    }
+    if (roles.empty()) return;
+    result.caveats.push_back(
+        FormatText(_("the \"role\" numbers were read as {roles}; if that is wrong, print names"),
+                   {{"roles", roles}}));
 }
 
 }  // namespace raft::logs

@@ -1,49 +1,77 @@
-// Parser for the JSON Lines trace format that any Raft implementation can emit.
+// Reader for the JSON Lines trace that any Raft implementation can print.
 //
-// Each line reports the state of one server. docs/tools/explain.md specifies the format.
+// The trace usually arrives within the output of a test. The reader splits it into one run per test
+// and keeps the failures that the test itself reports. docs/tools/json-trace.md has the format.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "raft/logs/cluster_trace.h"
+#include "raft/logs/jsonl_run_builder.h"
+#include "raft/logs/trace_builder.h"
 
 namespace raft::logs {
 
-// The changes that one line reports. The caller fills in each event's file, line, time, server and
-// peer.
-struct JsonlLine {
-    std::string server{};
-    std::string vote{};  // The candidate's name, if there is a `kVotes` event.
-    std::optional<Micros> at{};
-    std::vector<LogEvent> log_events{};
-    LocalizedText problem{};  // If not empty, the line is invalid and the other fields are unset.
-};
-
-// Turns state reports into events by comparing each line with the server's previous state.
+// Call `BeginFile` for each file and one of the `Read` functions for each line, then `Finish`.
+// Memory is bounded for any input, and no limit can hide a failure.
 class JsonlReader {
   public:
-    // Returns whether the line appears to be in this format. It may still be invalid.
-    [[nodiscard]] static bool LooksLikeJsonl(std::string_view line);
-    // Parses the next line and updates the state of its server.
-    [[nodiscard]] JsonlLine Read(std::string_view line);
-
-    // A server's state according to the lines read so far.
-    struct State {
-        Term term = 0;
-        LogEventKind role = LogEventKind::kBootstraps;  // `kBootstraps` before its first line.
-        std::string vote{};
-        std::vector<Entry> log{};
-        Index commit = 0;
-    };
+    // `name` is used when lines are cited. A run may span several files.
+    void BeginFile(std::string name);
+    // Reads a line for which `LooksLikeJsonl` holds. `number` counts from 1. Returns what is wrong
+    // with the line, or empty text.
+    [[nodiscard]] LocalizedText ReadTraceLine(std::string_view text, std::uint64_t number);
+    // Reads any other line, which may report that a test begins, passes or fails.
+    void ReadTestOutput(std::string_view text, std::uint64_t number);
+    // Forgets the failures in the current file, because it has turned out to be a system's log.
+    void IgnoreTestOutput();
+    // Adds the runs to `result`, those that failed first.
+    void Finish(LogImport& result);
 
   private:
-    std::map<std::string, State> servers_{};
-    std::vector<Entry> committed_{};  // Supplies the entries that a snapshot covers.
-    std::size_t entries_ = 0;         // Total entries in all events so far.
+    [[nodiscard]] bool BeginsAnotherRun(const JsonlLine& line) const;
+    // Returns false if the line is from an instance that has been replaced.
+    bool AdmitInstance(const JsonlLine& line);
+    // Sets `line.role` from `line.role_number`. Returns false if its meaning is unknown.
+    bool TranslateRole(JsonlLine& line);
+    void AddFailure(std::uint64_t number, const std::string& text);
+    void AddToLastFailure(std::string_view text);
+    void EndRun();
+    void KeepFailures(const std::vector<JsonlFailure>& failures);
+
+    // What is known about the run being read.
+    struct Run {
+        JsonlRunBuilder builder{};
+        std::string name{};
+        bool began = false;  // A line of the test framework announced it.
+        bool ended = false;  // A line of the test framework gave its result.
+        std::map<std::string, std::string> instances{};  // By server.
+        std::map<std::string, Micros> state_times{};     // Of each server's last line.
+        std::string last_message{};                      // That the test logged.
+    };
+
+    std::vector<std::string> files_{};
+    Run run_{};
+    Micros at_ = kDistantPast;                     // The last time in this file and run.
+    std::set<std::uint64_t> retired_instances_{};  // Hashes of server and instance.
+    std::map<std::uint64_t, LogEventKind> roles_{};
+
+    std::string last_output_{};
+    bool file_failed_ = false;
+    int details_wanted_ = 0;           // How many more lines may be added to the last failure.
+    std::uint64_t details_until_ = 0;  // The last line that may be.
+
+    LogImport result_{};
+    std::size_t runs_ = 0;
+    std::size_t passed_size_ = 0;  // Of the runs in `result_`, in units of about one event.
+    std::size_t failed_size_ = 0;
+    std::size_t runs_dropped_ = 0;
 };
 
 }  // namespace raft::logs

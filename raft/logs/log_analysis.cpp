@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "raft/logs/jsonl_run.h"
+
 namespace raft::logs {
 
 namespace {
@@ -127,6 +129,7 @@ bool LogEventIndex::IsMember(NodeId server, Micros at) const {
 }
 
 LogAnalysis AnalyzeTrace(const ClusterTrace& trace) {
+    if (trace.run) return AnalyzeJsonlRun(trace);
     LogAnalysis analysis;
     if (trace.log_events.empty()) return analysis;
     const LogEventIndex lines(trace);

@@ -37,6 +37,11 @@ enum class ChangeCause : std::uint8_t {
     kNewMember,      // It lost its quorum after `other` was added, which it did not hear from.
     kNoMajority,     // It lost its quorum; whether the others were running is unknown.
     kDisrupted,      // `other` deposed it with a higher term.
+    // Only a JSONL trace can show the next four.
+    kInMinority,      // It was partitioned into a minority; the others may not have been running.
+    kRivalCandidate,  // `other` was a candidate for `term` before the old leader had won.
+    kHeartbeatsLost,  // `other` campaigned after `length` in which its messages did not arrive.
+    kTimedOut,        // `other` campaigned after `length` in which no message was missing.
     // The remaining values mean that the cause is unknown, and say why.
     kNothingBefore,       // The logs do not name the previous leader.
     kAfterStart,          // Likewise, but the winner had started `length` before.

@@ -107,6 +107,7 @@ std::size_t ProductOf(const LogFormat& system, std::string_view line, std::size_
 
 void LogReader::BeginFile(std::string name) {
     EndFile();
+    jsonl_reader_.BeginFile(name);
     files_.push_back(std::move(name));
     file_ = {.first_segment = segments_.size()};
 }
@@ -178,14 +179,18 @@ bool LogReader::Feed(std::string_view bytes) {
 
 void LogReader::ReadLine(std::string_view line) {
     file_.line += 1;
-    if (line.size() < 12) return;
+    // Test output may precede the first JSONL line. Detection is slow, so give up eventually.
+    if (file_.is_jsonl || (!file_.known && file_.line < 100'000)) {
+        if (LooksLikeJsonl(line, file_.is_jsonl)) return ReadJsonlLine(line);
+        jsonl_reader_.ReadTestOutput(line.substr(0, kLineOfSystem), file_.line);
+    } else if (line.starts_with("--- FAIL: ") || line.starts_with("FAIL\t")) {
+        jsonl_reader_.ReadTestOutput(line.substr(0, kLineOfSystem), file_.line);
+    }
+    if (file_.is_jsonl || line.size() < 12) return;
     if (!file_.begins_at && file_.line <= 100) {
         if (const auto first = ParseLinePrefix(line, now_).timestamp) file_.begins_at = first->at;
     }
-    // Test output may precede the first JSONL line. Detection is slow, so give up eventually.
-    const bool may_be_own = file_.is_jsonl || (!file_.known && file_.line < 100'000);
-    if (may_be_own && JsonlReader::LooksLikeJsonl(line)) return ReadJsonlLine(line);
-    if (!file_.is_jsonl) ReadSystemLine(Unwrapped(line.substr(0, kLineOfSystem), plain_));
+    ReadSystemLine(Unwrapped(line.substr(0, kLineOfSystem), plain_));
 }
 
 void LogReader::ReadSystemLine(std::string_view line) {
@@ -200,7 +205,7 @@ void LogReader::ReadSystemLine(std::string_view line) {
     const LinePrefix head = ParseLinePrefix(line, now_);
     LogSegment* const segment = PlaceLine(system, line, head);
     if (segment == nullptr) return;
-    file_.known = true;
+    if (!std::exchange(file_.known, true)) jsonl_reader_.IgnoreTestOutput();
     const LogTimestamp timestamp =
         head.timestamp.value_or(LogTimestamp{.zone = segment->zone, .whole_seconds = true});
     segment->zone = timestamp.zone;
@@ -273,25 +278,13 @@ void LogReader::KeepMatches(LogSegment& segment, std::string_view line, LogTimes
 }
 
 void LogReader::ReadJsonlLine(std::string_view text) {
-    // Old JSONL lines cannot be dropped, because later lines are deltas against them.
-    JsonlLine line = kept_ < kLogEventsMax / 4
-                         ? jsonl_reader_.Read(text)
-                         : JsonlLine{.problem = _("the logs are too long; use a shorter run")};
-    if (!line.problem.empty()) {
-        if (file_.problems++ > 0) return;
+    const LocalizedText problem = jsonl_reader_.ReadTraceLine(text, file_.line);
+    if (problem.empty()) {
+        file_.known = file_.is_jsonl = true;
+    } else if (file_.problems++ == 0) {
         file_.first_problem =
             FormatText(_("{file}: line {line}: {sentence}"),
-                       {{"file", files_.back()}, {"line", file_.line}, {"sentence", line.problem}});
-        return;
-    }
-    file_.known = file_.is_jsonl = true;
-    LogSegment& segment = SegmentFor(&kJsonlFormat, 0, 0, line.at);
-    const Micros by_order =
-        segment.has_timestamps ? 0 : static_cast<Micros>(file_.line) * 10 * kMillisecond;
-    for (LogEvent& log_event : line.log_events) {
-        log_event.at = line.at.value_or(by_order);
-        const NameId peer = log_event.Is(LogEventKind::kVotes) ? NameOf(line.vote) : 0;
-        Keep(segment, {std::move(log_event), NameOf(line.server), peer});
+                       {{"file", files_.back()}, {"line", file_.line}, {"sentence", problem}});
     }
 }
 
@@ -386,6 +379,7 @@ LogImport LogReader::Finish() {
         for (NamedLogEvent& named : segment.log_events) named.log_event.at += *year_error_;
     }
     LogImport reading{.caveats = std::move(caveats_), .refusal = std::move(refusal_)};
+    jsonl_reader_.Finish(reading);
     BuildTraces(segments_, names_, files_, reading);
     return reading;
 }

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "raft/logs/analysis_report.h"
-#include "raft/logs/log_format.h"
+#include "raft/logs/jsonl_run.h"
 #include "raft/logs/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/print.h"
@@ -36,9 +36,6 @@ Observation SeenIn(const LogEvent& log_event) {
     if (log_event.Is(kWins)) seen.state = ObservedServerState::kLeader;
     if (seen.state && !log_event.Is(kNoQuorum)) seen.term = log_event.term;
     if (log_event.Is(kVotes) && log_event.peer != kNobody) seen.vote = log_event.peer;
-    if (log_event.Is(kCommits)) seen.commit = log_event.index;
-    if (log_event.Is(kChangesLog)) seen.first = log_event.index;
-    seen.entries.assign(log_event.entries.begin(), log_event.entries.end());
     return seen;
 }
 
@@ -55,9 +52,8 @@ class ReplayScriptWriter {
         auto begin = std::ranges::lower_bound(all.begin(), end - 1,
                                               std::max(from, end[-1].at - sim::kScriptTimeMax / 2),
                                               {}, &LogEvent::at);
-        // Changes to Raft logs are deltas, so none can be skipped.
-        begin = HasLogContents(trace_) ? all.begin() : end - std::min(end - begin, kLogEventsShown);
-        now_ = begin->at - (trace_.system == &kJsonlFormat ? 0 : 2 * trace_.election_timeout);
+        begin = end - std::min(end - begin, kLogEventsShown);
+        now_ = begin->at - 2 * trace_.election_timeout;
         until_ = std::min(end[-1].at, now_ + sim::kScriptTimeMax / 2 + sim::kMaxDuration);
         AddLeaderBefore();
         AddFaults();
@@ -198,8 +194,7 @@ class ReplayScriptWriter {
                 cause == ChangeCause::kPauseOrPartition ||
                 (change.from != kNobody && !trace_.HasLog(change.from) &&
                  cause < ChangeCause::kCrashed)) {
-                if (trace_.system != &kJsonlFormat)
-                    LoseSightOf(change.from, change.reason.since.value_or(to.at));
+                LoseSightOf(change.from, change.reason.since.value_or(to.at));
             }
             if (to.proof != nullptr && to.proof->Is(LogEventKind::kWins) &&
                 places_.contains(to.proof)) {
@@ -240,17 +235,15 @@ class ReplayScriptWriter {
     }
 
     void WriteHead() {
-        sim::BeginTrace begin{HasLogContents(trace_)};
+        sim::BeginTrace begin;
         start_ = now_;
-        if (trace_.has_timestamps && trace_.system != &kJsonlFormat)
-            begin.start = now_ + trace_.zone;
+        if (trace_.has_timestamps) begin.start = now_ + trace_.zone;
         std::string who;
         for (const NodeId id : trace_.ids()) {
             begin.names.push_back(trace_[id].name);
             who += (who.empty() ? "" : ", ") + reporter_.Name(id) + " = " + trace_[id].name;
         }
-        text_ = "# title: " + reporter_.Title().english() +
-                "\n# view: " + (begin.logs ? "logs" : "terms") + "\ncluster " +
+        text_ = "# title: " + reporter_.Title().english() + "\n# view: terms\ncluster " +
                 std::to_string(begin.names.size()) + "\n" + begin.Text() + "\n";
         Say(FormatText(
             trace_.has_timestamps
@@ -356,29 +349,29 @@ class ReplayScriptWriter {
 
 std::string ReplayScript(const ClusterTrace& trace, const LogAnalysis& analysis, Micros from,
                          Micros until) {
+    if (trace.run) return JsonlReplayScript(trace, analysis, until);
     return ReplayScriptWriter(trace, analysis).Write(from, until);
 }
 
-bool HasLogContents(const ClusterTrace& trace) {
-    return std::ranges::any_of(
-        trace.log_events, [](const LogEvent& one) { return one.Is(LogEventKind::kChangesLog); });
-}
-
 std::vector<TraceViolation> FindTraceViolations(const ClusterTrace& trace) {
+    std::vector<TraceViolation> trace_violations;
+    if (trace.run) {
+        for (const JsonlFailure& one : trace.run->failures) {
+            if (one.property)
+                trace_violations.push_back({{*one.property, one.line.server, one.text}, &one.line});
+        }
+        return trace_violations;
+    }
     sim::Cluster cluster({.voters = static_cast<std::uint32_t>(trace.servers.size())});
     cluster.SetRecording(false);
     (void)cluster.Do(sim::BeginTrace{});
-    std::vector<TraceViolation> trace_violations;
     std::set<Property> broken;
     for (const LogEvent& log_event : trace.log_events) {
-        if (log_event.server == kNobody ||
-            (trace.system != &kJsonlFormat &&
-             (!log_event.Is(LogEventKind::kWins) || log_event.term == 0)))
+        if (log_event.server == kNobody || !log_event.Is(LogEventKind::kWins) ||
+            log_event.term == 0)
             continue;
-        Observation seen = SeenIn(log_event);
-        if (log_event.Is(LogEventKind::kStops)) seen.state = ObservedServerState::kDown;
         std::size_t next = cluster.violations().size();
-        (void)cluster.Do(std::move(seen));
+        (void)cluster.Do(SeenIn(log_event));
         for (; next < cluster.violations().size(); ++next) {
             const Violation& violation = cluster.violations()[next];
             if (broken.insert(violation.property).second)

@@ -8,6 +8,7 @@
 #include <map>
 #include <utility>
 
+#include "raft/logs/jsonl_run.h"
 #include "raft/logs/log_format.h"
 #include "raft/logs/timestamps.h"
 
@@ -60,6 +61,10 @@ constexpr CauseRow kCauseRows[] = {
     {{"disturbed-by-higher-term", "higher-term"},
      _("Find out why {other} was disconnected. Pre-vote, where available, prevents such "
        "elections.")},
+    {{"cut-off", "minority"}},
+    {{"disturbed-by-higher-term", "rival-candidate"}},
+    {{"cut-off", "messages-lost"}},
+    {{"other", "election-timeout"}},
     {{nullptr, "no-previous-leader"}, kAddOlderLogs},
     {{nullptr, "after-start"}, kAddOlderLogs},
     {{nullptr, "leader-between"}, kAddAllLogs},
@@ -490,8 +495,7 @@ std::string TextReport::WithNames(std::string_view text) const {
 
 std::string TextReport::Verdict(std::span<const TraceViolation> trace_violations,
                                 Language language) const {
-    const bool own = trace_.system == &kJsonlFormat;
-    if (trace_violations.empty() && !own) return {};
+    if (trace_violations.empty() && !trace_.run) return {};
     std::string text = "\n";
     for (const TraceViolation& found_violation : trace_violations) {
         const LocalizedText what = FormatText(
@@ -500,15 +504,19 @@ std::string TextReport::Verdict(std::span<const TraceViolation> trace_violations
              {"detail", LocalizedText(WithNames(found_violation.violation.detail.In(language)))}});
         text += words_.Sentence(what, {found_violation.line}).In(language) + "\n";
     }
-    const auto commits = [](const LogEvent& one) { return one.Is(LogEventKind::kCommits); };
-    const bool whole = HasLogContents(trace_) && std::ranges::any_of(trace_.log_events, commits);
-    const MsgId last = !own ? _("These are probably the logs of two clusters, or of one that was "
-                                "recreated. In that case, the causes above are unreliable.")
-                       : !trace_violations.empty() ? MsgId()
-                       : whole                     ? _("All five properties hold in this run.")
-                               : _("Election Safety holds in this run. Print \"log\" and "
-                                   "\"commit\" too, to check all five properties.");
-    return last.empty() ? text : text + last.In(language) + "\n";
+    const auto line = [&](const LocalizedText& phrase) { return phrase.In(language) + "\n"; };
+    if (!trace_.run) {
+        return text + line(_("These are probably the logs of two clusters, or of one that was "
+                             "recreated. In that case, the causes above are unreliable."));
+    }
+    const JsonlRun& run = *trace_.run;
+    if (!trace_violations.empty() && !run.has_verdict && (run.term_decrease || !run.complete))
+        text += line(_("The trace itself may be at fault; see the warnings at the top."));
+    for (const JsonlFailure& failure : run.failures) {
+        if (!failure.property)
+            text += line(DescribeTestFailure(failure, trace_.files[failure.line.file]));
+    }
+    return trace_violations.empty() ? text + line(JsonlConclusion(trace_)) : text;
 }
 
 }  // namespace raft::logs

@@ -213,8 +213,7 @@ void SplitIntoClusters(const RaftGroup& group, const LoggedNames& names,
     }
     std::set<NameId> clusters;
     for (const NameId founder : founders) clusters.insert(linked.Root(founder));
-    if (clusters.size() < 2 || group.segments[0]->system == &kJsonlFormat)
-        return all.push_back(group);
+    if (clusters.size() < 2) return all.push_back(group);
     std::map<NameId, std::size_t> places;
     for (std::size_t i = 0; i < group.segments.size(); ++i) {
         const auto [place, added] = places.try_emplace(linked.Root(own(i)), all.size());
@@ -236,10 +235,9 @@ std::vector<LogSegment> CopySegmentsOf(const RaftGroup& group) {
         if (!copy.log_events.empty()) copies.push_back(std::move(copy));
     }
     // Rotated files can be given in any order, and their lines can have equal timestamps.
-    if (group.segments[0]->system != &kJsonlFormat)
-        std::ranges::stable_sort(copies, {}, [](const LogSegment& one) {
-            return std::pair(one.period.from, one.period.until);
-        });
+    std::ranges::stable_sort(copies, {}, [](const LogSegment& one) {
+        return std::pair(one.period.from, one.period.until);
+    });
     return copies;
 }
 
@@ -266,12 +264,6 @@ ClusterTrace BuildTrace(const RaftGroup& group, const LoggedNames& names,
     FindElectionTimeout(by_server, trace);
     for (std::size_t server = 1; server < by_server.size(); ++server) {
         std::vector<LogEvent>& log_events = by_server[server];
-        if (&system == &kJsonlFormat) {
-            // JSONL lines are deltas, so keep their order regardless of their timestamps.
-            for (std::size_t i = 1; i < log_events.size(); ++i)
-                log_events[i].at = std::max(log_events[i].at, log_events[i - 1].at);
-            continue;
-        }
         std::ranges::stable_sort(log_events, {}, &LogEvent::at);
         DropCopies(log_events);
         if (system.infer_events != nullptr) system.infer_events(log_events, trace);
@@ -290,7 +282,7 @@ void BuildTraces(const std::deque<LogSegment>& segments, const LoggedNames& name
     // Shared lines are copied into each group, so their total is limited, too.
     constexpr std::size_t kGroupsMax = 300;
     constexpr std::size_t kEventsMax = 450'000;
-    std::vector<RaftGroup> groups = FindNamedGroups(segments, &kJsonlFormat);
+    std::vector<RaftGroup> groups;
     for (const LogFormat* system : kLogFormats) {
         for (RaftGroup& group : FindNamedGroups(segments, system))
             groups.push_back(std::move(group));
@@ -310,7 +302,7 @@ void BuildTraces(const std::deque<LogSegment>& segments, const LoggedNames& name
         for (const RaftGroup& cluster : clusters) {
             ClusterTrace trace = BuildTrace(cluster, names, files);
             events += trace.log_events.size();
-            if (trace.servers.size() == sim::kServersMax && trace.system != &kJsonlFormat) {
+            if (trace.servers.size() == sim::kServersMax) {
                 result.caveats.emplace_back(
                     _("these logs name 99 servers or more, which is too many for one cluster"));
             } else if (!trace.servers.empty() && !trace.log_events.empty()) {

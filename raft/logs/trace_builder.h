@@ -19,6 +19,8 @@ struct LogImport {
     std::vector<LocalizedText> caveats{};
     // The first caveat that names an archive or an unsupported system, if any.
     LocalizedText refusal{};
+    // Failures in a test's output that belong to none of `traces`. Each has several lines.
+    std::vector<LocalizedText> failures{};
 };
 
 // Appends the traces, and caveats about omitted groups, to `result`. `files` holds the file names.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/logs/cluster_trace.h"
@@ -11,8 +12,8 @@
 namespace raft::logs {
 
 // Returns a script that replays the events in [from, until] as `seen` commands, with a caption at
-// each leader change. Only the end of a very long trace is included. A trace with log contents
-// always starts at its beginning.
+// each leader change. Only the end of a very long trace is included. A JSONL trace always
+// starts at its beginning.
 // REQUIRES: the trace has at least one event.
 [[nodiscard]] std::string ReplayScript(const ClusterTrace& trace, const LogAnalysis& analysis,
                                        Micros from, Micros until);
@@ -31,7 +32,13 @@ struct TraceViolation {
 // Returns the first violation of each of the five safety properties. Only Election Safety can fail
 // in a trace without log contents.
 [[nodiscard]] std::vector<TraceViolation> FindTraceViolations(const ClusterTrace& trace);
-// Returns whether the trace reports the contents of Raft logs, which only JSONL traces can.
-[[nodiscard]] bool HasLogContents(const ClusterTrace& trace);
+
+struct ConvertedTrace {
+    std::string script{};  // Ends in "pause-here". Empty if no line has the state of a server.
+    std::vector<LocalizedText> problems{};  // Skipped lines and exceeded limits.
+};
+// Returns the replay of the JSON trace `text` (docs/tools/json-trace.md), without citations of its
+// lines. Of several runs, it is that of the first one that failed.
+[[nodiscard]] ConvertedTrace ScriptOfJsonTrace(std::string_view text);
 
 }  // namespace raft::logs

@@ -64,6 +64,9 @@ class SafetyMonitor {
     // Records a client response that no linearization explains, as found by the caller.
     void ReportNotLinearizable(NodeId server, LocalizedText detail,
                                std::uint64_t conflicting_event);
+    // Records a violation. Ignores a duplicate, and any beyond the limit of `violations()`.
+    void Report(Property property, NodeId server, LocalizedText detail,
+                std::uint64_t conflicting_event);
 
     // Oldest first, without duplicates, and at most 100.
     [[nodiscard]] const std::vector<Violation>& violations() const { return violations_; }
@@ -97,9 +100,6 @@ class SafetyMonitor {
     [[nodiscard]] NodeId FirstToCommit(Index index) const;
     // Returns the caller's id of the event that first committed `index`, or 0 if unknown.
     [[nodiscard]] std::uint64_t EventOfCommit(Index index) const;
-    // Ignores a duplicate, and any violation beyond the limit of `violations()`.
-    void Report(Property property, NodeId server, LocalizedText detail,
-                std::uint64_t conflicting_event);
 
     // The entries after the previous mark, up to `index`, were first committed in `term`.
     struct CommitMark {

@@ -344,9 +344,14 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
                                UiState& ui) {
     const Theme& theme = ui_context.theme;
     std::vector<Intent> intents;
-    View context{ui_context, app_state.history.cluster(),
-                 app_state,  Translator(ui.language, ui.class_names),
-                 ui,         intents};
+    // A copy, because drawing may replace the history's cluster.
+    const auto& recorded = app_state.history.cluster().recorded();
+    const std::vector<std::string> names =
+        recorded && recorded->ShortNames() ? recorded->names : std::vector<std::string>();
+    View context{
+        ui_context, app_state.history.cluster(),
+        app_state,  Translator(ui.language, ui.class_names, names.empty() ? nullptr : &names),
+        ui,         intents};
     CountTip(ui);
     const bool tooltips = ui.tooltip_seconds_left > 0;
     // Panels below a dialog show no tooltips.

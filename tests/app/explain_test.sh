@@ -5,7 +5,7 @@
 logs=$PWD/tests/app/logs
 excerpts=$PWD/tests/app/log_excerpts
 property=$PWD/tests/app/explain_property.py
-guide=$PWD/docs/tools/explain.md
+guide=$PWD/docs/tools/json-trace.md
 cd "$folder" || exit 1
 
 # Prints the term, winner and cause of each leader change. The winner is named by its log file.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <type_traits>
@@ -47,7 +48,8 @@ struct MessageEvent {
     // Arrival time; nullopt while held or awaiting manual delivery.
     std::optional<Micros> due_at{};
     LossReason loss = LossReason::kNone;
-    MessageId original = 0;  // For `kDuplicated`: the message that was copied.
+    MessageId original = 0;                    // For `kDuplicated`: the message that was copied.
+    std::shared_ptr<const std::string> raw{};  // In an imported trace: its fields as printed there.
 };
 
 // The stages in which a server processes one input, in order (dissertation §10.2; compare etcd's

@@ -27,13 +27,27 @@ void ScheduleMessage(Simulation& sim, Network::Slot slot) {
     if (next.has_value()) sim.event_queue.Add(*next, QueueItem::Kind::kMessage, slot, flight.id);
 }
 
+// A message of an imported trace has the fate that the trace gives it, and no effect.
+static void EndRecordedMessage(Simulation& sim, Network::Slot slot) {
+    const InFlightMessage& flight = sim.network.at(slot);
+    const NodeId to = flight.message.to;
+    if (flight.will_be_lost) {
+        const LossReason reason = sim.network.IsCut(flight.link) ? LossReason::kCut
+                                  : sim.servers[to].up()         ? LossReason::kNone
+                                                                 : LossReason::kReceiverDown;
+        sim.EmitMessageEvent(MessageFate::kLost, flight, flight.cause, reason);
+    } else {
+        sim.delivered += 1;
+        sim.recorded->servers[Number(to) - 1].last_delivery =
+            sim.EmitMessageEvent(MessageFate::kDelivered, flight, flight.cause);
+    }
+    sim.recorded->raw_fields.erase(flight.id);
+    sim.network.Remove(slot);
+}
+
 void OnMessageDue(Simulation& sim, Network::Slot slot, Stepping stepping) {
     const InFlightMessage& flight = sim.network.at(slot);
-    if (sim.recorded) {
-        sim.delivered += 1;
-        sim.EmitMessageEvent(MessageFate::kDelivered, flight, flight.cause);
-        return sim.network.Remove(slot);
-    }
+    if (sim.recorded) return EndRecordedMessage(sim, slot);
     if (flight.will_be_lost) return LoseMessage(sim, slot, LossReason::kChance, flight.cause);
     DeliverNow(sim, slot, stepping);
 }

@@ -209,10 +209,19 @@ void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& flight, 
     const bool arrived = fate == MessageFate::kDelivered;
     const NodeId where = arrived ? flight.message.to : flight.message.from;
     const std::optional<NodeId> server = servers.Has(where) ? std::optional(where) : std::nullopt;
-    events.push_back({last_event, cause, now, server,
-                      MessageEvent{fate, flight.id, flight.message, flight.sent_at, flight.due(),
-                                   loss, original},
-                      recorded.has_value(), options.node.bugs});
+    events.push_back(
+        {last_event, cause, now, server,
+         MessageEvent{fate, flight.id, flight.message, flight.sent_at, flight.due(), loss, original,
+                      recorded ? recorded->RawFieldsOf(flight.id) : nullptr},
+         recorded.has_value(), options.node.bugs});
+}
+
+const std::vector<std::string>* TraceInfo::ShortNames() const {
+    const auto is_short = [](const std::string& name) {
+        return name.size() >= 2 && name.size() <= 3 && name[0] == 'S' &&
+               name.find_first_not_of("0123456789", 1) == std::string::npos;
+    };
+    return std::ranges::all_of(names, is_short) ? &names : nullptr;
 }
 
 void Simulation::CheckSafety(Server& server, const raft::NodeEvent& event, EventId id) {

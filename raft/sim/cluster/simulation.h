@@ -6,6 +6,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <type_traits>
@@ -38,6 +40,26 @@ struct TraceInfo {
     std::vector<std::string> names{};  // The real servers' names, S1 first; may be empty.
     bool logs = false;                 // Whether the trace includes entries and commits.
     std::vector<EventId> last_seen{};  // Recent events that later ones can cite as their cause.
+    bool messages = false;    // Whether the trace includes all messages, with their latencies.
+    bool checked = true;      // If false, the safety monitor is off: the trace has its own verdict.
+    LocalizedText failure{};  // Why the recorded test failed, once it has.
+
+    struct ServerInfo {
+        std::optional<Index> applied{};  // lastApplied, if known.
+        EventId last_delivery = 0;
+    };
+    std::vector<ServerInfo> servers{};  // S1 first.
+    // The fields of the messages in flight, as the trace prints them.
+    std::map<MessageId, std::shared_ptr<const std::string>> raw_fields{};
+
+    // Returns null if the trace does not give the fields of this message.
+    [[nodiscard]] std::shared_ptr<const std::string> RawFieldsOf(MessageId id) const {
+        const auto found = raw_fields.find(id);
+        return found == raw_fields.end() ? nullptr : found->second;
+    }
+    // Returns `names` if all are like "S0", so that they can replace S1, S2, ... everywhere, and
+    // null otherwise.
+    [[nodiscard]] const std::vector<std::string>* ShortNames() const;
 };
 
 struct Simulation {

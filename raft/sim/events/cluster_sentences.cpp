@@ -560,10 +560,11 @@ EventDescription DescribeBody(const EventFormatter& formatter, const MessageEven
     const std::string due =
         event.due_at ? formatter.FormatText(kDueAt, {{"due_at", PrintDuration(*event.due_at)}})
                      : "";
+    const std::string content = event.raw ? ": " + *event.raw : formatter.Content(event.message);
     return formatter.Say(wording, {{"from", PrintServer(event.message.from)},
                                    {"to", PrintServer(event.message.to)},
                                    {"message", formatter.Named(event)},
-                                   {"content", formatter.Content(event.message)},
+                                   {"content", content},
                                    {"original", event.original},
                                    {"due", due}});
 }

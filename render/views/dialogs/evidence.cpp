@@ -175,6 +175,12 @@ void DrawEvidenceVerdict(TextColumn& column, Property property) {
         std::count_if(violations.begin(), violations.end(),
                       [&](const auto& violation) { return violation.property == property; });
     const bool holds = count == 0;
+    const auto& recorded = view.cluster.recorded();
+    if (holds && recorded &&
+        (!recorded->checked || (!recorded->logs && property != Property::kElectionSafety))) {
+        return column.SaySoftly(view.Say(
+            _("The trace reports no violation so far. It is not checked for this property here.")));
+    }
     const std::string text = view.translator.Say(
         holds        ? _("Holds. Checked after every event ({n} so far).")
         : count == 1 ? _("Violated once.")
@@ -237,7 +243,8 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     column.at.y += theme.space.small;
     DrawEvidenceVerdict(column, property);
     const bool violated = DrawViolations(column, property) > 0;
-    if (violated) {
+    const auto& recorded = view.cluster.recorded();
+    if (violated && !recorded) {
         const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
         if (TextButton(view, "###when-lost", view.Say(_("Risk over time")), button)) {
             view.ui.risk_open = true;
@@ -247,8 +254,8 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     }
     const bool about_logs =
         property != Property::kElectionSafety && property != Property::kLinearizability;
-    if (violated && about_logs) DrawClashingLogs(column);
-    DrawBugs(column, violated);
+    if (violated && about_logs && (!recorded || recorded->logs)) DrawClashingLogs(column);
+    if (!recorded) DrawBugs(column, violated);
 }
 
 }  // namespace

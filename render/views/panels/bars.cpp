@@ -73,6 +73,11 @@ StatusPill SafetyPill(const View& view) {
     }
     // An imported trace has no clients and usually no entries, so fewer properties are checked.
     const auto& recorded = view.cluster.recorded();
+    if (recorded && !recorded->failure.empty()) {
+        return {.id = "###badge",
+                .text = view.Say(_("Test failed")),
+                .tip = translator.Say(recorded->failure)};
+    }
     const bool elections_only = recorded && !recorded->logs;
     if (const auto stall = elections_only ? std::nullopt : StallSummaryOf(view)) {
         return {.id = "###badge",

@@ -381,6 +381,8 @@ void AddRecordedFields(const View& view, const Server& server, Fields& fields) {
                kDisk);
     fields.Add(_("log"), recorded.logs ? LogText(node.log(), view.translator) : unknown, kDisk);
     fields.Add("commitIndex", recorded.logs ? Digits(node.commit_index()) : unknown, kMemory);
+    const auto applied = recorded.servers[SlotOf(view.cluster, server.id())].applied;
+    if (applied) fields.Add("lastApplied", Digits(*applied), kMemory);
 }
 
 void AddServerFields(const View& view, const Server& server, Fields& fields) {
@@ -427,6 +429,9 @@ std::vector<JsonField> FieldsAfter(const View& view, std::string_view last_in_ti
 
 void AddMessageFields(const View& view, const InFlightMessage& flight, Fields& fields) {
     const Translator& translator = view.translator;
+    const auto& recorded = view.cluster.recorded();
+    const auto raw = recorded ? recorded->RawFieldsOf(flight.id) : nullptr;
+    if (raw) fields.Add(_("fields", "of a message"), *raw);
     for (const JsonField& field : FieldsAfter(view, "to")) {
         const auto* append = std::get_if<raft::AppendEntries>(&flight.message.body);
         if (field.name == "sent_us") {
@@ -438,7 +443,7 @@ void AddMessageFields(const View& view, const InFlightMessage& flight, Fields& f
                 due ? translator.Say(_("in {length}"),
                                      {{"length", DurationText(*due - view.cluster.now())}})
                     : translator.Say(_("not scheduled")));
-        } else if (field.name == "entries" && append != nullptr) {
+        } else if (field.name == "entries" && append != nullptr && !raw) {
             std::string entries;
             for (const raft::Entry& entry : append->entries) {
                 entries += (entries.empty() ? "" : "  ") + sim::PrintEntry(entry);
@@ -649,7 +654,10 @@ std::vector<std::string> TooltipFor(const View& view, const InFlightMessage& fli
         MessageName(translator, flight.message),
         "#" + Digits(flight.id) + " · " +
             translator.Say(kTermNumber, {{"term", Digits(flight.message.term)}})};
-    if (view.cluster.recorded()) return lines;
+    if (const auto& recorded = view.cluster.recorded()) {
+        if (const auto raw = recorded->RawFieldsOf(flight.id)) lines.push_back(*raw);
+        return lines;
+    }
     for (const raft::LocalizedText& line : sim::ParaphraseMessage(flight.message)) {
         lines.push_back(translator.Say(line));
     }

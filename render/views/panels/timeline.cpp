@@ -62,12 +62,13 @@ TimelineRange RangeInView(const View& view) {
     constexpr double kPlayheadAt = 0.8;
     const auto& state = view.ViewState<TimelineState>();
     const bool is_chosen = state.chosen.length() > 0;
-    // An imported trace has no heartbeats to crowd it.
+    // An imported trace without messages has no heartbeats to crowd it.
     constexpr double kRecordedLength = 300'000'000;
     const raft::sim::Speed pace =
         raft::sim::Profiles()[view.cluster.options().like].speed / raft::sim::kSpeedDefault;
-    const double usual =
-        view.cluster.recorded() ? kRecordedLength : kUsualLength * static_cast<double>(pace);
+    const auto& recorded = view.cluster.recorded();
+    const double usual = recorded && !recorded->messages ? kRecordedLength
+                                                         : kUsualLength * static_cast<double>(pace);
     const double all = Clamp(EndOfRun(view) / kPlayheadAt, kShortestLength, usual);
     const double length = is_chosen ? state.chosen.length() : all;
     const double from = is_chosen && !state.follows

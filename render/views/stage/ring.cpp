@@ -58,9 +58,10 @@ struct ShownMessage {
     raft::sim::MessageId id = 0;
     float progress = 0;  // Fraction of its path, linear in time.
     bool held = false;
-    std::optional<float> lost{};  // If lost: fade-out progress in [0, 1].
-    bool cut = false;             // Its link is cut, or it was lost for that reason.
-    bool gone = false;            // No longer in flight.
+    std::optional<float> lost{};       // If lost: fade-out progress in [0, 1].
+    bool cut = false;                  // Its link is cut, or it was lost for that reason.
+    bool gone = false;                 // No longer in flight.
+    const std::string* raw = nullptr;  // See `MessageEvent::raw`.
 };
 
 // Returns each slot's partition id (its connected component); empty if there is only one.
@@ -127,6 +128,7 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     for (const raft::sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
         if (flight->id % every != 0) continue;
         ShownMessage one{.message = &flight->message, .id = flight->id};
+        if (view.cluster.recorded()) one.raw = view.cluster.recorded()->RawFieldsOf(one.id).get();
         one.held = flight->held;
         one.cut = view.cluster.network().IsCut(flight->link);
         if (flight->held || flight->waits) {
@@ -152,11 +154,15 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
                        .progress = cut ? 1 : Clamp(at, 0.1F, 0.8F),
                        .lost = ProgressOf(loss->at, loss->at + fade, now),
                        .cut = cut,
-                       .gone = true});
+                       .gone = true,
+                       .raw = event.raw.get()});
     }
     if (focused != nullptr && focused->fate == raft::sim::MessageFate::kDelivered)
-        all.push_back(
-            {.message = &focused->message, .id = focused->id, .progress = 1, .gone = true});
+        all.push_back({.message = &focused->message,
+                       .id = focused->id,
+                       .progress = 1,
+                       .gone = true,
+                       .raw = focused->raw.get()});
     std::erase_if(all, [&](const ShownMessage& one) {
         return IsHidden(view, raft::TypeOf(*one.message), one.message->from, one.message->to);
     });
@@ -896,7 +902,7 @@ class Ring {
 
     PlacedMessage PlaceMessageLabel(const ShownMessage& one, const MessagePlacement& position,
                                     bool detailed, const PlacedMessage& before) {
-        RingLabel label = MessageLabel(view_, *one.message, detailed);
+        RingLabel label = MessageLabel(view_, *one.message, one.raw, detailed);
         const Vec2 size = SizeOf(label);
         const Vec2 moved = position.at - before.at;
         const auto follow = [&](const Rect& box) { return Rect{box.min + moved, box.max + moved}; };

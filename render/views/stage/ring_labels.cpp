@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
@@ -294,6 +295,8 @@ RingLabel ServerLabel(const View& view, const raft::sim::Server& server) {
         // A figure has the name in the disc, where a long one is hard to read.
         const bool legible = name.size() <= 10 && name == view.translator.Server(server.id());
         if (!name.empty() && !legible) label.lines.push_back({name});
+        if (const auto applied = recorded->servers[SlotOf(view.cluster, server.id())].applied)
+            label.lines.push_back({"lastApplied " + std::to_string(*applied)});
     }
     if (server.up() && view.Shows(raft::sim::ScreenPart::kVotes)) {
         AddVoteLines(view, server.node(), label);
@@ -318,13 +321,28 @@ RingLabel ServerLabel(const View& view, const raft::sim::Server& server) {
     return label;
 }
 
-RingLabel MessageLabel(const View& view, const raft::Message& message, bool detailed) {
+RingLabel MessageLabel(const View& view, const raft::Message& message, const std::string* raw,
+                       bool detailed) {
     const Theme& theme = view.theme;
     const auto words = std::visit(MessageWording{view, detailed}, message.body);
     const Color rim = theme.Term(HueOf(message.term)).rim;
     if (!detailed && IsRoutine(message)) return {{{words.title, false, theme.ink_soft}}};
     RingLabel label{{{words.title, true}}, {rim, detailed ? theme.line * 1.5F : theme.thin}};
     if (!detailed) return label;
+    if (raw != nullptr) {
+        constexpr std::size_t kLinesMax = 4;
+        constexpr std::size_t kLineLength = 44;
+        std::string_view rest = *raw;
+        while (!rest.empty() && label.lines.size() <= kLinesMax) {
+            std::string_view line = raft::TruncateUtf8(rest, kLineLength);
+            const std::size_t space = line.rfind(' ');
+            if (line.size() < rest.size() && space != line.npos) line = line.substr(0, space + 1);
+            rest.remove_prefix(line.size());
+            label.lines.push_back({std::string(line)});
+        }
+        if (!rest.empty()) label.lines.back().text += "…";
+        return label;
+    }
     if (!words.fields.empty()) label.lines.push_back({words.fields});
     label.lines.push_back({MessageWording::Field("term", message.term) +
                            (words.more.empty() ? "" : " · " + words.more)});

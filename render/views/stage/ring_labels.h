@@ -35,7 +35,9 @@ void DrawRingLabel(Canvas& canvas, const Theme& theme, const RingLabel& label, f
 [[nodiscard]] RingLabel ServerLabel(const View& view, const raft::sim::Server& server);
 // Returns the RPC's name or the reply's result, and if `detailed` the fields that decide how the
 // receiver handles it.
-[[nodiscard]] RingLabel MessageLabel(const View& view, const raft::Message& message, bool detailed);
+// `raw`, if not null, is its fields as an imported trace prints them.
+[[nodiscard]] RingLabel MessageLabel(const View& view, const raft::Message& message,
+                                     const std::string* raw, bool detailed);
 
 // A client's latest requests, oldest first. Never empty.
 using ClientRequests = std::vector<const raft::sim::Request*>;
