@@ -205,6 +205,10 @@ class JsonlAnalyzer {
                            event.at,
                            start != nullptr ? std::optional(start->at) : std::nullopt,
                            {&event, start}});
+            if (start == nullptr || start->at - event.at >= kMillisecond) continue;
+            // Too short to state its length.
+            all.back().until = event.at;
+            all.back().count = event.detail == EventDetail::kReplaced ? 0 : 1;
         }
     }
 

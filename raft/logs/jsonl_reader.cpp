@@ -20,15 +20,16 @@ bool HasPart(std::string_view text, std::string_view part) {
 }
 
 // Returns whether a test framework or runtime reports a failure in this line: Go, the 6.5840
-// tester, Python, Rust, Java, GoogleTest, TAP or a sanitizer.
+// tester, Python, Rust, Java, GoogleTest, TAP, a sanitizer, or a verdict that is not valid JSON.
 bool ReportsFailure(std::string_view line) {
     constexpr std::string_view kBeginnings[] = {
         "panic: ", "fatal error: ",       "Fatal: ", "FAIL: ", "FAILED ",
         "not ok ", "Exception in thread "};
     constexpr std::string_view kParts[] = {
-        "--- FAIL: ",    "WARNING: DATA RACE",  "Traceback (most recent call last)",
-        " panicked at ", "test result: FAILED", "[  FAILED  ]",
-        "Sanitizer: ",   "Segmentation fault"};
+        "--- FAIL: ",         "WARNING: DATA RACE",  "Traceback (most recent call last)",
+        " panicked at ",      "test result: FAILED", "[  FAILED  ]",
+        "Sanitizer: ",        "Segmentation fault",  "\"verdict\":\"fail",
+        "\"verdict\": \"fail"};
     return std::ranges::any_of(kBeginnings, [&](auto one) { return line.starts_with(one); }) ||
            std::ranges::any_of(kParts, [&](auto one) { return HasPart(line, one); });
 }
@@ -228,7 +229,11 @@ void JsonlReader::IgnoreTestOutput() {
 
 void JsonlReader::KeepFailures(const std::vector<JsonlFailure>& failures) {
     constexpr std::size_t kFailuresMax = 20;
-    for (const JsonlFailure& failure : failures) {
+    for (JsonlFailure failure : failures) {
+        // The details of a violation number the servers as only its trace does.
+        if (failure.source < JsonlFailure::Source::kVerdict)
+            failure.text = FormatText(_("{property} is violated."),
+                                      {{"property", NamesOf(*failure.property)}});
         if (result_.failures.size() < kFailuresMax)
             result_.failures.push_back(DescribeTestFailure(failure, files_[failure.line.file]));
     }

@@ -99,9 +99,11 @@ LocalizedText JsonlRunBuilder::Add(const JsonlLine& line, LogEvent where) {
     if (line.passed) run_.has_verdict = true;
     constexpr std::size_t kVerdictsMax = 10;
     if (line.passed == false && run_.failures.size() < kVerdictsMax) {
-        run_.failures.push_back({JsonlFailure::Source::kVerdict, where, line.property,
-                                 line.text.empty() ? LocalizedText(_("no reason is given"))
-                                                   : LocalizedText(line.text)});
+        // Reports add their own final period.
+        const std::string text = line.text.substr(0, line.text.find_last_not_of('.') + 1);
+        run_.failures.push_back(
+            {JsonlFailure::Source::kVerdict, where, line.property,
+             text.empty() ? LocalizedText(_("no reason is given")) : LocalizedText(text)});
     }
     if (skipped) return problem;
     if (where.at != kDistantPast) first_at_ = std::min(first_at_.value_or(where.at), where.at);
@@ -223,7 +225,7 @@ void JsonlRunBuilder::AddLog(const JsonlLine& line, const LogEvent& where) {
         if (snapshot != compacted) Emit(where, LogEventKind::kChangesLog).snapshot = snapshot;
         return;
     }
-    run_.has_logs |= !line.log->empty();
+    run_.has_logs = true;
     const Index from = line.from.value_or(snapshot + 1);
     if (from <= snapshot || from > snapshot + log.size() + 1) {
         return DropLogs(where,
@@ -412,6 +414,26 @@ void JsonlRunBuilder::ResolveMessages() {
     std::ranges::stable_sort(all, {}, order);
 }
 
+void JsonlRunBuilder::AddCaveats(const ClusterTrace& trace) {
+    if (logs_dropped_at_ && std::exchange(run_.has_logs, false)) {
+        run_.complete = false;
+        run_.caveats.push_back(AtLine(trace, *logs_dropped_at_,
+                                      FormatText(_("{sentence}; the logs of this run are ignored"),
+                                                 {{"sentence", why_logs_dropped_}})));
+    }
+    if (truncated_at_) {
+        run_.complete = false;
+        run_.caveats.push_back(AtLine(
+            trace, *truncated_at_, _("the run is too long; it is analyzed only up to this line")));
+    }
+    if (run_.term_decrease && !run_.has_verdict) {
+        run_.caveats.push_back(AtLine(
+            trace, *run_.term_decrease,
+            _("a term decreases without a restart; if this line is from another test or a crashed "
+              "server, print \"instance\" to tell them apart")));
+    }
+}
+
 ClusterTrace JsonlRunBuilder::Finish(const std::vector<std::string>& files) {
     ClusterTrace trace{.system = &kJsonlFormat,
                        .product = std::string(kJsonlProducts[0].name),
@@ -430,23 +452,14 @@ ClusterTrace JsonlRunBuilder::Finish(const std::vector<std::string>& files) {
     if (run_.has_logs && !logs_dropped_at_) ResolveSnapshots();
     ResolveTopologies();
     ResolveMessages();
-    if (logs_dropped_at_ && std::exchange(run_.has_logs, false)) {
-        run_.complete = false;
-        run_.caveats.push_back(AtLine(trace, *logs_dropped_at_,
-                                      FormatText(_("{sentence}; the logs of this run are ignored"),
-                                                 {{"sentence", why_logs_dropped_}})));
-    }
-    if (truncated_at_) {
-        run_.complete = false;
-        run_.caveats.push_back(AtLine(
-            trace, *truncated_at_, _("the run is too long; it is analyzed only up to this line")));
-    }
-    if (run_.term_decrease && !run_.has_verdict) {
-        run_.caveats.push_back(AtLine(
-            trace, *run_.term_decrease,
-            _("a term decreases without a restart; if this line is from another test or a crashed "
-              "server, print \"instance\" to tell them apart")));
-    }
+    AddCaveats(trace);
+    // A failed test kills all servers before it reports, which would hide their final state.
+    const bool torn_down = !run_.failures.empty() && !run_.has_verdict &&
+                           std::ranges::all_of(servers_, &Server::crashed);
+    while (torn_down && events_.size() > 1 &&
+           events_.back().log_event.detail == EventDetail::kKilled &&
+           last_at_ - events_.back().log_event.at < trace.election_timeout)
+        events_.pop_back();
     for (auto& [event, snapshot] : events_) {
         if (!event.Is(LogEventKind::kChangesLog) || (run_.has_logs && event.index > 0))
             trace.log_events.push_back(std::move(event));

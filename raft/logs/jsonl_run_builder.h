@@ -88,6 +88,7 @@ class JsonlRunBuilder {
     void ResolveSnapshots();
     void ResolveTopologies();
     void ResolveMessages();
+    void AddCaveats(const ClusterTrace& trace);
 
     std::deque<Server> servers_{};  // Element 0 is NodeId{1}.
     std::map<std::string, NodeId> ids_{};

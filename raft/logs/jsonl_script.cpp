@@ -149,7 +149,10 @@ class JsonlScriptWriter {
                                     .names = names_,
                                     .messages = !run_.messages.empty(),
                                     .unchecked = run_.has_verdict};
-        const char* const view = begin.messages ? "diagram" : begin.logs ? "logs" : "terms";
+        const bool entries = std::ranges::any_of(trace_.log_events, [](const LogEvent& event) {
+            return event.Is(LogEventKind::kChangesLog);
+        });
+        const char* const view = begin.messages ? "diagram" : entries ? "logs" : "terms";
         text_ = "# title: " + (trace_.group.empty() ? trace_.product : trace_.group) +
                 "\n# view: " + view + "\ncluster " + std::to_string(names_.size()) + "\n" +
                 begin.Text() + "\n";
@@ -177,7 +180,7 @@ class JsonlScriptWriter {
             if (failure.source < JsonlFailure::Source::kVerdict) continue;
             const LocalizedText text(PrintableLine(failure.text.english(), 2 * kJsonlTextMax));
             WriteFailure(failure, text, !failure.property && !told);
-            if (!std::exchange(told, true)) result = FollowedBy(result, text);
+            if (!std::exchange(told, true)) result = FollowedBy(result, words_.Sentence(text, {}));
         }
         Say(result);
     }

@@ -473,8 +473,11 @@ std::string TextReport::Text(Language language, std::span<const std::string> ali
     if (!outcome_.leaderless.empty()) text += "\n" + line(_("Servers without a leader:"));
     for (const LeaderlessServer& server : outcome_.leaderless)
         text += "  " + line(Describe(server));
-    text += Timeline(language) + "\n" + line(_("Servers:"));
-    for (const NodeId id : trace_.ids()) text += "  " + line(DescribeServer(id));
+    text += Timeline(language);
+    if (!trace_.run) {
+        text += "\n" + line(_("Servers:"));
+        for (const NodeId id : trace_.ids()) text += "  " + line(DescribeServer(id));
+    }
     if (!trace_.has_timestamps)
         text += line(_("Not all logs have timestamps, so events are ordered by line and term."));
     return text;

@@ -2,6 +2,7 @@
 # Tests `raftarium explain` on logs of real clusters with known injected faults (logs/*/truth.json),
 # and on excerpts.
 . "$(dirname "$0")/program.sh"
+require go
 logs=$PWD/tests/app/logs
 excerpts=$PWD/tests/app/log_excerpts
 property=$PWD/tests/app/explain_property.py
@@ -117,5 +118,57 @@ for flags in "" --json "-o a.raft" "-o -" --as-script "--as-script -o b.raft" "-
     "$program" explain two-leaders.log "${words[@]}" >/dev/null
     [ $? = 1 ] || fail "explain $flags does not exit with status 1"
 done
+
+# So does a piped test's failure, and its message is shown, even if another run is selected.
+printf '%s\n' '=== RUN   TestA' '{"at":1,"server":0,"term":1,"role":"leader"}' '--- PASS: TestA' \
+    '=== RUN   TestB' '{"at":2,"server":1,"term":1,"role":"leader"}' 'panic: boom' >failed.txt
+for flags in "" --json "-o a.raft" "-o -" --as-script "--group TestA" "--group TestA -o -" "--terms 1..1"; do
+    read -ra words <<<"$flags"
+    "$program" explain "${words[@]}" <failed.txt >said 2>&1
+    [ $? = 1 ] && grep -q "panic: boom" said || fail "explain $flags hides a panic: $(cat said)"
+done
+printf 'FAIL\tlab/raft [build failed]\n' | "$program" explain >said 2>&1
+[ $? = 2 ] && grep -q "build failed" said || fail "a failed build: $(cat said)"
+
+# The Go example from the guide, in a module as old as the lab's. A server compacts its log and is
+# replaced, and its old instance goes on.
+mkdir lab
+sed -n '/^```go/,/^```$/{/```/!p}' "$guide" | sed 's/^package raft/package main/' >lab/trace.go
+printf 'module lab\n\ngo 1.15\n' >lab/go.mod
+cat >lab/main.go <<'END'
+package main
+
+const Follower, Candidate, Leader = 0, 1, 2
+
+type Entry struct{ Term, Command int }
+type Raft struct {
+	mu  tracedMutex
+	log []Entry
+
+	me, state, currentTerm, votedFor, commitIndex, lastIncludedIndex int
+}
+
+func start(rf *Raft) *Raft { rf.mu.startTrace(rf); return rf }
+
+func (rf *Raft) set(state, term, snapshot, commit int, entries ...Entry) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	rf.state, rf.currentTerm, rf.lastIncludedIndex, rf.commitIndex = state, term, snapshot, commit
+	rf.log = append([]Entry{{}}, entries...)
+}
+
+func main() {
+	old, other := start(&Raft{log: []Entry{{}}}), start(&Raft{me: 1, log: []Entry{{}}})
+	old.set(Leader, 1, 0, 2, Entry{1, 7}, Entry{1, 8})
+	old.set(Leader, 1, 1, 2, Entry{1, 8})
+	other.set(Follower, 1, 2, 2)
+	start(&Raft{currentTerm: 1, lastIncludedIndex: 1, log: []Entry{{}, {1, 8}}})
+	other.set(Leader, 2, 2, 3, Entry{2, 9})
+	old.set(Leader, 1, 1, 3, Entry{1, 8}, Entry{1, 10})
+}
+END
+(cd lab && go run .) | "$program" explain >said 2>&1
+grep -q "All five properties hold" said && grep -q "S1 leads term 2, because S0's process" said ||
+    fail "the Go example: $(cat said)"
 
 [ $failures = 0 ]

@@ -436,6 +436,10 @@ void AddMessageFields(const View& view, const InFlightMessage& flight, Fields& f
         const auto* append = std::get_if<raft::AppendEntries>(&flight.message.body);
         if (field.name == "sent_us") {
             fields.Add(_("sent"), TimeText(flight.sent_at));
+        } else if (field.name == "due_us" && raw) {
+            // Only a loss is certain: a message whose fate the trace omits is also still due.
+            if (flight.will_be_lost)
+                fields.Add(_("lost", "the time of a message's loss"), TimeText(flight.lost_at));
         } else if (field.name == "due_us") {
             const auto due = flight.due();
             fields.AddTime(
