@@ -216,7 +216,7 @@ void JsonlRunBuilder::AddLog(const JsonlLine& line, const LogEvent& where) {
     if (logs_dropped_at_) return;
     Server& server = servers_[Number(where.server) - 1];
     std::vector<Entry>& log = server.log;
-    const Index snapshot = line.snapshot.value_or(server.snapshot);
+    const Index snapshot = line.snapshot.value_or(line.from ? server.snapshot : 0);
     const Index compacted = std::exchange(server.snapshot, snapshot);
     const Index gone = snapshot < compacted ? log.size() : snapshot - compacted;
     log.erase(log.begin(),

@@ -162,7 +162,7 @@ TEST_CASE("JSON trace: a killed instance that keeps printing causes no violation
 TEST_CASE("JSON trace: incremental logs and snapshots give the whole logs") {
     const std::string leader = Of(0, 200, "'from':2,'log':[[1,8],[1,9]]") +
                                Of(0, 300, "'snapshot':2,'log':[[1,9]]") +
-                               Of(0, 310, "'log':[[1,9],[1,10]]");
+                               Of(0, 310, "'from':4,'log':[[1,10]]");
     const std::string follower = Of(1, 320, "'snapshot':2") +
                                  Of(1, 330, "'from':3,'log':[[1,9],[1,10]]") +
                                  Of(1, 340, "'from':4,'log':[]");
