@@ -1,0 +1,48 @@
+// A stand-in for the lab's simulated disk.
+
+package tester
+
+import "sync"
+
+// Persister holds the bytes that survive a crash. It shares no memory with its callers.
+type Persister struct {
+	mu        sync.Mutex
+	raftstate []byte
+	snapshot  []byte
+}
+
+func MakePersister() *Persister { return new(Persister) }
+
+// Save replaces the state and the snapshot in one atomic step.
+func (p *Persister) Save(state []byte, snapshot []byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.raftstate, p.snapshot = duplicate(state), duplicate(snapshot)
+}
+
+// Copy returns an independent Persister with the same contents.
+func (p *Persister) Copy() *Persister {
+	state, snapshot := p.contents()
+	return &Persister{raftstate: state, snapshot: snapshot}
+}
+
+func (p *Persister) ReadRaftState() []byte {
+	state, _ := p.contents()
+	return state
+}
+
+func (p *Persister) ReadSnapshot() []byte {
+	_, snapshot := p.contents()
+	return snapshot
+}
+
+func (p *Persister) RaftStateSize() int { return len(p.ReadRaftState()) }
+func (p *Persister) SnapshotSize() int  { return len(p.ReadSnapshot()) }
+
+func (p *Persister) contents() (state []byte, snapshot []byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return duplicate(p.raftstate), duplicate(p.snapshot)
+}
+
+func duplicate(data []byte) []byte { return append([]byte{}, data...) }
