@@ -66,7 +66,7 @@ func (rf *Raft) replicateTo(peer int) {
 		PrevLogTerm:  rf.termAt(prev),
 		LeaderCommit: rf.commitIndex,
 	}
-	// commitPastNewEntries does harm only if a request can end before the leader's log does.
+	// commitPastNewEntries can violate safety only if a request can end before the leader's log does.
 	isProbe := (emptyProbes || commitPastNewEntries) && prev > rf.matchIndex[peer]
 	if !isProbe {
 		args.Entries = append(args.Entries, rf.log[rf.offset(prev+1):]...)
