@@ -63,7 +63,7 @@ func (rf *Raft) startElection() {
 	votes := 0
 	countVote := func() {
 		votes++
-		if rf.isMajority(votes) || halfElects && rf.isHalf(votes) {
+		if rf.isMajority(votes) || halfElects && 2*votes == len(rf.peers) {
 			rf.becomeLeader()
 		}
 	}

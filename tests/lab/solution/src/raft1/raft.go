@@ -156,4 +156,3 @@ func (rf *Raft) followLeader(term int) bool {
 }
 
 func (rf *Raft) isMajority(count int) bool { return 2*count > len(rf.peers) }
-func (rf *Raft) isHalf(count int) bool     { return 2*count == len(rf.peers) }

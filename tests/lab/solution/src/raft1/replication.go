@@ -138,7 +138,7 @@ func (rf *Raft) advanceLeaderCommit() {
 				replicas++
 			}
 		}
-		if rf.isMajority(replicas) || halfCommits && rf.isHalf(replicas) {
+		if rf.isMajority(replicas) || minorityCommits && replicas >= len(rf.peers)/2 {
 			rf.commitThrough(index)
 			if eagerHeartbeat {
 				rf.replicateToAll()

@@ -40,7 +40,7 @@ var (
 	neverTruncates          = variant("never-truncates")
 	commitPastNewEntries    = variant("commit-past-new-entries")
 	commitsOldTerm          = variant("commits-old-term")
-	halfCommits             = variant("half-commits")
+	minorityCommits         = variant("minority-commits")
 	staleAppendReplyUsed    = variant("stale-append-reply-used")
 	matchIndexFromOwnLog    = variant("match-index-from-own-log")
 	matchIndexNotReset      = variant("match-index-not-reset")
