@@ -1,6 +1,7 @@
 # The fault-injection tester for other Raft implementations.
 raftarium_library(app_blackbox
     deviations.cpp
+    directed_faults.cpp
     line_protocol.cpp
     server_pool.cpp
     test_plan.cpp

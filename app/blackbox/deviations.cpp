@@ -2,13 +2,12 @@
 // as the server under test and given the same message.
 //
 // Choices that the paper leaves open are not deviations: when to send, how much, and when to apply.
+// Neither are the known safe optimizations, each of which is noted where it is allowed.
 // Section numbers here refer to the Raft paper, which is what course labs use.
 #include <algorithm>
 #include <bit>
-#include <functional>
 
 #include "app/blackbox/test_run.h"
-#include "raft/protocol/commit.h"
 #include "raft/sim/cluster/print.h"
 
 namespace app::blackbox {
@@ -17,7 +16,7 @@ namespace {
 
 constexpr MsgId kRuleOfStaleTerms =
     _("A server rejects a request from an earlier term without changing its state.");
-constexpr MsgId kRuleOfTheDisk =
+constexpr MsgId kRuleOfPersistence =
     _("A server persists currentTerm, votedFor and its log before it sends a message that depends "
       "on them, and reloads them on restart.");
 constexpr MsgId kRuleOfOneVote =
@@ -26,6 +25,25 @@ constexpr MsgId kRuleOfOneVote =
 constexpr MsgId kRuleOfPrev =
     _("An AppendEntries of the current term, even an empty one, succeeds if and only if the entry "
       "at prevLogIndex has term prevLogTerm.");
+
+constexpr MsgId kRuleOfCompaction =
+    _("If the log contains the last entry of a snapshot, the entries after it are retained. "
+      "Otherwise the whole log is discarded.");
+
+// Returns the first index at which `after` lacks or has changed an entry of `before`, or
+// `before.last_index() + 1`. Entries in either snapshot are not compared.
+Index FirstLostEntry(const raft::Log& before, const raft::Log& after) {
+    Index index = std::max(before.first_index(), after.first_index());
+    while (index <= std::min(before.last_index(), after.last_index()) &&
+           before.At(index) == after.At(index))
+        ++index;
+    return std::min(index, before.last_index() + 1);
+}
+
+template <class Body>
+const Body* BodyIf(const SentMessage& sent) {
+    return sent.known ? std::get_if<Body>(&sent.known->body) : nullptr;
+}
 
 class TurnJudge {
   public:
@@ -38,65 +56,92 @@ class TurnJudge {
     }
 
     [[nodiscard]] Verdict Judge() const {
-        Verdict hindering;
+        Verdict liveness_only;
         for (const auto rule :
              {&TurnJudge::Terms, &TurnJudge::Vote, &TurnJudge::Election, &TurnJudge::Append,
-              &TurnJudge::Install, &TurnJudge::Commit, &TurnJudge::Requests, &TurnJudge::Disk}) {
+              &TurnJudge::Install, &TurnJudge::Retention, &TurnJudge::Commit, &TurnJudge::Requests,
+              &TurnJudge::Persistence}) {
             Verdict verdict = (this->*rule)();
             if (verdict && verdict->unsafe) return verdict;
-            if (verdict && !hindering) hindering = verdict;
+            if (verdict && !liveness_only) liveness_only = verdict;
         }
-        return hindering;
+        return liveness_only;
     }
 
   private:
     template <class Body>
-    [[nodiscard]] const Body* Got() const {
+    [[nodiscard]] const Body* Received() const {
         return message_ == nullptr ? nullptr : std::get_if<Body>(&message_->body);
     }
 
     template <class Body>
     [[nodiscard]] const Body* Replied() const {
-        for (const SentMessage& sent : turn_.output->send) {
-            if (!sent.known || sent.to != message_->from) continue;
-            if (const auto* const body = std::get_if<Body>(&sent.known->body)) return body;
+        for (const PostedMessage& posted : test_run_.last_posted()) {
+            const auto* const body = BodyIf<Body>(posted.message);
+            if (body != nullptr && posted.message.to == message_->from) return body;
         }
         return nullptr;
     }
 
+    // Whether the input is a pre-vote or its reply, to which Figure 2 does not apply.
+    [[nodiscard]] bool ReceivedPreVote() const {
+        const auto* const request = Received<raft::RequestVote>();
+        const auto* const reply = Received<raft::RequestVoteReply>();
+        return (request != nullptr && request->pre) || (reply != nullptr && reply->pre);
+    }
+
+    // A server may disregard a RequestVote while it believes that there is a leader (§6).
+    [[nodiscard]] bool MayDisregardVoteRequest() const {
+        constexpr int kElectionTimeoutMsMax = 300;
+        return Received<raft::RequestVote>() != nullptr &&
+               (before_.role == Role::kLeader || before_.ms_since_leader <= kElectionTimeoutMsMax);
+    }
+
+    // If a leader has sent entries before persisting them, its disk does not show its log.
+    [[nodiscard]] bool HadUnpersistedEntries() const {
+        return before_.last_sent > before_.log.last_index();
+    }
+
+    [[nodiscard]] LocalizedText LogChange() const {
+        return FormatText(_("Your server changed its log from {before} to {after}."),
+                          {{"before", LocalizedText(LogText(before_.log))},
+                           {"after", LocalizedText(LogText(after_.log))}});
+    }
+
     // With commit index 0, the reference node takes no shortcuts and decides as Figure 2 does.
-    [[nodiscard]] raft::Node Ours() const {
+    [[nodiscard]] raft::Node ReferenceNode() const {
         return MakeReferenceNode(turn_.server, test_run_.plan().servers, before_, 0);
     }
 
     template <class Judged>
-    Judged StepOf(raft::Node& ours) const {
-        ours.Step(*message_);
+    Judged StepOf(raft::Node& reference) const {
+        reference.Step(*message_);
         raft::Ready ready;
-        ours.TakeReady(ready);
+        reference.TakeReady(ready);
         return std::get<Judged>(*std::ranges::find_if(
             ready.events,
             [](const raft::NodeEvent& event) { return std::holds_alternative<Judged>(event); }));
     }
 
     [[nodiscard]] Verdict Terms() const {
-        const auto went = [&] {
+        const auto regression = [&] {
             return FormatText(_("Your server went from term {from} back to term {to}."),
                               {{"from", before_.term}, {"to", after_.term}});
         };
         if (after_.term < before_.term) {
             if (turn_.kind == TestStep::Kind::kCrash)
-                return Deviation{"§5.2", kRuleOfTheDisk, went()};
-            return Deviation{"§5.1", _("currentTerm never decreases."), went()};
+                return Deviation{"§5.2", kRuleOfPersistence, regression()};
+            return Deviation{"§5.1", _("currentTerm never decreases."), regression()};
         }
-        if (message_ == nullptr || message_->term <= before_.term) return {};
-        if (after_.term >= message_->term && after_.role == Role::kFollower) return {};
+        if (message_ == nullptr || message_->term <= before_.term || ReceivedPreVote()) return {};
+        if (after_.term > message_->term) return {};  // It has started an election at once.
+        if (after_.term == message_->term && after_.role == Role::kFollower) return {};
         // Ignoring a message entirely is as safe as losing it.
         const auto* const vote = Replied<raft::RequestVoteReply>();
         const auto* const append = Replied<raft::AppendEntriesReply>();
-        const bool actions = after_.term != before_.term ||
-                             (vote != nullptr && vote->vote_granted) ||
-                             (append != nullptr && append->success);
+        const bool acts = after_.term != before_.term || (vote != nullptr && vote->vote_granted) ||
+                          (append != nullptr && append->success);
+        if (!acts && MayDisregardVoteRequest()) return {};
         return Deviation{
             "§5.1",
             _("A server that sees a higher term in a request or reply adopts it and becomes a "
@@ -104,68 +149,80 @@ class TurnJudge {
             FormatText(_("Your server saw term {term}, but did not become a follower in it."),
                        {{"term", message_->term}}),
             {},
-            actions};
+            acts};
     }
 
     [[nodiscard]] Verdict Vote() const {
-        if (Got<raft::RequestVote>() == nullptr) return {};
+        if (Received<raft::RequestVote>() == nullptr || ReceivedPreVote()) return {};
+        // Repeating a vote changes nothing, even if the log has grown since.
+        const bool repeats = before_.term == message_->term && before_.vote == message_->from;
         const auto* const reply = Replied<raft::RequestVoteReply>();
-        const bool granted = reply != nullptr && reply->vote_granted;
-        raft::Node ours = Ours();
-        const auto judged = StepOf<raft::VoteJudged>(ours);
+        // Without a reply, which may follow at the next tick, the disk shows the decision.
+        const auto has_vote = [&](const InferredState& state) {
+            return state.persisted_term == message_->term && state.persisted_vote == message_->from;
+        };
+        const bool granted =
+            reply != nullptr ? reply->vote_granted : has_vote(after_) && !has_vote(before_);
+        if (granted ? repeats : MayDisregardVoteRequest() || HadUnpersistedEntries()) return {};
+        raft::Node reference = ReferenceNode();
+        const auto judged = StepOf<raft::VoteJudged>(reference);
         if (granted == (judged.verdict == raft::VoteVerdict::kGranted)) return {};
         if (!granted)
             return Deviation{"§5.2", kRuleOfOneVote, _("Your server did not grant its vote."),
                              judged, false};
-        const MsgId yours = _("Your server granted its vote.");
+        const MsgId observed = _("Your server granted its vote.");
         if (judged.verdict == raft::VoteVerdict::kStaleTerm)
-            return Deviation{"§5.1", kRuleOfStaleTerms, yours, judged};
+            return Deviation{"§5.1", kRuleOfStaleTerms, observed, judged};
         if (judged.verdict == raft::VoteVerdict::kAlreadyVoted)
-            return Deviation{"§5.2", kRuleOfOneVote, yours, judged};
+            return Deviation{"§5.2", kRuleOfOneVote, observed, judged};
         return Deviation{"§5.4.1",
                          _("A server votes only for a log that is at least as up-to-date as its "
                            "own: it compares the last terms first, then the lengths."),
-                         yours, judged};
+                         observed, judged};
     }
 
     [[nodiscard]] Verdict Election() const {
         const bool led = before_.role == Role::kLeader && before_.term == after_.term;
         const auto votes = static_cast<std::size_t>(std::popcount(after_.votes)) + 1;
         const bool wins = after_.role == Role::kLeader;
-        if (led || wins == (votes >= majority_) || (!wins && after_.role != Role::kCandidate))
-            return {};
+        if (led || wins == (votes >= majority_)) return {};
+        if (!wins && (after_.role != Role::kCandidate || after_.votes == before_.votes)) return {};
         if (turn_.message && message_ == nullptr) return {};  // It may use its own vote messages.
-        const MsgId yours = wins ? _("Your server leads term {term} with only {votes} of the "
-                                     "{needed} required votes in that term, including its own.")
-                                 : _("Your server has {votes} votes in term {term}, including its "
-                                     "own, but did not become leader.");
+        const MsgId observed =
+            wins ? _("Your server leads term {term} with only {votes} of the "
+                     "{needed} required votes in that term, including its own.")
+                 : _("Your server has {votes} votes in term {term}, including its "
+                     "own, but did not become leader.");
         return Deviation{
             "§5.2",
             _("A candidate wins with the votes of a majority in its current term. Each voter "
               "counts once, and replies from earlier terms do not count."),
-            FormatText(yours, {{"term", after_.term}, {"votes", votes}, {"needed", majority_}}),
+            FormatText(observed, {{"term", after_.term}, {"votes", votes}, {"needed", majority_}}),
             {},
             wins};
     }
 
     [[nodiscard]] Verdict Append() const {
         using enum raft::AppendVerdict;
-        if (Got<raft::AppendEntries>() == nullptr) return {};
+        if (Received<raft::AppendEntries>() == nullptr || HadUnpersistedEntries()) return {};
         const auto* const reply = Replied<raft::AppendEntriesReply>();
         const bool success = reply != nullptr && reply->success;
-        const bool unchanged = after_.log.SameAs(before_.log);
-        raft::Node ours = Ours();
-        const auto judged = StepOf<raft::AppendJudged>(ours);
-        const MsgId yours = success ? _("Your server replied with success.")
-                                    : _("Your server did not reply with success.");
+        const bool unchanged = after_.log.last() == before_.log.last();
+        raft::Node reference = ReferenceNode();
+        const auto judged = StepOf<raft::AppendJudged>(reference);
+        const MsgId observed = success ? _("Your server replied with success.")
+                                       : _("Your server did not reply with success.");
         if (judged.verdict == kStaleTerm && (success || !unchanged)) {
             return Deviation{"§5.1", kRuleOfStaleTerms,
-                             success ? yours : _("Your server changed its log."), judged};
+                             success ? LocalizedText(observed) : LogChange(), judged};
         }
         if ((judged.verdict == kTooShort || judged.verdict == kConflict) && success)
-            return Deviation{"§5.3", kRuleOfPrev, yours, judged};
+            return Deviation{"§5.3", kRuleOfPrev, observed, judged};
         if (judged.verdict != kAccepted) return {};
-        if (!success && unchanged) return Deviation{"§5.3", kRuleOfPrev, yours, judged, false};
+        if (!success && unchanged) {
+            if (judged.prev_log.index < before_.log.base().index) return {};  // It cannot check.
+            return Deviation{"§5.3", kRuleOfPrev, observed, judged, false};
+        }
         if (after_.role != Role::kFollower) {
             return Deviation{
                 "§5.2",
@@ -178,148 +235,242 @@ class TurnJudge {
         if (unchanged && judged.prev_log.index < before_.applied &&
             reply->match_index <= before_.applied)
             return {};
-        return Accepted(ours, judged, success ? reply->match_index : 0);
+        return Accepted(reference, judged,
+                        success ? std::optional(reply->match_index) : std::nullopt);
     }
 
-    [[nodiscard]] Verdict Accepted(const raft::Node& ours, const raft::AppendJudged& judged,
-                                   Index match) const {
-        if (after_.log.base() == before_.log.base() && !after_.log.SameAs(ours.log())) {
+    // Whether the log is `expected`, or else a step toward it that includes all acknowledged
+    // entries: a follower may take only the first entries of a request.
+    [[nodiscard]] bool HasAppended(const raft::Log& expected, Index acknowledged) const {
+        const Index agreed = FirstLostEntry(after_.log, expected) - 1;
+        if (after_.log.SameAs(before_.log)) return acknowledged <= agreed;
+        const Index retained = FirstLostEntry(before_.log, expected) - 1;
+        return agreed == after_.log.last_index() && agreed >= std::max(acknowledged, retained);
+    }
+
+    // `match` is the reply's matchIndex, or nullopt without a success reply.
+    [[nodiscard]] Verdict Accepted(const raft::Node& reference, const raft::AppendJudged& judged,
+                                   std::optional<Index> match) const {
+        const Index agreed = judged.prev_log.index + judged.entries;
+        // A success reply without a matchIndex acknowledges the whole request.
+        const Index acknowledged = match == Index{0} ? agreed : std::min(match.value_or(0), agreed);
+        if (after_.log.base() == before_.log.base() &&
+            !HasAppended(reference.log(), acknowledged)) {
             return Deviation{
                 "§5.3",
                 _("A follower deletes entries only from the first conflict (same index, different "
                   "term) onwards, and then appends and persists the new entries."),
-                FormatText(_("Your server has the log {yours}; the reference has {ours}."),
-                           {{"yours", LocalizedText(LogText(after_.log))},
-                            {"ours", LocalizedText(LogText(ours.log()))}})};
+                FormatText(_("Your server has the log {observed}; the reference has {reference}."),
+                           {{"observed", LocalizedText(LogText(after_.log))},
+                            {"reference", LocalizedText(LogText(reference.log()))}})};
         }
-        const Index agreed = judged.prev_log.index + judged.entries;
-        const auto settled = [&](Index index) {
-            return index <= after_.log.last_index() &&
-                   test_run_.committed().TermAt(index) == after_.log.TermAt(index);
-        };
-        if (after_.applied > std::max(before_.applied, ours.commit_index()) &&
-            !settled(after_.applied)) {
+        if (after_.applied > std::max(before_.applied, reference.commit_index()) &&
+            !test_run_.IsCommitted(after_.log, after_.applied)) {
             return Deviation{
                 "§5.3",
                 _("A follower commits up to leaderCommit or the last entry of this request, "
                   "whichever is lower."),
                 FormatText(
-                    _("Your server applied up to index {yours}; this request allows {ours}."),
-                    {{"yours", after_.applied}, {"ours", ours.commit_index()}})};
+                    _("Your server applied up to index {observed}; this request allows "
+                      "{reference}."),
+                    {{"observed", after_.applied}, {"reference", reference.commit_index()}})};
         }
-        if (match <= std::max(agreed, after_.applied) || settled(match) ||
-            after_.log.TermAt(match) == message_->term)
+        if (match <= std::max(agreed, after_.applied) ||
+            test_run_.IsCommitted(after_.log, *match) ||
+            after_.log.TermAt(*match) == message_->term)
             return {};
-        return Deviation{"§5.3",
-                         _("A success reply acknowledges the log only up to prevLogIndex plus the "
-                           "entries of the request."),
-                         FormatText(_("Your server replied with matchIndex {yours}; the reference "
-                                      "replied with {ours}."),
-                                    {{"yours", match}, {"ours", agreed}})};
+        return Deviation{
+            "§5.3",
+            _("A success reply acknowledges the log only up to prevLogIndex plus the "
+              "entries of the request."),
+            FormatText(_("Your server replied with matchIndex {observed}; the reference "
+                         "replied with {reference}."),
+                       {{"observed", *match}, {"reference", agreed}})};
     }
 
     [[nodiscard]] Verdict Install() const {
-        const auto* const install = Got<raft::InstallSnapshot>();
-        if (install == nullptr || after_.log.last_index() >= before_.log.last_index()) return {};
-        if (install->last_included.index > before_.log.base().index &&
-            !before_.log.Matches(install->last_included))
+        const auto* const install = Received<raft::InstallSnapshot>();
+        if (install == nullptr || HadUnpersistedEntries() || after_.log.SameAs(before_.log))
             return {};
-        return Deviation{"§7",
-                         _("If the log contains the last entry of a snapshot, the entries after it "
-                           "are retained."),
-                         _("Your server changed its log.")};
+        if (message_->term < before_.term) return Deviation{"§5.1", kRuleOfStaleTerms, LogChange()};
+        const bool contains = install->last_included.index <= before_.log.base().index ||
+                              before_.log.Matches(install->last_included);
+        const bool discarded = after_.log.empty() || after_.log.base() != install->last_included;
+        if (contains ? RetainsEntries() : discarded) return {};
+        return Deviation{"§7", kRuleOfCompaction, LogChange()};
     }
 
-    // Checks commits against the persisted logs, which is all that a leader may rely on.
-    [[nodiscard]] Verdict Commit() const {
-        const Index known = std::max(test_run_.committed().last_index(), after_.log.base().index);
-        if (after_.role != Role::kLeader || after_.applied <= known) return {};
-        std::vector<Index> matches;
-        for (const NodeId id : test_run_.ids()) {
-            Index& match = matches.emplace_back(after_.log.last_index());
-            while (match > known &&
-                   test_run_.state(id).log.TermAt(match) != after_.log.TermAt(match))
-                --match;
+    [[nodiscard]] bool RetainsEntries() const {
+        return FirstLostEntry(before_.log, after_.log) > before_.log.last_index();
+    }
+
+    // Checks that no entry disappears, apart from the cases that `Append` and `Install` judge.
+    [[nodiscard]] Verdict Retention() const {
+        if (!turn_.output->persisted_log || (turn_.message && message_ == nullptr) ||
+            Received<raft::InstallSnapshot>() != nullptr)
+            return {};
+        if (turn_.kind == TestStep::Kind::kSnapshot) return Compaction();
+        if (RetainsEntries()) return {};
+        if (turn_.kind == TestStep::Kind::kCrash)
+            return Deviation{"§5.2", kRuleOfPersistence, LogChange()};
+        const Index lost = FirstLostEntry(before_.log, after_.log);
+        // An entry that fails the consistency check conflicts with the leader's, and may go too.
+        const auto* const append = Received<raft::AppendEntries>();
+        if (append != nullptr && lost >= append->prev_log.index) return {};
+        // A follower may defer a write until the next tick.
+        if (turn_.kind == TestStep::Kind::kWait && before_.role == Role::kFollower &&
+            after_.log.last().term > before_.log.last().term)
+            return {};
+        return Deviation{"§5.3",
+                         _("A server removes entries from its log only if they conflict with the "
+                           "leader's. A leader may already have counted them."),
+                         LogChange()};
+    }
+
+    [[nodiscard]] Verdict Compaction() const {
+        if (!before_.log.Matches(after_.log.base())) {
+            return Deviation{
+                "§7",
+                _("A snapshot records the index and term of the last entry that it replaces."),
+                LogChange()};
         }
-        std::ranges::sort(matches, std::greater{});
-        const auto judged =
-            raft::JudgeCommit(after_.log, after_.term, known, matches[majority_ - 1]);
-        if (judged.index < after_.applied) {
-            const auto holders = std::ranges::count_if(
-                matches, [&](Index match) { return match >= after_.applied; });
+        const bool grew = after_.log.last_index() > before_.log.last_index();
+        // Keeping the snapshot's last entry as well shifts the log by one.
+        const bool shifted =
+            grew && !before_.log.empty() && !after_.log.empty() &&
+            after_.log.At(after_.log.last_index()) == before_.log.At(before_.log.last_index());
+        if (RetainsEntries() && !shifted) return {};
+        return Deviation{"§7", kRuleOfCompaction, LogChange()};
+    }
+
+    // The highest index that the server applies or announces as committed in this turn, or 0.
+    [[nodiscard]] Index ClaimedCommit() const {
+        Index claimed = turn_.output->apply.empty() ? 0 : after_.applied;
+        for (const PostedMessage& posted : test_run_.last_posted()) {
+            if (const auto* const append = BodyIf<raft::AppendEntries>(posted.message))
+                claimed = std::max(claimed, append->leader_commit);
+        }
+        const bool unpersisted = after_.last_sent > after_.log.last_index();
+        return unpersisted ? std::min(claimed, after_.log.last_index()) : claimed;
+    }
+
+    // Checks commits against what has been persisted at any time, so that a leader is not blamed
+    // for an entry that a follower acknowledged and then lost.
+    [[nodiscard]] Verdict Commit() const {
+        const Index index = ClaimedCommit();
+        if (test_run_.IsCommitted(after_.log, index)) return {};
+        const auto term = after_.log.TermAt(index);
+        const auto holders =
+            static_cast<std::size_t>(std::ranges::count_if(test_run_.ids(), [&](NodeId id) {
+                return term && test_run_.state(id).log.TermAt(index) == term;
+            }));
+        // An entry of any term is committed once every server has it (§5.4.2).
+        if (holders == test_run_.ids().size()) return {};
+        if (after_.role != Role::kLeader) return FollowerCommit(index);
+        if (holders < majority_) {
             return Deviation{
                 "§5.3",
                 _("A leader commits only entries that a majority has persisted. matchIndex "
                   "reflects only what a follower has acknowledged in this term."),
-                FormatText(_("Your server committed index {index}, which is on {holders} of "
-                             "{servers} disks."),
-                           {{"index", after_.applied},
-                            {"holders", holders},
-                            {"servers", matches.size()}})};
+                FormatText(
+                    _("Your server committed index {index}, which is on {holders} of "
+                      "{servers} disks."),
+                    {{"index", index}, {"holders", holders}, {"servers", test_run_.ids().size()}})};
         }
-        if (judged.verdict != raft::CommitVerdict::kOlderTerm) return {};
+        if (term == after_.term) return {};
         return Deviation{
             "§5.4.2",
             _("A leader commits by counting replicas only for entries of its own "
               "term. Earlier entries are committed with them (Figure 8)."),
             FormatText(_("As leader of term {term}, your server committed entry {index}, which is "
                          "from term {earlier}; the reference waits."),
-                       {{"term", after_.term},
-                        {"index", after_.applied},
-                        {"earlier", *after_.log.TermAt(after_.applied)}})};
+                       {{"term", after_.term}, {"index", index}, {"earlier", *term}})};
     }
 
+    [[nodiscard]] Verdict FollowerCommit(Index index) const {
+        // A leader may be the one at fault, through a message that the tester cannot read.
+        const bool opaque = std::ranges::any_of(test_run_.posted(), [&](const PostedMessage& sent) {
+            return !sent.message.known && sent.delivered && sent.message.to == turn_.server &&
+                   test_run_.turns()[sent.turn].after.role == Role::kLeader;
+        });
+        if (opaque || before_.role == Role::kLeader) return {};
+        return Deviation{
+            "§5.3",
+            _("A server applies only committed entries. A follower learns of them from the "
+              "leaderCommit of an AppendEntries that it accepts, up to that request's last entry."),
+            FormatText(_("Your server applied its entry {index}, which is not committed."),
+                       {{"index", index}})};
+    }
+
+    // New entries need not be persisted yet: a leader may write in parallel with its followers.
     [[nodiscard]] bool IsOwnLog(const raft::AppendEntries& append) const {
         const raft::Log& log = after_.log;
         Index index = append.prev_log.index;
         if (index < log.base().index) return true;
-        return log.Matches(append.prev_log) &&
+        return append.prev_log.term == log.TermAt(index).value_or(after_.term) &&
                std::ranges::all_of(append.entries, [&](const raft::Entry& entry) {
-                   return ++index <= log.last_index() && log.At(index) == entry;
+                   return ++index <= log.last_index() ? log.At(index) == entry
+                                                      : entry.term == after_.term;
                });
     }
 
     [[nodiscard]] Verdict Requests() const {
-        for (const SentMessage& sent : turn_.output->send) {
-            if (!sent.known) continue;
-            const auto yours = [&] {
+        const bool led = after_.role == Role::kLeader ||
+                         (before_.role == Role::kLeader && before_.term == after_.term);
+        for (const PostedMessage& posted : test_run_.last_posted()) {
+            const SentMessage& sent = posted.message;
+            // A message that waited in a queue may be from an earlier state.
+            if (!sent.known || sent.known->term != after_.term) continue;
+            const auto observed = [&] {
                 return FormatText(_("Your server persisted the log {log}, but sent {fields}."),
                                   {{"log", LocalizedText(LogText(after_.log))},
                                    {"fields", LocalizedText(FieldsText(sent))}});
             };
-            const auto* const vote = std::get_if<raft::RequestVote>(&sent.known->body);
-            if (vote != nullptr && vote->last_log != after_.log.last()) {
+            const auto* const vote = BodyIf<raft::RequestVote>(sent);
+            if (vote != nullptr && !vote->pre && after_.role == Role::kCandidate &&
+                vote->last_log != after_.log.last()) {
                 return Deviation{
                     "§5.4.1",
                     _("RequestVote carries the index and term of the candidate's last log entry."),
-                    yours()};
+                    observed()};
             }
-            const auto* const append = std::get_if<raft::AppendEntries>(&sent.known->body);
-            if (append != nullptr && (after_.role != Role::kLeader || !IsOwnLog(*append))) {
-                return Deviation{
-                    "§5.3",
-                    _("Only a leader sends AppendEntries. It carries entries from the leader's "
-                      "persisted log, and the index and term of the preceding entry."),
-                    yours()};
+            const auto* const append = BodyIf<raft::AppendEntries>(sent);
+            if (append != nullptr && (!led || !IsOwnLog(*append))) {
+                return Deviation{"§5.3",
+                                 _("Only a leader sends AppendEntries. It carries entries from the "
+                                   "leader's log, and the index and term of the preceding entry."),
+                                 observed()};
             }
+            const auto* const reply = BodyIf<raft::AppendEntriesReply>(sent);
+            if (reply != nullptr && reply->match_index > after_.log.last_index())
+                return Deviation{"§5.3", kRuleOfPersistence, observed()};
         }
         return {};
     }
 
-    [[nodiscard]] Verdict Disk() const {
+    [[nodiscard]] Verdict Persistence() const {
         if (test_run_.plan().stage < TestLevel::kDisk || turn_.output->send.empty()) return {};
         if (after_.persisted_term != after_.term) {
             return Deviation{
-                "§5.2", kRuleOfTheDisk,
+                "§5.2", kRuleOfPersistence,
                 FormatText(_("Your server is in term {term}, but has persisted term {kept}."),
                            {{"term", after_.term}, {"kept", after_.persisted_term}})};
         }
-        if (!after_.vote || after_.vote == after_.persisted_vote) return {};
+        if (!after_.vote || after_.vote == after_.persisted_vote || HasLed(after_.persisted_vote))
+            return {};
         return Deviation{
-            "§5.2", kRuleOfTheDisk,
+            "§5.2", kRuleOfPersistence,
             FormatText(_("Your server voted for {candidate} in term {term}, but has not persisted "
                          "the vote."),
                        {{"candidate", raft::PrintServer(*after_.vote)}, {"term", after_.term}})};
+    }
+
+    // Whether `id` has won the server's current term, so that it is a safe vote to record.
+    [[nodiscard]] bool HasLed(NodeId id) const {
+        return std::ranges::any_of(test_run_.turns(), [&](const ServerTurn& turn) {
+            return turn.server == id && turn.after.role == Role::kLeader &&
+                   turn.after.term == after_.term;
+        });
     }
 
     const TestRun& test_run_;

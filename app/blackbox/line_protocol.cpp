@@ -3,6 +3,7 @@
 #include "app/blackbox/line_protocol.h"
 
 #include <algorithm>
+#include <array>
 #include <memory>
 #include <utility>
 
@@ -31,7 +32,7 @@ Json ParseShallow(std::string_view line) {
 }
 
 // Returns `object[key]`, or null if it is absent.
-const Json& Under(const Json& object, const char* key) {
+const Json& FieldOrNull(const Json& object, const char* key) {
     static const Json kAbsent;
     const auto found = object.find(key);
     return found == object.end() ? kAbsent : *found;
@@ -56,64 +57,65 @@ class OutputReader {
         if (role == "leader") output.role = Role::kLeader;
         if (role == "candidate") output.role = Role::kCandidate;
         if (role != raft::NameOf(output.role))
-            Want(json, "role", _("\"follower\", \"candidate\" or \"leader\""));
-        output.term = Whole(json, "term");
-        const Json& keep = Under(json, "keep");
+            Reject(json, "role", _("\"follower\", \"candidate\" or \"leader\""));
+        output.term = Integer(json, "term");
+        const Json& keep = FieldOrNull(json, "keep");
         if (keep.is_object()) ReadKeep(keep, output);
-        if (!keep.is_object() && !keep.is_null()) Want(json, "keep", _("an object"));
+        if (!keep.is_object() && !keep.is_null()) Reject(json, "keep", _("an object"));
         for (const Json& message : List(json, "send")) output.send.push_back(ReadMessage(message));
         for (const Json& item : List(json, "apply")) {
-            const bool restores = !Under(item, "data").is_null() && Command(item).empty();
+            const bool restores = !FieldOrNull(item, "data").is_null() && Command(item).empty();
             output.apply.push_back(
-                {Whole(item, "index"), restores, restores ? Text(item, "data") : Command(item)});
+                {Integer(item, "index"), restores, restores ? Text(item, "data") : Command(item)});
         }
         if (!problem_.empty()) return Error{problem_};
         return output;
     }
 
   private:
-    void Want(const Json& object, const char* key, const MsgId& wanted) {
+    void Reject(const Json& object, const char* key, const MsgId& wanted) {
         if (!problem_.empty()) return;
         problem_ = FormatText(_("\"{key}\" must be {wanted} in {object}"),
                               {{"key", key}, {"wanted", wanted}, {"object", Line(object)}});
     }
 
-    std::uint64_t Whole(const Json& object, const char* key) {
-        constexpr double kMost = 1e9;
-        const Json& value = Under(object, key);
+    std::uint64_t Integer(const Json& object, const char* key) {
+        constexpr double kLargest = 1e9;
+        const Json& value = FieldOrNull(object, key);
         // Some JSON libraries write integers as 3.0.
         const double number = value.is_number() ? value.get<double>() : -1;
-        if (number >= 0 && number <= kMost && number == static_cast<int>(number))
+        if (number >= 0 && number <= kLargest && number == static_cast<int>(number))
             return static_cast<std::uint64_t>(number);
-        Want(object, key, _("a whole number from 0 to 10^9"));
+        Reject(object, key, _("a whole number from 0 to 10^9"));
         return 0;
     }
 
     bool Flag(const Json& object, const char* key) {
-        if (Under(object, key).is_boolean()) return Under(object, key).get<bool>();
-        Want(object, key, _("true or false"));
+        if (FieldOrNull(object, key).is_boolean()) return FieldOrNull(object, key).get<bool>();
+        Reject(object, key, _("true or false"));
         return false;
     }
 
     std::string Text(const Json& object, const char* key) {
-        if (Under(object, key).is_string()) return Under(object, key).get<std::string>();
-        Want(object, key, _("a string"));
+        if (FieldOrNull(object, key).is_string())
+            return FieldOrNull(object, key).get<std::string>();
+        Reject(object, key, _("a string"));
         return {};
     }
 
     // Accepts null as an empty list, which is how Go encodes a nil slice.
     const Json& List(const Json& object, const char* key) {
-        const Json& list = Under(object, key);
-        if (!list.is_null() && !list.is_array()) Want(object, key, _("a list"));
+        const Json& list = FieldOrNull(object, key);
+        if (!list.is_null() && !list.is_array()) Reject(object, key, _("a list"));
         return list;
     }
 
     std::string Command(const Json& object) {
-        std::string text = Under(object, "command").is_null() ? "" : Text(object, "command");
+        std::string text = FieldOrNull(object, "command").is_null() ? "" : Text(object, "command");
         if (text.empty() ||
             (text.starts_with("x=") && raft::sim::ParseExactNumber<std::uint32_t>(text.substr(2))))
             return text;
-        Want(object, "command", _("the command that the client sent, or null for a no-op"));
+        Reject(object, "command", _("the command that the client sent, or null for a no-op"));
         return {};
     }
 
@@ -121,9 +123,9 @@ class OutputReader {
         std::vector<raft::Entry> entries;
         for (const Json& item : List(object, key)) {
             raft::Entry& entry = entries.emplace_back();
-            entry.term = Whole(item, "term");
+            entry.term = Integer(item, "term");
             if (entry.term == 0)
-                Want(item, "term", _("1 or more (leave out a dummy entry at index 0)"));
+                Reject(item, "term", _("1 or more (leave out a dummy entry at index 0)"));
             const std::string command = Command(item);
             if (command.empty()) continue;
             entry.payload = std::make_shared<raft::Payload>(
@@ -133,21 +135,21 @@ class OutputReader {
     }
 
     raft::EntryId LastIncluded(const Json& object) {
-        return {Whole(object, "lastIncludedTerm"), Whole(object, "lastIncludedIndex")};
+        return {Integer(object, "lastIncludedTerm"), Integer(object, "lastIncludedIndex")};
     }
 
     void ReadKeep(const Json& keep, ServerOutput& output) {
         for (auto field = keep.begin(); field != keep.end(); ++field)
             output.keep[field.key()] = Line(*field);
-        if (keep.contains("currentTerm")) output.persisted_term = Whole(keep, "currentTerm");
+        if (keep.contains("currentTerm")) output.persisted_term = Integer(keep, "currentTerm");
         if (keep.contains("votedFor")) {
             const bool nobody =
-                Under(keep, "votedFor").is_null() || output.keep["votedFor"] == "-1";
-            output.persisted_vote = static_cast<NodeId>(nobody ? 0 : Whole(keep, "votedFor"));
+                FieldOrNull(keep, "votedFor").is_null() || output.keep["votedFor"] == "-1";
+            output.persisted_vote = static_cast<NodeId>(nobody ? 0 : Integer(keep, "votedFor"));
         }
         if (keep.contains("log")) output.persisted_log = ReadEntries(keep, "log");
         if (keep.contains("snapshot")) output.persisted_snapshot.emplace();
-        if (const Json& snapshot = Under(keep, "snapshot"); !snapshot.is_null()) {
+        if (const Json& snapshot = FieldOrNull(keep, "snapshot"); !snapshot.is_null()) {
             output.persisted_snapshot = LastIncluded(snapshot);
             if (output.persisted_snapshot->index > 0) output.snapshot_data = Text(snapshot, "data");
         }
@@ -155,37 +157,50 @@ class OutputReader {
 
     std::optional<raft::MessageBody> ReadBody(const std::string& type, const Json& json) {
         if (type == "RequestVote")
-            return raft::RequestVote{{Whole(json, "lastLogTerm"), Whole(json, "lastLogIndex")}};
+            return raft::RequestVote{{Integer(json, "lastLogTerm"), Integer(json, "lastLogIndex")}};
         if (type == "RequestVoteReply") return raft::RequestVoteReply{Flag(json, "voteGranted")};
         if (type == "AppendEntries") {
-            return raft::AppendEntries{{Whole(json, "prevLogTerm"), Whole(json, "prevLogIndex")},
-                                       ReadEntries(json, "entries"),
-                                       Whole(json, "leaderCommit")};
+            return raft::AppendEntries{
+                {Integer(json, "prevLogTerm"), Integer(json, "prevLogIndex")},
+                ReadEntries(json, "entries"),
+                Integer(json, "leaderCommit")};
         }
         if (type == "AppendEntriesReply") {
             const bool success = Flag(json, "success");
             return raft::AppendEntriesReply{
-                success, success && json.contains("matchIndex") ? Whole(json, "matchIndex") : 0};
+                success, success && json.contains("matchIndex") ? Integer(json, "matchIndex") : 0};
         }
         if (type == "InstallSnapshot") return raft::InstallSnapshot{LastIncluded(json)};
         if (type == "InstallSnapshotReply") return raft::InstallSnapshotReply{};
         return std::nullopt;
     }
 
+    static void ReadVoteFlags(const Json& json, SentMessage& message) {
+        constexpr std::array<std::string_view, 8> kStandard = {
+            "type",        "to",           "from",        "term",
+            "candidateId", "lastLogIndex", "lastLogTerm", "voteGranted"};
+        for (auto field = json.begin(); field != json.end(); ++field) {
+            if (std::ranges::count(kStandard, field.key()) > 0) continue;
+            message.has_extra_fields = true;
+            if (field->is_boolean() && field->get<bool>()) message.flags += field.key() + " ";
+        }
+    }
+
     SentMessage ReadMessage(Json json) {
-        SentMessage message{from_, static_cast<NodeId>(Whole(json, "to")), Text(json, "type")};
+        SentMessage message{from_, static_cast<NodeId>(Integer(json, "to")), Text(json, "type")};
         if (message.to == from_ || Number(message.to) == 0 || Number(message.to) > servers_) {
-            Want(json, "to", _("one of its peers"));
+            Reject(json, "to", _("one of its peers"));
         }
         const std::string& type = message.type;
         const bool word =
             !type.empty() && std::ranges::all_of(type, [](char c) { return c > ' ' && c <= '~'; });
         if (!word || type == "start" || type == "tick" || type == "command" || type == "snapshot") {
-            Want(json, "type", _("one word, other than start, tick, command and snapshot"));
+            Reject(json, "type", _("one word, other than start, tick, command and snapshot"));
         }
         if (auto body = ReadBody(type, json))
-            message.known = {from_, message.to, Whole(json, "term"), std::move(*body)};
+            message.known = {from_, message.to, Integer(json, "term"), std::move(*body)};
         if (!problem_.empty()) return message;
+        if (type.starts_with("RequestVote")) ReadVoteFlags(json, message);
         json["from"] = Number(from_);
         message.line = Line(json);
         return message;
@@ -201,7 +216,7 @@ bool SameJson(const Json& one, const Json& other) {
     if (one.size() != other.size()) return false;
     if (one.is_array()) return std::equal(one.begin(), one.end(), other.begin(), SameJson);
     for (auto field = one.begin(); field != one.end(); ++field) {
-        if (!SameJson(*field, Under(other, field.key().c_str()))) return false;
+        if (!SameJson(*field, FieldOrNull(other, field.key().c_str()))) return false;
     }
     return true;
 }

@@ -32,6 +32,10 @@ struct SentMessage {
     std::string type{};
     std::string line{};                    // The input line for the receiver.
     std::optional<raft::Message> known{};  // Decoded; nullopt if the paper has no such RPC.
+    // RequestVote and its reply only: whether it has fields that the paper lacks, and the names of
+    // those that are true. One of them may mark a pre-vote.
+    bool has_extra_fields = false;
+    std::string flags{};
 };
 
 // One element of "apply": a log entry or a snapshot applied to the state machine.

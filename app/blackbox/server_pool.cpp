@@ -15,8 +15,34 @@ namespace app::blackbox {
 namespace {
 
 constexpr std::chrono::seconds kAnswerTimeout{10};
+// A dying process closes its pipes before its exit can be observed.
+constexpr std::chrono::seconds kExitTimeout{2};
 constexpr std::size_t kAnswerBytesMax = 100'000;
 constexpr std::size_t kStderrBytesMax = 4000;
+
+LocalizedText ExitText(const Subprocess::Exit& exit) {
+    if (exit.signal != 0) {
+        return FormatText(_("its process was terminated by signal {signal}"),
+                          {{"signal", exit.Text()}});
+    }
+    constexpr int kShellSignalBase = 128;
+    if (exit.code <= kShellSignalBase || exit.code >= kShellSignalBase + 32)
+        return FormatText(_("its process exited with status {code}"), {{"code", exit.Text()}});
+    const Subprocess::Exit inner{.signal = static_cast<int>(exit.code) - kShellSignalBase};
+    return FormatText(
+        _("its process exited with status {code}, which is how a shell reports signal {signal}"),
+        {{"code", exit.Text()}, {"signal", inner.Text()}});
+}
+
+// Moves what the server has written into `answer`. Returns whether there was anything.
+bool TakeServerOutput(Subprocess& server, RawAnswer& answer) {
+    const bool any = !server.output().empty() || !server.errors().empty();
+    answer.line += std::exchange(server.output(), {});
+    answer.stderr_text += std::exchange(server.errors(), {});
+    answer.stderr_text.erase(
+        0, answer.stderr_text.size() - std::min(answer.stderr_text.size(), kStderrBytesMax));
+    return any;
+}
 
 class ServerProcesses {
   public:
@@ -66,27 +92,34 @@ class ServerProcesses {
     static constexpr MsgId kNoAnswer =
         _("it did not reply within 10 seconds; reply to every input with one line, and flush it");
 
-    LocalizedText Exchange(Subprocess& server, const std::string& input, RawAnswer& answer) {
-        const auto deadline = std::chrono::steady_clock::now() + kAnswerTimeout;
-        server.Send(input + "\n");
-        while (answer.line.find('\n') == std::string::npos) {
-            if (!server.receiving()) {
-                const Subprocess::Exit exit = server.Kill();
-                if (exit.signal == 0)
-                    return FormatText(_("its process exited with status {code}"),
-                                      {{"code", exit.code}});
-                return FormatText(_("its process was terminated by signal {signal}"),
-                                  {{"signal", exit.signal}});
-            }
-            answer.hung = std::chrono::steady_clock::now() > deadline || canceled_();
-            if (answer.hung) return kNoAnswer;
+    // Reads until `answer` has a whole line. Returns why that failed, or an empty text. Watches the
+    // process as well as its pipes: a descendant may keep them open, or the server may close them.
+    LocalizedText AwaitLine(Subprocess& server, RawAnswer& answer) {
+        using Clock = std::chrono::steady_clock;
+        auto deadline = Clock::now() + kAnswerTimeout;
+        while (true) {
+            const bool exited = server.exit().has_value();
+            if (exited) server.Kill();  // Stops its descendants, so that the pipes run dry.
+            server.Poll(/*wait=*/!exited);
+            const bool received = TakeServerOutput(server, answer);
+            if (answer.line.find('\n') != std::string::npos) return {};
             if (answer.line.size() > kAnswerBytesMax) return _("its reply is longer than 100 kB");
-            server.Poll();
-            answer.line += std::exchange(server.output(), {});
-            answer.stderr_text += std::exchange(server.errors(), {});
-            answer.stderr_text.erase(0, answer.stderr_text.size() -
-                                            std::min(answer.stderr_text.size(), kStderrBytesMax));
+            const auto now = Clock::now();
+            if (exited && (!received || now > deadline)) return ExitText(*server.exit());
+            if (server.exit()) continue;
+            if (!server.receiving_output()) deadline = std::min(deadline, now + kExitTimeout);
+            answer.hung = now > deadline || canceled_();
+            if (!answer.hung) continue;
+            if (!server.receiving_output())
+                return _("it closed its standard output, but its process kept running");
+            if (answer.line.empty()) return kNoAnswer;
+            return _("it did not end its reply with a newline within 10 seconds");
         }
+    }
+
+    LocalizedText Exchange(Subprocess& server, const std::string& input, RawAnswer& answer) {
+        server.Send(input + "\n");
+        if (LocalizedText problem = AwaitLine(server, answer); !problem.empty()) return problem;
         const std::size_t end = answer.line.find('\n');
         const bool more = end + 1 < answer.line.size();
         answer.line.resize(end);

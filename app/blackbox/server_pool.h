@@ -17,7 +17,7 @@ struct RawAnswer {
     std::string line{};
     std::string stderr_text{};  // The last 4,000 bytes that it wrote to standard error meanwhile.
     LocalizedText problem{};    // Why there is no usable line; empty on success.
-    bool hung = false;          // The response timed out.
+    bool hung = false;          // The tester gave up waiting for the response.
 };
 
 // The interface to the servers under test. `ask` sends one input and returns the response, starting

@@ -27,6 +27,18 @@ constexpr std::array<const char*, 4> kTestLevelNames = {"elections", "log", "dis
     return kTestLevelNames[static_cast<std::size_t>(stage)];
 }
 
+// What the simulated network may do to messages. Both kinds can delay and lose them.
+enum class TestNetwork : std::uint8_t {
+    kUdp,  // Messages can also be reordered and duplicated, and can outlive a crash.
+    // The messages from one server to another arrive in order and at most once. Those in flight are
+    // lost when either server crashes. Any other loss stands for a connection that was reset.
+    kTcp,
+};
+constexpr std::array<const char*, 2> kTestNetworkNames = {"udp", "tcp"};
+
+// Returns the network called `name` in `kTestNetworkNames`, or nullopt.
+[[nodiscard]] std::optional<TestNetwork> ParseTestNetwork(std::string_view name);
+
 // One step of a plan, applied to `server`.
 struct TestStep {
     enum class Kind : std::uint8_t {
@@ -35,7 +47,7 @@ struct TestStep {
         kCommand,   // Submit a client command.
         kCrash,     // Crash the server and restart it from its disk.
         kSnapshot,  // Snapshot everything that the server has applied.
-        kRecovery,  // Run without faults to the end, with `server` cut off unless it is 0.
+        kRecovery,  // Run without faults to the end, among all servers but `isolated`.
     };
 
     Kind kind = Kind::kWait;
@@ -48,6 +60,7 @@ struct TestStep {
     std::uint32_t sent_in = 0;
     std::uint32_t nth = 0;
     std::uint32_t number = 0;  // From 1. Identifies the step even after others are removed.
+    std::vector<raft::NodeId> isolated{};  // `kRecovery` only, whose `server` is 0.
 };
 
 // Everything needed to repeat a run.
@@ -56,6 +69,7 @@ struct TestPlan {
     std::uint64_t seed = 0;  // Determines the random seeds given to the servers.
     std::uint32_t servers = 3;
     std::vector<TestStep> steps{};
+    TestNetwork network = TestNetwork::kUdp;
 };
 
 // Serializes `plan` as script comments, so that one file can both show a run and replay it.

@@ -18,23 +18,24 @@ using raft::PrintServer;
 
 namespace {
 
-// Prefixes each line of `text` with `lead`.
-std::string LinesBehind(const std::string& lead, const std::string& text) {
+// Prefixes each line of `text` with `prefix`.
+std::string PrefixLines(const std::string& prefix, const std::string& text) {
     std::istringstream lines(text);
     std::string all;
-    for (std::string line; std::getline(lines, line);) all += lead + line + "\n";
+    for (std::string line; std::getline(lines, line);) all += prefix + line + "\n";
     return all;
 }
 
 // Returns the indices of all turns except ticks and initial starts that had no effect.
 std::vector<std::size_t> TurnsToReport(const TestRun& test_run) {
-    std::vector<std::size_t> told;
+    std::vector<std::size_t> reported;
     for (std::size_t i = 0; i < test_run.turns().size(); ++i) {
         const ServerTurn& turn = test_run.turns()[i];
         const bool routine = turn.step == 0 || turn.kind == TestStep::Kind::kWait;
-        if (!routine || !turn.idle() || !turn.after.log.SameAs(turn.before.log)) told.push_back(i);
+        if (!routine || !turn.idle() || !turn.after.log.SameAs(turn.before.log))
+            reported.push_back(i);
     }
-    return told;
+    return reported;
 }
 
 LocalizedText ArrivalSentence(const TestRun& test_run, const ServerTurn& turn) {
@@ -88,9 +89,9 @@ LocalizedText InputSentence(const TestRun& test_run, const ServerTurn& turn) {
 
 // Shows a reply with its fields. Groups requests by type; their fields are shown on delivery.
 void AddSendSentences(const std::vector<SentMessage>& send, std::vector<LocalizedText>& sentences) {
-    std::set<std::string> told;
+    std::set<std::string> reported;
     for (const SentMessage& sent : send) {
-        if (!told.insert(sent.type).second) continue;
+        if (!reported.insert(sent.type).second) continue;
         if (sent.type.ends_with("Reply")) {
             sentences.push_back(FormatText(_("It replies: {fields}."),
                                            {{"fields", LocalizedText(FieldsText(sent))}}));
@@ -143,43 +144,47 @@ std::string TurnText(const TestRun& test_run, const ServerTurn& turn, Language l
         "  ";
     std::string text = margin.substr(std::min(label.size(), margin.size())) + label +
                        InputSentence(test_run, turn).In(language) + "\n";
-    text += LinesBehind(margin + "  ", OutputSentences(turn, language));
-    text += LinesBehind(margin + "  | ", turn.answer.stderr_text);
+    text += PrefixLines(margin + "  ", OutputSentences(turn, language));
+    text += PrefixLines(margin + "  | ", turn.answer.stderr_text);
     if (&turn == test_run.FirstDeviation())
-        text += LinesBehind("     >>  ", DeviationText(turn, language));
+        text += PrefixLines("     >>  ", DeviationText(turn, language));
     return text;
 }
 
-LocalizedText RecoverySentence(NodeId absent) {
-    return FormatText(absent == NodeId{}
-                          ? _("The recovery phase begins: all clocks run at the same rate, and no "
-                              "new message is lost.")
-                          : _("{server} is isolated. For the others, the recovery phase begins: "
-                              "their clocks run at the same rate, and no new message is lost."),
-                      {{"server", PrintServer(absent)}});
+LocalizedText RecoverySentence(const std::vector<NodeId>& isolated) {
+    if (isolated.empty())
+        return _(
+            "The recovery phase begins: all clocks run at the same rate, and no new message is "
+            "lost.");
+    std::string servers;
+    for (const NodeId id : isolated) servers += (servers.empty() ? "" : ", ") + PrintServer(id);
+    return FormatText(_("The recovery phase begins without {servers}. The clocks of the other "
+                        "servers run at the same rate, and no new message between them is lost."),
+                      {{"servers", servers}});
 }
 
 // Describes all turns. Of a long recovery phase, shows only the beginning and the end.
 std::string TurnsText(const TestRun& test_run, Language language) {
     constexpr std::size_t kFirstRecoveryTurns = 18;
     constexpr std::size_t kLastRecoveryTurns = 6;
-    const std::vector<std::size_t> told = TurnsToReport(test_run);
-    std::string blackbox;
+    const std::vector<std::size_t> reported = TurnsToReport(test_run);
+    std::string faults;
     std::string recovery;
-    for (std::size_t i = 0, in_recovery = 0; i < told.size(); ++i) {
-        const ServerTurn& turn = test_run.turns()[told[i]];
+    for (std::size_t i = 0, in_recovery = 0; i < reported.size(); ++i) {
+        const ServerTurn& turn = test_run.turns()[reported[i]];
         if (!turn.recovery_ms) {
-            blackbox += TurnText(test_run, turn, language);
-        } else if (++in_recovery <= kFirstRecoveryTurns || i + kLastRecoveryTurns >= told.size() ||
+            faults += TurnText(test_run, turn, language);
+        } else if (++in_recovery <= kFirstRecoveryTurns ||
+                   i + kLastRecoveryTurns >= reported.size() ||
                    &turn == test_run.FirstDeviation()) {
             recovery += TurnText(test_run, turn, language);
         } else if (!recovery.ends_with("...\n")) {
             recovery += "    ...\n";
         }
     }
-    if (!test_run.turns().back().recovery_ms) return blackbox;
-    return blackbox + (blackbox.empty() ? "" : "\n") +
-           RecoverySentence(test_run.plan().steps.back().server).In(language) + "\n" + recovery;
+    if (!test_run.turns().back().recovery_ms) return faults;
+    return faults + (faults.empty() ? "" : "\n") +
+           RecoverySentence(test_run.plan().steps.back().isolated).In(language) + "\n" + recovery;
 }
 
 LocalizedText FailureSentence(const TestFailure& failure) {
@@ -191,12 +196,12 @@ LocalizedText FailureSentence(const TestFailure& failure) {
 class TraceWriter {
   public:
     TraceWriter(const TestRun& test_run, Language language)
-        : test_run_(test_run), language_(language), told_(TurnsToReport(test_run)) {
+        : test_run_(test_run), language_(language), reported_(TurnsToReport(test_run)) {
         // A stalled recovery phase only repeats itself, so truncate it.
         constexpr std::size_t kStalledRecoveryTurnsMax = 60;
         if (test_run.failure()->kind != TestFailure::Kind::kLiveness) return;
-        told_.resize(
-            std::min(told_.size(), test_run.plan().steps.size() + kStalledRecoveryTurnsMax));
+        reported_.resize(
+            std::min(reported_.size(), test_run.plan().steps.size() + kStalledRecoveryTurnsMax));
     }
 
     std::string Write() {
@@ -209,8 +214,8 @@ class TraceWriter {
         Say(_("A test run of your server, with the messages that were delivered. Steps are drawn "
               "10 ms apart, however long they took.")
                 .In(language_));
-        for (std::size_t position = 0; position < told_.size(); ++position) WriteTurn(position);
-        text_ += "run " + raft::sim::PrintDuration(kApart) + "\n";
+        for (std::size_t position = 0; position < reported_.size(); ++position) WriteTurn(position);
+        text_ += "run " + raft::sim::PrintDuration(kTurnSpacing) + "\n";
         Say(FailureSentence(*test_run_.failure()).In(language_));
         return text_ + "pause-here\n";
     }
@@ -218,7 +223,7 @@ class TraceWriter {
   private:
     using Observation = raft::sim::Observation;
     using ObservedServerState = raft::sim::ObservedServerState;
-    static constexpr raft::Micros kApart = 10 * raft::kMillisecond;
+    static constexpr raft::Micros kTurnSpacing = 10 * raft::kMillisecond;
 
     // Sanitizes server output: a script text must be one line of UTF-8 of bounded length.
     static std::string OneLine(std::string text) {
@@ -269,10 +274,10 @@ class TraceWriter {
     }
 
     void WriteTurn(std::size_t position) {
-        const ServerTurn& turn = test_run_.turns()[told_[position]];
+        const ServerTurn& turn = test_run_.turns()[reported_[position]];
         const bool crashes = turn.step > 0 && turn.kind == TestStep::Kind::kCrash;
         const std::string pause =
-            "run " + raft::sim::PrintDuration(crashes ? kApart / 2 : kApart) + "\n";
+            "run " + raft::sim::PrintDuration(crashes ? kTurnSpacing / 2 : kTurnSpacing) + "\n";
         text_ += pause;
         if (crashes) {
             Add({.server = turn.server,
@@ -283,13 +288,13 @@ class TraceWriter {
             text_ += pause;
         }
         Observation seen = ChangesOf(turn);
-        for (std::size_t later = position + 1; later < told_.size(); ++later) {
-            const auto message = test_run_.turns()[told_[later]].message;
-            if (!message || test_run_.posted()[*message].turn != told_[position]) continue;
+        for (std::size_t later = position + 1; later < reported_.size(); ++later) {
+            const auto message = test_run_.turns()[reported_[later]].message;
+            if (!message || test_run_.posted()[*message].turn != reported_[position]) continue;
             const auto& known = test_run_.posted()[*message].message.known;
             if (known)
                 seen.sent.push_back({TypeOf(*known), known->to,
-                                     static_cast<raft::Micros>(later - position) * kApart,
+                                     static_cast<raft::Micros>(later - position) * kTurnSpacing,
                                      raft::sim::Inject{*known}});
         }
         if (turn.message)
@@ -298,8 +303,8 @@ class TraceWriter {
         const std::string number = turn.recovery_ms ? "" : "(" + std::to_string(turn.step) + ") ";
         seen.text = LocalizedText(OneLine(number + InputSentence(test_run_, turn).In(language_) +
                                           " " + OutputSentences(turn, language_) +
-                                          LinesBehind(" | ", turn.answer.stderr_text)));
-        line_of_turn_[told_[position]] = lines_;
+                                          PrefixLines(" | ", turn.answer.stderr_text)));
+        line_of_turn_[reported_[position]] = lines_;
         Add(seen);
         if (&turn != test_run_.FirstDeviation()) return;
         Say(PrintServer(turn.server) + ": " + DeviationText(turn, language_));
@@ -307,7 +312,7 @@ class TraceWriter {
 
     const TestRun& test_run_;
     Language language_;
-    std::vector<std::size_t> told_;
+    std::vector<std::size_t> reported_;
     std::string text_{};
     std::uint32_t lines_ = 0;  // The number of `seen` lines so far.
     std::map<std::size_t, std::uint32_t> line_of_turn_{};
@@ -332,12 +337,22 @@ std::string FindingText(const TestFinding& finding, Language language) {
             _("Messages that are not shown as received were lost. [2:x=1] is a log with one entry, "
               "of term 2."));
     }
+    if (plan.network == TestNetwork::kTcp) {
+        say(
+            _("The network is TCP-like: messages arrive in order and at most once, and a crash "
+              "closes a server's connections."));
+    }
     text += "\n" + TurnsText(test_run, language) + "\n";
     say(FailureSentence(*test_run.failure()));
     if (const ServerTurn* const turn = test_run.FirstDeviation()) {
         say(FormatText(
             _("Look first at >>, where {server} deviated from the rule in {section}."),
             {{"server", PrintServer(turn->server)}, {"section", turn->deviation->section}}));
+    }
+    if (!test_run.possible_over_tcp()) {
+        say(
+            _("Here a message is duplicated, reordered or delivered across a crash. If your "
+              "transport rules that out, use --network tcp."));
     }
     if (finding.unrepeatable.empty()) {
         say(_("A second run in new processes gave the same replies."));
@@ -355,12 +370,12 @@ std::string FindingText(const TestFinding& finding, Language language) {
 
 std::string DeviationText(const ServerTurn& turn, Language language) {
     const Deviation& deviation = *turn.deviation;
-    std::string text = deviation.yours.In(language) + "\n";
-    if (deviation.ours) {
-        const auto ours =
-            raft::sim::Describe({.server = turn.server, .body = *deviation.ours}, language);
+    std::string text = deviation.observed.In(language) + "\n";
+    if (deviation.reference) {
+        const auto reference =
+            raft::sim::Describe({.server = turn.server, .body = *deviation.reference}, language);
         text += FormatText(_("The reference implementation at that step: {sentence}"),
-                           {{"sentence", LocalizedText(ours.text)}})
+                           {{"sentence", LocalizedText(reference.text)}})
                     .In(language) +
                 "\n";
     }

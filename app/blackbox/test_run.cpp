@@ -2,6 +2,8 @@
 #include "app/blackbox/test_run.h"
 
 #include <algorithm>
+#include <functional>
+#include <iterator>
 #include <utility>
 
 #include "raft/base/random.h"
@@ -15,13 +17,27 @@ using raft::PrintServer;
 namespace {
 
 constexpr int kWaitMsMax = 1000;
-constexpr int kRecoveryMsMax = 5000;
 constexpr int kSteadyMs = 400;  // Longer than any election timeout.
 constexpr std::size_t kPostedMax = 20'000;
 constexpr std::size_t kRunBytesMax = 30'000'000;
 
 constexpr MsgId kAppliedWrongly = _("Invalid apply");
 constexpr MsgId kSnapshotWrong = _("Wrong snapshot");
+
+// How long the recovery phase may take. If an election needs every connected server, it may be that
+// only one of them can win, and that it must time out before all the others. The limit grows with
+// their number, so that correct servers practically never exceed it.
+int RecoverySeconds(std::size_t servers, std::size_t connected) {
+    const bool needs_all = connected > 2 && connected == raft::MajorityOf(servers);
+    return 5 * (needs_all ? static_cast<int>(connected) - 1 : 1);
+}
+
+// Whether `sent` grants a real vote in `term`.
+bool GrantsVote(const SentMessage& sent, Term term) {
+    const auto* const reply =
+        sent.known ? std::get_if<raft::RequestVoteReply>(&sent.known->body) : nullptr;
+    return reply != nullptr && reply->vote_granted && !reply->pre && sent.known->term == term;
+}
 
 }  // namespace
 
@@ -43,7 +59,9 @@ bool ServerTurn::idle() const {
 }
 
 TestRun::TestRun(const ServerPool& pool, const TestPlan& plan, CrashMode crashes)
-    : pool_(&pool), crashes_(crashes), plan_{plan.stage, plan.seed, plan.servers} {
+    : pool_(&pool),
+      crashes_(crashes),
+      plan_{plan.stage, plan.seed, plan.servers, {}, plan.network} {
     for (std::uint32_t number = 1; number <= plan.servers; ++number) {
         ids_.push_back(NodeId{number});
         servers_.push_back(
@@ -59,7 +77,7 @@ void TestRun::Do(TestStep step) {
     if (failure_ || recovery_ms_) return;
     const NodeId id = step.server;
     const std::size_t message = step.kind == kDeliver ? MessageFor(step) : 0;
-    if (step.kind == kDeliver && message == posted_.size()) return;
+    if (step.kind == kDeliver && (message == posted_.size() || !CanDeliver(message))) return;
     if (step.kind == kSnapshot && state(id).applied <= state(id).log.base().index) return;
     const auto number = static_cast<std::uint32_t>(plan_.steps.size() + 1);
     renumbered_[step.number == 0 ? number : step.number] = number;
@@ -76,12 +94,11 @@ void TestRun::Do(TestStep step) {
         case kCommand:
             return Command(id);
         case kCrash:
-            if (crashes_ == CrashMode::kKill) pool_->end(id);
-            return Start(id);
+            return Crash(id);
         case kSnapshot:
             return Snapshot(id);
         case kRecovery:
-            return RunRecovery(id);
+            return RunRecovery(step.isolated);
     }
 }
 
@@ -96,14 +113,32 @@ TestStep TestRun::DeliveryOf(std::size_t message) const {
     return step;
 }
 
+bool TestRun::CanDeliver(std::size_t message) const {
+    return plan_.network == TestNetwork::kUdp || TcpAllows(message);
+}
+
+bool TestRun::IsCommitted(const raft::Log& log, Index index) const {
+    if (index <= log.base().index) return true;
+    const auto term = log.TermAt(index);
+    return term && (committed().TermAt(index) == term || replicated_.TermAt(index) == term);
+}
+
 const ServerTurn* TestRun::FirstDeviation() const {
-    const bool stuck = failure_ && failure_->kind == TestFailure::Kind::kLiveness;
-    const ServerTurn* hindering = nullptr;
     for (const ServerTurn& turn : turns_) {
         if (turn.deviation && turn.deviation->unsafe) return &turn;
-        if (turn.deviation && stuck && hindering == nullptr) hindering = &turn;
     }
-    return hindering;
+    if (!failure_ || failure_->kind != TestFailure::Kind::kLiveness) return nullptr;
+    // A server that batches its replies until the next tick has not ignored a request.
+    const bool batches = std::ranges::any_of(posted_, [&](const PostedMessage& posted) {
+        return posted.message.type.ends_with("Reply") && !turns_[posted.turn].message;
+    });
+    for (const ServerTurn& turn : turns_) {
+        if (!turn.deviation) continue;
+        const bool request =
+            turn.message && !posted_[*turn.message].message.type.ends_with("Reply");
+        if (!batches || !request || !turn.output->send.empty()) return &turn;
+    }
+    return nullptr;
 }
 
 // ---- Steps ----
@@ -122,6 +157,19 @@ std::size_t TestRun::MessageFor(const TestStep& step) const {
     return latest;
 }
 
+bool TestRun::TcpAllows(std::size_t message) const {
+    const SentMessage& sent = posted_[message].message;
+    return message >= servers_[Number(sent.to) - 1].tcp_next[Number(sent.from)];
+}
+
+void TestRun::Crash(NodeId id) {
+    if (crashes_ == CrashMode::kKill || (crashes_ == CrashMode::kKillFirst && kills_++ < kKillsMax))
+        pool_->end(id);
+    servers_[Number(id) - 1].tcp_next.fill(posted_.size());
+    for (ServerUnderTest& peer : servers_) peer.tcp_next[Number(id)] = posted_.size();
+    Start(id);
+}
+
 void TestRun::Start(NodeId id) {
     ServerUnderTest& server = servers_[Number(id) - 1];
     // The seed fits a signed 32-bit integer, which every language can parse.
@@ -135,6 +183,10 @@ void TestRun::Tick(NodeId id) {
 
 void TestRun::Deliver(std::size_t message) {
     const SentMessage& sent = posted_[message].message;
+    if (failure_) return;
+    possible_over_tcp_ = possible_over_tcp_ && TcpAllows(message);
+    servers_[Number(sent.to) - 1].tcp_next[Number(sent.from)] = message + 1;
+    posted_[message].delivered = true;
     Ask({.kind = TestStep::Kind::kDeliver,
          .server = sent.to,
          .input = sent.line,
@@ -161,89 +213,94 @@ void TestRun::Snapshot(NodeId id) {
 }
 
 // The recovery phase: all clocks tick together and messages arrive in order. Fails unless a stable
-// leader emerges within five seconds and, above the elections level, its command is applied.
-void TestRun::RunRecovery(NodeId absent) {
+// leader emerges in time and, above the elections level, its command is applied.
+void TestRun::RunRecovery(const std::vector<NodeId>& isolated) {
+    const auto is_connected = [&](NodeId id) { return std::ranges::count(isolated, id) == 0; };
+    std::vector<NodeId> connected;
+    std::ranges::copy_if(ids_, std::back_inserter(connected), is_connected);
+    const int seconds = RecoverySeconds(ids_.size(), connected.size());
+    const int limit_ms = 1000 * seconds;
     const std::size_t first_turn = turns_.size();
     std::size_t next = posted_.size();
-    std::optional<Term> led;  // The term in which all follow one leader.
-    int since = 0;            // When that began, in milliseconds.
+    std::optional<Term> leader_term;  // The term in which all follow one leader.
+    int since = 0;                    // When that began, in milliseconds.
     std::string command;
-    const auto lags = [&](NodeId id) {
-        return id != absent && MachineAt(state(id).applied) != command;
-    };
-    for (int ms = kTickMs; ms <= kRecoveryMsMax; ms += kTickMs) {
+    const auto lags = [&](NodeId id) { return MachineAt(state(id).applied) != command; };
+    for (int ms = kTickMs; ms <= limit_ms; ms += kTickMs) {
         recovery_ms_ = ms;
-        for (const NodeId id : ids_) {
-            if (id != absent) Tick(id);
-        }
+        for (const NodeId id : connected) Tick(id);
         // Bound the deliveries per tick, in case servers reply to each other forever.
         for (const std::size_t end = next + 12 * ids_.size(); next < std::min(end, posted_.size());
              ++next) {
-            if (posted_[next].message.to != absent) Deliver(next);
+            if (is_connected(posted_[next].message.to)) Deliver(next);
         }
         if (failure_) return;
-        const auto leader = AgreedLeader(absent);
+        const auto leader = AgreedLeader(connected);
         if (!leader) {
-            led.reset();
-        } else if (led != state(*leader).term) {
-            led = state(*leader).term;
+            leader_term.reset();
+        } else if (leader_term != state(*leader).term) {
+            leader_term = state(*leader).term;
             since = ms;
             if (plan_.stage == TestLevel::kElections) continue;
             Command(*leader);
             command = turns_.back().command;
-        } else if (ms - since >= kSteadyMs && std::ranges::none_of(ids_, lags)) {
+        } else if (ms - since >= kSteadyMs && std::ranges::none_of(connected, lags)) {
             return;
         }
     }
-    if (!led || kRecoveryMsMax - since < kSteadyMs) return FailWithoutLeader(first_turn);
-    const NodeId leader = *AgreedLeader(absent);
-    const NodeId last = lags(leader) ? leader : *std::ranges::find_if(ids_, lags);
+    if (!leader_term || limit_ms - since < kSteadyMs) return FailWithoutLeader(first_turn, seconds);
+    const NodeId leader = *AgreedLeader(connected);
+    const NodeId last = lags(leader) ? leader : *std::ranges::find_if(connected, lags);
     Fail(TestFailure::Kind::kLiveness, _("No progress"),
-         FormatText(_("the leader {leader} was sent {command}, and after 5 seconds without faults "
-                      "{server} has not applied it (§5.3)"),
+         FormatText(_("the leader {leader} was sent {command}, and after {seconds} seconds without "
+                      "faults {server} has not applied it (§5.3)"),
                     {{"leader", PrintServer(leader)},
+                     {"seconds", seconds},
                      {"command", command},
                      {"server", PrintServer(last)}}));
 }
 
-std::optional<NodeId> TestRun::AgreedLeader(NodeId absent) const {
-    const auto leader = std::ranges::find_if(
-        ids_, [&](NodeId id) { return id != absent && state(id).role == Role::kLeader; });
-    if (leader == ids_.end()) return std::nullopt;
-    for (const NodeId id : ids_) {
-        if (id == absent || id == *leader) continue;
+std::optional<NodeId> TestRun::AgreedLeader(const std::vector<NodeId>& connected) const {
+    const auto leader =
+        std::ranges::find_if(connected, [&](NodeId id) { return state(id).role == Role::kLeader; });
+    if (leader == connected.end()) return std::nullopt;
+    for (const NodeId id : connected) {
+        if (id == *leader) continue;
         if (state(id).role != Role::kFollower || state(id).term != state(*leader).term)
             return std::nullopt;
     }
     return *leader;
 }
 
-void TestRun::FailWithoutLeader(std::size_t first_turn) {
+void TestRun::FailWithoutLeader(std::size_t first_turn, int seconds) {
     Role highest = Role::kFollower;
     for (std::size_t i = first_turn; i < turns_.size(); ++i)
         highest = std::max(highest, turns_[i].after.role);
-    constexpr auto kKind = TestFailure::Kind::kLiveness;
+    const auto fail = [&](const MsgId& name, const MsgId& detail) {
+        Fail(TestFailure::Kind::kLiveness, name, FormatText(detail, {{"seconds", seconds}}));
+    };
     if (highest == Role::kFollower) {
-        Fail(kKind, _("No candidate"),
-             _("no server started an election in 5 seconds without faults; a follower must start "
-               "one when its election timeout expires (§5.2)"));
+        fail(_("No candidate"),
+             _("no server started an election in {seconds} seconds without faults; a follower must "
+               "start one when its election timeout expires (§5.2)"));
     } else if (highest == Role::kCandidate) {
-        Fail(kKind, _("No winner"),
-             _("no candidate won in 5 seconds without faults; a candidate needs the votes of a "
-               "majority, including its own, and otherwise retries after a new random timeout "
+        fail(_("No winner"),
+             _("no candidate won in {seconds} seconds without faults; a candidate needs the votes "
+               "of a majority, including its own, and otherwise retries after a new random timeout "
                "(§5.2)"));
     } else {
-        Fail(kKind, _("No stable leader"),
-             _("in 5 seconds without faults, no leader was followed by all servers for 400 ms; its "
-               "heartbeats must make them followers and reset their election timers (§5.2)"));
+        fail(_("No stable leader"),
+             _("in {seconds} seconds without faults, no leader was followed by all servers for 400 "
+               "ms; its heartbeats must make them followers and reset their election timers "
+               "(§5.2)"));
     }
 }
 
 // ---- Responses ----
 
-void TestRun::Ask(ServerTurn begun) {
+void TestRun::Ask(ServerTurn input) {
     if (failure_) return;
-    ServerTurn& turn = turns_.emplace_back(std::move(begun));
+    ServerTurn& turn = turns_.emplace_back(std::move(input));
     ServerUnderTest& server = servers_[Number(turn.server) - 1];
     turn.step = static_cast<std::uint32_t>(plan_.steps.size());
     turn.recovery_ms = recovery_ms_;
@@ -256,9 +313,10 @@ void TestRun::Ask(ServerTurn begun) {
     }
     const ServerOutput& output = *turn.output;
     for (const auto& [key, value] : output.keep) server.disk[key] = value;
-    for (const SentMessage& sent : output.send)
-        posted_.push_back({sent, turn.step, turns_.size() - 1});
     TakeState(turn);
+    if (turn.after.term != turn.before.term) server.campaign_flags.reset();
+    for (const SentMessage& sent : output.send) Post(sent, turn);
+    if (output.persisted_log) TrackReplication(turn);
     TakeApplied(turn);
     server.state = turn.after;
     turn.deviation = JudgeTurn(*this);
@@ -298,6 +356,7 @@ void TestRun::TakeState(ServerTurn& turn) const {
     if (output.term != state.term) {
         state.vote.reset();
         state.votes = 0;
+        state.last_sent = 0;
     }
     state.role = output.role;
     state.term = output.term;
@@ -307,18 +366,68 @@ void TestRun::TakeState(ServerTurn& turn) const {
         state.log.ResetTo(output.persisted_snapshot.value_or(state.log.base()));
         for (const raft::Entry& entry : *output.persisted_log) state.log.Append(entry);
     }
-    const auto grants = [&](const SentMessage& sent) {
-        const auto* const reply =
-            sent.known ? std::get_if<raft::RequestVoteReply>(&sent.known->body) : nullptr;
-        return reply != nullptr && reply->vote_granted && sent.known->term == state.term;
-    };
     if (state.role != Role::kFollower && state.term > turn.before.term) state.vote = turn.server;
-    for (const SentMessage& sent : output.send) {
-        if (grants(sent)) state.vote = sent.to;
+    if (turn.kind == TestStep::Kind::kWait) state.ms_since_leader += kTickMs;
+    if (turn.kind == TestStep::Kind::kCrash) {
+        state.applied = state.log.base().index;
+        state.last_sent = 0;
+        state.ms_since_leader = 0;
     }
-    if (turn.message && grants(posted_[*turn.message].message))
-        state.votes |= 1U << Number(posted_[*turn.message].message.from);
-    if (turn.kind == TestStep::Kind::kCrash) state.applied = state.log.base().index;
+    if (!turn.message) return;
+    const SentMessage& received = posted_[*turn.message].message;
+    if (GrantsVote(received, state.term)) state.votes |= 1U << Number(received.from);
+    const InferredState& sender = turns_[posted_[*turn.message].turn].after;
+    if (sender.role != Role::kLeader || sender.term != state.term) return;
+    state.ms_since_leader = 0;
+    // Recording the winner of the term as one's vote is safe, whomever one has voted for.
+    if (state.persisted_term == state.term && state.persisted_vote == received.from)
+        state.vote = received.from;
+}
+
+void TestRun::Post(SentMessage sent, ServerTurn& turn) {
+    InferredState& state = turn.after;
+    if (sent.known) MarkPreVote(sent, turn);
+    if (GrantsVote(sent, state.term)) state.vote = sent.to;
+    const auto* const append =
+        sent.known ? std::get_if<raft::AppendEntries>(&sent.known->body) : nullptr;
+    if (append != nullptr && sent.known->term == state.term) {
+        state.last_sent =
+            std::max<Index>(state.last_sent, append->prev_log.index + append->entries.size());
+    }
+    posted_.push_back({std::move(sent), turn.step, turns_.size() - 1});
+}
+
+// Implementations name the flag differently, so this goes by behavior instead: a real request comes
+// from a server that has voted for itself in the request's term.
+void TestRun::MarkPreVote(SentMessage& sent, const ServerTurn& turn) {
+    if (auto* const request = std::get_if<raft::RequestVote>(&sent.known->body)) {
+        const InferredState& state = turn.after;
+        const bool campaigns = state.role != Role::kFollower && state.vote == turn.server &&
+                               sent.known->term == state.term;
+        auto& campaign_flags = servers_[Number(turn.server) - 1].campaign_flags;
+        if (campaigns && !campaign_flags) campaign_flags = sent.flags;
+        request->pre = sent.has_extra_fields && (!campaigns || sent.flags != campaign_flags);
+    } else if (auto* const reply = std::get_if<raft::RequestVoteReply>(&sent.known->body)) {
+        const SentMessage* const input = turn.message ? &posted_[*turn.message].message : nullptr;
+        const auto* const answered = input != nullptr && input->known
+                                         ? std::get_if<raft::RequestVote>(&input->known->body)
+                                         : nullptr;
+        reply->pre = answered != nullptr ? answered->pre : !sent.flags.empty();
+    }
+}
+
+void TestRun::TrackReplication(const ServerTurn& turn) {
+    const raft::Log& log = turn.after.log;
+    if (log.last().term != turn.after.term) return;
+    auto& persisted = persisted_in_term_[turn.after.term];
+    persisted[Number(turn.server)] = std::max(persisted[Number(turn.server)], log.last_index());
+    auto sorted = persisted;
+    std::ranges::sort(sorted, std::greater{});
+    const Index index = sorted[raft::MajorityOf(ids_.size()) - 1];
+    if (index <= std::max(replicated_.last_index(), log.base().index) || index > log.last_index())
+        return;
+    replicated_ = log;
+    replicated_.TruncateAfter(index);
 }
 
 void TestRun::TakeApplied(ServerTurn& turn) {
@@ -365,9 +474,9 @@ void TestRun::CheckSnapshot(NodeId id, Index index, const std::string& data) {
 void TestRun::Monitor(const ServerTurn& turn) {
     const InferredState& before = turn.before;
     const InferredState& after = turn.after;
-    const bool same_office = before.role == after.role && before.term == after.term;
+    const bool same_role_and_term = before.role == after.role && before.term == after.term;
     const bool same_log = !turn.output->persisted_log || after.log.SameAs(before.log);
-    if (same_office && same_log && after.applied == before.applied) return;
+    if (same_role_and_term && same_log && after.applied == before.applied) return;
     servers_[Number(turn.server) - 1].node =
         MakeReferenceNode(turn.server, plan_.servers, after, after.applied);
     std::vector<const raft::Node*> nodes;
@@ -380,9 +489,9 @@ void TestRun::Monitor(const ServerTurn& turn) {
     while (first <= std::min(before.log.last_index(), after.log.last_index()) &&
            before.log.At(first) == after.log.At(first))
         ++first;
-    if (same_office && first <= before.log.last_index())
+    if (same_role_and_term && first <= before.log.last_index())
         check(raft::LogChanged{raft::LogReason::kConflict, first});
-    if (!same_office) check(raft::RoleChanged{before.role, after.role, after.term});
+    if (!same_role_and_term) check(raft::RoleChanged{before.role, after.role, after.term});
     check(raft::LogChanged{raft::LogReason::kReplicated, first, after.log.last_index()});
     if (after.log.base() != before.log.base())
         check(raft::CommitAdvanced{raft::CommitReason::kSnapshot, 0, after.log.base().index});

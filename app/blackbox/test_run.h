@@ -2,11 +2,13 @@
 // records their responses, and checks safety and liveness.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -28,6 +30,10 @@ struct InferredState {
     Index applied = 0;
     Term persisted_term = 0;
     NodeId persisted_vote{};
+    // The last entry that it has sent as the leader of this term. A leader may send entries before
+    // it has persisted them (dissertation §10.2.1), so this can be beyond `log`.
+    Index last_sent = 0;
+    int ms_since_leader = 0;  // By its own clock, since it started or last heard from a leader.
 };
 
 // Returns a node of the built-in Raft implementation in `state`, with commit index `commit`.
@@ -39,9 +45,9 @@ struct Deviation {
     const char* section = "";  // Section of the Raft paper, such as "§5.2".
     MsgId rule{};
     // What the server under test did.
-    LocalizedText yours{};
-    std::optional<raft::NodeEvent> ours{};  // What the reference node did in the same state.
-    bool unsafe = true;                     // False if it can only affect liveness.
+    LocalizedText observed{};
+    std::optional<raft::NodeEvent> reference{};  // What the reference node did in the same state.
+    bool unsafe = true;                          // False if it can only affect liveness.
 };
 
 // A message that a server has sent, whether or not it was delivered.
@@ -49,6 +55,7 @@ struct PostedMessage {
     SentMessage message{};
     std::uint32_t step = 0;  // The step during which it was sent.
     std::size_t turn = 0;    // Index of the sending turn in `TestRun::turns()`.
+    bool delivered = false;
 };
 
 // One input to a server, with its response and the state before and after.
@@ -81,8 +88,10 @@ struct TestFailure {
 };
 
 // How a crash is simulated: by killing the process, or only by sending it a new "start" line. The
-// latter is faster, since starting a process can take as long as a whole run.
-enum class CrashMode : std::uint8_t { kKill, kOnlyStartLine };
+// latter is faster, since starting a process can take as long as a whole run. `kKillFirst` kills
+// the process in the first `kKillsMax` crashes of a run.
+enum class CrashMode : std::uint8_t { kKill, kKillFirst, kOnlyStartLine };
+constexpr int kKillsMax = 3;
 
 // Executes steps against a pool of servers, which must outlive it. Stops at the first failure.
 class TestRun {
@@ -91,10 +100,12 @@ class TestRun {
     TestRun(const ServerPool& pool, const TestPlan& plan, CrashMode crashes);
 
     // Executes one step. Does nothing after a failure or the recovery phase, or if the step does
-    // not apply (no such message, nothing to snapshot).
+    // not apply (no such message in the network, nothing to snapshot).
     void Do(TestStep step);
     // Returns the step that delivers `posted()[message]`.
     [[nodiscard]] TestStep DeliveryOf(std::size_t message) const;
+    // Whether the plan's network can still deliver `posted()[message]`.
+    [[nodiscard]] bool CanDeliver(std::size_t message) const;
 
     // The steps executed so far, numbered consecutively.
     [[nodiscard]] const TestPlan& plan() const { return plan_; }
@@ -107,6 +118,15 @@ class TestRun {
     [[nodiscard]] const std::vector<NodeId>& ids() const { return ids_; }
     // The entries that any server has applied.
     [[nodiscard]] const raft::Log& committed() const { return monitor_.committed(); }
+    // Whether the entry of `log` at `index` is committed: some server has applied it, or a majority
+    // has persisted it or a later entry during that entry's term, whether or not a leader knows.
+    [[nodiscard]] bool IsCommitted(const raft::Log& log, Index index) const;
+    // The messages of the last turn. REQUIRES: that turn has an output.
+    [[nodiscard]] std::span<const PostedMessage> last_posted() const {
+        return std::span(posted_).last(turns_.back().output->send.size());
+    }
+    // Whether `TestNetwork::kTcp` allows every delivery so far.
+    [[nodiscard]] bool possible_over_tcp() const { return possible_over_tcp_; }
     // Returns the first turn with an unsafe deviation. If there is none and liveness has failed,
     // returns the first with any deviation. Otherwise null.
     [[nodiscard]] const ServerTurn* FirstDeviation() const;
@@ -119,26 +139,38 @@ class TestRun {
         raft::Rng random{};
         std::string last_line{};  // Avoids parsing again; most ticks get the same response.
         std::shared_ptr<const ServerOutput> last_output{};
+        // The flags of its first RequestVote as a candidate in its current term.
+        std::optional<std::string> campaign_flags{};
+        // By sender: the messages before this index in `posted_` can no longer arrive over TCP.
+        std::array<std::size_t, kTestServersMax + 1> tcp_next{};
     };
 
     // Returns the index in `posted_` of the step's message, or `posted_.size()` if there is none.
     [[nodiscard]] std::size_t MessageFor(const TestStep& step) const;
+    [[nodiscard]] bool TcpAllows(std::size_t message) const;
+    void Crash(NodeId id);
     void Start(NodeId id);  // Sends "start" with the server's disk and a new seed.
     void Tick(NodeId id);
     void Deliver(std::size_t message);
-    void Command(NodeId id);          // Submits "x=N" with the next unused N.
-    void Snapshot(NodeId id);         // At the applied index; fails the run if it is not persisted.
-    void RunRecovery(NodeId absent);  // Runs without faults or `absent`, and checks liveness.
-    // Returns the leader if all other servers except `absent` are followers in its term.
-    [[nodiscard]] std::optional<NodeId> AgreedLeader(NodeId absent) const;
+    void Command(NodeId id);   // Submits "x=N" with the next unused N.
+    void Snapshot(NodeId id);  // At the applied index; fails the run if it is not persisted.
+    // Runs without faults, among all servers but `isolated`, and checks liveness.
+    void RunRecovery(const std::vector<NodeId>& isolated);
+    // Returns the leader if all other `connected` servers are followers in its term.
+    [[nodiscard]] std::optional<NodeId> AgreedLeader(const std::vector<NodeId>& connected) const;
     // Fails the run with a reason chosen by the highest role reached since `first_turn`.
-    void FailWithoutLeader(std::size_t first_turn);
+    void FailWithoutLeader(std::size_t first_turn, int seconds);
 
     void Ask(ServerTurn begun);  // Runs, records and checks one turn, unless the run has failed.
     // Sends the input, and stores and parses the response in `turn`. Returns the error, if any.
     [[nodiscard]] LocalizedText Read(ServerTurn& turn);
     void TakeState(ServerTurn& turn) const;  // Infers `turn.after` from the response.
-    void TakeApplied(ServerTurn& turn);      // Advances `turn.after.applied`, or fails the run.
+    // Adds a message of `turn` to `posted_`, and infers what it shows about `turn.after`.
+    void Post(SentMessage sent, ServerTurn& turn);
+    // Recognizes a pre-vote (dissertation §9.6) that is a RequestVote or its reply with a flag.
+    void MarkPreVote(SentMessage& sent, const ServerTurn& turn);
+    void TrackReplication(const ServerTurn& turn);  // Updates what `IsCommitted` returns.
+    void TakeApplied(ServerTurn& turn);  // Advances `turn.after.applied`, or fails the run.
     // Fails the run unless `index` is committed and `data` equals `MachineAt(index)`.
     void CheckSnapshot(NodeId id, Index index, const std::string& data);
     // Updates the server's `node` and reports the turn to `monitor_`. A violation fails the run.
@@ -158,8 +190,13 @@ class TestRun {
     std::vector<ServerTurn> turns_{};
     std::vector<PostedMessage> posted_{};
     raft::SafetyMonitor monitor_{};
+    // By term and server id: the last entry of that term that the server persisted in that term.
+    std::map<Term, std::array<Index, kTestServersMax + 1>> persisted_in_term_{};
+    raft::Log replicated_{};  // Ends with the last entry that a majority has persisted in that way.
     std::optional<TestFailure> failure_{};
     std::optional<int> recovery_ms_{};
+    bool possible_over_tcp_ = true;
+    int kills_ = 0;
     std::uint32_t commands_ = 0;    // The number of commands submitted.
     std::size_t answer_bytes_ = 0;  // Total size of all responses; too many bytes fail the run.
 };

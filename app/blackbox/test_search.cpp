@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/blackbox/directed_faults.h"
 #include "raft/base/minimize.h"
 #include "raft/base/random.h"
 #include "raft/sim/cluster/print.h"
@@ -26,7 +27,7 @@ class TestFaultGenerator {
         for (const PostedMessage& posted : test_run.posted())
             seen_ += posted.step + 3 < last ? 1 : 0;
         Partition(std::nullopt);
-        if (rng_.Percent(50)) apart_.clear();
+        if (rng_.Percent(50)) minority_.clear();
     }
 
     void GenerateSteps(int steps) {
@@ -36,30 +37,38 @@ class TestFaultGenerator {
         }
     }
 
+    // Isolates nobody, one server or the largest minority, starting with the leader.
     void RunRecovery() {
-        const bool one_absent = test_run_.ids().size() >= 3 && rng_.Percent(40);
-        test_run_.Do({kRecovery, one_absent ? Leader().value_or(Anybody()) : NodeId{}});
+        std::vector<NodeId> isolated = test_run_.ids();
+        rng_.Shuffle(isolated);
+        std::stable_partition(isolated.begin(), isolated.end(),
+                              [&](NodeId id) { return test_run_.state(id).role == Role::kLeader; });
+        const std::size_t most = (isolated.size() - 1) / 2;
+        isolated.resize(std::min(most, rng_.Pick(std::array<std::size_t, 5>{0, 0, 1, most, most})));
+        std::ranges::sort(isolated);
+        test_run_.Do({.kind = kRecovery, .isolated = std::move(isolated)});
     }
 
   private:
     using enum TestStep::Kind;
 
-    NodeId Anybody() { return rng_.Pick(test_run_.ids()); }
-    [[nodiscard]] bool Apart(NodeId id) const { return std::ranges::count(apart_, id) > 0; }
+    NodeId AnyServer() { return rng_.Pick(test_run_.ids()); }
+    [[nodiscard]] bool InMinority(NodeId id) const { return std::ranges::count(minority_, id) > 0; }
     [[nodiscard]] bool Has(TestLevel stage) const { return test_run_.plan().stage >= stage; }
 
     // Returns a leader on the majority side of the partition, if there is one.
     [[nodiscard]] std::optional<NodeId> Leader() const {
         for (const NodeId id : test_run_.ids()) {
-            if (!Apart(id) && test_run_.state(id).role == Role::kLeader) return id;
+            if (!InMinority(id) && test_run_.state(id).role == Role::kLeader) return id;
         }
         return std::nullopt;
     }
 
     void Partition(std::optional<NodeId> victim) {
-        apart_.assign((test_run_.ids().size() - 1) / 2, NodeId{});
-        for (NodeId& id : apart_) id = Anybody();
-        if (victim && !apart_.empty()) apart_[0] = *victim;
+        // An even number of servers is sometimes split in half.
+        minority_.assign((test_run_.ids().size() - rng_.Below(2)) / 2, NodeId{});
+        for (NodeId& id : minority_) id = AnyServer();
+        if (victim && !minority_.empty()) minority_[0] = *victim;
     }
 
     void Command(NodeId id) {
@@ -72,7 +81,7 @@ class TestFaultGenerator {
         std::map<std::string, std::vector<std::size_t>> by_type;
         for (std::size_t i = 0; i < seen_; ++i) {
             const SentMessage& sent = test_run_.posted()[i].message;
-            if (sent.to == id) by_type[sent.type].push_back(i);
+            if (sent.to == id && test_run_.CanDeliver(i)) by_type[sent.type].push_back(i);
         }
         if (by_type.empty()) return;
         const auto& some =
@@ -91,7 +100,7 @@ class TestFaultGenerator {
         const bool wrote = turn.after.log.last() != turn.before.log.last();
         const bool voted = turn.after.vote != turn.before.vote;
         if (won && rng_.Percent(50)) Command(id);
-        if (leads && (won || applied || wrote) && rng_.Percent(cuts_)) Partition(id);
+        if (leads && (won || applied || wrote) && rng_.Percent(partitions_)) Partition(id);
         if (Has(TestLevel::kSnapshots) && applied && rng_.Percent(snapshots_))
             test_run_.Do({kSnapshot, id});
         if (Has(TestLevel::kDisk) && rng_.Percent(voted || wrote || applied ? crashes_ : 1) &&
@@ -99,33 +108,48 @@ class TestFaultGenerator {
             test_run_.Do({kCrash, id});
         if ((won || applied || wrote || voted) && rng_.Percent(3 * late_)) RedeliverOld(id);
         if (rng_.Percent(3)) Partition(std::nullopt);
-        if (rng_.Percent(2)) apart_.clear();
+        if (rng_.Percent(2)) minority_.clear();
+    }
+
+    // Removes the next message to arrive from `in_flight_`, and returns it.
+    std::size_t TakeInFlight() {
+        auto next = in_flight_.begin();
+        if (rng_.Percent(reordering_))
+            next += static_cast<std::ptrdiff_t>(rng_.Below(in_flight_.size()));
+        if (test_run_.plan().network == TestNetwork::kTcp) {  // The first on that connection.
+            const SentMessage& chosen = test_run_.posted()[*next].message;
+            next = std::ranges::find_if(in_flight_, [&](std::size_t message) {
+                const SentMessage& sent = test_run_.posted()[message].message;
+                return sent.from == chosen.from && sent.to == chosen.to;
+            });
+        }
+        const std::size_t message = *next;
+        in_flight_.erase(next);
+        return message;
     }
 
     void Advance() {
         const auto& posted = test_run_.posted();
-        for (; seen_ < posted.size(); ++seen_) flying_.push_back(seen_);
+        for (; seen_ < posted.size(); ++seen_) in_flight_.push_back(seen_);
         if (!posted.empty() && rng_.Percent(late_)) {  // A late or duplicated message.
             const std::size_t ago = rng_.Below(
                 std::min(posted.size(), rng_.Pick(std::array<std::size_t, 3>{6, 15, 60})));
-            return test_run_.Do(test_run_.DeliveryOf(posted.size() - 1 - ago));
+            const std::size_t message = posted.size() - 1 - ago;
+            if (test_run_.CanDeliver(message)) return test_run_.Do(test_run_.DeliveryOf(message));
         }
-        if (rng_.Percent(hasty_)) return test_run_.Do({kWait, Anybody()});
-        if (rng_.Percent(5)) Command(Anybody());
-        while (!flying_.empty()) {
-            const auto next =
-                flying_.begin() + static_cast<std::ptrdiff_t>(
-                                      rng_.Percent(overtaking_) ? rng_.Below(flying_.size()) : 0);
-            const std::size_t message = *next;
-            flying_.erase(next);
+        if (rng_.Percent(early_timeouts_)) return test_run_.Do({kWait, AnyServer()});
+        if (rng_.Percent(5)) Command(AnyServer());
+        while (!in_flight_.empty()) {
+            const std::size_t message = TakeInFlight();
             const SentMessage& sent = posted[message].message;
-            if (Apart(sent.from) == Apart(sent.to) && !rng_.Percent(loss_))
+            if (InMinority(sent.from) == InMinority(sent.to) && test_run_.CanDeliver(message) &&
+                !rng_.Percent(loss_))
                 return test_run_.Do(test_run_.DeliveryOf(message));
         }
         const auto leader = Leader();
         if (leader && Has(TestLevel::kLog) && rng_.Percent(40)) return Command(*leader);
-        NodeId id = leader && rng_.Percent(85) ? *leader : Anybody();
-        while (Apart(id)) id = Anybody();
+        NodeId id = leader && rng_.Percent(85) ? *leader : AnyServer();
+        while (InMinority(id)) id = AnyServer();
         test_run_.Do({kWait, id});
     }
 
@@ -133,30 +157,34 @@ class TestFaultGenerator {
     raft::Rng rng_;
     int loss_ = rng_.Pick(std::array{0, 0, 5, 20});
     int late_ = rng_.Pick(std::array{0, 3, 10, 25});
-    int overtaking_ = rng_.Pick(std::array{0, 20, 100});
-    int hasty_ = rng_.Pick(std::array{0, 2, 5, 15});  // A timer fires ahead of pending messages.
-    int cuts_ = rng_.Pick(std::array{0, 15, 35, 60});
+    int reordering_ = rng_.Pick(std::array{0, 20, 100});
+    int early_timeouts_ =
+        rng_.Pick(std::array{0, 2, 5, 15});  // A timer fires ahead of pending messages.
+    int partitions_ = rng_.Pick(std::array{0, 15, 35, 60});
     int crashes_ = rng_.Pick(std::array{2, 6, 20});
     int snapshots_ = rng_.Pick(std::array{25, 60, 100});
     int crashes_left_ = 3;
     int commands_left_ = 20;
-    std::vector<NodeId> apart_{};        // The minority of a partition.
-    std::vector<std::size_t> flying_{};  // Messages in flight: indices into `TestRun::posted()`.
-    std::size_t seen_ = 0;               // How many of `posted()` have been processed.
+    std::vector<NodeId> minority_{};        // The minority of a partition.
+    std::vector<std::size_t> in_flight_{};  // Messages in flight: indices into `TestRun::posted()`.
+    std::size_t seen_ = 0;                  // How many of `posted()` have been processed.
 };
 
 // Removes server `gone` and its steps, and renumbers the servers above it.
 TestPlan WithoutServer(TestPlan plan, NodeId gone) {
+    const auto renumber = [&](NodeId& id) {
+        if (id > gone) id = NodeId{Number(id) - 1};
+    };
     plan.servers -= 1;
-    for (TestStep& step : plan.steps) {
-        if (step.kind == TestStep::Kind::kRecovery && step.server == gone) step.server = {};
-    }
     std::erase_if(plan.steps,
                   [&](const TestStep& step) { return step.server == gone || step.from == gone; });
     for (TestStep& step : plan.steps) {
-        for (NodeId* const id : {&step.server, &step.from}) {
-            if (*id > gone) *id = NodeId{Number(*id) - 1};
-        }
+        std::erase(step.isolated, gone);
+        // The recovery phase needs a majority.
+        step.isolated.resize(std::min<std::size_t>(step.isolated.size(), (plan.servers - 1) / 2));
+        renumber(step.server);
+        renumber(step.from);
+        std::ranges::for_each(step.isolated, renumber);
     }
     return plan;
 }
@@ -168,14 +196,18 @@ class TestShrinker {
 
     TestPlan Shrink() {
         if (!Try(best_)) return best_;
-        Try({best_.stage, best_.seed, std::min(best_.servers, 3U), {{TestStep::Kind::kRecovery}}});
+        Try({best_.stage,
+             best_.seed,
+             std::min(best_.servers, 3U),
+             {{TestStep::Kind::kRecovery}},
+             best_.network});
         raft::Minimizer<TestStep> steps(best_.steps, [this](std::vector<TestStep> fewer) {
-            return Try({best_.stage, best_.seed, best_.servers, std::move(fewer)});
+            return Try({best_.stage, best_.seed, best_.servers, std::move(fewer), best_.network});
         });
         steps.RemoveChunks(best_.steps.size() / 2);
         // Three steps are a timeout, a request and its reply. A pair can be two timeouts that only
         // keep two terms equal.
-        while (steps.RemoveWindows(3, 1) || steps.RemoveWindows(1, 1) || DropTwoServers() ||
+        while (steps.RemoveWindows(3, 1) || steps.RemoveWindows(1, 1) || DropServers() ||
                steps.RemovePairs()) {
         }
         return best_;
@@ -202,8 +234,12 @@ class TestShrinker {
         return true;
     }
 
-    bool DropTwoServers() {
-        for (std::uint32_t high = best_.servers; high > 1 && best_.servers >= 5; --high) {
+    // Removes one server, down to three, or else two, which keeps the size odd or even.
+    bool DropServers() {
+        for (std::uint32_t high = best_.servers; high > 0 && best_.servers >= 4; --high) {
+            if (Try(WithoutServer(best_, NodeId{high}))) return true;
+        }
+        for (std::uint32_t high = best_.servers; high > 1 && best_.servers >= 4; --high) {
             for (std::uint32_t low = high - 1; low > 0; --low) {
                 if (Try(WithoutServer(WithoutServer(best_, NodeId{high}), NodeId{low})))
                     return true;
@@ -226,9 +262,9 @@ TestRun InNewProcesses(const ServerPool& pool, const TestPlan& plan) {
 
 // Returns the same run with its recovery phase turned into explicit steps, which can be shrunk.
 TestPlan WithRecoveryAsSteps(const ServerPool& pool, const TestRun& failed) {
-    TestPlan blackbox = failed.plan();
-    blackbox.steps.pop_back();
-    TestRun test_run(pool, blackbox, CrashMode::kOnlyStartLine);
+    TestPlan faults = failed.plan();
+    faults.steps.pop_back();
+    TestRun test_run(pool, faults, CrashMode::kOnlyStartLine);
     for (const ServerTurn& turn : failed.turns()) {
         if (!turn.recovery_ms || (turn.kind == TestStep::Kind::kWait && turn.idle())) continue;
         if (turn.message >= test_run.posted().size()) break;
@@ -238,30 +274,52 @@ TestPlan WithRecoveryAsSteps(const ServerPool& pool, const TestRun& failed) {
     return test_run.plan();
 }
 
+// Tries other continuations from the deviations of `passed`. Returns the first that fails.
+std::optional<TestRun> ContinueFromDeviations(const ServerPool& pool, const TestRun& passed,
+                                              raft::Rng& random) {
+    constexpr int kContinuations = 10;
+    std::vector<std::uint32_t> steps;
+    for (const ServerTurn& turn : passed.turns()) {
+        if (turn.deviation && turn.deviation->unsafe && !turn.recovery_ms)
+            steps.push_back(turn.step);
+    }
+    for (int i = 0; i < kContinuations && !steps.empty(); ++i) {
+        TestPlan prefix = passed.plan();
+        prefix.steps.resize(i < 2 ? steps.front() : random.Pick(steps));
+        TestRun other(pool, prefix, CrashMode::kOnlyStartLine);
+        if (i % 3 == 2) {
+            TestFaultGenerator(other, random.Next()).GenerateSteps(40);
+        } else {
+            ExploitDeviation(other, random.Next());
+        }
+        if (other.failure()) return other;
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t seed,
-                      std::optional<std::uint32_t> servers) {
+                      std::optional<std::uint32_t> servers, TestNetwork network) {
+    // Even sizes expose majorities that are rounded the wrong way. The first seeds cover all sizes
+    // but the costly largest.
+    constexpr std::array<std::uint32_t, 19> kSizes = {3, 3, 4, 5, 3, 2, 5, 3, 4, 3,
+                                                      5, 3, 4, 5, 3, 5, 4, 3, 7};
     raft::Rng random(seed * kTestLevelNames.size() + static_cast<std::uint64_t>(stage));
-    const std::uint32_t drawn = random.In(0, 3) == 0 ? 5 : 3;
-    TestRun test_run(pool, {stage, seed, servers.value_or(drawn)}, CrashMode::kKill);
+    TestRun test_run(pool,
+                     {stage, seed, servers.value_or(kSizes[seed % kSizes.size()]), {}, network},
+                     CrashMode::kKillFirst);
+    const bool directed = random.Percent(55);
+    if (directed) RunHardCase(test_run, random.Next());
     TestFaultGenerator generator(test_run, random.Next());
     // Some runs have no steps: only servers that start together expose non-random timeouts.
-    generator.GenerateSteps(
-        static_cast<int>(random.In(-10, stage == TestLevel::kElections ? 80 : 200)));
-    generator.RunRecovery();
-    if (test_run.failure() || test_run.FirstDeviation() == nullptr) return test_run;
-
-    // A deviation caused no failure. Try other random continuations from that point.
-    constexpr int kOtherFutures = 12;
-    TestPlan so_far = test_run.plan();
-    so_far.steps.resize(test_run.FirstDeviation()->step);
-    for (int future = 0; future < kOtherFutures && !test_run.FirstDeviation()->recovery_ms;
-         ++future) {
-        TestRun other(pool, so_far, CrashMode::kOnlyStartLine);
-        TestFaultGenerator(other, random.Next()).GenerateSteps(40);
-        if (other.failure()) return other;
+    if (!directed) {
+        generator.GenerateSteps(
+            static_cast<int>(random.In(-10, stage == TestLevel::kElections ? 80 : 200)));
     }
+    generator.RunRecovery();
+    if (test_run.failure()) return test_run;
+    if (auto failed = ContinueFromDeviations(pool, test_run, random)) return std::move(*failed);
     return test_run;
 }
 

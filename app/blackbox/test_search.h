@@ -9,10 +9,12 @@
 
 namespace app::blackbox {
 
-// Runs the random faults of `seed`, followed by a recovery phase. If that finds a deviation but no
-// failure, also tries other continuations from the deviation. `servers` defaults to 3 or 5.
+// Runs the faults of `seed`, which are either random or aimed at a known hard case, followed by a
+// recovery phase. If that finds a deviation but no failure, also tries other continuations from the
+// deviation. By default the seed also selects the number of `servers`: 2 to 5, or rarely 7.
 [[nodiscard]] TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t seed,
-                                    std::optional<std::uint32_t> servers);
+                                    std::optional<std::uint32_t> servers,
+                                    TestNetwork network = TestNetwork::kUdp);
 
 // A failing run, ready to be reported.
 struct TestFinding {

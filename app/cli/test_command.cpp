@@ -40,8 +40,9 @@ Examples:
     .missing = _("test needs your server: raftarium test ./my-raft")};
 
 struct TestCommandOptions {
-    std::vector<std::string> program{};          // The server's executable and its arguments.
-    std::optional<blackbox::TestLevel> stage{};  // Default: all levels, in order.
+    std::vector<std::string> program{};              // The server's executable and its arguments.
+    std::optional<blackbox::TestLevel> stage{};      // Default: all levels, in order.
+    std::optional<blackbox::TestNetwork> network{};  // Default: UDP, or that of the replayed file.
     std::string replay{};    // A file whose steps are run instead of random seeds.
     CampaignOptions runs{};  // The seeds to run at each level.
 };
@@ -88,12 +89,15 @@ class LevelRunner {
             auto seed = runner_.Next();
             const auto pool = seed ? StartPool() : std::nullopt;
             for (; pool && seed; seed = runner_.Next())
-                Examine(*pool, RandomTestRun(*pool, stage_, *seed, runs_.servers),
+                Examine(*pool,
+                        RandomTestRun(*pool, stage_, *seed, runs_.servers,
+                                      options_.network.value_or(blackbox::TestNetwork::kUdp)),
                         blackbox::ShrinkFailure);
         });
         return Finish();
     }
-    int Replay(const blackbox::TestPlan& plan) {
+    int Replay(blackbox::TestPlan plan) {
+        plan.network = options_.network.value_or(plan.network);
         if (const auto pool = StartPool())
             Examine(*pool, blackbox::TestRun(*pool, plan, blackbox::CrashMode::kKill),
                     blackbox::CheckRepeatable);
@@ -242,6 +246,12 @@ Result<int> TestMain(CommandLine& args) {
         ValueSyntax<blackbox::TestLevel>{"elections|log|disk|snapshots", blackbox::ParseTestLevel,
                                          _("elections, log, disk or snapshots"), "log"},
         options.stage, _("Run only this stage"));
+    args.Add("--network",
+             ValueSyntax<blackbox::TestNetwork>{"udp|tcp", blackbox::ParseTestNetwork,
+                                                _("udp or tcp"), "tcp"},
+             options.network,
+             _("With tcp, messages are not reordered or duplicated, and a crash closes connections "
+               "(default: udp)"));
     args.Add("--replay", "FILE", options.replay, _("Repeat the steps of a saved failure"));
     options.runs.AddTo(args,
                        _("Seeds to run per stage (default: 1..500, or unlimited with --time)"),

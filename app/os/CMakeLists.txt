@@ -16,7 +16,7 @@ if(WIN32)
     # The macros of <windows.h> must not reach the other files.
     set_target_properties(app_os PROPERTIES UNITY_BUILD OFF)
 else()
-    target_sources(app_os PRIVATE desktop_posix.cpp files_posix.cpp)
+    target_sources(app_os PRIVATE desktop_posix.cpp files_posix.cpp watchdog_posix.cpp)
 endif()
 if(APPLE)
     target_sources(app_os PRIVATE desktop_macos.cpp)

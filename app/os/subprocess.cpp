@@ -6,11 +6,17 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
+#include <cstdio>
 #include <mutex>
+#include <utility>
 
 #ifndef _WIN32
 #include <fcntl.h>
 #include <sys/resource.h>
+
+#include "app/os/watchdog.h"
+
+extern char** environ;  // NOLINT(readability-redundant-declaration): not declared on macOS.
 #endif
 
 namespace app {
@@ -63,6 +69,7 @@ class ProcessGroup {
     static unsigned SpawnFlags(bool own_group) {
         return own_group ? UV_PROCESS_WINDOWS_HIDE_CONSOLE : UV_PROCESS_DETACHED;
     }
+    void Prepare(uv_process_options_t& /*spawn*/) {}
     void Adopt(uv_process_t& leader) {
         job_.reset(CreateJobObjectW(nullptr, nullptr));
         JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
@@ -80,12 +87,27 @@ class ProcessGroup {
     std::unique_ptr<void, decltype(&CloseHandle)> job_{nullptr, CloseHandle};
 };
 #else
-// A child and its descendants, as the process group that a detached child leads.
+// A child and its descendants, as the process group that a detached child leads. The watchdog
+// kills them if this process ends.
 class ProcessGroup {
   public:
     static unsigned SpawnFlags(bool own_group) { return own_group ? UV_PROCESS_DETACHED : 0; }
-    void Adopt(uv_process_t& /*leader*/) {}
-    void Kill(uv_process_t& leader) { uv_kill(-leader.pid, SIGKILL); }
+    // Adds the watchdog's marker to the child's environment.
+    void Prepare(uv_process_options_t& spawn) {
+        for (char** entry = spawn.env != nullptr ? spawn.env : environ; *entry != nullptr; ++entry)
+            environment_.push_back(*entry);
+        environment_.push_back(const_cast<char*>(watchdog::Marker()));
+        environment_.push_back(nullptr);
+        spawn.env = environment_.data();
+    }
+    void Adopt(uv_process_t& leader) { watchdog::Watch(leader.pid); }
+    void Kill(uv_process_t& leader) {
+        uv_kill(-leader.pid, SIGKILL);
+        watchdog::Forget(leader.pid);
+    }
+
+  private:
+    std::vector<char*> environment_{};
 };
 #endif
 
@@ -185,6 +207,7 @@ int Subprocess::Handles::Start(const Options& options) {
         static_cast<Handles*>(child->data)->exit = Exit{code, signal};
     };
     process.data = this;
+    if (options.own_group) group.Prepare(spawn);
     const int error = uv_spawn(&loop, &process, &spawn);
     must_kill = error == 0 && options.own_group;
     if (must_kill) group.Adopt(process);
@@ -269,6 +292,10 @@ bool Subprocess::receiving() const {
     return handles_->pipes[1].reading || handles_->pipes[2].reading;
 }
 
+bool Subprocess::receiving_output() const {
+    return handles_->pipes[1].reading;
+}
+
 std::optional<Subprocess::Exit> Subprocess::exit() const {
     return handles_->exit;
 }
@@ -279,9 +306,27 @@ Subprocess::Exit Subprocess::Wait() {
 }
 
 Subprocess::Exit Subprocess::Kill() {
-    handles_->must_kill = false;
-    handles_->group.Kill(handles_->process);
+    if (std::exchange(handles_->must_kill, false)) handles_->group.Kill(handles_->process);
     return Wait();
+}
+
+std::string Subprocess::Exit::Text() const {
+    static constexpr std::pair<int, const char*> kNames[] = {
+        {SIGABRT, "SIGABRT"}, {SIGFPE, "SIGFPE"},   {SIGHUP, "SIGHUP"},   {SIGILL, "SIGILL"},
+        {SIGINT, "SIGINT"},   {SIGKILL, "SIGKILL"}, {SIGSEGV, "SIGSEGV"}, {SIGTERM, "SIGTERM"},
+#ifndef _WIN32
+        {SIGALRM, "SIGALRM"}, {SIGBUS, "SIGBUS"},   {SIGPIPE, "SIGPIPE"}, {SIGQUIT, "SIGQUIT"},
+        {SIGSYS, "SIGSYS"},   {SIGTRAP, "SIGTRAP"}, {SIGXCPU, "SIGXCPU"}, {SIGXFSZ, "SIGXFSZ"},
+#endif
+    };
+    for (const auto& [number, name] : kNames) {
+        if (number == signal) return std::to_string(signal) + " (" + name + ")";
+    }
+    if (signal != 0) return std::to_string(signal);
+    if (code < 0x8000'0000) return std::to_string(code);
+    std::array<char, 16> text{};
+    std::snprintf(text.data(), text.size(), "0x%08X", static_cast<unsigned>(code));
+    return text.data();
 }
 
 }  // namespace app

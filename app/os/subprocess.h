@@ -29,7 +29,10 @@ class Subprocess {
         int output = kNullDevice;
         int errors = kNullDevice;
         // If true, the child leads a new process group: Ctrl+C does not reach it, and the
-        // destructor kills it with its descendants. If false, the child may outlive this object.
+        // destructor kills the group. The group is also killed if this process dies, even of
+        // SIGKILL. A descendant that leaves the group, as setsid(1) does, is killed when this
+        // process ends, but only on Linux; on Windows it cannot leave. If false, the child may
+        // outlive this object.
         bool own_group = false;
     };
 
@@ -38,6 +41,9 @@ class Subprocess {
         int signal = 0;  // The signal that killed the child; 0 if it exited.
 
         [[nodiscard]] bool ok() const { return code == 0 && signal == 0; }
+        // Returns the signal with its name, "11 (SIGSEGV)", or else the exit status. A Windows
+        // exception code is in hexadecimal: "0xC0000005".
+        [[nodiscard]] std::string Text() const;
     };
 
     // Starts the child. Check `start_error` before calling any other method.
@@ -65,6 +71,8 @@ class Subprocess {
     [[nodiscard]] std::string& errors();
     // Whether either of these streams has not yet reached end of file.
     [[nodiscard]] bool receiving() const;
+    // The same for standard output alone.
+    [[nodiscard]] bool receiving_output() const;
 
     // How the child ended; nullopt until `Poll` has noticed it.
     [[nodiscard]] std::optional<Exit> exit() const;

@@ -49,8 +49,24 @@ answering 'no state machine had' \
 answering 'both elected in term 1' '{"role":"leader","term":1}'
 answering 'No winner' '{"role":"candidate","term":1}'
 ends 1 "| by name" -- sh -c 'echo by name >/dev/stderr'
-ends 1 "by signal 11" -- sh -c 'kill -SEGV $$'
-[ -z "${RAFTARIUM_FULL:-}" ] || ends 1 "and flush it" sleep 100
+ends 2 "udp or tcp" --network ip cat
+for plan in 'log 1 3 ip' $'log 1 3\n# step: 1 recover 1 2 3' $'log 1 3\n# step: 1 recover 4'; do
+    echo "# test-plan: $plan" >damaged.raft
+    ends 2 "of the saved run is damaged" --replay damaged.raft cat
+done
+
+# The cause of a server's death is the real one, even if a descendant keeps its pipes open.
+ends 1 "by signal 11 (SIGSEGV)" -- sh -c 'kill -SEGV $$'
+ends 1 "by signal 9 (SIGKILL)" -- sh -c 'sleep 100 & kill -KILL $$'
+ends 1 "exited with status 3" -- sh -c 'sleep 100 & exit 3'
+ends 1 "exited with status 4" -- sh -c 'exec >&- 2>&-; sleep 0.05; exit 4'
+ends 1 "exited with status 0" -- sh -c 'sleep 100 & printf "{"'
+ends 1 "status 134, which is how a shell reports signal 6 (SIGABRT)" -- sh -c 'sh -c "kill -ABRT \$\$"; exit'
+ends 1 "closed its standard output" -- sh -c 'exec sleep 100 >&-'
+if [ -n "${RAFTARIUM_FULL:-}" ]; then
+    ends 1 "and flush it" sleep 100
+    ends 1 "with a newline" -- sh -c 'printf "{}"; sleep 100'
+fi
 
 # Ctrl+C does not wait for a server that hangs, and kills the server's children too.
 timeout --preserve-status -k 5 -s INT 1 \
@@ -61,8 +77,22 @@ sleep 0.2
 "$program" test --jobs 2 --failures 0 --seeds 1..200 --out-dir piped -- \
     sh -c 'sleep 100 & echo $! >>pids; sleep 0.0$(($$ % 3)); echo no' 2>/dev/null | true
 sleep 0.2
-while read -r pid; do
-    ! grep -qs '^State:.S' "/proc/$pid/status" || fail "process $pid is left"
-done <pids
+running() { while read -r pid; do ! grep -qs '^State:.[RSD]' "/proc/$pid/status" || echo "$pid"; done <pids; }
+[ -z "$(running)" ] || fail "processes are left: $(running)"
+
+# So does the death of the tester, even for a grandchild that has left the server's process group or
+# has cleared its environment.
+ulimit -c 0
+set -m  # Gives each job a process group, and does not make it ignore SIGQUIT.
+for signal in QUIT KILL SEGV; do
+    : >pids
+    "$program" test --jobs 1 -- sh -c 'env -i sleep 100 & a=$!; setsid sleep 100 & printf "%s\n" $$ $a $! >pids; wait' >said 2>&1 &
+    for _ in {1..300}; do [ -s pids ] || sleep 0.1; done
+    [ "$(running | wc -l)" = 3 ] || fail "the server did not start: $(cat said)"
+    kill -s "$signal" -- -$!
+    wait $! 2>/dev/null
+    for _ in {1..100}; do [ -z "$(running)" ] && break || sleep 0.1; done
+    [ -z "$(running)" ] || fail "after SIG$signal, processes are left: $(running)"
+done
 
 exit $((failures > 0))

@@ -1,0 +1,512 @@
+// Each case is written in terms of elections and replication among chosen servers. A leader or
+// candidate deals with its peers one at a time, so every number of votes or replicas short of a
+// majority occurs on the way. Old messages, crashes and snapshots are added in between.
+//
+// No case assumes that a step has the intended effect. If one does not, the run is merely a less
+// interesting one.
+#include "app/blackbox/directed_faults.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "raft/base/random.h"
+
+namespace app::blackbox {
+
+namespace {
+
+class FaultDirector {
+  public:
+    FaultDirector(TestRun& test_run, std::uint64_t seed) : run_(test_run), rng_(seed) {
+        rng_.Shuffle(all_);
+    }
+
+    void HardCase() {
+        using Case = void (FaultDirector::*)();
+        std::vector<Case> cases = {&FaultDirector::RivalCandidates, &FaultDirector::LateVotes,
+                                   &FaultDirector::Rounds};
+        if (Has(TestLevel::kLog)) {
+            cases.insert(cases.end(), {&FaultDirector::Figure8, &FaultDirector::Figure8,
+                                       &FaultDirector::LeaderReturns, &FaultDirector::LeaderReturns,
+                                       &FaultDirector::DivergentFollower, &FaultDirector::Rounds});
+        }
+        if (Has(TestLevel::kSnapshots))
+            cases.insert(cases.end(), 3, &FaultDirector::DivergentFollower);
+        ChooseCrashes();
+        if (all_.size() > 1) (this->*rng_.Pick(cases))();
+        if (rng_.Percent(50)) Round();
+    }
+
+    void Exploit() {
+        const NodeId id = run_.turns().back().server;
+        const Term term = run_.turns().back().after.term;
+        old_messages_percent_ = 0;
+        snapshot_percent_ = 0;
+        // First let the deviation have its effect, on as few servers as possible.
+        const bool crash = Has(TestLevel::kDisk) && rng_.Percent(50);
+        if (rng_.Percent(75)) FinishPending(id);
+        if (crash) run_.Do({kCrash, id});
+        if (rng_.Percent(25)) Round();
+        if (Has(TestLevel::kLog) && rng_.Percent(70)) return TakeOver();
+        for (const NodeId rival : Shuffled(all_)) {
+            if (Leads(rival) || TermOf(rival) >= term) continue;
+            TimeOutUntil(rival, term - 1);
+            Campaign(rival, Shuffled(Except({rival})));
+            return;
+        }
+        TakeOver();
+    }
+
+  private:
+    using enum TestStep::Kind;
+    using Group = std::vector<NodeId>;
+
+    // ---- The hard cases. `all_` is in random order, so its positions serve as parts. ----
+
+    // An entry reaches a majority only in a later term, and can still be overwritten (§5.4.2).
+    void Figure8() {
+        const NodeId first = all_.front();
+        const NodeId second = all_.back();
+        ReplicateToMinority(first);
+        if (Elect(second, MajoritySide(second))) Submit(second, 1);
+        if (!Elect(first, Except({first, second}))) return;
+        const bool interleave = rng_.Percent(50);
+        for (const NodeId follower : Except({first, second})) {
+            if (!Leads(first) || run_.state(first).applied >= run_.state(first).log.last_index())
+                break;
+            Replicate(first, follower, interleave ? Pace::kOldEntriesOnly : Pace::kFull);
+        }
+        if (Elect(second, Except({first, second}))) Lead(second, Except({second}));
+    }
+
+    // A leader loses its entries and is elected again. Its earlier matchIndex values and the
+    // replies from its earlier term now refer to other entries.
+    void LeaderReturns() {
+        const NodeId first = all_.front();
+        const NodeId second = all_.back();
+        ReplicateToMinority(first);
+        if (!Elect(second, MajoritySide(second))) return;
+        Submit(second, 1);
+        if (Minority().empty()) {
+            // With no follower in the minority, only entries of an earlier term can be acknowledged
+            // and still be lost, as in Figure 8.
+            if (!Elect(first, Except({first, second}))) return;
+            for (const NodeId follower : Except({first, second}))
+                Replicate(first, follower, AnyPace());
+            if (!Elect(second, Except({first, second}))) return;
+        }
+        Replicate(second, first, Pace::kFull);
+        if (!Elect(first, MajoritySide(first))) return;
+        old_messages_percent_ = 100;
+        Submit(first, 1);
+        for (const NodeId follower : MajoritySide(first)) Replicate(first, follower, Pace::kFull);
+    }
+
+    // A deposed leader has a tail of uncommitted entries after committed ones, and is repaired by a
+    // leader that has committed, and perhaps compacted, other entries in their place.
+    void DivergentFollower() {
+        const NodeId first = all_.front();
+        if (Elect(first, Except({first}))) Lead(first, Subset(Except({first}), majority_ - 1));
+        Submit(first, static_cast<int>(rng_.In(0, 4)));
+        for (const NodeId second : Except({first})) {
+            const Group others = Except({first, second});
+            if (!Elect(second, others)) continue;
+            for (auto rounds = rng_.In(1, 2); rounds > 0; --rounds) Lead(second, others);
+            if (rng_.Percent(40)) Round();
+            return Replicate(second, first, AnyPace());
+        }
+    }
+
+    // Two candidates ask the same voters in the same term. In between, the voters may hear from the
+    // winner or crash.
+    void RivalCandidates() {
+        const NodeId first = all_.front();
+        const NodeId second = all_.back();
+        const std::size_t requests = run_.posted().size();
+        Wait(second);
+        const Group voters = Except({first, second});
+        Campaign(first, voters);
+        for (const NodeId id : Except({second})) {
+            if (id != first && Leads(first) && rng_.Percent(50)) Replicate(first, id, Pace::kFull);
+            if (Has(TestLevel::kDisk) && rng_.Percent(40)) run_.Do({kCrash, id});
+        }
+        CollectVotes(second, Shuffled(Except({second})), requests);
+    }
+
+    // A candidate times out repeatedly, with too few votes each time, and some arrive a term late.
+    void LateVotes() {
+        const NodeId candidate = all_.front();
+        old_messages_percent_ = 100;
+        for (int election = 0; election < 3 && !Leads(candidate); ++election) {
+            const std::size_t requests = run_.posted().size();
+            const Term term = TermOf(candidate);
+            Wait(candidate);
+            DeliverOld(candidate);
+            const Group voters =
+                Subset(Except({candidate}), std::max<std::size_t>(majority_, 3) - 2);
+            if (majority_ > 2 && rng_.Percent(50)) {
+                CollectVotes(candidate, voters, requests);
+                continue;
+            }
+            for (int pass = 0; pass < 2; ++pass) {  // The first may be a pre-vote.
+                for (const NodeId voter : Except({candidate})) {
+                    Exchange(candidate, voter, requests, [&] {  // Withholds a real vote.
+                        return TermOf(voter) == TermOf(candidate) && TermOf(voter) > term;
+                    });
+                }
+            }
+        }
+    }
+
+    void Rounds() {
+        for (auto rounds = rng_.In(3, 5); rounds > 0; --rounds) Round();
+    }
+
+    // A random server campaigns among random voters, or leads on if it still believes that it does.
+    // It then replicates to a random number of followers.
+    void Round() {
+        const NodeId id = rng_.Pick(all_);
+        const Group others = Except({id});
+        const std::size_t voters = rng_.Percent(20) ? rng_.Below(all_.size()) : majority_ - 1;
+        if (!Leads(id) || rng_.Percent(50)) Elect(id, Subset(others, voters));
+        if (!Leads(id)) return;
+        Submit(id, static_cast<int>(rng_.In(0, 2)));
+        for (const NodeId follower : Subset(others, rng_.Below(all_.size())))
+            Replicate(id, follower, AnyPace());
+    }
+
+    // Tries to elect each server that lacks the last committed entry.
+    void TakeOver() {
+        const raft::EntryId committed = run_.committed().last();
+        for (const NodeId id : Shuffled(all_)) {
+            const raft::Log& log = run_.state(id).log;
+            if (log.base().index >= committed.index || log.Matches(committed)) continue;
+            if (Elect(id, Except({id}))) return Lead(id, Except({id}));
+        }
+        Round();
+    }
+
+    // Elects `leader`, which may commit an entry, and then replicates new ones to `Minority()`.
+    void ReplicateToMinority(NodeId leader) {
+        if (!Elect(leader, Except({leader}))) return;
+        if (rng_.Percent(30)) Lead(leader, Except({leader}));
+        Submit(leader, static_cast<int>(rng_.In(2, 3)));
+        for (const NodeId follower : Minority()) Replicate(leader, follower, AnyPace());
+    }
+
+    // ---- Elections ----
+
+    // Returns whether `id` leads at the end. Its first AppendEntries are left undelivered.
+    bool Elect(NodeId id, const Group& voters) {
+        if (voters.empty()) return Leads(id);
+        for (int attempt = 0; attempt < 3; ++attempt) {
+            const NodeId newest =
+                *std::ranges::max_element(voters, {}, [&](NodeId voter) { return TermOf(voter); });
+            if (Leads(id) && TermOf(newest) > TermOf(id)) Replicate(id, newest, Pace::kFull);
+            if (Leads(id)) return true;
+            const Term own_term = TermOf(id);
+            const Term newest_term = TermOf(newest);
+            if (Campaign(id, voters)) return true;
+            if (TermOf(id) > own_term && TermOf(id) <= newest_term) continue;  // It was behind.
+            // Voters that believe in a leader may disregard a candidate until they time out (§6).
+            bool waited = false;
+            for (const NodeId voter : voters) {
+                if (attempt > 1 || Leads(voter)) continue;
+                if (TermOf(id) > own_term && TermOf(voter) >= TermOf(id)) continue;
+                Wait(voter);
+                waited = true;
+            }
+            if (!waited) break;
+        }
+        return false;
+    }
+
+    bool Campaign(NodeId id, const Group& voters) {
+        const std::size_t requests = run_.posted().size();
+        Wait(id);
+        MaybeDeliverOld(id);
+        return CollectVotes(id, voters, requests);
+    }
+
+    bool CollectVotes(NodeId id, const Group& voters, std::size_t first_message) {
+        for (int pass = 0; pass < 2; ++pass) {  // The first may be a pre-vote.
+            for (const NodeId voter : voters) {
+                if (Exchange(id, voter, first_message, [&] { return Leads(id); }) && !Leads(id))
+                    MaybeDeliverOld(id);
+            }
+        }
+        return Leads(id);
+    }
+
+    void TimeOutUntil(NodeId id, Term term) {
+        for (int tries = 0; tries < 6 && TermOf(id) < term; ++tries) Wait(id);
+    }
+
+    // ---- Replication ----
+
+    enum class Pace {
+        kFull,            // Until neither side has anything more to say.
+        kOneRequest,      // One request, whose reply stays in the network.
+        kFewMessages,     // The start of the conversation.
+        kOldEntriesOnly,  // A new command arrives while the follower's acknowledgment is in flight.
+    };
+
+    Pace AnyPace() {
+        return rng_.Pick(std::array{Pace::kFull, Pace::kFull, Pace::kFull, Pace::kOneRequest,
+                                    Pace::kFewMessages});
+    }
+
+    // Has `leader` send to `follower`, either afresh or starting with its undelivered requests.
+    void Replicate(NodeId leader, NodeId follower, Pace pace) {
+        if (!Leads(leader)) return;
+        std::size_t first = FirstPending(leader, follower);
+        if (first == run_.posted().size() || pace == Pace::kOneRequest || rng_.Percent(40)) {
+            first = run_.posted().size();
+            Wait(leader);
+        }
+        const raft::EntryId last = run_.state(leader).log.last();
+        const std::size_t end =
+            run_.plan().steps.size() + (pace == Pace::kOneRequest ? 1 : 2 + rng_.Below(3));
+        Exchange(leader, follower, first, [&] {
+            if (pace == Pace::kOldEntriesOnly) return run_.state(follower).log.last() == last;
+            return pace != Pace::kFull && run_.plan().steps.size() >= end;
+        });
+        if (pace == Pace::kOldEntriesOnly) {
+            const std::size_t replies_end = run_.posted().size();
+            Submit(leader, 1);
+            for (std::size_t i = first; i < replies_end; ++i) {
+                if (IsPending(i, follower, leader)) Deliver(i);
+            }
+        }
+        if (pace != Pace::kOneRequest) MaybeDeliverOld(leader);
+        MaybeDeliverOld(follower);
+    }
+
+    // Submits commands and replicates them.
+    void Lead(NodeId leader, const Group& followers) {
+        Submit(leader, static_cast<int>(rng_.In(1, 2)));
+        for (const NodeId follower : followers) Replicate(leader, follower, Pace::kFull);
+    }
+
+    void Submit(NodeId id, int commands) {
+        for (; commands > 0 && Has(TestLevel::kLog) && Leads(id) && commands_left_ > 0;
+             --commands) {
+            commands_left_ -= 1;
+            Do({kCommand, id});
+        }
+        if (Leads(id)) MaybeDeliverOld(id);
+    }
+
+    // Lets the leader or candidate that `id` has just dealt with go on until it wins or commits.
+    void FinishPending(NodeId id) {
+        const ServerTurn& turn = run_.turns().back();
+        const bool answered = turn.message && turn.after.role == Role::kFollower;
+        const NodeId peer = answered ? run_.posted()[*turn.message].message.from : id;
+        const Index applied = run_.state(peer).applied;
+        const bool led = Leads(peer);
+        const auto done = [&] { return led ? run_.state(peer).applied > applied : Leads(peer); };
+        if (led && !answered) return Wait(peer);  // It may apply only when its clock ticks.
+        Group others = Shuffled(Except({id, peer}));
+        if (answered) others.insert(others.begin(), id);
+        others.resize(std::min(others.size(), majority_ - 1));
+        for (const NodeId other : others) {
+            const std::size_t first =
+                std::min(FirstPending(peer, other), FirstPending(other, peer));
+            Exchange(peer, other, first, done);
+        }
+    }
+
+    // ---- Messages ----
+
+    // Delivers the messages between two servers in order, from index `first` of `posted()` on,
+    // until there are none or `done`. Returns whether it delivered any.
+    bool Exchange(NodeId sender, NodeId receiver, std::size_t first,
+                  const std::function<bool()>& done) {
+        constexpr int kMessagesMax = 24;
+        int delivered = 0;
+        for (std::size_t i = first; i < run_.posted().size(); ++i) {
+            const bool request = IsPending(i, sender, receiver);
+            if (!request && !IsPending(i, receiver, sender)) continue;
+            if (delivered == kMessagesMax || done()) break;
+            const std::size_t posted = run_.posted().size();
+            const Term term = TermOf(receiver);
+            const bool current = run_.turns()[run_.posted()[i].turn].after.term >= term;
+            Deliver(i);
+            delivered += 1;
+            // The server may send its replies only when its clock ticks.
+            if (request && current && run_.posted().size() == posted && !Leads(receiver))
+                Wait(receiver);
+        }
+        return delivered > 0;
+    }
+
+    [[nodiscard]] bool IsPending(std::size_t message, NodeId from, NodeId to) const {
+        const PostedMessage& posted = run_.posted()[message];
+        return posted.message.from == from && posted.message.to == to && !posted.delivered &&
+               run_.CanDeliver(message);
+    }
+
+    // Returns the first of the undelivered messages that `from` has sent to `to` in its current
+    // term and role since the last delivered one, or `posted().size()`.
+    [[nodiscard]] std::size_t FirstPending(NodeId from, NodeId to) const {
+        std::size_t first = run_.posted().size();
+        for (std::size_t i = first; i-- > 0;) {
+            const PostedMessage& posted = run_.posted()[i];
+            if (posted.message.from != from || posted.message.to != to) continue;
+            const InferredState& sender = run_.turns()[posted.turn].after;
+            if (!IsPending(i, from, to) || sender.term != TermOf(from) ||
+                sender.role != run_.state(from).role)
+                break;
+            first = i;
+        }
+        return first;
+    }
+
+    void MaybeDeliverOld(NodeId id) {
+        if (rng_.Percent(old_messages_percent_)) DeliverOld(id);
+    }
+
+    // Delivers messages that `id` ought to ignore: those from earlier terms, and duplicates. Of the
+    // messages of one type from one sender, it takes the last of each term and a few others.
+    void DeliverOld(NodeId id) {
+        constexpr std::size_t kMessagesMax = 8;
+        std::set<std::tuple<NodeId, std::string_view, Term>> seen;
+        std::vector<std::size_t> old;
+        for (std::size_t i = run_.posted().size(); i-- > 0;) {
+            const PostedMessage& posted = run_.posted()[i];
+            const Term term = run_.turns()[posted.turn].after.term;
+            const bool stale = term < TermOf(id) || (term == TermOf(id) && posted.delivered);
+            if (posted.message.to != id || !stale || !run_.CanDeliver(i)) continue;
+            const bool last = seen.emplace(posted.message.from, posted.message.type, term).second;
+            if (rng_.Percent(last && Concerns(posted.message) ? 100 : 10)) old.push_back(i);
+        }
+        rng_.Shuffle(old);
+        old.resize(std::min(old.size(), kMessagesMax));
+        std::ranges::sort(old);
+        for (const std::size_t message : old) Deliver(message);
+    }
+
+    // Whether the receiver acts on such a message in its current role, if the message is current.
+    [[nodiscard]] bool Concerns(const SentMessage& sent) const {
+        if (!sent.known) return true;
+        const Role role = run_.state(sent.to).role;
+        if (sent.type == "RequestVoteReply") return role == Role::kCandidate;
+        return role == (sent.type.ends_with("Reply") ? Role::kLeader : Role::kFollower);
+    }
+
+    // ---- Steps, and the faults that follow them ----
+
+    void Wait(NodeId id) { Do({kWait, id}); }
+    void Deliver(std::size_t message) { Do(run_.DeliveryOf(message)); }
+
+    void Do(const TestStep& step) {
+        constexpr std::size_t kStepsMax = 250;
+        const std::size_t turns = run_.turns().size();
+        if (run_.plan().steps.size() < first_step_ + kStepsMax) run_.Do(step);
+        if (run_.turns().size() == turns || run_.failure()) return;
+        const NodeId delayed = std::exchange(delayed_crash_, {});
+        AfterTurn();
+        if (delayed != NodeId{}) run_.Do({kCrash, delayed});
+    }
+
+    // Takes a snapshot after an apply, and crashes a server after it has persisted something or
+    // should have.
+    void AfterTurn() {
+        const ServerTurn& turn = run_.turns().back();
+        const NodeId id = turn.server;
+        const bool follows = turn.after.role == Role::kFollower;
+        bool persisted = turn.after.term != turn.before.term ||
+                         turn.after.vote != turn.before.vote ||
+                         turn.after.log.last() != turn.before.log.last() ||
+                         turn.after.log.base() != turn.before.log.base();
+        if (Has(TestLevel::kSnapshots) && turn.after.applied > turn.before.applied &&
+            rng_.Percent(snapshot_percent_)) {
+            run_.Do({kSnapshot, id});
+            persisted = true;
+        }
+        if (!persisted) return;
+        if (++persists_ == crash_at_persist_) return run_.Do({kCrash, id});
+        if (!follows || !crash_followers_) return;
+        // Over TCP, its reply would be lost with it and nothing would ever be committed.
+        if (run_.plan().network == TestNetwork::kTcp) {
+            delayed_crash_ = id;
+        } else {
+            run_.Do({kCrash, id});
+        }
+    }
+
+    // A run crashes either followers after every persist, or any server after one chosen persist.
+    // Crashing leaders and candidates every time would prevent all progress.
+    void ChooseCrashes() {
+        if (!Has(TestLevel::kDisk)) return;
+        crash_followers_ = rng_.Percent(35);
+        if (rng_.Percent(60)) crash_at_persist_ = rng_.In(1, 25);
+    }
+
+    // ---- Servers ----
+
+    [[nodiscard]] bool Has(TestLevel stage) const { return run_.plan().stage >= stage; }
+    [[nodiscard]] bool Leads(NodeId id) const { return run_.state(id).role == Role::kLeader; }
+    [[nodiscard]] Term TermOf(NodeId id) const { return run_.state(id).term; }
+
+    [[nodiscard]] Group Except(const Group& excluded) const {
+        Group rest = all_;
+        std::erase_if(rest, [&](NodeId id) { return std::ranges::count(excluded, id) > 0; });
+        return rest;
+    }
+
+    // The followers that, with `all_.front()`, leave just a majority of other servers.
+    [[nodiscard]] Group Minority() const {
+        const auto size = std::max<std::size_t>(all_.size() - majority_, 1);
+        return {all_.begin() + 1, all_.begin() + static_cast<std::ptrdiff_t>(size)};
+    }
+
+    // That majority, without `id`.
+    [[nodiscard]] Group MajoritySide(NodeId id) const {
+        Group excluded = Minority();
+        excluded.insert(excluded.end(), {all_.front(), id});
+        return Except(excluded);
+    }
+
+    Group Shuffled(Group group) {
+        rng_.Shuffle(group);
+        return group;
+    }
+
+    Group Subset(const Group& group, std::size_t size) {
+        Group some = Shuffled(group);
+        some.resize(std::min(some.size(), size));
+        return some;
+    }
+
+    TestRun& run_;
+    raft::Rng rng_;
+    Group all_ = run_.ids();
+    std::size_t majority_ = raft::MajorityOf(all_.size());
+    std::size_t first_step_ = run_.plan().steps.size();
+    int old_messages_percent_ = rng_.Pick(std::array{0, 15, 50});
+    int snapshot_percent_ = rng_.Pick(std::array{30, 60, 100});
+    int commands_left_ = 20;
+    bool crash_followers_ = false;
+    std::int64_t crash_at_persist_ = 0;  // From 1; 0 for never.
+    std::int64_t persists_ = 0;
+    NodeId delayed_crash_{};  // Crashes after the next step; 0 for none.
+};
+
+}  // namespace
+
+void RunHardCase(TestRun& test_run, std::uint64_t seed) {
+    FaultDirector(test_run, seed).HardCase();
+}
+
+void ExploitDeviation(TestRun& test_run, std::uint64_t seed) {
+    FaultDirector(test_run, seed).Exploit();
+}
+
+}  // namespace app::blackbox
