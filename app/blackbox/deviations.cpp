@@ -58,8 +58,8 @@ class TurnJudge {
     [[nodiscard]] Verdict Judge() const {
         Verdict liveness_only;
         for (const auto rule :
-             {&TurnJudge::Terms, &TurnJudge::Vote, &TurnJudge::Election, &TurnJudge::Append,
-              &TurnJudge::Install, &TurnJudge::Retention, &TurnJudge::Commit, &TurnJudge::Requests,
+             {&TurnJudge::Terms, &TurnJudge::Retention, &TurnJudge::Vote, &TurnJudge::Election,
+              &TurnJudge::Append, &TurnJudge::Install, &TurnJudge::Commit, &TurnJudge::Requests,
               &TurnJudge::Persistence}) {
             Verdict verdict = (this->*rule)();
             if (verdict && verdict->unsafe) return verdict;
@@ -322,8 +322,8 @@ class TurnJudge {
             after_.log.last().term > before_.log.last().term)
             return {};
         return Deviation{"§5.3",
-                         _("A server removes entries from its log only if they conflict with the "
-                           "leader's. A leader may already have counted them."),
+                         _("A server removes entries only if they conflict with the leader's log. "
+                           "Any other entry may already be committed."),
                          LogChange()};
     }
 

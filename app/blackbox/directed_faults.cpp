@@ -34,32 +34,33 @@ class FaultDirector {
         if (Has(TestLevel::kLog)) {
             cases.insert(cases.end(), {&FaultDirector::Figure8, &FaultDirector::Figure8,
                                        &FaultDirector::LeaderReturns, &FaultDirector::LeaderReturns,
-                                       &FaultDirector::DivergentFollower, &FaultDirector::Rounds});
+                                       &FaultDirector::DivergentFollower,
+                                       &FaultDirector::DeposedLeader, &FaultDirector::Rounds});
         }
-        if (Has(TestLevel::kSnapshots))
-            cases.insert(cases.end(), 3, &FaultDirector::DivergentFollower);
+        if (Has(TestLevel::kSnapshots)) {
+            cases.insert(cases.end(), 2, &FaultDirector::DivergentFollower);
+            cases.insert(cases.end(), 2, &FaultDirector::LateSnapshot);
+        }
         ChooseCrashes();
         if (all_.size() > 1) (this->*rng_.Pick(cases))();
+        if (Has(TestLevel::kLog) && run_.FirstDeviation() != nullptr) return TakeOver();
         if (rng_.Percent(50)) Round();
     }
 
     void Exploit() {
-        const NodeId id = run_.turns().back().server;
-        const Term term = run_.turns().back().after.term;
+        const ServerTurn& turn = run_.turns().back();
+        const NodeId id = turn.server;
+        const Term term = turn.after.term;
+        const bool in_election = turn.after.vote != turn.before.vote ||
+                                 turn.after.votes != turn.before.votes || !Has(TestLevel::kLog);
         old_messages_percent_ = 0;
         snapshot_percent_ = 0;
         // First let the deviation have its effect, on as few servers as possible.
-        const bool crash = Has(TestLevel::kDisk) && rng_.Percent(50);
-        if (rng_.Percent(75)) FinishPending(id);
-        if (crash) run_.Do({kCrash, id});
+        if (rng_.Percent(75)) FinishPending();
+        if (Has(TestLevel::kDisk) && rng_.Percent(50)) run_.Do({kCrash, id});
+        if (rng_.Percent(in_election ? 60 : 10) && CampaignInTerm(term)) return;
+        if (rng_.Percent(30)) ResumeDeposedLeaders();
         if (rng_.Percent(25)) Round();
-        if (Has(TestLevel::kLog) && rng_.Percent(70)) return TakeOver();
-        for (const NodeId rival : Shuffled(all_)) {
-            if (Leads(rival) || TermOf(rival) >= term) continue;
-            TimeOutUntil(rival, term - 1);
-            Campaign(rival, Shuffled(Except({rival})));
-            return;
-        }
         TakeOver();
     }
 
@@ -113,14 +114,58 @@ class FaultDirector {
     void DivergentFollower() {
         const NodeId first = all_.front();
         if (Elect(first, Except({first}))) Lead(first, Subset(Except({first}), majority_ - 1));
-        Submit(first, static_cast<int>(rng_.In(0, 4)));
-        for (const NodeId second : Except({first})) {
-            const Group others = Except({first, second});
+        Submit(first, static_cast<int>(rng_.In(1, 5)));
+        Group behind = rng_.Percent(60) ? Minority() : Group{};
+        for (const NodeId id : behind) Replicate(first, id, Pace::kFull);
+        behind.push_back(first);
+        for (const NodeId second : Except(behind)) {
+            Group others = Except(behind);
+            std::erase(others, second);
             if (!Elect(second, others)) continue;
             for (auto rounds = rng_.In(1, 2); rounds > 0; --rounds) Lead(second, others);
             if (rng_.Percent(40)) Round();
             return Replicate(second, first, AnyPace());
         }
+    }
+
+    // A leader that does not know of its successor goes on sending to the successor's followers,
+    // which may have restarted since they acknowledged a newer entry.
+    void DeposedLeader() {
+        const NodeId first = all_.front();
+        const NodeId second = all_.back();
+        ReplicateToMinority(first);
+        if (!Elect(second, MajoritySide(second))) return;
+        Group followers = Except({first, second});  // Those that have not voted come first.
+        followers.resize(std::min(followers.size(), majority_ - 1));
+        Lead(second, followers);
+        for (const NodeId id : followers) {
+            if (Has(TestLevel::kDisk) && rng_.Percent(70)) run_.Do({kCrash, id});
+        }
+        ResumeDeposedLeaders();
+    }
+
+    // A follower receives a snapshot after it has acknowledged entries that go beyond it.
+    void LateSnapshot() {
+        const NodeId leader = all_.front();
+        const NodeId follower = all_.back();
+        snapshot_percent_ = 0;
+        if (!Elect(leader, Except({leader}))) return;
+        const std::size_t first = run_.posted().size();
+        Submit(leader, 1);
+        const std::size_t end = run_.posted().size();
+        Submit(leader, static_cast<int>(rng_.In(1, 2)));
+        const std::size_t late = run_.posted().size();
+        // The others receive only the first entry, and the leader compacts it.
+        for (const NodeId other : Except({leader, follower}))
+            DeliverPending(leader, other, first, end);
+        for (const NodeId other : Except({leader, follower}))
+            DeliverPending(other, leader, first, run_.posted().size());
+        Do({kSnapshot, leader});
+        const std::size_t snapshot = run_.posted().size();
+        Wait(leader);
+        DeliverPending(leader, follower, first, late);
+        DeliverPending(leader, follower, snapshot, run_.posted().size());
+        Replicate(leader, follower, Pace::kFull);
     }
 
     // Two candidates ask the same voters in the same term. In between, the voters may hear from the
@@ -181,6 +226,21 @@ class FaultDirector {
             Replicate(id, follower, AnyPace());
     }
 
+    // Has each leader of an outdated term send a new entry to everyone. Only servers that would
+    // not depose it get to reply.
+    void ResumeDeposedLeaders() {
+        for (const NodeId id : all_) {
+            if (!Leads(id) || TermOf(Newest(all_)) == TermOf(id)) continue;
+            const std::size_t first = run_.posted().size();
+            Submit(id, 1);
+            if (run_.posted().size() == first) Wait(id);
+            for (const NodeId other : Except({id})) {
+                DeliverPending(id, other, first, run_.posted().size());
+                if (TermOf(other) <= TermOf(id)) Exchange(id, other, first, [] { return false; });
+            }
+        }
+    }
+
     // Tries to elect each server that lacks the last committed entry.
     void TakeOver() {
         const raft::EntryId committed = run_.committed().last();
@@ -206,8 +266,7 @@ class FaultDirector {
     bool Elect(NodeId id, const Group& voters) {
         if (voters.empty()) return Leads(id);
         for (int attempt = 0; attempt < 3; ++attempt) {
-            const NodeId newest =
-                *std::ranges::max_element(voters, {}, [&](NodeId voter) { return TermOf(voter); });
+            const NodeId newest = Newest(voters);
             if (Leads(id) && TermOf(newest) > TermOf(id)) Replicate(id, newest, Pace::kFull);
             if (Leads(id)) return true;
             const Term own_term = TermOf(id);
@@ -244,8 +303,15 @@ class FaultDirector {
         return Leads(id);
     }
 
-    void TimeOutUntil(NodeId id, Term term) {
-        for (int tries = 0; tries < 6 && TermOf(id) < term; ++tries) Wait(id);
+    // Has a server from an earlier term campaign in `term`. Returns false if there is none.
+    bool CampaignInTerm(Term term) {
+        for (const NodeId id : Shuffled(all_)) {
+            if (Leads(id) || TermOf(id) >= term) continue;
+            for (int tries = 0; tries < 6 && TermOf(id) + 1 < term; ++tries) Wait(id);
+            Campaign(id, Shuffled(Except({id})));
+            return true;
+        }
+        return false;
     }
 
     // ---- Replication ----
@@ -280,9 +346,7 @@ class FaultDirector {
         if (pace == Pace::kOldEntriesOnly) {
             const std::size_t replies_end = run_.posted().size();
             Submit(leader, 1);
-            for (std::size_t i = first; i < replies_end; ++i) {
-                if (IsPending(i, follower, leader)) Deliver(i);
-            }
+            DeliverPending(follower, leader, first, replies_end);
         }
         if (pace != Pace::kOneRequest) MaybeDeliverOld(leader);
         MaybeDeliverOld(follower);
@@ -303,22 +367,27 @@ class FaultDirector {
         if (Leads(id)) MaybeDeliverOld(id);
     }
 
-    // Lets the leader or candidate that `id` has just dealt with go on until it wins or commits.
-    void FinishPending(NodeId id) {
+    // Lets the leader or candidate that was involved in the last turn go on, until it wins or
+    // commits with a bare majority.
+    void FinishPending() {
         const ServerTurn& turn = run_.turns().back();
+        const NodeId id = turn.server;
         const bool answered = turn.message && turn.after.role == Role::kFollower;
         const NodeId peer = answered ? run_.posted()[*turn.message].message.from : id;
         const Index applied = run_.state(peer).applied;
         const bool led = Leads(peer);
         const auto done = [&] { return led ? run_.state(peer).applied > applied : Leads(peer); };
         if (led && !answered) return Wait(peer);  // It may apply only when its clock ticks.
-        Group others = Shuffled(Except({id, peer}));
+        Group others = Subset(Except({id, peer}), majority_ - (answered && majority_ > 1 ? 2 : 1));
         if (answered) others.insert(others.begin(), id);
-        others.resize(std::min(others.size(), majority_ - 1));
+        // A wrong acknowledgment does harm only if it covers an entry of the leader's term.
+        if (led && rng_.Percent(60)) Submit(peer, 1);
         for (const NodeId other : others) {
-            const std::size_t first =
-                std::min(FirstPending(peer, other), FirstPending(other, peer));
-            Exchange(peer, other, first, done);
+            if (other == id && rng_.Percent(70)) {
+                DeliverPending(id, peer, FirstPending(id, peer), run_.posted().size());
+            } else {
+                Exchange(peer, other, FirstPending(peer, other), done);
+            }
         }
     }
 
@@ -344,6 +413,13 @@ class FaultDirector {
                 Wait(receiver);
         }
         return delivered > 0;
+    }
+
+    // Delivers the undelivered messages of one direction among `posted()[first, end)`.
+    void DeliverPending(NodeId from, NodeId to, std::size_t first, std::size_t end) {
+        for (std::size_t i = first; i < end; ++i) {
+            if (IsPending(i, from, to)) Deliver(i);
+        }
     }
 
     [[nodiscard]] bool IsPending(std::size_t message, NodeId from, NodeId to) const {
@@ -454,6 +530,11 @@ class FaultDirector {
     [[nodiscard]] bool Has(TestLevel stage) const { return run_.plan().stage >= stage; }
     [[nodiscard]] bool Leads(NodeId id) const { return run_.state(id).role == Role::kLeader; }
     [[nodiscard]] Term TermOf(NodeId id) const { return run_.state(id).term; }
+
+    // Returns a server with the highest term. REQUIRES: `group` is not empty.
+    [[nodiscard]] NodeId Newest(const Group& group) const {
+        return *std::ranges::max_element(group, {}, [&](NodeId id) { return TermOf(id); });
+    }
 
     [[nodiscard]] Group Except(const Group& excluded) const {
         Group rest = all_;

@@ -12,8 +12,8 @@ namespace app::blackbox {
 // `seed` selects the case, the servers' parts in it, and further faults.
 void RunHardCase(TestRun& test_run, std::uint64_t seed);
 
-// Tries to turn a deviation in the last step of `test_run` into the violation of a property, by
-// electing a second leader in one term or a leader that lacks a committed entry.
+// Tries to turn a deviation into the violation of a property, by electing a second leader in one
+// term or a leader that lacks a committed entry. Aims at the server of the last turn.
 void ExploitDeviation(TestRun& test_run, std::uint64_t seed);
 
 }  // namespace app::blackbox

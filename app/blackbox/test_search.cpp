@@ -285,7 +285,10 @@ std::optional<TestRun> ContinueFromDeviations(const ServerPool& pool, const Test
     }
     for (int i = 0; i < kContinuations && !steps.empty(); ++i) {
         TestPlan prefix = passed.plan();
-        prefix.steps.resize(i < 2 ? steps.front() : random.Pick(steps));
+        // The harm may also be done by the end of the faults, and then hidden by the recovery.
+        prefix.steps.resize(i == 0   ? steps.front()
+                            : i == 1 ? prefix.steps.size() - 1
+                                     : random.Pick(steps));
         TestRun other(pool, prefix, CrashMode::kOnlyStartLine);
         if (i % 3 == 2) {
             TestFaultGenerator(other, random.Next()).GenerateSteps(40);

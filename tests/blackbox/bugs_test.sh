@@ -22,8 +22,8 @@ finds() {
     verdict=$(grep ^FAILED said)
     run_test --replay "$1"/*.raft -- "${raft[@]}" "$1"
     says "$verdict"
-    # Older versions wrote another header and another name for the recovery step.
-    sed 's/^# test-plan:/# storm:/; /^# step:/s/ recover / calm /' "$1"/*.raft >older.raft
+    # Older versions wrote another header, without the network, and another name for the recovery step.
+    sed 's/^# test-plan:\(.*\) udp$/# storm:\1/; /^# step:/s/ recover / calm /' "$1"/*.raft >older.raft
     run_test --replay older.raft -- "${raft[@]}" "$1"
     says "$verdict"
     run_test --replay "$1"/*.raft -- "${raft[@]}" || fail "$1, fixed: $(cat said)"
@@ -50,10 +50,12 @@ says 'AppendEntriesReply #'
 run_test --stage elections --out unseeded -- "${raft[@]}" old-reply unseeded
 says "recorded as it happened"
 
-# A crash is the end of a process.
-run_test --stage disk --seeds 1..3 --servers 3 --json -- sh -c 'echo $$ >>pids; exec "$@"' sh "${raft[@]}"
-says "\"crashes\":$(($(wc -l <pids) - 3)),"
+# A crash is the end of a process: the first ones of a run, and all in a replay.
+run_test --stage disk --seeds 1..3 --servers 3 -- sh -c 'echo $$ >>pids; exec "$@"' sh "${raft[@]}"
 [ "$(wc -l <pids)" -gt 3 ] || fail "nothing crashed"
+{ echo '# test-plan: disk 1 1' && printf '# step: %d crash 1\n' 1 2 3 4 5; } >crashes.raft
+run_test --replay crashes.raft -- sh -c 'echo $$ >>replayed; exec "$@"' sh "${raft[@]}"
+[ "$(wc -l <replayed)" = 6 ] || fail "five crashes took $(wc -l <replayed) processes"
 for pid in $(cat pids); do [ ! -d "/proc/$pid" ] || fail "process $pid is left"; done
 
 exit $((failures > 0))

@@ -9,4 +9,5 @@ seeds=20
 GO111MODULE=off GOPATH=/usr/share/gocode go build -o "$folder/etcd" docs/your-raft/etcd/server.go || exit 1
 cd "$folder" || exit 1
 "$program" test --jobs 1 --seeds "1..$seeds" --json ./etcd | tee said
-[ "$(grep -c '"departures":0,"failures":0' said)" = 4 ]
+"$program" test --jobs 1 --seeds "1..$seeds" --json --network tcp --stage snapshots ./etcd | tee -a said
+[ "$(grep -c '"departures":0,"failures":0' said)" = 5 ]
