@@ -358,7 +358,8 @@ class TurnJudge {
     // for an entry that a follower acknowledged and then lost.
     [[nodiscard]] Verdict Commit() const {
         const Index index = ClaimedCommit();
-        if (test_run_.IsCommitted(after_.log, index)) return {};
+        // Some libraries start every server with the same committed entry: the configuration.
+        if (turn_.step == 0 || test_run_.IsCommitted(after_.log, index)) return {};
         const auto term = after_.log.TermAt(index);
         const auto holders =
             static_cast<std::size_t>(std::ranges::count_if(test_run_.ids(), [&](NodeId id) {

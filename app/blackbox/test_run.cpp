@@ -492,6 +492,8 @@ void TestRun::Monitor(const ServerTurn& turn) {
     if (same_role_and_term && first <= before.log.last_index())
         check(raft::LogChanged{raft::LogReason::kConflict, first});
     if (!same_role_and_term) check(raft::RoleChanged{before.role, after.role, after.term});
+    // A snapshot of another history also changes what precedes the entries that remain.
+    if (!before.log.Matches(after.log.base())) first = after.log.first_index();
     check(raft::LogChanged{raft::LogReason::kReplicated, first, after.log.last_index()});
     if (after.log.base() != before.log.base())
         check(raft::CommitAdvanced{raft::CommitReason::kSnapshot, 0, after.log.base().index});
