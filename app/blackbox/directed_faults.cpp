@@ -114,16 +114,18 @@ class FaultDirector {
     void DivergentFollower() {
         const NodeId first = all_.front();
         if (Elect(first, Except({first}))) Lead(first, Subset(Except({first}), majority_ - 1));
-        Submit(first, static_cast<int>(rng_.In(1, 5)));
-        Group behind = rng_.Percent(60) ? Minority() : Group{};
+        Submit(first, static_cast<int>(rng_.In(2, 5)));
+        Group behind = rng_.Percent(80) ? Minority() : Group{};
         for (const NodeId id : behind) Replicate(first, id, Pace::kFull);
         behind.push_back(first);
         for (const NodeId second : Except(behind)) {
             Group others = Except(behind);
             std::erase(others, second);
             if (!Elect(second, others)) continue;
-            for (auto rounds = rng_.In(1, 2); rounds > 0; --rounds) Lead(second, others);
-            if (rng_.Percent(40)) Round();
+            Lead(second, others);
+            if (Has(TestLevel::kSnapshots) && rng_.Percent(70)) Do({kSnapshot, second});
+            if (rng_.Percent(30)) Lead(second, others);
+            if (rng_.Percent(25)) Round();
             return Replicate(second, first, AnyPace());
         }
     }
@@ -380,7 +382,7 @@ class FaultDirector {
         if (led && !answered) return Wait(peer);  // It may apply only when its clock ticks.
         Group others = Subset(Except({id, peer}), majority_ - (answered && majority_ > 1 ? 2 : 1));
         if (answered) others.insert(others.begin(), id);
-        // A wrong acknowledgment does harm only if it covers an entry of the leader's term.
+        // A wrong acknowledgment matters only if it covers an entry of the leader's term.
         if (led && rng_.Percent(60)) Submit(peer, 1);
         for (const NodeId other : others) {
             if (other == id && rng_.Percent(70)) {

@@ -285,7 +285,7 @@ std::optional<TestRun> ContinueFromDeviations(const ServerPool& pool, const Test
     }
     for (int i = 0; i < kContinuations && !steps.empty(); ++i) {
         TestPlan prefix = passed.plan();
-        // The harm may also be done by the end of the faults, and then hidden by the recovery.
+        // The second starts after all faults, since the recovery may have restored a lost entry.
         prefix.steps.resize(i == 0   ? steps.front()
                             : i == 1 ? prefix.steps.size() - 1
                                      : random.Pick(steps));

@@ -2,7 +2,7 @@
 #
 # Usage: mutants.py NAME[+NAME...]   prints the patched server
 #        mutants.py --variants       lists the correct variants
-#        mutants.py --bugs           lists the bugs: name, stage, a seed that finds it, expected text
+#        mutants.py --bugs           lists the bugs: name, stage, expected text
 import pathlib
 import sys
 
@@ -146,67 +146,67 @@ OLD_TERM = [('"old-term" in BUGS', "True")]
 
 BUGS = {
     # Messages from earlier terms.
-    "stale-vote-reply": ("elections", 1, WINS, [(OUTDATED, OUTDATED + ' and "Vote" not in got["type"]')]),
-    "stale-append-reply": ("log", 1, REPLICAS, [(OUTDATED, 'outdated = got["type"] == "RequestVoteReply"')]),
-    "stale-snapshot-reply": ("snapshots", 1, REPLICAS, [(OUTDATED, OUTDATED + ' and "Snapshot" not in got["type"]')] + subclass('''
+    "stale-vote-reply": ("elections", WINS, [(OUTDATED, OUTDATED + ' and "Vote" not in got["type"]')]),
+    "stale-append-reply": ("log", REPLICAS, [(OUTDATED, 'outdated = got["type"] == "RequestVoteReply"')]),
+    "stale-snapshot-reply": ("snapshots", REPLICAS, [(OUTDATED, OUTDATED + ' and "Snapshot" not in got["type"]')] + subclass('''
     def on_InstallSnapshotReply(self, got):
         if self.role == "leader" and got["success"] and got["term"] < self.term:
             got = dict(got, matchIndex=self.last())
         self.on_AppendEntriesReply(got)''')),
-    "stale-append": ("log", 1, "(§5.1): A server rejects",
+    "stale-append": ("log", "(§5.1): A server rejects",
                      [('if got["term"] < self.term:\n            return reply', "if False:\n            return reply")]),
-    "votes-kept": ("elections", 1, WINS, [("self.id, set()", 'self.id, self.votes if self.role == "candidate" else set()')]),
-    "match-kept": ("log", 1, REPLICAS, [("{peer: 0 for peer in self.peers}",
+    "votes-kept": ("elections", WINS, [("self.id, set()", 'self.id, self.votes if self.role == "candidate" else set()')]),
+    "match-kept": ("log", REPLICAS, [("{peer: 0 for peer in self.peers}",
                                          'getattr(self, "match", {peer: 0 for peer in self.peers})')]),
-    "leader-keeps-role": ("elections", 1, "(§5.1): A server that sees", [
+    "leader-keeps-role": ("elections", "(§5.1): A server that sees", [
         ('if self.role != "follower":', 'if self.role != "follower" and not got["type"].endswith("Reply"):')]),
     # Majorities.
-    "half-of-the-votes": ("elections", 1, WINS, [("len(self.votes) >= self.majority", "len(self.votes) > len(self.peers) // 2")]),
-    "half-of-the-replicas": ("log", 1, REPLICAS, [("[-self.majority]", "[-max(1, (len(self.peers) + 1) // 2)]")]),
-    "majority-is-two": ("elections", 1, WINS, [(MAJORITY, "2")]),
-    "majority-is-all-but-one": ("elections", 1, WINS, [(MAJORITY, "max(2, len(self.peers))")]),
-    "leader-not-counted": ("log", 1, "FAILED. No progress", [(MATCHES, "sorted([0, *self.match.values()])")]),
-    "duplicate-votes": ("elections", 1, WINS, [("self.votes.add(voter)", "self.votes.add(len(self.votes))")]),
-    "duplicate-replies": ("log", 1, REPLICAS, [(ACKNOWLEDGE, ACKNOWLEDGE[:-1] + ", count=len(entries))"),
+    "half-of-the-votes": ("elections", WINS, [("len(self.votes) >= self.majority", "len(self.votes) > len(self.peers) // 2")]),
+    "half-of-the-replicas": ("log", REPLICAS, [("[-self.majority]", "[-max(1, (len(self.peers) + 1) // 2)]")]),
+    "majority-is-two": ("elections", WINS, [(MAJORITY, "2")]),
+    "majority-is-all-but-one": ("elections", WINS, [(MAJORITY, "max(2, len(self.peers))")]),
+    "leader-not-counted": ("log", "FAILED. No progress", [(MATCHES, "sorted([0, *self.match.values()])")]),
+    "duplicate-votes": ("elections", WINS, [("self.votes.add(voter)", "self.votes.add(len(self.votes))")]),
+    "duplicate-replies": ("log", REPLICAS, [(ACKNOWLEDGE, ACKNOWLEDGE[:-1] + ", count=len(entries))"),
                                                (NEW_MATCH, 'min(self.last(), self.next[peer] - 1 + got.get("count", 0))')]),
     # Votes.
-    "vote-cleared": ("elections", 1, ONE_VOTE, before("unchecked =", "self.voted_for = None")),
-    "newer-or-longer": ("log", 1, VOTER, [(UP_TO_DATE, 'got["lastLogTerm"] > self.term_at(self.last()) or got["lastLogIndex"] >= self.last()')]),
-    "last-term-only": ("log", 1, VOTER, [(UP_TO_DATE, 'got["lastLogTerm"] >= self.term_at(self.last())')]),
-    "length-with-pre-vote": ("log", 1, VOTER, VARIANTS["pre-vote-flag"] + [(UP_TO_DATE, 'got["lastLogIndex"] >= self.last()')]),
+    "vote-cleared": ("elections", ONE_VOTE, before("unchecked =", "self.voted_for = None")),
+    "newer-or-longer": ("log", VOTER, [(UP_TO_DATE, 'got["lastLogTerm"] > self.term_at(self.last()) or got["lastLogIndex"] >= self.last()')]),
+    "last-term-only": ("log", VOTER, [(UP_TO_DATE, 'got["lastLogTerm"] >= self.term_at(self.last())')]),
+    "length-with-pre-vote": ("log", VOTER, VARIANTS["pre-vote-flag"] + [(UP_TO_DATE, 'got["lastLogIndex"] >= self.last()')]),
     # Commitment.
-    "term-of-last-entry": ("log", 1, FIGURE_8, [("(self.term_at(index) == self.term", "(self.term_at(self.last()) == self.term")]),
-    "old-term-at-tick": ("log", 1, FIGURE_8, VARIANTS["apply-at-tick"] + OLD_TERM),
-    "old-term-with-no-op": ("log", 1, FIGURE_8, VARIANTS["no-op"] + VARIANTS["one-entry"] + OLD_TERM),
-    "commit-whole-log": ("log", 1, "(§5.3): A follower commits",
+    "term-of-last-entry": ("log", FIGURE_8, [("(self.term_at(index) == self.term", "(self.term_at(self.last()) == self.term")]),
+    "old-term-at-tick": ("log", FIGURE_8, VARIANTS["apply-at-tick"] + OLD_TERM),
+    "old-term-with-no-op": ("log", FIGURE_8, VARIANTS["no-op"] + VARIANTS["one-entry"] + OLD_TERM),
+    "commit-whole-log": ("log", "(§5.3): A follower commits",
                          VARIANTS["empty-heartbeats"] + [('got["leaderCommit"], prev + len(entries)', 'got["leaderCommit"], self.last()')]),
-    "commit-before-check": ("log", 1, APPLIES, before("unchecked =", 'self.commit = max(self.commit, min(got["leaderCommit"], self.last()))')),
-    "acknowledge-whole-log": ("log", 1, "(§5.3): A success reply",
+    "commit-before-check": ("log", APPLIES, before("unchecked =", 'self.commit = max(self.commit, min(got["leaderCommit"], self.last()))')),
+    "acknowledge-whole-log": ("log", "(§5.3): A success reply",
                               [("matchIndex=prev + len(entries)", "matchIndex=self.last()"), (NEW_MATCH, f"min(self.last(), {NEW_MATCH})")]),
     # Acknowledged entries that a follower loses.
-    "new-term-truncates": ("log", 1, REMOVES, after('self.term, self.voted_for = got["term"], None',
+    "new-term-truncates": ("log", REMOVES, after('self.term, self.voted_for = got["term"], None',
                                                     "self.log = self.log[:self.commit - self.base()]", 12)),
-    "conflict-drops-term": ("log", 1, REMOVES, before(REJECT, "self.log = [entry for i, entry in enumerate(self.log, self.base() + 1) "
+    "conflict-drops-term": ("log", REMOVES, before(REJECT, "self.log = [entry for i, entry in enumerate(self.log, self.base() + 1) "
                                                               'if i <= self.commit or entry["term"] != self.term_at(prev)]', 12)),
-    "restart-drops-entry": ("disk", 1, PERSISTS, [('self.disk.get("log", [])', 'self.disk.get("log", [])[:-1]')]),
-    "compact-one-too-many": ("snapshots", 1, COMPACTS, [("self.log[index - self.base():] if", "self.log[index - self.base() + 1:] if")]),
-    "install-discards-log": ("snapshots", 1, COMPACTS, before('self.compact(index, got["last', "self.log = []", 12)),
+    "restart-drops-entry": ("disk", PERSISTS, [('self.disk.get("log", [])', 'self.disk.get("log", [])[:-1]')]),
+    "compact-one-too-many": ("snapshots", COMPACTS, [("self.log[index - self.base():] if", "self.log[index - self.base() + 1:] if")]),
+    "install-discards-log": ("snapshots", COMPACTS, before('self.compact(index, got["last', "self.log = []", 12)),
     # Persistence and snapshots.
-    "term-only-with-vote": ("disk", 1, PERSISTS, [('"currentTerm": self.term, "votedFor": vote,',
+    "term-only-with-vote": ("disk", PERSISTS, [('"currentTerm": self.term, "votedFor": vote,',
                                                    '"currentTerm": self.term if vote else self.disk.get("currentTerm", 0), '
                                                    '"votedFor": vote or self.disk.get("votedFor"),')]),
-    "own-vote-lost": ("disk", 1, PERSISTS, [('"vote-lost" in BUGS', "self.voted_for == self.id")]),
-    "vote-not-loaded": ("disk", 1, ONE_VOTE, [('self.disk.get("votedFor")', "None")]),
-    "restart-commits-log": ("disk", 1, APPLIES, [("self.commit = self.applied = self.base()", "self.commit, self.applied = self.last(), self.base()")]),
-    "install-keeps-log": ("snapshots", 1, COMPACTS, [(" if self.term_at(index) == term else []", "")]),
-    "empty-log-has-term-0": ("snapshots", 1, VOTER, [("(self.term_at(self.last()), self.last())", '(self.log[-1]["term"] if self.log else 0, self.last())')]),
+    "own-vote-lost": ("disk", PERSISTS, [('"vote-lost" in BUGS', "self.voted_for == self.id")]),
+    "vote-not-loaded": ("disk", ONE_VOTE, [('self.disk.get("votedFor")', "None")]),
+    "restart-commits-log": ("disk", APPLIES, [("self.commit = self.applied = self.base()", "self.commit, self.applied = self.last(), self.base()")]),
+    "install-keeps-log": ("snapshots", COMPACTS, [(" if self.term_at(index) == term else []", "")]),
+    "empty-log-has-term-0": ("snapshots", VOTER, [("(self.term_at(self.last()), self.last())", '(self.log[-1]["term"] if self.log else 0, self.last())')]),
 }
 
 if sys.argv[1] == "--variants":
     print(*VARIANTS, sep="\n")
 elif sys.argv[1] == "--bugs":
-    for name, (stage, seed, text, _) in BUGS.items():
-        print(name, stage, seed, text)
+    for name, (stage, text, _) in BUGS.items():
+        print(name, stage, text)
 else:
     patches = {**VARIANTS, **{name: bug[-1] for name, bug in BUGS.items()}, "needs-tcp": NEEDS_TCP}
     source = pathlib.Path(__file__).with_name("small_raft.py").read_text(encoding="utf-8")

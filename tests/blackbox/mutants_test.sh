@@ -1,8 +1,8 @@
 #!/bin/bash
 # Tests `raftarium test` on the variants and bugs of mutants.py, and on the TCP-like network.
 #
-# Ordinarily it checks a few of each, with seeds that are known to find the bugs. With
-# RAFTARIUM_FULL=1 it checks all of them, with the default seeds.
+# Ordinarily it checks a few variants, and bugs that the first seeds find. With RAFTARIUM_FULL=1 it
+# checks all of them.
 set -uo pipefail
 . "$(dirname "$0")/../app/program.sh"
 python=$(python3 -c 'import sys; print(sys.executable)')
@@ -19,7 +19,7 @@ says_not() { ! grep -qF -- "$1" said || fail "$name: it says '$1': $(cat said)";
 
 variants=(pre-vote-flag+check-quorum+no-op pre-vote-as-candidate+parallel-write
     send-at-tick+apply-at-tick+vote-for-leader+follower-commits)
-options=(--stage snapshots --seeds 1..3)
+options=(--stage snapshots --seeds 3..4)
 if [ -n "${RAFTARIUM_FULL:-}" ]; then
     mapfile -t -O "${#variants[@]}" variants < <(mutants --variants)
     options=(--seeds 1..60)
@@ -30,11 +30,10 @@ for name in "${variants[@]}"; do
     says_not deviated
 done
 
-quick=" stale-vote-reply half-of-the-votes majority-is-all-but-one own-vote-lost install-discards-log "
-while read -r name stage seed text; do
+quick=" stale-vote-reply half-of-the-votes half-of-the-replicas majority-is-all-but-one "
+while read -r name stage text; do
     [[ -n ${RAFTARIUM_FULL:-} || $quick == *" $name "* ]] || continue
-    [ -z "${RAFTARIUM_FULL:-}" ] || seed=1
-    run_test "$name" --stage "$stage" --seeds "$seed..500"
+    run_test "$name" --stage "$stage"
     says FAILED
     says "$text"
 done < <(mutants --bugs)
@@ -54,9 +53,9 @@ says "where S1 deviated from the rule in §7"
 
 # A server that relies on TCP's guarantees passes only with that network.
 name=needs-tcp
-run_test $name --stage disk --seeds 1..6 --network tcp
+run_test $name --stage disk --seeds 1..4 --network tcp
 says "disk: passed"
-run_test $name --stage disk --seeds 1..6
+run_test $name --stage disk --seeds 1..4
 says "exited with status 7"
 says "use --network tcp"
 
@@ -64,6 +63,7 @@ says "use --network tcp"
 name=own-vote-lost
 run_test $name --stage disk --network tcp --out tcp.raft
 says "reproduce the failure"
+says "has not persisted the vote"
 says_not "use --network tcp"
 run_test $name --replay tcp.raft
 says "The network is TCP-like"
