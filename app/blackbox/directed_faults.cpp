@@ -319,7 +319,7 @@ class FaultDirector {
     // ---- Replication ----
 
     enum class Pace {
-        kFull,            // Until neither side has anything more to say.
+        kFull,            // Until the follower has caught up and its reply has arrived.
         kOneRequest,      // One request, whose reply stays in the network.
         kFewMessages,     // The start of the conversation.
         kOldEntriesOnly,  // A new command arrives while the follower's acknowledgment is in flight.
@@ -341,10 +341,19 @@ class FaultDirector {
         const raft::EntryId last = run_.state(leader).log.last();
         const std::size_t end =
             run_.plan().steps.size() + (pace == Pace::kOneRequest ? 1 : 2 + rng_.Below(3));
-        Exchange(leader, follower, first, [&] {
-            if (pace == Pace::kOldEntriesOnly) return run_.state(follower).log.last() == last;
-            return pace != Pace::kFull && run_.plan().steps.size() >= end;
-        });
+        const bool partial = pace == Pace::kOneRequest || pace == Pace::kFewMessages;
+        const auto caught_up = [&] { return run_.state(follower).log.last() == last; };
+        const auto done = [&] {
+            return partial ? run_.plan().steps.size() >= end
+                           : pace == Pace::kOldEntriesOnly && caught_up();
+        };
+        Exchange(leader, follower, first, done);
+        // After a rejection, many leaders try again only with their next heartbeat.
+        for (int retries = 0; retries < 5 && !partial && Leads(leader) && !caught_up(); ++retries) {
+            first = run_.posted().size();
+            Wait(leader);
+            Exchange(leader, follower, first, done);
+        }
         if (pace == Pace::kOldEntriesOnly) {
             const std::size_t replies_end = run_.posted().size();
             Submit(leader, 1);

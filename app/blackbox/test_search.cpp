@@ -300,18 +300,11 @@ std::optional<TestRun> ContinueFromDeviations(const ServerPool& pool, const Test
     return std::nullopt;
 }
 
-}  // namespace
-
-TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t seed,
-                      std::optional<std::uint32_t> servers, TestNetwork network) {
-    // Even sizes expose majorities that are rounded the wrong way. The first seeds cover all sizes
-    // but the costly largest.
-    constexpr std::array<std::uint32_t, 19> kSizes = {3, 3, 4, 5, 3, 2, 5, 3, 4, 3,
-                                                      5, 3, 4, 5, 3, 5, 4, 3, 7};
-    raft::Rng random(seed * kTestLevelNames.size() + static_cast<std::uint64_t>(stage));
-    TestRun test_run(pool,
-                     {stage, seed, servers.value_or(kSizes[seed % kSizes.size()]), {}, network},
-                     CrashMode::kKillFirst);
+// Generates and runs the steps for `empty`, a plan that has none yet.
+TestRun RunFaultsOfSeed(const ServerPool& pool, const TestPlan& empty) {
+    const TestLevel stage = empty.stage;
+    raft::Rng random(empty.seed * kTestLevelNames.size() + static_cast<std::uint64_t>(stage));
+    TestRun test_run(pool, empty, CrashMode::kKillFirst);
     const bool directed = random.Percent(55);
     if (directed) RunHardCase(test_run, random.Next());
     TestFaultGenerator generator(test_run, random.Next());
@@ -323,6 +316,26 @@ TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t see
     generator.RunRecovery();
     if (test_run.failure()) return test_run;
     if (auto failed = ContinueFromDeviations(pool, test_run, random)) return std::move(*failed);
+    return test_run;
+}
+
+}  // namespace
+
+TestRun RandomTestRun(const ServerPool& pool, TestLevel stage, std::uint64_t seed,
+                      std::optional<std::uint32_t> servers, TestNetwork network) {
+    // Even sizes expose majorities that are rounded the wrong way. The first seeds cover all sizes
+    // but the costly largest.
+    constexpr std::array<std::uint32_t, 19> kSizes = {3, 3, 4, 5, 3, 2, 5, 3, 4, 3,
+                                                      5, 3, 4, 5, 3, 5, 4, 3, 7};
+    const std::uint32_t size = servers.value_or(kSizes[seed % kSizes.size()]);
+    TestRun test_run = RunFaultsOfSeed(pool, {stage, seed, size, {}, network});
+    const auto& failure = test_run.failure();
+    if (servers || size <= 3 || !failure || failure->kind != TestFailure::Kind::kSafety)
+        return test_run;
+    // A hard case often fails with three servers too, and the shrinker can rarely remove servers
+    // from one.
+    TestRun smaller = RunFaultsOfSeed(pool, {stage, seed, 3, {}, network});
+    if (smaller.failure() && smaller.failure()->name == failure->name) return smaller;
     return test_run;
 }
 

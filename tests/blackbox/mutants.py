@@ -67,6 +67,7 @@ VARIANTS = {
     "no-op": after("self.match = {peer: 0 for peer in self.peers}",
                    'self.log = self.log + [{"term": self.term, "command": None}]', 12),
     "one-entry": [("entries=self.log[prev - self.base():]", "entries=self.log[prev - self.base():][:1]")],
+    "retry-at-heartbeat": [('self.next[peer] = got["tryNext"]\n            self.replicate(peer)', 'self.next[peer] = got["tryNext"]')],
     "empty-heartbeats": subclass('''
     def replicate(self, peer):
         super().replicate(peer)
@@ -177,6 +178,7 @@ BUGS = {
     # Commitment.
     "term-of-last-entry": ("log", FIGURE_8, [("(self.term_at(index) == self.term", "(self.term_at(self.last()) == self.term")]),
     "old-term-at-tick": ("log", FIGURE_8, VARIANTS["apply-at-tick"] + OLD_TERM),
+    "old-term-at-heartbeat": ("log", FIGURE_8, VARIANTS["retry-at-heartbeat"] + OLD_TERM),
     "old-term-with-no-op": ("log", FIGURE_8, VARIANTS["no-op"] + VARIANTS["one-entry"] + OLD_TERM),
     "commit-whole-log": ("log", "(§5.3): A follower commits",
                          VARIANTS["empty-heartbeats"] + [('got["leaderCommit"], prev + len(entries)', 'got["leaderCommit"], self.last()')]),
