@@ -191,7 +191,7 @@ class JsonExplanation {
                          {"from", Name(change.from)},
                          {"to", Name(to.leader)},
                          {"term", Positive(to.term)},
-                         {"elected_earlier", late},
+                         {"elected_earlier", late && elected},
                          {"why", names.why == nullptr ? Json() : Json(names.why)},
                          {"cause", names.cause},
                          {"leaderless", elected && change.leaderless && trace_.has_timestamps
@@ -201,6 +201,7 @@ class JsonExplanation {
                          {"evidence", EvidenceJson(trace_, change.reason.evidence)}};
             // An election is identified by its term or by its time.
             const bool identified = elected && (to.term != 0 || !late);
+            if (!elected && late) item["until"] = Time(*change.reason.until);
             if (!identified) item["kind"] = elected ? "leader-seen" : "leader-lost";
             Add(identified ? "changes" : "incidents", std::move(item));
         }

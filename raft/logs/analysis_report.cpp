@@ -28,7 +28,8 @@ constexpr MsgId kCauseClauses[] = {
     _("all servers, including {old}, had been restarted"),
     _("{old} stalled for {length}, as on a paused machine or a hung disk"),
     _("{old} waited {length} for its disk"),
-    _("{old} stalled for about {length}: it logged nothing while the others lost contact with it"),
+    _("{old} stalled for {length} or more: it logged nothing while the others lost contact with "
+      "it"),
     _("{old} was up, but partitioned from a majority that was also up"),
     _("{old} was up, but too many of the others were down"),
     _("{old} lost its majority {length} after {other} was added; no line shows contact with "
@@ -46,8 +47,7 @@ constexpr MsgId kCauseClauses[] = {
     _("{old} stepped down as its successor was elected, which looks the same for a leadership "
       "transfer and for an election by a returning server"),
     _("{old} was silent for a while, and a short pause looks the same as a short partition"),
-    _("{other} briefly did not hear from {old} and deposed it with a higher term, but either may "
-      "have been at fault"),
+    _("{old} saw a higher term in a message from {other}, and no line shows how that term arose"),
     _("no line shows what was wrong with {old}"),
 };
 static_assert(std::size(kCauseClauses) == kChangeCauseCount);
@@ -57,7 +57,7 @@ MsgId WordsOfIncident(const Incident& incident) {
     switch (incident.kind) {
         case Kind::kDown:
             if (incident.count > 0 && incident.evidence[0]->IsConnectionError())
-                return incident.until == incident.from
+                return *incident.until - incident.from < kSecond / 10
                            ? _("{server} refused a connection")
                            : _("{server} refused connections for {length}");
             if (!incident.until) return _("{server} went down, and no later line shows it running");
@@ -66,13 +66,16 @@ MsgId WordsOfIncident(const Incident& incident) {
                    : incident.until == incident.from ? _("{server} was down")
                                                      : _("{server} was down for at least {length}");
         case Kind::kStall:
-            return _("{server} stalled for about {length}");
+            return incident.longest > 0 ? _("{server} stalled for about {length}")
+                                        : _("{server} stalled for {length} or more");
         case Kind::kCutOff:
             return incident.until ? _("{server} was partitioned for about {length}")
                                   : _("{server} was partitioned");
         case Kind::kUnresponsive:
-            return incident.count > 0 ? _("{writer} got no reply from {server} for about {length}")
-                                      : _("Contact with {server} was lost for a while");
+            if (incident.count == 0) return _("Contact with {server} was lost for a while");
+            return incident.longest > 0
+                       ? _("{writer} got no reply from {server} for about {length}")
+                       : _("{writer} got no reply from {server} for a while");
         case Kind::kFailedElections:
             return incident.count == 1 ? _("{server} requested votes without success")
                                        : _("{server} requested votes {n} times without success");
@@ -147,6 +150,10 @@ std::string AnalysisReporter::Name(NodeId server) const {
     return numbered_ ? "S" + std::to_string(Number(server)) : trace_[server].name;
 }
 
+LocalizedText AnalysisReporter::NameOrDescribe(NodeId server) const {
+    return server == kNobody ? _("another server") : LocalizedText(Name(server));
+}
+
 std::string AnalysisReporter::Time(Micros at) const {
     if (!trace_.has_timestamps) return {};
     if (trace_.system == &kJsonlFormat) return SecondsText(std::max<Micros>(at, 0), 3) + " s";
@@ -181,10 +188,12 @@ LocalizedText AnalysisReporter::DescribeCause(const LeaderChange& change) const 
     const bool measured = trace_.has_timestamps && reason.since && reason.until;
     const Micros length =
         reason.length == 0 && measured ? *reason.until - *reason.since : reason.length;
+    const LocalizedText old =
+        change.from == kNobody ? _("the previous leader") : LocalizedText(Name(change.from));
     LocalizedText why = FormatText(kCauseClauses[static_cast<std::size_t>(reason.cause)],
-                                   {{"old", Name(change.from)},
+                                   {{"old", old},
                                     {"server", Name(change.to.leader)},
-                                    {"other", Name(reason.other)},
+                                    {"other", NameOrDescribe(reason.other)},
                                     {"term", reason.term},
                                     {"length", Length(length)}});
     if (!reason.then_ended) return why;
@@ -205,6 +214,9 @@ LocalizedText AnalysisReporter::Describe(const LeaderChange& change, bool cite) 
                    {{"server", Name(to.leader)}, {"old", Name(change.from)}, {"term", to.term}});
     if (elected && to.timing == ElectionTiming::kLate && trace_.has_timestamps)
         who = FormatText(_("{who} (the time of its election is not logged)"), {{"who", who}});
+    if (!elected && to.timing == ElectionTiming::kLate)
+        who = FormatText(_("{old} stopped leading between this time and {until}"),
+                         {{"old", Name(change.from)}, {"until", Time(*reason.until)}});
     LocalizedText text =
         Sentence(FormatText(!reason.known() ? _("{who}; the cause is unknown: {why}")
                             : again && reason.cause != ChangeCause::kFirstLeader
@@ -234,10 +246,8 @@ LocalizedText AnalysisReporter::Describe(const Incident& incident) const {
 LocalizedText AnalysisReporter::Describe(const LogEvent& log_event) const {
     for (const auto& [event_kind, words] : kLogEventTexts) {
         if (event_kind != log_event.event_kind) continue;
-        const LocalizedText peer =
-            log_event.peer == kNobody ? _("another server") : LocalizedText(Name(log_event.peer));
         return Sentence(FormatText(words, {{"server", Name(log_event.server)},
-                                           {"peer", peer},
+                                           {"peer", NameOrDescribe(log_event.peer)},
                                            {"term", log_event.term},
                                            {"index", log_event.index},
                                            {"length", Length(log_event.length)}}),

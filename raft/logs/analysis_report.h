@@ -39,6 +39,8 @@ class AnalysisReporter {
     [[nodiscard]] LocalizedText Length(Micros length) const;
     // Returns "?" for `kNobody`.
     [[nodiscard]] std::string Name(NodeId server) const;
+    // Returns "another server" for `kNobody`.
+    [[nodiscard]] LocalizedText NameOrDescribe(NodeId server) const;
 
   private:
     const ClusterTrace& trace_;

@@ -40,7 +40,11 @@ class CauseClassifier {
     }
 
     [[nodiscard]] LeaderChange Result() const {
-        if (auto hidden = LeaderBetween()) return {kNobody, next_, std::move(*hidden)};
+        if (auto hidden = LeaderBetween()) {
+            if (const LogEvent* const told = FindTransferTo(trace_, lines_, next_, uncertainty_))
+                hidden = {ChangeCause::kTransferred, {told}};
+            return {kNobody, next_, std::move(*hidden)};
+        }
         if (elected() && MayHaveEndedBefore())
             return {old_.leader, next_, {ChangeCause::kNoEvidence, {end_}}};
         LeaderChange change{old_.leader, next_, Why()};
@@ -62,9 +66,15 @@ class CauseClassifier {
             reason.cause <= ChangeCause::kCutOff)
             over = std::min(over, *reason.since);
         over = std::max(over, old_.at);
-        if (!elected() || next_.timing == ElectionTiming::kExact)
+        if (!elected() || (next_.timing == ElectionTiming::kExact && AllClocksAreKnown()))
             change.leaderless = std::max<Micros>(next_.at - over - uncertainty_, 0);
-        if (!elected()) change.to.at = stepped_down && !ended ? lost_leadership_at_ : over;
+        if (elected()) return change;
+        change.to.at = stepped_down && !ended ? lost_leadership_at_ : over;
+        if (ended && OnlyRestartShowsEnd(reason)) {
+            change.to.at = std::max(lines_.Before(*end_)->at, old_.at);
+            change.to.timing = ElectionTiming::kLate;
+            reason.until = end_->at;
+        }
         return change;
     }
 
@@ -87,14 +97,26 @@ class CauseClassifier {
     [[nodiscard]] Diagnosis Why() const {
         if ((!trace_.logs_step_down && !elected()) || MayHaveEndedBefore())
             return {ChangeCause::kNoEvidence, {end_}};
-        for (const auto rule :
-             {&CauseClassifier::HandedOver, &CauseClassifier::Removed, &CauseClassifier::Ended,
-              &CauseClassifier::Stalled, &CauseClassifier::FellSilent,
-              &CauseClassifier::HeardNoMajority, &CauseClassifier::Disturbed,
-              &CauseClassifier::RanUnheard, &CauseClassifier::SteppedDownAlone}) {
+        // What others saw of it may have ended its second leadership instead of the first.
+        if (end_ == nullptr && next_.leader == old_.leader && !timed()) return NotKnown();
+        for (const auto rule : {&CauseClassifier::HandedOver, &CauseClassifier::LeftAfterElection,
+                                &CauseClassifier::Removed, &CauseClassifier::Ended,
+                                &CauseClassifier::Stalled, &CauseClassifier::FellSilent,
+                                &CauseClassifier::HeardNoMajority, &CauseClassifier::Disturbed,
+                                &CauseClassifier::RanUnheard, &CauseClassifier::SteppedDownAlone}) {
             if (auto reason = (this->*rule)()) return std::move(*reason);
         }
         return NotKnown();
+    }
+
+    // Returns whether the old leader may have ended at any time between its last line and its
+    // start.
+    [[nodiscard]] bool OnlyRestartShowsEnd(const Diagnosis& reason) const {
+        return end_ != nullptr && end_->Is(kStarts) && lines_.Before(*end_) != nullptr &&
+               trace_.has_timestamps && follower_timeouts_.empty() &&
+               std::ranges::none_of(reason.evidence, [](const LogEvent* line) {
+                   return line != nullptr && line->IsConnectionError();
+               });
     }
 
     // Returns a line showing that the old leader's process ended after it stepped down and before
@@ -142,8 +164,11 @@ class CauseClassifier {
             const bool down = DownWithin(id, next_.at, next_.at) != nullptr;
             const auto own = lines_.Of(id, from, next_.at - leeway());
             const Micros until = down ? (own.empty() ? from : own.back()->at) : next_.at - leeway();
-            const bool covered = trace_.Covers(id, std::min(from, until), until);
-            const bool joins = !lines_.IsMember(id, from) && trace_.Covers(id, until, until);
+            const bool covered = trace_.Covers(id, std::min(from, until), until) && ReachesBack(id);
+            const Micros joined =
+                lines_.IsMember(id, lost_leadership_at_) ? lost_leadership_at_ : until;
+            const bool joins =
+                !lines_.IsMember(id, from) && trace_.Covers(id, std::min(joined, until), until);
             winners += covered || joins || (down && id == old_.leader) ? 1U : 0U;
             const bool stays =
                 LogEventIndex::First(own, kStarts, kStalled, kHasNoLeader) == nullptr;
@@ -159,6 +184,37 @@ class CauseClassifier {
                (followers > 0 && followers + (stayed_down ? 1U : 0U) > (voters - 1) / 2);
     }
 
+    // Returns whether the log of `server` is known to begin before the old leader's term was over.
+    // With an unknown clock offset, only its contents can show that.
+    [[nodiscard]] bool ReachesBack(NodeId server) const {
+        if (HaveKnownOffset(server, old_.proof->server)) return true;
+        for (const LogEvent* line : lines_.Of(server)) {
+            if (line->Is(kBootstraps) || (line->Is(kSeesLeader, kFollows) &&
+                                          line->peer == old_.leader && old_.last_term == 0))
+                return true;
+            if (line->term != 0)
+                return line->term <= old_.last_term + (line->Is(kCampaigns) ? 1 : 0);
+            if (line->at > next_.at) break;
+        }
+        // A log without terms must cover the time by a wide margin.
+        return trace_.Covers(server, old_.at, old_.at);
+    }
+
+    // Returns whether some line shows a leadership that began after the old one: the old leader is
+    // seen leading after its restart, or a server steps down whose election is not logged.
+    [[nodiscard]] bool ShowsUnloggedElection() const {
+        if (end_ != nullptr && end_->Is(kStarts) && next_.leader != old_.leader &&
+            !trace_.Covers(old_.leader, end_->at, next_.at - leeway()) &&
+            LogEventIndex::First(lines_.About(old_.leader, end_->at + uncertainty_, next_.at),
+                                 kSeesLeader) != nullptr)
+            return true;
+        return std::ranges::any_of(others_, [&](NodeId id) {
+            const LogEvent* const first = LogEventIndex::First(lines_.Of(id), kWins, kNoQuorum);
+            return first != nullptr && first->Is(kNoQuorum) && first->at < next_.at &&
+                   first->at > old_.at + 4 * timeout_ + uncertainty_;
+        });
+    }
+
     [[nodiscard]] bool NamesLeaders(NodeId server) const {
         return LogEventIndex::First(lines_.Of(server, kDistantPast, next_.at + uncertainty_),
                                     kSeesLeader) != nullptr;
@@ -172,8 +228,9 @@ class CauseClassifier {
              trace_.Covers(old_.leader, std::min(old_.at + leeway(), end_->at), end_->at));
         const LogEvent* first =
             witnessed && end_->at <= next_.at && !end_->Is(kStarts, kSeesLeader) ? end_ : nullptr;
-        const Incident* const down =
-            DownWithin(old_.leader, lost_leadership_at_, lost_leadership_at_);
+        const Incident* down = DownWithin(old_.leader, lost_leadership_at_, lost_leadership_at_);
+        // A peer that was not following it may have found it down long after its end.
+        if (down != nullptr && !LedUntil(*down->evidence[0], down->from)) down = nullptr;
         const LogEvent* lost = nullptr;
         for (const LogEvent* line : lines_.About(old_.leader, old_.at, lost_leadership_at_)) {
             if (line->Is(kLostLeader) && lost == nullptr) lost = line;
@@ -233,6 +290,7 @@ class CauseClassifier {
         if (!numbered && (unaligned(old_) || unaligned(next_)) && !knew_old &&
             next_.proof->server != old_.proof->server)
             return unknown;
+        if (trace_.has_timestamps && ShowsUnloggedElection()) return unknown;
         if (trace_.has_timestamps && AllElectionsShow()) return std::nullopt;
         // Two elections and a second fault take time.
         const LogEvent* const alarm = FirstAlarm();
@@ -266,6 +324,15 @@ class CauseClassifier {
         if (!trace_.has_timestamps || trace_.system == &kJsonlFormat) return true;
         return std::min(trace_[one].clock.basis, trace_[other].clock.basis) !=
                ClockOffset::Basis::kUnknown;
+    }
+
+    // An unknown offset can exceed its assumed uncertainty, which would falsify a duration.
+    [[nodiscard]] bool AllClocksAreKnown() const {
+        const NodeId writer = next_.proof->server;
+        return (!trace_.HasLog(old_.leader) || HaveKnownOffset(old_.leader, writer)) &&
+               std::ranges::all_of(follower_timeouts_, [&](const LogEvent* line) {
+                   return HaveKnownOffset(line->server, writer);
+               });
     }
 
     // Tolerance for late timestamps. Capped, so that an unknown clock offset explains nothing away.
@@ -321,6 +388,18 @@ class CauseClassifier {
                                trace_[seen.server].clock.uncertainty;
     }
 
+    // Returns whether the old leader still led when it wrote `end_`. Any etcd member logs a higher
+    // term, and a log that begins later does not show what became of the leadership before.
+    [[nodiscard]] bool LedUntilEnd() const {
+        if (trace_.system != &kEtcd || end_->Is(kNoQuorum) || trace_[old_.leader].periods.empty() ||
+            trace_.Covers(old_.leader, std::min(old_.proof->at + leeway(), end_->at), end_->at))
+            return true;
+        return std::ranges::any_of(lines_.Of(old_.leader, end_->at, end_->at + timeout_ + kSecond),
+                                   [&](const LogEvent* line) {
+                                       return line->Is(kLostLeader) && line->peer == old_.leader;
+                                   });
+    }
+
     // Returns the event at which `server` began to time out on the old leader, or null if it was no
     // longer doing so when leadership was lost.
     [[nodiscard]] const LogEvent* FirstTimeoutOf(NodeId server) const {
@@ -337,7 +416,11 @@ class CauseClassifier {
             if (first == nullptr || line->at - last > 4 * timeout_) first = line;
             last = line->at;
         }
-        return lost_leadership_at_ - last > 4 * timeout_ + uncertainty_ ? nullptr : first;
+        // A server that has not timed out again since the election has found the old leader.
+        const bool settled = old_.timing == ElectionTiming::kExact && last < old_.at &&
+                             lost_leadership_at_ - old_.at > timeout_;
+        return settled || lost_leadership_at_ - last > 4 * timeout_ + uncertainty_ ? nullptr
+                                                                                   : first;
     }
 
     // Returns the follower timeout that cost the old leader its majority, or null.
@@ -401,24 +484,18 @@ class CauseClassifier {
     // Leadership transfer: the winner was told to campaign, or the old leader logged a transfer and
     // no follower timed out.
     [[nodiscard]] Verdict HandedOver() const {
-        const LogEvent* told = nullptr;
-        for (const LogEvent* line :
-             elected() ? lines_.Of(next_.leader, next_.at - 2 * timeout_ - uncertainty_, next_.at)
-                       : LogEventIndex::Span()) {
-            if (line == next_.proof) break;
-            if (line->Is(kToldToCampaign, kTimesOut, kWins))
-                told = line->Is(kToldToCampaign) ? line : nullptr;
-        }
-        if (told != nullptr && trace_[next_.leader].shares_file && told->peer == kNobody)
-            told = nullptr;
+        const LogEvent* const told = FindTransferTo(trace_, lines_, next_, uncertainty_);
         const Micros about =
             end_ != nullptr ? std::min(end_->at, next_.at + uncertainty_) : lost_leadership_at_;
         const auto own =
             lines_.Of(old_.leader, std::max(about - timeout_, old_.at), about + timeout_ / 2);
         const LogEvent* const gives =
             LogEventIndex::First(own, kTransfersLeadership, kTransfersToCompact);
-        const LogEvent* const stops = LogEventIndex::First(own, kStops);
-        const LogEvent* const removal = Removal();
+        const LogEvent* stops = LogEventIndex::First(own, kStops);
+        const LogEvent* removal = Removal();
+        if (const LogEvent* const leaves =
+                told != nullptr && end_ == nullptr ? Departure() : nullptr)
+            (leaves->Is(kRemoves) ? removal : stops) = leaves;
         const bool at_once = elected() && next_.at - about < timeout_ / 2 + leeway();
         const bool willing =
             follower_timeouts_.empty() && (end_ == nullptr || !end_->Is(kNoQuorum, kStarts));
@@ -434,6 +511,35 @@ class CauseClassifier {
             cause, {removal, stops, gives, told}, {}, (gives != nullptr ? gives : told)->at};
     }
 
+    // Returns a peer's line showing that the old leader left or shut down gracefully right after
+    // the next election, and had been reachable until then. Null if there is none.
+    [[nodiscard]] const LogEvent* Departure() const {
+        if (!timed() || !trace_.has_timestamps || next_.leader == old_.leader) return nullptr;
+        for (const LogEvent* line :
+             lines_.About(old_.leader, std::max(old_.at, next_.at - 3 * timeout_),
+                          next_.at + 3 * kSecond / 2)) {
+            if (line->detail == EventDetail::kLeaving && line->at >= next_.at - leeway() &&
+                HaveKnownOffset(line->server, next_.proof->server))
+                return line;
+            if (line->IsConnectionError()) break;
+        }
+        return nullptr;
+    }
+
+    // Without the logs of the old leader and the winner: nobody timed out, the first election
+    // succeeded, and the old leader went on to leave, which it does only after a transfer.
+    [[nodiscard]] Verdict LeftAfterElection() const {
+        if (end_ != nullptr || !follower_timeouts_.empty() || next_.term != old_.last_term + 1)
+            return std::nullopt;
+        const LogEvent* const leaves = Departure();
+        if (leaves == nullptr) return std::nullopt;
+        return Diagnosis{leaves->Is(kRemoves) ? ChangeCause::kTransferredToLeave
+                                              : ChangeCause::kTransferredToStop,
+                         {leaves},
+                         {},
+                         next_.at};
+    }
+
     // Returns a line that removes the old leader while it leads, or null. A successor may also
     // remove a leader that has failed.
     [[nodiscard]] const LogEvent* Removal() const {
@@ -443,7 +549,9 @@ class CauseClassifier {
         for (const auto near : {lines_.Of(old_.leader, from, lost_leadership_at_ + leeway()),
                                 lines_.About(old_.leader, from, noticed - timeout_ / 4)}) {
             for (const LogEvent* line : near) {
-                if (line->Is(kRemoves) && line->peer == old_.leader &&
+                const bool by_successor = line->detail == EventDetail::kByLeader &&
+                                          line->server != old_.leader && line->server != kNobody;
+                if (line->Is(kRemoves) && line->peer == old_.leader && !by_successor &&
                     line->detail != EventDetail::kReplayed)
                     return line;
             }
@@ -453,8 +561,13 @@ class CauseClassifier {
 
     [[nodiscard]] Verdict Removed() const {
         const LogEvent* const removal = Removal();
-        if (removal == nullptr) return std::nullopt;
-        return Diagnosis{ChangeCause::kRemoved, {removal}, {}, removal->at};
+        if (removal != nullptr) return Diagnosis{ChangeCause::kRemoved, {removal}, {}, removal->at};
+        // NATS logs every loss of leadership, within seconds, except that by a removal.
+        if (end_ != nullptr && end_->detail == EventDetail::kUnlogged && timed() &&
+            end_->at > next_.at + trace_.system->notice_delay_min + leeway() &&
+            trace_.Covers(old_.leader, next_.at - uncertainty_, end_->at))
+            return Diagnosis{ChangeCause::kRemoved, {end_}, {}, next_.at};
+        return std::nullopt;
     }
 
     // The old leader went down while still leader, and no later than the followers noticed.
@@ -466,6 +579,7 @@ class CauseClassifier {
         const Incident* down =
             DownWithin(old_.leader, std::max(old_.at, lost_leadership_at_ - 4 * timeout_),
                        lost_leadership_at_ + leeway() + timeout_ / 10);
+        if (down == nullptr && end_ == nullptr && elected() && !timed()) down = DownWhenLost();
         if (down != nullptr && down->from + uncertainty_ < old_.at) down = nullptr;
         // It may have come back and been elected again, unseen.
         if (down != nullptr &&
@@ -475,7 +589,8 @@ class CauseClassifier {
                              lost_leadership_at_),
                 kSeesLeader) != nullptr)
             down = nullptr;
-        if (down == nullptr || !LedUntil(*down)) return EndedUnseen();
+        if (down == nullptr || (end_ == nullptr && !LedUntil(*down->evidence[0], down->from)))
+            return EndedUnseen();
         Diagnosis reason{
             down->evidence[0]->Is(kStops) ? ChangeCause::kStopped : ChangeCause::kProcessEnded,
             down->evidence,
@@ -502,21 +617,37 @@ class CauseClassifier {
                          std::min(*reason.since, std::ranges::min(starts)->at)};
     }
 
-    // Returns false if only a peer shows the downtime, and that peer may not have been following
-    // the old leader just before. The leadership may then have ended at another time.
-    [[nodiscard]] bool LedUntil(const Incident& down) const {
-        const NodeId witness = down.evidence[0]->server;
-        if (end_ != nullptr || witness == old_.leader) return true;
-        const Micros recently = down.from - 2 * timeout_ - leeway();
-        for (const LogEvent* line : lines_.About(old_.leader, recently, down.from + 3 * timeout_)) {
+    // The next leader may be named long after its election. Returns the old leader's downtime at
+    // the moment when a follower lost it, or null.
+    [[nodiscard]] const Incident* DownWhenLost() const {
+        for (const LogEvent* line : lines_.About(old_.leader, old_.at, next_.at)) {
+            if (!line->Is(kLostLeader) || line->term < old_.last_term) continue;
+            const Incident* const down = DownWithin(old_.leader, line->at, line->at + timeout_ / 2);
+            if (down != nullptr && HaveKnownOffset(line->server, down->evidence[0]->server))
+                return down;
+        }
+        return nullptr;
+    }
+
+    // `sign` shows that the old leader was down from `at`. Returns false if it is the line of a
+    // peer that may not have been following it just before. The leadership may then have ended
+    // earlier.
+    [[nodiscard]] bool LedUntil(const LogEvent& sign, Micros at) const {
+        const NodeId witness = sign.server;
+        if (witness == old_.leader) return true;
+        const Micros recently = at - 2 * timeout_ - leeway();
+        for (const LogEvent* line : lines_.About(old_.leader, recently, at + 3 * timeout_)) {
             if (line->Is(kLostLeader) && HaveKnownOffset(line->server, witness)) return true;
         }
         bool follows = HaveKnownOffset(witness, old_.proof->server) &&
                        (witness == kNobody || trace_[witness].periods.empty() ||
-                        trace_.Covers(witness, std::min(old_.at + leeway(), down.from), down.from));
-        for (const LogEvent* line : lines_.Of(witness, old_.at, down.from)) {
+                        trace_.Covers(witness, std::min(old_.at + leeway(), at), at));
+        for (const LogEvent* line : lines_.Of(witness, old_.at, at)) {
             if (line->Is(kStarts) || (line->Is(kTimesOut) && line->at < recently)) follows = false;
-            if (line->Is(kSeesLeader, kFollows) && line->peer != kNobody)
+            // A line without a term may name a deposed leader that has not noticed yet.
+            const bool stale = line->Is(kSeesLeader) && line->term == 0 && old_.term != 0 &&
+                               line->peer != old_.leader && next_.term == old_.last_term + 1;
+            if (line->Is(kSeesLeader, kFollows) && line->peer != kNobody && !stale)
                 follows = line->peer == old_.leader && (line->term == 0 || line->term >= old_.term);
         }
         return follows;
@@ -577,7 +708,8 @@ class CauseClassifier {
             if (line->Is(kConnectionClosed) && line->at >= from && closed == nullptr) closed = line;
         }
         const LogEvent* const notice = follower_timeouts_.empty() ? next_.proof : EarliestTimeout();
-        if (closed == nullptr || !HaveKnownOffset(closed->server, notice->server))
+        if (closed == nullptr || !HaveKnownOffset(closed->server, notice->server) ||
+            (!elected() && !LedUntil(*closed, closed->at)))
             return std::nullopt;
         return Diagnosis{ChangeCause::kProcessEnded, {closed, EarliestTimeout()}, {}, closed->at};
     }
@@ -585,7 +717,7 @@ class CauseClassifier {
     // A slow write is logged when it ends, which may be long after the election that it caused.
     [[nodiscard]] const LogEvent* SlowWrite() const {
         constexpr Micros kLongestWrite = 600 * kSecond;
-        if (!trace_.system->disk_blocks_heartbeats) return nullptr;
+        if (!trace_.system->disk_blocks_heartbeats || !LedUntilEnd()) return nullptr;
         const Micros grain = end_->whole_seconds ? kSecond : 0;
         const Micros ended = std::min(lost_leadership_at_ + leeway(), end_->at + grain);
         const auto own = lines_.Of(old_.leader);
@@ -643,9 +775,9 @@ class CauseClassifier {
         const LogEvent* const stall = lines_.Before(*end_);
         if (stall == nullptr || !stall->Is(kStalled) || stall->length != 0) return std::nullopt;
         if (trace_[old_.leader].shares_file) return std::nullopt;
-        const Micros since = follower_timeouts_.empty()
-                                 ? end_->at
-                                 : std::max(follower_timeouts_[0]->at - timeout_, old_.at);
+        Micros since = follower_timeouts_.empty() ? end_->at : follower_timeouts_[0]->at - timeout_;
+        if (timed()) since = std::min(since, next_.at + uncertainty_ - timeout_);
+        since = std::max(since, old_.at);
         return Diagnosis{ChangeCause::kFellSilent,
                          {lines_.Before(*stall), stall, EarliestTimeout()},
                          {},
@@ -659,7 +791,9 @@ class CauseClassifier {
         const auto lost = LostAt();
         const int within = trace_.system->notice_delay_percent;
         if (!lost || end_ == nullptr || end_->Is(kStarts) || within == 0) return std::nullopt;
-        if (!trace_.known_program || !trace_.Covers(old_.leader, *lost - timeout_, end_->at))
+        if (!trace_.known_program || !trace_.logs_step_down ||
+            end_->detail == EventDetail::kUnlogged ||
+            !trace_.Covers(old_.leader, *lost - timeout_, end_->at))
             return std::nullopt;
         const Micros delay = timeout_ * within / 100;
         const Micros due =
@@ -681,9 +815,11 @@ class CauseClassifier {
         Diagnosis others{ChangeCause::kOthersDown, {end_}};
         std::size_t running = 0;
         for (const NodeId id : others_) {
+            // A downtime may show only after a step-down, but takes time to cause an election.
+            const Micros by = end_->Is(kNoQuorum) ? lost_leadership_at_ + leeway()
+                                                  : lost_leadership_at_ - timeout_ / 2;
             const Incident* const down =
-                DownWithin(id, std::max(lost_leadership_at_ - 2 * timeout_, old_.at),
-                           lost_leadership_at_ + leeway());
+                DownWithin(id, std::max(lost_leadership_at_ - 2 * timeout_, old_.at), by);
             // A refusal from before its election says nothing about the end of its term.
             if (down != nullptr && down->until.value_or(old_.at) >= old_.at &&
                 IsComparable(*down->evidence[0]))
@@ -805,14 +941,17 @@ class CauseClassifier {
     // A higher term deposed the leader while a majority still followed it. The other server is
     // blamed if it had been out of contact for longer than the remaining followers would wait.
     [[nodiscard]] Verdict Disturbed() const {
-        if (end_ == nullptr && Abandoned() == nullptr) return DisturbedByWriter();
-        if (end_ == nullptr || !end_->Is(kHigherTerm) || Abandoned() != nullptr)
-            return std::nullopt;
+        if (end_ == nullptr) {
+            const Verdict by_writer = Abandoned() == nullptr ? DisturbedByWriter() : std::nullopt;
+            return by_writer ? by_writer : DisturbedBeforeFollower();
+        }
+        if (end_->Is(kHasNoLeader)) return DisturbedWithoutTerms();
+        if (!end_->Is(kHigherTerm) || Abandoned() != nullptr || !LedUntilEnd()) return std::nullopt;
         if (end_->detail == EventDetail::kFromLeader) return std::nullopt;
         if (!trace_.system->sticky_leader) return DisturbedAcrossOneLink();
         const LogEvent* const messenger = Messenger();
-        if (messenger == nullptr || (elected() && next_.at + uncertainty_ < end_->at))
-            return std::nullopt;
+        if (elected() && next_.at + uncertainty_ < end_->at) return std::nullopt;
+        if (messenger == nullptr) return DisturbedByUnnamed();
         const NodeId other = messenger == end_ ? end_->peer : messenger->server;
         const bool news = elected() && (messenger->term == 0 || messenger->term == next_.term) &&
                           next_.at < end_->at + leeway() + timeout_ / 10;
@@ -833,17 +972,95 @@ class CauseClassifier {
             cause, {alarm != nullptr ? alarm : MissedAlone(other), messenger, end_}, other};
     }
 
+    // The old leader's log does not say who brought the higher term. No other leader had it, since
+    // the next one appeared only later. The term is older than any fault of the old leader if that
+    // had only just been elected, or had ignored a candidate a whole timeout before.
+    [[nodiscard]] Verdict DisturbedByUnnamed() const {
+        if (!trace_.has_timestamps || !old_.proof->Is(kWins) ||
+            !trace_.Covers(old_.leader, old_.at, end_->at + timeout_ / 2) ||
+            next_.at < end_->at + timeout_ / 2 + uncertainty_)
+            return std::nullopt;
+        if (end_->at - old_.at < timeout_ / 2)
+            return Diagnosis{ChangeCause::kDisrupted, {old_.proof, end_}};
+        const LogEvent* const kept =
+            LogEventIndex::First(lines_.Of(old_.leader, std::max(old_.at, end_->at - 3 * timeout_),
+                                           end_->at - timeout_ * 3 / 2 - leeway()),
+                                 kKeepsLeader);
+        if (kept == nullptr || end_->whole_seconds) return std::nullopt;
+        return Diagnosis{ChangeCause::kDisrupted, {kept, end_}};
+    }
+
     // Without the old leader's log: a server that had campaigned alone for several terms rejected a
     // message of the old leader, which was therefore still leading, and the election followed.
     [[nodiscard]] Verdict DisturbedByWriter() const {
         if (!elected() || old_.last_term == 0) return std::nullopt;
         for (const LogEvent* line : lines_.About(old_.leader, next_.at - 3 * timeout_, next_.at)) {
-            if (line->Is(kRejectsStaleTerm) && line->term >= old_.last_term + 2 &&
-                line->term < next_.term)
-                return Diagnosis{
-                    ChangeCause::kDisrupted, {FirstTimeoutOf(line->server), line}, line->server};
+            if (!line->Is(kRejectsStaleTerm) || line->term < old_.last_term + 2 ||
+                line->term >= next_.term)
+                continue;
+            // Its term may otherwise be that of a leader in between.
+            if (const LogEvent* const alarm = FirstTimeoutOf(line->server))
+                return Diagnosis{ChangeCause::kDisrupted, {alarm, line}, line->server};
         }
         return std::nullopt;
+    }
+
+    // Without the old leader's log: a follower ignored a candidate, and went on hearing the old
+    // leader. The old leader then won a term beyond the candidate's, so it had adopted that term.
+    [[nodiscard]] Verdict DisturbedBeforeFollower() const {
+        if (next_.leader != old_.leader || !timed() || !trace_.has_timestamps ||
+            old_.last_term == 0 || next_.term < old_.last_term + 2)
+            return std::nullopt;
+        const NodeId follower = next_.proof->server;
+        const LogEvent* first = nullptr;  // The first and the last request that it ignored.
+        const LogEvent* last = nullptr;
+        for (const LogEvent* line : lines_.Of(follower, old_.at, next_.at)) {
+            if (line->Is(kStarts, kStalled) ||
+                (line->IsConnectionError() && line->peer == old_.leader))
+                first = nullptr;
+            if (line->Is(kKeepsLeader) && line->detail != EventDetail::kPreVote &&
+                line->peer != kNobody && line->peer != old_.leader) {
+                if (first == nullptr || line->at - last->at > 4 * timeout_) first = line;
+                if (line->peer == first->peer) last = line;
+            }
+            if (!line->Is(kTimesOut, kHigherTerm)) continue;
+            // A silent leader would have been missed within two timeouts of its last message.
+            const Micros heard = line->at - timeout_ * 6 / 5 - (line->whole_seconds ? kSecond : 0);
+            if (first == nullptr || first->at > heard || line->at - last->at > 3 * timeout_ ||
+                next_.at - line->at > 3 * timeout_)
+                return std::nullopt;
+            return Diagnosis{ChangeCause::kDisrupted, {first, line}, first->peer};
+        }
+        return std::nullopt;
+    }
+
+    // For systems that log neither terms nor why a leader steps down. It did so as its successor
+    // was elected, so it was running and in contact with a voter. Either it then could not hear the
+    // winner, or a server that had been without a leader returned at that moment.
+    [[nodiscard]] Verdict DisturbedWithoutTerms() const {
+        if (!timed() || !trace_.logs_step_down || end_->detail != EventDetail::kNone ||
+            next_.leader == old_.leader || !HaveKnownOffset(old_.leader, next_.proof->server) ||
+            std::abs(next_.at - end_->at) > timeout_ / 4)
+            return std::nullopt;
+        for (const NodeId id : others_) {
+            const LogEvent* alone = nullptr;
+            for (const LogEvent* line : lines_.Of(id, old_.at - timeout_, next_.at + timeout_)) {
+                if (line->Is(kHasNoLeader) && alone == nullptr) alone = line;
+                if (!line->Is(kSeesLeader, kWins, kStarts)) continue;
+                const bool returns = !line->Is(kStarts) && line->at >= next_.at - timeout_ / 4 &&
+                                     (line->Is(kWins) ? id : line->peer) == next_.leader;
+                if (returns && alone != nullptr && alone->at < end_->at - timeout_ - uncertainty_)
+                    return Diagnosis{ChangeCause::kDisrupted, {alone, end_}, id};
+                alone = nullptr;
+            }
+        }
+        const LogEvent* const back =
+            LogEventIndex::First(lines_.Of(old_.leader, end_->at, end_->at + 15 * timeout_),
+                                 kSeesLeader, kWins, kStarts, kStops);
+        if (back == nullptr || back->Is(kStarts, kStops) ||
+            back->at < std::max(end_->at, next_.at) + timeout_ / 2 + uncertainty_)
+            return std::nullopt;
+        return Diagnosis{ChangeCause::kDisrupted, {end_, back}, next_.leader};
     }
 
     // For systems without leader stickiness: only the link between the old and new leader failed.
@@ -874,7 +1091,7 @@ class CauseClassifier {
         if (end_ == nullptr || follower_timeouts_.empty() || !timed() ||
             !trace_.system->sticky_leader)
             return std::nullopt;
-        if (end_->Is(kStarts, kStops) || !DiskIsRuledOut()) return std::nullopt;
+        if (end_->Is(kStarts, kStops) || !DiskIsRuledOut() || !LedUntilEnd()) return std::nullopt;
         const Micros soon = timeout_ / 10;
         const bool one_way =
             uncertainty_ <= 2 * soon && next_.at - follower_timeouts_.back()->at < soon &&
@@ -940,6 +1157,25 @@ class CauseClassifier {
 };
 
 }  // namespace
+
+const LogEvent* FindTransferTo(const ClusterTrace& trace, const LogEventIndex& lines,
+                               const LeaderTerm& next, Micros uncertainty) {
+    using enum LogEventKind;
+    if (next.leader == kNobody) return nullptr;
+    const Micros from = next.at - 2 * trace.election_timeout - uncertainty;
+    const LogEvent* told = nullptr;
+    for (const LogEvent* line : lines.Of(next.leader, from, next.at)) {
+        if (line == next.proof) break;
+        if (line->Is(kToldToCampaign, kTimesOut, kWins))
+            told = line->Is(kToldToCampaign) ? line : nullptr;
+    }
+    if (told != nullptr && (!trace[next.leader].shares_file || told->peer != kNobody)) return told;
+    if (next.proof->server == next.leader) return nullptr;
+    for (const LogEvent* line : lines.About(next.leader, from, next.at + uncertainty)) {
+        if (line->detail == EventDetail::kNoPreVote && line->term == next.term) return line;
+    }
+    return nullptr;
+}
 
 LeaderChange ExplainChange(const ClusterTrace& trace, const LogEventIndex& lines,
                            std::span<const Incident> downs, const LeaderTerm& old,

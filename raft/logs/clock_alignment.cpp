@@ -157,7 +157,8 @@ class ClockDifference {
             expected = std::min(expected * (others * spread / 1000) / (kSkewOfUnknown / 1000) / i,
                                 1000 * kRatioOne);
         }
-        return expected < kRatioOne / 4;
+        // Few clocks are off by much, so most such clusters are chance.
+        return expected < kRatioOne / (std::abs(ahead) > 2 * kSkewOfUnknown ? 400 : 4);
     }
 
     // Counts the samples near `ahead`. Contradictory bounds mean that a clock was reset, and are

@@ -79,7 +79,14 @@ enum class EventDetail : std::uint8_t {
     kNotVoter,      // The candidate, the added member or the writer (`kHasNoLeader`) has no vote.
     kReplayed,      // `kAdds`, `kRemoves`: an old change, applied again after a start.
     kFromLeader,    // `kHigherTerm`: the message is from the leader of that term.
-    kMayBeLate,     // `kNoQuorum`: the lines that would show whether it was on time are missing.
+    kByLeader,      // `kRemoves`: only a leader writes the line.
+    kPreVote,       // `kVotes`, `kKeepsLeader`: the request was for a pre-vote.
+    kNoPreVote,     // `kVotes`: the candidate skipped its pre-vote, as after a leadership transfer.
+    // `kRemoves`, `kConnectionClosed`: `peer` is running, and leaves or shuts down in a way that a
+    // leader begins with a leadership transfer.
+    kLeaving,
+    kUnlogged,   // `kHasNoLeader`: it has stopped leading, earlier and without a line.
+    kMayBeLate,  // `kNoQuorum`: the lines that would show whether it was on time are missing.
     // Connection errors.
     kAnyAddress,  // The address may be a client's, or that of a member known by another name.
     kNoRoute,

@@ -23,8 +23,12 @@ ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
             sighting.at - line->at <= trace.election_timeout + kSecond)
             return ElectionTiming::kExact;
         if (line->Is(kSeesLeader) && line->peer == sighting.peer && sighting.term == 0) break;
-        // It may have found the same leader again.
-        if (line->Is(kLostLeader) && line->peer == sighting.peer) break;
+        // It may have found the same leader again, unless it has just voted for it.
+        if (line->Is(kLostLeader) && line->peer == sighting.peer) {
+            const LogEvent* const vote = lines.Before(*line);
+            if (vote != nullptr && vote->Is(kVotes) && vote->term == sighting.term) continue;
+            break;
+        }
         had_leader = line->Is(kSeesLeader, kLostLeader);
         // Consul announces leaders by gossip, also to candidates. A follower that times out names
         // the leader that it lost, so this server was following nobody.

@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "raft/logs/log_format.h"
+
 namespace raft::logs {
 
 namespace {
@@ -40,13 +42,19 @@ const LogEvent* FindBootstrap(const ClusterTrace& trace, const LeaderTerm* old,
     // With a later term or none, an earlier leader may be missing from the logs.
     const bool soon = leader_term.timing != ElectionTiming::kLate &&
                       leader_term.at - founding->at <= 3 * trace.election_timeout + 2 * kSecond;
-    return soon && (leader_term.term != 0 || founders.size() > 1) ? founding : nullptr;
+    // A server that starts empty and logs each leader that it follows can win only among empty
+    // ones.
+    const bool still_empty = trace.system == &kNats && trace.logs_step_down;
+    return soon && (leader_term.term != 0 || founders.size() > 1 || still_empty) ? founding
+                                                                                 : nullptr;
 }
 
 // Describes the election of the first leader in the logs.
 LeaderChange FirstChange(const ClusterTrace& trace, const LogEventIndex& lines,
                          const LeaderTerm& first) {
     constexpr Micros kLongestStart = 300 * kSecond;
+    if (const LogEvent* const told = FindTransferTo(trace, lines, first, 0))
+        return {kNobody, first, {ChangeCause::kTransferred, {told}}};
     LeaderChange change{kNobody, first, {ChangeCause::kNothingBefore}};
     for (const LogEvent* line : lines.Of(first.leader, first.at - kLongestStart, first.at)) {
         if (!line->Is(LogEventKind::kStarts) || !trace.has_timestamps) continue;

@@ -36,7 +36,7 @@ enum class ChangeCause : std::uint8_t {
     kOthersDown,     // Too many of the other servers were down.
     kNewMember,      // It lost its quorum after `other` was added, which it did not hear from.
     kNoMajority,     // It lost its quorum; whether the others were running is unknown.
-    kDisrupted,      // `other` deposed it with a higher term.
+    kDisrupted,      // `other`, which may be unknown, deposed it with a higher term.
     // The remaining values mean that the cause is unknown, and say why.
     kNothingBefore,       // The logs do not name the previous leader.
     kAfterStart,          // Likewise, but the winner had started `length` before.
@@ -47,7 +47,7 @@ enum class ChangeCause : std::uint8_t {
     kQuorumOrStall,       // It lost its quorum, but may have stalled itself.
     kTransferOrElection,  // It stepped down for a successor, and the system does not log why.
     kPauseOrPartition,    // A short pause and a short partition look the same.
-    kEitherUnreachable,   // Either it or `other` was briefly unreachable.
+    kEitherUnreachable,   // It saw a higher term from `other`; either may have been unreachable.
     kNoEvidence,          // No line shows what was wrong.
 };
 inline constexpr std::size_t kChangeCauseCount =
@@ -88,8 +88,11 @@ struct LeaderTerm {
 
 // One change of leader and its diagnosis.
 struct LeaderChange {
-    NodeId from{};    // `kNobody` if unknown or if there was no leader.
-    LeaderTerm to{};  // `to.leader` is `kNobody` if the logs show no successor.
+    NodeId from{};  // `kNobody` if unknown or if there was no leader.
+    // `to.leader` is `kNobody` if the logs show no successor. `to.at` is then when the leadership
+    // ended or, with `ElectionTiming::kLate`, the start of a period up to `reason.until` in which
+    // it did.
+    LeaderTerm to{};
     Diagnosis reason{};
     std::optional<Micros> leaderless{};  // Lower bound on the time without a leader, if known.
 };
@@ -174,6 +177,11 @@ class LogEventIndex {
 // Adds all other incidents to an analysis that has its changes and its downtime. `founded` is the
 // time of the cluster's first election, or `kDistantPast`.
 void AddOtherIncidents(const ClusterTrace& trace, Micros founded, LogAnalysis& analysis);
+
+// Returns a line showing that the leader of `next` campaigned because leadership was transferred to
+// it, or null. `uncertainty` is that of comparing two servers' timestamps.
+[[nodiscard]] const LogEvent* FindTransferTo(const ClusterTrace& trace, const LogEventIndex& lines,
+                                             const LeaderTerm& next, Micros uncertainty);
 
 // Diagnoses the change from `old` to `next`. If `next` has no leader, diagnoses what happened to
 // `old` up to `next.at`. `downs` holds the `kDown` incidents, sorted by start time. The result's

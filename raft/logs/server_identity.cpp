@@ -216,10 +216,12 @@ class ServerIdentifier {
         if (IsAttributed(segment)) return;
         std::set<NameId> peers;
         bool elects = false;  // Without terms, too few members are named to tell which is left.
+        std::size_t voters = 3;
         for (const NamedLogEvent& named : segment.log_events) {
             if (!named.log_event.Is(LogEventKind::kNamesServer, LogEventKind::kAdds))
                 peers.insert(named.peer);
             elects |= IsAboutElection(named.log_event.event_kind) && named.log_event.term != 0;
+            voters = std::max<std::size_t>(voters, named.log_event.voters);
         }
         std::set<NameId> peers_of_rotations;
         for (const LogSegment& other : segments_) {
@@ -235,8 +237,8 @@ class ServerIdentifier {
         for (const auto& [name, member] : members_) {
             if (!member.writes && !peers.contains(name)) left.push_back(name);
         }
-        const bool found = elects && left.size() == 1 && members_.size() >= 3 && peers.size() > 2 &&
-                           !peers_of_rotations.contains(left[0]);
+        const bool found = elects && left.size() == 1 && members_.size() >= voters &&
+                           peers.size() > 2 && !peers_of_rotations.contains(left[0]);
         AttributeTo(segment, found ? left[0] : static_cast<NameId>(names_.texts.size() + position));
     }
 

@@ -72,7 +72,8 @@ constexpr CauseRow kCauseRows[] = {
     {{nullptr, "transfer-or-election"}, kCheckDebugLogs},
     {{nullptr, "pause-or-partition"},
      _("Check the load of {old}'s machine and disk, and then its network.")},
-    {{nullptr, "either-unreachable"}, kCheckDebugLogs},
+    {{nullptr, "either-unreachable"},
+     _("Check the log of {other} at that time, and the load of {old}'s machine.")},
     {{nullptr, "no-evidence"}, kCheckDebugLogs},
 };
 static_assert(std::size(kCauseRows) == kChangeCauseCount);
@@ -280,9 +281,12 @@ bool TextReport::BlameChange(Summary& summary, std::size_t groups) const {
                  {"n", groups}}),
             reason.evidence);
     } else {
-        const LocalizedText when =
-            time.empty() ? _("The last change of leader")
-                         : FormatText(_("The last change of leader, at {time},"), {{"time", time}});
+        const MsgId which =
+            time.empty()                                ? _("The last change of leader")
+            : change.to.timing != ElectionTiming::kLate ? _("The last change of leader, at {time},")
+            : change.to.leader != kNobody ? _("The last change of leader, at {time} or earlier,")
+                                          : _("The last change of leader, at {time} or later,");
+        const LocalizedText when = FormatText(which, {{"time", time}});
         summary.cause =
             words_.Sentence(FormatText(reason.known() ? _("{change} happened because {why}")
                                                       : _("{change} has no known cause: {why}"),
@@ -291,8 +295,8 @@ bool TextReport::BlameChange(Summary& summary, std::size_t groups) const {
     }
     const MsgId advice = kCauseRows[static_cast<std::size_t>(reason.cause)].advice;
     if (!advice.empty())
-        summary.next = FormatText(
-            advice, {{"old", words_.Name(change.from)}, {"other", words_.Name(reason.other)}});
+        summary.next = FormatText(advice, {{"old", words_.Name(change.from)},
+                                           {"other", words_.NameOrDescribe(reason.other)}});
     return true;
 }
 
@@ -405,7 +409,7 @@ LocalizedText TextReport::DescribeServer(NodeId id) const {
     const MsgId sure = clock.basis == ClockOffset::Basis::kProved ? _("proven to within {doubt}")
                        : clock.basis == ClockOffset::Basis::kEstimated
                            ? _("estimated to within {doubt}")
-                           : _("or more");
+                           : _("uncertain");
     return FormatText(
         how,
         {{"who", LocalizedText(who)},

@@ -2,6 +2,9 @@
 // Observed in etcd 3.4.23 and 3.5.30 and in Docker 28.5.2; older wordings are from public logs.
 #include <algorithm>
 #include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -53,9 +56,13 @@ constexpr LinePattern kEtcdLines[] = {
     {LogEventKind::kVotes,
      "cast MsgVote for {peer} [logterm: {logterm}|{self} [logterm|at term {term}"},
     {LogEventKind::kVotes, "] voted for {peer} [logterm: {logterm}|{self} [logterm|at term {term}"},
+    {LogEventKind::kVotes, "cast MsgPreVote for {peer}|{self} [logterm", EventDetail::kPreVote},
     {LogEventKind::kRejectsVote, "rejected MsgVote from {peer}|{self} [logterm|at term {term}"},
     {LogEventKind::kRejectsVote, "] rejected vote from {peer}|{self} [logterm|at term {term}"},
     {LogEventKind::kRejectsVote, "rejected MsgPreVote from {peer}|{self} [logterm"},
+    {LogEventKind::kKeepsLeader,
+     "lease is not expired|PreVote from {peer}|{self} [logterm|at term {term}",
+     EventDetail::kPreVote},
     {LogEventKind::kKeepsLeader,
      "lease is not expired|Vote from {peer}|{self} [logterm|at term {term}"},
     {LogEventKind::kVoteDenied, " rejection from {peer} at term {term}|{self} received "},
@@ -72,6 +79,8 @@ constexpr LinePattern kEtcdLines[] = {
     {LogEventKind::kStalled, "send out heartbeat on time|exceeded-duration={length}|?\"to={peer}"},
     {LogEventKind::kSlowDisk, "slow fdatasync|took={length}"},
     {LogEventKind::kReaches, "peer became active|peer-id={peer}"},
+    {LogEventKind::kConnectionClosed, " failed to find local node|failed to dial {peer} on stream",
+     EventDetail::kLeaving},
     {LogEventKind::kConnectionError, "peer became inactive|peer-id={peer}"},
     {LogEventKind::kConnectionError, "prober detected unhealthy|remote-peer-id={peer}"},
     {LogEventKind::kConnectionError, "failed to reach the peer URL|remote-member-id={peer}"},
@@ -154,8 +163,47 @@ static std::string EtcdGroupOf(std::string_view text) {
     return {};
 }
 
-static void InferEtcdEvents(std::vector<LogEvent>& log_events, const ClusterTrace& /*trace*/) {
+// Where pre-vote is on, only a leadership transfer skips it. A follower logs its answer to each
+// pre-vote request, so a vote request that arrives without one, over an undisturbed connection,
+// shows a transfer. Granted pre-votes are of no other use, and are dropped.
+static void MarkSkippedPreVotes(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
     using enum LogEventKind;
+    const Micros quiet = 5 * trace.election_timeout;
+    std::optional<std::uint32_t> file;  // That of the last line which shows pre-vote in use.
+    std::map<NodeId, Micros> active;    // The last other line about each peer.
+    for (auto one = log_events.begin(); one != log_events.end(); ++one) {
+        if (one->Is(kAsksPreVote) || one->detail == EventDetail::kPreVote) file = one->file;
+        if (one->Is(kVotes) && one->detail == EventDetail::kNone && file == one->file &&
+            one + 1 != log_events.end() && one[1].Is(kLostLeader) && trace.has_timestamps &&
+            (!active.contains(one->peer) || one->at - active[one->peer] > quiet))
+            one->detail = EventDetail::kNoPreVote;
+        if (one->IsConnectionError() || one->Is(kReaches, kVotes, kRejectsVote, kKeepsLeader))
+            active[one->peer] = one->at;
+    }
+    std::erase_if(log_events, [](const LogEvent& one) {
+        return one.Is(kVotes) && one.detail == EventDetail::kPreVote;
+    });
+}
+
+// A peer answers "failed to find local node" while it shuts down, but also while it starts. Only an
+// answer that ends a working connection is kept.
+static void DropAnswersOfStartingPeers(std::vector<LogEvent>& log_events) {
+    std::set<NodeId> followed;  // Leaders with which no connection has failed since.
+    std::vector<LogEvent> read;
+    for (const LogEvent& one : log_events) {
+        if (one.detail == EventDetail::kLeaving && !followed.contains(one.peer)) continue;
+        if (one.Is(LogEventKind::kSeesLeader)) followed.insert(one.peer);
+        if (one.IsConnectionError()) followed.erase(one.peer);
+        if (one.Is(LogEventKind::kStarts)) followed.clear();
+        read.push_back(one);
+    }
+    log_events = std::move(read);
+}
+
+static void InferEtcdEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
+    using enum LogEventKind;
+    MarkSkippedPreVotes(log_events, trace);
+    DropAnswersOfStartingPeers(log_events);
     std::vector<LogEvent> read;
     std::size_t candidacy = 0;  // Position in `read` after the candidacy that requests belong to.
     std::uint8_t asked = 0;

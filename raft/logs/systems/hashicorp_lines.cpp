@@ -51,8 +51,11 @@ constexpr LinePattern kHashiCorpLines[] = {
     {LogEventKind::kSeesLeader, "consul: New leader elected: {peer}"},
     {LogEventKind::kNoQuorum, "ailed to contact quorum of nodes"},
     {LogEventKind::kTransfersLeadership, "stepping down from active operation to standby"},
+    {LogEventKind::kTransfersLeadership, "successfully transferred leadership"},
     {LogEventKind::kHigherTerm, "has newer term, stopping|oter {peer} {alias}"},
     {LogEventKind::kHigherTerm, "has newer term, stopping|?peer {peer} has newer"},
+    {LogEventKind::kKeepsLeader, "pre-vote request since we have a leader|from={peer}",
+     EventDetail::kPreVote},
     {LogEventKind::kKeepsLeader, "since we have a leader|from={peer}"},
     {LogEventKind::kKeepsLeader, "since we have a leader|from {peer} since"},
     {LogEventKind::kRejectsVote, " since our last |candidate={peer}", EventDetail::kLogBehind},
@@ -78,7 +81,8 @@ constexpr LinePattern kHashiCorpLines[] = {
      EventDetail::kNotVoter},
     {LogEventKind::kAdds,
      "updating configuration|command=Add|server-id={peer}|server-addr={alias}"},
-    {LogEventKind::kRemoves, "updating configuration|RemoveServer|server-id={peer}"},
+    {LogEventKind::kRemoves, "updating configuration|RemoveServer|server-id={peer}",
+     EventDetail::kByLeader},
     {LogEventKind::kRemoves, "emoved ourself, "},
     {LogEventKind::kInstallsSnapshot, "nstalled remote snapshot"},
 };
@@ -119,13 +123,16 @@ static std::optional<Micros> LateBy(const std::vector<LogEvent>& before, const L
 static void DropHarmlessHigherTerms(std::vector<LogEvent>& log_events) {
     using enum LogEventKind;
     std::vector<LogEvent> read;
+    bool led_before = false;
     for (auto one = log_events.begin(); one != log_events.end(); ++one) {
+        led_before |= one->Is(kNoQuorum);
         if (one->Is(kHigherTerm)) {
             const auto end = one + std::min<std::ptrdiff_t>(log_events.end() - one, 20);
             const auto next = std::find_if(one, end, [&](const LogEvent& later) {
                 return later.Is(kFollows, kNoQuorum) || later.at - one->at > kSecond;
             });
-            if (next != end && (!next->Is(kFollows) || next->at - one->at > 2 * kSecond)) continue;
+            if (next == end ? led_before : !next->Is(kFollows) || next->at - one->at > 2 * kSecond)
+                continue;
         }
         read.push_back(*one);
     }

@@ -56,6 +56,7 @@ static void InferNatsEvents(std::vector<LogEvent>& log_events, const ClusterTrac
             read.push_back(one);
             read.back().event_kind = silent ? kHasNoLeader : kTransfersLeadership;
             read.back().peer = kNobody;
+            if (silent) read.back().detail = EventDetail::kUnlogged;
         }
         if (one.Is(kWins, kStarts, kStops, kRemoves, kSeesLeader, kHasNoLeader))
             leads = one.Is(kWins);
@@ -64,8 +65,11 @@ static void InferNatsEvents(std::vector<LogEvent>& log_events, const ClusterTrac
     log_events = std::move(read);
 }
 
+// A leader checks every 10 s whether it has heard from a majority within the last 10 s.
 constexpr LogFormat kNats{.products = kNatsProducts,
                           .lines = kNatsLines,
+                          .notice_delay_percent = 100,
+                          .notice_delay_min = 18 * kSecond,
                           .sticky_leader = false,
                           .verbose_group = "meta",
                           .infer_events = InferNatsEvents,

@@ -45,7 +45,7 @@ constexpr LinePattern kOvsdbLines[] = {
     {LogEventKind::kAdds, " succeeded (completed)|adding {peer} ("},
     {LogEventKind::kRemoves, "{peer} to remove itself|succeeded"},
     {LogEventKind::kRemoves, " succeeded (completed)|removing {peer}"},
-    {LogEventKind::kRemoves, "server {peer} removed from configuration"},
+    {LogEventKind::kRemoves, "server {peer} removed from configuration", EventDetail::kLeaving},
     {LogEventKind::kSendsSnapshot, "sending snapshot to server {peer}, {term}:"},
 };
 

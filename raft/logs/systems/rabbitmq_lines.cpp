@@ -25,6 +25,7 @@ constexpr LinePattern kRabbitMqLines[] = {
     {LogEventKind::kRejectsVote, "declining vote for |,{peer}|for term {term}",
      EventDetail::kLogBehind},
     {LogEventKind::kUnresponsive, "': net tick |Node {peer}| missed"},
+    {LogEventKind::kConnectionClosed, "Leader monitor down with shutdown,"},
     {LogEventKind::kConnectionClosed, " down: connection_closed|node {peer}"},
     {LogEventKind::kUnresponsive, " down: net_tick_timeout|node {peer}"},
     {LogEventKind::kReaches, "rabbit on node {peer}| up"},
@@ -62,14 +63,30 @@ static void DropStaleLeaders(std::vector<LogEvent>& log_events) {
     log_events = std::move(read);
 }
 
+// The line that reports the shutdown of the leader does not name it.
+static void NameStoppedLeaders(std::vector<LogEvent>& log_events) {
+    NodeId leader{};
+    for (LogEvent& one : log_events) {
+        if (one.Is(LogEventKind::kSeesLeader, LogEventKind::kWins, LogEventKind::kVotes,
+                   LogEventKind::kStarts))
+            leader = one.Is(LogEventKind::kSeesLeader) ? one.peer : kNobody;
+        if (one.Is(LogEventKind::kConnectionClosed) && one.peer == kNobody && one.index == 0)
+            one.peer = leader;
+    }
+}
+
 // Before joining the cluster, each server leads a metadata store of its own and then discards it.
 static void InferRabbitMqEvents(std::vector<LogEvent>& log_events, const ClusterTrace& /*trace*/) {
     DropStaleLeaders(log_events);
+    NameStoppedLeaders(log_events);
     Term later = kNumberMax;
     for (auto log_event = log_events.rbegin(); log_event != log_events.rend(); ++log_event) {
         if (log_event->Is(LogEventKind::kWins) && log_event->term >= later)
             log_event->event_kind = LogEventKind::kBootstraps;
-        if (log_event->Is(LogEventKind::kWins, LogEventKind::kSeesLeader)) later = log_event->term;
+        // A leader that transfers leadership names itself once more.
+        if (log_event->Is(LogEventKind::kWins) ||
+            (log_event->Is(LogEventKind::kSeesLeader) && log_event->peer != log_event->server))
+            later = log_event->term;
     }
 }
 
