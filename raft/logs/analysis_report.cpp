@@ -40,13 +40,13 @@ constexpr MsgId kCauseClauses[] = {
     _("{server} had started {length} earlier, and these logs do not name the previous leader"),
     _("a server that these logs do not name had led term {term}"),
     _("the log of the previous leader, {old}, is missing"),
-    _("there may have been another leader since {other}"),
+    _("these logs do not rule out another leader after {other}"),
     _("the log of {old} does not cover the end of its leadership"),
     _("{old} had not heard from a majority of the voters and stepped down, but no line rules out "
       "that it had stalled itself"),
     _("{old} stepped down as its successor was elected, which looks the same for a leadership "
       "transfer and for an election by a returning server"),
-    _("{old} was silent for a while, and a short pause looks the same as a short partition"),
+    _("{old} was silent for a while, and these logs look the same for a pause as for a partition"),
     _("{old} saw a higher term in a message from {other}, and no line shows how that term arose"),
     _("no line shows what was wrong with {old}"),
 };
@@ -73,9 +73,9 @@ MsgId WordsOfIncident(const Incident& incident) {
                                   : _("{server} was partitioned");
         case Kind::kUnresponsive:
             if (incident.count == 0) return _("Contact with {server} was lost for a while");
-            return incident.longest > 0
-                       ? _("{writer} got no reply from {server} for about {length}")
-                       : _("{writer} got no reply from {server} for a while");
+            return *incident.until - incident.from < kSecond / 10
+                       ? _("{writer} got no reply from {server}")
+                       : _("{writer} got no reply from {server} for about {length}");
         case Kind::kFailedElections:
             return incident.count == 1 ? _("{server} requested votes without success")
                                        : _("{server} requested votes {n} times without success");

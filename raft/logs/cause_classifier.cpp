@@ -184,11 +184,16 @@ class CauseClassifier {
                (followers > 0 && followers + (stayed_down ? 1U : 0U) > (voters - 1) / 2);
     }
 
+    [[nodiscard]] LogEventIndex::Span BeginningOfLog(NodeId server) const {
+        const LogEventIndex::Span all = lines_.Of(server);
+        return all.first(std::min<std::size_t>(all.size(), 300));
+    }
+
     // Returns whether the log of `server` is known to begin before the old leader's term was over.
     // With an unknown clock offset, only its contents can show that.
     [[nodiscard]] bool ReachesBack(NodeId server) const {
         if (HaveKnownOffset(server, old_.proof->server)) return true;
-        for (const LogEvent* line : lines_.Of(server)) {
+        for (const LogEvent* line : BeginningOfLog(server)) {
             if (line->Is(kBootstraps) || (line->Is(kSeesLeader, kFollows) &&
                                           line->peer == old_.leader && old_.last_term == 0))
                 return true;
@@ -196,7 +201,7 @@ class CauseClassifier {
                 return line->term <= old_.last_term + (line->Is(kCampaigns) ? 1 : 0);
             if (line->at > next_.at) break;
         }
-        // A log without terms must cover the time by a wide margin.
+        // Without terms, the clock is all there is.
         return trace_.Covers(server, old_.at, old_.at);
     }
 
@@ -209,7 +214,8 @@ class CauseClassifier {
                                  kSeesLeader) != nullptr)
             return true;
         return std::ranges::any_of(others_, [&](NodeId id) {
-            const LogEvent* const first = LogEventIndex::First(lines_.Of(id), kWins, kNoQuorum);
+            const LogEvent* const first =
+                LogEventIndex::First(BeginningOfLog(id), kWins, kNoQuorum);
             return first != nullptr && first->Is(kNoQuorum) && first->at < next_.at &&
                    first->at > old_.at + 4 * timeout_ + uncertainty_;
         });
@@ -382,6 +388,10 @@ class CauseClassifier {
     [[nodiscard]] bool MayHaveEndedBefore() const {
         const LogEvent& seen = *old_.proof;
         if (end_ == nullptr || seen.server == kNobody || seen.server == old_.leader) return false;
+        // A step-down and a follower's timeout at the same time are no coincidence.
+        if (end_->Is(kNoQuorum) && seen.Is(kLostLeader) &&
+            std::abs(seen.at - end_->at) <= 2 * timeout_)
+            return false;
         if (!HaveKnownOffset(seen.server, old_.leader)) return true;
         if (!end_->Is(kStarts, kStops, kCrashes) || !seen.Is(kSeesLeader, kFollows)) return false;
         return end_->at <= seen.at + trace_[old_.leader].clock.uncertainty +
@@ -408,6 +418,7 @@ class CauseClassifier {
         for (const LogEvent* line :
              lines_.Of(server, old_.at - 4 * timeout_,
                        lost_leadership_at_ + std::min(uncertainty_, timeout_ / 10))) {
+            if (line == next_.proof && line->Is(kWins)) break;
             const bool content = line->Is(kSeesLeader, kFollows) && line->peer == old_.leader &&
                                  line->term <= old_.term;
             const bool elects_it = line->Is(kFollows, kVotes) && line->at <= old_.at + uncertainty_;
@@ -1128,9 +1139,16 @@ class CauseClassifier {
         const bool witnessed = end_ != nullptr && (trace_[old_.leader].periods.empty() ||
                                                    trace_.Covers(old_.leader, lost_leadership_at_,
                                                                  lost_leadership_at_));
+        // It learned of its successor only after the election.
+        const bool unaware =
+            end_ != nullptr && trace_.logs_step_down &&
+            (trace_.system->sticky_leader
+                 ? end_->Is(kSeesLeader) || end_->detail == EventDetail::kFromLeader
+                 : timed() && end_->Is(kHasNoLeader) &&
+                       end_->at > next_.at + uncertainty_ + timeout_ / 4);
         const ChangeCause cause = !trace_.HasLog(old_.leader) ? ChangeCause::kLogMissing
                                   : !witnessed                ? ChangeCause::kLogEnds
-                                  : missed                    ? ChangeCause::kPauseOrPartition
+                                  : missed || unaware         ? ChangeCause::kPauseOrPartition
                                                               : ChangeCause::kNoEvidence;
         Diagnosis reason{cause, {EarliestTimeout(), end_}};
         // A follower that has been campaigning for long may itself have been unreachable.

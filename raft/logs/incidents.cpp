@@ -54,7 +54,7 @@ std::optional<Incident> DownBetween(const ClusterTrace& trace, const LogEventInd
                         !trace.Covers(server, sign->at, sign->at + uncertainty);
     if (start == nullptr && refused == nullptr && !announced && !sudden) return std::nullopt;
     Incident down{Incident::Kind::kDown, server, end};
-    if (sign != nullptr) down.from = std::clamp(sign->at, last->at, end);
+    if (sign != nullptr) down.from = std::clamp(sign->at - sign->repeats, last->at, end);
     down.evidence = {sign != nullptr ? sign : last, start};
     if (start != nullptr) {
         down.until = end;
@@ -194,8 +194,7 @@ void FindSilences(const ClusterTrace& trace, std::vector<Incident>& all) {
         if (one.Is(LogEventKind::kStalled) && one.length >= timeout)
             stalls.Add(one.server, one, one.at - one.length);
         if (one.Is(LogEventKind::kUnresponsive) && one.at > explained[one.peer]) {
-            unheard.Add(one.peer, one,
-                        one.at - one.repeats - (one.length > 0 ? one.length : 2 * timeout));
+            unheard.Add(one.peer, one, one.at - one.repeats - one.length);
         }
     }
     all.insert(all.end(), found.begin(), found.end());

@@ -179,8 +179,10 @@ std::optional<LeaderTerm> FindUnseenLeader(const ClusterTrace& trace, const Lead
                               : leads                              ? one.server
                                                                    : kNobody;
         if (leader == kNobody) continue;
+        // A follower loses a leader shortly after that has stepped down.
         if (first != nullptr && first->timing == ElectionTiming::kLate && first->leader == leader &&
-            one.Is(kLostLeader))
+            (one.Is(kLostLeader) || (first->proof->Is(kLostLeader) &&
+                                     first->proof->at - one.at <= 4 * trace.election_timeout)))
             break;
         return LeaderTerm{leader, 0, &one, one.at, ElectionTiming::kLate};
     }

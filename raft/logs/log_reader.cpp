@@ -179,7 +179,9 @@ bool LogReader::Feed(std::string_view bytes) {
 void LogReader::ReadLine(std::string_view line) {
     file_.line += 1;
     if (line.size() < 12) return;
-    if (!file_.begins_at && file_.line <= 100) {
+    // A banner's fields may hold other times, such as that of the build.
+    if (!file_.begins_at && file_.line <= 100 &&
+        line.find(": ") > line.find_first_of("0123456789")) {
         if (const auto first = ParseLinePrefix(line, now_).timestamp) file_.begins_at = first->at;
     }
     // Test output may precede the first JSONL line. Detection is slow, so give up eventually.

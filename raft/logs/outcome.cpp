@@ -70,11 +70,12 @@ class OutcomeFinder {
             members_ += 1;
             if (IsDown(id)) {
                 without_leader_ += 1;
-            } else if (!AddOwnView(id, elected) && !trace_.HasLog(id)) {
+            } else if (!AddOwnView(id, elected) && (!trace_.HasLog(id) || !analysis_.last)) {
                 Campaign campaign =
                     ReviewCampaign(trace_, lines_, id, std::max(elected, recent_), trace_.ends_at);
-                if (!campaign.obstacles.empty())
-                    outcome_.leaderless.push_back({.campaign = std::move(campaign)});
+                const bool rejected =
+                    !std::ranges::all_of(campaign.obstacles, &LogEvent::IsConnectionError);
+                if (rejected) outcome_.leaderless.push_back({.campaign = std::move(campaign)});
             }
         }
         // Without a logged number of voters, there may be members that the logs do not name.

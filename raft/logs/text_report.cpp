@@ -64,7 +64,7 @@ constexpr CauseRow kCauseRows[] = {
     {{nullptr, "after-start"}, kAddOlderLogs},
     {{nullptr, "leader-between"}, kAddAllLogs},
     {{nullptr, "log-missing"}, _("Add the log of {old}.")},
-    {{nullptr, "maybe-leader-between"}, kAddAllLogs},
+    {{nullptr, "maybe-leader-between"}},  // See `AdviceOnGaps`.
     {{nullptr, "log-incomplete"},
      _("Check the rest of {old}'s log, and its machine's system log.")},
     {{nullptr, "no-quorum-or-stall"},
@@ -135,6 +135,24 @@ LocalizedText AboutObstacle(const ClusterTrace& trace, const MsgId& words, NodeI
                              : line.index != 0 ? trace.addresses[line.index - 1]
                                                : "?";
     return FormatText(words, {{"server", trace[candidate].name}, {"peer", name}});
+}
+
+// Returns the downtime in which the last leader is at the end of the logs, or null.
+const Incident* FindLastLeaderDown(const LogAnalysis& analysis) {
+    const auto down = std::ranges::find_if(analysis.incidents, [&](const Incident& one) {
+        return one.kind == Incident::Kind::kDown && !one.until && analysis.last &&
+               one.server == analysis.last->leader && one.from > analysis.last->at;
+    });
+    return down == analysis.incidents.end() ? nullptr : &*down;
+}
+
+// Returns what to check if a leader or a candidate may be missing from the logs.
+MsgId AdviceOnGaps(const ClusterTrace& trace) {
+    const bool complete = trace.servers.size() >= 3 &&
+                          std::ranges::none_of(trace.servers, [](const TraceServer& server) {
+                              return server.files.empty() || server.shares_file;
+                          });
+    return complete || !trace.logs_step_down ? kCheckDebugLogs : kAddAllLogs;
 }
 
 // Counts the leader changes by cause, most frequent first: "slow-disk 31, unknown 2".
@@ -293,30 +311,28 @@ bool TextReport::BlameChange(Summary& summary, std::size_t groups) const {
                                        {{"change", when}, {"why", words_.DescribeCause(change)}}),
                             reason.evidence);
     }
-    const MsgId advice = kCauseRows[static_cast<std::size_t>(reason.cause)].advice;
+    const MsgId advice = reason.cause == ChangeCause::kLeaderBetween
+                             ? AdviceOnGaps(trace_)
+                             : kCauseRows[static_cast<std::size_t>(reason.cause)].advice;
     if (!advice.empty())
         summary.next = FormatText(advice, {{"old", words_.Name(change.from)},
                                            {"other", words_.NameOrDescribe(reason.other)}});
     return true;
 }
 
-// Names the worst disk or stall if nothing else has a cause, without claiming that it is one.
-bool TextReport::BlameIncident(Summary& summary) const {
+void TextReport::MentionIncident(Summary& summary) const {
     const Incident* worst = nullptr;
     for (const Incident& one : analysis_.incidents) {
         if (one.kind != Incident::Kind::kSlowDisk && one.kind != Incident::Kind::kStall) continue;
         const auto rank = [](const Incident& it) { return std::pair(it.kind, it.longest); };
         if (worst == nullptr || rank(one) > rank(*worst)) worst = &one;
     }
-    if (worst == nullptr) return false;
-    summary.cause =
-        FollowedBy(summary.cause.empty() ? _("These logs show no election.") : summary.cause,
-                   words_.Describe(*worst));
+    if (worst == nullptr) return;
+    summary.cause = FollowedBy(summary.cause, words_.Describe(*worst));
     summary.next =
         FollowedBy(FormatText(worst->kind == Incident::Kind::kSlowDisk ? kCheckDisk : kCheckStall,
                               {{"old", words_.Name(worst->server)}}),
                    summary.next);
-    return true;
 }
 
 Summary TextReport::Summarize(std::size_t groups) const {
@@ -325,14 +341,28 @@ Summary TextReport::Summarize(std::size_t groups) const {
     if (outcome_.state != Outcome::State::kLeader &&
         (BlameCrash(summary) || BlameCampaign(summary)))
         return summary;
+    const bool has_successor =
+        analysis_.changes.empty() || analysis_.changes.back().to.leader != kNobody;
+    const Incident* const down = FindLastLeaderDown(analysis_);
+    if (outcome_.state != Outcome::State::kLeader && has_successor && down != nullptr) {
+        summary.cause = words_.Describe(*down);
+        summary.next = FormatText(kCheckExit, {{"old", words_.Name(down->server)}});
+        return summary;
+    }
     if (BlameChange(summary, groups) && analysis_.changes.back().reason.known()) return summary;
     if (summary.cause.empty() && (BlameCrash(summary) || BlameCampaign(summary))) return summary;
     if (summary.cause.empty() && !outcome_.leaderless.empty()) {
         summary.cause = _("No line shows why no leader is elected.");
-        summary.next = kAddAllLogs;
+        summary.next = AdviceOnGaps(trace_);
+    } else if (summary.cause.empty()) {
+        const bool tried =
+            !analysis_.last && std::ranges::any_of(trace_.log_events, [](const LogEvent& one) {
+                return one.Is(LogEventKind::kAsksPreVote, LogEventKind::kCampaigns);
+            });
+        summary.cause = tried ? _("These logs show candidates, but no winner.")
+                              : _("These logs show no election.");
     }
-    if (!BlameIncident(summary) && summary.cause.empty())
-        summary.cause = _("These logs show no election.");
+    MentionIncident(summary);
     return summary;
 }
 

@@ -55,7 +55,8 @@ class TextReport {
     bool BlameCrash(Summary& summary) const;
     bool BlameCampaign(Summary& summary) const;
     bool BlameChange(Summary& summary, std::size_t groups) const;
-    bool BlameIncident(Summary& summary) const;
+    // Adds the worst slow disk or stall, without claiming that it is a cause.
+    void MentionIncident(Summary& summary) const;
 
     [[nodiscard]] LocalizedText DescribeObstacles(const Campaign& campaign) const;
     [[nodiscard]] LocalizedText DescribeServer(NodeId id) const;

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
+
 #include <string>
 #include <utility>
 
@@ -185,17 +185,18 @@ static void MarkSkippedPreVotes(std::vector<LogEvent>& log_events, const Cluster
     });
 }
 
-// A peer answers "failed to find local node" while it shuts down, but also while it starts. Only an
-// answer that ends a working connection is kept.
+// A peer answers "failed to find local node" while it shuts down, but also while it starts. Only
+// the answer of a leader with a working connection is kept. A broken one is reported every 5 s.
 static void DropAnswersOfStartingPeers(std::vector<LogEvent>& log_events) {
-    std::set<NodeId> followed;  // Leaders with which no connection has failed since.
+    std::map<NodeId, Micros> leaders;  // With the time of the last connection error.
     std::vector<LogEvent> read;
     for (const LogEvent& one : log_events) {
-        if (one.detail == EventDetail::kLeaving && !followed.contains(one.peer)) continue;
-        if (one.Is(LogEventKind::kSeesLeader)) followed.insert(one.peer);
-        if (one.IsConnectionError()) followed.erase(one.peer);
-        if (one.Is(LogEventKind::kStarts)) followed.clear();
-        read.push_back(one);
+        const auto leader = leaders.find(one.peer);
+        const bool works = leader != leaders.end() && leader->second < one.at - 6 * kSecond;
+        if (leader != leaders.end() && one.IsConnectionError()) leader->second = one.at;
+        if (one.Is(LogEventKind::kSeesLeader)) leaders[one.peer] = kDistantPast;
+        if (one.Is(LogEventKind::kStarts)) leaders.clear();
+        if (works || one.detail != EventDetail::kLeaving) read.push_back(one);
     }
     log_events = std::move(read);
 }
