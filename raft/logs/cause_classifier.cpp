@@ -160,16 +160,20 @@ class CauseClassifier {
         std::size_t winners = 0;    // Servers whose wins would show.
         std::size_t followers = 0;  // Servers that name each leader that they follow.
         for (const NodeId id : trace_.ids()) {
-            // A log may end early because its server was down.
-            const bool down = DownWithin(id, next_.at, next_.at) != nullptr;
+            const Incident* const down = DownWithin(id, next_.at, next_.at);
             const auto own = lines_.Of(id, from, next_.at - leeway());
-            const Micros until = down ? (own.empty() ? from : own.back()->at) : next_.at - leeway();
+            Micros until =
+                down == nullptr ? next_.at - leeway() : std::min(down->from, next_.at - leeway());
+            // A log may end before its server did, unless that left it no time to be elected.
+            if (down != nullptr &&
+                (alarm == nullptr || down->from <= alarm->at + timeout_ / 2 + leeway()))
+                until = own.empty() ? from : own.back()->at;
             const bool covered = trace_.Covers(id, std::min(from, until), until) && ReachesBack(id);
             const Micros joined =
                 lines_.IsMember(id, lost_leadership_at_) ? lost_leadership_at_ : until;
             const bool joins =
                 !lines_.IsMember(id, from) && trace_.Covers(id, std::min(joined, until), until);
-            winners += covered || joins || (down && id == old_.leader) ? 1U : 0U;
+            winners += covered || joins || (down != nullptr && id == old_.leader) ? 1U : 0U;
             const bool stays =
                 LogEventIndex::First(own, kStarts, kStalled, kHasNoLeader) == nullptr;
             followers += covered && stays && id != old_.leader && NamesLeaders(id) ? 1U : 0U;
@@ -243,14 +247,11 @@ class CauseClassifier {
             if (line->Is(kSeesLeader, kFollows) && lost != nullptr && line->server == lost->server)
                 lost = nullptr;
         }
-        // A server that has restarted, or does not log its leaders, may be timing out on a later
-        // one.
+        // A server that was not following it, or does not log its leaders, may be timing out on a
+        // later one.
         const LogEvent* timeout = EarliestTimeout();
         if (timeout != nullptr &&
-            (!NamesLeaders(timeout->server) ||
-             LogEventIndex::First(
-                 lines_.Of(timeout->server, timeout->at - 4 * timeout_, timeout->at), kStarts) !=
-                 nullptr))
+            (!NamesLeaders(timeout->server) || !LedUntil(*timeout, timeout->at)))
             timeout = nullptr;
         for (const LogEvent* other :
              {lost, timeout, down != nullptr ? down->evidence[0] : nullptr}) {
@@ -640,7 +641,7 @@ class CauseClassifier {
         return nullptr;
     }
 
-    // `sign` shows that the old leader was down from `at`. Returns false if it is the line of a
+    // `sign` shows that the old leader was gone from `at`. Returns false if it is the line of a
     // peer that may not have been following it just before. The leadership may then have ended
     // earlier.
     [[nodiscard]] bool LedUntil(const LogEvent& sign, Micros at) const {
@@ -833,7 +834,7 @@ class CauseClassifier {
                 DownWithin(id, std::max(lost_leadership_at_ - 2 * timeout_, old_.at), by);
             // A refusal from before its election says nothing about the end of its term.
             if (down != nullptr && down->until.value_or(old_.at) >= old_.at &&
-                IsComparable(*down->evidence[0]))
+                IsComparable(*down->evidence[0]) && !MayBeListedTwice(id))
                 others.evidence.push_back(down->evidence[0]);
             const auto own = lines_.Of(id, lost_leadership_at_ - 2 * timeout_ - uncertainty_,
                                        std::min(next_.at, lost_leadership_at_ + 3 * timeout_) +
@@ -876,6 +877,12 @@ class CauseClassifier {
                                   : others_ran     ? ChangeCause::kCutOff
                                                    : ChangeCause::kNoMajority;
         return Diagnosis{cause, {end_, EarliestTimeout()}, {}, UnheardSince(), BackAt()};
+    }
+
+    // A log that does not name its writer may be that of a server whose log seems to be missing.
+    [[nodiscard]] bool MayBeListedTwice(NodeId server) const {
+        return trace_[server].anonymous &&
+               std::ranges::any_of(others_, [&](NodeId id) { return !trace_.HasLog(id); });
     }
 
     // Followers that were merely slow also time out, once their leader has stepped down. A

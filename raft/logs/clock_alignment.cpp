@@ -157,8 +157,9 @@ class ClockDifference {
             expected = std::min(expected * (others * spread / 1000) / (kSkewOfUnknown / 1000) / i,
                                 1000 * kRatioOne);
         }
-        // Few clocks are off by much, so most such clusters are chance.
-        return expected < kRatioOne / (std::abs(ahead) > 2 * kSkewOfUnknown ? 400 : 4);
+        // The larger an offset, the rarer it is, and the likelier that the cluster is chance.
+        const Micros size = std::max<Micros>(std::abs(ahead) * 2 / kSkewOfUnknown, 1);
+        return expected < kRatioOne / 4 / size / size;
     }
 
     // Counts the samples near `ahead`. Contradictory bounds mean that a clock was reset, and are

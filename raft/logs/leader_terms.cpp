@@ -179,6 +179,12 @@ std::optional<LeaderTerm> FindUnseenLeader(const ClusterTrace& trace, const Lead
                               : leads                              ? one.server
                                                                    : kNobody;
         if (leader == kNobody) continue;
+        // With a wrong clock, the end of the first leadership may seem to precede it.
+        if (first != nullptr && first->leader == leader && one.server != first->proof->server &&
+            one.server != kNobody && first->proof->server != kNobody &&
+            first->proof->at - one.at <=
+                trace[one.server].clock.uncertainty + trace[first->proof->server].clock.uncertainty)
+            break;
         // A follower loses a leader shortly after that has stepped down.
         if (first != nullptr && first->timing == ElectionTiming::kLate && first->leader == leader &&
             (one.Is(kLostLeader) || (first->proof->Is(kLostLeader) &&

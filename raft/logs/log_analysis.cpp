@@ -20,8 +20,8 @@ LogEventIndex::Span LinesWithin(LogEventIndex::Span all, Micros from, Micros to)
 
 // Returns a line showing that the cluster was being bootstrapped when this leader was elected, or
 // null. Vault elects a leader to initialize itself, and the same one again when it is unsealed.
-const LogEvent* FindBootstrap(const ClusterTrace& trace, const LeaderTerm* old,
-                              const LeaderTerm& leader_term) {
+const LogEvent* FindBootstrap(const ClusterTrace& trace, const LogEventIndex& lines,
+                              const LeaderTerm* old, const LeaderTerm& leader_term) {
     if (old == nullptr && leader_term.term == 1) return leader_term.proof;
     if (old != nullptr &&
         (old->leader != leader_term.leader || leader_term.term > 3 || leader_term.term == 0))
@@ -42,11 +42,12 @@ const LogEvent* FindBootstrap(const ClusterTrace& trace, const LeaderTerm* old,
     // With a later term or none, an earlier leader may be missing from the logs.
     const bool soon = leader_term.timing != ElectionTiming::kLate &&
                       leader_term.at - founding->at <= 3 * trace.election_timeout + 2 * kSecond;
-    // A server that starts empty and logs each leader that it follows can win only among empty
-    // ones.
+    if (!soon || leader_term.term != 0) return soon ? founding : nullptr;
+    const auto own = lines.Of(leader_term.leader, founding->at, leader_term.at - 1);
+    if (LogEventIndex::First(own, LogEventKind::kSeesLeader) != nullptr) return nullptr;
+    // An empty server that has followed nobody wins only among empty ones. NATS would log a leader.
     const bool still_empty = trace.system == &kNats && trace.logs_step_down;
-    return soon && (leader_term.term != 0 || founders.size() > 1 || still_empty) ? founding
-                                                                                 : nullptr;
+    return founders.size() > 1 || still_empty ? founding : nullptr;
 }
 
 // Describes the election of the first leader in the logs.
@@ -143,7 +144,7 @@ LogAnalysis AnalyzeTrace(const ClusterTrace& trace) {
     const LeaderTerm* old = nullptr;
     Micros founded = kDistantPast;
     for (const LeaderTerm& next : leader_terms) {
-        if (const LogEvent* const founding = FindBootstrap(trace, old, next)) {
+        if (const LogEvent* const founding = FindBootstrap(trace, lines, old, next)) {
             analysis.changes.push_back({old != nullptr ? old->leader : kNobody,
                                         next,
                                         {ChangeCause::kFirstLeader, {founding}}});
