@@ -99,11 +99,12 @@ class CauseClassifier {
             return {ChangeCause::kNoEvidence, {end_}};
         // What others saw of it may have ended its second leadership instead of the first.
         if (end_ == nullptr && next_.leader == old_.leader && !timed()) return NotKnown();
-        for (const auto rule : {&CauseClassifier::HandedOver, &CauseClassifier::LeftAfterElection,
-                                &CauseClassifier::Removed, &CauseClassifier::Ended,
-                                &CauseClassifier::Stalled, &CauseClassifier::FellSilent,
-                                &CauseClassifier::HeardNoMajority, &CauseClassifier::Disturbed,
-                                &CauseClassifier::RanUnheard, &CauseClassifier::SteppedDownAlone}) {
+        for (const auto rule :
+             {&CauseClassifier::HandedOver, &CauseClassifier::LeftAfterElection,
+              &CauseClassifier::Removed, &CauseClassifier::Ended, &CauseClassifier::Stalled,
+              &CauseClassifier::FellSilent, &CauseClassifier::WasGivenUp,
+              &CauseClassifier::HeardNoMajority, &CauseClassifier::Disturbed,
+              &CauseClassifier::RanUnheard, &CauseClassifier::SteppedDownAlone}) {
             if (auto reason = (this->*rule)()) return std::move(*reason);
         }
         return NotKnown();
@@ -454,7 +455,8 @@ class CauseClassifier {
                             lost_leadership_at_ - follower_timeouts_[0]->at < 3 * timeout_;
         const Micros noticed = recent ? follower_timeouts_[0]->at
                                       : LostAt().value_or(lost_leadership_at_ + timeout_ / 2);
-        return std::max(noticed - timeout_, old_.at);
+        // RabbitMQ reacts to a closed connection at once.
+        return std::max(trace_.system == &kRabbitMq ? noticed : noticed - timeout_, old_.at);
     }
 
     // Returns when the old leader was in contact again, or nullopt if its log does not say.
@@ -717,13 +719,29 @@ class CauseClassifier {
         for (const LogEvent* line : lines_.About(old_.leader, from - 10 * kSecond, until)) {
             if (line->Is(kUnresponsive) && line->at >= old_.at) return std::nullopt;
             if (line->Is(kReaches)) closed = nullptr;
-            if (line->Is(kConnectionClosed) && line->at >= from && closed == nullptr) closed = line;
+            if (line->Is(kConnectionClosed) && line->at >= from && closed == nullptr &&
+                !HasJustReturned(*line))
+                closed = line;
         }
         const LogEvent* const notice = follower_timeouts_.empty() ? next_.proof : EarliestTimeout();
         if (closed == nullptr || !HaveKnownOffset(closed->server, notice->server) ||
             (!elected() && !LedUntil(*closed, closed->at)))
             return std::nullopt;
         return Diagnosis{ChangeCause::kProcessEnded, {closed, EarliestTimeout()}, {}, closed->at};
+    }
+
+    // A server that was away finds its connections closed by peers that are running. At that moment
+    // it catches up on the leader, or finds that the next leader has closed its connection, too.
+    [[nodiscard]] bool HasJustReturned(const LogEvent& closed) const {
+        const Micros near = timeout_ / 10;
+        return std::ranges::any_of(
+            lines_.Of(closed.server, closed.at - near, closed.at + near),
+            [&](const LogEvent* line) {
+                return line->Is(kSeesLeader)
+                           ? line->peer == old_.leader && closed.at < next_.at - near
+                           : line->Is(kConnectionClosed) && elected() &&
+                                 line->peer == next_.leader && line->peer != old_.leader;
+            });
     }
 
     // A slow write is logged when it ends, which may be long after the election that it caused.
@@ -820,6 +838,30 @@ class CauseClassifier {
                          {},
                          UnheardSince(),
                          own[0]->at};
+    }
+
+    // At the moment when it learned of its successor, it found that the successor had closed their
+    // connection. A running server would have reported the silence for which its peer gave it up.
+    [[nodiscard]] Verdict WasGivenUp() const {
+        if (end_ == nullptr || !end_->Is(kSeesLeader) || end_->whole_seconds ||
+            trace_.system != &kOvsdb ||
+            !trace_.Covers(old_.leader, std::max(old_.at, end_->at - 5 * timeout_), end_->at))
+            return std::nullopt;
+        const Micros near = timeout_ / 20;
+        const LogEvent* closed = nullptr;
+        for (const LogEvent* line :
+             lines_.Of(old_.leader, std::max(old_.at, end_->at - 5 * timeout_), end_->at + near)) {
+            if (line->Is(kUnresponsive) ||
+                (line->IsConnectionError() && line->at < end_->at - near))
+                return std::nullopt;
+            if (line->Is(kConnectionClosed) && line->peer == end_->peer) closed = line;
+        }
+        if (closed == nullptr || (timed() && next_.at > end_->at - timeout_ / 2))
+            return std::nullopt;
+        const Micros since =
+            timed() ? std::min(UnheardSince(), end_->at - timeout_) : end_->at - timeout_;
+        return Diagnosis{
+            ChangeCause::kFellSilent, {end_, closed}, {}, std::max(since, old_.at), end_->at};
     }
 
     [[nodiscard]] Verdict HeardNoMajority() const {
@@ -978,9 +1020,16 @@ class CauseClassifier {
         const LogEvent* const kept = LogEventIndex::First(
             lines_.Of(old_.leader, end_->at - 2 * timeout_, end_->at), kKeepsLeader);
         const Term term = old_.term != 0 || kept == nullptr ? old_.term : kept->term;
+        // HashiCorp's leader reports a silent voter. If it did not, it may have been paused itself.
+        const bool ran =
+            trace_.system != &kHashiCorp || alarm == nullptr ||
+            !lines_
+                 .Of(old_.leader, std::max(alarm->at - 2 * timeout_, old_.at + timeout_ / 4),
+                     end_->at - timeout_ / 4)
+                 .empty();
         const bool for_long =
-            (term != 0 && messenger->term >= term + 2) ||
-            (alarm != nullptr && end_->at - alarm->at > timeout_ * 3 / 2 + uncertainty_);
+            ran && ((term != 0 && messenger->term >= term + 2) ||
+                    (alarm != nullptr && end_->at - alarm->at > timeout_ * 3 / 2 + uncertainty_));
         const bool from_before = old_.timing != ElectionTiming::kLate && trace_.has_timestamps &&
                                  end_->at - old_.at < timeout_ / 2;
         const ChangeCause cause = for_long || from_before || MissedAlone(other) != nullptr

@@ -10,6 +10,28 @@ namespace raft::logs {
 
 namespace {
 
+// Returns whether the request for `vote` may have waited in a connection until after the
+// election: the voter had been out of contact, and not because a process had ended.
+bool MayAnswerOldRequest(const LogEventIndex& lines, const LogEvent& vote) {
+    using enum LogEventKind;
+    int timeouts = 0;
+    bool isolated = false;
+    bool deposed = false;
+    const LogEvent* line = lines.Before(vote);
+    for (int left = 100; line != nullptr && left > 0; line = lines.Before(*line), --left) {
+        if (line->Is(kStarts, kConnectionRefused, kTransfersLeadership, kTransfersToCompact))
+            return false;
+        timeouts += line->Is(kTimesOut) ? 1 : 0;
+        isolated |= line->Is(kNoQuorum, kStalled) || timeouts > 2;
+        // A leader that the request itself deposes may have been paused or partitioned.
+        if (line->Is(kHigherTerm) && line->term == vote.term && timeouts == 0) deposed = true;
+        if (line->Is(kWins) || (line->Is(kSeesLeader) && line->peer == line->server))
+            return isolated || deposed;
+        if (line->Is(kSeesLeader)) break;
+    }
+    return isolated;
+}
+
 // Returns how closely a line in which a server names its leader follows the election.
 ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
                         const LogEvent& sighting) {
@@ -21,7 +43,8 @@ ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
     for (int left = 100; line != nullptr && left > 0; line = lines.Before(*line), --left) {
         if (line->Is(kVotes) && line->term == sighting.term &&
             sighting.at - line->at <= trace.election_timeout + kSecond)
-            return ElectionTiming::kExact;
+            return MayAnswerOldRequest(lines, *line) ? ElectionTiming::kLate
+                                                     : ElectionTiming::kExact;
         if (line->Is(kSeesLeader) && line->peer == sighting.peer && sighting.term == 0) break;
         // It may have found the same leader again, unless it has just voted for it.
         if (line->Is(kLostLeader) && line->peer == sighting.peer) {

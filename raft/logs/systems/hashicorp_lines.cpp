@@ -139,10 +139,33 @@ static void DropHarmlessHigherTerms(std::vector<LogEvent>& log_events) {
     log_events = std::move(read);
 }
 
+// Consul announces leaders by gossip. A server that was partitioned gets the announcements that it
+// missed later, in any order. It may have followed and lost such a leader in the meantime.
+static void DropMissedAnnouncements(std::vector<LogEvent>& log_events) {
+    using enum LogEventKind;
+    constexpr Micros kGossipCatchesUp = 30 * kSecond;
+    std::vector<LogEvent> read;
+    std::optional<LogEvent> announced;
+    NodeId unannounced{};
+    for (const LogEvent& one : log_events) {
+        if (one.Is(kLostLeader) && (!announced || announced->peer != one.peer))
+            unannounced = one.peer;
+        if (one.Is(kSeesLeader)) {
+            const bool owed = one.peer == unannounced;
+            if (owed) unannounced = kNobody;
+            if (owed && announced && one.at - announced->at <= kGossipCatchesUp) continue;
+            announced = one;
+        }
+        read.push_back(one);
+    }
+    log_events = std::move(read);
+}
+
 // "entering candidate state" names the term that the server wants to enter. It enters that term
 // immediately only without pre-vote, or after a leadership transfer (no timeout precedes it).
 static void InferHashiCorpEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
     DropHarmlessHigherTerms(log_events);
+    DropMissedAnnouncements(log_events);
     const bool no_pre_votes = std::ranges::any_of(log_events, [](const LogEvent& one) {
         return one.Is(LogEventKind::kWins) && one.term == 0;
     });

@@ -40,6 +40,8 @@ constexpr LinePattern kOvsdbLines[] = {
      EventDetail::kAnyAddress},
     {LogEventKind::kConnectionClosed, "{peer}: connection dropped (Connection reset|reconnect",
      EventDetail::kAnyAddress},
+    {LogEventKind::kConnectionClosed, "{peer}: connection dropped (Broken pipe|reconnect",
+     EventDetail::kAnyAddress},
     {LogEventKind::kRemoves, ": starting to leave cluster"},
     {LogEventKind::kAdds, "server {peer} added to configuration"},
     {LogEventKind::kAdds, " succeeded (completed)|adding {peer} ("},
