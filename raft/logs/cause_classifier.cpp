@@ -233,10 +233,14 @@ class CauseClassifier {
 
     // Returns the first line that shows the old leader's end as it happens, or null.
     [[nodiscard]] const LogEvent* FirstAlarm() const {
+        // A higher term alone does not show how long ago the others gave up on it.
         const bool witnessed =
             end_ != nullptr &&
-            (end_->Is(kNoQuorum) || end_ == old_.proof ||
-             trace_.Covers(old_.leader, std::min(old_.at + leeway(), end_->at), end_->at));
+            (end_ == old_.proof
+                 ? !end_->Is(kHigherTerm)
+                 : end_->Is(kNoQuorum) ||
+                       trace_.Covers(old_.leader, std::min(old_.at + leeway(), end_->at),
+                                     end_->at));
         const LogEvent* first =
             witnessed && end_->at <= next_.at && !end_->Is(kStarts, kSeesLeader) ? end_ : nullptr;
         const Incident* down = DownWithin(old_.leader, lost_leadership_at_, lost_leadership_at_);
@@ -1023,10 +1027,10 @@ class CauseClassifier {
         // HashiCorp's leader reports a silent voter. If it did not, it may have been paused itself.
         const bool ran =
             trace_.system != &kHashiCorp || alarm == nullptr ||
-            !lines_
-                 .Of(old_.leader, std::max(alarm->at - 2 * timeout_, old_.at + timeout_ / 4),
-                     end_->at - timeout_ / 4)
-                 .empty();
+            LogEventIndex::First(lines_.Of(old_.leader, alarm->at - 2 * timeout_ - uncertainty_,
+                                           end_->at - timeout_ / 4),
+                                 kUnresponsive, kConnectionRefused, kConnectionClosed,
+                                 kKeepsLeader) != nullptr;
         const bool for_long =
             ran && ((term != 0 && messenger->term >= term + 2) ||
                     (alarm != nullptr && end_->at - alarm->at > timeout_ * 3 / 2 + uncertainty_));
