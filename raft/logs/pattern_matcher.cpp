@@ -66,9 +66,11 @@ bool TakeLoggedDuration(std::string_view& text, Micros& length) {
             kUnits, [&](const auto& one) { return text.starts_with(one.first); });
         text.remove_prefix(name.size());
         const Micros whole = *millionths / kRatioOne;
-        // A number this large is in nanoseconds, as Go writes durations in JSON.
-        length += whole > 10'000'000 ? whole / 1000
-                                     : whole * unit + *millionths % kRatioOne * unit / kRatioOne;
+        // Unless the line says otherwise, a number this large is in nanoseconds, as in Go's JSON.
+        const bool says_ms = name == "ms" || text.starts_with(" ms");
+        length += whole > 10'000'000 && !says_ms
+                      ? whole / 1000
+                      : whole * unit + *millionths % kRatioOne * unit / kRatioOne;
     }
     return parts > 0;
 }
