@@ -148,11 +148,12 @@ const Incident* FindLastLeaderDown(const LogAnalysis& analysis) {
 
 // Returns what to check if a leader or a candidate may be missing from the logs.
 MsgId AdviceOnGaps(const ClusterTrace& trace) {
-    const bool complete = trace.servers.size() >= 3 &&
+    // If followers write nothing, the logs of servers that never led are not part of the trace.
+    const bool complete = trace.servers.size() >= (trace.logs_step_down ? 3U : 2U) &&
                           std::ranges::none_of(trace.servers, [](const TraceServer& server) {
                               return server.files.empty() || server.shares_file;
                           });
-    return complete || !trace.logs_step_down ? kCheckDebugLogs : kAddAllLogs;
+    return complete ? kCheckDebugLogs : kAddAllLogs;
 }
 
 // Counts the leader changes by cause, most frequent first: "slow-disk 31, unknown 2".
