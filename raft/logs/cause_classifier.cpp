@@ -239,8 +239,9 @@ class CauseClassifier {
             (end_ == old_.proof
                  ? !end_->Is(kHigherTerm)
                  : end_->Is(kNoQuorum) ||
-                       trace_.Covers(old_.leader, std::min(old_.at + leeway(), end_->at),
-                                     end_->at));
+                       (HaveKnownOffset(old_.leader, old_.proof->server) &&
+                        trace_.Covers(old_.leader, std::min(old_.at + leeway(), end_->at),
+                                      end_->at)));
         const LogEvent* first =
             witnessed && end_->at <= next_.at && !end_->Is(kStarts, kSeesLeader) ? end_ : nullptr;
         const Incident* down = DownWithin(old_.leader, lost_leadership_at_, lost_leadership_at_);
