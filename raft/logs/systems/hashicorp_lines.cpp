@@ -161,6 +161,18 @@ static void DropMissedAnnouncements(std::vector<LogEvent>& log_events) {
     log_events = std::move(read);
 }
 
+// A candidate can enter a term while it still hears the leader of the previous one. If it then
+// loses that leader again, the line does not show who led the term.
+static void ForgetTermsOfOwnCampaigns(std::vector<LogEvent>& log_events) {
+    NodeId lost{};
+    Term entered = 0;
+    for (LogEvent& one : log_events) {
+        if (one.Is(LogEventKind::kCampaigns)) entered = one.term;
+        if (!one.Is(LogEventKind::kLostLeader)) continue;
+        if (std::exchange(lost, one.peer) == one.peer && one.term == entered) one.term = 0;
+    }
+}
+
 // "entering candidate state" names the term that the server wants to enter. It enters that term
 // immediately only without pre-vote, or after a leadership transfer (no timeout precedes it).
 static void InferHashiCorpEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
@@ -214,6 +226,7 @@ static void InferHashiCorpEvents(std::vector<LogEvent>& log_events, const Cluste
         read.push_back(log_event);
     }
     log_events = std::move(read);
+    ForgetTermsOfOwnCampaigns(log_events);
 }
 
 constexpr LogFormat kHashiCorp{.products = kHashiCorpProducts,
