@@ -45,14 +45,18 @@ std::optional<Incident> DownBetween(const ClusterTrace& trace, const LogEventInd
         about = about.subspan(i + 1);
         break;
     }
-    const LogEvent* const refused = LogEventIndex::First(about, LogEventKind::kConnectionRefused);
+    // If the clocks allow that all refusals preceded its last line, they may be of an earlier
+    // downtime.
+    const bool refused = std::ranges::any_of(about, [&](const LogEvent* line) {
+        return line->Is(LogEventKind::kConnectionRefused) && line->at > last->at + uncertainty;
+    });
     const LogEvent* const sign = announced ? last : SignOfEnd(about);
     // A peer also closes a connection after a timeout, which does not show a crash.
     const bool sudden = sign != nullptr &&
                         LogEventIndex::First(about, LogEventKind::kUnresponsive) == nullptr &&
                         sign->at > last->at + uncertainty &&
                         !trace.Covers(server, sign->at, sign->at + uncertainty);
-    if (start == nullptr && refused == nullptr && !announced && !sudden) return std::nullopt;
+    if (start == nullptr && !refused && !announced && !sudden) return std::nullopt;
     Incident down{Incident::Kind::kDown, server, end};
     if (sign != nullptr) down.from = std::clamp(sign->at - sign->repeats, last->at, end);
     down.evidence = {sign != nullptr ? sign : last, start};
@@ -61,7 +65,7 @@ std::optional<Incident> DownBetween(const ClusterTrace& trace, const LogEventInd
     } else if (announced && heard != nullptr && heard->at > last->at + 2 * kSecond + uncertainty) {
         down.until = down.from;  // It came back after its log ends.
         down.count = 1;
-    } else if (refused != nullptr) {
+    } else if (refused) {
         down.evidence[1] = about.back();
     }
     return down;
