@@ -157,7 +157,9 @@ class ClockDifference {
             expected = std::min(expected * (others * spread / 1000) / (kSkewOfUnknown / 1000) / i,
                                 1000 * kRatioOne);
         }
-        return expected < kRatioOne / 4;
+        // The larger an offset, the rarer it is, and the likelier that the cluster is chance.
+        const Micros size = std::max<Micros>(std::abs(ahead) * 2 / kSkewOfUnknown, 1);
+        return expected < kRatioOne / 4 / size / size;
     }
 
     // Counts the samples near `ahead`. Contradictory bounds mean that a clock was reset, and are
@@ -282,9 +284,7 @@ void OrderByTerms(std::vector<std::vector<LogEvent>>& by_server, ClusterTrace& t
 }  // namespace
 
 void AlignClocks(std::vector<std::vector<LogEvent>> by_server, ClusterTrace& trace) {
-    const bool one_clock = trace.system == &kJsonlFormat;
-    if (!one_clock && trace.has_timestamps) FindClocks(by_server, trace);
-    if (!one_clock && !trace.has_timestamps) OrderByTerms(by_server, trace);
+    trace.has_timestamps ? FindClocks(by_server, trace) : OrderByTerms(by_server, trace);
     for (auto& log_events : by_server) {
         for (LogEvent& log_event : log_events) {
             if (log_event.server != kNobody) log_event.at -= trace[log_event.server].clock.ahead;
@@ -301,10 +301,7 @@ void AlignClocks(std::vector<std::vector<LogEvent>> by_server, ClusterTrace& tra
     }
     for (const LogEvent& log_event : trace.log_events)
         trace.ends_at = std::max(trace.ends_at, log_event.at);
-    std::ranges::stable_sort(trace.log_events, {}, [&](const LogEvent& log_event) {
-        return std::tuple(log_event.at, one_clock ? log_event.file : 0,
-                          one_clock ? log_event.line : 0);
-    });
+    std::ranges::stable_sort(trace.log_events, {}, &LogEvent::at);
 }
 
 }  // namespace raft::logs

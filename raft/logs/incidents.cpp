@@ -45,23 +45,27 @@ std::optional<Incident> DownBetween(const ClusterTrace& trace, const LogEventInd
         about = about.subspan(i + 1);
         break;
     }
-    const LogEvent* const refused = LogEventIndex::First(about, LogEventKind::kConnectionRefused);
+    // If the clocks allow that all refusals preceded its last line, they may be of an earlier
+    // downtime.
+    const bool refused = std::ranges::any_of(about, [&](const LogEvent* line) {
+        return line->Is(LogEventKind::kConnectionRefused) && line->at > last->at + uncertainty;
+    });
     const LogEvent* const sign = announced ? last : SignOfEnd(about);
     // A peer also closes a connection after a timeout, which does not show a crash.
     const bool sudden = sign != nullptr &&
                         LogEventIndex::First(about, LogEventKind::kUnresponsive) == nullptr &&
                         sign->at > last->at + uncertainty &&
                         !trace.Covers(server, sign->at, sign->at + uncertainty);
-    if (start == nullptr && refused == nullptr && !announced && !sudden) return std::nullopt;
+    if (start == nullptr && !refused && !announced && !sudden) return std::nullopt;
     Incident down{Incident::Kind::kDown, server, end};
-    if (sign != nullptr) down.from = std::clamp(sign->at, last->at, end);
+    if (sign != nullptr) down.from = std::clamp(sign->at - sign->repeats, last->at, end);
     down.evidence = {sign != nullptr ? sign : last, start};
     if (start != nullptr) {
         down.until = end;
     } else if (announced && heard != nullptr && heard->at > last->at + 2 * kSecond + uncertainty) {
         down.until = down.from;  // It came back after its log ends.
         down.count = 1;
-    } else if (refused != nullptr) {
+    } else if (refused) {
         down.evidence[1] = about.back();
     }
     return down;
@@ -194,8 +198,7 @@ void FindSilences(const ClusterTrace& trace, std::vector<Incident>& all) {
         if (one.Is(LogEventKind::kStalled) && one.length >= timeout)
             stalls.Add(one.server, one, one.at - one.length);
         if (one.Is(LogEventKind::kUnresponsive) && one.at > explained[one.peer]) {
-            unheard.Add(one.peer, one,
-                        one.at - one.repeats - (one.length > 0 ? one.length : 2 * timeout));
+            unheard.Add(one.peer, one, one.at - one.repeats - one.length);
         }
     }
     all.insert(all.end(), found.begin(), found.end());

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/logs/jsonl_run.h"
+#include "raft/logs/log_format.h"
 
 namespace raft::logs {
 
@@ -20,8 +21,8 @@ LogEventIndex::Span LinesWithin(LogEventIndex::Span all, Micros from, Micros to)
 
 // Returns a line showing that the cluster was being bootstrapped when this leader was elected, or
 // null. Vault elects a leader to initialize itself, and the same one again when it is unsealed.
-const LogEvent* FindBootstrap(const ClusterTrace& trace, const LeaderTerm* old,
-                              const LeaderTerm& leader_term) {
+const LogEvent* FindBootstrap(const ClusterTrace& trace, const LogEventIndex& lines,
+                              const LeaderTerm* old, const LeaderTerm& leader_term) {
     if (old == nullptr && leader_term.term == 1) return leader_term.proof;
     if (old != nullptr &&
         (old->leader != leader_term.leader || leader_term.term > 3 || leader_term.term == 0))
@@ -42,13 +43,20 @@ const LogEvent* FindBootstrap(const ClusterTrace& trace, const LeaderTerm* old,
     // With a later term or none, an earlier leader may be missing from the logs.
     const bool soon = leader_term.timing != ElectionTiming::kLate &&
                       leader_term.at - founding->at <= 3 * trace.election_timeout + 2 * kSecond;
-    return soon && (leader_term.term != 0 || founders.size() > 1) ? founding : nullptr;
+    if (!soon || leader_term.term != 0) return soon ? founding : nullptr;
+    const auto own = lines.Of(leader_term.leader, founding->at, leader_term.at - 1);
+    if (LogEventIndex::First(own, LogEventKind::kSeesLeader) != nullptr) return nullptr;
+    // An empty server that has followed nobody wins only among empty ones. NATS would log a leader.
+    const bool still_empty = trace.system == &kNats && trace.logs_step_down;
+    return founders.size() > 1 || still_empty ? founding : nullptr;
 }
 
 // Describes the election of the first leader in the logs.
 LeaderChange FirstChange(const ClusterTrace& trace, const LogEventIndex& lines,
                          const LeaderTerm& first) {
     constexpr Micros kLongestStart = 300 * kSecond;
+    if (const LogEvent* const told = FindTransferTo(trace, lines, first, 0))
+        return {kNobody, first, {ChangeCause::kTransferred, {told}}};
     LeaderChange change{kNobody, first, {ChangeCause::kNothingBefore}};
     for (const LogEvent* line : lines.Of(first.leader, first.at - kLongestStart, first.at)) {
         if (!line->Is(LogEventKind::kStarts) || !trace.has_timestamps) continue;
@@ -138,7 +146,7 @@ LogAnalysis AnalyzeTrace(const ClusterTrace& trace) {
     const LeaderTerm* old = nullptr;
     Micros founded = kDistantPast;
     for (const LeaderTerm& next : leader_terms) {
-        if (const LogEvent* const founding = FindBootstrap(trace, old, next)) {
+        if (const LogEvent* const founding = FindBootstrap(trace, lines, old, next)) {
             analysis.changes.push_back({old != nullptr ? old->leader : kNobody,
                                         next,
                                         {ChangeCause::kFirstLeader, {founding}}});

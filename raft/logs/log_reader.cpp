@@ -187,7 +187,9 @@ void LogReader::ReadLine(std::string_view line) {
         jsonl_reader_.ReadTestOutput(line.substr(0, kLineOfSystem), file_.line);
     }
     if (file_.is_jsonl || line.size() < 12) return;
-    if (!file_.begins_at && file_.line <= 100) {
+    // A banner's fields may hold other times, such as that of the build.
+    if (!file_.begins_at && file_.line <= 100 &&
+        line.find(": ") > line.find_first_of("0123456789")) {
         if (const auto first = ParseLinePrefix(line, now_).timestamp) file_.begins_at = first->at;
     }
     ReadSystemLine(Unwrapped(line.substr(0, kLineOfSystem), plain_));

@@ -51,8 +51,11 @@ constexpr LinePattern kHashiCorpLines[] = {
     {LogEventKind::kSeesLeader, "consul: New leader elected: {peer}"},
     {LogEventKind::kNoQuorum, "ailed to contact quorum of nodes"},
     {LogEventKind::kTransfersLeadership, "stepping down from active operation to standby"},
+    {LogEventKind::kTransfersLeadership, "successfully transferred leadership"},
     {LogEventKind::kHigherTerm, "has newer term, stopping|oter {peer} {alias}"},
     {LogEventKind::kHigherTerm, "has newer term, stopping|?peer {peer} has newer"},
+    {LogEventKind::kKeepsLeader, "pre-vote request since we have a leader|from={peer}",
+     EventDetail::kPreVote},
     {LogEventKind::kKeepsLeader, "since we have a leader|from={peer}"},
     {LogEventKind::kKeepsLeader, "since we have a leader|from {peer} since"},
     {LogEventKind::kRejectsVote, " since our last |candidate={peer}", EventDetail::kLogBehind},
@@ -78,7 +81,8 @@ constexpr LinePattern kHashiCorpLines[] = {
      EventDetail::kNotVoter},
     {LogEventKind::kAdds,
      "updating configuration|command=Add|server-id={peer}|server-addr={alias}"},
-    {LogEventKind::kRemoves, "updating configuration|RemoveServer|server-id={peer}"},
+    {LogEventKind::kRemoves, "updating configuration|RemoveServer|server-id={peer}",
+     EventDetail::kByLeader},
     {LogEventKind::kRemoves, "emoved ourself, "},
     {LogEventKind::kInstallsSnapshot, "nstalled remote snapshot"},
 };
@@ -119,23 +123,61 @@ static std::optional<Micros> LateBy(const std::vector<LogEvent>& before, const L
 static void DropHarmlessHigherTerms(std::vector<LogEvent>& log_events) {
     using enum LogEventKind;
     std::vector<LogEvent> read;
+    bool led_before = false;
     for (auto one = log_events.begin(); one != log_events.end(); ++one) {
+        led_before |= one->Is(kNoQuorum);
         if (one->Is(kHigherTerm)) {
             const auto end = one + std::min<std::ptrdiff_t>(log_events.end() - one, 20);
             const auto next = std::find_if(one, end, [&](const LogEvent& later) {
                 return later.Is(kFollows, kNoQuorum) || later.at - one->at > kSecond;
             });
-            if (next != end && (!next->Is(kFollows) || next->at - one->at > 2 * kSecond)) continue;
+            if (next == end ? led_before : !next->Is(kFollows) || next->at - one->at > 2 * kSecond)
+                continue;
         }
         read.push_back(*one);
     }
     log_events = std::move(read);
 }
 
+// Consul announces leaders by gossip. A server that was partitioned gets the announcements that it
+// missed later, in any order. It may have followed and lost such a leader in the meantime.
+static void DropMissedAnnouncements(std::vector<LogEvent>& log_events) {
+    using enum LogEventKind;
+    constexpr Micros kGossipCatchesUp = 30 * kSecond;
+    std::vector<LogEvent> read;
+    std::optional<LogEvent> announced;
+    NodeId unannounced{};
+    for (const LogEvent& one : log_events) {
+        if (one.Is(kLostLeader) && (!announced || announced->peer != one.peer))
+            unannounced = one.peer;
+        if (one.Is(kSeesLeader)) {
+            const bool owed = one.peer == unannounced;
+            if (owed) unannounced = kNobody;
+            if (owed && announced && one.at - announced->at <= kGossipCatchesUp) continue;
+            announced = one;
+        }
+        read.push_back(one);
+    }
+    log_events = std::move(read);
+}
+
+// A candidate can enter a term while it still hears the leader of the previous one. If it then
+// loses that leader again, the line does not show who led the term.
+static void ForgetTermsOfOwnCampaigns(std::vector<LogEvent>& log_events) {
+    NodeId lost{};
+    Term entered = 0;
+    for (LogEvent& one : log_events) {
+        if (one.Is(LogEventKind::kCampaigns)) entered = one.term;
+        if (!one.Is(LogEventKind::kLostLeader)) continue;
+        if (std::exchange(lost, one.peer) == one.peer && one.term == entered) one.term = 0;
+    }
+}
+
 // "entering candidate state" names the term that the server wants to enter. It enters that term
 // immediately only without pre-vote, or after a leadership transfer (no timeout precedes it).
 static void InferHashiCorpEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
     DropHarmlessHigherTerms(log_events);
+    DropMissedAnnouncements(log_events);
     const bool no_pre_votes = std::ranges::any_of(log_events, [](const LogEvent& one) {
         return one.Is(LogEventKind::kWins) && one.term == 0;
     });
@@ -184,6 +226,7 @@ static void InferHashiCorpEvents(std::vector<LogEvent>& log_events, const Cluste
         read.push_back(log_event);
     }
     log_events = std::move(read);
+    ForgetTermsOfOwnCampaigns(log_events);
 }
 
 constexpr LogFormat kHashiCorp{.products = kHashiCorpProducts,

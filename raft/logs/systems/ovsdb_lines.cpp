@@ -40,12 +40,14 @@ constexpr LinePattern kOvsdbLines[] = {
      EventDetail::kAnyAddress},
     {LogEventKind::kConnectionClosed, "{peer}: connection dropped (Connection reset|reconnect",
      EventDetail::kAnyAddress},
+    {LogEventKind::kConnectionClosed, "{peer}: connection dropped (Broken pipe|reconnect",
+     EventDetail::kAnyAddress},
     {LogEventKind::kRemoves, ": starting to leave cluster"},
     {LogEventKind::kAdds, "server {peer} added to configuration"},
     {LogEventKind::kAdds, " succeeded (completed)|adding {peer} ("},
     {LogEventKind::kRemoves, "{peer} to remove itself|succeeded"},
     {LogEventKind::kRemoves, " succeeded (completed)|removing {peer}"},
-    {LogEventKind::kRemoves, "server {peer} removed from configuration"},
+    {LogEventKind::kRemoves, "server {peer} removed from configuration", EventDetail::kLeaving},
     {LogEventKind::kSendsSnapshot, "sending snapshot to server {peer}, {term}:"},
 };
 
