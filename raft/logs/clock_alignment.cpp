@@ -5,7 +5,6 @@
 #include <cstdlib>
 #include <map>
 #include <span>
-#include <tuple>
 
 #include "raft/logs/log_format.h"
 
