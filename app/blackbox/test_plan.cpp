@@ -40,6 +40,7 @@ bool ReadPlanStep(std::istream& words, TestPlan& plan) {
 }  // namespace
 
 std::optional<TestLevel> ParseTestLevel(std::string_view name) {
+    if (name == "disk") return TestLevel::kDisk;
     const auto found = std::ranges::find(kTestLevelNames, name);
     if (found == kTestLevelNames.end()) return std::nullopt;
     return static_cast<TestLevel>(found - kTestLevelNames.begin());

@@ -19,9 +19,11 @@ namespace app::blackbox {
 // How much of Raft is tested. Each level after the first adds one kind of step: client commands,
 // crashes, snapshots.
 enum class TestLevel : std::uint8_t { kElections, kLog, kDisk, kSnapshots };
-constexpr std::array<const char*, 4> kTestLevelNames = {"elections", "log", "disk", "snapshots"};
+constexpr std::array<const char*, 4> kTestLevelNames = {"elections", "log", "persistence",
+                                                        "snapshots"};
 
-// Returns the level called `name` in `kTestLevelNames`, or nullopt.
+// Returns the level called `name` in `kTestLevelNames`, or nullopt. Also accepts "disk", the
+// former name of "persistence".
 [[nodiscard]] std::optional<TestLevel> ParseTestLevel(std::string_view name);
 [[nodiscard]] inline const char* NameOf(TestLevel stage) {
     return kTestLevelNames[static_cast<std::size_t>(stage)];

@@ -1,8 +1,14 @@
-// `raftarium test`: runs each level on all cores, and stops after the first level that fails.
+// `raftarium test`: runs each stage on all cores, and stops after the first stage that fails.
+//
+// There are two testers: one for programs that speak the line protocol, and one for lab folders.
 #include <algorithm>
+#include <filesystem>
+#include <functional>
 #include <map>
+#include <memory>
 #include <mutex>
 
+#include "app/blackbox/lab_report.h"
 #include "app/blackbox/test_report.h"
 #include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
@@ -20,48 +26,218 @@ constexpr Usage kTestUsage{
         _(R"(Tests your own Raft implementation. Raftarium simulates its network, disks and clock.
 
 Usage:
+  raftarium test [OPTIONS] LAB_FOLDER
   raftarium test [OPTIONS] [--] PROGRAM [ARGUMENT...]
 
-Your server reads one line of JSON per input and answers with one line. docs/your-raft describes
-the protocol and has templates in Go, Python, C++, Rust and Java. The four stages (elections, log,
-disk and snapshots) run in order, until one fails.
+LAB_FOLDER is your unchanged solution of the MIT 6.5840 (6.824) Raft lab, from 2021 on. Testing it
+needs Go 1.25 or newer. PROGRAM is a server in any language that reads one line of JSON per input
+and answers with one line. docs/your-raft describes both, and has templates for such a server.
+
+The four stages (elections, log, persistence and snapshots) run in order, until one fails.
 
 {options}
 
 A failure is shrunk to the necessary steps, explained, and saved as a file for the window.
 
-Exit status: 0 all runs passed, 1 a run failed, 2 usage or I/O error.
+Exit status: 0 all runs passed, 1 a run failed, 2 usage, build or I/O error.
 
 Examples:
+  $ raftarium test --stage log 6.5840/src/raft1
   $ raftarium test ./my-raft
   $ raftarium test --stage elections -- java -cp . Server
 )"),
     .operands_max = Usage::kUnlimited,
-    .missing = _("test needs your server: raftarium test ./my-raft")};
+    .missing = _("test needs your lab folder or server: raftarium test ./my-raft")};
 
 struct TestCommandOptions {
-    std::vector<std::string> program{};          // The server's executable and its arguments.
-    std::optional<blackbox::TestLevel> stage{};  // Default: all levels, in order.
+    std::vector<std::string> program{};  // A lab folder, or an executable and its arguments.
+    std::optional<blackbox::TestLevel> stage{};  // Default: all stages, in order.
     std::string replay{};    // A file whose steps are run instead of random seeds.
-    CampaignOptions runs{};  // The seeds to run at each level.
+    CampaignOptions runs{};  // The seeds to run at each stage.
 };
 
-Json FindingJson(const blackbox::TestFinding& finding, Language language) {
+// A failure, after shrinking.
+struct ReportedFailure {
+    Json json{};           // As --json prints it, with the report's "text" and the "script".
+    std::string output{};  // What a lab solution printed during the run.
+};
+
+// The result of one run, from either tester.
+struct RunOutcome {
+    std::uint64_t seed = 0;
+    std::map<std::string, std::uint64_t> counts{};  // These are summed for the summary.
+    std::string deviation{};                        // Lines about an oddity in a run that passed.
+    std::string undecided{};                        // Lines on why the run has no verdict.
+    std::function<ReportedFailure()> analyze{};     // Null unless the run failed. Takes a while.
+};
+
+// Runs one seed, or the saved steps if there is none. It is used by one thread.
+using TestWorker = std::function<RunOutcome(std::optional<std::uint64_t> seed)>;
+
+struct Tester {
+    // Returns a worker, or null after calling `failed`. The worker may also call `failed` later.
+    std::function<TestWorker(blackbox::TestLevel, blackbox::Canceled, blackbox::StartFailed failed)>
+        make_worker{};
+    std::optional<blackbox::TestLevel> replayed_stage{};
+    MsgId passed{};  // The summary of a stage, and that of a replay.
+    MsgId replay_passed{};
+};
+
+// ---- Programs that speak the line protocol ----
+
+ReportedFailure ProgramFailure(const blackbox::TestFinding& finding, Language language) {
     constexpr const char* kPromises[] = {"safety", "liveness", "program"};
     const blackbox::TestRun& test_run = finding.test_run;
     const blackbox::ServerTurn* const deviating = test_run.FirstDeviation();
-    return {{"kind", "failure"},
-            {"stage", NameOf(test_run.plan().stage)},
-            {"seed", test_run.plan().seed},
-            {"promise", kPromises[static_cast<int>(test_run.failure()->kind)]},
-            {"name", test_run.failure()->name.english()},
-            {"detail", test_run.failure()->detail.In(language)},
-            {"rule", deviating == nullptr ? Json() : Json(deviating->deviation->section)},
-            {"steps", test_run.plan().steps.size()},
-            {"repeats", finding.unrepeatable.empty()},
-            {"text", FindingText(finding, language)},
-            {"script", TestRunScript(test_run, language)}};
+    return {{{"kind", "failure"},
+             {"stage", NameOf(test_run.plan().stage)},
+             {"seed", test_run.plan().seed},
+             {"promise", kPromises[static_cast<int>(test_run.failure()->kind)]},
+             {"name", test_run.failure()->name.english()},
+             {"detail", test_run.failure()->detail.In(language)},
+             {"rule", deviating == nullptr ? Json() : Json(deviating->deviation->section)},
+             {"steps", test_run.plan().steps.size()},
+             {"repeats", finding.unrepeatable.empty()},
+             {"text", FindingText(finding, language)},
+             {"script", TestRunScript(test_run, language)}}};
 }
+
+// `pool` must outlive the result.
+RunOutcome ProgramOutcome(const blackbox::ServerPool& pool, blackbox::TestRun test_run, bool shrink,
+                          Language language) {
+    RunOutcome outcome{.seed = test_run.plan().seed,
+                       .counts = {{"inputs", test_run.turns().size()},
+                                  {"commits", test_run.committed().last_index()}}};
+    for (const blackbox::ServerTurn& turn : test_run.turns()) {
+        if (turn.after.role == blackbox::Role::kLeader &&
+            turn.before.role != blackbox::Role::kLeader)
+            outcome.counts["leaders"] += 1;
+        if (turn.step > 0 && turn.kind == blackbox::TestStep::Kind::kCrash)
+            outcome.counts["crashes"] += 1;
+    }
+    if (test_run.failure()) {
+        outcome.analyze = [&pool, failed = std::move(test_run), shrink, language] {
+            return ProgramFailure(
+                shrink ? ShrinkFailure(pool, failed) : CheckRepeatable(pool, failed), language);
+        };
+    } else if (test_run.FirstDeviation() != nullptr) {
+        outcome.deviation = DeviationText(*test_run.FirstDeviation(), language);
+    }
+    return outcome;
+}
+
+// `saved` is the text of the file to replay, if any.
+Result<Tester> ProgramTester(const TestCommandOptions& options,
+                             const std::optional<std::string>& saved) {
+    Tester tester{
+        .passed = _("{stage}: passed. Runs {runs}, leaders {leaders}, commits {commits}, "
+                    "crashes {crashes}; {rate} inputs per second."),
+        .replay_passed = _("{stage}: these steps no longer fail. Run the full test again.")};
+    blackbox::TestPlan plan;
+    if (saved) {
+        const auto read = blackbox::ReadPlan(*saved);
+        if (!read.ok()) return Error{read.error()};
+        plan = read.value();
+        tester.replayed_stage = plan.stage;
+    }
+    tester.make_worker = [&options, plan](blackbox::TestLevel stage, blackbox::Canceled canceled,
+                                          blackbox::StartFailed failed) -> TestWorker {
+        const auto started =
+            blackbox::ProcessPool(options.program, std::move(canceled), std::move(failed));
+        if (!started.ok()) return nullptr;
+        return [&options, plan, stage, pool = started.value()](std::optional<std::uint64_t> seed) {
+            return ProgramOutcome(pool,
+                                  seed ? RandomTestRun(pool, stage, *seed, options.runs.servers)
+                                       : blackbox::TestRun(pool, plan, blackbox::CrashMode::kKill),
+                                  /*shrink=*/seed.has_value(), options.runs.language);
+        };
+    };
+    return tester;
+}
+
+// ---- Lab folders ----
+
+ReportedFailure LabFailure(const blackbox::LabFinding& finding, Language language) {
+    const blackbox::LabReport report = ReportLabFinding(finding, language);
+    const blackbox::LabPlan& plan = finding.run.plan;
+    return {{{"kind", "failure"},
+             {"stage", NameOf(plan.stage)},
+             {"seed", plan.seed},
+             {"promise", report.promise},
+             {"name", report.name.english()},
+             {"detail", report.detail},
+             {"rule", report.rule.empty() ? Json() : Json(report.rule.english())},
+             {"steps", plan.steps->size()},
+             {"repeats", finding.repeats},
+             {"text", report.text},
+             {"script", report.script}},
+            finding.run.output};
+}
+
+// `runner` must outlive the result.
+RunOutcome LabOutcome(const blackbox::LabRunner& runner, blackbox::LabRun run, bool shrink,
+                      Language language) {
+    RunOutcome outcome{.seed = run.plan.seed, .undecided = LabRemark(run, "undecided", language)};
+    for (const char* const name : {"inputs", "leaders", "commits", "crashes", "milliseconds"})
+        outcome.counts[name] = run.result.value(name, 0U);
+    if (!run.failure().empty()) {
+        outcome.analyze = [&runner, failed = std::move(run), shrink, language] {
+            return LabFailure(shrink ? runner.Shrink(failed) : runner.Trace(failed), language);
+        };
+    } else if (outcome.undecided.empty()) {
+        outcome.deviation = LabRemark(run, "warning", language);
+    }
+    return outcome;
+}
+
+Result<Tester> LabTester(const TestCommandOptions& options, const std::optional<std::string>& saved,
+                         const TerminationSignals& signals) {
+    const CampaignOptions& runs = options.runs;
+    Tester tester{.passed = _("{stage}: passed. Runs {runs}, leaders {leaders}, commits {commits}, "
+                              "crashes {crashes}; {simulated} simulated seconds."),
+                  .replay_passed = _("{stage}: these steps no longer fail, with {timings} "
+                                     "different timings. Run the full test again.")};
+    blackbox::LabPlan plan;
+    if (saved) {
+        const auto read = blackbox::ReadLabPlan(*saved);
+        if (!read.ok()) return Error{read.error()};
+        plan = read.value();
+        tester.replayed_stage = plan.stage;
+    }
+    ProgressLine progress(!runs.json);
+    const auto built = blackbox::BuildLab(options.program[0], [&] {
+        progress.Update([&] {
+            return _("Compiling. The first time, this takes up to a minute.").In(runs.language);
+        });
+        return signals.received();
+    });
+    progress.Clear();
+    if (!built.ok()) return Error{built.error()};
+    const blackbox::LabProgram& program = built.value();
+    if (!program.deterministic) {
+        PrintError(FormatText(_("Raftarium cannot make this Go ({version}) deterministic. Runs are "
+                                "recorded but may not repeat, and fewer races are found."),
+                              {{"version", program.go_version}})
+                       .In(runs.language) +
+                   "\n");
+    }
+    tester.make_worker = [&runs, plan, program](blackbox::TestLevel stage,
+                                                blackbox::Canceled canceled,
+                                                const blackbox::StartFailed&) -> TestWorker {
+        const blackbox::LabRunner runner(program, std::move(canceled));
+        return [&runs, plan, stage, runner](std::optional<std::uint64_t> seed) {
+            return LabOutcome(
+                runner,
+                seed ? runner.Run(
+                           {.stage = stage, .seed = *seed, .servers = runs.servers.value_or(0)})
+                     : runner.Replay(plan),
+                /*shrink=*/seed.has_value(), runs.language);
+        };
+    };
+    return tester;
+}
+
+// ---- Stages ----
 
 // Formats the program and its arguments for a shell command line, after the flags.
 std::string ProgramWords(const std::vector<std::string>& program) {
@@ -74,103 +250,119 @@ std::string ProgramWords(const std::vector<std::string>& program) {
     return text;
 }
 
-// Runs all seeds of one level, or replays one plan.
-class LevelRunner {
+// Runs all seeds of one stage, or replays one plan.
+class StageRunner {
   public:
-    LevelRunner(const TestCommandOptions& options, blackbox::TestLevel stage,
+    StageRunner(const TestCommandOptions& options, const Tester& tester, blackbox::TestLevel stage,
                 const TerminationSignals& signals)
-        : options_(options), stage_(stage), runner_(options.runs, signals) {}
+        : options_(options), tester_(tester), stage_(stage), runner_(options.runs, signals) {}
 
     // Both return the exit status.
     int RunSeeds() {
-        (void)FlushStdout();  // The previous level's summary.
+        (void)FlushStdout();  // The previous stage's summary.
         runner_.Run([this] {
             auto seed = runner_.Next();
-            const auto pool = seed ? StartPool() : std::nullopt;
-            for (; pool && seed; seed = runner_.Next())
-                Examine(*pool, RandomTestRun(*pool, stage_, *seed, runs_.servers),
-                        blackbox::ShrinkFailure);
+            const TestWorker worker = seed ? MakeWorker() : nullptr;
+            for (; worker && seed; seed = runner_.Next()) Examine(worker(seed));
         });
         return Finish();
     }
-    int Replay(const blackbox::TestPlan& plan) {
-        if (const auto pool = StartPool())
-            Examine(*pool, blackbox::TestRun(*pool, plan, blackbox::CrashMode::kKill),
-                    blackbox::CheckRepeatable);
+    int Replay() {
+        if (const TestWorker worker = MakeWorker()) Examine(worker(std::nullopt));
         return Finish();
     }
 
   private:
-    std::optional<blackbox::ServerPool> StartPool() {
+    // The runs that share a remark, and the remark of the first one.
+    struct Remarks {
+        std::uint64_t count = 0;
+        std::uint64_t seed = 0;
+        std::string text{};
+
+        void Add(std::uint64_t its_seed, const std::string& its_text) {
+            if (its_text.empty() || count++ > 0) return;
+            seed = its_seed;
+            text = its_text;
+        }
+        [[nodiscard]] std::string Describe(const MsgId& heading, Language language) const {
+            if (count == 0) return "";
+            return FormatText(heading, {{"count", count}, {"seed", seed}}).In(language) + "\n" +
+                   text;
+        }
+    };
+
+    TestWorker MakeWorker() {
         const auto start_failed = [this](const raft::LocalizedText& why) {
             const std::scoped_lock lock(mutex_);
             problem_ = why;
             runner_.Stop();
         };
-        const auto pool = blackbox::ProcessPool(
-            options_.program, [this] { return runner_.stopped(); }, start_failed);
-        return pool.ok() ? std::optional(pool.value()) : std::nullopt;
+        return tester_.make_worker(
+            stage_, [this] { return runner_.stopped(); }, start_failed);
     }
 
-    // Counts a run and reports its failure, if any. Once the runner has stopped, the pool fails
-    // every request, so results are discarded.
-    void Examine(const blackbox::ServerPool& pool, blackbox::TestRun test_run,
-                 blackbox::TestFinding (*analyze)(const blackbox::ServerPool&, blackbox::TestRun)) {
+    // Counts a run and reports its failure, if any. Once the runner has stopped, workers abandon
+    // their runs, so results are discarded.
+    void Examine(const RunOutcome& outcome) {
+        constexpr std::uint64_t kUndecidedRunsToGiveUp = 20;
         std::unique_lock lock(mutex_);
         if (runner_.stopped()) return;
-        Count(test_run);
-        if (!test_run.failure()) return;
+        sums_["runs"] += 1;
+        for (const auto& [name, count] : outcome.counts) sums_[name] += count;
+        deviations_.Add(outcome.seed, outcome.deviation);
+        undecided_.Add(outcome.seed, outcome.undecided);
+        if (undecided_.count >= kUndecidedRunsToGiveUp && MostlyUndecided()) runner_.Stop();
+        progress_.Update(
+            [&] { return NameOf(stage_) + (": " + raft::sim::GroupDigits(sums_["runs"])); });
+        if (!outcome.analyze) return;
         lock.unlock();
-        const blackbox::TestFinding finding = analyze(pool, std::move(test_run));
+        const ReportedFailure failure = outcome.analyze();
         lock.lock();
         if (runner_.stopped()) return;
-        Found(FindingJson(finding, language_));
+        Found(failure);
         if (failures_ == runs_.failures_max || !problem_.empty()) runner_.Stop();
     }
 
-    void Count(const blackbox::TestRun& test_run) {
-        sums_["runs"] += 1;
-        sums_["inputs"] += test_run.turns().size();
-        sums_["commits"] += test_run.committed().last_index();
-        for (const blackbox::ServerTurn& turn : test_run.turns()) {
-            if (turn.after.role == blackbox::Role::kLeader &&
-                turn.before.role != blackbox::Role::kLeader)
-                sums_["leaders"] += 1;
-            if (turn.step > 0 && turn.kind == blackbox::TestStep::Kind::kCrash)
-                sums_["crashes"] += 1;
-        }
-        if (!test_run.failure() && test_run.FirstDeviation() != nullptr && deviations_++ == 0) {
-            first_deviation_ = DeviationText(*test_run.FirstDeviation(), language_);
-            first_deviation_seed_ = test_run.plan().seed;
-        }
-        progress_.Update(
-            [&] { return NameOf(stage_) + (": " + raft::sim::GroupDigits(sums_["runs"])); });
-    }
+    bool MostlyUndecided() { return 2 * undecided_.count > sums_["runs"]; }
 
     int Finish() {
         progress_.Clear();
+        if (problem_.empty() && failures_ == 0 && MostlyUndecided()) {
+            const std::string text = undecided_.Describe(
+                _("no verdict, because {count} runs could not be completed. With seed {seed}:"),
+                language_);
+            problem_ =
+                raft::LocalizedText(NameOf(stage_) + (": " + text.substr(0, text.size() - 1)));
+        }
         if (!problem_.empty()) return ReportError(problem_, language_);
         Summarize();
         return failures_ > 0 ? 1 : runner_.interrupted() ? kExitInterrupted : 0;
     }
 
-    void Found(const Json& failure) {
+    void Found(const ReportedFailure& failure) {
         failures_ += 1;
         progress_.Clear();
-        runs_.Report(runs_.json ? Line(failure) + "\n" : failure.value("text", ""));
+        runs_.Report(runs_.json ? Line(failure.json) + "\n" : failure.json.value("text", ""));
         const bool asked = !runs_.out.empty() || !runs_.out_dir.empty();
         if (!asked && (runs_.json || !options_.replay.empty())) return;
+        const auto save = [this](const std::string& path, const std::string& text) {
+            if (const auto written = WriteFileAtomically(path, text); !written.ok())
+                problem_ = written.error();
+        };
         const std::string name =
-            std::string("test-") + NameOf(stage_) + "-" + Line(failure["seed"]) + ".raft";
-        const std::string path = runs_.PathFor(name);
-        if (const auto written = WriteFileAtomically(path, failure.value("script", ""));
-            !written.ok())
-            problem_ = written.error();
+            std::string("test-") + NameOf(stage_) + "-" + Line(failure.json["seed"]);
+        const std::string path = runs_.PathFor(name + ".raft");
+        save(path, failure.json.value("script", ""));
+        const bool has_log = !failure.output.empty() && runs_.out.empty();
+        if (has_log) save(runs_.PathFor(name + ".log"), failure.output);
         if (runs_.json || !problem_.empty() || path == kStandardOutput) return;
-        Print("\n" +
-              FormatTable({{_("To view it:").In(language_), "raftarium " + path},
-                           {_("After a fix:").In(language_),
-                            "raftarium test --replay " + path + ProgramWords(options_.program)}}));
+        std::vector<std::vector<std::string>> rows{
+            {_("To view it:").In(language_), "raftarium " + path},
+            {_("After a fix:").In(language_),
+             "raftarium test --replay " + path + ProgramWords(options_.program)}};
+        if (has_log)
+            rows.push_back({_("Your debug output:").In(language_), runs_.PathFor(name + ".log")});
+        Print("\n" + FormatTable(rows));
     }
 
     void Summarize() {
@@ -179,7 +371,8 @@ class LevelRunner {
                       {"shard", std::to_string(runs_.shard) + "/" + std::to_string(runs_.shards)},
                       {"stage", NameOf(stage_)}};
             for (const auto& [name, sum] : sums_) json[name] = sum;
-            json.update({{"departures", deviations_},
+            json.update({{"departures", deviations_.count},
+                         {"undecided", undecided_.count},
                          {"failures", failures_},
                          {"seconds", runner_.seconds()},
                          {"interrupted", runner_.interrupted()}});
@@ -189,33 +382,31 @@ class LevelRunner {
         const auto sum = [&](const char* name) {
             return raft::FormatArg(name, raft::sim::GroupDigits(sums_[name]));
         };
-        const MsgId passed =
-            !options_.replay.empty()
-                ? _("{stage}: these steps no longer fail. Run the full test again.")
-                : _("{stage}: passed. Runs {runs}, leaders {leaders}, commits {commits}, crashes "
-                    "{crashes}; {rate} inputs per second.");
+        const MsgId passed = options_.replay.empty() ? tester_.passed : tester_.replay_passed;
         const MsgId stopped = _("{stage}: interrupted after {runs} runs.");
         const auto rate =
             static_cast<std::uint64_t>(static_cast<double>(sums_["inputs"]) / runner_.seconds());
-        runs_.Report(FormatText(runner_.interrupted() ? stopped : passed,
-                                {{"stage", NameOf(stage_)},
-                                 sum("runs"),
-                                 sum("leaders"),
-                                 sum("commits"),
-                                 sum("crashes"),
-                                 {"rate", raft::sim::GroupDigits(rate)}})
-                         .In(language_) +
-                     "\n");
-        if (deviations_ == 0) return;
         runs_.Report(
-            FormatText(_("However, in {count} runs it deviated from a rule without violating a "
-                         "property. With seed {seed}:"),
-                       {{"count", deviations_}, {"seed", std::to_string(first_deviation_seed_)}})
+            FormatText(runner_.interrupted() ? stopped : passed,
+                       {{"stage", NameOf(stage_)},
+                        sum("runs"),
+                        sum("leaders"),
+                        sum("commits"),
+                        sum("crashes"),
+                        {"rate", raft::sim::GroupDigits(rate)},
+                        {"simulated", raft::sim::GroupDigits(sums_["milliseconds"] / 1000)},
+                        {"timings", blackbox::LabRunner::kReplayTimings}})
                 .In(language_) +
-            "\n" + first_deviation_);
+            "\n");
+        runs_.Report(deviations_.Describe(_("However, in {count} runs it deviated from a rule "
+                                            "without violating a property. With seed {seed}:"),
+                                          language_));
+        runs_.Report(undecided_.Describe(
+            _("{count} of these runs could not be completed. With seed {seed}:"), language_));
     }
 
     const TestCommandOptions& options_;
+    const Tester& tester_;
     const CampaignOptions& runs_ = options_.runs;
     Language language_ = runs_.language;
     blackbox::TestLevel stage_;
@@ -226,22 +417,33 @@ class LevelRunner {
     std::map<std::string, std::uint64_t> sums_{
         {"runs", 0}, {"inputs", 0}, {"leaders", 0}, {"commits", 0}, {"crashes", 0}};
     std::uint64_t failures_ = 0;
-    std::uint64_t deviations_ = 0;   // Runs that passed despite a deviation.
-    std::string first_deviation_{};  // Describes the first of those runs.
-    std::uint64_t first_deviation_seed_ = 0;
+    Remarks deviations_{};  // Runs that passed despite a deviation.
+    Remarks undecided_{};
     blackbox::LocalizedText problem_{};
 };
+
+Result<Tester> ChooseTester(const TestCommandOptions& options, const TerminationSignals& signals) {
+    std::optional<std::string> saved;
+    if (!options.replay.empty()) {
+        const auto text = ReadWholeFile(options.replay);
+        if (!text.ok()) return Error{text.error()};
+        saved = text.value();
+    }
+    std::error_code error;
+    const bool is_lab =
+        options.program.size() == 1 && std::filesystem::is_directory(options.program[0], error);
+    return is_lab ? LabTester(options, saved, signals) : ProgramTester(options, saved);
+}
 
 }  // namespace
 
 Result<int> TestMain(CommandLine& args) {
     TestCommandOptions options;
     options.runs.last_seed = 500;
-    args.Add(
-        "--stage",
-        ValueSyntax<blackbox::TestLevel>{"elections|log|disk|snapshots", blackbox::ParseTestLevel,
-                                         _("elections, log, disk or snapshots"), "log"},
-        options.stage, _("Run only this stage"));
+    args.Add("--stage",
+             ValueSyntax<blackbox::TestLevel>{"STAGE", blackbox::ParseTestLevel,
+                                              _("elections, log, persistence or snapshots"), "log"},
+             options.stage, _("Run only this stage: elections, log, persistence or snapshots"));
     args.Add("--replay", "FILE", options.replay, _("Repeat the steps of a saved failure"));
     options.runs.AddTo(args,
                        _("Seeds to run per stage (default: 1..500, or unlimited with --time)"),
@@ -254,18 +456,16 @@ Result<int> TestMain(CommandLine& args) {
 
     // Dying of SIGPIPE would leave the servers running.
     const TerminationSignals signals(nullptr, TerminationSignals::Set::kBrokenPipe);
-    if (!options.replay.empty()) {
-        const auto text = ReadWholeFile(options.replay);
-        if (!text.ok()) return Error{text.error()};
-        const auto plan = blackbox::ReadPlan(text.value());
-        if (!plan.ok()) return Error{plan.error()};
-        return LevelRunner(options, plan.value().stage, signals).Replay(plan.value());
-    }
+    const auto tester = ChooseTester(options, signals);
+    if (signals.received()) return kExitInterrupted;
+    if (!tester.ok()) return Error{tester.error()};
+    if (const auto stage = tester.value().replayed_stage)
+        return StageRunner(options, tester.value(), *stage, signals).Replay();
     for (std::size_t i = 0; i < blackbox::kTestLevelNames.size(); ++i) {
         const auto stage = static_cast<blackbox::TestLevel>(i);
         if (options.stage && stage != options.stage) continue;
-        if (const int code = LevelRunner(options, stage, signals).RunSeeds(); code != 0)
-            return code;
+        const int code = StageRunner(options, tester.value(), stage, signals).RunSeeds();
+        if (code != 0) return code;
     }
     return 0;
 }

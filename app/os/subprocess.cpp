@@ -36,6 +36,30 @@ void CloseUvHandle(uv_handle_t* handle, void* /*unused*/ = nullptr) {
     if (uv_is_closing(handle) == 0) uv_close(handle, nullptr);
 }
 
+// Returns the environment of this process with `changes`, each "NAME=VALUE".
+std::vector<std::string> ChangedEnvironment(const std::vector<std::string>& changes) {
+    std::vector<std::string> all = changes;
+    uv_env_item_t* items = nullptr;
+    int count = 0;
+    if (uv_os_environ(&items, &count) != 0) return all;
+    for (int i = 0; i < count; ++i) {
+        const std::string name = std::string(items[i].name) + "=";
+        const auto replaces = [&](const std::string& change) { return change.starts_with(name); };
+        if (std::ranges::none_of(changes, replaces)) all.push_back(name + items[i].value);
+    }
+    uv_os_free_environ(items, count);
+    return all;
+}
+
+// Returns pointers into `words`, followed by null.
+std::vector<char*> NullTerminated(const std::vector<std::string>& words) {
+    std::vector<char*> pointers;
+    pointers.reserve(words.size() + 1);
+    for (const std::string& word : words) pointers.push_back(const_cast<char*>(word.c_str()));
+    pointers.push_back(nullptr);
+    return pointers;
+}
+
 // libuv's error codes are negated errno values on Unix, but not on Windows.
 class UvCategory final : public std::error_category {
   public:
@@ -170,14 +194,16 @@ int Subprocess::Handles::Start(const Options& options) {
         if (streams[i] != kPipe) continue;
         if (const int error = pipes[i].Open(&loop, i == 0, stdio[i])) return error;
     }
-    std::vector<char*> arguments;
-    for (const std::string& word : options.arguments)
-        arguments.push_back(const_cast<char*>(word.c_str()));
-    arguments.push_back(nullptr);
+    std::vector<char*> arguments = NullTerminated(options.arguments);
+    std::vector<std::string> variables;
+    if (!options.environment.empty()) variables = ChangedEnvironment(options.environment);
+    std::vector<char*> environment = NullTerminated(variables);
 
     uv_process_options_t spawn{};
     spawn.file = arguments[0];
     spawn.args = arguments.data();
+    if (!variables.empty()) spawn.env = environment.data();
+    if (!options.directory.empty()) spawn.cwd = options.directory.c_str();
     spawn.flags = ProcessGroup::SpawnFlags(options.own_group);
     spawn.stdio_count = stdio.size();
     spawn.stdio = stdio.data();

@@ -25,6 +25,9 @@ class Subprocess {
     struct Options {
         // The program, which is looked up in PATH, and its arguments. Must not be empty.
         std::vector<std::string> arguments{};
+        // Variables as "NAME=VALUE", which add to or replace those of this process.
+        std::vector<std::string> environment{};
+        std::string directory{};  // The working directory. Default: that of this process.
         int input = kNullDevice;
         int output = kNullDevice;
         int errors = kNullDevice;

@@ -1,0 +1,68 @@
+//go:build go1.25
+
+// Chooses the deviation that most likely caused a failure. Each function returns nil if the run has
+// no evidence for one.
+
+package harness
+
+import "slices"
+
+func firstDeviation(relevant func(rule string, what *sentence) bool) *deviation {
+	for _, d := range deviations {
+		if relevant(d.Rule, d.What) {
+			return d
+		}
+	}
+	return nil
+}
+
+func causeOfTwoLeaders(term int) *deviation {
+	rules := []string{"one-vote", "persist-vote", "majority-vote", "higher-term", "stale-term"}
+	return firstDeviation(func(rule string, what *sentence) bool {
+		return slices.Contains(rules, rule) && what.Term == term
+	})
+}
+
+// causeOfDivergence explains why two servers, or a server and Start, disagree about an index.
+func causeOfDivergence(index int) *deviation {
+	return firstDeviation(func(rule string, what *sentence) bool {
+		switch rule {
+		case "up-to-date":
+			leader, won := leaders[what.Term]
+			return won && leader.Server == what.Other
+		case "majority-vote", "higher-term", "stale-term":
+			return true
+		case "persist", "append":
+			return what.Index <= index && what.Say != "forgets-term"
+		case "consistency-check":
+			return true // It can hide a conflict at any earlier index.
+		case "follower-commit", "majority-commit", "commit-term":
+			return what.Index == index
+		}
+		return false
+	})
+}
+
+// causeOfDisorder returns the rule that the apply channel itself shows to be broken, unless the
+// server has lost its snapshot.
+func (in *instance) causeOfDisorder(rule string) *deviation {
+	lost := firstDeviation(func(rule string, what *sentence) bool { return rule == "keep-snapshot" && what.Server == in.id })
+	if lost != nil && !in.hasApplied {
+		return lost
+	}
+	return &deviation{Rule: rule}
+}
+
+func causeOfBadSnapshot() *deviation {
+	return firstDeviation(func(rule string, _ *sentence) bool { return rule == "keep-snapshot" })
+}
+
+// causeOfNoProgress takes the name of the sentence that describes the failure.
+func causeOfNoProgress(symptom string) *deviation {
+	if symptom == "no-leader" && result.Inputs == 0 {
+		return &deviation{Rule: "timeout", What: &sentence{Say: "no-requests"}}
+	}
+	return firstDeviation(func(rule string, what *sentence) bool {
+		return rule == "retry" && what.At > recoveryAt.Seconds() && leaders[highestTerm()].Server == what.Server
+	})
+}

@@ -1,0 +1,148 @@
+//go:build go1.25 && raftarium_overlay
+
+// Uses the hooks of the runtime overlay: to pause goroutines, to freeze those of a crashed server,
+// and to report a panic.
+
+package harness
+
+import (
+	"fmt"
+	"math"
+	"reflect"
+	"runtime"
+	"sync"
+	"time"
+	"unsafe"
+)
+
+const deterministic = true
+
+// lockState is the part of an instance that the hooks use.
+type lockState struct {
+	begin, end uintptr // The memory of the Raft struct.
+	lastLock   uintptr // The program counter of the last Lock that succeeded.
+}
+
+// A site is a place in the program that locks a mutex or sends on a channel.
+type site struct {
+	inSolution bool
+	tick       uint32 // The value of progress when visits was last reset.
+	visits     int
+	busy       bool
+}
+
+// The hooks also run while mu is held, so they have their own lock.
+var hooks struct {
+	sync.Mutex
+	sites        map[uintptr]*site
+	random       random
+	pausePercent int
+}
+
+func controlRuntime(seed uint64) {
+	runtime.RaftariumStart(seed, &progress, onReach, onEnding)
+	hooks.sites, hooks.random = map[uintptr]*site{}, newRandom(pauseStream)
+}
+
+func awaitStall()           { runtime.RaftariumAwaitStall() }
+func setPauses(percent int) { hooks.pausePercent = percent }
+
+// setOwner marks the goroutine with an instance. A negative owner exempts it from pauses.
+func setOwner(owner int32) { runtime.RaftariumSetOwner(owner) }
+
+func instanceOf(owner int32) *instance { return instances[max(owner, -owner)-1] }
+
+func (in *instance) noteAddress() {
+	if value := reflect.ValueOf(in.raft); value.Kind() == reflect.Pointer {
+		in.begin, in.end = value.Pointer(), value.Pointer()+value.Type().Elem().Size()
+	}
+}
+
+// stop need not call Kill: the goroutines freeze at their next Lock or Call.
+func (in *instance) stop() {}
+
+func stayCrashed() { select {} }
+
+func onReach(owner int32, lock, pc uintptr, acquired bool) {
+	if lock == uintptr(unsafe.Pointer(&hooks.Mutex)) || lock == uintptr(unsafe.Pointer(&mu)) {
+		return
+	}
+	in := instanceOf(owner)
+	inSolution, busy := visit(pc)
+	switch {
+	case !inSolution:
+	case acquired:
+		in.lastLock = pc
+	case in.dead && in.begin <= lock && lock < in.end: // Other servers may need any other mutex.
+		stayCrashed()
+	case owner < 0:
+	case busy:
+		time.Sleep(5 * time.Millisecond)
+	default:
+		pause()
+	}
+}
+
+// visit counts a visit to a site. A loop that polls without sleeping works on a real clock, but
+// would stop the virtual one, so its site is marked as busy and sleeps from then on.
+func visit(pc uintptr) (inSolution, busy bool) {
+	const visitsPerTickMax = 20_000
+	hooks.Lock()
+	s := hooks.sites[pc]
+	if s == nil {
+		frame, _ := runtime.CallersFrames([]uintptr{pc}).Next()
+		s = &site{inSolution: isSolutionFile(frame.File)}
+		hooks.sites[pc] = s
+	}
+	if s.tick != progress {
+		s.tick, s.visits = progress, 0
+	}
+	s.visits++
+	becomesBusy := s.inSolution && !s.busy && s.visits > visitsPerTickMax
+	s.busy = s.busy || becomesBusy
+	hooks.Unlock()
+	if becomesBusy {
+		mu.Lock()
+		warn(sentence{Say: "busy-loop", Text: placeOf(pc)})
+		mu.Unlock()
+	}
+	return s.inSolution, s.busy
+}
+
+// pause sometimes delays the goroutine, by 1 µs to 50 ms, as a busy machine could.
+func pause() {
+	if hooks.random.chance(hooks.pausePercent) {
+		time.Sleep(time.Duration(1e3 * math.Pow(50e3, hooks.random.Float64())))
+	}
+}
+
+func onEnding(owner int32, panicValue any) {
+	if ended.Load() {
+		return
+	}
+	in, stacks := instanceOf(owner), ownStack()
+	if len(stacks) == 0 {
+		return // Not the solution's fault. Go reports it.
+	}
+	if in.dead {
+		stayCrashed()
+	}
+	f := failure{Kind: "exit", Detail: sentence{Say: "exit", Server: in.id}, Cited: in.recent, Stacks: stacks}
+	if panicValue != nil {
+		f.Kind, f.Detail.Say, f.Detail.Text = "panic", "panic", fmt.Sprintf("%.300s", fmt.Sprint(panicValue))
+	}
+	fail(f, nil)
+}
+
+func (in *instance) lastLockPlace() string {
+	if in.lastLock == 0 {
+		return ""
+	}
+	return placeOf(in.lastLock)
+}
+
+// stacks returns those of the instance's goroutines.
+func (in *instance) stacks() []stack {
+	owners := runtime.RaftariumOwners()
+	return allStacks(func(g goroutine) bool { return owners[g.id] == in.owner || owners[g.id] == -in.owner })
+}

@@ -1,0 +1,27 @@
+// Reports a run of a lab solution: as text, and as a script that the window can play.
+#pragma once
+
+#include <string>
+
+#include "app/blackbox/lab_run.h"
+#include "raft/base/i18n.h"
+
+namespace app::blackbox {
+
+// The parts of a failure's report.
+struct LabReport {
+    const char* promise = "";  // "safety", "liveness" or "program".
+    raft::MsgId name{};        // The violated property, or the kind of failure.
+    std::string detail{};
+    raft::MsgId rule{};  // Where the paper states the rule that was likely broken; empty: unknown.
+    std::string text{};  // The timeline, the failure and its likely cause.
+    std::string script{};  // Shows the run, and has its plan in comments.
+};
+
+// REQUIRES: the run has failed.
+[[nodiscard]] LabReport ReportLabFinding(const LabFinding& finding, raft::Language language);
+
+// Describes the result's "warning" or "undecided" in lines of text, or returns "" if it has none.
+[[nodiscard]] std::string LabRemark(const LabRun& run, const char* key, raft::Language language);
+
+}  // namespace app::blackbox

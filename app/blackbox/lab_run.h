@@ -1,0 +1,76 @@
+// Runs fault plans against a lab solution, and shrinks those that fail. lab/harness/output.go
+// defines the JSON values that appear here.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/blackbox/lab_build.h"
+#include "app/blackbox/test_plan.h"
+#include "app/os/json_line.h"
+
+namespace app::blackbox {
+
+// Everything needed to repeat a run of a lab solution.
+struct LabPlan {
+    TestLevel stage = TestLevel::kElections;
+    std::uint64_t seed = 0;
+    std::uint64_t timing = 0;   // Varies latencies, timeouts and scheduling, but not the steps.
+    std::uint32_t servers = 0;  // 0: chosen by the seed.
+    // Each is a verb of lab/harness/steps.go and a number. Default: generated from the seed.
+    std::optional<std::vector<std::string>> steps{};
+};
+
+// Serializes a plan that has steps as script comments.
+[[nodiscard]] std::string LabPlanText(const LabPlan& plan);
+// Parses the plan in such a script. Returns an error if it is missing or malformed.
+[[nodiscard]] Result<LabPlan> ReadLabPlan(const std::string& script);
+
+struct LabRun {
+    LabPlan plan{};  // With the servers and steps that the seed chose.
+    // The harness's result. If the process died without one, its "failure" or "undecided" is
+    // inferred from the standard error.
+    Json result = Json::object();
+    std::string events{};  // The "trace" and "say" lines; empty unless the run was traced.
+    std::string output{};  // The last megabyte of what the solution printed.
+
+    // The kind of failure, such as "election-safety", or "".
+    [[nodiscard]] std::string failure() const;
+};
+
+// A failing run, ready to be reported.
+struct LabFinding {
+    LabRun run{};                    // Traced, unless the failure never occurred again.
+    std::size_t original_steps = 0;  // Before shrinking.
+    bool repeats = false;            // Whether a second run gave the same trace.
+};
+
+// Starts one process for each run. After cancellation, runs end at once and are undecided.
+class LabRunner {
+  public:
+    // How many timings `Replay` tries.
+    static constexpr std::uint64_t kReplayTimings = 300;
+
+    LabRunner(LabProgram program, Canceled canceled)
+        : program_(std::move(program)), canceled_(std::move(canceled)) {}
+
+    // A program that is not deterministic is always traced, since the run may not repeat.
+    [[nodiscard]] LabRun Run(const LabPlan& plan, bool traced = false) const;
+    // Runs a saved plan, and then with other timings, because any change of the code shifts the
+    // timing. Returns the first run that fails, or else the last.
+    [[nodiscard]] LabRun Replay(LabPlan plan) const;
+    // Runs a failed run again, to trace it and to see whether it repeats.
+    [[nodiscard]] LabFinding Trace(LabRun failed) const;
+    // Like `Trace`, after removing steps and servers while the same kind of failure occurs.
+    [[nodiscard]] LabFinding Shrink(LabRun failed) const;
+
+  private:
+    LabProgram program_;
+    Canceled canceled_;
+};
+
+}  // namespace app::blackbox
