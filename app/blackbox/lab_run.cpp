@@ -125,7 +125,7 @@ class LabShrinker {
   private:
     bool Try(std::vector<std::string> steps, std::uint32_t servers) {
         // The budget counts RPCs rather than time, to be deterministic.
-        constexpr std::uint64_t kCostMax = 250'000;
+        constexpr std::uint64_t kCostMax = 150'000;
         constexpr std::uint64_t kCostOfAStart = 100;
         constexpr std::uint64_t kMillisecondsPerRpc = 100;
         LabPlan plan = best_.plan;

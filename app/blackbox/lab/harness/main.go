@@ -60,6 +60,7 @@ func init() {
 	}
 	os.Stdout = os.Stderr // Keeps the solution's debug output apart from ours.
 	debug.SetMaxStack(64 << 20)
+	defineVerbs()
 	completePlan()
 	writeLine("plan", map[string]any{"servers": request.Servers, "steps": request.Steps})
 	controlRuntime(newRandom(runtimeStream).Uint64())

@@ -75,7 +75,10 @@ func (s *server) start() {
 	peersType, channelType := makeRaft.Type().In(0), makeRaft.Type().In(3)
 	peers := reflect.MakeSlice(peersType, len(servers), len(servers))
 	for _, to := range servers {
-		peers.Index(to.id).Set(reflect.New(peersType.Elem().Elem()))
+		// The spare byte gives each ClientEnd its own address, even if the type is empty.
+		padded := reflect.StructOf([]reflect.StructField{
+			{Name: "End", Type: peersType.Elem().Elem()}, {Name: "Spare", Type: reflect.TypeFor[byte]()}})
+		peers.Index(to.id).Set(reflect.New(padded).Elem().Field(0).Addr())
 		links[peers.Index(to.id).Interface()] = newLink(in, to)
 	}
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, channelType.Elem()), 0)

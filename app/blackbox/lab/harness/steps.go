@@ -25,7 +25,8 @@ type verb struct {
 // on. A step thus keeps its meaning when the shrinker's changes lead to another leader.
 var verbs map[string]verb
 
-func init() {
+// defineVerbs is not an initializer, because the actions refer to verbs.
+func defineVerbs() {
 	verbs = map[string]verb{
 		"latency":             {},                        // The maximum, in milliseconds.
 		"loss":                {},                        // Percent of requests and of replies.

@@ -40,6 +40,7 @@ func RaftariumStart(seed uint64, progress *uint32,
 		raftariumStreams[i] = seed + uint64(i)<<62
 	}
 	raftariumSeed = raftariumNext(raftariumOtherStream) | 1<<63
+	startingStackSize = max(startingStackSize, 8192) // Normally adapted by the garbage collector.
 	raftariumProgress, raftariumOnReach, raftariumOnEnding = progress, onReach, onEnding
 }
 
