@@ -33,6 +33,7 @@ constexpr LabSentence kLabSentences[] = {
     {"set-loss", _("{count}% of all messages are lost.")},
     {"set-late-requests", _("{count}% of all requests are delayed by up to 2.2 s.")},
     {"set-late-replies", _("{count}% of all replies are delayed by up to 2.2 s.")},
+    {"set-held-replies", _("{count}% of the replies to a leader are delayed until it leads again, or for 3 s.")},
     {"set-duplicates", _("{count}% of all requests are delivered twice.")},
     {"set-long-timeouts", _("A Call across a partition takes up to 7 s to fail.")},
     {"set-pauses",

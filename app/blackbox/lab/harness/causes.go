@@ -44,17 +44,20 @@ func causeOfDivergence(index int) *deviation {
 }
 
 // causeOfDisorder returns the rule that the apply channel itself shows to be broken, unless the
-// server has lost its snapshot.
+// first message after a restart is wrong: the cause may then lie in what was saved.
 func (in *instance) causeOfDisorder(rule string) *deviation {
-	lost := firstDeviation(func(rule string, what *sentence) bool { return rule == "keep-snapshot" && what.Server == in.id })
-	if lost != nil && !in.hasApplied {
-		return lost
+	if !in.hasApplied && int(in.owner) > len(servers) {
+		return firstDeviation(func(rule string, what *sentence) bool { return rule == "keep-snapshot" && what.Server == in.id })
 	}
 	return &deviation{Rule: rule}
 }
 
 func causeOfBadSnapshot() *deviation {
 	return firstDeviation(func(rule string, _ *sentence) bool { return rule == "keep-snapshot" })
+}
+
+func causeOfFlood() *deviation {
+	return firstDeviation(func(rule string, what *sentence) bool { return rule == "retry" && what.Count == floodRetries })
 }
 
 // causeOfNoProgress takes the name of the sentence that describes the failure.

@@ -37,6 +37,8 @@ func (in *instance) checkLeader(term int) {
 	}
 	leaders[term] = event
 	result.Leaders++
+	close(in.reelected)
+	in.reelected = make(chan struct{})
 	if term >= highestTerm() {
 		latestLeader = in.id
 		select {
@@ -106,7 +108,7 @@ func checkFlood(m *message) {
 		return
 	}
 	fail(failure{Kind: "flood", Stacks: ownStack(), Detail: sentence{
-		Say: "many-requests", Server: m.from, Count: count, Index: seconds, Text: m.method.name}}, nil)
+		Say: "many-requests", Server: m.from, Count: count, Index: seconds, Text: m.method.name}}, causeOfFlood())
 }
 
 // tick is the virtual time between two increments of progress.

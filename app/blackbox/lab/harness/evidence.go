@@ -47,6 +47,7 @@ type serverEvidence struct {
 	usedTerm    int                // The highest term in which it has sent or accepted a request.
 	promised    map[entry]bool     // Entries of its log that it has acknowledged or applied.
 	accepted    *message           // The last AppendEntries that it accepted.
+	confirmed   int                // The last index that any AppendEntries of that term has covered.
 	handlers    struct{ begun, ended int }
 }
 
@@ -271,8 +272,11 @@ func (in *instance) noteLog() {
 }
 
 func (in *instance) noteAcknowledgment(m *message) {
-	in.accepted = m
 	last := m.number(m.shape().prevIndex) + len(m.entries())
+	if in.accepted == nil || in.accepted.term() != m.term() {
+		in.confirmed = 0
+	}
+	in.accepted, in.confirmed = m, max(in.confirmed, last)
 	for _, e := range m.senderLog.entries {
 		// What the follower claims counts as well, so that the leader is not blamed for trusting it.
 		if e.index > last && indicesAgree && m.shape().prevIndex >= 0 {
@@ -298,8 +302,10 @@ func (in *instance) checkCommit(applied entry) {
 	put(&in.promised, e, true)
 	what := sentence{Server: in.id, Index: e.index, Term: e.term, Count: bits.OnesCount(holders[e])}
 	if m := in.accepted; !in.leader && m != nil && m.term() == in.term && m.senderLog.lacks(e) {
-		what.Say, what.Other = "applies-unconfirmed", m.from
-		deviate("follower-commit", what, m)
+		if indicesAgree && m.shape().prevIndex >= 0 && e.index > in.confirmed && in.handlers.begun == in.handlers.ended {
+			what.Say, what.Other = "applies-unconfirmed", m.from
+			deviate("follower-commit", what, m)
+		}
 		return
 	}
 	for later, set := range timelyHolders {
@@ -350,16 +356,18 @@ func (in *instance) noteSavedSnapshot() {
 
 // ---- The recovery phase ----
 
+// A leader is stuck after this many equal retries: in the recovery phase, or at any time.
+const stuckRetries, floodRetries = 20, 1000
+
 // rejections counts failed AppendEntries by sender, receiver, term and prevLogIndex.
 var rejections = map[[4]int]int{}
 
 func (in *instance) noteRejection(m *message) {
-	const repeats = 20
-	if !recovering() || !indicesAgree || m.shape().prevIndex < 0 || m.shape().prevTerm < 0 || !in.log.mismatches(m) {
+	if !indicesAgree || m.shape().prevIndex < 0 || m.shape().prevTerm < 0 || !in.log.mismatches(m) {
 		return
 	}
 	key := [4]int{m.from, in.id, m.term(), m.number(m.shape().prevIndex)}
-	if rejections[key]++; rejections[key] == repeats {
-		deviate("retry", sentence{Say: "same-retry", Server: m.from, Other: in.id, Index: key[3], Count: repeats}, m)
+	if rejections[key]++; (rejections[key] == stuckRetries && recovering()) || rejections[key] == floodRetries {
+		deviate("retry", sentence{Say: "same-retry", Server: m.from, Other: in.id, Index: key[3], Count: rejections[key]}, m)
 	}
 }

@@ -119,6 +119,15 @@ func (l *link) travel(m *message, lateness string) bool {
 		latency += l.random.between(0, l.random.between(200*time.Millisecond, 2200*time.Millisecond))
 	}
 	sleep(latency)
+	if !lost && m.request != nil && l.from.leader && l.random.chance(settings["held-replies"]) {
+		reelected := l.from.reelected
+		mu.Unlock()
+		select {
+		case <-reelected:
+		case <-time.After(3 * time.Second):
+		}
+		mu.Lock()
+	}
 	receiver := l.to.running
 	if m.request != nil {
 		receiver = l.from

@@ -56,18 +56,17 @@ func (r random) between(low, high time.Duration) time.Duration {
 // completePlan draws whatever the request leaves to the seed.
 func completePlan() {
 	p := planner{random: seeded(request.Seed, uint64(request.Stage)), steps: []step{}}
-	if servers := p.pick(3, 3, 3, 3, 3, 4, 5, 5); request.Servers == 0 {
-		request.Servers = servers
-	}
 	if request.Steps != nil {
 		return
 	}
+	p.freeSize = request.Servers == 0
+	p.preferSize(p.pick(3, 3, 3, 3, 3, 4, 5, 5))
 	themes := []func(){p.mixedFaults, p.contestedElections}
 	if request.Stage >= stageLog {
-		themes = append(themes, p.shortLeaderships, p.shortLeaderships, p.laggingFollowers)
+		themes = append(themes, p.shortLeaderships, p.shortLeaderships, p.returningLeaders, p.laggingFollowers)
 	}
 	if request.Stage >= stagePersistence {
-		themes = append(themes, p.frequentCrashes)
+		themes = append(themes, p.frequentCrashes, p.contestedElections)
 	}
 	if request.Stage >= stageSnapshots {
 		themes = append(themes, p.laggingFollowers, p.laggingFollowers)
@@ -83,6 +82,13 @@ type planner struct {
 	random
 	steps    []step
 	commands int
+	freeSize bool // Whether the user has left the number of servers open.
+}
+
+func (p *planner) preferSize(servers int) {
+	if p.freeSize {
+		request.Servers = servers
+	}
 }
 
 // add appends a step, unless it belongs to a later stage.
@@ -161,8 +167,13 @@ func (p *planner) contestedElections() {
 	p.maybe(30, "pauses", p.pick(10, 30))
 	p.maybe(60, "reboots-after-votes", p.pick(50, 100))
 	p.maybe(40, "reboots-after-saves", p.pick(10, 30))
+	leaderReboots := p.pick(0, 50, 100)
 	for range 6 + p.IntN(10) {
 		p.add("elect", 0)
+		if request.Stage >= stagePersistence && p.chance(leaderReboots) {
+			p.add("reboot", 0) // A rival's request for its vote may still be on the way.
+			continue
+		}
 		p.maybe(30, "command", 1)
 		p.add("partition", p.leaderAndMinority())
 		p.maybe(50, "wait", p.pick(100, 300, 600))
@@ -189,6 +200,25 @@ func (p *planner) shortLeaderships() {
 		p.maybe(30, "command", 1)
 		p.add("partition", p.leaderAndMinority())
 		p.maybe(15, "reboot", 0)
+	}
+}
+
+// returningLeaders lets leaders replicate entries to a minority, lose them, and lead again. What
+// they remember of their followers, or hear from them late, is then out of date. This takes five
+// servers: among three, an entry on two of them is never lost.
+func (p *planner) returningLeaders() {
+	p.preferSize(5)
+	p.maybe(70, "held-replies", p.pick(20, 50))
+	for range 6 + p.IntN(4) {
+		p.add("elect", 0)
+		p.add("partition", 1|1<<p.anyFollower())
+		p.add("command", p.pick(3, 5, 8))
+		p.add("wait", 150)
+		p.add("elect", 0)
+		p.add("heal", 0)
+		p.add("command", 1)
+		p.add("wait", 250)
+		p.add("partition", 1)
 	}
 }
 

@@ -36,7 +36,9 @@ type instance struct {
 	made    chan struct{} // Closed when Make has returned.
 	crashed chan struct{} // Closed by the crash.
 	dead    bool
-	changed chan struct{} // Asks for a call of GetState.
+	// Closed and replaced whenever the instance becomes the leader.
+	reelected chan struct{}
+	changed   chan struct{} // Asks for a call of GetState.
 
 	term   int // The latest results of GetState.
 	leader bool
@@ -61,7 +63,8 @@ func (s *server) leads() bool { return s.running != nil && s.running.leader }
 
 func (s *server) start() {
 	in := &instance{server: s, owner: int32(len(instances) + 1), pending: "Make", pendingSince: now(),
-		made: make(chan struct{}), crashed: make(chan struct{}), changed: make(chan struct{}, 1)}
+		made: make(chan struct{}), crashed: make(chan struct{}), changed: make(chan struct{}, 1),
+		reelected: make(chan struct{})}
 	restarts := len(instances) >= len(servers)
 	s.running, instances = in, append(instances, in)
 	if restarts {

@@ -32,6 +32,7 @@ func defineVerbs() {
 		"loss":                {},                        // Percent of requests and of replies.
 		"late-requests":       {},                        // Percent.
 		"late-replies":        {},                        // Percent.
+		"held-replies":        {},                        // Percent. They wait for the caller's next leadership.
 		"duplicates":          {},                        // Percent of requests.
 		"long-timeouts":       {},                        // A failed Call takes up to 7 s.
 		"pauses":              {},                        // Percent of Locks, sends and saves.
