@@ -4,6 +4,7 @@ raftarium_library(app_blackbox
     lab_build.cpp
     lab_report.cpp
     lab_run.cpp
+    directed_faults.cpp
     line_protocol.cpp
     server_pool.cpp
     test_plan.cpp
