@@ -1,10 +1,10 @@
 # The fault-injection testers for other Raft implementations.
 raftarium_library(app_blackbox
     deviations.cpp
+    directed_faults.cpp
     lab_build.cpp
     lab_report.cpp
     lab_run.cpp
-    directed_faults.cpp
     line_protocol.cpp
     server_pool.cpp
     test_plan.cpp

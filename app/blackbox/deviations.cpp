@@ -449,7 +449,8 @@ class TurnJudge {
     }
 
     [[nodiscard]] Verdict Persistence() const {
-        if (test_run_.plan().stage < TestLevel::kDisk || turn_.output->send.empty()) return {};
+        if (test_run_.plan().stage < TestLevel::kPersistence || turn_.output->send.empty())
+            return {};
         if (after_.persisted_term != after_.term) {
             return Deviation{
                 "§5.2", kRuleOfPersistence,

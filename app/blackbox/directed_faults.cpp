@@ -57,7 +57,7 @@ class FaultDirector {
         snapshot_percent_ = 0;
         // First let the deviation have its effect, on as few servers as possible.
         if (rng_.Percent(75)) FinishPending();
-        if (Has(TestLevel::kDisk) && rng_.Percent(50)) run_.Do({kCrash, id});
+        if (Has(TestLevel::kPersistence) && rng_.Percent(50)) run_.Do({kCrash, id});
         if (rng_.Percent(in_election ? 60 : 10) && CampaignInTerm(term)) return;
         if (rng_.Percent(30)) ResumeDeposedLeaders();
         if (rng_.Percent(25)) Round();
@@ -139,7 +139,7 @@ class FaultDirector {
         followers.resize(std::min(followers.size(), majority_ - 1));
         Lead(second, followers);
         for (const NodeId id : followers) {
-            if (Has(TestLevel::kDisk) && rng_.Percent(70)) run_.Do({kCrash, id});
+            if (Has(TestLevel::kPersistence) && rng_.Percent(70)) run_.Do({kCrash, id});
         }
         ResumeDeposedLeaders();
     }
@@ -179,7 +179,7 @@ class FaultDirector {
         Campaign(first, voters);
         for (const NodeId id : Except({second})) {
             if (id != first && Leads(first) && rng_.Percent(50)) Replicate(first, id, Pace::kFull);
-            if (Has(TestLevel::kDisk) && rng_.Percent(40)) run_.Do({kCrash, id});
+            if (Has(TestLevel::kPersistence) && rng_.Percent(40)) run_.Do({kCrash, id});
         }
         CollectVotes(second, Shuffled(Except({second})), requests);
     }
@@ -520,7 +520,7 @@ class FaultDirector {
     // A run crashes either followers after every persist, or any server after one chosen persist.
     // Crashing leaders and candidates every time would prevent all progress.
     void ChooseCrashes() {
-        if (!Has(TestLevel::kDisk)) return;
+        if (!Has(TestLevel::kPersistence)) return;
         crash_followers_ = rng_.Percent(35);
         if (rng_.Percent(60)) crash_at_persist_ = rng_.In(1, 25);
     }

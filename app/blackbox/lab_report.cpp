@@ -33,7 +33,8 @@ constexpr LabSentence kLabSentences[] = {
     {"set-loss", _("{count}% of all messages are lost.")},
     {"set-late-requests", _("{count}% of all requests are delayed by up to 2.2 s.")},
     {"set-late-replies", _("{count}% of all replies are delayed by up to 2.2 s.")},
-    {"set-held-replies", _("{count}% of the replies to a leader are delayed until it leads again, or for 3 s.")},
+    {"set-held-replies",
+     _("{count}% of the replies to a leader are delayed until it leads again, or for 3 s.")},
     {"set-duplicates", _("{count}% of all requests are delivered twice.")},
     {"set-long-timeouts", _("A Call across a partition takes up to 7 s to fail.")},
     {"set-pauses",
@@ -317,13 +318,13 @@ class LabReporter {
 
     // Of a long run, shows the settings, the cited events and the end.
     [[nodiscard]] std::string Timeline() const {
-        constexpr std::size_t kLastEvents = 45;
+        const std::size_t last_events = kind_.promise == std::string_view("safety") ? 45 : 15;
         const std::map<int, Event> events = Events();
         std::string text;
         std::size_t left = events.size();
         for (const auto& [order, event] : events) {
             const double at = event.sentence.value("at", 0.0);
-            if (--left >= kLastEvents && event.margin == nullptr && at > 0) {
+            if (--left >= last_events && event.margin == nullptr && at > 0) {
                 if (!text.ends_with("...\n")) text += "    ...\n";
                 continue;
             }
@@ -426,7 +427,8 @@ class LabReporter {
     }
 
     [[nodiscard]] std::string Script() const {
-        return JsonTrace() /*TEMP*/ + "\n# For raftarium test --replay:\n" + LabPlanText(plan_);
+        return raft::logs::ScriptOfJsonTrace(JsonTrace()).script +
+               "\n# For raftarium test --replay:\n" + LabPlanText(plan_);
     }
 
     const LabFinding& finding_;

@@ -52,7 +52,7 @@ Json SolutionFrames(const std::string& module, const std::string& traceback) {
 Json ResultOfDeath(const std::string& module, const Subprocess::Exit& exit,
                    const std::string& errors) {
     constexpr int kGoCrashStatus = 2;
-    if (exit.signal != 0) return Undecided("signal", std::to_string(exit.signal));
+    if (exit.signal != 0) return Undecided("signal", exit.Text());
     // The solution's own output may lack a final newline, so these need not begin a line.
     std::size_t at = errors.rfind("fatal error: ");
     if (at == std::string::npos) at = errors.rfind("panic: ");

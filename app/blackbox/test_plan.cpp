@@ -55,7 +55,7 @@ bool ReadPlanStep(std::istream& words, TestPlan& plan) {
 }  // namespace
 
 std::optional<TestLevel> ParseTestLevel(std::string_view name) {
-    if (name == "disk") return TestLevel::kDisk;
+    if (name == "disk") return TestLevel::kPersistence;
     const auto found = std::ranges::find(kTestLevelNames, name);
     if (found == kTestLevelNames.end()) return std::nullopt;
     return static_cast<TestLevel>(found - kTestLevelNames.begin());

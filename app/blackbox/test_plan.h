@@ -18,7 +18,7 @@ namespace app::blackbox {
 
 // How much of Raft is tested. Each level after the first adds one kind of step: client commands,
 // crashes, snapshots.
-enum class TestLevel : std::uint8_t { kElections, kLog, kDisk, kSnapshots };
+enum class TestLevel : std::uint8_t { kElections, kLog, kPersistence, kSnapshots };
 constexpr std::array<const char*, 4> kTestLevelNames = {"elections", "log", "persistence",
                                                         "snapshots"};
 

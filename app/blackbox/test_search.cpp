@@ -103,8 +103,8 @@ class TestFaultGenerator {
         if (leads && (won || applied || wrote) && rng_.Percent(partitions_)) Partition(id);
         if (Has(TestLevel::kSnapshots) && applied && rng_.Percent(snapshots_))
             test_run_.Do({kSnapshot, id});
-        if (Has(TestLevel::kDisk) && rng_.Percent(voted || wrote || applied ? crashes_ : 1) &&
-            crashes_left_-- > 0)
+        if (Has(TestLevel::kPersistence) &&
+            rng_.Percent(voted || wrote || applied ? crashes_ : 1) && crashes_left_-- > 0)
             test_run_.Do({kCrash, id});
         if ((won || applied || wrote || voted) && rng_.Percent(3 * late_)) RedeliverOld(id);
         if (rng_.Percent(3)) Partition(std::nullopt);

@@ -51,7 +51,8 @@ Examples:
 
 struct TestCommandOptions {
     std::vector<std::string> program{};  // A lab folder, or an executable and its arguments.
-    std::optional<blackbox::TestLevel> stage{};  // Default: all stages, in order.
+    std::optional<blackbox::TestLevel> stage{};      // Default: all stages, in order.
+    std::optional<blackbox::TestNetwork> network{};  // Default: UDP, or that of the replayed file.
     std::string replay{};    // A file whose steps are run instead of random seeds.
     CampaignOptions runs{};  // The seeds to run at each stage.
 };
@@ -133,11 +134,12 @@ Result<Tester> ProgramTester(const TestCommandOptions& options,
         .passed = _("{stage}: passed. Runs {runs}, leaders {leaders}, commits {commits}, "
                     "crashes {crashes}; {rate} inputs per second."),
         .replay_passed = _("{stage}: these steps no longer fail. Run the full test again.")};
-    blackbox::TestPlan plan;
+    blackbox::TestPlan plan{.network = options.network.value_or(blackbox::TestNetwork::kUdp)};
     if (saved) {
         const auto read = blackbox::ReadPlan(*saved);
         if (!read.ok()) return Error{read.error()};
         plan = read.value();
+        plan.network = options.network.value_or(plan.network);
         tester.replayed_stage = plan.stage;
     }
     tester.make_worker = [&options, plan](blackbox::TestLevel stage, blackbox::Canceled canceled,
@@ -146,10 +148,11 @@ Result<Tester> ProgramTester(const TestCommandOptions& options,
             blackbox::ProcessPool(options.program, std::move(canceled), std::move(failed));
         if (!started.ok()) return nullptr;
         return [&options, plan, stage, pool = started.value()](std::optional<std::uint64_t> seed) {
-            return ProgramOutcome(pool,
-                                  seed ? RandomTestRun(pool, stage, *seed, options.runs.servers)
-                                       : blackbox::TestRun(pool, plan, blackbox::CrashMode::kKill),
-                                  /*shrink=*/seed.has_value(), options.runs.language);
+            return ProgramOutcome(
+                pool,
+                seed ? RandomTestRun(pool, stage, *seed, options.runs.servers, plan.network)
+                     : blackbox::TestRun(pool, plan, blackbox::CrashMode::kKill),
+                /*shrink=*/seed.has_value(), options.runs.language);
         };
     };
     return tester;
@@ -193,6 +196,7 @@ RunOutcome LabOutcome(const blackbox::LabRunner& runner, blackbox::LabRun run, b
 Result<Tester> LabTester(const TestCommandOptions& options, const std::optional<std::string>& saved,
                          const TerminationSignals& signals) {
     const CampaignOptions& runs = options.runs;
+    if (options.network) return Error{_("--network does not apply to a lab, which uses labrpc")};
     Tester tester{.passed = _("{stage}: passed. Runs {runs}, leaders {leaders}, commits {commits}, "
                               "crashes {crashes}; {simulated} simulated seconds."),
                   .replay_passed = _("{stage}: these steps no longer fail, with {timings} "
@@ -444,6 +448,12 @@ Result<int> TestMain(CommandLine& args) {
              ValueSyntax<blackbox::TestLevel>{"STAGE", blackbox::ParseTestLevel,
                                               _("elections, log, persistence or snapshots"), "log"},
              options.stage, _("Run only this stage: elections, log, persistence or snapshots"));
+    args.Add("--network",
+             ValueSyntax<blackbox::TestNetwork>{"udp|tcp", blackbox::ParseTestNetwork,
+                                                _("udp or tcp"), "tcp"},
+             options.network,
+             _("With tcp, messages are not reordered or duplicated, and a crash closes connections "
+               "(default: udp)"));
     args.Add("--replay", "FILE", options.replay, _("Repeat the steps of a saved failure"));
     options.runs.AddTo(args,
                        _("Seeds to run per stage (default: 1..500, or unlimited with --time)"),

@@ -27,7 +27,7 @@ ends 2 "cannot start ./nothing" ./nothing
     ends 2 "try fewer --jobs" -- sh -c 'while read -r line; do echo "$0"; done' "{$follower}"
     exit "$failures"
 ) || fail "too few file descriptors"
-ends 2 "elections, log, disk or snapshots" --stage votes cat
+ends 2 "elections, log, persistence or snapshots" --stage votes cat
 printf '# test-plan: log 1 3\n# step: 1 wait 4\n' >damaged.raft
 ends 2 "line 2 of the saved run" --replay damaged.raft cat
 ends 1 "exited with status 3" -- sh -c 'exit 3'

@@ -37,7 +37,7 @@ finds truncate log 20 '(§5.3): A follower deletes entries only'
 finds length log 20 '(§5.4.1): A server votes only for a log'
 finds old-term log 30 '(§5.4.2): A leader commits by counting'
 finds old-reply elections 15 '(§5.2): A candidate wins'
-finds vote-lost disk 12 'has not persisted the vote'
+finds vote-lost persistence 12 'has not persisted the vote'
 if [ -n "${RAFTARIUM_FULL:-}" ]; then
     finds match log 20 '(§5.3): A leader commits only entries that a majority'
     finds old-snapshot snapshots 20 'went back to a snapshot'
@@ -51,7 +51,7 @@ run_test --stage elections --out unseeded -- "${raft[@]}" old-reply unseeded
 says "recorded as it happened"
 
 # A crash is the end of a process: the first ones of a run, and all in a replay.
-run_test --stage disk --seeds 1..3 --servers 3 -- sh -c 'echo $$ >>pids; exec "$@"' sh "${raft[@]}"
+run_test --stage persistence --seeds 1..3 --servers 3 -- sh -c 'echo $$ >>pids; exec "$@"' sh "${raft[@]}"
 [ "$(wc -l <pids)" -gt 3 ] || fail "nothing crashed"
 { echo '# test-plan: disk 1 1' && printf '# step: %d crash 1\n' 1 2 3 4 5; } >crashes.raft
 run_test --replay crashes.raft -- sh -c 'echo $$ >>replayed; exec "$@"' sh "${raft[@]}"

@@ -188,16 +188,16 @@ BUGS = {
                                                     "self.log = self.log[:self.commit - self.base()]", 12)),
     "conflict-drops-term": ("log", 1, REMOVES, before(REJECT, "self.log = [entry for i, entry in enumerate(self.log, self.base() + 1) "
                                                               'if i <= self.commit or entry["term"] != self.term_at(prev)]', 12)),
-    "restart-drops-entry": ("disk", 1, PERSISTS, [('self.disk.get("log", [])', 'self.disk.get("log", [])[:-1]')]),
+    "restart-drops-entry": ("persistence", 1, PERSISTS, [('self.disk.get("log", [])', 'self.disk.get("log", [])[:-1]')]),
     "compact-one-too-many": ("snapshots", 1, COMPACTS, [("self.log[index - self.base():] if", "self.log[index - self.base() + 1:] if")]),
     "install-discards-log": ("snapshots", 1, COMPACTS, before('self.compact(index, got["last', "self.log = []", 12)),
     # Persistence and snapshots.
-    "term-only-with-vote": ("disk", 1, PERSISTS, [('"currentTerm": self.term, "votedFor": vote,',
+    "term-only-with-vote": ("persistence", 1, PERSISTS, [('"currentTerm": self.term, "votedFor": vote,',
                                                    '"currentTerm": self.term if vote else self.disk.get("currentTerm", 0), '
                                                    '"votedFor": vote or self.disk.get("votedFor"),')]),
-    "own-vote-lost": ("disk", 1, PERSISTS, [('"vote-lost" in BUGS', "self.voted_for == self.id")]),
-    "vote-not-loaded": ("disk", 1, ONE_VOTE, [('self.disk.get("votedFor")', "None")]),
-    "restart-commits-log": ("disk", 1, APPLIES, [("self.commit = self.applied = self.base()", "self.commit, self.applied = self.last(), self.base()")]),
+    "own-vote-lost": ("persistence", 1, PERSISTS, [('"vote-lost" in BUGS', "self.voted_for == self.id")]),
+    "vote-not-loaded": ("persistence", 1, ONE_VOTE, [('self.disk.get("votedFor")', "None")]),
+    "restart-commits-log": ("persistence", 1, APPLIES, [("self.commit = self.applied = self.base()", "self.commit, self.applied = self.last(), self.base()")]),
     "install-keeps-log": ("snapshots", 1, COMPACTS, [(" if self.term_at(index) == term else []", "")]),
     "empty-log-has-term-0": ("snapshots", 1, VOTER, [("(self.term_at(self.last()), self.last())", '(self.log[-1]["term"] if self.log else 0, self.last())')]),
 }

@@ -54,15 +54,15 @@ says "where S1 deviated from the rule in §7"
 
 # A server that relies on TCP's guarantees passes only with that network.
 name=needs-tcp
-run_test $name --stage disk --seeds 1..6 --network tcp
-says "disk: passed"
-run_test $name --stage disk --seeds 1..6
+run_test $name --stage persistence --seeds 1..6 --network tcp
+says "persistence: passed"
+run_test $name --stage persistence --seeds 1..6
 says "exited with status 7"
 says "use --network tcp"
 
 # The network survives shrinking and replaying, unless the command line names another.
 name=own-vote-lost
-run_test $name --stage disk --network tcp --out tcp.raft
+run_test $name --stage persistence --network tcp --out tcp.raft
 says "reproduce the failure"
 says_not "use --network tcp"
 run_test $name --replay tcp.raft
