@@ -56,6 +56,7 @@ nav:
       - Log analysis (explain): docs/tools/explain.md
       - JSON traces (explain): docs/tools/json-trace.md
       - Your own Raft (test): docs/your-raft/README.md
+      - Your MIT 6.5840 lab (test): docs/your-raft/lab.md
       - Sharding: docs/tools/sharding.md
   - Real systems: docs/real-systems.md
   - Reference:
@@ -80,4 +81,5 @@ nav:
       - 编写课程: docs/teaching/writing-lessons.zh.md
       - 真实系统: docs/real-systems.zh.md
       - 测试你自己的 Raft: docs/your-raft/README.zh.md
+      - 测试你的 MIT 6.5840 实验: docs/your-raft/lab.zh.md
   - Web app: index.html

@@ -84,9 +84,10 @@ func onReach(owner int32, lock, pc uintptr, acquired bool) {
 }
 
 // visit counts a visit to a site. A loop that polls without sleeping works on a real clock, but
-// would stop the virtual one, so its site is marked as busy and sleeps from then on.
+// would stop the virtual one, so its site is marked as busy. From then on, it sleeps after a few
+// visits in each tick.
 func visit(pc uintptr) (inSolution, busy bool) {
-	const visitsPerTickMax = 20_000
+	const visitsPerTickMax, busyVisitsPerTickMax = 20_000, 20
 	hooks.Lock()
 	s := hooks.sites[pc]
 	if s == nil {
@@ -106,7 +107,7 @@ func visit(pc uintptr) (inSolution, busy bool) {
 		warn(sentence{Say: "busy-loop", Text: placeOf(pc)})
 		mu.Unlock()
 	}
-	return s.inSolution, s.busy
+	return s.inSolution, s.busy && s.visits > busyVisitsPerTickMax
 }
 
 // pause sometimes delays the goroutine, by 1 µs to 50 ms, as a busy machine could.

@@ -12,6 +12,9 @@ func (rf *Raft) runUnfinishedLeaderCode() {
 	switch {
 	case deadlocks:
 		rf.GetState() // Locks rf.mu a second time.
+	case loopsForever:
+		for rf.commitIndex == 0 {
+		}
 	case panics:
 		rf.nextIndex[len(rf.peers)] = 1
 	case exits:

@@ -80,6 +80,7 @@ var (
 	deadlocks           = variant("deadlocks")
 	appliesHoldingMutex = variant("applies-holding-mutex")
 	spins               = variant("spins")
+	loopsForever        = variant("loops-forever")
 	panics              = variant("panics")
 	exits               = variant("exits")
 	floodsRPCs          = variant("floods-rpcs")
