@@ -80,6 +80,8 @@ constexpr LabSentence kLabSentences[] = {
                     "{index} before and {term} after")},
     {"no-stable-leader", _("in {count} s without faults, the servers never agreed on one leader "
                            "and term for a second (new leaders: {index})")},
+    {"no-agreement", _("after {count} s without faults, the servers do not agree on a leader and a "
+                       "term; GetState returns {text}")},
     {"no-commit",
      _("no new command was applied in {count} s without faults (new leaders: {index})")},
     {"left-behind", _("after {count} s without faults, S{server} has applied only up to index "
@@ -133,6 +135,7 @@ constexpr LabSentence kLabSentences[] = {
      _("the field {text} begins with a lower-case letter, so RPCs do not transfer it")},
     // Why a run has no verdict.
     {"clock-stopped", _("the simulated clock cannot advance while a goroutine waits in this way")},
+    {"leftover-goroutines", _("the goroutines of crashed servers keep starting new ones")},
     {"too-slow", _("the run used more than {count} s of CPU time")},
     {"blocked", _("the run did not end within {text} s")},
     {"signal", _("its process was terminated by signal {text}")},
@@ -316,15 +319,27 @@ class LabReporter {
         return events;
     }
 
-    // Of a long run, shows the settings, the cited events and the end.
+    // Of a long run, shows the settings, the cited events and the end. A recovery phase that stalls
+    // only repeats itself, so then the end is the start of that phase.
     [[nodiscard]] std::string Timeline() const {
-        const std::size_t last_events = kind_.promise == std::string_view("safety") ? 45 : 15;
+        constexpr std::size_t kLastEvents = 45;
+        constexpr std::size_t kStalledEvents = 8;
         const std::map<int, Event> events = Events();
+        std::size_t end = events.size();
+        std::size_t position = 0;
+        for (const auto& [order, event] : events) {
+            position += 1;
+            if (kind_.promise == std::string_view("liveness") &&
+                event.sentence.value("say", "").starts_with("recovery"))
+                end = std::min(position + kStalledEvents, events.size());
+        }
         std::string text;
-        std::size_t left = events.size();
+        position = 0;
         for (const auto& [order, event] : events) {
             const double at = event.sentence.value("at", 0.0);
-            if (--left >= last_events && event.margin == nullptr && at > 0) {
+            position += 1;
+            if ((position > end || position + kLastEvents <= end) && event.margin == nullptr &&
+                at > 0) {
                 if (!text.ends_with("...\n")) text += "    ...\n";
                 continue;
             }

@@ -26,7 +26,7 @@ if len(sys.argv) > 3:
 else:
     with tempfile.TemporaryDirectory() as folder:
         measure('go', 'test', '-c', '-vet=off', '-o', folder + '/tests', cwd=lab)
-        theirs, cpu, _ = measure(folder + '/tests', cwd=lab)
+        theirs, cpu, _ = measure(folder + '/tests', cwd=lab, stderr=subprocess.STDOUT)
     print(f"the lab's tests: {theirs:.0f} s of waiting, {cpu:.1f} s of CPU time", flush=True)
 
 def simulate(seeds):

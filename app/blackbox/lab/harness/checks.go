@@ -6,8 +6,10 @@
 package harness
 
 import (
+	"fmt"
 	"runtime"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"time"
 )
@@ -75,6 +77,12 @@ func failWithoutProgress(connected []*server, firstCommand, firstTerm int) {
 	switch {
 	case newLeaders == 0 && !slices.ContainsFunc(connected, (*server).leads):
 		f.Detail = sentence{Say: "no-leader", Index: firstTerm, Term: highestTerm()}
+	case request.Stage == stageElections && newLeaders <= 1:
+		var states []string
+		for _, s := range connected {
+			states = append(states, fmt.Sprintf("S%d (%d, %t)", s.id, s.running.term, s.running.leader))
+		}
+		f.Detail = sentence{Say: "no-agreement", Text: strings.Join(states, ", ")}
 	case request.Stage == stageElections:
 		f.Detail = sentence{Say: "no-stable-leader", Index: newLeaders}
 	case someApplied:
@@ -128,7 +136,10 @@ func supervise() {
 			}
 		}
 		if count := runtime.NumGoroutine(); count > goroutinesMax {
-			checkDeadlock(time.Second)
+			if liveGoroutines(count) < count/2 {
+				giveUp(sentence{Say: "leftover-goroutines"}, nil)
+			}
+			checkDeadlock(recoveryLimit / 6)
 			fail(failure{Kind: "flood", Detail: sentence{Say: "many-goroutines", Count: count}, Stacks: allStacks(nil)}, nil)
 		}
 		if atomic.AddUint32(&progress, 1)%20 == 0 && cpuTime() > cpuMax {

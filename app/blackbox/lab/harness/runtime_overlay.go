@@ -58,9 +58,17 @@ func (in *instance) noteAddress() {
 	}
 }
 
-// stop need not call Kill: the goroutines freeze at their next Lock or Call.
-func (in *instance) stop() {}
+// liveGoroutines counts those that certainly belong to a running server.
+func liveGoroutines(int) (count int) {
+	for _, owner := range runtime.RaftariumOwners() {
+		if owner != 0 && !instanceOf(owner).dead {
+			count++
+		}
+	}
+	return count
+}
 
+// stayCrashed freezes a goroutine of a crashed instance, at its next Lock or Call.
 func stayCrashed() { select {} }
 
 func onReach(owner int32, lock, pc uintptr, acquired bool) {

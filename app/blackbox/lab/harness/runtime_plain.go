@@ -20,16 +20,14 @@ func (in *instance) noteAddress()          {}
 func (in *instance) lastLockPlace() string { return "" }
 func (in *instance) stacks() []stack       { return allStacks(nil) }
 
-// stop calls Kill, if this year's lab has it. The goroutines cannot be frozen: one that then waits
-// for a mutex would stop the virtual clock.
-func (in *instance) stop() {
-	go func() {
-		<-in.made
-		if r, ok := in.raft.(interface{ Kill() }); ok {
-			r.Kill()
-		}
-	}()
+// liveGoroutines cannot tell the goroutines of crashed servers from the others.
+func liveGoroutines(all int) int {
+	if result.Crashes > 0 {
+		return 0
+	}
+	return all
 }
 
-// stayCrashed ends a Call of a crashed instance.
+// stayCrashed ends a Call of a crashed instance. The goroutine cannot be frozen: another one that
+// then waits for its mutex would stop the virtual clock.
 func stayCrashed() { time.Sleep(100 * time.Millisecond) }

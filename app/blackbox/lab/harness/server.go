@@ -190,7 +190,13 @@ func (s *server) crash(reason string) {
 	default:
 		giveUp(sentence{Say: "no-method", Text: "Persister.Copy"}, nil)
 	}
-	in.stop()
+	go func() {
+		setOwner(-in.owner)
+		<-in.made
+		if r, ok := in.raft.(interface{ Kill() }); ok { // The lab of 2026 has none.
+			r.Kill()
+		}
+	}()
 }
 
 func (s *server) reboot(reason string) {

@@ -225,7 +225,9 @@ func awaitProgress() {
 // commonLeaderTerm returns the term of the group if it has one term and a leader, and otherwise 0.
 func commonLeaderTerm(group []*server) int {
 	term := group[0].running.term
-	differs := func(s *server) bool { return s.running.term != term }
+	differs := func(s *server) bool {
+		return s.running.term != term || (s.running.pending != "" && now() > s.running.pendingSince+tick)
+	}
 	if slices.ContainsFunc(group, differs) || !slices.ContainsFunc(group, (*server).leads) {
 		return 0
 	}
