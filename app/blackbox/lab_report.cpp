@@ -107,6 +107,8 @@ constexpr LabSentence kLabSentences[] = {
     {"few-votes", _("S{server} became the leader of term {term} with {count} of the {index} "
                     "required votes of that term, including its own")},
     {"leads-on", _("S{server} went from term {count} to term {term} and remained the leader")},
+    {"keeps-term",
+     _("S{server} accepted AppendEntries of term {term}, but stayed in term {count}")},
     {"accepts-stale", _("S{server} accepted {text} of term {term} when it was in term {count}")},
     {"votes-for-stale-log", _("S{server}, whose log ends at index/term {text}, voted in term "
                               "{term} for S{other}, whose log ends at {other_text}")},

@@ -65,6 +65,12 @@ func causeOfNoProgress(symptom string) *deviation {
 	if symptom == "no-leader" && result.Inputs == 0 {
 		return &deviation{Rule: "timeout", What: &sentence{Say: "no-requests"}}
 	}
+	for _, s := range servers {
+		// The request is the latest of many, so the server has had time to adopt its term.
+		if m := s.accepted; symptom == "no-agreement" && m != nil && m.arrival.At > recoveryAt.Seconds() && m.term() > s.running.term {
+			return deviate("higher-term", sentence{Say: "keeps-term", Server: s.id, Term: m.term(), Count: s.running.term}, m)
+		}
+	}
 	return firstDeviation(func(rule string, what *sentence) bool {
 		return rule == "retry" && what.At > recoveryAt.Seconds() && leaders[highestTerm()].Server == what.Server
 	})

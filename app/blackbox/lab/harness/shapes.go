@@ -161,6 +161,9 @@ func (m *message) describe() object {
 		line["type"], line["ok"] = kind+"Reply", m.shape().ok < 0 || m.succeeds()
 	} else if m.kind() == "AppendEntries" {
 		line["entries"] = len(m.entries())
+		if len(m.entries()) == 1 { // Only a single entry is labeled with its command.
+			line["entries"] = [][2]int{{m.entries()[0].term, m.entries()[0].command}}
+		}
 	}
 	return line
 }
