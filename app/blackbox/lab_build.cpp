@@ -359,7 +359,7 @@ class LabBuilder {
     LabFolder lab_;
     std::shared_ptr<const std::string> work_;
     const Canceled& canceled_;
-    // Windows needs the extension, and it does no harm elsewhere.
+    // Windows needs the extension; other systems ignore it.
     LabProgram program_{.folder = work_, .executable = *work_ + "/raft.exe", .module = lab_.module};
     GoFiles runtime_{};
 };

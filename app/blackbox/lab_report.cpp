@@ -369,9 +369,9 @@ class LabReporter {
         }
         if (rule_ == nullptr) {
             if (failure_.contains("stacks") || kind_.promise == std::string_view("program"))
-                return text + Oddity();
+                return text + Warning();
             return text + LineOf(_("The run does not show which rule of the paper was broken.")) +
-                   Oddity();
+                   Warning();
         }
         text += Cause() + LineOf(_("The rule ({section}): {rule}"),
                                  {{"section", rule_->source}, {"rule", rule_->text}});
@@ -388,10 +388,10 @@ class LabReporter {
                       {{"time", time.data()}, Clause("cause", cause_["what"])});
     }
 
-    [[nodiscard]] std::string Oddity() const {
+    [[nodiscard]] std::string Warning() const {
         if (!finding_.run.result.contains("warning")) return "";
-        return LineOf(_("In the same run, {remark}."),
-                      {Clause("remark", finding_.run.result["warning"])});
+        return LineOf(_("In the same run, {warning}."),
+                      {Clause("warning", finding_.run.result["warning"])});
     }
 
     [[nodiscard]] std::string Repeatability() const {
@@ -465,7 +465,7 @@ LabReport ReportLabFinding(const LabFinding& finding, Language language) {
     return LabReporter(finding, language).Report();
 }
 
-std::string LabRemark(const LabRun& run, const char* key, Language language) {
+std::string LabNotice(const LabRun& run, const char* key, Language language) {
     if (!run.result.contains(key)) return "";
     return "  " + SayLabSentence(run.result[key], language) + "\n" + LabStacksText(run.result);
 }

@@ -22,6 +22,6 @@ struct LabReport {
 [[nodiscard]] LabReport ReportLabFinding(const LabFinding& finding, raft::Language language);
 
 // Describes the result's "warning" or "undecided" in lines of text, or returns "" if it has none.
-[[nodiscard]] std::string LabRemark(const LabRun& run, const char* key, raft::Language language);
+[[nodiscard]] std::string LabNotice(const LabRun& run, const char* key, raft::Language language);
 
 }  // namespace app::blackbox

@@ -67,7 +67,7 @@ struct ReportedFailure {
 struct RunOutcome {
     std::uint64_t seed = 0;
     std::map<std::string, std::uint64_t> counts{};  // These are summed for the summary.
-    std::string deviation{};                        // Lines about an oddity in a run that passed.
+    std::string deviation{};                        // Lines about a deviation in a run that passed.
     std::string undecided{};                        // Lines on why the run has no verdict.
     std::function<ReportedFailure()> analyze{};     // Null unless the run failed. Takes a while.
 };
@@ -180,7 +180,7 @@ ReportedFailure LabFailure(const blackbox::LabFinding& finding, Language languag
 // `runner` must outlive the result.
 RunOutcome LabOutcome(const blackbox::LabRunner& runner, blackbox::LabRun run, bool shrink,
                       Language language) {
-    RunOutcome outcome{.seed = run.plan.seed, .undecided = LabRemark(run, "undecided", language)};
+    RunOutcome outcome{.seed = run.plan.seed, .undecided = LabNotice(run, "undecided", language)};
     for (const char* const name : {"inputs", "leaders", "commits", "crashes", "milliseconds"})
         outcome.counts[name] = run.result.value(name, 0U);
     if (!run.failure().empty()) {
@@ -188,7 +188,7 @@ RunOutcome LabOutcome(const blackbox::LabRunner& runner, blackbox::LabRun run, b
             return LabFailure(shrink ? runner.Shrink(failed) : runner.Trace(failed), language);
         };
     } else if (outcome.undecided.empty()) {
-        outcome.deviation = LabRemark(run, "warning", language);
+        outcome.deviation = LabNotice(run, "warning", language);
     }
     return outcome;
 }
@@ -277,8 +277,8 @@ class StageRunner {
     }
 
   private:
-    // The runs that share a remark, and the remark of the first one.
-    struct Remarks {
+    // Counts the runs that have a warning, or no verdict, and keeps the text of the first.
+    struct NotedRuns {
         std::uint64_t count = 0;
         std::uint64_t seed = 0;
         std::string text{};
@@ -421,8 +421,8 @@ class StageRunner {
     std::map<std::string, std::uint64_t> sums_{
         {"runs", 0}, {"inputs", 0}, {"leaders", 0}, {"commits", 0}, {"crashes", 0}};
     std::uint64_t failures_ = 0;
-    Remarks deviations_{};  // Runs that passed despite a deviation.
-    Remarks undecided_{};
+    NotedRuns deviations_{};  // Runs that passed despite a deviation.
+    NotedRuns undecided_{};
     blackbox::LocalizedText problem_{};
 };
 

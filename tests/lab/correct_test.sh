@@ -7,7 +7,7 @@ set -uo pipefail
 seeds=20 years="2021 2026" harmless=snapshot-resent-on-restart
 if is_full; then seeds=2500 years=$(seq 2021 2026) harmless=$(variants harmless | cut -d'|' -f1); fi
 
-# passes ARGUMENT... : all four stages pass, without any remark.
+# passes ARGUMENT... : all four stages pass, without any warning.
 passes() {
     run_test "$@"
     [ "$? $(grep -c ': passed' said) $(wc -l <said)" = "0 4 4" ] || fail "${RAFT_BUG:-} $*: $(cat said)"

@@ -114,7 +114,7 @@ func traceMessage(line object) {
 	}
 }
 
-// warn reports the run's first oddity that is not a failure.
+// warn reports the run's first finding that is not a failure.
 func warn(s sentence) {
 	if result.Warning == nil {
 		result.Warning = &s
