@@ -301,7 +301,12 @@ func (in *instance) checkCommit(applied entry) {
 	}
 	put(&in.promised, e, true)
 	what := sentence{Server: in.id, Index: e.index, Term: e.term, Count: bits.OnesCount(holders[e])}
-	if m := in.accepted; !in.leader && m != nil && m.term() == in.term && m.senderLog.lacks(e) {
+	// GetState may not have been called since the server accepted a new leader.
+	term, leader := in.term, in.leader
+	if in.accepted != nil && in.accepted.term() > term {
+		term, leader = in.accepted.term(), false
+	}
+	if m := in.accepted; !leader && m != nil && m.term() == term && m.senderLog.lacks(e) {
 		if indicesAgree && m.shape().prevIndex >= 0 && e.index > in.confirmed && in.handlers.begun == in.handlers.ended {
 			what.Say, what.Other = "applies-unconfirmed", m.from
 			deviate("follower-commit", what, m)
@@ -314,13 +319,13 @@ func (in *instance) checkCommit(applied entry) {
 		}
 	}
 	// A follower may only be passing on its leader's decision.
-	if !in.leader && (in.accepted == nil || in.accepted.senderLog.lacks(e)) {
+	if !leader && (in.accepted == nil || in.accepted.senderLog.lacks(e)) {
 		return
 	}
-	if what.Count < majority() && in.leader {
+	if what.Count < majority() && leader {
 		what.Say = "applies-minority"
 		deviate("majority-commit", what)
-	} else if what.Count >= majority() && e.term < in.term {
+	} else if what.Count >= majority() && e.term < term {
 		what.Say = "applies-old-term"
 		deviate("commit-term", what)
 	}
