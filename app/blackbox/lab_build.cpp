@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -27,6 +28,7 @@ using raft::LocalizedText;
 // The contents of files, by absolute path with forward slashes. In an overlay, "" hides a file.
 using GoFiles = std::map<std::string, std::string>;
 
+constexpr const char* kWorkFolderPrefix = "raftarium-lab-";
 constexpr std::string_view kHarnessPackage = "raftarium_harness";
 
 bool HasText(std::string_view text, std::string_view part) {
@@ -228,15 +230,41 @@ GoFiles RuntimeOverlay(const std::string& root) {
     return overlay;
 }
 
+// Returns the entries of `folder` that are folders themselves.
+std::vector<std::filesystem::path> FoldersIn(const std::filesystem::path& folder) {
+    std::vector<std::filesystem::path> folders;
+    std::error_code error;
+    std::error_code ignored;
+    for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+         entry.increment(error)) {
+        if (entry->is_directory(ignored)) folders.push_back(entry->path());
+    }
+    return folders;
+}
+
+// Removes the work folders that killed processes have left. One that is in use changes with each
+// run.
+void RemoveOldWorkFolders(const std::filesystem::path& parent) {
+    const auto yesterday = std::filesystem::file_time_type::clock::now() - std::chrono::hours(24);
+    for (const std::filesystem::path& folder : FoldersIn(parent)) {
+        if (!folder.filename().string().starts_with(kWorkFolderPrefix)) continue;
+        std::error_code error;
+        if (std::filesystem::last_write_time(folder, error) < yesterday && !error &&
+            std::filesystem::exists(folder / "overlay.json", error))
+            std::filesystem::remove_all(folder, error);
+    }
+}
+
 Result<std::shared_ptr<const std::string>> MakeLabWorkFolder() {
     std::error_code error;
     const std::filesystem::path parent = std::filesystem::temp_directory_path(error);
     const std::string path = WithForwardSlashes(ResolvePath(
-        (parent / ("raftarium-lab-" + std::to_string(std::random_device()()))).string()));
+        (parent / (kWorkFolderPrefix + std::to_string(std::random_device()()))).string()));
     if (error || !std::filesystem::create_directory(path, error)) {
         return Error{FormatText(_("cannot create a temporary folder: {why}; check TMPDIR"),
                                 {{"why", error.message()}})};
     }
+    RemoveOldWorkFolders(parent);
     std::filesystem::permissions(path, std::filesystem::perms::owner_all, error);
     return std::shared_ptr<const std::string>(new std::string(path), [](const std::string* folder) {
         std::error_code ignored;
@@ -264,6 +292,8 @@ class LabBuilder {
         if (!runtime_.empty() && !GoBuild({}, {"sync", "math/rand", "math/rand/v2"}).ok)
             runtime_.clear();
         program_.deterministic = !runtime_.empty();
+        for (const std::filesystem::path& folder : FoldersIn(lab_.raft))
+            program_.subfolders.push_back(folder.filename().string());
         program_.calls_cond_install = TesterHas(".CondInstallSnapshot(");
         program_.skips_repeats = TesterHas("CommandIndex > lastApplied");
 

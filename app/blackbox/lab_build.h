@@ -9,6 +9,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/os/result.h"
 
@@ -30,8 +31,9 @@ struct LabProgram {
     // A temporary folder, which is removed with the last copy of this pointer.
     std::shared_ptr<const std::string> folder{};
     std::string executable{};
-    std::string module{};      // The folder of the solution's go.mod, with forward slashes.
-    std::string go_version{};  // Such as "go1.26.3".
+    std::string module{};  // The folder of the solution's go.mod, with forward slashes.
+    std::vector<std::string> subfolders{};  // Those of the Raft package, such as "logs".
+    std::string go_version{};               // Such as "go1.26.3".
     // Whether the runtime overlay fits this Go. Without it, a seed does not determine a run.
     bool deterministic = false;
     // How the lab's tester of that year treats the apply channel.

@@ -76,15 +76,14 @@ constexpr LabSentence kLabSentences[] = {
                            "no service has made its {count} bytes of data")},
     {"unknown-saved-snapshot",
      _("no service has made the {count} bytes that S{server} saved as its snapshot")},
-    {"no-leader", _("no leader was elected in {count} s without faults; the highest term was "
-                    "{index} before and {term} after")},
-    {"no-stable-leader", _("in {count} s without faults, the servers never agreed on one leader "
-                           "and term for a second (new leaders: {index})")},
-    {"no-agreement", _("after {count} s without faults, the servers do not agree on a leader and a "
+    {"no-leader", _("no leader was elected in {count} s of recovery; the highest term was {index} "
+                    "before and {term} after")},
+    {"no-stable-leader", _("in {count} s of recovery, the servers never agreed on one leader and "
+                           "term for a second (new leaders: {index})")},
+    {"no-agreement", _("after {count} s of recovery, the servers do not agree on a leader and a "
                        "term; GetState returns {text}")},
-    {"no-commit",
-     _("no new command was applied in {count} s without faults (new leaders: {index})")},
-    {"left-behind", _("after {count} s without faults, S{server} has applied only up to index "
+    {"no-commit", _("no new command was applied in {count} s of recovery (new leaders: {index})")},
+    {"left-behind", _("after {count} s of recovery, S{server} has applied only up to index "
                       "{index}, while another server has applied new commands")},
     {"no-return", _("{text} on S{server} has not returned for {count} s")},
     {"panic", _("S{server} panicked: {text}")},
@@ -132,12 +131,15 @@ constexpr LabSentence kLabSentences[] = {
     {"same-retry", _("S{server} sent S{other} the same prevLogIndex, {index}, {count} times, "
                      "although the logs do not match there")},
     {"no-requests", _("no server has sent any RPC")},
+    {"resumes", _("S{server} restarted and began to apply at index {index}, although a restarted "
+                  "service needs all entries again")},
     {"busy-loop", _("the loop at {text} runs without sleeping or waiting")},
     {"unexported",
      _("the field {text} begins with a lower-case letter, so RPCs do not transfer it")},
     // Why a run has no verdict.
     {"clock-stopped", _("the simulated clock cannot advance while a goroutine waits in this way")},
     {"leftover-goroutines", _("the goroutines of crashed servers keep starting new ones")},
+    {"long-trace", _("the trace of the run is longer than {text} MB")},
     {"too-slow", _("the run used more than {count} s of CPU time")},
     {"blocked", _("the run did not end within {text} s")},
     {"signal", _("its process was terminated by signal {text}")},

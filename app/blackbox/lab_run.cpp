@@ -2,7 +2,9 @@
 #include "app/blackbox/lab_run.h"
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
+#include <filesystem>
 #include <sstream>
 
 #include "app/blackbox/server_pool.h"
@@ -63,7 +65,10 @@ Json ResultOfDeath(const std::string& module, const Subprocess::Exit& exit,
     const std::string message =
         errors.substr(at, std::min<std::size_t>(errors.find('\n', at) - at, 300));
     const Json frames = SolutionFrames(module, errors.substr(at));
-    if (frames.empty() || message.find("synctest") != std::string::npos)
+    // These are limits of the simulation or of the machine.
+    const auto mentions = [&](const char* part) { return message.find(part) != std::string::npos; };
+    if (frames.empty() || mentions("synctest") || mentions("out of memory") ||
+        mentions("cannot allocate") || mentions("newosproc"))
         return Undecided("harness-error", message);
     const Json stack{{"state", "running"}, {"count", 1}, {"frames", frames}};
     return {{"failure",
@@ -71,6 +76,30 @@ Json ResultOfDeath(const std::string& module, const Subprocess::Exit& exit,
               {"detail", {{"say", "fatal"}, {"text", message}}},
               {"stacks", Json::array({stack})}}}};
 }
+
+// The working directory of one run, for the files that a solution writes.
+class RunFolder {
+  public:
+    explicit RunFolder(const LabProgram& program) {
+        static std::atomic<std::uint64_t> count = 0;
+        path_ = *program.folder + "/run-" + std::to_string(count++);
+        std::error_code error;  // It shows when the process is started.
+        std::filesystem::create_directory(path_, error);
+        for (const std::string& name : program.subfolders)
+            std::filesystem::create_directory(path_ + "/" + name, error);
+    }
+    ~RunFolder() {
+        std::error_code ignored;
+        std::filesystem::remove_all(path_, ignored);
+    }
+    RunFolder(const RunFolder&) = delete;
+    RunFolder& operator=(const RunFolder&) = delete;
+
+    [[nodiscard]] const std::string& path() const { return path_; }
+
+  private:
+    std::string path_{};
+};
 
 // Moves the harness's lines into `run`.
 void ReadHarnessOutput(const std::string& output, LabRun& run) {
@@ -200,6 +229,16 @@ std::string LabRun::failure() const {
 }
 
 LabRun LabRunner::Run(const LabPlan& plan, bool traced) const {
+    LabRun run = RunProcess(plan, traced);
+    // An exit status alone could also come from another program that has ended the process.
+    if (run.failure() != "exit") return run;
+    const Json detail = run.result["failure"]["detail"];
+    if (detail["say"] == "exit-status" && RunProcess(plan, traced).failure() != "exit")
+        run.result = {{"undecided", detail}};
+    return run;
+}
+
+LabRun LabRunner::RunProcess(const LabPlan& plan, bool traced) const {
     // The harness has its own limits, in CPU time. These only catch a process that is blocked in a
     // system call, or that writes to our pipe itself.
     constexpr std::chrono::seconds kWallTimeMax{120};
@@ -207,12 +246,13 @@ LabRun LabRunner::Run(const LabPlan& plan, bool traced) const {
     constexpr std::size_t kOutputBytesMax = std::size_t{1} << 20U;
     LabRun run{.plan = plan, .result = Undecided("blocked", std::to_string(kWallTimeMax.count()))};
     if (canceled_()) return run;
+    const RunFolder folder(program_);
     // The garbage collector would reorder goroutines, so it runs only when memory is short.
     Subprocess harness(
         {.arguments = {program_.executable},
          .environment = {"GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=400MiB",
                          "GODEBUG=asynctimerchan=0,randautoseed=1", "GOTRACEBACK=single"},
-         .directory = *program_.folder,
+         .directory = folder.path(),
          .input = Subprocess::kPipe,
          .output = Subprocess::kPipe,
          .errors = Subprocess::kPipe,
@@ -225,9 +265,12 @@ LabRun LabRunner::Run(const LabPlan& plan, bool traced) const {
     const auto deadline = std::chrono::steady_clock::now() + kWallTimeMax;
     std::string& errors = harness.errors();
     while (harness.receiving() || !harness.exit()) {
-        if (canceled_() || std::chrono::steady_clock::now() > deadline ||
-            harness.output().size() > kEventBytesMax)
+        if (canceled_() || std::chrono::steady_clock::now() > deadline) return run;
+        if (harness.output().size() > kEventBytesMax) {
+            run.result = Undecided("long-trace", std::to_string(kEventBytesMax >> 20U));
             return run;
+        }
+        if (!harness.sending()) harness.CloseInput();
         harness.Poll();
         if (errors.size() > 2 * kOutputBytesMax) errors.erase(0, errors.size() - kOutputBytesMax);
     }

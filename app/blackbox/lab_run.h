@@ -69,6 +69,8 @@ class LabRunner {
     [[nodiscard]] LabFinding Shrink(LabRun failed) const;
 
   private:
+    [[nodiscard]] LabRun RunProcess(const LabPlan& plan, bool traced) const;
+
     LabProgram program_;
     Canceled canceled_;
 };

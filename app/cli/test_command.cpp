@@ -308,7 +308,7 @@ class StageRunner {
     // Counts a run and reports its failure, if any. Once the runner has stopped, workers abandon
     // their runs, so results are discarded.
     void Examine(const RunOutcome& outcome) {
-        constexpr std::uint64_t kUndecidedRunsToGiveUp = 20;
+        constexpr std::uint64_t kUndecidedRunsToGiveUp = 4;
         std::unique_lock lock(mutex_);
         if (runner_.stopped()) return;
         sums_["runs"] += 1;

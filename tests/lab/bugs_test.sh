@@ -2,11 +2,11 @@
 # Tests that `raftarium test` finds the bugs of bugs.txt, names the property, and blames no wrong rule.
 #
 # Prints the CPU time that each takes, including the build and the shrinking. An ordinary run tries
-# three bugs; with RAFTARIUM_FULL=1 it tries all, or those that are given after the program.
+# two bugs; with RAFTARIUM_FULL=1 it tries all, or those that are given after the program.
 set -uo pipefail
 . "$(dirname "$0")/common.sh"
 chosen=${*:2}
-is_full || chosen="votes-twice commits-old-term snapshot-erased-by-save"
+is_full || chosen="votes-twice commits-old-term"
 
 # rule_of BUG : prints a pattern for the rule that is named. It matches "" if the rule may be unknown.
 rule_of() {
@@ -47,7 +47,7 @@ while IFS='|' read -r bug _ stage symptoms _; do
     [ "$(field repeats)" = True ] || fail "$bug does not repeat"
     detail=$(field detail)
 
-    # The saved file plays to the same verdict, fails again, and passes once the bug is fixed.
+    # The saved file plays to the same verdict, and fails again.
     "$program" run "$bug.raft" >said 2>&1
     grep -qF -- "$detail" said || fail "$bug.raft does not show '$detail': $(tail -3 said)"
     [[ $name == *Safety ]] || continue
@@ -56,13 +56,20 @@ while IFS='|' read -r bug _ stage symptoms _; do
 done < <(variants harmful)
 
 if [ -e votes-twice.raft ]; then
-    run_test --replay votes-twice.raft "$lab" || fail "after the fix: $(cat said)"
-    says 'no longer fail, with 300 different timings'
     RAFT_BUG=votes-twice run_test --replay votes-twice.raft "$lab"
     says '^>> .* receives from S[0-4]: RequestVote \{Term:[0-9]+ CandidateId:'
     says '^Likely cause, at [0-9.]+ s: S[0-4] voted for both'
     RAFT_BUG=votes-twice run_test --lang zh --replay votes-twice.raft "$lab"
     says '可能的原因'
+fi
+if is_full && [ -e votes-twice.raft ]; then
+    run_test --replay votes-twice.raft "$lab" || fail "after the fix: $(cat said)"
+    says 'no longer fail, with 300 different timings'
+    # A RequestVote with an unknown flag could be a pre-vote, which may be granted twice.
+    package=$("$tests/make_layout" 2025 flagged)
+    sed -i 's/^type RequestVoteArgs struct {/&\n\tTrial bool/' "$package"/*.go
+    RAFT_BUG=votes-twice run_test --replay votes-twice.raft "$package"
+    says 'does not show which rule'
 fi
 
 # Every sentence that the harness can say has a text.

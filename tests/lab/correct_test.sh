@@ -4,7 +4,7 @@
 # With RAFTARIUM_FULL=1, it makes 10,000 runs, and tries every year's layout and every harmless variant.
 set -uo pipefail
 . "$(dirname "$0")/common.sh"
-seeds=20 years="2021 2026" harmless=snapshot-resent-on-restart
+seeds=10 years="2021 2026" harmless=oversleeps
 if is_full; then seeds=2500 years=$(seq 2021 2026) harmless=$(variants harmless | cut -d'|' -f1); fi
 
 # passes ARGUMENT... : all four stages pass, without any warning.
@@ -15,7 +15,7 @@ passes() {
 
 passes --seeds "1..$seeds" "$lab"
 says 'snapshots: passed\. Runs [0-9,]+, leaders [1-9][0-9,]*, commits [1-9][0-9,]*, crashes [1-9]'
-for variant in $harmless; do RAFT_BUG=$variant passes --seeds "1..$((4 + seeds / 25))" "$lab"; done
+for variant in $harmless; do RAFT_BUG=$variant passes --seeds "1..$((2 + seeds / 100))" "$lab"; done
 
 for year in $years; do
     "$tests/make_layout" "$year" "lab of $year" >/dev/null
@@ -32,7 +32,7 @@ sum() { awk -F: '{ sums[$1] += $2 } END { print sums["\"inputs\""], sums["\"mill
 whole=$(counts --jobs 2 | sum)
 [[ $whole == [1-9]* && $whole == "$({ counts --shard 0/2 && counts --shard 1/2; } | sum)" ]] || fail "the shards differ from $whole"
 
-# A solution may use the lab's tester, and call its Annotate.
+# A solution may use the lab's tester, call its Annotate, read standard input and write a log file.
 package=$("$tests/make_layout" 2025 habits)
 cat >"$package/server.go" <<'END'
 package raft
@@ -49,12 +49,20 @@ END
 cat >"$package/habits.go" <<'END'
 package raft
 
-import "fmt"
-import "6.5840/tester1"
+import ("fmt"; "log"; "os"; "6.5840/tester1")
 
-func init() { tester.Annotate("interval", fmt.Sprint(SnapShotInterval), "") }
+func init() {
+	tester.Annotate("interval", fmt.Sprint(SnapShotInterval), "")
+	fmt.Scanln()
+	if _, err := os.OpenFile("logs/raft.log", os.O_CREATE|os.O_EXCL, 0o600); err != nil {
+		log.Fatal(err)
+	}
+}
 END
-run_test --stage elections --seed 1 "$package" || fail "with the lab's tester: $(cat said)"
+mkdir "$package/logs"
+mkdir "$TMPDIR/raftarium-lab-1" # As SIGKILL leaves it.
+touch -d '2 days ago' "$TMPDIR"/raftarium-lab-1{/overlay.json,}
+run_test --stage elections --seeds 1..2 "$package" || fail "with the lab's tester: $(cat said)"
 
 [ -z "$(ls "$TMPDIR")" ] || fail "temporary files remain: $(ls "$TMPDIR")"
 exit $((failures > 0))

@@ -36,7 +36,9 @@ func causeOfDivergence(index int) *deviation {
 			return what.Index <= index && what.Say != "forgets-term"
 		case "consistency-check":
 			return true // It can hide a conflict at any earlier index.
-		case "follower-commit", "majority-commit", "commit-term":
+		case "majority-commit":
+			return what.Index >= index // It commits all earlier entries too.
+		case "follower-commit", "commit-term":
 			return what.Index == index
 		}
 		return false
@@ -62,7 +64,7 @@ func causeOfFlood() *deviation {
 
 // causeOfNoProgress takes the name of the sentence that describes the failure.
 func causeOfNoProgress(symptom string) *deviation {
-	if symptom == "no-leader" && result.Inputs == 0 {
+	if symptom == "no-leader" && result.Inputs == 0 && len(servers) > 1 && highestTerm() == 0 {
 		return &deviation{Rule: "timeout", What: &sentence{Say: "no-requests"}}
 	}
 	for _, s := range servers {

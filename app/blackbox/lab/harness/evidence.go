@@ -322,10 +322,15 @@ func (in *instance) checkCommit(applied entry) {
 	if !leader && (in.accepted == nil || in.accepted.senderLog.lacks(e)) {
 		return
 	}
+	leaderLog := in.log
+	if !leader {
+		leaderLog = in.accepted.senderLog
+	}
 	if what.Count < majority() && leader {
 		what.Say = "applies-minority"
 		deviate("majority-commit", what)
-	} else if what.Count >= majority() && e.term < term {
+	} else if what.Count >= majority() && leaderLog.last().term < term {
+		// If the leader has an entry of its own term, it may instead have miscounted that one.
 		what.Say = "applies-old-term"
 		deviate("commit-term", what)
 	}

@@ -42,6 +42,7 @@ type method struct {
 	function    reflect.Value
 	args, reply *shape
 	kind        string // The RPC of the paper that it implements, or "".
+	uncertain   bool   // Whether kind is too doubtful for a diagnosis.
 }
 
 var methods = map[string]*method{}
@@ -208,17 +209,22 @@ func (in *instance) receive(m *message) {
 	traceMessage(object{"server": in.id, "receive": m.id})
 }
 
+func isHandler(m reflect.Method) bool {
+	return m.Type.NumIn() == 3 && m.Type.NumOut() == 0 && m.Type.In(2).Kind() == reflect.Pointer
+}
+
 func (in *instance) findMethod(name string) *method {
 	if m := methods[name]; m != nil {
 		return m
 	}
 	short := name[strings.LastIndex(name, ".")+1:]
 	found, ok := reflect.TypeOf(in.raft).MethodByName(short)
-	if !ok || found.Type.NumIn() != 3 || found.Type.NumOut() != 0 || found.Type.In(2).Kind() != reflect.Pointer {
+	if !ok || !isHandler(found) {
 		fail(failure{Kind: "rpc", Detail: sentence{Say: "no-handler", Server: in.id, Text: name}, Stacks: ownStack()}, nil)
 	}
 	m := &method{name: short, function: found.Func, args: shapeOf(found.Type.In(1)), reply: shapeOf(found.Type.In(2))}
 	m.kind = kindOf(m)
+	m.uncertain = m.kind == "RequestVote" && mayBePreVote(m, reflect.TypeOf(in.raft))
 	methods[name] = m
 	return m
 }

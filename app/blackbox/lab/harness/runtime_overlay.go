@@ -26,7 +26,8 @@ type lockState struct {
 // A site is a place in the program that locks a mutex or sends on a channel.
 type site struct {
 	inSolution bool
-	tick       uint32 // The value of progress when visits was last reset.
+	owner      int32 // Who has made the latest visits, and at which instant.
+	instant    time.Time
 	visits     int
 	busy       bool
 }
@@ -76,7 +77,7 @@ func onReach(owner int32, lock, pc uintptr, acquired bool) {
 		return
 	}
 	in := instanceOf(owner)
-	inSolution, busy := visit(pc)
+	inSolution, busy := visit(pc, owner, acquired)
 	switch {
 	case !inSolution:
 	case acquired:
@@ -93,9 +94,9 @@ func onReach(owner int32, lock, pc uintptr, acquired bool) {
 
 // visit counts a visit to a site. A loop that polls without sleeping works on a real clock, but
 // would stop the virtual one, so its site is marked as busy. From then on, it sleeps after a few
-// visits in each tick.
-func visit(pc uintptr) (inSolution, busy bool) {
-	const visitsPerTickMax, busyVisitsPerTickMax = 20_000, 20
+// visits at one instant.
+func visit(pc uintptr, owner int32, acquired bool) (inSolution, busy bool) {
+	const visitsMax, busyVisitsMax = 10_000, 20
 	hooks.Lock()
 	s := hooks.sites[pc]
 	if s == nil {
@@ -103,11 +104,13 @@ func visit(pc uintptr) (inSolution, busy bool) {
 		s = &site{inSolution: isSolutionFile(frame.File)}
 		hooks.sites[pc] = s
 	}
-	if s.tick != progress {
-		s.tick, s.visits = progress, 0
+	if s.inSolution && !acquired {
+		if instant := time.Now(); s.owner != owner || s.instant != instant {
+			s.owner, s.instant, s.visits = owner, instant, 0
+		}
+		s.visits++
 	}
-	s.visits++
-	becomesBusy := s.inSolution && !s.busy && s.visits > visitsPerTickMax
+	becomesBusy := s.inSolution && !s.busy && s.visits > visitsMax
 	s.busy = s.busy || becomesBusy
 	hooks.Unlock()
 	if becomesBusy {
@@ -115,7 +118,7 @@ func visit(pc uintptr) (inSolution, busy bool) {
 		warn(sentence{Say: "busy-loop", Text: placeOf(pc)})
 		mu.Unlock()
 	}
-	return s.inSolution, s.busy && s.visits > busyVisitsPerTickMax
+	return s.inSolution, s.busy && s.visits > busyVisitsMax
 }
 
 // pause sometimes delays the goroutine, by 1 µs to 50 ms, as a busy machine could.

@@ -94,6 +94,9 @@ func (in *instance) accept(index int, command any) bool {
 		warn(detail)
 		return false
 	}
+	if index != in.applied+1 && in.applied == 0 && request.Stage < stageSnapshots {
+		warn(sentence{Say: "resumes", Server: in.id, Index: index})
+	}
 	first, known := committed[index]
 	if known && !reflect.DeepEqual(first.command, command) {
 		fail(failure{Kind: "state-machine-safety", Cited: []sentence{first.event, event}, Detail: sentence{

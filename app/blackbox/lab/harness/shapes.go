@@ -6,6 +6,7 @@
 package harness
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -89,12 +90,33 @@ func kindOf(m *method) string {
 		return "AppendEntries"
 	case m.args.entries < 0 && containsAny(name, "snapshot"):
 		return "InstallSnapshot"
-	case containsAny(name, "prevote"):
+	case containsAny(name, "pre") && containsAny(name, "vote"):
 		return "PreVote"
 	case containsAny(name, "vote"):
 		return "RequestVote"
 	}
 	return ""
+}
+
+// mayBePreVote returns whether a RequestVote might sometimes be a pre-vote (dissertation §9.6) that
+// the harness cannot recognize: it has a field that the paper lacks, or a sibling method.
+func mayBePreVote(m *method, raftType reflect.Type) bool {
+	args := m.args.structType
+	for i := 0; args.Kind() == reflect.Struct && i < args.NumField(); i++ {
+		name := strings.ToLower(args.Field(i).Name)
+		if i != m.args.preVote && (args.Field(i).Type.Kind() == reflect.Bool ||
+			!containsAny(name, "term", "index", "id", "len", "candidate", "from")) {
+			return true
+		}
+	}
+	for i := range raftType.NumMethod() {
+		other := raftType.Method(i)
+		name := strings.ToLower(other.Name)
+		if other.Name != m.name && isHandler(other) && containsAny(name, "vote") && !containsAny(name, "pre") {
+			return true
+		}
+	}
+	return false
 }
 
 // fieldNames lists the fields from which the harness reads a method's term and outcome.
@@ -122,6 +144,9 @@ func (m *message) kind() string {
 	if m.request != nil {
 		return m.request.kind()
 	}
+	if m.method.uncertain {
+		return ""
+	}
 	if m.method.kind == "RequestVote" && m.flag(m.shape().preVote) {
 		return "PreVote"
 	}
@@ -146,10 +171,8 @@ func (m *message) entries() []entry { return readEntries(m.body.Elem().Field(m.s
 
 // describe returns the message as the JSON trace has it.
 func (m *message) describe() object {
-	kind := m.kind()
-	if kind == "" {
-		kind = "AppendEntries" // Probably a separate heartbeat. Its real name is shown as well.
-	}
+	// An unknown RPC is probably a separate heartbeat. Its real name is shown as well.
+	kind := cmp.Or(m.kind(), m.method.kind, "AppendEntries")
 	line := object{"id": m.id, "to": m.to, "type": kind, "fields": format(m.body)}
 	if kind != m.method.name {
 		line["fields"] = m.method.name + " " + format(m.body)

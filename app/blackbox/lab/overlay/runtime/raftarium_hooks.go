@@ -60,6 +60,14 @@ func raftariumChoose(n uint32) uint32 {
 	return uint32(raftariumNext(raftariumSchedulerStream) % uint64(n))
 }
 
+// raftariumLate delays a timer by 1 to 20 µs, unless its goroutine has a negative owner.
+func raftariumLate(when int64) int64 {
+	if getg().raftariumOwner < 0 || when > 1<<62 {
+		return when
+	}
+	return when + 1000 + int64(raftariumChoose(19_000))
+}
+
 // RaftariumRand is the source of math/rand and crypto/rand.
 //
 //go:linkname RaftariumRand

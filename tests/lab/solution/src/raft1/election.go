@@ -32,7 +32,7 @@ func (rf *Raft) resetElectionTimer() {
 func (rf *Raft) runElectionTimer() {
 	for !rf.killed() {
 		rf.mu.Lock()
-		if !time.Now().Before(rf.electionDeadline) {
+		if time.Now().After(rf.electionDeadline) || (!oversleeps && time.Now().Equal(rf.electionDeadline)) {
 			rf.resetElectionTimer()
 			if rf.role != leader {
 				rf.startElection()

@@ -65,6 +65,7 @@ var (
 // Harmless variants.
 var (
 	eagerHeartbeat          = variant("eager-heartbeat")
+	oversleeps              = variant("oversleeps")
 	longTimeouts            = variant("long-timeouts")
 	ignoresKill             = variant("ignores-kill")
 	slowBacktracking        = variant("slow-backtracking")

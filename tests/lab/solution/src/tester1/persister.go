@@ -6,24 +6,24 @@ import "sync"
 
 // Persister holds the bytes that survive a crash. It shares no memory with its callers.
 type Persister struct {
-	mu        sync.Mutex
-	raftstate []byte
-	snapshot  []byte
+	lock          sync.Mutex
+	savedState    []byte
+	savedSnapshot []byte
 }
 
 func MakePersister() *Persister { return new(Persister) }
 
 // Save replaces the state and the snapshot in one atomic step.
 func (p *Persister) Save(state []byte, snapshot []byte) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.raftstate, p.snapshot = duplicate(state), duplicate(snapshot)
+	p.lock.Lock()
+	defer p.lock.Unlock()
+	p.savedState, p.savedSnapshot = duplicate(state), duplicate(snapshot)
 }
 
 // Copy returns an independent Persister with the same contents.
 func (p *Persister) Copy() *Persister {
 	state, snapshot := p.contents()
-	return &Persister{raftstate: state, snapshot: snapshot}
+	return &Persister{savedState: state, savedSnapshot: snapshot}
 }
 
 func (p *Persister) ReadRaftState() []byte {
@@ -40,9 +40,9 @@ func (p *Persister) RaftStateSize() int { return len(p.ReadRaftState()) }
 func (p *Persister) SnapshotSize() int  { return len(p.ReadSnapshot()) }
 
 func (p *Persister) contents() (state []byte, snapshot []byte) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return duplicate(p.raftstate), duplicate(p.snapshot)
+	p.lock.Lock()
+	defer p.lock.Unlock()
+	return duplicate(p.savedState), duplicate(p.savedSnapshot)
 }
 
 func duplicate(data []byte) []byte { return append([]byte{}, data...) }
