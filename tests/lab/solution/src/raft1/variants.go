@@ -65,6 +65,7 @@ var (
 // Harmless variants.
 var (
 	eagerHeartbeat          = variant("eager-heartbeat")
+	oversleeps              = variant("oversleeps")
 	longTimeouts            = variant("long-timeouts")
 	ignoresKill             = variant("ignores-kill")
 	slowBacktracking        = variant("slow-backtracking")
@@ -80,6 +81,7 @@ var (
 	deadlocks           = variant("deadlocks")
 	appliesHoldingMutex = variant("applies-holding-mutex")
 	spins               = variant("spins")
+	loopsForever        = variant("loops-forever")
 	panics              = variant("panics")
 	exits               = variant("exits")
 	floodsRPCs          = variant("floods-rpcs")
