@@ -89,7 +89,9 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
 std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
                                                       const AppendEntries& request) const {
     if (leading() != nullptr) return AppendVerdict::kFromOwnTerm;
-    if (!TermsInOrder(message, request)) return AppendVerdict::kInvalidRequest;
+    // Under the bug forget-term, terms along a log do decrease.
+    const bool in_order = TermsInOrder(message, request) || HasBug(Bug::kForgetTerm);
+    if (!in_order) return AppendVerdict::kInvalidRequest;
     // A rejection would make the sender back off and overwrite a committed entry.
     const bool committed =
         request.prev_log.index == commit_index_ && !log_.Matches(request.prev_log);

@@ -1,4 +1,4 @@
-// The injectable bugs: 24 common mistakes in Raft implementations, all disabled by default.
+// The injectable bugs: 26 common mistakes in Raft implementations, all disabled by default.
 //
 // Search for an enumerator to find the line that injects its bug. The names and descriptions that
 // users see are in raft/sim/script/bug_table.cpp.
@@ -36,9 +36,11 @@ enum class Bug : std::uint8_t {
     kLongerLogWins,           // Compares logs by length alone.
     kRefusalRestartsTimer,    // A rejected vote resets the timer.
     kObeyOldLeader,           // Accepts AppendEntries from a stale term.
+    kForgetTerm,              // Persists the log, but not currentTerm or votedFor.
+    kOverlappingChanges,      // Starts a membership change while another is uncommitted.
 };
 
-constexpr std::size_t kBugCount = 24;
+constexpr std::size_t kBugCount = 26;
 
 // A set of enabled bugs. Initially empty.
 class BugSet {

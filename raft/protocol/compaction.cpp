@@ -152,6 +152,7 @@ std::optional<std::uint64_t> Node::stored_chunks() const {
 void Node::Compact(Index index, std::shared_ptr<const std::string> data) {
     RAFT_CHECK(index > log_.base().index && data != nullptr);
     RAFT_CHECK(index <= commit_index_ && index <= last_applied_);
+    ApplyConfiguration();  // A variant: the snapshot must not overtake a configuration that is due.
     const EntryId last{*log_.TermAt(index), index};
     const IndexedConfiguration& config = ConfigurationAsOf(index);
     Emit(SnapshotTaken{last, data->size()});

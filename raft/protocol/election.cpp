@@ -9,6 +9,7 @@ void Node::Campaign(RoleReason reason) {
     if (!election_timer_runs()) return;
     // There is no higher term. Resetting the timer keeps it from being due forever.
     if (current_term_ >= kNumberMax) return ResetElectionTimer(TimerReason::kLastTerm);
+    if (AwaitsConfiguration(commit_index_)) return ResetElectionTimer(TimerReason::kUnapplied);
     // A transfer skips the pre-vote, which would fail because the old leader is still active.
     const bool pre_vote = options_.prevote != PreVote::kOff && reason != RoleReason::kTransfer;
     if (pre_vote) return BecomePreCandidate(reason);

@@ -87,6 +87,7 @@ enum class CountVerdict : std::uint8_t {
     kRepeated,      // This voter has already replied.
     kNotAVoter,     // The sender is not a voter in the current configuration.
     kNotCandidate,  // The receiver is not a candidate.
+    kEmptyLog,      // Set aside: the voter's log is empty (NodeOptions::ignore_empty_votes).
 };
 
 // A reply to RequestVote arrived, or the candidate's own vote became durable.
@@ -121,6 +122,8 @@ enum class TimerReason : std::uint8_t {
     kSteppedDown,   // It stepped down as leader.
     kFixed,         // Node::FixElectionTimeout changed the length, but not the elapsed time.
     kPreVote,       // It started a pre-vote (dissertation §9.6).
+    kHigherTerm,    // It adopted a higher term (NodeOptions::term_resets_timer).
+    kUnapplied,     // It may not start an election until it has applied a committed configuration.
 };
 
 // The election timer was reset with a new length.
@@ -257,10 +260,11 @@ struct CommitHeldBack {
 };
 
 enum class ConfigurationReason : std::uint8_t {
-    kStarted,   // It was loaded from stable storage.
-    kAppended,  // Its entry was appended (§6).
-    kReturned,  // A later configuration's entry was deleted (dissertation §4.1).
-    kSnapshot,  // It came with a snapshot (§7).
+    kStarted,    // It was loaded from stable storage.
+    kAppended,   // Its entry was appended (§6).
+    kReturned,   // A later configuration's entry was deleted (dissertation §4.1).
+    kSnapshot,   // It came with a snapshot (§7).
+    kCommitted,  // NodeOptions::config_when_applied: it was applied, or a later one was appended.
 };
 
 // A different configuration took effect on this server. The counts are the sizes of its lists.
@@ -270,6 +274,7 @@ struct ConfigurationChanged {
     std::uint32_t voters = 0;
     std::uint32_t outgoing = 0;
     std::uint32_t learners = 0;
+    bool when_applied = false;  // NodeOptions::config_when_applied.
 };
 
 enum class IgnoreReason : std::uint8_t {
@@ -365,10 +370,11 @@ enum class ChangeVerdict : std::uint8_t {
 struct ChangeJudged {
     ChangeKind kind = ChangeKind::kAdd;
     ChangeVerdict verdict = ChangeVerdict::kAccepted;
-    NodeId server{};        // Unused for kReplace.
-    bool catch_up = false;  // Accepted, and new servers catch up before they vote.
-    bool early = false;     // Accepted only because of the bug change-before-commit.
-    bool unasked = false;   // As in MembershipChange.
+    NodeId server{};           // Unused for kReplace.
+    bool catch_up = false;     // Accepted, and new servers catch up before they vote.
+    bool early = false;        // Accepted only because of the bug change-before-commit.
+    bool unasked = false;      // As in MembershipChange.
+    bool overlapping = false;  // Accepted only because of the bug overlapping-changes.
 };
 
 enum class CatchUpReason : std::uint8_t {
@@ -376,6 +382,7 @@ enum class CatchUpReason : std::uint8_t {
     kCaughtUp,     // Done: the round took less than an election timeout.
     kHasWholeLog,  // Done: the round took longer, but the server has the whole log.
     kTooSlow,      // The change is aborted: ten rounds were not enough, or one timed out.
+    kSilent,       // Done at once: it acknowledged the whole log, but has since been silent.
 };
 
 // A step in catching up a new server (dissertation §4.2.1).
@@ -384,7 +391,7 @@ struct CatchUpEvent {
     CatchUpReason reason = CatchUpReason::kRoundBegun;
     std::uint32_t round = 0;
     Index target = 0;
-    Micros lasted = 0;  // The duration of the round that just ended.
+    Micros lasted = 0;  // The duration of the round that just ended; kSilent: of the silence.
 };
 
 // ---- Leadership transfer (dissertation §3.10) ----

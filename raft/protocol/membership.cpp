@@ -67,7 +67,7 @@ ChangeVerdict Node::JudgeChange(const MembershipChange& change) const {
     if (leader == nullptr) return ChangeVerdict::kNotLeader;
     if (leader->transfer.has_value()) return ChangeVerdict::kTransferring;
     // One change at a time: only consecutive configurations have overlapping majorities.
-    const bool uncommitted = configuration_index() > commit_index_;
+    const bool uncommitted = configuration_pending() && !HasBug(Bug::kOverlappingChanges);
     if (uncommitted || configuration().joint() || leader->change.has_value()) {
         return ChangeVerdict::kInProgress;
     }
@@ -157,10 +157,17 @@ void Node::BeginCatchUp(const Configuration& target, bool joint,
     for (const NodeId id : servers) AdvanceCatchUp(id, MatchIndexOf(id));
 }
 
-// REQUIRES: `server` is a member or the leader itself, which has no Progress.
 Index Node::MatchIndexOf(NodeId server) const {
+    if (server == id_) return log_.last_index();
     const Progress* const progress = leader_state().Of(server);
-    return progress == nullptr ? log_.last_index() : progress->match_index;
+    return progress == nullptr ? 0 : progress->match_index;
+}
+
+std::optional<Micros> Node::SilenceOf(NodeId member) const {
+    const Progress* const progress = leader_state().Of(member);
+    const Micros silence = progress == nullptr ? 0 : clock_ - progress->heard_at;
+    if (silence < options_.election_timeout_min + options_.heartbeat) return std::nullopt;
+    return silence;
 }
 
 // Ends the round of `server` if `match` reaches its target. Once all new servers have caught up,
@@ -189,7 +196,7 @@ void Node::AdvanceCatchUp(NodeId server, Index match) {
     const bool all = std::all_of(newcomers.begin(), newcomers.end(),
                                  [](const CatchUp& newcomer) { return newcomer.caught_up; });
     // One change at a time: the configuration that added the learners must be committed first.
-    if (!all || configuration_index() > commit_index_) return;
+    if (!all || configuration_pending()) return;
     const PendingChange change = *std::exchange(leader.change, std::nullopt);
     BeginVoterChange(change.target, change.joint);
 }
@@ -210,7 +217,7 @@ void Node::AbortSlowCatchUp() {
 
 // Takes the leader's next step, if any, once the latest configuration is committed.
 void Node::AfterConfigurationCommit() {
-    if (configuration_index() > commit_index_) return;
+    if (configuration_pending()) return;
     if (configuration().joint()) {
         // Whichever leader commits C_old,new appends C_new (Figure 11).
         Configuration next = configuration();
@@ -227,6 +234,12 @@ void Node::AfterConfigurationCommit() {
 }
 
 // ---- The configuration in effect ----
+
+// A configuration takes effect as soon as it is in the log (§6).
+void Node::AfterConfigurationAppend() {
+    if (options_.config_when_applied) return UseCommittedConfiguration(ProvenConfigurationIndex());
+    AfterConfigurationChange(ConfigurationReason::kAppended);
+}
 
 void Node::AfterConfigurationChange(ConfigurationReason reason) {
     EmitConfiguration(reason);
@@ -263,7 +276,7 @@ const Node::IndexedConfiguration& Node::ConfigurationAsOf(Index index) const {
     return latest == configurations_.rend() ? configurations_.front() : *latest;
 }
 
-void Node::RebuildConfigurations() {
+void Node::RebuildConfigurations(Index applied) {
     configurations_.clear();
     if (snapshot_ != nullptr) {
         configurations_.push_back({snapshot_->configuration_index, snapshot_->configuration});
@@ -275,6 +288,8 @@ void Node::RebuildConfigurations() {
         if (entry.configuration() == nullptr) continue;
         configurations_.push_back({index, {entry.payload, entry.configuration()}});
     }
+    const Index known = std::max(ConfigurationAsOf(applied).index, ProvenConfigurationIndex());
+    applied_configuration_ = options_.config_when_applied ? known : 0;
     if (configuration_index() != 0) AfterConfigurationChange(ConfigurationReason::kStarted);
 }
 

@@ -106,6 +106,8 @@ Fields FieldsOf(RequestVote& body) {
 }
 
 Fields FieldsOf(RequestVoteReply& body) {
+    // Only a variant sets this field, so it is not shown in ordinary messages.
+    if (body.empty_log) return {{"granted", &body.vote_granted}, {"empty_log", &body.empty_log}};
     return {{"granted", &body.vote_granted}};
 }
 

@@ -30,6 +30,8 @@ struct RequestVote {
 struct RequestVoteReply {
     bool vote_granted = false;
     bool pre = false;  // Replies to a pre-vote.
+    // The vote was granted with an empty log. Set only with NodeOptions::ignore_empty_votes.
+    bool empty_log = false;
 
     bool operator==(const RequestVoteReply&) const = default;
 };

@@ -101,7 +101,7 @@ void Node::Restart(const DiskState& disk) {
     // A server in term 0 has never replied to a leader, so no lease depends on it.
     restarted_at_ = current_term_ > 0 ? clock_ : kDistantPast;
 
-    RebuildConfigurations();
+    RebuildConfigurations(disk.hard.configuration_index);
     Emit(RoleChanged{before, Role::kFollower, current_term_, RoleReason::kStarted});
     ResetElectionTimer(TimerReason::kStarted);
 }
@@ -123,11 +123,17 @@ void Node::Become(const GivenState& given) {
     if (given.commit > commit_index_) AdvanceCommit(given.commit, CommitReason::kGiven);
     last_applied_ = commit_index_;
     last_applying_ = commit_index_;
+    UseCommittedConfiguration(commit_index_);
+    hard_state_unsaved_ = false;
 }
 
 void Node::SetOptions(const NodeOptions& options) {
     const NodeOptions before = options_;
+    const Index in_effect = configuration_index();
     options_ = options;
+    applied_configuration_ = options.config_when_applied ? in_effect : 0;
+    if (configuration_index() != in_effect)
+        AfterConfigurationChange(ConfigurationReason::kAppended);
     // Follower leases of the old length may still be outstanding.
     if (options.lease < before.lease || options.clock_drift_bound < before.clock_drift_bound) {
         shortened_leases_until_ =
@@ -179,7 +185,10 @@ void Node::Step(const Message& message) {
 void Node::Dispatch(const Message& message) {
     const auto handler = Handler{
         [&](const RequestVote& body) { HandleRequestVote(message, body); },
-        [&](const RequestVoteReply& body) { CountVote(message.from, body.vote_granted); },
+        [&](const RequestVoteReply& body) {
+            if (options_.ignore_empty_votes) return CountVoteUnlessEmpty(message.from, body);
+            CountVote(message.from, body.vote_granted);
+        },
         [&](const AppendEntries& body) { HandleAppendEntries(message, body); },
         [&](const AppendEntriesReply& body) { HandleAppendEntriesReply(message, body); },
         [&](const InstallSnapshot& body) { HandleInstallSnapshot(message, body); },
@@ -196,6 +205,7 @@ void Node::Dispatch(const Message& message) {
 void Node::AdoptTerm(Term term, NodeId source) {
     Emit(TermChanged{current_term_, term, source});
     EnterTerm(term, std::nullopt);
+    ResetTimerOnHigherTerm();  // A variant.
     BecomeFollower(RoleReason::kHigherTerm);
 }
 
@@ -260,12 +270,11 @@ void Node::AdvanceCommit(Index index, CommitReason reason) {
 void Node::AppendToLog(Entry entry) {
     const Index index = log_.last_index() + 1;
     const Configuration* const configuration = entry.configuration();
-    // A configuration takes effect as soon as it is in the log (§6).
     if (configuration != nullptr)
         configurations_.push_back({index, {entry.payload, configuration}});
     log_.Append(std::move(entry));
     MarkUnsaved(index);
-    if (configuration != nullptr) AfterConfigurationChange(ConfigurationReason::kAppended);
+    if (configuration != nullptr) AfterConfigurationAppend();
 }
 
 // Deletes all entries after `last`.
@@ -275,10 +284,11 @@ void Node::TruncateLog(Index last) {
     slice_ = {};
     saved_index_ = std::min(saved_index_, last);
     MarkUnsaved(last + 1);
-    if (configuration_index() <= last) return;
+    const Index before = configuration_index();
     // The server falls back to the previous configuration (dissertation §4.1).
-    while (configuration_index() > last) configurations_.pop_back();
-    AfterConfigurationChange(ConfigurationReason::kReturned);
+    while (latest_configuration_index() > last) configurations_.pop_back();
+    applied_configuration_ = std::min(applied_configuration_, latest_configuration_index());
+    if (before > last) AfterConfigurationChange(ConfigurationReason::kReturned);
 }
 
 void Node::MarkUnsaved(Index first) {
@@ -314,8 +324,9 @@ void Node::DiscardReady() {
 void Node::RequestWrite(Ready& ready) {
     ready.write_number = ++last_write_number_;
     if (hard_state_unsaved_) {
-        ready.hard_state = HardState{current_term_, voted_for_};
+        ready.hard_state = HardState{current_term_, voted_for_, applied_configuration_};
         if (HasBug(Bug::kForgetVote)) ready.hard_state->vote.reset();
+        if (HasBug(Bug::kForgetTerm)) ready.hard_state = {0, std::nullopt, applied_configuration_};
     }
     if (snapshot_unsaved_) ready.snapshot = snapshot_;
     if (first_unsaved_.has_value()) {

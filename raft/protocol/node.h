@@ -8,6 +8,7 @@
 // "Figure 2" refers to the extended Raft paper; the dissertation is always named.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -92,6 +93,9 @@ class Node {
     // Reports that the state machine has applied all entries up to `index`.
     // REQUIRES: last_applied() <= index, and a Ready has asked to apply `index`.
     void Applied(Index index);
+    // Puts the latest applied configuration into effect, like etcd's ApplyConfChange. Does nothing
+    // unless configuration_due().
+    void ApplyConfiguration();
     // Starts a linearizable read (§8; dissertation §6.4). The result appears in Ready::reads, now
     // or after a later input, under the caller's identifier `read`.
     void Read(ReadMode mode, std::uint64_t read);
@@ -149,12 +153,22 @@ class Node {
     [[nodiscard]] Role role() const;
     // The leader of the current term, if this server knows it.
     [[nodiscard]] std::optional<NodeId> leader() const { return leader_; }
-    // The configuration in effect: the latest one in the log, committed or not (§6).
-    [[nodiscard]] const Configuration& configuration() const {
-        return *configurations_.back().configuration;
-    }
+    // The configuration in effect: the latest one in the log, committed or not (§6), unless
+    // NodeOptions::config_when_applied is set.
+    [[nodiscard]] const Configuration& configuration() const { return *InEffect().configuration; }
     // The log index of configuration(); 0 for the initial one.
-    [[nodiscard]] Index configuration_index() const { return configurations_.back().index; }
+    [[nodiscard]] Index configuration_index() const { return InEffect().index; }
+    // The log index of the latest configuration, whether or not it is in effect.
+    [[nodiscard]] Index latest_configuration_index() const { return configurations_.back().index; }
+    // Whether the latest configuration in the log is uncommitted, or not yet in effect.
+    [[nodiscard]] bool configuration_pending() const {
+        return latest_configuration_index() > std::min(commit_index_, configuration_index());
+    }
+    // Whether an applied configuration is waiting for ApplyConfiguration. Call after Applied.
+    [[nodiscard]] bool configuration_due() const {
+        return configuration_pending() &&
+               AwaitsConfiguration(std::min(last_applied_, commit_index_));
+    }
     // The latest configuration at or below commit_index().
     [[nodiscard]] const Configuration& committed_configuration() const {
         return *ConfigurationAsOf(commit_index_).configuration;
@@ -192,6 +206,9 @@ class Node {
     // The latest time since which a majority has replied to this leader. The leader itself counts
     // as having replied just now. REQUIRES: leading().
     [[nodiscard]] Micros HeardMajorityAt() const;
+    // The time since `member` last replied to this leader, if it has missed the heartbeats of a
+    // whole election timeout; otherwise nullopt. REQUIRES: leading().
+    [[nodiscard]] std::optional<Micros> SilenceOf(NodeId member) const;
 
   private:
     friend class Fingerprint;  // The model checker hashes the private state.
@@ -226,6 +243,10 @@ class Node {
     // Whether `bug` is injected into this server.
     [[nodiscard]] bool HasBug(Bug bug) const { return options_.bugs.Has(bug); }
     [[nodiscard]] bool IsVoter(NodeId id) const { return configuration().IsVoter(id); }
+    [[nodiscard]] const IndexedConfiguration& InEffect() const {
+        return options_.config_when_applied ? ConfigurationAsOf(applied_configuration_)
+                                            : configurations_.back();
+    }
     [[nodiscard]] bool MustSave() const {
         return hard_state_unsaved_ || first_unsaved_.has_value() || snapshot_unsaved_;
     }
@@ -281,7 +302,7 @@ class Node {
     void RecognizeLeader(NodeId leader);           // Follows it and resets the election timer.
     void SetLeader(std::optional<NodeId> leader);  // A change fails the forwarded reads.
     void AdvanceCommit(Index index, CommitReason reason);
-    void AppendToLog(Entry entry);  // A configuration entry takes effect at once.
+    void AppendToLog(Entry entry);  // May also put a configuration into effect.
     void TruncateLog(Index last);   // Keeps `last`. May revert to an earlier configuration.
     void MarkUnsaved(Index first);
     [[nodiscard]] Entries Slice(Index first, std::size_t count);  // Log::Slice, cached.
@@ -379,14 +400,15 @@ class Node {
     void BeginCatchUp(const Configuration& target, bool joint, const std::vector<NodeId>& servers);
     // May abort the change, or begin the voter change once all new servers have caught up.
     void AdvanceCatchUp(NodeId server, Index match);
-    // Returns the leader's last index for a server without a Progress.
+    // Returns the last index for the leader itself, and 0 for a server that is not a member yet.
     [[nodiscard]] Index MatchIndexOf(NodeId server) const;
     void AbortSlowCatchUp();
     // Once the configuration is committed: appends C_new, continues a catch-up, or steps down.
     void AfterConfigurationCommit();
+    void AfterConfigurationAppend();
     void AfterConfigurationChange(ConfigurationReason reason);
     void SyncProgress();  // Rebuilds Leader::progress for the current members.
-    void RebuildConfigurations();
+    void RebuildConfigurations(Index applied);  // `applied`: HardState::configuration_index.
     [[nodiscard]] const IndexedConfiguration& ConfigurationAsOf(Index index) const;
 
     // transfer.cpp
@@ -425,6 +447,15 @@ class Node {
     [[nodiscard]] Micros AdjustElectionTimeout(Micros random, TimerReason reason) const;
     [[nodiscard]] bool ContinuesTimer(TimerReason reason) const;
     [[nodiscard]] bool TrustsLeaderUntilTimeout() const;
+    void ResetTimerOnHigherTerm();
+    [[nodiscard]] RequestVoteReply VoteReplyOf(bool granted) const;
+    void CountVoteUnlessEmpty(NodeId voter, const RequestVoteReply& reply);
+    // Whether the log has a configuration at or below `index` that is not yet in effect.
+    [[nodiscard]] bool AwaitsConfiguration(Index index) const;
+    // Puts the latest configuration at or below `index`, which is committed, into effect.
+    void UseCommittedConfiguration(Index index);
+    // The highest index that the configurations in the log prove to be committed.
+    [[nodiscard]] Index ProvenConfigurationIndex() const;
     [[nodiscard]] std::optional<VoteVerdict> StickinessAgainst(NodeId candidate) const;
     [[nodiscard]] Micros NextQuorumCheck(Micros deadline) const;
     void AppendExtraNoops();
@@ -498,6 +529,8 @@ class Node {
 
     // The configuration at log_.base(), then those in the log, by index. Never empty.
     std::vector<IndexedConfiguration> configurations_{};
+    // With config_when_applied: the index of the one in effect. Persistent.
+    Index applied_configuration_ = 0;
 
     std::optional<PartialSnapshot> incoming_{};  // Always from the current term.
     std::vector<std::uint64_t> forwarded_{};     // Reads waiting for the leader's ReadIndexReply.

@@ -70,8 +70,14 @@ struct NodeOptions {
     // Leader contact does not reset the election timer. When the timer expires, the follower starts
     // an election only if the last contact is no longer recent.
     bool timer_runs_on = false;
-    bool quorum_periodic = false;     // CheckQuorum runs only once per quorum timeout.
-    bool vote_needs_both = false;     // Voters also reject a more up-to-date log that is shorter.
+    bool quorum_periodic = false;    // CheckQuorum runs only once per quorum timeout.
+    bool vote_needs_both = false;    // Voters also reject a more up-to-date log that is shorter.
+    bool term_resets_timer = false;  // Adopting a higher term always resets the election timer.
+    // A vote from a server with an empty log counts only if every voter grants its vote.
+    bool ignore_empty_votes = false;
+    // A configuration takes effect when its entry is applied, not when it is appended. The caller
+    // must then call Node::ApplyConfiguration.
+    bool config_when_applied = false;
     std::uint32_t start_entries = 1;  // The number of entries that `noop` appends.
     Micros quorum_timeout = 0;        // The timeout of CheckQuorum; 0 is an election timeout.
     // Added to the election timeout while the leader is silent but connected; see Node::LeaderGone.

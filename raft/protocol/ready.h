@@ -19,6 +19,8 @@ namespace raft {
 struct HardState {
     Term term = 0;
     std::optional<NodeId> vote{};
+    // With NodeOptions::config_when_applied: the log index of the configuration in effect.
+    Index configuration_index = 0;
 
     bool operator==(const HardState&) const = default;
 };

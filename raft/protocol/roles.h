@@ -44,7 +44,8 @@ struct PreCandidate {
 };
 
 struct Candidate {
-    VoteReplies votes{};  // Includes its own vote once that is durable.
+    VoteReplies votes{};                // Includes its own vote once that is durable.
+    std::vector<NodeId> empty_votes{};  // Granted, but set aside (NodeOptions::ignore_empty_votes).
 };
 
 // A request to change the membership (§6; dissertation chapter 4).

@@ -214,20 +214,27 @@ void Node::EmitChange(const MembershipChange& change, ChangeVerdict verdict) {
         accepted && (change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kPromote ||
                      (change.kind == ChangeKind::kReplace && any_new));
     event.early = accepted && !CommittedOwnTerm();
+    event.overlapping = accepted && configuration_pending();
     event.unasked = change.unasked;
     Emit(event);
 }
 
 void Node::EmitCatchUp(const CatchUp& newcomer, CatchUpReason reason, Micros lasted) {
+    // A round with nothing to send ends at once, and does not show that the server is running.
+    const std::optional<Micros> silence = SilenceOf(newcomer.server);
+    if (reason == CatchUpReason::kCaughtUp && silence.has_value()) {
+        reason = CatchUpReason::kSilent;
+        lasted = *silence;
+    }
     Emit(CatchUpEvent{newcomer.server, reason, newcomer.round, newcomer.target, lasted});
 }
 
 void Node::EmitConfiguration(ConfigurationReason reason) {
     const Configuration& config = configuration();
-    Emit(ConfigurationChanged{configuration_index(), reason,
-                              static_cast<std::uint32_t>(config.voters.size()),
-                              static_cast<std::uint32_t>(config.outgoing.size()),
-                              static_cast<std::uint32_t>(config.learners.size())});
+    Emit(ConfigurationChanged{
+        configuration_index(), reason, static_cast<std::uint32_t>(config.voters.size()),
+        static_cast<std::uint32_t>(config.outgoing.size()),
+        static_cast<std::uint32_t>(config.learners.size()), options_.config_when_applied});
 }
 
 void Node::EmitLeaderRead(const PendingRead& read, ReadReason reason, Micros lease_left) {

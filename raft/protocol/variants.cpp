@@ -5,7 +5,7 @@
 
 namespace raft {
 
-// ---- The election timer: timer_runs_on, suspect_after ----
+// ---- The election timer: timer_runs_on, suspect_after, term_resets_timer ----
 
 // Returns the length of the election timer, given the `random` timeout that the paper would use.
 Micros Node::AdjustElectionTimeout(Micros random, TimerReason reason) const {
@@ -29,6 +29,79 @@ bool Node::ContinuesTimer(TimerReason reason) const {
 
 void Node::LeaderGone(NodeId server) {
     if (leader_ == server && leading() == nullptr) ResetElectionTimer(TimerReason::kLeaderGone);
+}
+
+// As in etcd's becomeFollower. A leader's timer is reset anyway when it steps down.
+void Node::ResetTimerOnHigherTerm() {
+    if (options_.term_resets_timer && leading() == nullptr)
+        ResetElectionTimer(TimerReason::kHigherTerm);
+}
+
+// ---- Votes from servers that may have lost their data: ignore_empty_votes ----
+//
+// A server with an empty log may have acknowledged entries that it no longer has, so its vote says
+// nothing about the candidate's log. If all voters agree, however, no better log exists. As in
+// runAsCandidate of nats-server 2.12 and later.
+
+RequestVoteReply Node::VoteReplyOf(bool granted) const {
+    return {.vote_granted = granted,
+            .empty_log = options_.ignore_empty_votes && granted && log_.last_index() == 0};
+}
+
+void Node::CountVoteUnlessEmpty(NodeId voter, const RequestVoteReply& reply) {
+    auto* const state = std::get_if<Candidate>(&state_);
+    if (state == nullptr || !reply.vote_granted || !IsVoter(voter)) {
+        return CountVote(voter, reply.vote_granted);
+    }
+    std::erase(state->empty_votes, voter);  // The network can duplicate a reply.
+    const bool unanimous = std::ranges::all_of(configuration().Members(), [&](NodeId id) {
+        return id == voter || !IsVoter(id) || state->votes.Of(id) == Answer::kYes ||
+               std::ranges::count(state->empty_votes, id) > 0;
+    });
+    if (unanimous) {
+        for (const NodeId id : state->empty_votes) RecordVote(state->votes, id, true);
+    }
+    if (unanimous || !reply.empty_log) return CountVote(voter, true);
+    state->empty_votes.push_back(voter);
+    EmitVoteCount(voter, true, CountVerdict::kEmptyLog, /*pre=*/false);
+}
+
+// ---- Configurations that take effect when applied: config_when_applied ----
+//
+// As in etcd's library, a change is committed by the old voters. Only consecutive configurations
+// have overlapping majorities, so no leader or candidate may be two configurations behind:
+//
+// 1. A leader starts a change only once the previous one is in effect (JudgeChange).
+// 2. A server that has committed a configuration applies it before it campaigns (Campaign).
+// 3. The configuration in effect survives a restart (HardState). etcd persists commitIndex.
+// 4. By rule 1, a configuration entry proves that the one before it is committed, which therefore
+//    takes effect. In etcd, the persisted commitIndex that accompanies the entry has this role.
+
+bool Node::AwaitsConfiguration(Index index) const {
+    return options_.config_when_applied && ConfigurationAsOf(index).index > configuration_index();
+}
+
+Index Node::ProvenConfigurationIndex() const {
+    return configurations_[std::max<std::size_t>(configurations_.size(), 2) - 2].index;
+}
+
+void Node::UseCommittedConfiguration(Index index) {
+    if (!AwaitsConfiguration(index)) return;
+    applied_configuration_ = ConfigurationAsOf(index).index;
+    hard_state_unsaved_ = true;
+    AfterConfigurationChange(ConfigurationReason::kCommitted);
+}
+
+void Node::ApplyConfiguration() {
+    if (!configuration_due()) return;
+    Heartbeat();  // The last chance to tell a removed server that the change is committed.
+    UseCommittedConfiguration(std::min(last_applied_, commit_index_));
+    if (leading() == nullptr) return;
+    for (Progress& progress : leader_state().progress) SendPending(progress);
+    // The replies received so far may be a majority of the new configuration.
+    ConfirmReads();
+    MaybeCommit();
+    if (leading() != nullptr) AfterConfigurationCommit();
 }
 
 // ---- Leader stickiness: trust ----

@@ -46,7 +46,7 @@ void Node::HandleRequestVote(const Message& message, const RequestVote& request)
     if (granted) ResetElectionTimer(TimerReason::kVoteGranted);
     if (!granted && HasBug(Bug::kRefusalRestartsTimer))
         ResetElectionTimer(TimerReason::kVoteRejected);
-    SendAfterPersist(message.from, RequestVoteReply{granted});
+    SendAfterPersist(message.from, VoteReplyOf(granted));
 }
 
 VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy, const BugSet& bugs,

@@ -159,7 +159,8 @@ void CheckInvariants(const Node& before, const Node& after) {
         if (i < before.log().base().index) continue;
         REQUIRE(after.log().TermAt(i) == before.log().TermAt(i));
     }
-    REQUIRE(after.log().last().term <= after.current_term());
+    if (!after.options().bugs.Has(Bug::kForgetTerm))
+        REQUIRE(after.log().last().term <= after.current_term());
     if (after.role() == Role::kLeader) {
         REQUIRE(after.leader() == after.id());
         REQUIRE(after.log().last_index() >=
@@ -229,6 +230,7 @@ ServerSetup SomeSetting(std::uint64_t seed) {
     setting.options.membership = static_cast<Membership>(seed / 5 % 2);
     setting.options.chunk = static_cast<std::uint32_t>(seed / 7 % 3);
     setting.options.lease = seed / 11 % 2 == 0 ? 0 : 100 * kMillisecond;
+    setting.options.config_when_applied = seed % 13 < 3;
     // Inject up to two bugs into every third server.
     if (seed % 3 == 0) {
         setting.options.bugs.Set(static_cast<Bug>(seed / 3 % kBugCount), true);
@@ -258,6 +260,7 @@ TEST_CASE("any message: no field value crashes a server or breaks its local inva
         }
         server.SaveAll();
         REQUIRE(server.disk.log.SameAs(server.node.log()));
+        if (server.node.options().bugs.Has(Bug::kForgetTerm)) continue;
         REQUIRE(server.disk.hard.term == server.node.current_term());
         if (server.node.options().bugs.Has(Bug::kForgetVote)) continue;
         REQUIRE(server.disk.hard.vote == server.node.voted_for());

@@ -347,4 +347,33 @@ TEST_CASE("obey-old-leader: entries from the leader of an earlier term are accep
     }
 }
 
+TEST_CASE("forget-term: a restart keeps the log, but goes back to term 0") {
+    for (const bool buggy : kBoth) {
+        Server server({.options = With(Bug::kForgetTerm, buggy), .log = {2}, .term = 2});
+        server.Step(VoteRequest({S2, S1, 3}, {2, 1}));
+        server.Restart();
+        CHECK(server.node.current_term() == (buggy ? 0 : 3));
+        CHECK(server.node.voted_for().has_value() == !buggy);
+        CHECK(TermsOf(server.node.log()) == Terms{2});
+        // A leader with the same bug appends entries whose terms decrease.
+        server.Step(Append({S2, S1, 4}, {.prev = {2, 1}, .entries = {1}}));
+        CHECK(TermsOf(server.node.log()) == (buggy ? Terms{2, 1} : Terms{2}));
+    }
+}
+
+TEST_CASE("overlapping-changes: a leader that reaches nobody can remove all other voters") {
+    for (const bool buggy : kBoth) {
+        NodeOptions options = With(Bug::kOverlappingChanges, buggy);
+        options.membership = Membership::kSingle;
+        Server server(
+            {.servers = 3, .options = options, .log = {1}, .commit = 1, .role = Role::kLeader});
+        server.Change({ChangeKind::kRemove, S2});
+        CHECK_FALSE(server.Events<ChangeJudged>().at(0).overlapping);
+        CHECK(server.Change({ChangeKind::kRemove, S3}) ==
+              (buggy ? ChangeVerdict::kAccepted : ChangeVerdict::kInProgress));
+        CHECK(server.Events<ChangeJudged>().at(0).overlapping == buggy);
+        CHECK(server.node.commit_index() == (buggy ? 3 : 1));
+    }
+}
+
 }  // namespace raft::bugs_test

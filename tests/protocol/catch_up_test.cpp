@@ -236,4 +236,21 @@ TEST_CASE("catch up: a server added to a running cluster ends up with the log an
     CHECK(network.monitor.violations().empty());
 }
 
+TEST_CASE("catch up: a silent learner that has the whole log is not reported as caught up") {
+    for (const Micros silence : {140 * kMillisecond, 5 * kSecond}) {
+        Server server({.log = {1},
+                       .commit = 1,
+                       .role = Role::kLeader,
+                       .configuration =
+                           std::make_shared<const Configuration>(Configuration{{S1}, {}, {S2}})});
+        server.Step(Accept({S2, S1, 1}, 1));
+        server.Tick(silence);
+        server.Change({ChangeKind::kPromote, S2});
+        const CatchUpEvent last = server.Events<CatchUpEvent>().back();
+        CHECK(last.reason ==
+              (silence > kSecond ? CatchUpReason::kSilent : CatchUpReason::kCaughtUp));
+        CHECK(last.lasted == (silence > kSecond ? silence : 0));
+    }
+}
+
 }  // namespace raft::catch_up_test

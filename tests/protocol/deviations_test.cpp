@@ -30,6 +30,26 @@ VoteVerdict Asked(Server& server, NodeId candidate, EntryId last = {1, 2}) {
     return server.Events<VoteJudged>().at(0).verdict;
 }
 
+// S1 of three, with config_when_applied and one committed entry.
+Server Applying(Role role, Membership membership = Membership::kSingle) {
+    NodeOptions options = kPaper;
+    options.config_when_applied = true;
+    options.membership = membership;
+    return Server({.servers = 3, .options = options, .log = {1}, .commit = 1, .role = role});
+}
+
+// Delivers the configuration `voters` from S2, as the entry after the last one.
+void Receive(Server& server, std::vector<NodeId> voters, Index commit) {
+    const Entry entry{1, std::make_shared<const Payload>(Configuration{std::move(voters)})};
+    Message message = AppendOne({S2, S1, 1}, server.node.log().last(), entry);
+    std::get<AppendEntries>(message.body).leader_commit = commit;
+    server.Step(message);
+}
+
+Message EmptyVoteOf(NodeId voter) {
+    return {voter, S1, 2, RequestVoteReply{.vote_granted = true, .empty_log = true}};
+}
+
 }  // namespace
 
 TEST_CASE("deviations: Trust::kOwnTimer extends stickiness to the server's own timeout") {
@@ -113,6 +133,151 @@ TEST_CASE("deviations: start_entries sets how many entries a new leader appends"
     Network network(3, With(&NodeOptions::start_entries, std::uint32_t{3}).node.options());
     network.Elect(S1);
     CHECK(network[S1].node.commit_index() == 3);
+}
+
+TEST_CASE(
+    "deviations: term_resets_timer resets the timer for a higher term, not for every rejection") {
+    for (const bool resets : {false, true}) {
+        Server server = With(&NodeOptions::term_resets_timer, resets);
+        server.Tick(30);
+        CHECK(Asked(server, S2, {1, 1}) == VoteVerdict::kLogBehind);
+        CHECK(server.node.election_elapsed() == (resets ? 0 : 30));
+        server.Tick(30);
+        CHECK(Asked(server, S3, {1, 1}) == VoteVerdict::kLogBehind);
+        CHECK(server.node.election_elapsed() == (resets ? 30 : 60));
+    }
+}
+
+TEST_CASE("deviations: with ignore_empty_votes, only a server without a log marks its vote") {
+    for (const bool ignore : {false, true}) {
+        for (const Terms& log : {Terms{}, Terms{1}}) {
+            Server server({.options = {.ignore_empty_votes = ignore}, .log = log});
+            server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
+            CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).empty_log ==
+                  (ignore && log.empty()));
+        }
+    }
+}
+
+TEST_CASE("deviations: empty votes count only once every voter has granted its vote") {
+    const Message last_votes[] = {EmptyVoteOf(S5), VoteReply({S5, S1, 2}, true),
+                                  VoteReply({S5, S1, 2}, false)};
+    for (const Message& last : last_votes) {
+        Server server({.options = {.ignore_empty_votes = true}, .log = {1}});
+        server.Campaign();
+        for (const NodeId voter : {S2, S2, S3, S4}) server.Step(EmptyVoteOf(voter));
+        CHECK(server.Events<VoteCounted>().at(0).verdict == CountVerdict::kEmptyLog);
+        CHECK(server.node.role() == Role::kCandidate);
+        server.Step(last);
+        CHECK((server.node.role() == Role::kLeader) ==
+              std::get<RequestVoteReply>(last.body).vote_granted);
+    }
+}
+
+TEST_CASE("deviations: beside empty votes, only a majority of ordinary votes wins") {
+    Server server({.options = {.ignore_empty_votes = true}, .log = {1}});
+    server.Campaign();
+    server.Step(EmptyVoteOf(S2));
+    server.Step(VoteReply({S3, S1, 2}, true));
+    CHECK(server.node.role() == Role::kCandidate);
+    server.Step(VoteReply({S4, S1, 2}, true));
+    CHECK(server.node.role() == Role::kLeader);
+}
+
+TEST_CASE(
+    "config_when_applied: the old voters commit a change, and the next waits until it is applied") {
+    Server server = Applying(Role::kLeader);
+    server.auto_configure = false;
+    server.Change({ChangeKind::kAddNow, S4});
+    server.Step(Accept({S2, S1, 1}, 2));
+    CHECK(server.node.commit_index() == 2);  // Two of the four new voters would not be a majority.
+    CHECK_FALSE(server.node.configuration().IsVoter(S4));
+    CHECK(server.Change({ChangeKind::kAddNow, S5}) == ChangeVerdict::kInProgress);
+    server.ApplyConfiguration();
+    CHECK(server.node.configuration().IsVoter(S4));
+    CHECK(server.out.back().to == S4);
+    CHECK(server.Change({ChangeKind::kAddNow, S5}) == ChangeVerdict::kAccepted);
+}
+
+TEST_CASE("config_when_applied: a smaller majority commits at once") {
+    Server server = Applying(Role::kLeader);
+    server.Change({ChangeKind::kRemove, S3});
+    server.Step(Accept({S2, S1, 1}, 2));
+    server.Change({ChangeKind::kRemove, S2});
+    server.Propose(Put("x", "1"));
+    server.auto_persist = false;  // A finished write would also run the commit rule.
+    server.Step(Accept({S2, S1, 1}, 3));
+    CHECK(server.node.commit_index() == 4);
+}
+
+TEST_CASE("config_when_applied: a removed leader announces the commit and steps down") {
+    Server server = Applying(Role::kLeader);
+    server.Change({ChangeKind::kRemove, S1});
+    server.Step(Accept({S2, S1, 1}, 2));
+    CHECK(BodiesOf<AppendEntries>(server.out).at(0).leader_commit == 2);
+    CHECK(server.node.role() == Role::kFollower);
+    server.Restart();
+    CHECK_FALSE(server.node.election_timer_runs());
+}
+
+TEST_CASE("config_when_applied: a snapshot that includes a change also completes it") {
+    Server server = Applying(Role::kLeader);
+    server.auto_configure = false;
+    server.Change({ChangeKind::kRemove, S1});
+    server.Step(Accept({S2, S1, 1}, 2));
+    server.Compact();
+    CHECK(server.node.role() == Role::kFollower);
+}
+
+TEST_CASE("config_when_applied: a new server is not caught up before it has become a learner") {
+    Server server = Applying(Role::kLeader);
+    server.Change({ChangeKind::kAdd, S4});
+    server.Step(Accept({S2, S1, 1}, 2));
+    CHECK(server.node.log().last_index() == 2);
+    server.Step(Accept({S4, S1, 1}, 2));
+    CHECK(server.node.log().last_index() == 3);
+}
+
+TEST_CASE(
+    "config_when_applied: joint consensus leaves the joint configuration once it is applied") {
+    Network network(3, Applying(Role::kLeader, Membership::kJoint).node.options(), 2);
+    network.Elect(S1);
+    network[S1].Change({ChangeKind::kReplace, {}, {S1, S4, S5}});
+    network.DeliverAll();
+    CHECK(network[S1].node.configuration() == Configuration{{S1, S4, S5}});
+}
+
+TEST_CASE("config_when_applied: a server applies a committed configuration before it campaigns") {
+    Server server = Applying(Role::kFollower);
+    server.auto_configure = false;
+    Receive(server, {S1, S2}, 2);
+    server.Campaign();
+    CHECK(server.node.role() == Role::kFollower);
+    server.ApplyConfiguration();
+    server.Campaign();
+    CHECK(server.node.role() == Role::kCandidate);
+}
+
+TEST_CASE("config_when_applied: a restart keeps the configuration in effect, and no later one") {
+    for (const Index commit : {Index{1}, Index{2}}) {
+        Server server = Applying(Role::kFollower);
+        Receive(server, {S1, S2}, commit);
+        server.Restart();
+        CHECK(server.node.configuration().IsVoter(S3) == (commit == 1));
+    }
+}
+
+TEST_CASE("config_when_applied: a configuration entry puts the one before it into effect") {
+    Server server = Applying(Role::kFollower);
+    Receive(server, {S1, S2, S3, S4}, 0);
+    Receive(server, {S1, S2, S3, S4, S5}, 0);
+    CHECK(server.node.configuration_index() == 2);
+    server.disk.hard.configuration_index = 0;  // As on a disk that was written without the option.
+    server.Restart();
+    CHECK(server.node.configuration_index() == 2);
+    server.Step(Append({S3, S1, 2}, {.prev = {1, 2}, .entries = {2}}));
+    CHECK(server.node.configuration_index() == 2);
+    CHECK(server.Events<ConfigurationChanged>().empty());
 }
 
 }  // namespace raft::deviations_test

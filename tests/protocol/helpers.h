@@ -108,6 +108,10 @@ class Server {
     void SaveAll() {
         while (!writes_.empty()) SaveOne();
     }
+    void ApplyConfiguration() {
+        node.ApplyConfiguration();
+        Take();
+    }
     [[nodiscard]] std::size_t pending_writes() const { return writes_.size(); }
 
     // Replaces the applied prefix of the log with a snapshot of the state machine.
@@ -163,6 +167,7 @@ class Server {
     DiskState disk{};
     StateMachine machine{};
     bool auto_persist = true;
+    bool auto_configure = true;  // Whether to call ApplyConfiguration as soon as it is due.
     std::vector<Message> out{};  // Sent messages, in order.
     std::vector<NodeEvent> events{};
     std::vector<ReadState> reads{};  // Read results since the last input.
@@ -227,6 +232,7 @@ class Server {
             held_messages_.pop_front();
         }
         if (auto_persist) SaveAll();
+        if (auto_configure && node.configuration_due()) ApplyConfiguration();
     }
 
     std::deque<Write> writes_{};
