@@ -180,9 +180,9 @@ void AddFigureFlags(CommandLine& args, double& width, bool& serif) {
 
 void ClusterFlags::AddTo(CommandLine& args) {
     std::string names;
-    for (const auto& profile : raft::sim::Profiles())
-        names.append(names.empty() ? "" : ", ").append(profile.name);
-    const raft::FormatArg list("names", names);
+    for (const std::string& name : raft::sim::ProfileNames())
+        names.append(names.empty() ? "" : ", ").append(name);
+    const raft::FormatArg list("names", raft::LocalizedText(names));
     args.Add("--like",
              ValueSyntax<std::uint8_t>{"SYSTEM", raft::sim::FindProfile,
                                        raft::FormatText(_("one of: {names}"), {list}), "etcd"},

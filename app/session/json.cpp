@@ -259,6 +259,7 @@ struct AddDecision {
         json["because"] = NameOf(judged.verdict);
         json["catch_up"] = judged.catch_up;
         json["early"] = judged.early;
+        if (judged.overlapping) json["overlapping"] = true;
         if (judged.unasked) json["unasked"] = true;
     }
     void operator()(const raft::CatchUpEvent& noted) const {
@@ -427,9 +428,13 @@ Json TransferJson(const raft::Node& node) {
     return NameJson(leader->transfer->target);
 }
 
-Json BugsJson(const raft::BugSet& bugs) {
+Json BugsJson(const raft::sim::ClusterOptions& options) {
     Json broken = Json::array();
-    for (const raft::Bug bug : bugs.List()) broken.push_back(raft::sim::LegacyBugId(bug));
+    for (const raft::Bug bug : options.node.bugs.List()) {
+        const auto server = options.OnlyServerWith(bug);
+        broken.push_back(raft::sim::LegacyBugId(bug) +
+                         (server ? " on " + raft::PrintServer(*server) : ""));
+    }
     return broken;
 }
 
@@ -629,7 +634,7 @@ Json StateJson(const Cluster& cluster, const LogIndexRange& part) {
             {"requests", std::move(requests)},
             {"cuts", std::move(cuts)},
             {"violations", std::move(violations)},
-            {"broken", BugsJson(cluster.options().node.bugs)},
+            {"broken", BugsJson(cluster.options())},
             {"stalls", std::move(stalls)}};
 }
 

@@ -98,9 +98,11 @@ void DoWithout(Bug bug, const std::vector<verify::TimedCommand>& actions, Micros
 }  // namespace
 
 bool WhatIf::Matters(Bug bug) {
-    // A premature membership change is rejected at once with an explanation.
+    // A premature membership change is rejected at once with an explanation. forget-term
+    // would only repeat forget-vote.
     return !sim::SpecOf(bug).liveness && bug != Bug::kLeaseWithoutDriftBound &&
-           bug != Bug::kChangeBeforeCommit;
+           bug != Bug::kChangeBeforeCommit && bug != Bug::kOverlappingChanges &&
+           bug != Bug::kForgetTerm;
 }
 
 bool WhatIf::Knows(Bug bug) const {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "raft/base/text.h"
 #include "raft/course/scenario.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -54,6 +55,28 @@ std::string SayLineInAllLanguages(const LocalizedText& text) {
     return sim::Print(sim::Say{InEveryLanguage(text)}) + "\n";
 }
 
+// `cluster` is the command that creates the cluster.
+SystemsGuideScenario SetUpLike(const sim::Profile& profile, const std::string& cluster) {
+    const LocalizedText title =
+        FormatText(_("Simulating {system}"), {{"system", profile.Release()}});
+    return {std::string(kProfileScenarioPrefix) + profile.name,
+            HeaderComments("title", title) + cluster + "\nlike " + profile.name + "\n"};
+}
+
+SystemsGuideScenario ScenarioOfRow(const sim::Profile& profile, const SystemsGuideSection& section,
+                                   const SystemsGuideRow& row) {
+    std::string_view actions = section.actions;
+    SystemsGuideScenario scenario = SetUpLike(
+        profile, actions.starts_with("cluster") ? CutOffUpTo(actions, "; ") : "cluster 3");
+    scenario.script += "timeout S1\nrun 10s\n" + SayLineInAllLanguages(section.title);
+    while (!actions.empty()) scenario.script += CutOffUpTo(actions, "; ") + "\n";
+    const MsgId whose =
+        *profile.version == '\0' ? _("In the paper: {seen}") : _("The real {system}: {seen}");
+    scenario.script +=
+        SayLineInAllLanguages(FormatText(whose, {{"system", row.system}, {"seen", row.seen}}));
+    return scenario;
+}
+
 }  // namespace
 
 void ReadSystemsGuide(std::string_view text, Language language,
@@ -65,28 +88,26 @@ void ReadSystemsGuide(std::string_view text, Language language,
     }
 }
 
-std::optional<std::string> SystemsGuideScript(std::span<const SystemsGuideSection> guide,
-                                              std::string_view id) {
-    std::string_view rest = id.substr(kProfileScenarioPrefix.size());
-    const auto position = sim::FindProfile(CutOffUpTo(rest, ":"));
+std::optional<SystemsGuideScenario> SystemsGuideScript(std::span<const SystemsGuideSection> guide,
+                                                       std::string_view id) {
+    std::string_view key = id.substr(kProfileScenarioPrefix.size());
+    const std::string name = CutOffUpTo(key, ":");
+    const auto position = sim::FindProfile(name);
     if (!position.has_value()) return std::nullopt;
-    const sim::Profile& profile = sim::Profiles()[*position];
-    const FormatArg system{"system", profile.title};
-    const std::string head =
-        HeaderComments("title", FormatText(_("Simulating {system}"), {system}));
-    const std::string like = std::string("\nlike ") + profile.name + "\n";
-    if (rest.empty()) return head + "cluster 3" + like;
-    for (const SystemsGuideSection& section : guide) {
-        const auto row = std::ranges::find(section.rows, id, &SystemsGuideRow::plays);
-        if (row == section.rows.end()) continue;
-        std::string_view actions = section.actions;
-        std::string script =
-            head + (actions.starts_with("cluster") ? CutOffUpTo(actions, "; ") : "cluster 3");
-        script += like + "timeout S1\nrun 10s\n" + SayLineInAllLanguages(section.title);
-        while (!actions.empty()) script += CutOffUpTo(actions, "; ") + "\n";
-        const MsgId whose =
-            *position == 0 ? _("In the paper: {seen}") : _("The real {system}: {seen}");
-        return script + SayLineInAllLanguages(FormatText(whose, {system, {"seen", row->seen}}));
+    const sim::Profile& named = sim::Profiles()[*position];
+    if (key.empty()) return SetUpLike(named, "cluster 3");
+    const std::string ending = ":" + std::string(key);
+    for (const sim::Profile& profile : sim::Profiles()) {
+        if (&profile != &named && !EqualsIgnoreCase(profile.system(), name)) continue;
+        for (const SystemsGuideSection& section : guide) {
+            const auto row = std::ranges::find_if(section.rows, [&](const SystemsGuideRow& one) {
+                return one.plays.ends_with(ending) && one.system == profile.Release();
+            });
+            if (row == section.rows.end()) continue;
+            SystemsGuideScenario scenario = ScenarioOfRow(profile, section, *row);
+            scenario.id += ending;
+            return scenario;
+        }
     }
     return std::nullopt;
 }

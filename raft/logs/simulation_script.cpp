@@ -177,7 +177,13 @@ void SetUpLike(ScriptBuilder& builder, const ClusterTrace& trace) {
     if (trace.system == &kHashiCorp && !sim::FindProfile(ToLower(like))) like = "nomad";
     if (trace.system == &kEtcd) like = "etcd";
     like = ToLower(like);
-    if (sim::FindProfile(like)) builder.Do("like " + like);
+    // The releases of etcd and OVSDB that have a profile differ in whether they hold pre-votes.
+    const auto asks = [](const LogEvent& one) { return one.Is(LogEventKind::kAsksPreVote); };
+    const bool prevote = std::ranges::any_of(trace.log_events, asks);
+    if (like == "etcd" && !prevote) like = "etcd-3.4";
+    if (like == "ovsdb" && !prevote) like = "ovsdb-3.1";
+    if (const auto profile = sim::FindProfile(like))
+        builder.Do(std::string("like ") + sim::Profiles()[*profile].name);
     const NodeOptions options = builder.cluster.options().node;
     const Micros timeout = trace.election_timeout;
     if (trace.timeout_logged && timeout != options.election_timeout_min) {
@@ -185,9 +191,7 @@ void SetUpLike(ScriptBuilder& builder, const ClusterTrace& trace) {
             timeout * options.election_timeout_max / options.election_timeout_min;
         builder.Do("set election-timeout " + sim::PrintRange({timeout, longest}));
     }
-    const auto asks = [](const LogEvent& one) { return one.Is(LogEventKind::kAsksPreVote); };
-    if ((like == "etcd" || like == "raft") && std::ranges::any_of(trace.log_events, asks))
-        builder.Do("set prevote on");
+    if (like == "raft" && prevote) builder.Do("set prevote on");
 }
 
 }  // namespace

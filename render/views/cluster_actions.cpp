@@ -345,6 +345,8 @@ std::optional<NodeId> LearnerToPromote(const View& view) {
     if (!cluster.leader()) return std::nullopt;
     const raft::Node& leader = cluster.server(*cluster.leader()).node();
     if (leader.leading() == nullptr || leader.leading()->change) return std::nullopt;
+    // With config-when-applied, its promotion may already be in the log.
+    if (leader.latest_configuration_index() > leader.configuration_index()) return std::nullopt;
     const raft::Configuration& members = leader.configuration();
     const auto waits = [&](const sim::Server& server) {
         return server.up() && members.IsLearner(server.id());

@@ -66,7 +66,7 @@ completes "--length" render leader-crash --len
 completes "light dark projector" render leader-crash --theme ""
 completes "inside inspector" render leader-crash --view in
 completes "forget-vote" fuzz --break forg
-completes "etcd" run leader-crash --like et
+completes "paper" run leader-crash --like pa
 completes "" render leader-crash -o lead
 [ ! -e bad ] || fail "the name of a file was taken for a command"
 exit $((failures > 0))

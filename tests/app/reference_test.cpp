@@ -104,19 +104,25 @@ std::string Options() {
 
 std::string Bugs() {
     std::string text = "\n## Injectable bugs\n\nThese are the arguments of [`break`](#break).\n" +
-                       TableHead({"Bug", "Mistake", "Correct behavior"});
+                       TableHead({"Bug", "Mistake", "Correct behavior", "In real systems"});
     for (std::size_t i = 0; i < raft::kBugCount; ++i) {
         const raft::sim::BugSpec& row = raft::sim::SpecOf(static_cast<raft::Bug>(i));
-        text += Row({Code(row.name), row.description.english(), row.rule.english()});
+        text += Row({Code(row.name), row.description.english(), row.rule.english(),
+                     raft::sim::DescribeSightings(row.bug).english()});
     }
     return text;
 }
 
 std::string Profiles() {
-    std::string text = "\n## Profiles\n\nThese are the arguments of [`like`](#like).\n" +
-                       TableHead({"Profile", "System"});
-    for (const raft::sim::Profile& row : raft::sim::Profiles().subspan(1))
-        text += Row({Code(row.name), std::string(row.title) + " " + row.version});
+    std::string text =
+        "\n## Profiles\n\nThese are the arguments of [`like`](#like). A name without a version, "
+        "such as `etcd`, selects the system's newest profile. Name the version in a script or link "
+        "that must keep its meaning. In a saved session, or a link that contains commands or a "
+        "position, a name without a version selects the options that it had before profiles had "
+        "versions.\n" +
+        TableHead({"Profile", "System", "Changes between releases"});
+    for (const raft::sim::Profile& row : raft::sim::ListedProfiles().subspan(1))
+        text += Row({Code(row.name), row.Release(), row.changed.english()});
     return text;
 }
 

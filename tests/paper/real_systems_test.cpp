@@ -5,8 +5,8 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <fstream>
+#include <map>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -48,21 +48,35 @@ TEST_CASE("real systems: the `like` profiles reproduce the measured facts") {
         all += 1;
         if (held < 5) not_always += line.substr(0, colon) + " " + std::to_string(held) + " ";
     }
-    CHECK(all == 103);
+    CHECK(all == 165);
     // Known exceptions. The windows for a successor rest on a single measurement; Consul's waits
     // for term 2, which its first, rejected candidate starts. That Consul readmits a restarted
     // server immediately is not modeled.
     CHECK(not_always ==
-          "consul-q06-successor 0 consul-q12-removed-admitted 3 nomad-q06-successor 4 "
-          "ovsdb-q06-successor 4 vault-q06-successor 3 ");
+          "consul-1.7-q06-successor 0 consul-1.7-q12-removed-admitted 3 nomad-1.11-q06-successor 4 "
+          "ovsdb-3.1-q06-successor 4 vault-2.0-q06-successor 3 ");
 }
 
 TEST_CASE("real systems: failover times are in the measured range as often as expected") {
     constexpr int kRuns = 200;
-    for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
+    // A second series of these releases has a median more than 20% above the first, and would
+    // itself fail this test against the first. The simulation must therefore fit the range of all
+    // trials, and have its median between the two.
+    const std::map<std::string, MeasuredFailover> second_series = {
+        {"etcd-3.5", {1100, 1330, 5320, 30}}, {"ovsdb-4.0", {780, 1380, 1830, 30}}};
+    for (std::uint8_t position = 1; position < ListedProfiles().size(); ++position) {
         const std::string name = Profiles()[position].name;
         CAPTURE(name);
-        const MeasuredFailover& real = Profiles()[position].failover;
+        MeasuredFailover real = Profiles()[position].failover;
+        int median_min_ms = real.median_ms - real.median_ms * 15 / 100;
+        int median_max_ms = real.median_ms + real.median_ms * 15 / 100;
+        if (const auto second = second_series.find(name); second != second_series.end()) {
+            real.min_ms = std::min(real.min_ms, second->second.min_ms);
+            real.max_ms = std::max(real.max_ms, second->second.max_ms);
+            real.tries += second->second.tries;
+            median_min_ms = real.median_ms;
+            median_max_ms = second->second.median_ms;
+        }
         std::vector<Micros> times;
         while (times.size() < kRuns)
             times.push_back(SimulatedFailover(position, times.size() + 1) / kMillisecond);
@@ -71,7 +85,8 @@ TEST_CASE("real systems: failover times are in the measured range as often as ex
                             std::ranges::lower_bound(times, real.min_ms);
         // After n measurements, the next is a new minimum or maximum with probability 2 / (n + 1).
         CHECK(inside >= (kRuns * (real.tries - 1) + real.tries) / (real.tries + 1));
-        CHECK(std::abs(times[kRuns / 2] - real.median_ms) < real.median_ms * 15 / 100);
+        CHECK(times[kRuns / 2] > median_min_ms);
+        CHECK(times[kRuns / 2] < median_max_ms);
     }
 }
 

@@ -155,12 +155,12 @@ TEST_CASE("start page: a real system has a page, which starts a cluster like it"
     StartScreen start;
     start.ui.real_systems_page = 0;
     start.Frame();
-    start.Click({"###etcd"});
+    start.Click({"###etcd-3.5"});
     for (int frame = 0; frame < 10; ++frame) start.Frame();
-    CHECK(start.ShowsText("etcd 3.4.23"));
-    CHECK(start.ShowsText("8 failovers measured on 2026-12-23, 1.05 to 1.92 s, median 1.35 s."));
+    CHECK(start.ShowsText("etcd 3.5.30"));
+    CHECK(start.ShowsText("12 failovers measured on 2026-12-25, 0.96 to 1.53 s, median 1.08 s."));
     CHECK(start.ShowsText("200 simulated failovers"));
-    CHECK(start.Click({"###start-like"}) == Intents{OpenScenario{"like:etcd"}});
+    CHECK(start.Click({"###start-like"}) == Intents{OpenScenario{"like:etcd-3.5"}});
     CHECK_FALSE(start.ui.start_open);
 }
 

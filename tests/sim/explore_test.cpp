@@ -168,6 +168,10 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
         {{"cluster 3"}, all},
         {{"cluster 3"}, {.crashes = 1}},
         {{"cluster 3", "set prevote on"}, timed},
+        {{"cluster 3", "break forget-term on S2", "set ignore-empty-votes on"},
+         {.crashes = 1, .steps = all.steps}},
+        {{"cluster 2", "set config-when-applied on", "set membership single"},
+         {.crashes = 1, .changes = 2, .steps = all.steps + 4}},
         {{"cluster 3", "timeout S1", "run 100ms", "put x 1", "put y 2 to S2 as C2", "get x"},
          {.terms = 1,
           .commands = 1,
@@ -210,7 +214,9 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
                                                       {"count-old-answers", 7},
                                                       {"vote-for-all", 6},
                                                       {"longer-log-wins", 12},
-                                                      {"obey-old-leader", 12}};
+                                                      {"obey-old-leader", 12},
+                                                      {"forget-term", 6},
+                                                      {"overlapping-changes", 10}};
     for (const auto& row : shortest) {
         // change-before-commit alone takes as long as all others: RAFTARIUM_SEEDS=2000 has it, too.
         if (row.second > std::max<std::uint64_t>(9, Scaled(20))) continue;
@@ -236,13 +242,32 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
         }
         const verify::Counterexample told = verify::CounterexampleOf(hand, run);
         CHECK(std::ranges::count_if(told.steps, &verify::Counterexample::Step::diverges) ==
-              (row.first == "forget-vote" ? 2 : 1));
+              (row.first.starts_with("forget-") ? 2 : 1));
         const auto marked =
             std::ranges::find_if(told.steps, &verify::Counterexample::Step::diverges);
         CHECK(marked->wrong.english().find("timer") == std::string::npos);
         Cluster again = After(query.set_up);
         CHECK(verify::ExecuteLines(again, told.Lines(false)).ok());
         CHECK(again.violations().size() == told.outcome.size());
+    }
+}
+
+TEST_CASE("explore: config-when-applied is safe, but not without waiting for the previous change") {
+    const verify::Bounds bounds{.terms = 1, .timeouts = 1, .changes = 3, .in_flight = 2};
+    verify::ScriptLines lines{"cluster 3", "set config-when-applied on", "set membership single",
+                              "timeout S1", "run 100ms"};
+    CHECK(Explored(Held(lines, bounds), bounds).status() == verify::Explorer::Status::kNone);
+    lines.emplace_back("break overlapping-changes");
+    CHECK(Explored(Held(lines, bounds), bounds).status() == verify::Explorer::Status::kFound);
+}
+
+TEST_CASE("explore: a bug in one server is found, whichever server has it") {
+    const verify::Bounds bounds{.terms = 1};
+    for (const std::string server : {"S1", "S2", "S3"}) {
+        const Cluster start = Held({"cluster 3", "break vote-for-all on " + server}, bounds);
+        const verify::Explorer explorer = Explored(start, bounds);
+        REQUIRE(explorer.status() == verify::Explorer::Status::kFound);
+        CHECK(verify::WitnessOf(start, explorer, {}).has_value());
     }
 }
 

@@ -35,6 +35,51 @@ TEST_CASE("like: switching profiles mid-run works, and \"paper\" restores the de
     CHECK(Help("etcd")->find("Not simulated: ") != std::string::npos);
 }
 
+TEST_CASE("like: a name without a version means the newest, and is printed with it") {
+    const auto printed = [](const std::string& line) {
+        const auto parsed = *ParseLine(line);
+        const auto* const error = std::get_if<SyntaxError>(&parsed);
+        return error != nullptr ? error->error.english() : Print(std::get<Command>(parsed));
+    };
+    CHECK(printed("like ETCD") == "like etcd-3.5");
+    CHECK(printed("like etcd-3.4.23") == "like etcd-3.4");
+    CHECK(printed("like ovsdb") == "like ovsdb-4.0");
+    CHECK(printed("like nats") == "like nats-2.15");
+    CHECK(printed("like rabbitmq") == "like rabbitmq-4.3");
+    for (const char* line : {"like etcd-3.6", "like zookeeper"}) {
+        CHECK(printed(line).find("etcd-3.4, etcd-3.5") != std::string::npos);
+        CHECK(printed(line).find("legacy") == std::string::npos);
+    }
+}
+
+TEST_CASE("like: only the arguments of like are given a version") {
+    CHECK(PinProfiles(
+              "at 1s LIKE etcd # like etcd\nsay \"a \\\" like etcd\"\nput etcd nats\nlike nats\r\n",
+              UnversionedName::kNewest) ==
+          "at 1s LIKE etcd-3.5 # like etcd\nsay \"a \\\" like etcd\"\nput etcd nats\nlike "
+          "nats-2.15\r\n");
+    CHECK(
+        PinProfiles("failover like vault,etcd, nats vs like etcd-3.5", UnversionedName::kLegacy) ==
+        "failover like vault,etcd-3.4-legacy, nats-2.9 vs like etcd-3.5");
+}
+
+TEST_CASE("like: with manual apply, a committed configuration waits to be applied") {
+    Cluster cluster = WithLeader("like etcd");
+    Do(cluster, {"set apply manual", "remove S3", "run 1s", "expect S1 commit 2",
+                 "expect members S1 {S1 S2 S3}", "timeout S2", "run 10ms", "expect S2 follower",
+                 "apply S1", "expect members S1 {S1 S2}"});
+}
+
+TEST_CASE("like: config-when-applied can leave two voters without a leader, as in etcd") {
+    for (const std::string applied : {"on", "off"}) {
+        Cluster cluster;
+        // S2 acknowledges the leader's removal, but receives neither its commit nor the next entry.
+        Do(cluster, {"cluster 2", "like etcd", "set config-when-applied " + applied, "timeout S1",
+                     "run 1s", "remove S1", "run 2ms", "cut S1 -> S2", "put x 1 to S1", "run 500ms",
+                     "heal", "run 60s", applied == "on" ? "expect no leader" : "expect leader S2"});
+    }
+}
+
 TEST_CASE("like: stop transfers leadership to a live follower, or times out") {
     Cluster cluster = WithLeader("like etcd");
     Do(cluster, {"crash S2", "run 1s", "stop S1", "run 100ms", "expect leader S3 and S1 crashed",
@@ -78,7 +123,7 @@ TEST_CASE("like: a dead leader's last heartbeat does not hide its closed connect
 }
 
 TEST_CASE("like: the fuzzer finds only the known bugs of the real system") {
-    for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
+    for (std::uint8_t position = 1; position < ListedProfiles().size(); ++position) {
         bool failed = false;
         for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(30), 10); ++seed) {
             CAPTURE(position);

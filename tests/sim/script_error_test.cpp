@@ -63,13 +63,14 @@ constexpr Row kWords[] = {
      "\"at\" cannot be scheduled with \"at\", because it changes the time"},
     {"at 5ms cluster 3", 8,
      "\"cluster\" cannot be scheduled with \"at\", because it changes the time"},
-    {"break G25", 7,
-     "unknown bug G25; the bugs are count-old-terms, vote-without-log-check, forget-vote, "
+    {"break G27", 7,
+     "unknown bug G27; the bugs are count-old-terms, vote-without-log-check, forget-vote, "
      "answer-before-disk, always-truncate, ignore-heartbeats, equal-timeouts, noop-as-heartbeat, "
      "switch-at-once, read-own-state, lease-without-drift-bound, change-before-commit, "
      "apply-when-appended, retry-without-session, commit-own-log, read-before-commit, "
      "heartbeat-without-check, keep-after-conflict, count-old-answers, leave-at-once, "
-     "vote-for-all, longer-log-wins, refusal-restarts-timer or obey-old-leader"},
+     "vote-for-all, longer-log-wins, refusal-restarts-timer, obey-old-leader, "
+     "forget-term or overlapping-changes"},
     {"fix forget-votes", 5, "unknown bug forget-votes; did you mean \"forget-vote\"?"},
     {"break", 6,
      "expected a bug: count-old-terms, vote-without-log-check, "
@@ -77,7 +78,8 @@ constexpr Row kWords[] = {
      "noop-as-heartbeat, switch-at-once, read-own-state, lease-without-drift-bound, "
      "change-before-commit, apply-when-appended, retry-without-session, commit-own-log, "
      "read-before-commit, heartbeat-without-check, keep-after-conflict, count-old-answers, "
-     "leave-at-once, vote-for-all, longer-log-wins, refusal-restarts-timer or obey-old-leader, "
+     "leave-at-once, vote-for-all, longer-log-wins, refusal-restarts-timer, obey-old-leader, "
+     "forget-term or overlapping-changes, "
      "found the end of the line"},
     {"break count-old-terms vote-without-log-check", 23,
      "expected the end of the line, found \"vote-without-log-check\""},
@@ -181,7 +183,8 @@ constexpr Row kSentences[] = {
      "hidden-rule, tick, clock, delivery, persist, "
      "apply, requests, trust, election-timer, suspect-after, quorum-timeout, quorum-check, vote, "
      "leader-disk, start-entries, evict-after, rejoin-after, admit-after, auto-join, catch-up, "
-     "forward, default-read, dirty-reads, error-at-step-down, hand-over or restart-fresh), "
+     "forward, default-read, dirty-reads, error-at-step-down, hand-over, restart-fresh, "
+     "term-resets-timer, ignore-empty-votes or config-when-applied), "
      "found the end of the line"},
     {"set prevote maybe", 13, "expected off, on or log-only, found \"maybe\""},
     {"set prevote log-onyl", 13,

@@ -139,8 +139,9 @@ TEST_CASE("completion: members, transfers and rules are offered with what can fo
     CHECK(Offers("snapshot ", "snapshot S2"));
     CHECK(Complete("snapshot S2 ").empty());
     CHECK(Offers("break ", "break read-before-commit"));
-    CHECK(Complete("fix forg") == std::vector<std::string>{"fix forget-vote"});
-    CHECK(Complete("break count-old-terms ").empty());
+    CHECK(Complete("fix forg") == std::vector<std::string>{"fix forget-vote", "fix forget-term"});
+    CHECK(Complete("break count-old-terms ") ==
+          std::vector<std::string>{"break count-old-terms on"});
 }
 
 TEST_CASE("suggestions: each completion comes with its usage and a description") {
@@ -165,9 +166,9 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     CHECK(option[0].about == FindOption("heartbeat")->sentence);
     CHECK(Suggest("set backoff ")[1].line == "set backoff fast");
 
-    CHECK(Suggest("break read-o")[0].line == "break read-own-state");
+    CHECK(Suggest("break read-o")[0].line == "break read-own-state ");
     CHECK(Suggest("break ")[0].about == SpecOf(Bug::kCountOldTerms).description);
-    CHECK(Suggest("fix forg")[0].about == SpecOf(Bug::kForgetVote).description);
+    CHECK(Suggest("fix forget-v")[0].about == SpecOf(Bug::kForgetVote).description);
 
     const auto later = Suggest("at 5ms cra");
     REQUIRE(later.size() >= 1);
@@ -185,8 +186,8 @@ TEST_CASE("suggestions: descriptions are searched too, and rank after command na
     CHECK(offers("快照", "snapshot "));
     CHECK(offers("disk", "wipe "));
     CHECK(offers("set 心跳", "set heartbeat "));
-    CHECK(offers("break clock drift", "break lease-without-drift-bound") == false);
-    CHECK(offers("break drift", "break lease-without-drift-bound"));
+    CHECK(offers("break clock drift", "break lease-without-drift-bound ") == false);
+    CHECK(offers("break drift", "break lease-without-drift-bound "));
     CHECK(Suggest("snap")[0].line == "snapshot ");
     CHECK_FALSE(offers("crash disk", "wipe "));
     CHECK(Suggest("\"disk").empty());

@@ -11,6 +11,7 @@
 #include <string>
 
 #include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 #include "tests/seeds.h"
 
 namespace raft::verify::fuzzer_test {
@@ -53,6 +54,18 @@ TEST_CASE("fuzzer: random runs with faults stay safe, and recovery brings a lead
     CHECK(committed > 5 * Seeds());
     MESSAGE("runs " << Seeds() << ", messages " << delivered << ", entries committed " << committed
                     << ", terms " << terms);
+}
+
+// Liveness is not required: like etcd, a cluster of two voters can get stuck during a change.
+TEST_CASE("fuzzer: config-when-applied is safe with all other protocol options") {
+    const FuzzOptions options{
+        .settings = {sim::SetOption{.name = sim::OptionName::kConfigWhenApplied, .on = true}},
+        .record_script = false};
+    for (std::uint64_t seed = 1; seed <= Seeds() / 4; ++seed) {
+        const FuzzResult result = RunFuzzer(seed, options);
+        if (result.failure && result.failure->kind == FuzzFailure::Kind::kSafety)
+            FAIL(Text(result));
+    }
 }
 
 TEST_CASE("fuzzer: the same seed gives the same run, to the last event") {

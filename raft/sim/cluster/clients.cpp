@@ -306,7 +306,7 @@ Status Clients::Submit(Simulation& sim, const Operation& operation, std::optiona
     to = OnlyServer(sim, client, to);
     no_session = no_session || !sim.options.client_sessions;
     AbandonOpenOperation(client);
-    const BugSet bugs = EffectiveNodeOptions(sim.options).bugs;
+    const BugSet bugs = EffectiveNodeOptions(sim.options, NodeId{}).bugs;
     const bool session = !no_session && !bugs.Has(Bug::kRetryWithoutSession);
     const RequestId id = NewCommand(sim, client, operation, session);
     Request& request = *RequestOf(id);

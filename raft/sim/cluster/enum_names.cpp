@@ -112,6 +112,8 @@ const char* NameOf(CountVerdict verdict) {
             return "counted";
         case CountVerdict::kRepeated:
             return "repeated";
+        case CountVerdict::kEmptyLog:
+            return "empty-log";
         case CountVerdict::kNotAVoter:
             return "not-a-voter";
         case CountVerdict::kNotCandidate:
@@ -142,6 +144,10 @@ const char* NameOf(TimerReason reason) {
             return "stepped-down";
         case TimerReason::kFixed:
             return "fixed";
+        case TimerReason::kHigherTerm:
+            return "higher-term";
+        case TimerReason::kUnapplied:
+            return "unapplied-configuration";
         case TimerReason::kPreVote:
             return "pre-vote";
     }
@@ -282,6 +288,8 @@ const char* NameOf(ConfigurationReason reason) {
             return "appended";
         case ConfigurationReason::kReturned:
             return "returned";
+        case ConfigurationReason::kCommitted:
+            return "committed";
         case ConfigurationReason::kSnapshot:
             return "snapshot";
     }
@@ -396,6 +404,8 @@ const char* NameOf(CatchUpReason reason) {
             return "caught-up";
         case CatchUpReason::kHasWholeLog:
             return "holds-all";
+        case CatchUpReason::kSilent:
+            return "silent";
         case CatchUpReason::kTooSlow:
             return "too-slow";
     }

@@ -18,20 +18,38 @@ ClusterOptions SimpleOptions() {
     return {.node = {.inflight = 1}, .client_sessions = false, .client_retry = false};
 }
 
-NodeOptions EffectiveNodeOptions(const ClusterOptions& options) {
+std::optional<NodeId> ClusterOptions::OnlyServerWith(Bug bug) const {
+    const std::uint8_t number = bug_server.at(static_cast<std::size_t>(bug));
+    return number == 0 ? std::nullopt : std::optional(NodeId{number});
+}
+
+BugSet ClusterOptions::BugsOn(NodeId server) const {
+    BugSet bugs = node.bugs;
+    for (std::size_t i = 0; i < kBugCount && !bugs.empty(); ++i) {
+        if (bug_server[i] != 0 && bug_server[i] != Number(server))
+            bugs.Set(static_cast<Bug>(i), false);
+    }
+    return bugs;
+}
+
+NodeOptions EffectiveNodeOptions(const ClusterOptions& options, NodeId server) {
     NodeOptions nodes = options.node;
+    nodes.bugs = options.BugsOn(server);
     if (options.hidden_bug != 0) nodes.bugs.Set(HiddenBug(options.hidden_bug), true);
     return nodes;
 }
 
+// Drawing from more bugs would change the bug that each number selects in existing links.
+constexpr Bug kLastHiddenBug = Bug::kObeyOldLeader;
+
 bool CanBeHidden(Bug bug) {
-    return bug != Bug::kLeaseWithoutDriftBound;  // It affects only leases.
+    return bug <= kLastHiddenBug && bug != Bug::kLeaseWithoutDriftBound;  // It affects only leases.
 }
 
 Bug HiddenBug(std::uint32_t number) {
     Rng rng(number);
     while (true) {
-        const auto bug = static_cast<Bug>(rng.In(0, kBugCount - 1));
+        const auto bug = static_cast<Bug>(rng.In(0, static_cast<std::int64_t>(kLastHiddenBug)));
         if (CanBeHidden(bug)) return bug;
     }
 }

@@ -1,7 +1,9 @@
 // Cluster-wide options, which `set NAME VALUE` can change at any time, and their table.
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <optional>
 #include <variant>
 
 #include "raft/base/i18n.h"
@@ -22,7 +24,11 @@ enum class DefaultRead : std::uint8_t {
 
 // Each option is described for users in `kOptions` below.
 struct ClusterOptions {
-    NodeOptions node{};  // The same for all servers; durations are on each server's own clock.
+    // The same for all servers, except as `bug_server` says. Durations are on each server's own
+    // clock.
+    NodeOptions node{};
+    // For each bug in `node.bugs`: the number of the only server that has it, or 0 for all servers.
+    std::array<std::uint8_t, kBugCount> bug_server{};
 
     Range latency{5 * kMillisecond, 15 * kMillisecond};  // One-way message latency.
     PartsPerMillion loss = 0;
@@ -61,18 +67,22 @@ struct ClusterOptions {
     // Index into `Profiles()` of the last `like` command. For display only.
     std::uint8_t like = 0;
 
+    // Returns the only server into which `bug` is injected, or nullopt.
+    [[nodiscard]] std::optional<NodeId> OnlyServerWith(Bug bug) const;
+    // Returns the bugs that `server` has, without the hidden one.
+    [[nodiscard]] BugSet BugsOn(NodeId server) const;
     bool operator==(const ClusterOptions&) const = default;
 };
 
 // Returns the options that the sandbox starts with: no client sessions, no retries and no
 // pipelining, so that each proposal is one request and one log entry.
 [[nodiscard]] ClusterOptions SimpleOptions();
-// Returns the options that each node runs with: `options.node` plus the hidden bug, if any. The
-// user interface shows `options.node`, which does not reveal that bug.
-[[nodiscard]] NodeOptions EffectiveNodeOptions(const ClusterOptions& options);
+// Returns the options that `server` runs with: `options.node` with its own bugs and the hidden bug,
+// if any. The user interface shows `options.node`, which does not reveal that bug.
+[[nodiscard]] NodeOptions EffectiveNodeOptions(const ClusterOptions& options, NodeId server);
 // Deterministically maps `number` to one of the rules that can be broken secretly.
 [[nodiscard]] Bug HiddenBug(std::uint32_t number);
-// Whether faults of servers, disks and messages suffice to reveal `bug`.
+// Whether `HiddenBug` can return `bug`.
 [[nodiscard]] bool CanBeHidden(Bug bug);
 
 // The initial servers, numbered from S1: voters, then learners, then spares in no configuration.
@@ -138,6 +148,9 @@ enum class OptionName : std::uint8_t {
     kErrorAtStepDown,
     kHandOver,
     kRestartFresh,
+    kTermResetsTimer,
+    kIgnoreEmptyVotes,
+    kConfigWhenApplied,
 };
 
 // The syntax of an option's value.
@@ -370,6 +383,21 @@ inline constexpr OptionSpec kOptions[] = {
      _("Whether a server discards its log, currentTerm and votedFor when it restarts. This is "
        "unsafe."),
      0, "§3.8; SeaweedFS: raft_server.go"},
+    {"term-resets-timer", OptionName::kTermResetsTimer, &NodeField<&NodeOptions::term_resets_timer>,
+     OptionKind::kOnOff, "on|off",
+     _("Whether a server resets its election timer whenever it adopts a higher term, even if it "
+       "then rejects the candidate."),
+     0, "§3.4; etcd-io/raft: becomeFollower"},
+    {"ignore-empty-votes", OptionName::kIgnoreEmptyVotes,
+     &NodeField<&NodeOptions::ignore_empty_votes>, OptionKind::kOnOff, "on|off",
+     _("Whether a candidate ignores the vote of a server whose log is empty, which may have lost "
+       "its data, unless every voter grants its vote."),
+     0, "§3.8; nats-server 2.12: runAsCandidate"},
+    {"config-when-applied", OptionName::kConfigWhenApplied,
+     &NodeField<&NodeOptions::config_when_applied>, OptionKind::kOnOff, "on|off",
+     _("Whether a configuration takes effect only when its entry is applied, instead of when it is "
+       "appended. The old voters then commit a membership change."),
+     0, "§4.1; etcd-io/raft: ApplyConfChange"},
 };
 
 [[nodiscard]] const OptionSpec& RowOf(OptionName name);

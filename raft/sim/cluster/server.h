@@ -150,6 +150,7 @@ struct InputHead {
         kChange,            // Manual: the membership change `Input::change`.
         kPeerDisconnected,  // The process of server `number` exited and closed its connection.
         kSnapshot,          // Take a snapshot and compact the log up to index `number`.
+        kConfiguration,     // Put an applied configuration into effect (config-when-applied).
     };
 
     Kind kind = Kind::kTimer;

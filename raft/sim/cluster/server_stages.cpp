@@ -241,6 +241,9 @@ ProposeResult Servers::DispatchToNode(Simulation& sim, Server& server, Input::Ki
         case Input::Kind::kSnapshot:
             CompactLog(sim, server, number);
             break;
+        case Input::Kind::kConfiguration:
+            node.ApplyConfiguration();
+            break;
         case Input::Kind::kPeerDisconnected:
             node.LeaderGone(NodeId{static_cast<std::uint32_t>(number)});
             break;
@@ -356,6 +359,8 @@ void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
     if (CrashesAt(sim, server, Stage::kApply)) return;
     while (machine.last_applied() < last) ApplyOne(sim, server, machine.last_applied() + 1);
     server.node_.Applied(last);
+    if (server.node_.configuration_due())
+        Enqueue(sim, server, Input::Kind::kConfiguration, server.causes.applied);
     if (sim.options.snapshot_every != 0) CompactIfLong(sim, server, server.causes.applied);
 }
 

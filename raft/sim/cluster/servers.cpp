@@ -58,11 +58,11 @@ void Servers::Make(Simulation& sim) {
     const auto nothing = sim.shape.spare > 0
                              ? InitialConfiguration(sim.shape, NodeId{sim.shape.servers()})
                              : nullptr;
-    const NodeOptions nodes = EffectiveNodeOptions(sim.options);
     servers_.reserve(sim.shape.servers());
     for (std::uint32_t i = 1; i <= sim.shape.servers(); ++i) {
         const bool spare = i > sim.shape.voters + sim.shape.learners;
-        servers_.emplace_back(NodeId{i}, spare ? nothing : members, nodes,
+        servers_.emplace_back(NodeId{i}, spare ? nothing : members,
+                              EffectiveNodeOptions(sim.options, NodeId{i}),
                               SeedOf(sim.seed, RngStream::kServers, i));
     }
     const bool standing = sim.options.clock == DriveMode::kManual;
@@ -77,7 +77,7 @@ void Servers::MakeServersUpTo(Simulation& sim, NodeId last) {
     while (!Has(last)) {
         const NodeId id{static_cast<std::uint32_t>(servers_.size()) + 1};
         Server& server = servers_.emplace_back(id, std::make_shared<const Configuration>(),
-                                               EffectiveNodeOptions(sim.options),
+                                               EffectiveNodeOptions(sim.options, id),
                                                SeedOf(sim.seed, RngStream::kServers, Number(id)));
         sim.network.Grow();
         if (sim.options.clock == DriveMode::kManual) server.clock_.SetManual(sim.now, true);
@@ -90,9 +90,9 @@ void Servers::MakeServersUpTo(Simulation& sim, NodeId last) {
 void Servers::ReseedNodes(Simulation& sim) {
     disk_rng_ = Rng(SeedOf(sim.seed, RngStream::kDisks));
     const auto members = InitialConfiguration(sim.shape, NodeId{1});
-    const NodeOptions options = EffectiveNodeOptions(sim.options);
     for (Server& server : servers_) {
         const NodeId id = server.id();
+        const NodeOptions options = EffectiveNodeOptions(sim.options, id);
         server.node_ =
             Node(id, members->IsMember(id) ? members : InitialConfiguration(sim.shape, id), options,
                  SeedOf(sim.seed, RngStream::kServers, Number(id)));
@@ -153,8 +153,8 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
 }
 
 void Servers::SetNodeOptions(Simulation& sim) {
-    const NodeOptions options = EffectiveNodeOptions(sim.options);
     for (Server& server : servers_) {
+        const NodeOptions options = EffectiveNodeOptions(sim.options, server.id());
         if (server.node().options() == options) continue;
         server.node_.SetOptions(options);
         ScheduleTimer(sim, server);

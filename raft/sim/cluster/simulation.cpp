@@ -182,7 +182,8 @@ void Simulation::Settle() {
 // ---- Emitting events ----
 
 void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody body) {
-    events.push_back({last_event, cause, now, server, std::move(body), false, options.node.bugs});
+    const BugSet bugs = server.has_value() ? options.BugsOn(*server) : options.node.bugs;
+    events.push_back({last_event, cause, now, server, std::move(body), false, bugs});
 }
 
 EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
@@ -193,7 +194,7 @@ EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::Node
 
 void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
     events.push_back(
-        {last_event, cause, now, server, event, options.hidden_bug != 0, options.node.bugs});
+        {last_event, cause, now, server, event, options.hidden_bug != 0, options.BugsOn(server)});
 }
 
 EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& flight, EventId cause,
@@ -212,7 +213,7 @@ void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& flight, 
     events.push_back({last_event, cause, now, server,
                       MessageEvent{fate, flight.id, flight.message, flight.sent_at, flight.due(),
                                    loss, original},
-                      recorded.has_value(), options.node.bugs});
+                      recorded.has_value(), options.BugsOn(where)});
 }
 
 void Simulation::CheckSafety(Server& server, const raft::NodeEvent& event, EventId id) {

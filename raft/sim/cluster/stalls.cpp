@@ -398,7 +398,7 @@ void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
     bool changes = false;  // A membership change is uncommitted.
     for (const Server& one : sim.servers) {
         if (!Runs(one) || one.node().leading() == nullptr) continue;
-        changes = changes || one.node().configuration_index() > one.node().commit_index();
+        changes = changes || one.node().configuration_pending();
         const Micros at = one.HeardMajorityAt(sim.now);
         if (leader != nullptr && at <= heard) continue;
         leader = &one;

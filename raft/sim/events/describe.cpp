@@ -189,8 +189,9 @@ EventClass ClassifyEvent(const LeaderChanged& event) {
     return {Kind("leader"), event.leader ? kNormal : kDetail, EventIcon::kLeader};
 }
 EventClass ClassifyEvent(const TimerRestarted& event) {
-    const bool wrong = event.reason == TimerReason::kVoteRejected;
-    return {Kind("timer"), wrong ? kNormal : kDetail, EventIcon::kRole};
+    const bool unusual =
+        event.reason == TimerReason::kVoteRejected || event.reason == TimerReason::kUnapplied;
+    return {Kind("timer"), unusual ? kNormal : kDetail, EventIcon::kRole};
 }
 // Normal acceptance is a detail: the log change reports the new entries.
 EventClass ClassifyEvent(const AppendJudged& event) {

@@ -201,6 +201,16 @@ DescriptionTemplate TemplateFor(TimerReason reason) {
         case TimerReason::kFixed:
             return {_("{server}'s election timeout was set to {length} by a command."), kNoRule,
                     Tone::kPlain};
+        case TimerReason::kHigherTerm:
+            return {
+                _("{server} reset its election timer to {length} because it saw a higher term."),
+                {RowOf(OptionName::kTermResetsTimer).sentence},
+                Tone::kPlain};
+        case TimerReason::kUnapplied:
+            return {_("{server} reset its election timer to {length} without starting an election: "
+                      "it had not yet applied a committed configuration."),
+                    {RowOf(OptionName::kConfigWhenApplied).sentence},
+                    Tone::kNotable};
         case TimerReason::kPreVote:
             return {
                 _("{server} reset its election timer to {length} because it requested pre-votes."),
@@ -464,6 +474,11 @@ DescriptionTemplate VoteCountedAs(CountVerdict verdict) {
             return {_("{server} did not count {voter}'s vote, because {voter} had already replied: "
                       "still {votes} of {needed} required votes{old}."),
                     kMajority, Tone::kPlain};
+        case CountVerdict::kEmptyLog:
+            return {_("{server} set {voter}'s vote aside, because {voter}'s log was empty: still "
+                      "{votes} of {needed} required votes{old}."),
+                    {RowOf(OptionName::kIgnoreEmptyVotes).sentence},
+                    Tone::kNotable};
         case CountVerdict::kNotAVoter:
             return {_("{server} did not count {voter}'s vote: {voter} was not a voter in its "
                       "configuration."),
@@ -479,6 +494,7 @@ DescriptionTemplate VoteCountedAs(CountVerdict verdict) {
 // Wording for a reply that rejects a vote request.
 DescriptionTemplate RejectionCountedAs(CountVerdict verdict) {
     switch (verdict) {
+        case CountVerdict::kEmptyLog:  // Only for a granted vote.
         case CountVerdict::kCounted:
             return {_("{server} was denied {voter}'s vote in term {term}: still {votes} of "
                       "{needed} required votes{old}."),
@@ -514,6 +530,7 @@ constexpr RuleCitation kCountPreVotes = {
 // Wording for a reply that grants a pre-vote.
 DescriptionTemplate PreVoteCountedAs(CountVerdict verdict) {
     switch (verdict) {
+        case CountVerdict::kEmptyLog:  // Only for a granted vote.
         case CountVerdict::kCounted:
             return {_("{server} received {voter}'s pre-vote for term {term}: {votes} of {needed} "
                       "required pre-votes{old}."),
@@ -537,6 +554,7 @@ DescriptionTemplate PreVoteCountedAs(CountVerdict verdict) {
 // Wording for a reply that rejects a pre-vote request.
 DescriptionTemplate PreVoteRejectionCountedAs(CountVerdict verdict) {
     switch (verdict) {
+        case CountVerdict::kEmptyLog:  // Only for a granted vote.
         case CountVerdict::kCounted:
             return {_("{server} was denied {voter}'s pre-vote for term {term}: still {votes} of "
                       "{needed} required pre-votes{old}."),

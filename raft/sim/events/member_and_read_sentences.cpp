@@ -52,6 +52,11 @@ constexpr DescriptionTemplate kTooEarly = {
      "", "§4.1"},
     Tone::kBad};
 
+constexpr DescriptionTemplate kOverlapping = {
+    _("{server} started a membership change {change} while the previous one was still pending (bug "
+      "overlapping-changes){first}."),
+    kOneAtATime, Tone::kBad};
+
 DescriptionTemplate TemplateFor(ChangeVerdict verdict) {
     switch (verdict) {
         case ChangeVerdict::kAccepted:
@@ -125,6 +130,14 @@ DescriptionTemplate TemplateFor(CatchUpReason reason) {
             return {_("{server} found that {whom} had caught up: round {round} took {length}, but "
                       "{whom} then had the entire log."),
                     kRounds, Tone::kGood};
+        case CatchUpReason::kSilent:
+            return {_("{server} had nothing to send to {whom} and went ahead with the promotion, "
+                      "although {whom} had not replied for {length}."),
+                    {_("A learner that has acknowledged the entire log needs no catch-up, so its "
+                       "promotion does not show that it is running. A voter that is down makes a "
+                       "majority harder to reach."),
+                     "", "§4.2.1"},
+                    Tone::kBad};
         case CatchUpReason::kTooSlow:
             return {_("{server} aborted the membership change because {whom} was too slow to catch "
                       "up: round {round} had taken {length}."),
@@ -159,6 +172,11 @@ DescriptionTemplate TemplateFor(ConfigurationReason reason) {
             return {_("{server} reverted to an earlier configuration because a later one was "
                       "deleted from its log: {members}."),
                     kLatestConfiguration, Tone::kNotable};
+        case ConfigurationReason::kCommitted:
+            return {_("{server} switched to the configuration in the committed entry {index}: "
+                      "{members}."),
+                    {RowOf(OptionName::kConfigWhenApplied).sentence},
+                    Tone::kNotable};
         case ConfigurationReason::kSnapshot:
             return {_("{server} switched to the configuration from the snapshot: {members}."),
                     {_("A snapshot includes the configuration that was in effect at its last "
@@ -258,7 +276,9 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudge
     const std::string whom = PrintServer(event.server);
     if (event.unasked) return formatter.Say(AutopilotWording(event.kind), {{"whom", whom}});
     const MsgId& change = WordsOf(event.kind);
-    return formatter.Say(event.early ? kTooEarly : TemplateFor(event.verdict),
+    return formatter.Say(event.early         ? kTooEarly
+                         : event.overlapping ? kOverlapping
+                                             : TemplateFor(event.verdict),
                          {{"change", formatter.FormatText(change, {{"whom", whom}})},
                           {"whom", whom},
                           {"first", event.catch_up ? formatter.In(kCatchesUpFirst) : ""}});
@@ -278,6 +298,8 @@ EventDescription DescribeBody(const EventFormatter& formatter, const CatchUpEven
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ConfigurationChanged& event) {
     DescriptionTemplate wording = TemplateFor(event.reason);
+    if (event.when_applied && event.reason == ConfigurationReason::kStarted)
+        wording = TemplateFor(ConfigurationReason::kCommitted);
     if (event.index == 0 && event.reason == ConfigurationReason::kReturned) {
         wording.text = kReturnedToFirst;
     } else if (event.index == 0) {

@@ -157,8 +157,8 @@ DescriptionTemplate TemplateFor(LogReason reason) {
         case LogReason::kConfiguration:
             return {
                 _("{server} appended a new configuration to its log as {indices} in term {term}."),
-                {_("A configuration is replicated like any other log entry, but takes effect on a "
-                   "server as soon as it is in that server's log."),
+                {_("A configuration is replicated like any other log entry. In Raft, it takes "
+                   "effect on a server as soon as it is in that server's log."),
                  "§6", "§4.1"},
                 Tone::kNotable};
         case LogReason::kCompacted:

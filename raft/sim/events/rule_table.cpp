@@ -302,6 +302,8 @@ constexpr RuleEdit kRuleEdits[] = {
     {Bug::kLongerLogWins, Rule::kUpToDate, _("Require only a log that is at least as long")},
     {Bug::kRefusalRestartsTimer, Rule::kResetOnVote, _("Also reset it on rejecting a vote")},
     {Bug::kObeyOldLeader, Rule::kAppendTerm},
+    {Bug::kForgetTerm, Rule::kPersist, _("Keep only the log on disk")},
+    {Bug::kOverlappingChanges, Rule::kOneChange},
 };
 
 }  // namespace

@@ -365,9 +365,11 @@ void RuleTracer::operator()(const TimerRestarted& event) {
         case TimerReason::kRunsOn:
         case TimerReason::kSteppedDown:
         case TimerReason::kPreVote:
+        case TimerReason::kHigherTerm:
             return TraceVerdict();
         case TimerReason::kLeaderGone:
         case TimerReason::kLastTerm:
+        case TimerReason::kUnapplied:
         case TimerReason::kFixed:
             return;
     }
@@ -452,6 +454,7 @@ void RuleTracer::operator()(const VoteCounted& event) {
     const bool won = WithReason<RoleChanged>(event.pre ? RoleReason::kPreVoteWon
                                                        : RoleReason::kWonElection) != nullptr;
     const bool lost = WithReason<RoleChanged>(RoleReason::kPreVoteLost) != nullptr;
+    if (event.verdict == CountVerdict::kEmptyLog) return Decide(rule, kWaiting, Sentence());
     Decide(rule, won ? kPassed : lost ? kRejected : kWaiting, CountValues(event));
 }
 
@@ -767,6 +770,10 @@ void RuleTracer::AppendConfiguration(const ConfigurationChanged& event) {
 }
 
 void RuleTracer::operator()(const ConfigurationChanged& event) {
+    if (event.when_applied) {
+        return Note("membership", _("Unlike Raft, this system uses a configuration only once it is "
+                                    "committed and applied."));
+    }
     Decide(Rule::kUseLatestConfiguration, kPassed, ConfigurationValues(event));
 }
 
@@ -779,18 +786,21 @@ void RuleTracer::operator()(const ChangeJudged& event) {
         trace_ = {.handler = FindRuleHandler("membership"), .note = Sentence()};
         return;
     }
-    Step(Rule::kOneChange, kPassed, Text(_("no change was in progress")));
+    Step(Rule::kOneChange, event.overlapping ? kNoEffect : kPassed,
+         event.overlapping ? "" : Text(_("no change was in progress")));
     if (verdict == ChangeVerdict::kNoOwnCommit)
         return Decide(Rule::kChangeAfterCommit, kRejected, Sentence());
     Step(Rule::kChangeAfterCommit, event.early ? kNoEffect : kPassed);
     if (const auto* const config = InInput<ConfigurationChanged>())
         return AppendConfiguration(*config);
+    if (!event.catch_up) return Highlight(Rule::kOneChange);  // With config-when-applied.
     Decide(Rule::kCatchUp, kWaiting, Sentence());
 }
 
 void RuleTracer::operator()(const CatchUpEvent& event) {
     Decide(Rule::kCatchUp,
            event.reason == CatchUpReason::kRoundBegun ? kWaiting
+           : event.reason == CatchUpReason::kSilent   ? kNoEffect
            : event.reason == CatchUpReason::kTooSlow  ? kRejected
                                                       : kPassed,
            Sentence());
@@ -1044,7 +1054,7 @@ void RuleTracer::NoteBugs() {
 
 void RuleTracer::operator()(const CommandEvent& event) {
     for (const RuleEdit& edit : RuleEdits()) {
-        if (event.text == SetBug{edit.bug}.Text()) {
+        if ((event.text + " ").starts_with(SetBug{edit.bug}.Text() + " ")) {
             return Note(HandlerOf(edit.rule).id, _("The injected bug alters these rules."));
         }
     }

@@ -468,7 +468,7 @@ class WhyNotAnalyzer {
         if (term > ballot.current_term) ballot = {term, std::nullopt, ballot.last_log};
         const Candidacy candidacy{candidate, term, NodeOf(candidate).log().last()};
         return {candidacy,
-                JudgeVote(ballot, candidacy, options_.node.bugs, options_.node.vote_needs_both),
+                JudgeVote(ballot, candidacy, options_.BugsOn(voter), options_.node.vote_needs_both),
                 ballot};
     }
 
@@ -516,7 +516,7 @@ class WhyNotAnalyzer {
 
     [[nodiscard]] bool LogSuffices(NodeId voter, NodeId candidate) const {
         return JudgePreVote({.last_log = NodeOf(voter).log().last()},
-                            {candidate, 1, NodeOf(candidate).log().last()}, options_.node.bugs,
+                            {candidate, 1, NodeOf(candidate).log().last()}, options_.BugsOn(voter),
                             options_.node.vote_needs_both) == VoteVerdict::kGranted;
     }
 
@@ -617,6 +617,19 @@ class WhyNotAnalyzer {
         return true;
     }
 
+    // Removes from `willing` the voters that ignore-empty-votes keeps `id` from counting.
+    void SetEmptyVotesAside(NodeId id, std::vector<NodeId>& willing) {
+        if (!options_.node.ignore_empty_votes) return;
+        std::erase_if(willing, [&](NodeId voter) {
+            if (voter == id || NodeOf(voter).log().last_index() != 0) return false;
+            AddObstacle(
+                {kRefuses, voter, id},
+                _("{a}'s log is empty, so its vote counts only if every voter votes for {b}."),
+                {A(voter), B(id)}, {SetOption{OptionName::kIgnoreEmptyVotes}});
+            return true;
+        });
+    }
+
     void Election(NodeId id, bool named) {
         if (named && Replaced(id)) {
             CheckStopped(id);
@@ -639,6 +652,7 @@ class WhyNotAnalyzer {
                 ReportVoteRejection(voter, SimulateFutureVote(voter, id));
             if (needs_.back().obstacles.size() == before) willing.push_back(voter);
         }
+        if (willing.size() < VotersFor(id).size()) SetEmptyVotesAside(id, willing);
         if (!MajoritySatisfies(id, [&](NodeId voter) { return Contains(willing, voter); })) return;
         // Faults are not obstacles if a majority is available despite them.
         needs_.back().obstacles.clear();
@@ -991,9 +1005,9 @@ class WhyNotAnalyzer {
             RequireQuorumContact(leader, kNeedsCopies);
             return ExplainTakeover(leader);
         }
-        const bool old =
-            JudgeCommit(log, node.current_term(), node.commit_index(), index, options_.node.bugs)
-                .verdict == CommitVerdict::kOlderTerm;
+        const bool old = JudgeCommit(log, node.current_term(), node.commit_index(), index,
+                                     options_.BugsOn(node.id()))
+                             .verdict == CommitVerdict::kOlderTerm;
         const bool has_own = log.last().term == node.current_term();
         if (old && has_own) index = log.FirstIndexOfTermAt(log.last_index());
         const auto holds = [&](NodeId id) { return Stored(leader, id) >= index; };
@@ -1223,7 +1237,11 @@ class WhyNotAnalyzer {
             return ExplainReplicaCount(
                 leader, std::max(node.configuration_index(), node.commit_index() + 1));
         const auto& change = node.leading()->change;
-        const bool asked = change && change->target.IsVoter(id);
+        const Index latest = node.latest_configuration_index();
+        const bool appended =  // With config-when-applied.
+            latest > node.configuration_index() &&
+            node.log().At(latest).configuration()->IsVoter(id);
+        const bool asked = appended || (change && change->target.IsVoter(id));
         const ChangeVerdict verdict = node.JudgeChange({ChangeKind::kAdd, id});
         AddPrecondition(_("{b} must accept a membership change that adds {a}."), {A(id), B(leader)},
                         kNeedsChange);
@@ -1238,8 +1256,8 @@ class WhyNotAnalyzer {
                         {A(leader)});
         }
         if (verdict == ChangeVerdict::kNoOwnCommit) FirstCommit(leader);
-        node.configuration_index() > node.commit_index()
-            ? ExplainReplicaCount(leader, node.configuration_index())
+        node.configuration_pending()
+            ? ExplainReplicaCount(leader, node.latest_configuration_index())
             : RequireQuorumContact(leader, kNeedsChange);
         for (const CatchUp& newcomer :
              change ? change->newcomers : std::vector{CatchUp{id, 1, node.log().last_index()}}) {

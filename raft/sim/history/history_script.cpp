@@ -91,7 +91,8 @@ void Writer::SayOptions(const ClusterOptions& options) {
         const SetOption value = ValueOf(options, row.which);
         if (!(value == ValueOf(said, row.which))) Say(Print(value));
     }
-    for (const Bug bug : options.node.bugs.List()) Say(Print(SetBug{bug, true}));
+    for (const Bug bug : options.node.bugs.List())
+        Say(Print(SetBug{bug, true, options.OnlyServerWith(bug)}));
 }
 
 void Writer::Run(Micros length) {

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <array>
+#include <vector>
 
 #include "raft/base/text.h"
+#include "raft/protocol/configuration.h"
 
 namespace raft::sim {
 
@@ -82,7 +84,54 @@ constexpr std::array<BugSpec, kBugCount> kBugSpecs = {{
     {Bug::kObeyOldLeader, "obey-old-leader", BugTopic::kLogs,
      _("Followers accept entries from the leader of an earlier term."),
      _("A server rejects AppendEntries from earlier terms.")},
+    {Bug::kForgetTerm, "forget-term", BugTopic::kVotes,
+     _("Servers persist their log, but not currentTerm or votedFor."),
+     _("A server persists currentTerm, so that its term never decreases.")},
+    {Bug::kOverlappingChanges, "overlapping-changes", BugTopic::kMembers,
+     _("The leader starts a membership change while the previous one is uncommitted."),
+     _("A leader starts a membership change only once the previous one is committed.")},
 }};
+
+constexpr BugSighting kBugSightings[] = {
+    {Bug::kCountOldTerms, "PySyncObj 0.3.11"},
+    {Bug::kCountOldTerms, "libraft 0.15.0"},
+    {Bug::kForgetVote, "PySyncObj 0.3.15"},
+    {Bug::kForgetVote, "SaunaFS uraft 5.8.0"},
+    {Bug::kAnswerBeforeDisk, "PySyncObj 0.3.15"},
+    {Bug::kAnswerBeforeDisk, "Tarantool 2.6.3"},
+    {Bug::kAnswerBeforeDisk, "NATS 2.15.1"},
+    {Bug::kAlwaysTruncate, "PySyncObj 0.3.15"},
+    {Bug::kReadOwnState, "Docker 28.5.2"},
+    {Bug::kReadOwnState, "dqlite 1.18.7"},
+    {Bug::kReadOwnState, "PySyncObj 0.3.15"},
+    {Bug::kReadOwnState, "Tarantool 2.6.3"},
+    {Bug::kRetryWithoutSession, "go-dqlite 3.0.4"},
+    {Bug::kRetryWithoutSession, "OVSDB 4.0.0"},
+    {Bug::kHeartbeatWithoutCheck, "liferaft 1.4.0"},
+    {Bug::kCountOldAnswers, "PySyncObj 0.3.15", BugEvidence::kSource},
+    {Bug::kRefusalRestartsTimer, "etcd 3.4.23"},
+    {Bug::kRefusalRestartsTimer, "Docker 28.5.2"},
+    {Bug::kForgetTerm, "PySyncObj 0.3.15"},
+    {Bug::kOverlappingChanges, "PySyncObj 0.3.15"},
+};
+
+LocalizedText JoinSentences(const LocalizedText& first, const LocalizedText& second) {
+    if (first.empty() || second.empty()) return first.empty() ? second : first;
+    return FormatText(_("{first} {second}", "two sentences"),
+                      {{"first", first}, {"second", second}});
+}
+
+// Returns `sentence` with the releases for which there is such evidence, or empty if there are
+// none.
+LocalizedText SightingsSentence(Bug bug, BugEvidence evidence, const MsgId& sentence) {
+    std::string releases;
+    for (const BugSighting& one : kBugSightings) {
+        if (one.bug != bug || one.evidence != evidence) continue;
+        releases.append(releases.empty() ? "" : ", ").append(one.release);
+    }
+    if (releases.empty()) return {};
+    return FormatText(sentence, {{"releases", LocalizedText(releases)}});
+}
 
 // `SpecOf` indexes the table by enumerator.
 static_assert(std::ranges::adjacent_find(kBugSpecs, std::ranges::greater_equal{}, &BugSpec::bug) ==
@@ -98,6 +147,32 @@ std::string BugNames(std::span<const Bug> bugs, std::string_view separator) {
     std::string names;
     for (const Bug bug : bugs) names.append(names.empty() ? "" : separator).append(BugName(bug));
     return names;
+}
+
+std::string BugNames(const ClusterOptions& options, std::string_view separator, std::size_t most) {
+    std::vector<Bug> bugs = options.node.bugs.List();
+    bugs.resize(std::min(bugs.size(), most));
+    std::string names;
+    for (const Bug bug : bugs) {
+        names.append(names.empty() ? "" : separator).append(BugName(bug));
+        if (const auto server = options.OnlyServerWith(bug))
+            names += " (" + PrintServer(*server) + ")";
+    }
+    return names;
+}
+
+std::span<const BugSighting> BugSightings() {
+    return kBugSightings;
+}
+
+LocalizedText DescribeSightings(Bug bug) {
+    return JoinSentences(
+        SightingsSentence(bug, BugEvidence::kMeasured, _("Measured in {releases}.")),
+        SightingsSentence(bug, BugEvidence::kSource, _("Read in the source of {releases}.")));
+}
+
+LocalizedText DescribeBug(Bug bug) {
+    return JoinSentences(SpecOf(bug).description, DescribeSightings(bug));
 }
 
 std::string LegacyBugId(Bug bug) {

@@ -83,7 +83,8 @@ ScreenTargets ReadRequiredObjectRefs(TokenReader& reader);
 // Parses "NAME VALUE". Always returns a `SetOption`, even if the reader fails.
 Command ParseSet(TokenReader& reader);
 
-// Reads the argument of `help`; for "like etcd" that is the system's name. Empty if there is none.
+// Reads the argument of `help`; for "like etcd" that is the profile's name, and for "break BUG" the
+// bug's. Empty if there is none.
 std::string_view ReadHelpTopic(TokenReader& reader);
 
 // Parses a keyword and its arguments, without checking for the end of the line. `later` is true for

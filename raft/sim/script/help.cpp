@@ -136,6 +136,7 @@ std::string HelpOn(const OptionSpec& row, Language language) {
 std::string HelpOn(const Profile& profile, Language language) {
     std::string text =
         std::string("like ") + profile.name + "\n" + ProfileHeading(profile).In(language) + "\n";
+    if (!profile.changed.empty()) text += std::string(profile.changed.In(language)) + "\n";
     for (const LocalizedText& ground : DescribeProfileSources(profile))
         text += ground.In(language) + "\n";
     return text;
@@ -160,6 +161,7 @@ std::string Help(Language language) {
 
 std::string_view ReadHelpTopic(TokenReader& reader) {
     const std::string_view word = reader.TakeAnyWord();
+    if (EqualsIgnoreCase(word, "break") && !reader.AtEnd()) return BugName(ReadBug(reader));
     if (!EqualsIgnoreCase(word, "like") || reader.AtEnd()) return word;
     return Profiles()[FindCommand(word)->parse(reader).As<UseProfile>()->profile].name;
 }
@@ -167,6 +169,10 @@ std::string_view ReadHelpTopic(TokenReader& reader) {
 std::optional<std::string> Help(std::string_view word, Language language) {
     if (const auto profile = FindProfile(word)) {
         return *profile == 0 ? Help("like", language) : HelpOn(Profiles()[*profile], language);
+    }
+    if (const auto bug = BugNamed(word)) {
+        return std::string("break ") + BugName(*bug) + "\n" + DescribeBug(*bug).In(language) +
+               "\n" + SpecOf(*bug).rule.In(language) + "\n";
     }
     const CommandSpec* row = FindCommand(word);
     const OptionSpec* option = FindOption(word);
@@ -195,7 +201,7 @@ List WordsAfterQuery(const List& said, ParseContext names) {
     }
     if (EqualsIgnoreCase(said.front(), "help") && said.size() == 2 &&
         EqualsIgnoreCase(said[1], "like")) {
-        for (const Profile& profile : Profiles()) words.emplace_back(profile.name);
+        for (std::string& name : ProfileNames()) words.push_back(std::move(name));
     }
     if (EqualsIgnoreCase(said.front(), "compare") && said.size() <= 2) {
         for (const std::string& branch : names.branches) words.push_back(PrintName(branch));

@@ -18,9 +18,33 @@ namespace {
 
 constexpr const char* kCommonAssumedOptions = "latency 200us..1ms, fsync 5ms";
 
+constexpr const char* kNewerReleasesMeasuredOn = "2026-12-25";
+
+// What the releases of one system have in common.
+constexpr MsgId kEtcdChanges = _("Pre-vote is off by default in etcd 3.4, and on since 3.5.");
+constexpr MsgId kEtcd34LeftOut =
+    _("A pending request fails after 7 s. A write waits for the leader's own disk. "
+      "Each restart adds an entry. A removed server exits by itself.");
+constexpr MeasuredFailover kEtcd34Failover = {1050, 1350, 1920, 8};
+constexpr MsgId kOvsdbChanges =
+    _("OVSDB has had pre-vote since 3.3.0. Since 3.7.0, it also protects the leader when only one "
+      "link is cut.");
+constexpr const char* kOvsdbTiming =
+    "election-timeout 1s..2s, heartbeat 333ms, checkquorum on, quorum-check periodic";
+constexpr MsgId kRabbitMqChanges = _("No difference was found between RabbitMQ 4.2.5 and 4.3.6.");
+constexpr const char* kRabbitMqFitted =
+    "election-timeout 350ms..550ms, heartbeat 500ms, suspect-after 7s";
+constexpr MsgId kRabbitMqLeftOut =
+    _("Its code waits 100 to 600 ms; the longer times in the simulation represent a busy "
+      "machine. A pending read loses its connection after 65 s. A write to a partitioned leader "
+      "is acknowledged after the partition heals; in the simulation, the client must retry.");
+constexpr MsgId kNatsChanges =
+    _("NATS has used the paper's vote rule since 2.9.15. Since 2.12.0, it does not count the vote "
+      "of a server whose log is empty.");
+
 constexpr Profile kProfiles[] = {
     {.name = "paper", .title = "Raft", .speed = 50},
-    {.name = "vault",
+    {.name = "vault-2.0",
      .title = "Vault",
      .version = "2.0.1",
      .documented = "election-timeout 5s..10s, trust own-timer, election-timer runs-on",
@@ -33,7 +57,7 @@ constexpr Profile kProfiles[] = {
                    "one voter; use \"cluster 1 learners 2\"."),
      .failover = {8100, 11500, 14300, 6},
      .speed = 2000},
-    {.name = "nomad",
+    {.name = "nomad-1.11",
      .title = "Nomad",
      .version = "1.11.3",
      .documented = "election-timeout 1s..2s, heartbeat 150ms, trust own-timer, election-timer "
@@ -45,7 +69,7 @@ constexpr Profile kProfiles[] = {
                    "after 5 s. Writes queue up when the disk takes 1 s."),
      .failover = {1100, 2020, 2870, 16},
      .speed = 500},
-    {.name = "consul",
+    {.name = "consul-1.7",
      .title = "Consul",
      .version = "1.7.3",
      .documented =
@@ -59,7 +83,7 @@ constexpr Profile kProfiles[] = {
                    "the disk takes 1 s."),
      .failover = {12000, 14600, 20800, 7},
      .speed = 2000},
-    {.name = "seaweedfs",
+    {.name = "seaweedfs-4.18",
      .title = "SeaweedFS",
      .version = "4.18",
      .documented = "election-timeout 10s..20s, heartbeat 340ms, trust never, quorum-check "
@@ -71,41 +95,47 @@ constexpr Profile kProfiles[] = {
          "first term is 0. File ids are not in the log. Writes queue up when the disk takes 1 s."),
      .failover = {10400, 14000, 17200, 6},
      .speed = 2000},
-    {.name = "etcd",
+    {.name = "etcd-3.5",
      .title = "etcd",
-     .version = "3.4.23",
-     .documented =
-         "election-timeout 1s..1900ms, heartbeat 100ms, checkquorum on, quorum-check periodic",
-     .measured = "prevote off, membership single, catch-up off, leader-disk blocks, forward on, "
-                 "hand-over on",
-     .left_out = _("A pending request fails after 7 s. A write waits for the leader's own disk. "
-                   "Each restart adds an entry. A removed server exits by itself."),
-     .failover = {1050, 1350, 1920, 8},
-     .speed = 500},
-    {.name = "ovsdb",
+     .version = "3.5.30",
+     .day = kNewerReleasesMeasuredOn,
+     .documented = "election-timeout 1s..1900ms, heartbeat 100ms, checkquorum on, quorum-check "
+                   "periodic, term-resets-timer on",
+     .measured = "prevote on, membership single, catch-up off, config-when-applied on, leader-disk "
+                 "blocks, forward on, hand-over on",
+     .left_out = _("A pending write fails after 7 s, and a read after 11 to 14 s. A removed server "
+                   "exits by itself. A server that has lost its data refuses to start, unless "
+                   "--initial-cluster-state is existing. The etcd server also rejects some "
+                   "membership changes that its Raft library allows."),
+     .failover = {960, 1080, 1530, 12, kNewerReleasesMeasuredOn},
+     .speed = 500,
+     .changed = kEtcdChanges},
+    {.name = "ovsdb-4.0",
      .title = "OVSDB",
-     .version = "3.1.0",
-     .documented =
-         "election-timeout 1s..2s, heartbeat 333ms, checkquorum on, quorum-check periodic",
-     .measured = "prevote off, membership single, forward on, default-read local",
+     .version = "4.0.0",
+     .day = kNewerReleasesMeasuredOn,
+     .documented = kOvsdbTiming,
+     .measured = "prevote on, membership single, forward on, default-read local",
      .fitted = "quorum-timeout 1500ms",
-     .left_out = _("A leader that steps down starts an election immediately. Its exit command "
-                   "transfers leadership; simulate that with \"transfer\"."),
-     .failover = {760, 1225, 3100, 30, "2026-12-25"},
-     .speed = 500},
-    {.name = "rabbitmq",
+     .left_out = _("Removing the leader transfers leadership; simulate that with \"transfer\". A "
+                   "server repeats a waiting transaction by itself, which can execute it twice "
+                   "(lesson 31). Adding a server takes one log entry, not two. A server that "
+                   "rejoins after losing its data becomes a second member."),
+     .failover = {850, 1080, 1510, 12, kNewerReleasesMeasuredOn},
+     .speed = 500,
+     .changed = kOvsdbChanges},
+    {.name = "rabbitmq-4.3",
      .title = "RabbitMQ",
-     .version = "4.2.5",
+     .version = "4.3.6",
+     .day = kNewerReleasesMeasuredOn,
      .documented = "prevote log-only",
      .measured = "checkquorum off, membership single, forward on",
-     .fitted = "election-timeout 350ms..550ms, heartbeat 500ms, suspect-after 7s",
-     .left_out = _(
-         "Its code waits 100 to 600 ms; the longer times in the simulation represent a busy "
-         "machine. A pending read loses its connection after 65 s. A write to a partitioned leader "
-         "is acknowledged after the partition heals; in the simulation, the client must retry."),
-     .failover = {360, 400, 520, 3},
-     .speed = 500},
-    {.name = "mongodb",
+     .fitted = kRabbitMqFitted,
+     .left_out = kRabbitMqLeftOut,
+     .failover = {340, 460, 540, 3, kNewerReleasesMeasuredOn},
+     .speed = 500,
+     .changed = kRabbitMqChanges},
+    {.name = "mongodb-8.3",
      .title = "MongoDB",
      .version = "8.3.7",
      .documented = "election-timeout 10s..11500ms, prevote log-only, trust never",
@@ -117,7 +147,57 @@ constexpr Profile kProfiles[] = {
                    "member. A new member votes only after 12 s."),
      .failover = {9400, 9800, 10800, 8},
      .speed = 2000},
-    {.name = "nats",
+    {.name = "nats-2.15",
+     .title = "NATS",
+     .version = "2.15.1",
+     .day = kNewerReleasesMeasuredOn,
+     .documented = "election-timeout 4s..9s, heartbeat 1s, trust never, quorum-timeout 10s, "
+                   "quorum-check periodic",
+     .measured = "prevote off, checkquorum on, ignore-empty-votes on, membership single, auto-join "
+                 "on, catch-up off, forward on, default-read leader, hand-over on",
+     .left_out = _("It acknowledges writes without flushing its disk. A server that rejects a "
+                   "candidate's log starts its own election early. A returning server deposes the "
+                   "leader only 16 to 28 s after a partition heals. Removing the leader transfers "
+                   "leadership. The profile describes the metadata group; in a stream created "
+                   "since the last metadata snapshot, the vote of an emptied server does count."),
+     .failover = {3500, 5300, 11300, 12, kNewerReleasesMeasuredOn},
+     .speed = 1000,
+     .changed = kNatsChanges},
+
+    // Older releases. Each must follow the newest release of its system.
+    {.name = "etcd-3.4",
+     .title = "etcd",
+     .version = "3.4.23",
+     .documented = "election-timeout 1s..1900ms, heartbeat 100ms, checkquorum on, quorum-check "
+                   "periodic, config-when-applied on",
+     .measured = "prevote off, term-resets-timer on, membership single, catch-up off, leader-disk "
+                 "blocks, forward on, hand-over on",
+     .left_out = kEtcd34LeftOut,
+     .failover = kEtcd34Failover,
+     .speed = 500,
+     .changed = kEtcdChanges},
+    {.name = "ovsdb-3.1",
+     .title = "OVSDB",
+     .version = "3.1.0",
+     .documented = kOvsdbTiming,
+     .measured = "prevote off, membership single, forward on, default-read local",
+     .fitted = "quorum-timeout 1500ms",
+     .left_out = _("A leader that steps down starts an election immediately. Its exit command "
+                   "transfers leadership; simulate that with \"transfer\"."),
+     .failover = {760, 1225, 3100, 30, kNewerReleasesMeasuredOn},
+     .speed = 500,
+     .changed = kOvsdbChanges},
+    {.name = "rabbitmq-4.2",
+     .title = "RabbitMQ",
+     .version = "4.2.5",
+     .documented = "prevote log-only",
+     .measured = "checkquorum off, membership single, forward on",
+     .fitted = kRabbitMqFitted,
+     .left_out = kRabbitMqLeftOut,
+     .failover = {360, 400, 520, 3},
+     .speed = 500,
+     .changed = kRabbitMqChanges},
+    {.name = "nats-2.9",
      .title = "NATS",
      .version = "2.9.10",
      .documented = "election-timeout 4s..9s, heartbeat 1s, trust never, quorum-timeout 10s, "
@@ -127,9 +207,29 @@ constexpr Profile kProfiles[] = {
      .left_out = _("It rarely flushes its disk. Rejecting a vote also resets the election timer "
                    "(break refusal-restarts-timer). After a partition healed, it took 40 s to "
                    "stabilize. A removed server turns JetStream off."),
-     .failover = {3190, 4965, 8580, 30, "2026-12-25"},
-     .speed = 1000},
+     .failover = {3190, 4965, 8580, 30, kNewerReleasesMeasuredOn},
+     .speed = 1000,
+     .changed = kNatsChanges},
+
+    // Not listed: what `like etcd` set before profiles had versions, to replay old runs exactly.
+    {.name = "etcd-3.4-legacy",
+     .title = "etcd",
+     .version = "3.4.23",
+     .documented =
+         "election-timeout 1s..1900ms, heartbeat 100ms, checkquorum on, quorum-check periodic",
+     .measured = "prevote off, membership single, catch-up off, leader-disk blocks, forward on, "
+                 "hand-over on",
+     .left_out = kEtcd34LeftOut,
+     .failover = kEtcd34Failover,
+     .speed = 500,
+     .changed = _("This profile only replays old sessions and links. Use etcd-3.4, which adds "
+                  "term-resets-timer and config-when-applied.")},
 };
+constexpr std::size_t kUnlistedProfiles = 1;
+
+// The profiles that set exactly what these systems' names set before profiles had versions.
+constexpr std::string_view kLegacyProfiles[] = {"etcd-3.4-legacy", "ovsdb-3.1", "rabbitmq-4.2",
+                                                "nats-2.9"};
 
 void PutSettings(ClusterOptions& options, std::string_view settings) {
     while (!settings.empty()) {
@@ -147,17 +247,75 @@ bool IsSetByProfiles(OptionName name) {
            name == kMembership;
 }
 
+// Returns the length of the word, separator, quoted text or comment at the start of `text`.
+// REQUIRES: `text` is not empty.
+std::size_t ScriptTokenLength(std::string_view text) {
+    const std::size_t line = std::min(text.find('\n'), text.size());
+    if (text.front() == '#') return line;
+    if (text.front() != '"')
+        return std::clamp<std::size_t>(text.find_first_of(" \t\r\n,#\""), 1, text.size());
+    std::size_t end = 1;
+    while (end < line && text[end] != '"') end += text[end] == '\\' ? 2 : 1;
+    return std::min(end + 1, line);
+}
+
 }  // namespace
 
 std::span<const Profile> Profiles() {
     return kProfiles;
 }
 
+std::span<const Profile> ListedProfiles() {
+    return Profiles().first(Profiles().size() - kUnlistedProfiles);
+}
+
+std::string Profile::Release() const {
+    return *version == '\0' ? title : std::string(title) + " " + version;
+}
+
+std::vector<std::string> ProfileNames() {
+    std::vector<std::string> names;
+    for (const Profile& profile : ListedProfiles()) {
+        if (std::ranges::count(names, profile.system()) == 0) names.emplace_back(profile.system());
+    }
+    for (const Profile& profile : ListedProfiles().subspan(1)) names.emplace_back(profile.name);
+    std::sort(names.end() - std::ssize(ListedProfiles()) + 1, names.end());
+    return names;
+}
+
 std::optional<std::uint8_t> FindProfile(std::string_view name) {
     for (std::uint8_t i = 0; i < Profiles().size(); ++i) {
-        if (EqualsIgnoreCase(kProfiles[i].name, name)) return i;
+        const Profile& profile = kProfiles[i];
+        const std::string release = std::string(profile.system()) + "-" + profile.version;
+        if (EqualsIgnoreCase(profile.name, name) || EqualsIgnoreCase(profile.system(), name) ||
+            (i != 0 && EqualsIgnoreCase(release, name)))
+            return i;
     }
     return std::nullopt;
+}
+
+std::string_view PinProfile(std::string_view name, UnversionedName meaning) {
+    for (const std::string_view legacy : kLegacyProfiles) {
+        if (!EqualsIgnoreCase(legacy.substr(0, legacy.find('-')), name)) continue;
+        return meaning == UnversionedName::kLegacy ? legacy : kProfiles[*FindProfile(name)].name;
+    }
+    return name;
+}
+
+std::string PinProfiles(std::string_view text, UnversionedName meaning) {
+    std::string pinned;
+    bool is_argument = false;   // The next word is an argument of `like`.
+    bool was_argument = false;  // The previous word was one, so a comma continues the list.
+    while (!text.empty()) {
+        const std::string_view token = text.substr(0, ScriptTokenLength(text));
+        text.remove_prefix(token.size());
+        pinned += is_argument ? PinProfile(token, meaning) : token;
+        if (token == " " || token == "\t") continue;
+        const bool continues = token == "," && was_argument;
+        was_argument = is_argument;
+        is_argument = continues || EqualsIgnoreCase(token, "like");
+    }
+    return pinned;
 }
 
 ClusterOptions OptionsLike(std::uint8_t profile, ClusterOptions options) {
@@ -193,7 +351,7 @@ std::vector<LocalizedText> DescribeProfileSources(const Profile& profile) {
 LocalizedText ProfileHeading(const Profile& profile) {
     return FormatText(
         _("{system} {version}, three servers with default settings, measured on {day}."),
-        {{"system", profile.title}, {"version", profile.version}, {"day", kProfilesMeasuredOn}});
+        {{"system", profile.title}, {"version", profile.version}, {"day", profile.day}});
 }
 
 Micros SimulatedFailover(std::uint8_t profile, std::uint64_t seed) {

@@ -377,18 +377,21 @@ constexpr MsgId kBugParts =
       "read-own-state, lease-without-drift-bound, change-before-commit, apply-when-appended,\n"
       "retry-without-session, commit-own-log, read-before-commit, heartbeat-without-check,\n"
       "keep-after-conflict, count-old-answers, leave-at-once, vote-for-all, longer-log-wins,\n"
-      "refusal-restarts-timer, obey-old-leader.");
+      "refusal-restarts-timer, obey-old-leader, forget-term, overlapping-changes.\n"
+      "\"help forget-term\" describes one bug, and names the real systems known to have it.");
 
 template <bool kEnabled>
 static Command ParseBug(TokenReader& reader) {
-    return SetBug{ReadBug(reader), kEnabled};
+    SetBug command{ReadBug(reader), kEnabled};
+    if (kEnabled && reader.TakeWord("on")) command.server = ReadServer(reader);
+    return command;
 }
 
 constexpr CommandSpec kInjectBugCommand{
     .word = "break",
     .category = CommandCategory::kBugs,
-    .usage = "break BUG",
-    .sentence = _("Injects a protocol bug into every server, to show why a rule is needed."),
+    .usage = "break BUG [on SERVER]",
+    .sentence = _("Injects a protocol bug into all servers or one, to show why a rule is needed."),
     .example = "break count-old-terms",
     .parts = kBugParts,
     .parse = &ParseBug<true>,
@@ -405,10 +408,16 @@ constexpr CommandSpec kRemoveBugCommand{
 };
 
 std::string SetBug::Text() const {
-    return std::string(enabled ? "break " : "fix ") + BugName(bug);
+    return std::string(enabled ? "break " : "fix ") + BugName(bug) +
+           PrintOptionalServer("on", server);
 }
 
 Status SetBug::Do(Simulation& sim) const {
+    RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
+    if (server.has_value() && bug == Bug::kRetryWithoutSession) {
+        return Refused(
+            _("retry-without-session is a bug of the clients; inject it without \"on\""));
+    }
     BugSet& bugs = sim.options.node.bugs;
     if (bugs.Has(bug) == enabled) {
         const MsgId words =
@@ -416,6 +425,8 @@ Status SetBug::Do(Simulation& sim) const {
         return Refused(FormatText(words, {{"name", BugName(bug)}}));
     }
     bugs.Set(bug, enabled);
+    sim.options.bug_server.at(static_cast<std::size_t>(bug)) =
+        static_cast<std::uint8_t>(enabled ? Number(server.value_or(NodeId{})) : 0);
     sim.servers.SetNodeOptions(sim);
     return Status::Ok();
 }

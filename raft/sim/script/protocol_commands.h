@@ -67,11 +67,12 @@ struct ChangeMembers {
     bool operator==(const ChangeMembers&) const = default;
 };
 
-// `break BUG` injects a bug into every server; `fix BUG` (`enabled` is false) removes it. Fails
-// if the bug is already in that state.
+// `break BUG` injects a bug into every server, and `break BUG on S2` into one. `fix BUG` (`enabled`
+// is false) removes it wherever it is. Fails if the bug is already in that state.
 struct SetBug {
     Bug bug = Bug::kCountOldTerms;
     bool enabled = true;
+    std::optional<NodeId> server{};  // Only if `enabled`.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] std::string Text() const;

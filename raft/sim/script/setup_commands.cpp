@@ -338,20 +338,29 @@ Status SetOption::Do(Simulation& sim) const {
 // ---- like ----
 
 static Command ParseLike(TokenReader& reader) {
-    std::vector<const char*> names;
-    for (const Profile& profile : Profiles()) names.push_back(profile.name);
-    return UseProfile{static_cast<std::uint8_t>(reader.TakeOneOf(names, _("a system")))};
+    if (const auto profile = FindProfile(reader.PeekWord())) {
+        reader.TakeAnyWord();
+        return UseProfile{*profile};
+    }
+    // No name matches: this only collects the completions and reports the error.
+    const std::vector<std::string> names = ProfileNames();
+    std::vector<const char*> words;
+    for (const std::string& name : names) words.push_back(name.c_str());
+    reader.TakeOneOf(words, _("a system"));
+    return UseProfile{};
 }
 
 constexpr CommandSpec kLikeCommand{
     .word = "like",
     .category = CommandCategory::kSetUp,
-    .usage = "like SYSTEM",
+    .usage = "like SYSTEM[-VERSION]",
     .sentence = _("Sets the options to match the measured behavior of a real system."),
-    .example = "like nomad",
+    .example = "like nomad-1.11",
     .parts = _("SYSTEM: vault, nomad, consul, seaweedfs, etcd, ovsdb, rabbitmq, mongodb or nats; "
-               "\"paper\" restores\nthe defaults. Use it after cluster. \"help like etcd\" lists "
-               "what a profile sets and omits."),
+               "\"paper\" restores\nthe defaults. Without a version, it is the newest release "
+               "measured; the older ones are etcd-3.4,\novsdb-3.1, rabbitmq-4.2 and nats-2.9. Use "
+               "it after cluster.\n"
+               "\"help like etcd\" lists what a profile sets and omits."),
     .parse = &ParseLike,
 };
 

@@ -11,6 +11,7 @@
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/script/profiles.h"
 #include "raft/verify/experiment/figure_16.h"
 
 namespace raft::verify {
@@ -164,7 +165,10 @@ ExperimentParam ReadParam(sim::TokenReader& reader) {
             reader.Fail(reader.Offset(), FormatText(_("at most {most} variants can be compared"),
                                                     {{"most", kValuesMax}}));
         if (reader.PeekWord().empty()) reader.FailExpected(sim::kAValue);
-        param.values.emplace_back(reader.TakeAnyWord());
+        const std::string_view value = reader.TakeAnyWord();
+        // Results and links name the version.
+        const auto profile = param.name == "like" ? sim::FindProfile(value) : std::nullopt;
+        param.values.emplace_back(profile ? sim::Profiles()[*profile].name : value);
     } while (reader.TakeSymbol(","));
     return param;
 }

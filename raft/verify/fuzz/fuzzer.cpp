@@ -386,6 +386,7 @@ class FuzzRun {
                 traits_.leader = 60;
                 break;
             case Bug::kForgetVote:
+            case Bug::kForgetTerm:
                 weights.fault = weights.repair = 50;
                 traits_.crash = 70;
                 traits_.even_timeouts = true;
@@ -413,6 +414,7 @@ class FuzzRun {
             case Bug::kRefusalRestartsTimer:
                 return BiasTowardStall(bug);
             case Bug::kChangeBeforeCommit:
+            case Bug::kOverlappingChanges:
                 return BiasTowardSingleChanges();
             case Bug::kSwitchAtOnce:
                 weights.members = 50;
@@ -952,10 +954,20 @@ std::string KnownDeviationBehind(const FuzzScript& script) {
     if (like == script.commands.end()) return {};
     const std::uint8_t profile = like->command.As<sim::UseProfile>()->profile;
     using enum sim::OptionName;
-    const std::vector<sim::OptionName> suspects[] = {
-        {kRestartFresh}, {kVote}, {kRestartFresh, kVote}};
+    // As in the shrinker, a safety violation is replayed without the liveness check.
+    FuzzScript original = script;
+    original.recovery_start.reset();
+    FuzzScript replayed = original;
+    const bool unsafe = ReplayFuzzScript(replayed).has_value();
+    std::vector<std::vector<sim::OptionName>> suspects{{kRestartFresh}};
+    // The other deviations are safe, so they must never excuse a safety violation.
+    if (!unsafe) {
+        suspects.insert(
+            suspects.end(),
+            {{kVote}, {kRestartFresh, kVote}, {kConfigWhenApplied}, {kIgnoreEmptyVotes}});
+    }
     for (const std::vector<sim::OptionName>& names : suspects) {
-        FuzzScript patched = script;
+        FuzzScript patched = unsafe ? original : script;
         std::string faults;
         for (const sim::OptionName name : names) {
             const sim::SetOption fault = sim::ValueOf(sim::OptionsLike(profile), name);
@@ -966,8 +978,7 @@ std::string KnownDeviationBehind(const FuzzScript& script) {
         }
         if (faults.empty() || ReplayFuzzScript(patched).has_value()) continue;
         const sim::Profile& real = sim::Profiles()[profile];
-        return std::string(real.title) + " " + real.version +
-               " itself departs from Raft: this run goes well without its " + faults;
+        return real.Release() + " deviates from Raft here: the run passes without " + faults;
     }
     return {};
 }

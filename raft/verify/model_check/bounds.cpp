@@ -57,6 +57,7 @@ static SearchCase CaseOfBug(Bug bug) {
             return {3, {"max-entries 1"}, {.terms = 4, .timeouts = 4}};
         case Bug::kVoteWithoutLogCheck:
         case Bug::kForgetVote:
+        case Bug::kForgetTerm:
         case Bug::kAnswerBeforeDisk:
         case Bug::kApplyWhenAppended:
         case Bug::kCountOldAnswers:
@@ -82,6 +83,8 @@ static SearchCase CaseOfBug(Bug bug) {
             return {4,
                     {"membership single"},
                     {.terms = 3, .timeouts = 3, .changes = 2, .in_flight = 2}};
+        case Bug::kOverlappingChanges:
+            return {3, {"membership single"}, {.timeouts = 2, .changes = 2}};
         case Bug::kRetryWithoutSession:
             return {.bounds = {.timeouts = 2, .commands = 1, .retries = 1}};
         case Bug::kCommitOwnLog:

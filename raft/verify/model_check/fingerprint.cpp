@@ -86,6 +86,10 @@ void Fingerprint::Put(const Node& node) {
         node.last_applied_, node.last_applying_, node.saved_index_, node.pending_writes_.size(),
         node.state_.index(), node.leader_, *node.configurations_.front().configuration,
         node.forwarded_.size());
+    if (node.options_.config_when_applied) Put(node.configuration_index());
+    if (const auto* state = std::get_if<Candidate>(&node.state_);
+        state != nullptr && !state->empty_votes.empty())
+        Put(state->empty_votes);
     for (const std::uint64_t read : node.forwarded_) Put(read);
     if (const auto& chunks = node.incoming_)
         Add(chunks->leader, chunks->last_included, chunks->data);

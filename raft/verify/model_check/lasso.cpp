@@ -24,7 +24,8 @@ ScriptLines FairScheduleLines(const sim::Cluster& cluster, std::uint32_t down,
     if (down != 0) lines.push_back("crash " + PrintServer(NodeId{down}));
     const Micros apart =
         (options.election_timeout_max - options.election_timeout_min) / std::ssize(order);
-    for (std::uint32_t i = 0; i < order.size() && !options.bugs.Has(Bug::kEqualTimeouts); ++i) {
+    for (std::uint32_t i = 0; i < order.size(); ++i) {
+        if (cluster.options().BugsOn(NodeId{i + 1}).Has(Bug::kEqualTimeouts)) continue;
         lines.push_back("timer " + PrintServer(NodeId{i + 1}) + " " +
                         sim::PrintDuration(options.election_timeout_min + order[i] * apart));
     }

@@ -269,7 +269,9 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
             output.ahead = ready.must_save() && (!output.sent.empty() || !output.early.empty());
         if (move.torn) return output;
         std::ranges::move(ready.messages_after_persist, std::back_inserter(output.sent));
-        if (!ready.must_save()) return output;
+        if (!ready.must_save() && !node_.configuration_due()) return output;
+        node_.ApplyConfiguration();
+        if (!ready.must_save()) continue;
         disk_.Add({ready.write_number, ready.hard_state, ready.snapshot, ready.first_changed,
                    ready.entries});
         node_.Saved(disk_.FinishAll().number);
@@ -330,6 +332,8 @@ void Replica::AnswerReads(MoveOutput& output) {
 // Between moves, the disk and the state machine follow from the node's log, so they are not hashed.
 void Replica::AddTo(Fingerprint& fingerprint) const {
     fingerprint.Add(node_, up_, disk_.durable().hard.vote, last_put_, pending_.size());
+    if (const Term term = disk_.durable().hard.term; term != node_.current_term())
+        fingerprint.Add(term);  // The bug forget-term.
     for (const EntryId entry : pending_) fingerprint.Add(entry);
     for (const BlockingEntry& one : blocking_) fingerprint.Add(one.entry, one.position);
     for (const OpenRead& read : reads_) fingerprint.Add(read.id, read.index.value_or(kNumberMax));

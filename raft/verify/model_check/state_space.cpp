@@ -33,7 +33,8 @@ StateSpace::StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTa
       servers_(static_cast<std::uint8_t>(start.servers().size())),
       last_term_(start.highest_term() + bounds.terms) {
     RAFT_CHECK(servers_ <= kExploredServersMax);
-    if (start.options().restart_fresh) reductions_.dead_messages = false;  // Terms can fall.
+    if (start.options().restart_fresh || options_.bugs.Has(Bug::kForgetTerm))
+        reductions_.dead_messages = false;  // Terms can fall.
     FindSymmetries(start);
     const SafetyMonitor& monitor = start.simulation().safety;
     first_ = {0, 0, NumberOf(Record{monitor, ViolationMaskOf(monitor)})};
@@ -60,6 +61,7 @@ void StateSpace::FindSymmetries(const sim::Cluster& start) {
         for (const sim::Server& server : start.servers()) {
             const bool named =
                 search_target_.Mentions(server.id()) ||
+                std::ranges::count(start.options().bug_server, Number(server.id())) > 0 ||
                 std::ranges::count(workload_.waiting(), server.id(), &WaitingRequest::only_to) > 0;
             const std::uint32_t own = named ? Number(server.id()) : 0;
             sum += Fingerprint(names).Add(server.node(), own).value();

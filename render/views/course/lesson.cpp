@@ -844,10 +844,11 @@ void DrawLessonBanners(const View& view, Rect& area) {
     }
     const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
     if (bugs.empty() || ShowsRule(narration)) return;
-    DrawLessonBanner(view, "###bug",
-                     view.translator.Say(_("Bug injected: {bugs}. This is not correct Raft."),
-                                         {{"bugs", raft::sim::BugNames(bugs, ", ")}}),
-                     theme.alarm_soft, theme.stamp, area);
+    DrawLessonBanner(
+        view, "###bug",
+        view.translator.Say(_("Bug injected: {bugs}. This is not correct Raft."),
+                            {{"bugs", raft::sim::BugNames(view.cluster.options(), ", ")}}),
+        theme.alarm_soft, theme.stamp, area);
 }
 
 // Draws the handler that implements the lesson's rule.

@@ -44,6 +44,7 @@ class SystemPageWriter {
         const raft::sim::Profile& profile = raft::sim::Profiles()[position];
         if (position != 0) {
             Text(ProfileHeading(profile), theme_.ink_soft);
+            if (!profile.changed.empty()) Text(profile.changed, theme_.ink_soft);
             PlayButton(profile);
             Failovers(position);
             Text(_("The results below were observed on the real system. A time without a sample "
@@ -88,7 +89,7 @@ class SystemPageWriter {
     void PlayButton(const raft::sim::Profile& profile) {
         const Vec2 size{std::min(width_, 280 * theme_.scale), 36 * theme_.scale};
         const raft::LocalizedText text =
-            raft::FormatText(_("Simulate {system}"), {{"system", profile.title}});
+            raft::FormatText(_("Simulate {system}"), {{"system", profile.Release()}});
         if (TextButton(view_, "###start-like", text.In(view_.ui.language), {at_, at_ + size},
                        {.primary = true})) {
             Open(std::string(raft::course::kProfileScenarioPrefix) + profile.name);
@@ -101,7 +102,7 @@ class SystemPageWriter {
     void Section(const raft::course::SystemsGuideSection& section, std::uint8_t position) {
         const auto profiles = raft::sim::Profiles();
         const auto meant = [&](const raft::course::SystemsGuideRow& row) {
-            return position == 0 || row.system == profiles[position].title;
+            return position == 0 || row.system == profiles[position].Release();
         };
         if (position != 0 && std::ranges::none_of(section.rows, meant)) return;
         Head(section.title);
@@ -131,9 +132,11 @@ class SystemPageWriter {
             Open(row.plays);
         }
         ImGui::PopID();
-        const bool narrow = width_ < 30 * size;
+        const float indent = 9 * size;
+        const float name = canvas.MeasureText(row.system, {ink, size, FontKind::kSemiBold}).x;
+        const bool narrow = width_ < 33 * size || name > indent - size / 2;
         if (narrow) at_.y += 1.3F * size;
-        Write(row.seen, {ink, size}, narrow ? 0 : 6 * size, narrow ? 0 : link + size);
+        Write(row.seen, {ink, size}, narrow ? 0 : indent, narrow ? 0 : link + size);
     }
 
     const std::vector<int>& Simulated(std::uint8_t position) const {
@@ -218,14 +221,17 @@ class SystemPageWriter {
 // Draws a button for each page, wrapping as needed. Returns the bottom y.
 float DrawSystemTabs(const View& view, Vec2 corner, float width) {
     const Theme& theme = view.theme;
-    const auto profiles = raft::sim::Profiles();
+    const auto profiles = raft::sim::ListedProfiles();
     std::size_t chosen = *view.ui.real_systems_page;
     if (!HasOpenDialog(view.ui)) NavigateColumns(chosen, profiles.size());
     ImguiCanvas canvas = WindowCanvas(view);
     const float tall = 32 * theme.scale;
     Vec2 at = corner;
     for (std::size_t i = 0; i < profiles.size(); ++i) {
-        const char* const name = i == 0 ? view.Say(_("Overview")) : profiles[i].title;
+        // "etcd 3.5"
+        const std::string name = i == 0 ? view.Say(_("Overview"))
+                                        : std::string(profiles[i].title) + " " +
+                                              (profiles[i].name + profiles[i].system().size() + 1);
         const float wide =
             canvas.MeasureText(name, {theme.ink, theme.type.body, FontKind::kSemiBold}).x +
             theme.space.huge;

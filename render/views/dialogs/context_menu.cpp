@@ -54,7 +54,8 @@ float MenuRowHeight(const View& view, const MenuRow& row, float width) {
     const Theme& theme = view.theme;
     const float height = kMenuRow * theme.scale;
     if (row.note.empty()) return height;
-    return height + WrappedHeight(view, view.Say(row.note), FontKind::kRegular, theme.type.small,
+    return height + WrappedHeight(view, view.translator.Say(row.note), FontKind::kRegular,
+                                  theme.type.small,
                                   width - MenuIndent(theme, row) - theme.space.small);
 }
 
@@ -157,7 +158,7 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool chosen, float width)
         DrawEllipsized(canvas, {right, at.y}, view.Say(row.why_not),
                        {theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight}, room);
     }
-    DrawWrappedText(view, at + Vec2{0, theme.type.body * 0.6F}, view.Say(row.note),
+    DrawWrappedText(view, at + Vec2{0, theme.type.body * 0.6F}, view.translator.Say(row.note),
                     FontKind::kRegular, theme.type.small, theme.ink_soft, right - at.x);
     return clicked;
 }

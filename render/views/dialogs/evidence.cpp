@@ -210,11 +210,13 @@ void DrawBugs(TextColumn& column, bool violated) {
         return;
     }
     const bool one = bugs.size() == 1;
-    column.Say(
-        view.translator.Say(one ? _("Bug {name} is injected.") : _("Injected bugs: {names}."),
-                            {{one ? "name" : "names", raft::sim::BugNames(bugs, ", ")}}),
-        FontKind::kSemiBold, theme.type.small, theme.ink);
+    column.Say(view.translator.Say(
+                   one ? _("Bug {name} is injected.") : _("Injected bugs: {names}."),
+                   {{one ? "name" : "names", raft::sim::BugNames(view.cluster.options(), ", ")}}),
+               FontKind::kSemiBold, theme.type.small, theme.ink);
     if (!one) return;
+    if (const raft::LocalizedText seen = raft::sim::DescribeSightings(bugs[0]); !seen.empty())
+        column.SaySoftly(view.translator.Say(seen));
     const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
     if (TextButton(view, "###fix", view.Say(_("Fix the bug")), button)) {
         view.Do(raft::sim::SetBug{bugs[0], false});

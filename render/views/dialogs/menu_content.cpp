@@ -383,7 +383,7 @@ void AddBugRows(const raft::BugSet& bugs, const MenuPlace& place, MenuBuilder& m
         const bool injected = bugs.Has(spec.bug);
         if (place.page == MenuPage::kBugs ? spec.topic != place.topic : !injected) continue;
         MenuRow& row = menu.Add(spec.name, sim::Command(sim::SetBug{spec.bug, !injected}));
-        row.note = spec.description;
+        row.note = sim::DescribeBug(spec.bug);
         row.checked = injected;
     }
 }

@@ -16,7 +16,7 @@ struct MenuRow {
     std::string label{};
     Intent does{};                    // Unused if `opens` is set.
     MsgId why_not{};                  // Why the row is disabled; empty if it is enabled.
-    MsgId note{};                     // An explanation below the label.
+    raft::LocalizedText note{};       // An explanation below the label.
     std::optional<bool> checked{};    // Set for an option. Choosing one leaves the menu open.
     std::optional<MenuPage> opens{};  // Set if the row leads to another page.
     raft::sim::BugTopic topic{};      // If it opens `MenuPage::kBugs`.

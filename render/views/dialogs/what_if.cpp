@@ -173,7 +173,7 @@ void DrawOneRun(const View& view, const char* id, const std::string& title, Colo
         SayLarge(view,
                  view.translator.Say(
                      bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
-                     {{"names", raft::sim::BugNames(bugs, ", ")}}),
+                     {{"names", raft::sim::BugNames(view.cluster.options(), ", ")}}),
                  badge, theme.alarm);
         ring.min.y = badge.max.y;
     }

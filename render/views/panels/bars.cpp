@@ -35,7 +35,7 @@ std::string TitleWithSystem(const View& view) {
     std::string title =
         view.app_state.source.empty() ? "" : view.app_state.title.In(view.ui.language);
     const std::uint8_t like = view.cluster.options().like;
-    const std::string system = raft::sim::Profiles()[like].title;
+    const std::string system = raft::sim::Profiles()[like].Release();
     if (like == 0 || title.find(system) != title.npos) return title;
     return title.empty() ? system : system + " · " + title;
 }
@@ -106,7 +106,7 @@ std::vector<StatusPill> StatusPills(const View& view) {
     if (!bugs.empty() && !view.ui.start_open) {
         const std::string text = view.translator.Say(
             bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
-            {{"names", raft::sim::BugNames(bugs, ", ")}});
+            {{"names", raft::sim::BugNames(view.cluster.options(), ", ")}});
         pills.push_back({"###broken", text, view.Say(_("Bug injected")), text});
     }
     if (!view.app_state.unsaved.empty()) {

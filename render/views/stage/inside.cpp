@@ -1015,12 +1015,18 @@ class InsideServer {
         }
         const bool broken = view_.cluster.options().node.bugs.Has(bug);
         const std::string name = raft::sim::BugName(bug);
-        return {.label = broken ? Say(_("Fix bug {rule}"), {{"rule", name}}) : Say(label),
-                .command = raft::sim::SetBug{bug, !broken},
-                .tip = name + "\n" +
-                       Say(_("The bug affects every server until you fix it. Any safety violation "
-                             "is reported.")),
-                .destructive = !broken};
+        const bool everywhere = !view_.cluster.options().OnlyServerWith(bug).has_value();
+        return {
+            .label = broken ? Say(_("Fix bug {rule}"), {{"rule", name}}) : Say(label),
+            .command = raft::sim::SetBug{bug, !broken},
+            .tip =
+                everywhere
+                    ? name + "\n" +
+                          Say(_(
+                              "The bug affects every server until you fix it. Any safety violation "
+                              "is reported."))
+                    : raft::sim::BugNames(view_.cluster.options(), ", "),
+            .destructive = !broken};
     }
 
     void DrawButton(const Button& button, const Rect& rect, std::size_t number) {

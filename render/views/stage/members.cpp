@@ -35,6 +35,9 @@ constexpr Fact kJoint{_("In joint consensus, every election and commit needs a m
                       _("paper §6, Fig. 11 · dissertation §4.3")};
 constexpr Fact kAtOnce{_("A server uses the latest configuration in its log, committed or not."),
                        _("paper §6 · dissertation §4.1")};
+constexpr Fact kWhenApplied{
+    _("Unlike Raft, this system uses a configuration only once it is committed and applied."),
+    _("dissertation §4.1")};
 constexpr Fact kCatchUp{_("A new server receives the log in rounds before it becomes a voter. It "
                           "has caught up once a round takes less than an election timeout."),
                         _("paper §6 · dissertation §4.2.1")};
@@ -306,6 +309,7 @@ class Notes {
         at_ = FromImgui(ImGui::GetCursorScreenPos());
         AboutDeciding();
         AboutJoint();
+        AboutUnapplied();
         AboutLeader();
         AboutLearners();
         for (const Server& server : view_.cluster.servers()) AboutOwnView(server);
@@ -390,6 +394,14 @@ class Notes {
              {{"i", Text(index)}}, kJoint);
     }
 
+    void AboutUnapplied() {
+        const Index index = holder_.latest_configuration_index();
+        if (index == holder_.configuration_index()) return;
+        Note(Tone::kNotable, _("Entry {i} changes the members to {members} once it is applied"),
+             {{"i", Text(index)}, {"members", Set(*holder_.log().At(index).configuration())}},
+             kWhenApplied);
+    }
+
     void AboutLeader() {
         const raft::Leader* const leader = holder_.leading();
         if (leader == nullptr) return;
@@ -424,8 +436,9 @@ class Notes {
                 }
             }
             const Index all = round != nullptr ? round->target : holder_.log().last_index();
+            const bool silent = round != nullptr && round->caught_up && holder_.SilenceOf(id);
             const MsgId phrase =
-                round == nullptr    ? _("Learner {server}: {n} of {all} entries replicated")
+                round == nullptr || silent ? _("Learner {server}: {n} of {all} entries replicated")
                 : !round->caught_up ? _("{server} is catching up: round {r}, {n} of {all} entries")
                                     : _("{server} has caught up and is waiting to be promoted");
             Note(Tone::kPlain, phrase,
@@ -466,7 +479,7 @@ class Notes {
              node.configuration_index() < holder_.configuration_index()
                  ? _("{server} still uses {members} (entry {i})")
                  : _("{server} uses {members} instead (entry {i})"),
-             gaps, kAtOnce);
+             gaps, node.options().config_when_applied ? kWhenApplied : kAtOnce);
     }
 
     const View& view_;

@@ -204,8 +204,7 @@ std::string InjectedBugs(const View& view) {
     constexpr std::size_t kNamed = 3;
     const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
     if (bugs.empty()) return {};
-    std::string names =
-        raft::sim::BugNames(std::span(bugs).first(std::min(bugs.size(), kNamed)), " · ");
+    std::string names = raft::sim::BugNames(view.cluster.options(), " · ", kNamed);
     if (bugs.size() <= kNamed) return names;
     return names + " " +
            view.translator.Say(_("and {n} more", "rules"),
