@@ -166,7 +166,7 @@ Index Node::MatchIndexOf(NodeId server) const {
 std::optional<Micros> Node::SilenceOf(NodeId member) const {
     const Progress* const progress = leader_state().Of(member);
     const Micros silence = progress == nullptr ? 0 : clock_ - progress->heard_at;
-    if (silence < options_.election_timeout_min + options_.heartbeat) return std::nullopt;
+    if (silence < 2 * options_.heartbeat) return std::nullopt;
     return silence;
 }
 

@@ -132,6 +132,8 @@ void Node::SetOptions(const NodeOptions& options) {
     const Index in_effect = configuration_index();
     options_ = options;
     applied_configuration_ = options.config_when_applied ? in_effect : 0;
+    if (options.config_when_applied && !before.config_when_applied && in_effect != 0)
+        hard_state_unsaved_ = true;
     if (configuration_index() != in_effect)
         AfterConfigurationChange(ConfigurationReason::kAppended);
     // Follower leases of the old length may still be outstanding.

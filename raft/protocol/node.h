@@ -206,8 +206,8 @@ class Node {
     // The latest time since which a majority has replied to this leader. The leader itself counts
     // as having replied just now. REQUIRES: leading().
     [[nodiscard]] Micros HeardMajorityAt() const;
-    // The time since `member` last replied to this leader, if it has missed the heartbeats of a
-    // whole election timeout; otherwise nullopt. REQUIRES: leading().
+    // The time since `member` last replied to this leader, if that is at least two heartbeat
+    // intervals; otherwise nullopt. REQUIRES: leading().
     [[nodiscard]] std::optional<Micros> SilenceOf(NodeId member) const;
 
   private:

@@ -237,8 +237,12 @@ TEST_CASE("catch up: a server added to a running cluster ends up with the log an
 }
 
 TEST_CASE("catch up: a silent learner that has the whole log is not reported as caught up") {
-    for (const Micros silence : {140 * kMillisecond, 5 * kSecond}) {
-        Server server({.log = {1},
+    for (const Micros silence : {3 * kSecond, 5 * kSecond}) {
+        // The election timeout is longer than either silence, as in MongoDB.
+        Server server({.options = {.election_timeout_min = 10 * kSecond,
+                                   .election_timeout_max = 11 * kSecond,
+                                   .heartbeat = 2 * kSecond},
+                       .log = {1},
                        .commit = 1,
                        .role = Role::kLeader,
                        .configuration =
@@ -248,8 +252,8 @@ TEST_CASE("catch up: a silent learner that has the whole log is not reported as 
         server.Change({ChangeKind::kPromote, S2});
         const CatchUpEvent last = server.Events<CatchUpEvent>().back();
         CHECK(last.reason ==
-              (silence > kSecond ? CatchUpReason::kSilent : CatchUpReason::kCaughtUp));
-        CHECK(last.lasted == (silence > kSecond ? silence : 0));
+              (silence == 5 * kSecond ? CatchUpReason::kSilent : CatchUpReason::kCaughtUp));
+        CHECK(last.lasted == (silence == 5 * kSecond ? silence : 0));
     }
 }
 

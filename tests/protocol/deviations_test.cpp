@@ -267,6 +267,15 @@ TEST_CASE("config_when_applied: a restart keeps the configuration in effect, and
     }
 }
 
+TEST_CASE("config_when_applied: turning it on persists the configuration in effect") {
+    Server server({.servers = 3, .log = {1}, .commit = 1});
+    Receive(server, {S1, S2}, 2);
+    server.node.SetOptions({.config_when_applied = true});
+    server.Tick(1);
+    server.Restart();
+    CHECK_FALSE(server.node.configuration().IsVoter(S3));
+}
+
 TEST_CASE("config_when_applied: a configuration entry puts the one before it into effect") {
     Server server = Applying(Role::kFollower);
     Receive(server, {S1, S2, S3, S4}, 0);

@@ -27,7 +27,8 @@ constexpr MsgId kEtcd34LeftOut =
       "Each restart adds an entry. A removed server exits by itself.");
 constexpr MeasuredFailover kEtcd34Failover = {1050, 1350, 1920, 8};
 constexpr MsgId kOvsdbChanges =
-    _("OVSDB has had pre-vote since 3.3.0. Since 3.7.0, it also protects the leader when only one "
+    _("According to its source code, OVSDB has had pre-vote since 3.3.0. Since 3.7.0, it also "
+      "protects the leader when only one "
       "link is cut.");
 constexpr const char* kOvsdbTiming =
     "election-timeout 1s..2s, heartbeat 333ms, checkquorum on, quorum-check periodic";
@@ -39,7 +40,8 @@ constexpr MsgId kRabbitMqLeftOut =
       "machine. A pending read loses its connection after 65 s. A write to a partitioned leader "
       "is acknowledged after the partition heals; in the simulation, the client must retry.");
 constexpr MsgId kNatsChanges =
-    _("NATS has used the paper's vote rule since 2.9.15. Since 2.12.0, it does not count the vote "
+    _("According to its source code, NATS has used the paper's vote rule since 2.9.15. Since "
+      "2.12.0, it does not count the vote "
       "of a server whose log is empty.");
 
 constexpr Profile kProfiles[] = {

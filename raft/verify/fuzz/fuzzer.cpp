@@ -978,7 +978,8 @@ std::string KnownDeviationBehind(const FuzzScript& script) {
         }
         if (faults.empty() || ReplayFuzzScript(patched).has_value()) continue;
         const sim::Profile& real = sim::Profiles()[profile];
-        return real.Release() + " deviates from Raft here: the run passes without " + faults;
+        return "the simulation of " + real.Release() +
+               " deviates from Raft here: the run passes without " + faults;
     }
     return {};
 }
