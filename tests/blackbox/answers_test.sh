@@ -14,7 +14,7 @@ ends() {
 answering() { ends 1 "$1" -- sh -c 'while read -r line; do echo "$0"; done' "$2"; }
 follower='"role":"follower","term":0'
 
-ends 2 "test needs your server"
+ends 2 "test needs your lab folder or server"
 # A verdict never rests on zero runs.
 ends 2 "gets none of the seeds 1..1" --shard 7/16 false
 ends 2 "longer than 0" --time 0s false
