@@ -114,16 +114,18 @@ class FaultDirector {
     void DivergentFollower() {
         const NodeId first = all_.front();
         if (Elect(first, Except({first}))) Lead(first, Subset(Except({first}), majority_ - 1));
-        Submit(first, static_cast<int>(rng_.In(1, 5)));
-        Group behind = rng_.Percent(60) ? Minority() : Group{};
+        Submit(first, static_cast<int>(rng_.In(2, 5)));
+        Group behind = rng_.Percent(80) ? Minority() : Group{};
         for (const NodeId id : behind) Replicate(first, id, Pace::kFull);
         behind.push_back(first);
         for (const NodeId second : Except(behind)) {
             Group others = Except(behind);
             std::erase(others, second);
             if (!Elect(second, others)) continue;
-            for (auto rounds = rng_.In(1, 2); rounds > 0; --rounds) Lead(second, others);
-            if (rng_.Percent(40)) Round();
+            Lead(second, others);
+            if (Has(TestLevel::kSnapshots) && rng_.Percent(70)) Do({kSnapshot, second});
+            if (rng_.Percent(30)) Lead(second, others);
+            if (rng_.Percent(25)) Round();
             return Replicate(second, first, AnyPace());
         }
     }
@@ -317,7 +319,7 @@ class FaultDirector {
     // ---- Replication ----
 
     enum class Pace {
-        kFull,            // Until neither side has anything more to say.
+        kFull,            // Until the follower has caught up and its reply has arrived.
         kOneRequest,      // One request, whose reply stays in the network.
         kFewMessages,     // The start of the conversation.
         kOldEntriesOnly,  // A new command arrives while the follower's acknowledgment is in flight.
@@ -339,10 +341,19 @@ class FaultDirector {
         const raft::EntryId last = run_.state(leader).log.last();
         const std::size_t end =
             run_.plan().steps.size() + (pace == Pace::kOneRequest ? 1 : 2 + rng_.Below(3));
-        Exchange(leader, follower, first, [&] {
-            if (pace == Pace::kOldEntriesOnly) return run_.state(follower).log.last() == last;
-            return pace != Pace::kFull && run_.plan().steps.size() >= end;
-        });
+        const bool partial = pace == Pace::kOneRequest || pace == Pace::kFewMessages;
+        const auto caught_up = [&] { return run_.state(follower).log.last() == last; };
+        const auto done = [&] {
+            return partial ? run_.plan().steps.size() >= end
+                           : pace == Pace::kOldEntriesOnly && caught_up();
+        };
+        Exchange(leader, follower, first, done);
+        // After a rejection, many leaders try again only with their next heartbeat.
+        for (int retries = 0; retries < 5 && !partial && Leads(leader) && !caught_up(); ++retries) {
+            first = run_.posted().size();
+            Wait(leader);
+            Exchange(leader, follower, first, done);
+        }
         if (pace == Pace::kOldEntriesOnly) {
             const std::size_t replies_end = run_.posted().size();
             Submit(leader, 1);
@@ -380,7 +391,7 @@ class FaultDirector {
         if (led && !answered) return Wait(peer);  // It may apply only when its clock ticks.
         Group others = Subset(Except({id, peer}), majority_ - (answered && majority_ > 1 ? 2 : 1));
         if (answered) others.insert(others.begin(), id);
-        // A wrong acknowledgment does harm only if it covers an entry of the leader's term.
+        // A wrong acknowledgment matters only if it covers an entry of the leader's term.
         if (led && rng_.Percent(60)) Submit(peer, 1);
         for (const NodeId other : others) {
             if (other == id && rng_.Percent(70)) {
