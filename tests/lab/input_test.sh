@@ -23,8 +23,8 @@ says 'last successful Lock was at raft1/'
 unfinished panics 'Panic: S[0-4] panicked: runtime error: index out of range' becomeLeader
 unfinished loops-forever 'Busy loop' becomeLeader
 RAFT_BUG=spins ends 0 'the loop at raft1/election.go:[0-9]+ .*runElectionTimer runs without' --stage log --seed 1 "$lab"
-unfinished floods-rpcs 'Flood: the servers sent' sendAppendEntries
 if is_full; then
+    unfinished floods-rpcs 'Flood: the servers sent' sendAppendEntries
     unfinished exits 'Program exit: S[0-4] ended the program' becomeLeader
     says '^Its last output: '
     unfinished make-never-returns 'Deadlock: Make on S0' Make
