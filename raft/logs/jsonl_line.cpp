@@ -256,7 +256,7 @@ std::string PrintableLine(std::string_view text, std::size_t size) {
     std::string line;
     while (!text.empty() && line.size() < size) {
         const Utf8Char one = FirstUtf8Char(text);
-        line += one.code == U'\uFFFD' ? "?" : IsControlChar(one.code) ? " " : one.bytes;
+        line += one.code == 0xFFFD ? "?" : IsControlChar(one.code) ? " " : one.bytes;
         text.remove_prefix(one.bytes.size());
     }
     return std::string(Trim(line)) + (text.empty() ? "" : "...");

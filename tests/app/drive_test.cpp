@@ -255,7 +255,7 @@ TEST_CASE("drive: a line that is not understood is answered with its code and co
         {"  crash", "syntax", 8},        {"state now", "syntax", 7},
         {"help nothing", "unknown", 6},  {"restart S1", "refused", 0},
         {"drop #17", "unknown", 0},      {"expect leader", "expect", 0},
-        {"transfer S3", "refused", 0},   {"break G25", "syntax", 7},
+        {"transfer S3", "refused", 0},   {"break G99", "syntax", 7},
         {"add S7", "unknown", 5},        {"remove S2 via S9", "unknown", 15},
         {"promote S2", "refused", 0},    {"snapshot S1 3", "refused", 0},
         {"goto event 99", "unknown", 0}, {"expect read C1 x=1", "expect", 0},

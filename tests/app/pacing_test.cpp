@@ -70,7 +70,7 @@ Session Idle(const std::string& setup = "") {
 
 TEST_CASE("automatic speed: the first election starts soon and is slow, at any latency") {
     for (const char* setup : {"seed 2\n", "seed 3\n", "seed 3\nset latency 100us..200us\n",
-                              "seed 3\nset latency 10ms..10ms\n", "seed 3\nlike etcd\n"}) {
+                              "seed 3\nset latency 10ms..10ms\n", "seed 3\nlike etcd-3.4\n"}) {
         CAPTURE(std::string(setup));
         Session session(ScriptOf(setup));
         const Micros waited = PlayUntilTerm(session, 1);
