@@ -79,7 +79,7 @@ raftarium_test_program(lint lint LIBRARIES raft_base)
 
 # An ordinary run makes fewer random runs in the two slowest test programs.
 foreach(name sim verify)
-    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=250)
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
     raftarium_test(${name}/all_seeds COMMAND $<TARGET_FILE:${name}_tests> LABELS full TIMEOUT 900)
 endforeach()
 
@@ -121,7 +121,8 @@ if(TARGET raftarium)
             set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
         endif()
         # These do not fit into the time limit of an ordinary run.
-        if(name MATCHES "^(protocol/mutations|screen/ten_tasks|screen/monkey|web/firefox|web/webkit)$")
+        if(name MATCHES
+            "^(protocol/mutations|app/determinism|screen/(ten_tasks|monkey|long_jobs)|web/(firefox|webkit))$")
             set_property(TEST ${name} APPEND PROPERTY LABELS full)
         endif()
         # These compile the program for another system.

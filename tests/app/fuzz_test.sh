@@ -68,7 +68,7 @@ expect 2 --shard 1/0
 expect 2 --jobs some
 expect 2 --time soon
 expect 2 --servers 0
-expect 2 --break G25
+expect 2 --break G99
 expect 2 --no-such-flag
 expect 2 --out-dir /dev/null/folder
 exit $((failures > 0))

@@ -65,7 +65,7 @@ completes "my \$(touch bad) script.raft" run my
 completes "--length" render leader-crash --len
 completes "light dark projector" render leader-crash --theme ""
 completes "inside inspector" render leader-crash --view in
-completes "forget-vote" fuzz --break forg
+completes "forget-vote forget-term" fuzz --break forg
 completes "paper" run leader-crash --like pa
 completes "" render leader-crash -o lead
 [ ! -e bad ] || fail "the name of a file was taken for a command"
