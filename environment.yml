@@ -26,7 +26,7 @@ dependencies:
   - doctest
   - fmt
   - nlohmann_json >=3.9
-  - spdlog
+  - spdlog >=1.13  # Older builds accept releases of fmt that they cannot be compiled with.
   - utfcpp
   # Compiled libraries.
   - cairo
