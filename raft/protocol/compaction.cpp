@@ -92,7 +92,8 @@ SnapshotVerdict Node::JudgeChunk(const Message& message, const InstallSnapshot& 
     if (last.index <= commit_index_) return SnapshotVerdict::kNotNeeded;
     // Terms never decrease along a log.
     if (last.term < *log_.TermAt(commit_index_)) return SnapshotVerdict::kInvalidRequest;
-    if (request.config != nullptr && request.config->voters.empty()) {
+    // The receiver cannot supply a missing configuration: those in its log may be uncommitted.
+    if (request.config == nullptr || request.config->voters.empty()) {
         return SnapshotVerdict::kInvalidRequest;
     }
     const bool superseded = incoming_.has_value() && incoming_->leader == message.from &&
@@ -124,8 +125,7 @@ void Node::ReplyToChunk(const Message& message, const InstallSnapshot& request,
 
 // Turns incoming_ into a Snapshot. `request` is its last chunk.
 std::shared_ptr<const Snapshot> Node::CompleteSnapshot(const InstallSnapshot& request) {
-    IndexedConfiguration config{request.last_included.index, request.config};
-    if (request.config == nullptr) config = ConfigurationAsOf(request.last_included.index);
+    const IndexedConfiguration config{request.last_included.index, request.config};
     auto data = std::make_shared<const std::string>(std::move(incoming_->data));
     incoming_.reset();
     return std::make_shared<const Snapshot>(
@@ -149,9 +149,15 @@ std::optional<std::uint64_t> Node::stored_chunks() const {
 
 // ---- Replacing the log with a snapshot (Figure 12) ----
 
+bool Node::CanCompact(Index index) const {
+    if (index <= log_.base().index || index > std::min(commit_index_, last_applied_)) return false;
+    // A snapshot includes the configuration as of its last entry (§7). The initial configuration is
+    // in no log entry, so a server that joined later does not know it.
+    return !ConfigurationAsOf(index).configuration->voters.empty();
+}
+
 void Node::Compact(Index index, std::shared_ptr<const std::string> data) {
-    RAFT_CHECK(index > log_.base().index && data != nullptr);
-    RAFT_CHECK(index <= commit_index_ && index <= last_applied_);
+    RAFT_CHECK(CanCompact(index) && data != nullptr);
     ApplyConfiguration();  // A variant: the snapshot must not overtake a configuration that is due.
     const EntryId last{*log_.TermAt(index), index};
     const IndexedConfiguration& config = ConfigurationAsOf(index);
@@ -187,13 +193,15 @@ void Node::SetSnapshot(std::shared_ptr<const Snapshot> snapshot) {
     snapshot_ = std::move(snapshot);
     snapshot_unsaved_ = true;
 
-    const Index before = configuration_index();
+    const IndexedConfiguration before = InEffect();
     std::erase_if(configurations_, [&](const IndexedConfiguration& config) {
         return config.index < log_.first_index() || config.index > log_.last_index();
     });
     configurations_.insert(configurations_.begin(),
                            {snapshot_->configuration_index, snapshot_->configuration});
-    if (configuration_index() != before) AfterConfigurationChange(ConfigurationReason::kSnapshot);
+    // A discarded entry can have held a different configuration at the same index.
+    if (configuration_index() != before.index || configuration() != *before.configuration)
+        AfterConfigurationChange(ConfigurationReason::kSnapshot);
 }
 
 // ---- The sender ----
@@ -221,8 +229,7 @@ void Node::SendChunk(Progress& progress) {
             ? snapshot.data
             : std::make_shared<const std::string>(snapshot.data->substr(progress.stored, size));
     request.done = size == left;
-    // A leader that joined later may not know the initial configuration; the receiver uses its own.
-    if (!snapshot.configuration->voters.empty()) request.config = snapshot.configuration;
+    request.config = snapshot.configuration;
     request.round = leader_state().round;
     progress.chunk_sent = true;
     Send(progress.id, std::move(request));

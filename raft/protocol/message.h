@@ -70,7 +70,7 @@ struct InstallSnapshot {
     std::uint64_t offset = 0;                   // The chunk's byte offset in the snapshot.
     std::shared_ptr<const std::string> data{};  // The chunk; null means empty.
     bool done = false;                          // Whether this is the last chunk.
-    // lastConfig (dissertation Figure 5.3). If null, the receiver uses the one that it knows.
+    // lastConfig (dissertation Figure 5.3). A request without it is malformed.
     std::shared_ptr<const Configuration> config{};
     std::uint64_t round = 0;  // Leader::round, echoed in the reply.
 };

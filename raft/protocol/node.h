@@ -61,7 +61,8 @@ struct TimerState {
 class Node {
   public:
     // Creates a follower with empty storage. `initial` (not null) is the configuration in effect
-    // until the log contains one. `seed` determines all election timeouts.
+    // until the log contains one; it is empty for a server that will join an existing cluster.
+    // `seed` determines all election timeouts.
     Node(NodeId id, std::shared_ptr<const Configuration> initial, const NodeOptions& options,
          std::uint64_t seed);
 
@@ -108,8 +109,11 @@ class Node {
     // Returns the result of TransferLeadership without changing anything.
     [[nodiscard]] TransferReason JudgeTransfer(NodeId target) const;
     // Replaces the log up to `index` with a snapshot; `data` is the state machine at `index` (§7).
-    // REQUIRES: log().base().index < index <= min(commit_index(), last_applied()), data not null.
+    // REQUIRES: CanCompact(index), and data is not null.
     void Compact(Index index, std::shared_ptr<const std::string> data);
+    // Whether the entry at `index` is in the log, committed and applied, and the configuration as
+    // of that entry is known.
+    [[nodiscard]] bool CanCompact(Index index) const;
 
     // Saves memory without any observable effect; see Log::ShareWith.
     void ShareLogWith(const Log& other) { log_.ShareWith(other); }
@@ -156,6 +160,7 @@ class Node {
     // The configuration in effect: the latest one in the log, committed or not (§6), unless
     // NodeOptions::config_when_applied is set.
     [[nodiscard]] const Configuration& configuration() const { return *InEffect().configuration; }
+    [[nodiscard]] const Configuration& initial_configuration() const { return *initial_; }
     // The log index of configuration(); 0 for the initial one.
     [[nodiscard]] Index configuration_index() const { return InEffect().index; }
     // The log index of the latest configuration, whether or not it is in effect.

@@ -106,12 +106,15 @@ MsgId NamesOf(Property property) {
             return _("State Machine Safety");
         case Property::kLinearizability:
             return _("Linearizability");
+        case Property::kConfigurationInvariant:
+            return _("Configuration Invariant");
     }
     RAFT_CHECK(false);
 }
 
 bool SafetyMonitor::IsRelevantEvent(const NodeEvent& event) {
-    if (const auto* role = std::get_if<RoleChanged>(&event)) return role->to == Role::kLeader;
+    if (const auto* role = std::get_if<RoleChanged>(&event))
+        return role->to == Role::kLeader || role->reason == RoleReason::kStarted;
     return std::holds_alternative<LogChanged>(event) ||
            std::holds_alternative<CommitAdvanced>(event);
 }
@@ -121,6 +124,7 @@ void SafetyMonitor::Check(NodeId server, const NodeEvent& event, std::uint64_t n
     const EventContext context{*nodes[Number(server) - 1], number, nodes};
     if (const auto* role = std::get_if<RoleChanged>(&event)) {
         if (role->to == Role::kLeader) CheckNewLeader(context);
+        if (role->reason == RoleReason::kStarted) CheckConfiguration(context.node, 0);
     } else if (const auto* log = std::get_if<LogChanged>(&event)) {
         CheckLog(context, *log);
     } else if (const auto* commit = std::get_if<CommitAdvanced>(&event)) {
@@ -170,8 +174,12 @@ void SafetyMonitor::CheckCompleteness(const Node& leader) {
 void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& change) {
     const Node& node = context.node;
     const Log& log = node.log();
-    if (change.reason == LogReason::kCompacted || change.reason == LogReason::kInstalled) return;
+    if (change.reason == LogReason::kCompacted || change.reason == LogReason::kInstalled) {
+        CheckSnapshotConfiguration(context);
+        return CheckConfiguration(node, 0);
+    }
     if (change.reason == LogReason::kConflict || change.reason == LogReason::kDropped) {
+        CheckConfiguration(node, 0);
         if (node.role() == Role::kLeader) {
             Report(Property::kLeaderAppendOnly, node.id(),
                    FormatText(_("{server} deleted entries from index {index} onward while it was "
@@ -185,6 +193,7 @@ void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& chan
     }
     const Index first = std::max(change.first_changed, log.first_index());
     const Index last = std::min(change.last_changed, log.last_index());
+    CheckConfiguration(node, first);
     for (const Node* const other : context.nodes) {
         if (other == nullptr || other == &node || other->log().last_index() < first) continue;
         const Index index = FirstMismatch(log, other->log(), first, last);
@@ -193,12 +202,67 @@ void SafetyMonitor::CheckLog(const EventContext& context, const LogChanged& chan
     }
 }
 
+void SafetyMonitor::CheckConfiguration(const Node& node, Index first) {
+    const Log& log = node.log();
+    const Index in_use = node.configuration_index();
+    const Configuration* expected =
+        node.snapshot() ? node.snapshot()->configuration.get() : &node.initial_configuration();
+    if (in_use >= log.first_index())
+        expected = in_use <= log.last_index() ? log.At(in_use).configuration() : nullptr;
+    // With config_when_applied, later configurations wait in the log.
+    if (!node.options().config_when_applied) {
+        first = std::max({first, in_use + 1, log.first_index()});
+        for (Index index = first; index <= log.last_index(); ++index) {
+            if (const Configuration* const later = log.At(index).configuration()) expected = later;
+        }
+    }
+    const Configuration& used = node.configuration();
+    if (expected == &used || (expected != nullptr && *expected == used)) return;
+    Report(Property::kConfigurationInvariant, node.id(),
+           FormatText(_("{server} uses the configuration {used}, which is not the latest one in its "
+                        "log or snapshot"),
+                      {{"server", PrintServer(node.id())}, {"used", PrintConfiguration(used)}}),
+           0);
+}
+
+void SafetyMonitor::CheckSnapshotConfiguration(const EventContext& context) {
+    const Snapshot* const snapshot = context.node.snapshot().get();
+    if (snapshot == nullptr) return;  // The nodes of an imported trace have only logs.
+    const EntryId last = snapshot->last_included;
+    const Configuration* const committed = CommittedConfiguration(context, last.index);
+    if (committed == nullptr || *committed == *snapshot->configuration) return;
+    Report(Property::kConfigurationInvariant, context.node.id(),
+           FormatText(_("{server} has a snapshot up to {last} with the configuration {has}, but the "
+                        "committed configuration as of that index is {committed}"),
+                      {{"server", PrintServer(context.node.id())},
+                       {"last", NameOf(last)},
+                       {"has", PrintConfiguration(*snapshot->configuration)},
+                       {"committed", PrintConfiguration(*committed)}}),
+           EventOfCommit(last.index));
+}
+
+const Configuration* SafetyMonitor::CommittedConfiguration(const EventContext& context,
+                                                           Index index) const {
+    if (index > committed_.last_index()) return nullptr;
+    const auto later = std::ranges::upper_bound(configurations_, index);
+    if (later != configurations_.begin()) return committed_.At(*std::prev(later)).configuration();
+    if (committed_.base().index > 0) return nullptr;
+    for (const Node* const node : context.nodes) {
+        if (node != nullptr && !node->initial_configuration().voters.empty())
+            return &node->initial_configuration();
+    }
+    return nullptr;
+}
+
 void SafetyMonitor::CheckCommit(const EventContext& context, const CommitAdvanced& commit) {
     const Log& log = context.node.log();
     if (commit.reason == CommitReason::kSnapshot) return CheckInstalled(context, commit.to);
     const Index first_new = committed_.last_index() + 1;
     // Entries that were compacted before the monitor saw them are taken to be committed.
-    if (log.base().index > committed_.last_index()) committed_.ResetTo(log.base());
+    if (log.base().index > committed_.last_index()) {
+        committed_.ResetTo(log.base());
+        configurations_.clear();
+    }
     const Index before = committed_.last_index();
     const Index first = std::max({commit.from + 1, log.first_index(), committed_.first_index()});
     for (Index index = first; index <= std::min(commit.to, log.last_index()); ++index) {
@@ -226,6 +290,7 @@ bool SafetyMonitor::CheckCommitted(const EventContext& context, Index index, con
     }
     if (index != committed_.last_index() + 1) return false;  // A gap: earlier entries are unknown.
     committed_.Append(entry);
+    if (entry.configuration() != nullptr) configurations_.push_back(index);
     for (const EarlyApply& early : early_) {
         if (early.index != index) continue;
         if (early.entry.term == entry.term && SameContent(early.entry, entry)) continue;

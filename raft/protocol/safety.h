@@ -1,8 +1,8 @@
 // Runtime checker for Raft's five safety properties (dissertation Figure 3.2, paper Figure 3).
 //
 // Violations are returned as data rather than asserted, because a lesson may inject a bug and watch
-// a property fail. The monitor is incremental: it examines only what an event changed, so the cost
-// of a check does not grow with the length of the run.
+// a property fail. The monitor is incremental: after an append or a commit it examines only what
+// changed, so the cost of these frequent checks does not grow with the length of the run.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,8 @@
 
 namespace raft {
 
-// The five properties of Figure 3.2, plus linearizability as observed by clients.
+// The five properties of Figure 3.2, linearizability as observed by clients, and the invariant on
+// which their proof depends once the membership changes.
 enum class Property : std::uint8_t {
     kElectionSafety,      // At most one leader is elected per term.
     kLeaderAppendOnly,    // A leader never overwrites or deletes its own entries.
@@ -25,9 +26,12 @@ enum class Property : std::uint8_t {
     kLeaderCompleteness,  // Committed entries are in the logs of all later leaders.
     kStateMachineSafety,  // No two servers apply different entries at one index.
     kLinearizability,     // Clients see one total order of operations (§6.3, §6.4).
+    // A server uses the latest configuration in its log, and a snapshot has the one that is
+    // committed as of its last entry (§4.1, §5.1).
+    kConfigurationInvariant,
 };
 
-constexpr std::size_t kProperties = 6;
+constexpr std::size_t kProperties = 7;
 
 // Returns the English name, such as "Election Safety".
 [[nodiscard]] const char* NameOf(Property property);
@@ -88,6 +92,13 @@ class SafetyMonitor {
     void CheckNewLeader(const EventContext& context);
     void CheckCompleteness(const Node& leader);
     void CheckLog(const EventContext& context, const LogChanged& change);
+    // Checks that the server's configuration is the entry or snapshot that it claims to be, and
+    // that the log has no later one at or after index `first`.
+    void CheckConfiguration(const Node& node, Index first);
+    void CheckSnapshotConfiguration(const EventContext& context);
+    // Returns the configuration as of the committed entry `index`, or null if that is unknown.
+    [[nodiscard]] const Configuration* CommittedConfiguration(const EventContext& context,
+                                                              Index index) const;
     void CheckCommit(const EventContext& context, const CommitAdvanced& commit);
     // Compares `entry` with the committed log, or appends it if it is the next one. Returns false
     // on a conflict or a gap.
@@ -131,6 +142,7 @@ class SafetyMonitor {
 
     std::vector<Elected> leaders_{};  // Sorted by term.
     Log committed_{};
+    std::vector<Index> configurations_{};  // The configuration entries in `committed_`, sorted.
     std::vector<CommitMark> marks_{};      // Sorted by index.
     std::vector<Committer> committers_{};  // Sorted by index. Used only in violation messages.
     std::vector<CommitEventRef> commit_events_{};  // The most recent commits, sorted by index.

@@ -13,8 +13,8 @@ namespace raft {
 // Immutable once created, so that servers, messages and disks can share it.
 struct Snapshot {
     EntryId last_included{};  // lastIncludedTerm and lastIncludedIndex.
-    // The latest configuration as of that entry, and its log index (0 for the initial one). For a
-    // configuration received in InstallSnapshot, the index is lastIncludedIndex.
+    // The latest configuration as of that entry, which has at least one voter, and its log index (0
+    // for the initial one). If it was received in InstallSnapshot, the index is lastIncludedIndex.
     std::shared_ptr<const Configuration> configuration{};
     Index configuration_index = 0;
     // The output of StateMachine::Save, including client sessions. Never null.

@@ -402,7 +402,9 @@ MsgId WhyNoSnapshot(const sim::Server& server) {
     const raft::Node& node = server.node();
     const raft::Index applied =
         std::min({server.machine().last_applied(), node.last_applied(), node.commit_index()});
-    if (applied > node.log().base().index) return WhyNotRunning(server);
+    if (node.CanCompact(applied)) return WhyNotRunning(server);
+    if (applied > node.log().base().index)
+        return _("Wait until this new server has applied a configuration: a snapshot needs one.");
     if (server.up() && (node.log().last_index() == 0 || node.log().last_index() > applied))
         return _("Wait until an entry is committed and applied: only those can be compacted.");
     return _("There are no applied entries to compact.");

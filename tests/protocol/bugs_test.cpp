@@ -91,7 +91,7 @@ TEST_CASE("answer-before-disk: an acknowledgement is sent before its write, but 
         server.auto_persist = false;
         server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
         CHECK(BodiesOf<AppendEntriesReply>(server.out).size() == (buggy ? 1 : 0));
-        server.Step(Chunk({S2, S1, 1}, {.last = {1, 9}, .config = VotersUpTo(5)}));
+        server.Step(Chunk({S2, S1, 1}, {.last = {1, 9}}));
         CHECK(BodiesOf<InstallSnapshotReply>(server.out).size() == (buggy ? 1 : 0));
         server.Step(VoteRequest({S3, S1, 2}, {1, 9}));
         CHECK(BodiesOf<RequestVoteReply>(server.out).empty());

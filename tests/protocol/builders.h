@@ -165,7 +165,7 @@ struct ChunkParts {
     std::uint64_t offset = 0;
     std::string data{};
     bool done = true;
-    std::shared_ptr<const Configuration> config{};
+    std::shared_ptr<const Configuration> config = VotersUpTo(5);
 };
 
 inline Message Chunk(Route route, const ChunkParts& parts) {

@@ -26,7 +26,7 @@ InstallSnapshotReply ReplyOf(const Server& server) {
 }
 
 // A snapshot up to entry 4 of term 3, whole.
-const ChunkParts kWholeSnapshot = {.last = {3, 4}, .data = "x=1\n", .config = VotersUpTo(5)};
+const ChunkParts kWholeSnapshot = {.last = {3, 4}, .data = "x=1\n"};
 
 // The same in two chunks.
 const ChunkParts kFirstChunk = {.last = {3, 4}, .data = "x=", .done = false};
@@ -89,6 +89,32 @@ TEST_CASE("compaction: keeps the configuration as of its last entry, not a later
     server.Restart();
     CHECK(server.node.configuration() == *VotersUpTo(5));
     CHECK(server.node.configuration_index() == 2);
+}
+
+TEST_CASE("compaction: only committed, applied entries that are still in the log") {
+    Server server({.log = {1, 1, 2, 2}, .term = 2, .commit = 2});
+    server.Compact();
+    server.node.Step(Append({S2, S1, 2}, {.prev = {2, 4}, .commit = 3}));
+
+    CHECK_FALSE(server.node.CanCompact(2));
+    CHECK_FALSE(server.node.CanCompact(3));
+    server.Tick(0);  // Applies entry 3.
+    CHECK(server.node.CanCompact(3));
+    CHECK_FALSE(server.node.CanCompact(4));
+}
+
+TEST_CASE("compaction: a server that joined later waits for a committed configuration") {
+    Server server(S4, ConfigOf({}, {}), {});
+    const auto four = std::make_shared<const Payload>(*VotersUpTo(4));
+    server.Step(Append({S2, S4, 1}, {.entries = {1}}));
+    server.Step(AppendOne({S2, S4, 1}, {1, 1}, {1, four}));
+    server.Step(Append({S2, S4, 1}, {.prev = {1, 2}, .commit = 1}));
+    CHECK_FALSE(server.node.CanCompact(1));
+
+    server.Step(Append({S2, S4, 1}, {.prev = {1, 2}, .commit = 2}));
+
+    CHECK_FALSE(server.node.CanCompact(1));
+    CHECK(server.node.CanCompact(2));
 }
 
 TEST_CASE("restart: begins at the snapshot, which is committed and applied") {
@@ -180,16 +206,16 @@ TEST_CASE("install: the snapshot's configuration replaces those in the discarded
     CHECK(holding.node.configuration() == *VotersUpTo(5));
 }
 
-TEST_CASE("install: a snapshot without a configuration keeps the one known at its last index") {
-    Server server = FollowerWith({});
-    server.Step(AppendOne(kFromLeader, {}, {1, std::make_shared<const Payload>(*VotersUpTo(4))}));
-    ChunkParts parts = kWholeSnapshot;
-    parts.config = nullptr;
+TEST_CASE("install: replacing a conflicting configuration at the same index is reported") {
+    Server server = FollowerWith({1, 1, 1});
+    const auto four = std::make_shared<const Payload>(*VotersUpTo(4));
+    server.Step(AppendOne(kFromLeader, {1, 3}, {1, four}));
+    REQUIRE(server.node.configuration_index() == kWholeSnapshot.last.index);
 
-    server.Step(Chunk(kFromLeader, parts));
+    server.Step(Chunk(kFromLeader, kWholeSnapshot));
 
-    CHECK(server.node.configuration() == *VotersUpTo(4));
-    CHECK(server.node.configuration_index() == 1);
+    CHECK(server.node.configuration() == *VotersUpTo(5));
+    CHECK(server.Events<ConfigurationChanged>().size() == 1);
 }
 
 TEST_CASE("install: unpersisted entries are written after the snapshot only if they are kept") {
@@ -278,6 +304,7 @@ TEST_CASE("install: an invalid request is dropped") {
         {.last = {6, 4}},                              // A future term.
         {.last = {1, 4}},                              // Below the term of a committed entry.
         {.last = {3, 4}, .config = ConfigOf({}, {})},  // No voters.
+        {.last = {3, 4}, .config = nullptr},
     };
 
     for (const ChunkParts& parts : wrong) {

@@ -409,6 +409,7 @@ void Servers::CompactIfLong(Simulation& sim, Server& server, EventId cause) {
     const Node& node = server.node();
     const Index last = std::min(server.machine().last_applied(), node.commit_index());
     if (server.compacts_ || last < node.log().base().index + sim.options.snapshot_every) return;
+    if (!node.CanCompact(last)) return;
     server.compacts_ = true;
     Enqueue(sim, server, Input::Kind::kSnapshot, cause, last);
 }
@@ -417,8 +418,7 @@ void Servers::CompactLog(Simulation& sim, Server& server, Index index) {
     server.compacts_ = false;
     Node& node = server.node_;
     // An earlier input in the queue may have installed a newer snapshot.
-    if (index <= node.log().base().index || index > node.commit_index()) return;
-    if (index > std::min(node.last_applied(), server.machine().last_applied())) return;
+    if (!node.CanCompact(index) || index > server.machine().last_applied()) return;
     const bool now = index == server.machine().last_applied();
     node.Compact(index, std::make_shared<const std::string>(
                             now ? server.machine().Save()

@@ -141,7 +141,7 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
         server.machine_.Apply(index, state.disk.log.At(index), sim.options.sessions);
         if (index == given.snapshot) {
             state.disk.snapshot =
-                SnapshotOf(given, server.machine_, InitialConfiguration(sim.shape, server.id()));
+                SnapshotOf(given, server.machine_, InitialConfiguration(sim.shape, NodeId{1}));
         }
     }
     if (given.snapshot > 0) state.disk.log.CompactTo(given.snapshot);

@@ -159,7 +159,7 @@ class Servers {
     void RestoreMachine(Simulation& sim, Server& server, const Snapshot& snapshot);
     // Only queues a `kSnapshot` input; `CompactLog` does the work.
     void CompactIfLong(Simulation& sim, Server& server, EventId cause);
-    // No-op if `index` is already compacted, or is not both committed and applied.
+    // No-op unless `Node::CanCompact(index)`.
     void CompactLog(Simulation& sim, Server& server, Index index);
     // Emits the events that the node produced outside any input.
     void FlushNodeEvents(Simulation& sim, Server& server, EventId cause);

@@ -197,9 +197,15 @@ Status TakeSnapshot::Do(Simulation& sim) const {
                                   {name, {"index", ready}}));
     }
     const Index base = node.log().base().index;
-    if (last > base) {
+    if (node.CanCompact(last)) {
         sim.servers.Enqueue(sim, sim.servers[server], Input::Kind::kSnapshot, sim.root, last);
         return Status::Ok();
+    }
+    if (last > base) {
+        return Refused(FormatText(
+            _("{server} joined later and does not know the configuration as of index {index}; its "
+              "snapshot must include a committed configuration entry"),
+            {name, {"index", last}}));
     }
     if (applied == 0) {
         return Refused(FormatText(_("{server} has not applied any entries yet"), {name}));

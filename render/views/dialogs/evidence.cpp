@@ -255,7 +255,7 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
         column.at.y = button.max.y + theme.space.small;
     }
     const bool about_logs =
-        property != Property::kElectionSafety && property != Property::kLinearizability;
+        property >= Property::kLeaderAppendOnly && property <= Property::kStateMachineSafety;
     if (violated && about_logs && (!recorded || recorded->logs)) DrawClashingLogs(column);
     if (!recorded) DrawBugs(column, violated);
 }
@@ -284,6 +284,10 @@ PropertyStatement PropertyStatementOf(Property property) {
             return {_("To its clients, the cluster behaves like a single machine: each operation "
                       "takes effect once, at some point between its request and its response."),
                     "§8"};
+        case Property::kConfigurationInvariant:
+            return {_("A server uses the latest configuration in its log, and a snapshot has the "
+                      "configuration that is committed as of its last entry."),
+                    "§6, §7"};
     }
     RAFT_CHECK(false);
 }
