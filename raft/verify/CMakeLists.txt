@@ -8,6 +8,7 @@ raftarium_library(raft_verify
     experiment/trial.cpp
     fuzz/fix_search.cpp
     fuzz/fuzzer.cpp
+    fuzz/replay.cpp
     fuzz/rollouts.cpp
     fuzz/shrinker.cpp
     model_check/bounds.cpp

@@ -1,4 +1,8 @@
-// The simulation fuzzer: generates random runs, checks safety and liveness, and replays scripts.
+// The fuzzer's generator of random runs.
+//
+// Each run draws its own features, actions and probabilities, and omits the rest (Groce et al.,
+// "Swarm Testing", ISSTA 2012). It then repeats one step: wait for a trigger, choose a target
+// server, perform an action, and send client requests. Nothing here depends on the injected bugs.
 
 #include "raft/verify/fuzz/fuzzer.h"
 
@@ -8,278 +12,160 @@
 #include <utility>
 
 #include "raft/base/random.h"
-#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace raft::verify {
 
 namespace {
 
-// ---- Safety and liveness checks ----
+// What a run waits for before its next action.
+enum class Trigger : std::uint8_t {
+    kNothing,      // The action follows the previous one at once.
+    kRoundTrips,   // A few message delays pass.
+    kTimeouts,     // Up to two election timeouts pass.
+    kVote,         // Any server votes,
+    kElected,      // becomes leader,
+    kAppend,       // appends to its log,
+    kCommit,       // advances its commit index,
+    kReconfigure,  // adopts a configuration,
+    kCompact,      // or takes or installs a snapshot.
+};
 
-// Upper limits during recovery, far below the shortest election timeout.
-constexpr Micros kRecoveryLatencyMax = 10 * kMillisecond;
-constexpr Micros kRecoveryFsyncMax = 5 * kMillisecond;
-// Electing the first leader may take a few terms. After that, the leader should not change.
-constexpr Micros kFirstCheckDelay = kSecond;
-constexpr Micros kCheckInterval = 2 * kSecond;
-constexpr Term kTermsTooMany = 4;
-
-// Returns the factor by which a system profile is slower than the paper's timing, which the
-// constants in this file assume.
-Micros TimeScaleOf(const sim::ClusterOptions& options) {
-    if (options.like == 0) return 1;
-    const Micros elections = options.node.LongestWait() / NodeOptions{}.election_timeout_max;
-    return std::max({Micros{1}, elections, 2 * options.evict_after / kSecond});
-}
-
-FuzzFailure LivenessFailure(const char* name, std::string detail, std::vector<sim::Fact> shown) {
-    return {FuzzFailure::Kind::kLiveness, name, std::move(detail),
-            sim::Condition{std::move(shown)}};
-}
-
-sim::Fact FactOf(sim::Fact::Kind kind, NodeId server = {}, std::uint64_t number = 0) {
-    sim::Fact fact;
-    fact.kind = kind;
-    fact.server = server;
-    fact.number = number;
-    return fact;
-}
-
-sim::Fact Not(sim::Fact fact) {
-    fact.negated = true;
-    return fact;
-}
-
-FuzzFailure NoLeader() {
-    return LivenessFailure("No Leader", "all faults are healed, but there is no leader",
-                           {Not(FactOf(sim::Fact::Kind::kLeader))});
-}
-
-FuzzFailure NoCommit(const Node& leader, Index index) {
-    return LivenessFailure("No Commit",
-                           "all faults are healed, but " + PrintServer(leader.id()) +
-                               ", the leader of term " + std::to_string(leader.current_term()) +
-                               ", does not commit index " + std::to_string(index),
-                           {FactOf(sim::Fact::Kind::kLeaderIs, leader.id()),
-                            Not(FactOf(sim::Fact::Kind::kServerCommit, leader.id(), index))});
-}
-
-// The key that a client writes during recovery. It must reach every member.
-constexpr const char* kProbeKey = "ping";
-
-bool HasProbeKey(const sim::Server& server) {
-    return server.machine().values().contains(kProbeKey);
-}
-
-// Returns true if removed servers might disrupt leaders forever. Only CheckQuorum and pre-vote stop
-// a server that does not know of its removal (dissertation §4.2.3).
-bool CanDisrupt(const sim::Cluster& cluster) {
-    const NodeOptions& options = cluster.options().node;
-    if (options.check_quorum || options.prevote != PreVote::kOff) return false;
-    const std::vector<sim::Server>& servers = cluster.servers();
-    return std::any_of(servers.begin(), servers.end(), [&](const sim::Server& server) {
-        return server.node().configuration() != servers.front().node().configuration();
-    });
-}
-
-// Returns the first safety violation, if any.
-std::optional<FuzzFailure> JudgeSafety(const sim::Cluster& cluster) {
-    if (cluster.violations().empty()) return std::nullopt;
-    const Violation& violation = cluster.violations().front();
-    sim::Fact shown = FactOf(sim::Fact::Kind::kViolation);
-    shown.name = NameOf(violation.property);
-    return FuzzFailure{FuzzFailure::Kind::kSafety, shown.name, violation.detail.english(),
-                       sim::Condition{{shown}}};
-}
-
-// Returns true if the server's clock is exact, or fast but with heartbeats still arriving in time.
-bool HasTolerableClock(const sim::Server& server, const NodeOptions& options) {
-    const PartsPerMillion rate = server.clock().rate();
-    const Micros between = options.heartbeat + 2 * kRecoveryLatencyMax;
-    return rate == kRatioOne ||
-           (rate > kRatioOne && between * rate < options.election_timeout_min * kRatioOne);
-}
-
-// Returns true if the liveness check applies: no fault is active and no removed server can disrupt.
-bool IsFaultFree(const sim::Cluster& cluster) {
-    const sim::ClusterOptions& options = cluster.options();
-    if (options.loss != 0 || options.duplicate != 0 || !options.node.noop) return false;
-    if (options.latency.high > kRecoveryLatencyMax || options.fsync.high > kRecoveryFsyncMax)
-        return false;
-    const sim::Network& network = cluster.network();
-    if (!network.cuts().empty() || !network.holds().empty() || CanDisrupt(cluster)) return false;
-    for (const sim::LinkSettings& link : network.settings()) {
-        if (link.loss.value_or(0) != 0) return false;
-        if (link.latency.has_value() && link.latency->high > kRecoveryLatencyMax) return false;
+// Returns a number that rises when `trigger` happens on `node`.
+std::uint64_t Observe(Trigger trigger, const Node& node) {
+    switch (trigger) {
+        case Trigger::kVote:
+            return node.voted_for().has_value() ? node.current_term() : 0;
+        case Trigger::kElected:
+            return node.leading() != nullptr ? node.current_term() : 0;
+        case Trigger::kAppend:
+            return node.log().last_index();
+        case Trigger::kCommit:
+            return node.commit_index();
+        case Trigger::kReconfigure:
+            return node.configuration_index();
+        case Trigger::kCompact:
+            return node.log().base().index;
+        case Trigger::kNothing:
+        case Trigger::kRoundTrips:
+        case Trigger::kTimeouts:
+            break;
     }
-    return std::all_of(
-        cluster.servers().begin(), cluster.servers().end(), [&](const sim::Server& server) {
-            return server.up() && !server.paused() && !server.stopping() &&
-                   !server.crash_at().has_value() && HasTolerableClock(server, options.node) &&
-                   server.fsync().value_or(sim::Range{}).high <= kRecoveryFsyncMax;
-        });
+    return 0;
 }
 
-// Checks liveness during the recovery phase. Its functions are called in declaration order.
-class LivenessChecker {
+// The server on which an action is performed.
+enum class Aim : std::uint8_t {
+    kSame,  // The server of the trigger, or else of the previous action.
+    kLeader,
+    kAnyServer,
+};
+
+// A random choice whose probabilities are themselves random.
+template <class Value>
+class RandomChoice {
   public:
-    // A client writes the probe key at `asked_at`. Until then, or to the end if it is nullopt, the
-    // idle leader is checked periodically. REQUIRES: IsFaultFree(cluster).
-    LivenessChecker(const sim::Cluster& cluster, std::optional<Micros> asked_at)
-        : asked_at_(asked_at),
-          next_(cluster.now() + kFirstCheckDelay * TimeScaleOf(cluster.options())) {}
-
-    // Returns the time of the next periodic check, or nullopt if there are no more.
-    std::optional<Micros> NextCheckTime() const {
-        if (found_.has_value() || next_ > asked_at_.value_or(next_)) return std::nullopt;
-        return next_;
+    // Adds `value` with one, two, four or eight times `weight`.
+    void Add(Value value, Rng& rng, std::size_t weight = 1) {
+        total_ += weight << rng.Below(4);
+        EnsureCapacity(alternatives_).push_back({value, total_});
     }
-
-    void CheckLeader(const sim::Cluster& cluster) {
-        next_ = cluster.now() + kCheckInterval * TimeScaleOf(cluster.options());
-        const auto leads = cluster.leader();
-        if (!leads.has_value() || found_.has_value()) return;
-        // Use only the leader's term: a removed server may keep campaigning without being heard.
-        const Node& leader = cluster.server(*leads).node();
-        const Term term = leader.current_term();
-        const Index last = leader.log().last_index();
-        if (term_ != 0 && term - term_ >= kTermsTooMany) {
-            found_ = LivenessFailure("Leaders Change",
-                                     "all faults are healed, but " + std::to_string(term - term_) +
-                                         " terms began within " +
-                                         sim::PrintDuration(next_ - cluster.now()),
-                                     {FactOf(sim::Fact::Kind::kTerm, {}, term)});
-        } else if (term == term_ && leader.commit_index() < last) {
-            found_ = NoCommit(leader, last);
-        }
-        term_ = term;
-    }
-
-    // Returns the liveness failure, if any, at the end of the recovery phase.
-    std::optional<FuzzFailure> FinalCheck(const sim::Cluster& cluster) const {
-        if (found_.has_value()) return found_;
-        if (!cluster.leader().has_value()) return NoLeader();
-        if (!asked_at_.has_value()) return std::nullopt;
-        const sim::Server& leader = cluster.server(*cluster.leader());
-        if (!HasProbeKey(leader)) return NoCommit(leader.node(), leader.node().commit_index() + 1);
-        for (const NodeId id : leader.node().configuration().Members()) {
-            // A forged configuration can name servers that do not exist.
-            if (!cluster.Has(id) || HasProbeKey(cluster.server(id))) continue;
-            const Index applied = leader.machine().last_applied();
-            return LivenessFailure("Not Caught Up",
-                                   "all faults are healed, but " + PrintServer(id) +
-                                       " has not caught up with " + PrintServer(leader.id()),
-                                   {FactOf(sim::Fact::Kind::kLeader),
-                                    Not(FactOf(sim::Fact::Kind::kServerApplied, id, applied))});
-        }
-        return std::nullopt;
+    // REQUIRES: a value has been added.
+    Value Draw(Rng& rng) const {
+        return std::ranges::upper_bound(alternatives_, rng.Below(total_), {}, &Alternative::below)
+            ->value;
     }
 
   private:
-    std::optional<Micros> asked_at_;
-    Micros next_;
-    Term term_ = 0;  // The leader's term at the previous check.
-    std::optional<FuzzFailure> found_{};
+    struct Alternative {
+        Value value;
+        std::size_t below;  // The sum of the weights up to and including this one.
+    };
+    std::vector<Alternative> alternatives_{};
+    std::size_t total_ = 0;
 };
 
-// Extra time for a cluster that has made no progress by the end: slow progress is not a stall.
-constexpr Micros kGrace = 5 * kSecond;
-// How long the recovery phase runs without client requests if `FuzzTraits::idle_recovery` is set.
-constexpr Micros kQuiet = 4 * kSecond;
+// The features and the workload of one run. Numbers are percentages.
+struct RunFeatures {
+    explicit RunFeatures(Rng& rng)
+        : leases(rng.Percent(30)),
+          drift_bound(leases ? rng.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'500'000,
+                                                                       2'000'000, 3'000'000})
+                             : kRatioOne),
+          changes(rng.Percent(40) ? rng.Pick(std::array{10, 50, 100}) : 0),
+          replacements(rng.Pick(std::array{0, 0, 30, 100})),
+          learners(rng.Pick(std::array{0, 30, 100})),
+          reads(rng.Pick(std::array{0, 0, 25, 100})),
+          writes(rng.Pick(std::array{leases ? 25 : 0, leases ? 100 : 0, 25, 100})),
+          read_backs(rng.Pick(std::array{leases ? 25 : 0, leases ? 100 : 0, 25, 100})),
+          increments(rng.Pick(std::array{0, 30, 100})),
+          once(rng.Pick(std::array{10, 50, 100})) {}
 
-// Runs the recovery phase up to `until` with periodic checks. Returns a safety violation, if any.
-std::optional<FuzzFailure> RunRecoveryUntil(sim::Cluster& cluster, LivenessChecker& judge,
-                                            Micros until) {
-    while (judge.NextCheckTime().has_value() && *judge.NextCheckTime() <= until) {
-        cluster.RunUntil(*judge.NextCheckTime());
-        judge.CheckLeader(cluster);
-    }
-    cluster.RunUntil(until);
-    return JudgeSafety(cluster);
+    bool leases;                  // Reads rely on leases, and so on timers and clocks.
+    PartsPerMillion drift_bound;  // The clock drift that leases must allow for.
+    int changes;                  // Steps that request a membership change.
+    int replacements;             // Changes that replace the whole set of voters.
+    int learners;                 // Other changes that involve a learner.
+    int reads;                    // Steps that read.
+    int writes;                   // Steps that write.
+    int read_backs;               // Those writes that are then read from several servers.
+    int increments;               // Writes that are increments.
+    int once;                     // Writes that are sent once to one server.
+};
+
+constexpr int kStepsMax = 150;
+constexpr std::int64_t kClients = 3;
+constexpr ClientId kNoSession{4};  // Sends one-shot requests outside any session.
+// Election timeouts that cause many split votes.
+constexpr sim::Range kNarrowTimeouts{150 * kMillisecond, 180 * kMillisecond};
+
+bool IsLeader(const sim::Server& server) {
+    return server.node().leading() != nullptr;
 }
 
-// ---- Generating a run ----
-
-// Relative frequencies of the kinds of action.
-struct Weights {
-    int fault = 25;
-    int repair = 25;
-    int tamper = 20;
-    int command = 20;
-    int read = 15;
-    int members = 0;
-    int protocol = 3;
-};
-
-// Parameters that are chosen once per run.
-struct FuzzTraits {
-    Weights weights{};
-    std::int64_t gap_ms_max = 80;  // Maximum time between two actions.
-    bool leases = false;           // Use lease reads; clocks stay within the drift bound.
-    bool liveness = true;          // Run the recovery phase and check liveness.
-    int increments = 40;           // Percent of writes that are increments.
-    int once = 40;                 // Percent of writes sent once to one server.
-    int noop_off = 25;             // Percent chance that leaders append no no-op.
-    int leader = 33;               // Percent of faults aimed at the leader.
-    int crash = 30;                // Percent of faults that are crashes.
-    bool slow_disks = false;
-    bool even_timeouts = false;          // Nearly equal election timeouts.
-    bool quick = false;                  // Fast network and disks.
-    bool drift = false;                  // Faults are clock drift close to the bound.
-    bool one_fast_clock = false;         // S1's clock runs twice as fast, even during recovery.
-    bool single_server_changes = false;  // Single-server membership changes.
-    std::uint32_t voters = 0;            // 0: random.
-    Micros timeout = 0;                  // Minimum election timeout; 0: random.
-    bool idle_recovery = false;          // The recovery phase starts with a long idle period.
-};
-
-constexpr std::int64_t kClients = 3;
-// The clients that send one-shot requests outside any session, and the probe write.
-constexpr ClientId kNoSession{4};
-constexpr ClientId kProbeClient{9};
+bool CanCampaign(const sim::Server& server) {
+    return server.up() && !server.paused() && server.node().election_timer_runs();
+}
 
 class FuzzRun {
   public:
     FuzzRun(std::uint64_t seed, const FuzzOptions& options)
-        : rng_(seed * 2 + 1), options_(options), cluster_(ChooseCluster(seed)) {
-        RecordCommand(sim::MakeCluster{cluster_.shape()});
-        RecordCommand(sim::SetSeed{seed});
-        for (const Bug bug : options_.bugs.List()) Do(sim::SetBug{bug, true});
-        if (options_.like != 0) {
-            Do(sim::UseProfile{options_.like});
-            traits_.noop_off = 0;
-            time_scale_ = TimeScaleOf(cluster_.options());
+        : rng_(seed * 2 + 1), options_(options), features_(rng_), cluster_(ChooseCluster(seed)) {
+        Record(sim::MakeCluster{cluster_.shape()});
+        Record(sim::SetSeed{seed});
+        for (const Bug bug : options.bugs.List()) Do(sim::SetBug{bug, true});
+        if (options.like != 0) {
+            Do(sim::UseProfile{options.like});
+        } else {
+            ChooseProtocolOptions();
+            if (rng_.OneIn(4)) ChooseVariants();
         }
-        ChooseOptions();
-        if (options_.like == 0) ChooseProtocolOptions();
-        if (traits_.leases) ChooseLeaseOptions();
-        for (const sim::Command& setting : options_.settings) {
+        ChooseCommonOptions();
+        for (const sim::Command& setting : options.settings) {
             if (const auto* const option = setting.As<sim::SetOption>()) Do(*option);
         }
-        if (traits_.one_fast_clock) Do(sim::SetClockRate{NodeId{1}, LastingRate(NodeId{1})});
+        target_ = AnyServer();
+        if (rng_.OneIn(features_.leases ? 2 : 4)) SkewClocks();
+        hurried_ = !features_.leases && !node_options().check_quorum && !rng_.OneIn(4);
+        ChooseTriggers();
+        ChooseActions();
     }
 
     FuzzResult Run() {
-        while (cluster_.now() < options_.fault_duration * time_scale_ && !Failed()) {
-            Pass(rng_.In(1, traits_.gap_ms_max) * kMillisecond);
-            if (!Failed()) RandomAction();
+        const Micros end = options_.fault_duration * TimeScale();
+        for (int n = 0; n < kStepsMax && cluster_.now() < end && cluster_.violations().empty(); ++n)
+            Step();
+        if (cluster_.violations().empty()) {
+            RepairAll();
+            result_.failure = CheckRecovery(cluster_, result_.script);
+            if (may_stall_) result_.script.recovery_start.reset();
         }
-        if (!Failed() && traits_.liveness) {
-            Repair();
-            CheckLiveness();
-        } else if (!Failed()) {
-            Pass(options_.recovery_duration);
-            (void)Failed();
-        }
+        if (may_stall_ || !result_.failure) result_.failure = SafetyFailureOf(cluster_);
+        if (!options_.record_script) result_.script.commands.clear();
         result_.script.ends_at = cluster_.now();
         result_.events = cluster_.last_event();
         result_.delivered = cluster_.delivered();
@@ -291,592 +177,597 @@ class FuzzRun {
     }
 
   private:
-    // Executes and records `command`. Returns false, recording nothing, if it is rejected.
-    template <class One>
-    bool Do(const One& command) {
-        if (!cluster_.Do(sim::Command::Borrowed(command)).ok()) return false;
-        RecordCommand(command);
-        return true;
-    }
+    using Action = void (FuzzRun::*)();
+    using enum sim::OptionName;
 
+    // Executes and records `command`, unless it is rejected.
     template <class One>
-    void RecordCommand(const One& command) {
+    void Do(const One& command) {
+        if (cluster_.Do(sim::Command::Borrowed(command)).ok()) Record(command);
+    }
+    template <class One>
+    void Record(const One& command) {
         if (options_.record_script) result_.script.commands.push_back({cluster_.now(), command});
     }
 
-    PartsPerMillion LastingRate(NodeId id) const {
-        return traits_.one_fast_clock && id == NodeId{1} ? 2 * kRatioOne : kRatioOne;
+    void SetLengths(sim::OptionName name, sim::Range range) {
+        Do(sim::SetOption{.name = name, .range = range});
+    }
+    void SetLength(sim::OptionName name, Micros length) { SetLengths(name, {length, length}); }
+    void SetShare(sim::OptionName name, PartsPerMillion share) {
+        Do(sim::SetOption{.name = name, .share = share});
+    }
+    void SetCount(sim::OptionName name, std::int64_t count) {
+        Do(sim::SetOption{.name = name, .count = static_cast<std::uint32_t>(count)});
+    }
+    void SetSwitch(sim::OptionName name, bool on) { Do(sim::SetOption{.name = name, .on = on}); }
+
+    [[nodiscard]] const NodeOptions& node_options() const { return cluster_.options().node; }
+    [[nodiscard]] const sim::Server& target() const { return cluster_.server(target_); }
+
+    // ---- Durations ----
+
+    [[nodiscard]] Micros Timeout() const { return node_options().LongestWait(); }
+    // The longest time to send one message and write it to disk.
+    [[nodiscard]] Micros Hop() const {
+        return cluster_.options().latency.high + cluster_.options().fsync.high;
+    }
+    // The factor by which a system profile is slower than the paper's timing.
+    [[nodiscard]] Micros TimeScale() const {
+        if (options_.like == 0) return 1;
+        const Micros elections = Timeout() / NodeOptions{}.election_timeout_max;
+        return std::max({Micros{1}, elections, 2 * cluster_.options().evict_after / kSecond});
+    }
+    // Returns whole milliseconds, at least one, between about 1/32 of `most` and `most`. Each
+    // doubling is equally likely.
+    Micros UpTo(Micros most) {
+        const Micros high = std::max<Micros>((most >> rng_.In(0, 4)) / kMillisecond, 1);
+        return rng_.In((high + 1) / 2, high) * kMillisecond;
     }
 
-    void Pass(Micros length) { cluster_.RunUntil(cluster_.now() + length * time_scale_); }
-
-    bool Failed() {
-        if (!result_.failure.has_value() && !cluster_.violations().empty())
-            result_.failure = JudgeSafety(cluster_);
-        return result_.failure.has_value();
-    }
-
-    // ---- Choosing the cluster and its options ----
-
-    // Favors alternating leaders, few servers and many membership changes.
-    void BiasTowardSingleChanges() {
-        traits_.single_server_changes = traits_.quick = true;
-        traits_.voters = 4;
-        traits_.timeout = 60 * kMillisecond;
-        traits_.noop_off = 80;
-        traits_.leader = 80;
-        traits_.weights = {
-            .fault = 20, .repair = 20, .tamper = 0, .command = 10, .read = 0, .members = 40};
-    }
-
-    // Favors clock drift and a leader that keeps serving reads while another is elected.
-    void BiasTowardDrift() {
-        traits_.leases = traits_.drift = traits_.quick = traits_.even_timeouts = true;
-        traits_.gap_ms_max = 40;
-        traits_.timeout = 400 * kMillisecond;
-        traits_.voters = 3;
-        traits_.leader = 80;
-        traits_.weights = {.fault = 8, .repair = 8, .tamper = 0, .command = 40, .read = 60};
-    }
-
-    // Favors messages that arrive after the leader has changed.
-    void BiasTowardLateMessages() {
-        traits_.quick = true;
-        traits_.timeout = 60 * kMillisecond;
-        traits_.noop_off = 80;
-        traits_.leader = 80;
-        traits_.weights = {.fault = 25, .repair = 25, .tamper = 40, .command = 40, .read = 0};
-    }
-
-    void BiasTowardStall(Bug bug) {
-        traits_.idle_recovery = true;
-        traits_.noop_off = 0;
-        traits_.even_timeouts = bug == Bug::kEqualTimeouts;
-        if (bug == Bug::kRefusalRestartsTimer) {
-            traits_.one_fast_clock = true;
-            traits_.leader = 60;
-        }
-        if (bug == Bug::kLeaveAtOnce) {
-            traits_.voters = 2;
-            traits_.weights.members = 50;
-        }
-    }
-
-    void BiasTowardFigure8() {
-        traits_.noop_off = 80;
-        traits_.voters = rng_.OneIn(4) ? 0 : 3;
-        traits_.timeout = 60 * kMillisecond;
-        traits_.quick = true;
-        traits_.leader = 80;
-        traits_.weights = {.fault = 20, .repair = 25, .tamper = 0, .command = 40, .read = 0};
-    }
-
-    // Biases the run toward exposing `bug`.
-    void BiasToward(Bug bug) {
-        Weights& weights = traits_.weights;
-        switch (bug) {
-            case Bug::kCountOldTerms:
-                return BiasTowardFigure8();
-            case Bug::kVoteWithoutLogCheck:
-            case Bug::kLongerLogWins:
-            case Bug::kCommitOwnLog:
-            case Bug::kHeartbeatWithoutCheck:
-            case Bug::kKeepAfterConflict:
-                weights.fault = weights.repair = 40;
-                traits_.leader = 60;
-                break;
-            case Bug::kForgetVote:
-            case Bug::kForgetTerm:
-                weights.fault = weights.repair = 50;
-                traits_.crash = 70;
-                traits_.even_timeouts = true;
-                traits_.leader = 10;
-                break;
-            case Bug::kVoteForAll:
-                traits_.even_timeouts = true;
-                break;
-            case Bug::kAnswerBeforeDisk:
-                traits_.slow_disks = true;
-                traits_.crash = 70;
-                weights.command = 40;
-                break;
-            case Bug::kCountOldAnswers:
-            case Bug::kObeyOldLeader:
-                return BiasTowardLateMessages();
-            case Bug::kAlwaysTruncate:
-                weights.tamper = 40;
-                weights.command = 40;
-                break;
-            case Bug::kIgnoreHeartbeats:
-            case Bug::kEqualTimeouts:
-            case Bug::kNoopAsHeartbeat:
-            case Bug::kLeaveAtOnce:
-            case Bug::kRefusalRestartsTimer:
-                return BiasTowardStall(bug);
-            case Bug::kChangeBeforeCommit:
-            case Bug::kOverlappingChanges:
-                return BiasTowardSingleChanges();
-            case Bug::kSwitchAtOnce:
-                weights.members = 50;
-                weights.read = 0;
-                traits_.leader = 60;
-                break;
-            case Bug::kLeaseWithoutDriftBound:
-                return BiasTowardDrift();
-            case Bug::kReadOwnState:
-            case Bug::kReadBeforeCommit:
-                weights.read = 50;
-                weights.command = 40;
-                traits_.leader = 60;
-                break;
-            case Bug::kApplyWhenAppended:
-                weights.command = 40;
-                traits_.leader = 60;
-                break;
-            case Bug::kRetryWithoutSession:
-                traits_.increments = 80;
-                traits_.once = 0;
-                weights.command = 40;
-                break;
-        }
-    }
-
-    void ChooseTraits() {
-        traits_.leases = rng_.Percent(25);
-        if (rng_.Percent(40)) traits_.weights.members = 12;
-        if (rng_.Percent(50)) traits_.weights.read = 0;
-        for (const Bug bug : options_.bugs.List()) {
-            BiasToward(bug);
-            // Skip the liveness check: a safety bug can stall the cluster as a side effect.
-            if (!sim::SpecOf(bug).liveness) traits_.liveness = false;
-        }
-    }
+    // ---- Choosing the cluster, its options, triggers and actions ----
 
     sim::Cluster ChooseCluster(std::uint64_t seed) {
-        ChooseTraits();
-        sim::ClusterShape shape;
-        shape.voters = static_cast<std::uint32_t>(
-            rng_.Pick(std::array<std::int64_t, 10>{1, 2, 3, 3, 3, 4, 5, 5, 5, 7}));
-        if (rng_.OneIn(4)) shape.learners = 1;
-        if (traits_.weights.members > 0) shape.spare = static_cast<std::uint32_t>(rng_.In(0, 2));
-        if (traits_.voters != 0) shape.voters = traits_.voters;
-        if (traits_.single_server_changes) shape.spare = 2;
+        constexpr std::array<std::uint32_t, 16> kVoters{1, 2, 2, 3, 3, 3, 3, 3,
+                                                        3, 4, 4, 4, 5, 5, 5, 7};
+        sim::ClusterShape shape{.voters = rng_.Pick(kVoters)};
+        if (rng_.OneIn(6)) shape.learners = 1;
+        if (features_.changes > 0) shape.spare = static_cast<std::uint32_t>(rng_.In(0, 2));
         if (options_.servers.has_value()) shape = {*options_.servers, 0, 0};
         // Number the events as a replay does. There, `cluster` replaces a default cluster whose
         // servers have each emitted a start event.
         return sim::Cluster(sim::Simulation(shape, seed, {}, sim::ClusterShape{}.servers(), false));
     }
 
-    void ChooseOptions() {
-        const Micros latency = rng_.In(1, traits_.quick ? 4 : 20) * kMillisecond;
-        SetLengths(sim::OptionName::kLatency,
-                   {latency / 2, latency * rng_.In(1, traits_.quick ? 2 : 4)});
-        const Micros fsync =
-            rng_.In(0, traits_.slow_disks ? 60 : (traits_.quick ? 2 : 10)) * kMillisecond;
-        SetLengths(sim::OptionName::kFsync, {fsync, fsync});
-        const bool lossy = !traits_.quick;
-        if (rng_.OneIn(2) && lossy) SetShare(sim::OptionName::kLoss, rng_.In(1, 200) * 1000);
-        if (rng_.OneIn(2) && lossy) SetShare(sim::OptionName::kDuplicate, rng_.In(1, 200) * 1000);
-        if (!rng_.OneIn(4)) SetSwitch(sim::OptionName::kReorder, true);
-        if (rng_.OneIn(2)) SetSwitch(sim::OptionName::kBackoff, false);
-        if (rng_.Percent(traits_.noop_off)) SetSwitch(sim::OptionName::kNoop, false);
-        const std::array<std::int64_t, 4> counts{0, 0, 1, 4};
-        if (const auto n = rng_.Pick(counts); n != 0) SetCount(sim::OptionName::kMaxEntries, n);
-        if (const auto n = rng_.Pick(counts); n != 0) SetCount(sim::OptionName::kInflight, n);
-        if (rng_.OneIn(8)) SetCount(sim::OptionName::kSessions, rng_.In(1, 3));
-        if (rng_.OneIn(3)) SetCount(sim::OptionName::kSnapshotEvery, rng_.In(2, 12));
-        if (rng_.OneIn(3)) SetCount(sim::OptionName::kChunk, rng_.In(8, 64));
+    // Shortens `length` by the drift bound, as a lease is shortened.
+    [[nodiscard]] Micros WithinLease(Micros length) const {
+        return length * kRatioOne / features_.drift_bound;
     }
 
     void ChooseProtocolOptions() {
-        Micros timeout = rng_.Pick(std::array<Micros, 3>{150, 150, 250}) * kMillisecond;
-        if (traits_.timeout != 0) timeout = traits_.timeout;
-        sim::Range range{timeout, 2 * timeout};
-        if (traits_.even_timeouts) range.high = timeout + 10 * kMillisecond;
-        if (range != sim::Range{150 * kMillisecond, 300 * kMillisecond}) {
-            SetLengths(sim::OptionName::kElectionTimeout, range);
+        if (rng_.OneIn(3)) SetLengths(kElectionTimeout, kNarrowTimeouts);
+        const Micros heartbeat = WithinLease(node_options().election_timeout_min) / rng_.In(2, 4);
+        if (heartbeat != node_options().heartbeat)
+            SetLength(kHeartbeat, heartbeat / kMillisecond * kMillisecond);
+        if (rng_.OneIn(3)) SetCount(kPreVote, rng_.In(1, 2));
+        if (features_.leases || rng_.OneIn(4)) SetSwitch(kCheckQuorum, true);
+        if (rng_.OneIn(2)) SetSwitch(kMembership, false);
+        if (rng_.OneIn(3)) SetSwitch(kNoop, false);
+    }
+
+    // Enables some of the variants that imitate real systems and are meant to be safe.
+    void ChooseVariants() {
+        if (rng_.OneIn(3)) SetCount(kLeaderDisk, rng_.In(1, 2));
+        if (rng_.OneIn(3)) SetCount(kTrust, static_cast<std::int64_t>(Trust::kOwnTimer));
+        for (const sim::OptionName name : {kElectionTimer, kQuorumCheck, kTermResetsTimer, kForward,
+                                           kErrorAtStepDown, kConfigWhenApplied}) {
+            if (rng_.OneIn(3)) SetSwitch(name, true);
         }
-        // Short leases and fast clocks both need frequent heartbeats.
-        const bool frequent = traits_.leases || traits_.one_fast_clock;
-        const Micros heartbeat = timeout / (frequent ? rng_.In(4, 6) : rng_.In(2, 3));
-        if (heartbeat != 50 * kMillisecond) {
-            SetLengths(sim::OptionName::kHeartbeat, {heartbeat, heartbeat});
+        // Like etcd's library, this variant can get stuck during a membership change.
+        may_stall_ = node_options().config_when_applied;
+    }
+
+    // Chooses the options that also vary under a system profile.
+    void ChooseCommonOptions() {
+        const Micros slowest = WithinLease(16 * kMillisecond);
+        const Micros latency = UpTo(slowest);
+        SetLengths(kLatency, {latency, latency * rng_.In(1, 4)});
+        if (rng_.OneIn(2)) {
+            const Micros fsync = UpTo(2 * slowest);
+            SetLengths(kFsync, {rng_.OneIn(2) ? 0 : fsync, rng_.OneIn(4) ? fsync : 2 * fsync});
         }
-        const auto prevote = rng_.In(0, 3);  // off, off, on, log-only
-        if (prevote >= 2) SetCount(sim::OptionName::kPreVote, prevote - 1);
-        const bool check_quorum = traits_.leases || rng_.OneIn(2);
-        if (check_quorum) SetSwitch(sim::OptionName::kCheckQuorum, true);
-        if (traits_.single_server_changes || rng_.OneIn(2))
-            SetSwitch(sim::OptionName::kMembership, false);
-        // A server that does not know of its removal campaigns repeatedly. Only CheckQuorum or
-        // pre-vote keeps it from deposing the leader each time (dissertation §4.2.3).
-        if (traits_.weights.members > 0 && !check_quorum && prevote < 2) traits_.liveness = false;
+        if (rng_.OneIn(4)) SetShare(kLoss, rng_.In(1, 30) * 10'000);
+        if (rng_.OneIn(4)) SetShare(kDuplicate, rng_.In(1, 30) * 10'000);
+        if (rng_.OneIn(2)) SetSwitch(kReorder, true);
+        if (rng_.OneIn(3)) SetSwitch(kBackoff, false);
+        if (rng_.OneIn(2)) SetCount(kMaxEntries, rng_.OneIn(2) ? 1 : rng_.In(2, 4));
+        if (rng_.OneIn(2)) SetCount(kInflight, rng_.OneIn(2) ? 1 : rng_.In(2, 4));
+        if (rng_.OneIn(8)) SetCount(kSessions, rng_.In(1, 3));
+        if (rng_.OneIn(3)) SetCount(kSnapshotEvery, rng_.In(1, 1 << rng_.In(0, 3)));
+        if (rng_.OneIn(3)) SetCount(kChunk, rng_.In(4, 32));
+        if (!features_.leases) return;
+        if (rng_.OneIn(2)) SetLength(kLease, rng_.In(50, 400) * kMillisecond);
+        SetShare(kClockDriftBound, features_.drift_bound);
     }
 
-    void ChooseLeaseOptions() {
-        if (!traits_.drift && rng_.OneIn(2)) {
-            const Micros lease = rng_.In(50, 400) * kMillisecond;
-            SetLengths(sim::OptionName::kLease, {lease, lease});
-        }
-        const PartsPerMillion bound =
-            rng_.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'250'000, 1'500'000, 2'000'000});
-        SetShare(sim::OptionName::kClockDriftBound, traits_.drift ? 2 * kRatioOne : bound);
-    }
-
-    void SetLengths(sim::OptionName name, sim::Range range) {
-        Do(sim::SetOption{.name = name, .range = range});
-    }
-
-    void SetShare(sim::OptionName name, PartsPerMillion share) {
-        Do(sim::SetOption{.name = name, .share = share});
-    }
-
-    void SetCount(sim::OptionName name, std::int64_t count) {
-        Do(sim::SetOption{.name = name, .count = static_cast<std::uint32_t>(count)});
-    }
-
-    void SetSwitch(sim::OptionName name, bool on) { Do(sim::SetOption{.name = name, .on = on}); }
-
-    // ---- Faults, repairs, message tampering and membership changes ----
-
-    void RandomAction() {
-        const Weights& weights = traits_.weights;
-        std::int64_t drawn =
-            rng_.In(1, weights.fault + weights.repair + weights.tamper + weights.command +
-                           weights.read + weights.members + weights.protocol);
-        const auto falls_on = [&drawn](int weight) {
-            drawn -= weight;
-            return drawn <= 0;
+    void ChooseTriggers() {
+        const auto maybe = [&](Trigger trigger) {
+            if (rng_.OneIn(2)) triggers_.Add(trigger, rng_);
         };
-        if (falls_on(weights.fault)) return InjectFault();
-        if (falls_on(weights.repair)) return RepairOneFault();
-        if (falls_on(weights.tamper)) return TamperWithMessage();
-        if (falls_on(weights.command)) return SubmitWrite();
-        if (falls_on(weights.read)) return SubmitRead();
-        if (falls_on(weights.members)) return ChangeTheMembers();
-        TriggerProtocolAction();
+        triggers_.Add(Trigger::kRoundTrips, rng_);
+        for (const Trigger trigger : {Trigger::kNothing, Trigger::kVote, Trigger::kElected,
+                                      Trigger::kAppend, Trigger::kCommit})
+            maybe(trigger);
+        if (!hurried_ || rng_.OneIn(4)) maybe(Trigger::kTimeouts);
+        if (features_.changes > 0) maybe(Trigger::kReconfigure);
+        if (cluster_.options().snapshot_every != 0) maybe(Trigger::kCompact);
+        for (const Aim aim : {Aim::kSame, Aim::kLeader, Aim::kAnyServer}) aims_.Add(aim, rng_);
     }
 
-    [[nodiscard]] std::uint32_t Servers() const {
-        return static_cast<std::uint32_t>(cluster_.servers().size());
-    }
-
-    NodeId AnyServer() { return NodeId{static_cast<std::uint32_t>(rng_.In(1, Servers()))}; }
-
-    // Picks a server, favoring the leader.
-    NodeId Victim() {
-        const auto leader = cluster_.leader();
-        return leader.has_value() && rng_.Percent(traits_.leader) ? *leader : AnyServer();
-    }
-
-    void InjectFault() {
-        if (traits_.drift && cluster_.leader().has_value()) return DriftApart(*cluster_.leader());
-        if (rng_.Percent(traits_.crash)) return InjectServerFault();
-        switch (rng_.In(1, 6)) {
-            case 1:
-                return (void)Do(sim::Pause{Victim()});
-            case 2: {
-                const Micros length =
-                    rng_.In(0, traits_.slow_disks ? 200 : 40) * kMillisecond * time_scale_;
-                return (void)Do(sim::SetServerFsync{Victim(), {length, length}});
-            }
-            case 3: {
-                // With leases, keep clock rates within the drift bound (dissertation §6.4.1).
-                const PartsPerMillion bound = cluster_.options().node.clock_drift_bound;
-                const PartsPerMillion rate = traits_.leases
-                                                 ? rng_.In(kRatioOne, bound - kRatioOne / 100)
-                                                 : rng_.In(kRatioOne / 2, 2 * kRatioOne);
-                return (void)Do(sim::SetClockRate{AnyServer(), rate / 10'000 * 10'000});
-            }
-            default:
-                return InjectLinkFault();
-        }
-    }
-
-    // Makes the leader's clock slower than the others by nearly the bound, and may isolate it.
-    void DriftApart(NodeId leader) {
-        const PartsPerMillion fast = cluster_.options().node.clock_drift_bound - kRatioOne / 20;
-        for (const sim::Server& server : cluster_.servers()) {
-            const PartsPerMillion rate = server.id() == leader ? kRatioOne : fast;
-            if (server.clock().rate() != rate) Do(sim::SetClockRate{server.id(), rate});
-        }
-        if (rng_.OneIn(2)) Do(sim::Isolate{leader});
-    }
-
-    void InjectServerFault() {
-        const NodeId server = Victim();
-        if (options_.like != 0 && rng_.OneIn(4)) return (void)Do(sim::StopServer{server});
-        if (rng_.OneIn(2))
-            return (void)Do(
-                sim::Crash{server, static_cast<sim::Stage>(rng_.In(0, sim::kStages - 1))});
-        // Often restart it before any other server notices.
-        if (Do(sim::Crash{server, std::nullopt}) && rng_.OneIn(3)) Do(sim::Restart{server});
-    }
-
-    void InjectLinkFault() {
-        const NodeId from = Victim();
-        const NodeId to = AnyServer();
-        switch (rng_.In(1, 7)) {
-            case 1:
-            case 2:
-                return (void)Do(sim::Isolate{from});
-            case 3:
-                return (void)Do(sim::Cut{from, to, rng_.OneIn(2)});
-            case 4: {
-                const Micros latency = rng_.In(1, 150) * kMillisecond * time_scale_;
-                return (void)Do(sim::SetLinkLatency{from, to, {latency, 2 * latency}});
-            }
-            case 5:
-                return (void)Do(sim::SetLinkLoss{from, to, rng_.In(1, 10) * 100'000});
-            default:
-                return Split();
-        }
-    }
-
-    void Split() {
-        sim::Partition partition;
-        partition.sides.resize(2);
-        for (std::uint32_t n = 1; n <= Servers(); ++n) {
-            EnsureCapacity(partition.sides[rng_.OneIn(2) ? 0 : 1]).push_back(NodeId{n});
-        }
-        if (partition.sides[0].empty() || partition.sides[1].empty()) return;
-        Do(partition);
-    }
-
-    void RepairOneFault() {
-        const bool holds = !cluster_.network().holds().empty();
-        if (holds && rng_.OneIn(3)) return (void)Do(sim::Release{});
-        if (rng_.OneIn(3)) return (void)Do(sim::Heal{});
-        // Restart or resume one server that is down or paused, if there is one.
-        const std::int64_t offset = rng_.In(0, Servers() - 1);
-        for (std::int64_t i = 0; i < Servers(); ++i) {
-            const sim::Server& server =
-                cluster_.servers()[static_cast<std::size_t>((offset + i) % Servers())];
-            if (!server.up()) return (void)Do(sim::Restart{server.id()});
-            if (server.paused()) return (void)Do(sim::Resume{server.id()});
-        }
-    }
-
-    sim::MessageFilter AnyMessages() {
-        sim::MessageFilter filter;
-        if (rng_.OneIn(3)) {
-            filter.type = static_cast<MessageType>(
-                rng_.In(0, static_cast<std::int64_t>(MessageType::kAppendEntriesReply)));
-        }
-        if (rng_.OneIn(3)) filter.from = AnyServer();
-        if (rng_.OneIn(3)) filter.to = AnyServer();
-        return filter;
-    }
-
-    void TamperWithMessage() {
-        sim::MessageSelector selector;
-        selector.filter = AnyMessages();
-        selector.which = rng_.OneIn(2) ? sim::MessageSelector::Which::kFirst
-                                       : sim::MessageSelector::Which::kLast;
-        const std::int64_t how = rng_.In(1, 6);
-        if (how == 4) return (void)Do(sim::Hold{selector.filter});
-        const Micros delay = how > 4 ? rng_.In(1, 400) * kMillisecond * time_scale_ : 0;
-        // Often none is in flight, and formatting the error would cost as much as ten events.
-        if (!cluster_.network().Oldest(selector.filter, true).has_value()) return;
-        if (how == 1) return (void)Do(sim::Duplicate{selector});
-        if (how == 2) return (void)Do(sim::Drop{selector});
-        if (how == 3) return (void)Do(sim::Deliver{selector});
-        Do(sim::Delay{selector, delay});
-    }
-
-    void ChangeTheMembers() {
-        sim::ChangeMembers command;
-        MembershipChange& change = command.change;
-        change.kind = rng_.Pick(std::array<ChangeKind, 8>{
-            ChangeKind::kAdd, ChangeKind::kAddNow, ChangeKind::kAddLearner, ChangeKind::kPromote,
-            ChangeKind::kDemote, ChangeKind::kRemove, ChangeKind::kReplace, ChangeKind::kReplace});
-        if (traits_.single_server_changes) {
-            change.kind = rng_.OneIn(2) ? ChangeKind::kAddNow : ChangeKind::kRemove;
-            command.via = OldLeader();
-        }
-        if (change.kind == ChangeKind::kReplace) {
-            for (std::uint32_t n = 1; n <= Servers(); ++n) {
-                if (rng_.OneIn(2)) change.voters.push_back(NodeId{n});
-            }
-            if (change.voters.empty()) return;
-        } else {
-            change.server = AnyServer();
-            // Occasionally add a new server.
-            const bool joins =
-                change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddLearner;
-            const bool few = Servers() < cluster_.shape().servers() + 2;
-            if (joins && few && rng_.OneIn(3)) change.server = NodeId{Servers() + 1};
-        }
-        // Sometimes ask a random server, which may be a deposed leader that does not know it yet.
-        if (!command.via.has_value() && rng_.OneIn(3)) command.via = AnyServer();
-        Do(command);
-    }
-
-    void TriggerProtocolAction() {
-        switch (rng_.In(1, 3)) {
-            case 1:
-                return (void)Do(sim::TransferLeadershipCommand{AnyServer(), std::nullopt});
-            case 2:
-                return (void)Do(sim::TakeSnapshot{AnyServer(), std::nullopt});
-            default:
-                return (void)Do(sim::SendHeartbeats{AnyServer()});
-        }
-    }
-
-    // ---- Client requests ----
-
-    // Returns true if the client awaits the reply to a write. If `beside`, counts only writes that
-    // bypass its queue: one-shot requests and retries.
-    bool Waits(ClientId id, bool beside) const {
-        const std::vector<sim::Client>& clients = cluster_.clients();
-        const auto client = std::find_if(clients.begin(), clients.end(),
-                                         [id](const sim::Client& c) { return c.id == id; });
-        if (client == clients.end()) return false;
-        const auto queued = [&](sim::RequestId request) {
-            return std::find(client->queue.begin(), client->queue.end(), request) !=
-                   client->queue.end();
+    void ChooseActions() {
+        const auto in_runs = [&](int percent, Action action, std::size_t weight = 1) {
+            if (rng_.Percent(percent)) actions_.Add(action, rng_, weight);
         };
-        const std::vector<sim::Request>& requests = cluster_.requests();
-        return std::any_of(requests.begin(), requests.end(), [&](const sim::Request& request) {
-            return request.waiting() && request.client == id && !request.read.has_value() &&
-                   !(beside && queued(request.id));
+        in_runs(30, &FuzzRun::Crash);
+        in_runs(20, &FuzzRun::CrashAtStage);
+        in_runs(40, &FuzzRun::Reboot, 2);
+        in_runs(20, &FuzzRun::Pause);
+        in_runs(20, &FuzzRun::SlowDisk);
+        in_runs(features_.leases ? 60 : 20, &FuzzRun::SkewClocks, features_.leases ? 4 : 1);
+        in_runs(50, &FuzzRun::Isolate, 2);
+        in_runs(50, &FuzzRun::Partition, 2);
+        in_runs(20, &FuzzRun::CutLink);
+        in_runs(20, &FuzzRun::SlowLink);
+        in_runs(20, &FuzzRun::Hold);
+        in_runs(20, &FuzzRun::Drop);
+        in_runs(20, &FuzzRun::Delay);
+        in_runs(20, &FuzzRun::Duplicate);
+        in_runs(80, &FuzzRun::Heal);
+        in_runs(100, &FuzzRun::Revive, 2);
+        in_runs(features_.leases ? 0 : 70, &FuzzRun::FireTimeout, 2);
+        in_runs(hurried_ ? 100 : 60, &FuzzRun::ReplaceLeader, 8);
+        in_runs(30, &FuzzRun::Transfer);
+        in_runs(30, &FuzzRun::TakeSnapshot);
+        in_runs(features_.changes > 0 ? 100 : 0, &FuzzRun::ChangeMembers, 2);
+        in_runs(90, &FuzzRun::Write, 2);
+        in_runs(20, &FuzzRun::Retry);
+        in_runs(features_.leases ? 100 : 50, &FuzzRun::Read, 4);
+    }
+
+    // ---- One step ----
+
+    void Step() {
+        Await(triggers_.Draw(rng_));
+        const Aim aim = aims_.Draw(rng_);
+        if (aim != Aim::kSame) target_ = AnyServer();
+        if (aim == Aim::kLeader) target_ = AnyServerWhere(IsLeader).value_or(target_);
+        (this->*actions_.Draw(rng_))();
+        SendRequests();
+    }
+
+    // Runs until `happened()` after an event, or for at most `most`. Returns whether it happened.
+    template <class Test>
+    bool RunUntil(Micros most, const Test& happened) {
+        // A script can act only after all the events of one instant.
+        constexpr Micros kResolution = 100;
+        const Micros end = cluster_.now() + std::max(most, kResolution);
+        while (cluster_.NextDue().value_or(end + 1) <= end) {
+            cluster_.StepEvent();
+            if (!happened()) continue;
+            cluster_.RunUntil((cluster_.now() / kResolution + 1) * kResolution);
+            return true;
+        }
+        cluster_.RunUntil(end);
+        return false;
+    }
+
+    // Runs until `trigger` happens, and makes its server the target. Returns false if it does not.
+    bool Await(Trigger trigger) {
+        if (trigger == Trigger::kNothing) return true;
+        if (trigger <= Trigger::kTimeouts) {
+            const Micros most = trigger == Trigger::kRoundTrips
+                                    ? 8 * cluster_.options().latency.high
+                                    : 2 * NodeOptions{}.election_timeout_max * TimeScale();
+            cluster_.RunUntil(cluster_.now() + UpTo(most));
+            return true;
+        }
+        const std::vector<sim::Server>& servers = cluster_.servers();
+        observed_.clear();
+        for (const sim::Server& server : servers)
+            observed_.push_back(Observe(trigger, server.node()));
+        const Micros most = 3 * Hop() + (hurried_ || LeaderIsHeard() ? 0 : Timeout());
+        return RunUntil(most, [&] {
+            for (std::size_t i = 0; i < observed_.size(); ++i) {
+                const std::uint64_t value = Observe(trigger, servers[i].node());
+                if (std::exchange(observed_[i], value) >= value) continue;
+                target_ = servers[i].id();
+                return true;
+            }
+            return false;
         });
     }
 
-    void SubmitWrite() {
-        const ClientId client{static_cast<std::uint32_t>(rng_.In(1, kClients))};
-        // A session has one outstanding command (dissertation §6.3), and one-shot requests do not
-        // queue.
-        if (Waits(client, true)) return;
-        if (rng_.OneIn(10) && !Waits(client, false)) {
-            sim::Retry retry{client, std::nullopt};
-            if (rng_.OneIn(2)) retry.to = Victim();
-            return (void)Do(retry);
-        }
-        sim::ClientCommand ask;
-        Operation& operation = ask.operation;
-        if (rng_.Percent(traits_.increments)) {
-            operation.kind = Operation::Kind::kIncrement;
-            operation.key = "n";
-            operation.amount = rng_.In(1, 9);
-        } else {
-            operation.kind = rng_.OneIn(8) ? Operation::Kind::kDelete : Operation::Kind::kPut;
-            operation.key = rng_.OneIn(2) ? "x" : "y";
-            values_ += 1;
-            if (operation.kind == Operation::Kind::kPut) operation.value = std::to_string(values_);
-        }
-        ask.as = client;
-        if (rng_.Percent(traits_.once)) {
-            ask.to = Victim();
-            // If a command that implicitly opens a session is resent after the session has expired,
-            // it opens another one and executes twice. So avoid sessions here if they can expire.
-            const bool may_expire = cluster_.options().sessions != 0;
-            if (rng_.OneIn(4) || may_expire || Waits(client, false)) {
-                ask.no_session = true;
-                ask.as = kNoSession;
-            }
-        }
-        Do(ask);
-    }
-
-    // Returns a server that still considers itself leader although another leads a later term.
-    std::optional<NodeId> OldLeader() const {
+    // Whether no election timer is likely to expire, so that waiting for one would be in vain.
+    [[nodiscard]] bool LeaderIsHeard() const {
         const auto leader = cluster_.leader();
+        return leader.has_value() && !cluster_.server(*leader).paused() &&
+               std::ranges::none_of(cluster_.servers(), [&](const sim::Server& server) {
+                   return CanCampaign(server) && cluster_.network().IsCut(*leader, server.id());
+               });
+    }
+
+    // ---- Choosing servers ----
+
+    NodeId AnyServer() { return cluster_.servers()[rng_.Below(cluster_.servers().size())].id(); }
+    // Returns a random server that satisfies `test`, if there is one.
+    template <class Test>
+    std::optional<NodeId> AnyServerWhere(const Test& test) {
+        std::optional<NodeId> chosen;
+        std::size_t count = 0;
         for (const sim::Server& server : cluster_.servers()) {
-            if (server.up() && server.node().leading() != nullptr && server.id() != leader) {
-                return server.id();
-            }
+            if (test(server) && rng_.OneIn(++count)) chosen = server.id();
         }
-        return std::nullopt;
+        return chosen;
     }
-
-    void SubmitRead() {
-        sim::GetValue get;
-        get.key = rng_.Pick(std::array<const char*, 3>{"x", "y", "n"});
-        get.as = ClientId{static_cast<std::uint32_t>(rng_.In(1, kClients))};
-        if (!rng_.OneIn(3)) get.from = rng_.OneIn(2) ? OldLeader().value_or(Victim()) : Victim();
-        get.mode = ReadMode::kReadIndex;
-        if (traits_.leases && !rng_.OneIn(4)) {
-            get.mode = rng_.OneIn(2) ? ReadMode::kLease : ReadMode::kFollowerLease;
-        } else if (rng_.OneIn(8)) {
-            get.mode = rng_.Pick(std::array<ReadMode, 3>{ReadMode::kValidated, ReadMode::kSnapshot,
-                                                         ReadMode::kLocal});
+    // Keeps the target if it satisfies `test`, and otherwise picks one that does. Returns false if
+    // there is none.
+    template <class Test>
+    bool Retarget(const Test& test) {
+        if (!test(target())) target_ = AnyServerWhere(test).value_or(target_);
+        return test(target());
+    }
+    // Returns a server other than the target, if there is one.
+    NodeId Peer() {
+        return AnyServerWhere([&](const sim::Server& one) { return one.id() != target_; })
+            .value_or(target_);
+    }
+    // Returns the servers whose id satisfies `test`, in order.
+    template <class Test>
+    std::vector<NodeId> ServersWhere(const Test& test) {
+        std::vector<NodeId> ids;
+        for (const sim::Server& server : cluster_.servers()) {
+            if (test(server.id())) EnsureCapacity(ids).push_back(server.id());
         }
-        Do(get);
+        return ids;
     }
 
-    void WriteProbeKey() {
-        sim::ClientCommand ask;
-        ask.operation = {Operation::Kind::kPut, kProbeKey, "yes"};
-        ask.as = kProbeClient;
-        ask.no_session = true;  // The put is idempotent.
-        Do(ask);
+    // ---- Server faults ----
+
+    void Crash() {
+        if (!target().up()) return Do(sim::Restart{target_});
+        if (options_.like != 0 && rng_.OneIn(4)) return Do(sim::StopServer{target_});
+        Do(sim::Crash{target_, std::nullopt});
+    }
+    void CrashAtStage() {
+        if (!target().up()) return Do(sim::Restart{target_});
+        Do(sim::Crash{target_, static_cast<sim::Stage>(rng_.Below(sim::kStages))});
+    }
+    void Reboot() {
+        if (target().up()) Do(sim::Crash{target_, std::nullopt});
+        Do(sim::Restart{target_});
+    }
+    void Pause() {
+        if (target().paused()) return Do(sim::Resume{target_});
+        if (target().up()) Do(sim::Pause{target_});
+    }
+    void Revive() {
+        if (!Retarget([](const sim::Server& one) { return !one.up() || one.paused(); })) return;
+        if (target().up()) return Do(sim::Resume{target_});
+        Do(sim::Restart{target_});
+    }
+    void SlowDisk() {
+        const Micros length = rng_.OneIn(2) ? kMillisecond : UpTo(Timeout());
+        Do(sim::SetServerFsync{target_, {length, length}});
+    }
+    // Usually puts the target's clock at one end of the allowed range and all others at the other.
+    // Leases assume that the range is within the drift bound (dissertation §6.4.1).
+    void SkewClocks() {
+        const PartsPerMillion most =
+            features_.leases ? node_options().clock_drift_bound : 3 * kRatioOne;
+        if (rng_.OneIn(5))
+            return Do(sim::SetClockRate{target_, rng_.In(kRatioOne, most) / 10'000 * 10'000});
+        const bool fast = rng_.OneIn(2);
+        for (const sim::Server& server : cluster_.servers()) {
+            const PartsPerMillion rate = (server.id() == target_) == fast ? most : kRatioOne;
+            if (server.clock().rate() != rate) Do(sim::SetClockRate{server.id(), rate});
+        }
     }
 
-    // ---- Recovery phase ----
+    // ---- Network faults ----
 
-    void Repair() {
-        Do(sim::Heal{});
+    // Replaces all cuts with a partition between `side`, which is sorted, and the other servers.
+    void Separate(std::vector<NodeId> side) {
+        std::vector<NodeId> rest = ServersWhere([&](NodeId id) { return !Contains(side, id); });
+        if (side.empty() || rest.empty()) return Heal();
+        Do(sim::Partition{{std::move(side), std::move(rest)}});
+    }
+    void Isolate() { Separate({target_}); }
+    void Partition() {
+        Separate(ServersWhere([&](NodeId) { return rng_.OneIn(2); }));
+    }
+    void CutLink() {
+        sim::Cut cut{target_, Peer(), rng_.OneIn(2)};
+        if (rng_.OneIn(2)) std::swap(cut.from, cut.to);
+        Do(cut);
+    }
+    void SlowLink() {
+        const Micros latency = UpTo(Timeout());
+        Do(sim::SetLinkLatency{target_, Peer(), {latency, 2 * latency}});
+    }
+    void Heal() {
         if (!cluster_.network().holds().empty()) Do(sim::Release{});
+        if (!cluster_.network().cuts().empty()) Do(sim::Heal{});
+    }
+
+    // Matches messages from or to the target.
+    sim::MessageFilter TargetsMessages() {
+        sim::MessageFilter filter;
+        (rng_.OneIn(2) ? filter.from : filter.to) = target_;
+        if (rng_.OneIn(3)) (filter.from ? filter.to : filter.from) = Peer();
+        return filter;
+    }
+    // Selects one or all of the target's messages, if any is in flight.
+    std::optional<sim::MessageSelector> SelectMessages() {
+        using Which = sim::MessageSelector::Which;
+        const sim::MessageFilter filter = TargetsMessages();
+        if (!cluster_.network().Oldest(filter, true).has_value()) return std::nullopt;
+        const Which which = rng_.Pick(std::array{Which::kFirst, Which::kLast, Which::kAll});
+        return sim::MessageSelector{{}, filter, which};
+    }
+    void Hold() {
+        if (!cluster_.network().holds().empty() && rng_.OneIn(2)) return Do(sim::Release{});
+        sim::MessageFilter filter = TargetsMessages();
+        const auto example = cluster_.network().Oldest(filter, false);
+        if (example && rng_.OneIn(2)) filter.type = TypeOf(cluster_.network().at(*example).message);
+        if (filter.from != filter.to) Do(sim::Hold{filter});
+    }
+    void Drop() {
+        if (const auto selector = SelectMessages()) Do(sim::Drop{*selector});
+    }
+    void Delay() {
+        if (const auto selector = SelectMessages()) Do(sim::Delay{*selector, UpTo(4 * Timeout())});
+    }
+    // Makes a copy of a message arrive much later.
+    void Duplicate() {
+        auto selector = SelectMessages();
+        if (!selector) return;
+        selector->which = sim::MessageSelector::Which::kLast;
+        Do(sim::Duplicate{*selector});
+        Do(sim::Delay{*selector, UpTo(4 * Timeout())});
+    }
+
+    // Ends every fault, and restores the timing that Raft needs for progress (§5.6).
+    void RepairAll() {
+        Heal();
         const sim::ClusterOptions& now = cluster_.options();
-        if (now.loss != 0) SetShare(sim::OptionName::kLoss, 0);
-        if (now.duplicate != 0) SetShare(sim::OptionName::kDuplicate, 0);
-        // Without a no-op, entries of earlier terms stay uncommitted until the next command
-        // (dissertation §3.6.2).
-        if (!now.node.noop) SetSwitch(sim::OptionName::kNoop, true);
-        if (now.reorder) SetSwitch(sim::OptionName::kReorder, false);
+        if (now.loss != 0) SetShare(kLoss, 0);
+        if (now.duplicate != 0) SetShare(kDuplicate, 0);
+        if (now.node.election_timeout_max == kNarrowTimeouts.high)
+            SetLengths(kElectionTimeout, {kNarrowTimeouts.low, 2 * kNarrowTimeouts.low});
+        const sim::Range fast{rng_.OneIn(2) ? kMillisecond : 5 * kMillisecond, 5 * kMillisecond};
+        if (now.latency.high > kRecoveryLatencyMax) SetLengths(kLatency, fast);
         const std::vector<sim::LinkSettings> links = cluster_.network().settings();
         for (const sim::LinkSettings& link : links) {
             // Each command sets both directions, so skip the reverse entry.
-            if (link.to < link.from) continue;
-            if (link.latency.has_value()) {
-                Do(sim::SetLinkLatency{link.from, link.to, {kMillisecond, 5 * kMillisecond}});
-            }
-            if (link.loss.value_or(0) != 0) Do(sim::SetLinkLoss{link.from, link.to, 0});
+            if (link.from < link.to) Do(sim::SetLinkLatency{link.from, link.to, fast});
         }
-        const Micros latency = traits_.even_timeouts ? 5 * kMillisecond : kMillisecond;
-        SetLengths(sim::OptionName::kLatency, {latency, 5 * kMillisecond});
-        if (now.fsync.high > kMillisecond)
-            SetLengths(sim::OptionName::kFsync, {kMillisecond, kMillisecond});
+        const sim::Range quick{kMillisecond, kMillisecond};
+        if (now.fsync.high > kRecoveryFsyncMax) SetLengths(kFsync, quick);
         for (const sim::Server& server : cluster_.servers()) {
-            const PartsPerMillion rate = LastingRate(server.id());
-            if (server.clock().rate() != rate) Do(sim::SetClockRate{server.id(), rate});
-            if (server.fsync().has_value())
-                Do(sim::SetServerFsync{server.id(), {kMillisecond, kMillisecond}});
+            if (!IsTolerableClockRate(server.clock().rate(), now.node))
+                Do(sim::SetClockRate{server.id(), kRatioOne});
+            if (server.fsync().value_or(quick).high > kRecoveryFsyncMax)
+                Do(sim::SetServerFsync{server.id(), quick});
             // Trigger a pending crash or shutdown now, so that it cannot happen during recovery.
-            const bool will_be_lost = server.crash_at().has_value() || server.stopping();
-            if (server.up() && will_be_lost) Do(sim::Crash{server.id(), std::nullopt});
+            if (server.up() && (server.crash_at().has_value() || server.stopping()))
+                Do(sim::Crash{server.id(), std::nullopt});
             if (!server.up()) Do(sim::Restart{server.id()});
             if (server.paused()) Do(sim::Resume{server.id()});
         }
     }
 
-    void CheckLiveness() {
-        if (Failed()) return;
-        result_.script.recovery_start = cluster_.now();
-        asked_at_ = cluster_.now();
-        if (traits_.idle_recovery) asked_at_ += kQuiet * time_scale_;
-        LivenessChecker judge(cluster_, asked_at_);
-        result_.failure = RunRecoveryUntil(cluster_, judge, asked_at_);
-        if (Failed()) return;
-        WriteProbeKey();
-        Micros end = asked_at_ + options_.recovery_duration * time_scale_;
-        result_.failure = RunRecoveryUntil(cluster_, judge, end);
-        if (Failed()) return;
-        result_.failure = judge.FinalCheck(cluster_);
-        if (!result_.failure.has_value()) return;
-        end += kGrace * time_scale_;
-        result_.failure = RunRecoveryUntil(cluster_, judge, end);
-        if (!Failed()) result_.failure = judge.FinalCheck(cluster_);
+    // ---- Elections and administration ----
+
+    // Safety does not depend on when a timer fires (§5.6), except with leases.
+    void FireTimeout() {
+        if (!features_.leases && Retarget(CanCampaign)) Do(sim::FireTimeout{target_});
+    }
+
+    // Returns `candidate` and the first servers of `order` that make it a majority, sorted, or
+    // nothing if there are too few. If `willing`, takes only those that should grant their votes.
+    std::vector<NodeId> MajorityFor(const Node& candidate, const std::vector<NodeId>& order,
+                                    bool willing) const {
+        VoteReplies votes{.granted = {candidate.id()}};
+        const auto won = [&] { return votes.TallyIn(candidate.configuration()) == Tally::kWon; };
+        for (const NodeId id : order) {
+            const sim::Server& voter = cluster_.server(id);
+            if (id == candidate.id() || !candidate.configuration().IsVoter(id) || won()) continue;
+            const bool grants = voter.up() && voter.node().log().last() <= candidate.log().last() &&
+                                !(IsLeader(voter) && node_options().check_quorum);
+            if (grants || !willing) votes.Add(id, true);
+        }
+        if (!won()) return {};
+        std::ranges::sort(votes.granted);
+        return votes.granted;
+    }
+
+    // Elects a server with a bare majority. Random faults rarely produce a leader whose log or
+    // configuration is outdated, so this prefers the least up-to-date server that can win. The new
+    // leader then often reaches only a few servers.
+    void ReplaceLeader() {
+        std::vector<NodeId> order = ServersWhere([](NodeId) { return true; });
+        rng_.Shuffle(order);
+        if (!rng_.OneIn(4)) {
+            std::ranges::stable_sort(
+                order, {}, [&](NodeId id) { return cluster_.server(id).node().log().last(); });
+        }
+        const bool willing = !rng_.OneIn(8);
+        std::vector<NodeId> side;
+        for (std::size_t i = 0; i < order.size() && side.empty(); ++i) {
+            target_ = order[i];
+            if (CanCampaign(target())) side = MajorityFor(target().node(), order, willing);
+        }
+        if (side.empty()) return Revive();
+        Separate(std::move(side));
+        // The first attempt may only tell the candidate the current term.
+        for (int attempt = 0; attempt < 2 && CanCampaign(target()); ++attempt) {
+            FireTimeout();
+            if (Await(Trigger::kElected)) break;
+        }
+        if (!IsLeader(target()) || rng_.OneIn(3)) return;
+        Separate(ServersWhere([&](NodeId id) { return id == target_ || rng_.OneIn(3); }));
+        SendRequests();
+        Await(Trigger::kCommit);
+    }
+
+    void Transfer() {
+        const NodeId heir = AnyServer();
+        if (Retarget(IsLeader) && target().node().JudgeTransfer(heir) == TransferReason::kStarted)
+            Do(sim::TransferLeadershipCommand{heir, target_});
+    }
+
+    void TakeSnapshot() {
+        const Node& node = target().node();
+        const Index base = node.log().base().index;
+        if (!target().up() || node.last_applied() <= base) return;
+        const Index index = base + 1 + rng_.Below(node.last_applied() - base);
+        Do(sim::TakeSnapshot{target_, rng_.OneIn(2) ? std::optional(index) : std::nullopt});
+    }
+
+    MembershipChange AnyChangeOf(const Configuration& now) {
+        using Kind = ChangeKind;
+        if (rng_.Percent(features_.replacements))
+            return {Kind::kReplace, {}, ServersWhere([&](NodeId) { return rng_.OneIn(2); })};
+        NodeId id = AnyServer();
+        // Keep the cluster from dwindling to one voter.
+        if (now.IsVoter(id) && now.voters.size() <= 3) id = AnyServer();
+        const bool learner = rng_.Percent(features_.learners);
+        if (now.IsVoter(id)) return {learner ? Kind::kDemote : Kind::kRemove, id};
+        if (!learner) return {Kind::kAddNow, id};
+        if (now.IsLearner(id)) return {rng_.OneIn(3) ? Kind::kRemove : Kind::kPromote, id};
+        return {rng_.OneIn(3) ? Kind::kAddLearner : Kind::kAdd, id};
+    }
+    void ChangeMembers() {
+        if (!Retarget(IsLeader)) return;
+        const MembershipChange change = AnyChangeOf(target().node().configuration());
+        // Formatting the error would cost as much as ten events.
+        if (target().node().JudgeChange(change) == ChangeVerdict::kAccepted)
+            Do(sim::ChangeMembers{change, target_});
+    }
+
+    // ---- Client requests ----
+
+    void SendRequests() {
+        if (rng_.Percent(features_.changes)) ChangeMembers();
+        if (rng_.Percent(features_.reads)) Read();
+        if (!rng_.Percent(features_.writes)) return;
+        Write();
+        if (rng_.Percent(features_.read_backs)) ReadBack();
+    }
+
+    ClientId AnyClient() { return ClientId{static_cast<std::uint32_t>(rng_.In(1, kClients))}; }
+    // The target if it is a leader, and otherwise any leader, even one that has been deposed.
+    NodeId Contact() {
+        return IsLeader(target()) ? target_ : AnyServerWhere(IsLeader).value_or(target_);
+    }
+    [[nodiscard]] bool IsWriting(ClientId id) const {
+        return std::ranges::any_of(cluster_.requests(), [&](const sim::Request& request) {
+            return request.waiting() && request.client == id && !request.read.has_value();
+        });
+    }
+    static std::string KeyName(std::int64_t number) { return "k" + std::to_string(number); }
+
+    // Operations on one key check each other best, but the cost of checking linearizability is
+    // exponential in the number of writes whose outcome is unknown. So move on after a few.
+    std::string KeyToWrite() {
+        constexpr std::ptrdiff_t kUnknownMax = 4;
+        const auto unknown = [&](const sim::Request& request) {
+            return request.id > key_since_ && !request.read.has_value() &&
+                   request.status != sim::RequestStatus::kDone &&
+                   request.status != sim::RequestStatus::kRefused;
+        };
+        if (std::ranges::count_if(cluster_.requests(), unknown) >= kUnknownMax) {
+            key_ += 1;
+            key_since_ = cluster_.requests().back().id;
+        }
+        return KeyName(key_);
+    }
+
+    void Write() {
+        sim::ClientCommand write{.operation = {.key = KeyToWrite()}, .as = AnyClient()};
+        if (rng_.Percent(features_.increments)) {
+            write.operation.kind = Operation::Kind::kIncrement;
+            write.operation.amount = rng_.In(1, 9);
+        } else if (rng_.OneIn(10)) {
+            write.operation.kind = Operation::Kind::kDelete;
+        } else {
+            value_ += 100;
+            write.operation.value = std::to_string(value_);
+        }
+        // A session has one outstanding command (dissertation §6.3).
+        const bool busy = IsWriting(*write.as);
+        if (busy || rng_.Percent(features_.once)) {
+            write.to = Contact();
+            // If a command that implicitly opens a session is resent after the session has expired,
+            // it opens another one and executes twice. So avoid sessions here if they can expire.
+            write.no_session = busy || cluster_.options().sessions != 0 || rng_.OneIn(2);
+            if (write.no_session) write.as = kNoSession;
+        }
+        Do(write);
+    }
+
+    void Retry() {
+        sim::Retry retry{AnyClient(), std::nullopt};
+        if (rng_.OneIn(2)) retry.to = Contact();
+        if (!IsWriting(retry.client)) Do(retry);
+    }
+
+    // The cheapest linearizable read that the run uses.
+    [[nodiscard]] ReadMode FastestRead() const {
+        if (!features_.leases) return ReadMode::kReadIndex;
+        return node_options().lease == 0 ? ReadMode::kLease : ReadMode::kFollowerLease;
+    }
+
+    void Read() {
+        sim::GetValue get{.key = KeyName(rng_.OneIn(4) ? rng_.In(1, key_) : key_)};
+        get.as = AnyClient();
+        if (!rng_.OneIn(16))
+            get.from = rng_.OneIn(2) ? AnyServerWhere(IsLeader).value_or(target_) : target_;
+        if (!rng_.OneIn(4)) {
+            get.mode = FastestRead();
+        } else if (rng_.OneIn(4)) {
+            get.mode =
+                rng_.Pick(std::array{ReadMode::kValidated, ReadMode::kSnapshot, ReadMode::kLocal});
+        }
+        Do(get);
+    }
+
+    // Waits for the latest write, and then reads its key from every server that can answer by
+    // itself, and from some others.
+    void ReadBack() {
+        const std::vector<sim::Request>& requests = cluster_.requests();
+        RunUntil(6 * Hop(), [&] { return !requests.back().waiting(); });
+        if (requests.back().status != sim::RequestStatus::kDone) return;
+        for (const sim::Server& server : cluster_.servers()) {
+            if (server.up() && (IsLeader(server) || server.node().LeaseLeft() || rng_.OneIn(4)))
+                Do(sim::GetValue{KeyName(key_), server.id(), AnyClient(), FastestRead()});
+        }
     }
 
     Rng rng_;  // Independent of the cluster's generators.
-    FuzzOptions options_;
-    FuzzTraits traits_{};
-    Micros time_scale_ = 1;
-    std::uint64_t values_ = 0;  // Gives every put a unique value.
-    Micros asked_at_ = 0;       // When the probe key is written.
-    sim::Cluster cluster_;      // Its initializer uses the members above.
+    const FuzzOptions& options_;
+    RunFeatures features_;
+    sim::Cluster cluster_;    // Its initializer uses the members above.
+    bool may_stall_ = false;  // The drawn options do not promise liveness.
+    bool hurried_ = false;    // The run forces elections instead of waiting for them.
+    RandomChoice<Trigger> triggers_{};
+    RandomChoice<Aim> aims_{};
+    RandomChoice<Action> actions_{};
+    NodeId target_{};
+    std::vector<std::uint64_t> observed_{};  // Scratch space of Await, one number per server.
+    std::int64_t key_ = 1;                   // The number of the key that clients write.
+    sim::RequestId key_since_ = 0;           // The last request before that key was chosen.
+    std::uint64_t value_ = 0;                // The value of the last put, so that each is unique.
     FuzzResult result_{};
 };
 
@@ -888,122 +779,6 @@ FuzzResult RunFuzzer(std::uint64_t seed, const FuzzOptions& options) {
     FuzzOptions again = options;
     again.record_script = true;
     return FuzzRun(seed, again).Run();
-}
-
-// ---- Replay ----
-
-namespace {
-
-// Replays the script from `next` up to time `until`, removing rejected commands. On a safety
-// violation, truncates the script and returns true.
-bool ReplayCommands(sim::Cluster& cluster, FuzzScript& script, std::size_t& next, Micros until) {
-    std::vector<TimedCommand>& commands = script.commands;
-    while (next < commands.size() && commands[next].at <= until) {
-        cluster.RunUntil(commands[next].at);
-        if (!cluster.violations().empty()) break;
-        if (!cluster.Do(commands[next].command).ok()) {
-            commands.erase(commands.begin() + static_cast<std::ptrdiff_t>(next));
-        } else {
-            next += 1;
-        }
-        if (!cluster.violations().empty()) break;
-    }
-    if (cluster.violations().empty()) cluster.RunUntil(until);
-    if (cluster.violations().empty()) return false;
-    commands.resize(next);
-    script.recovery_start.reset();
-    script.ends_at = cluster.now();
-    return true;
-}
-
-bool WritesProbeKey(const TimedCommand& timed) {
-    const auto* ask = timed.command.As<sim::ClientCommand>();
-    return ask != nullptr && ask->operation.key == kProbeKey;
-}
-
-std::optional<FuzzFailure> ReplayRecovery(sim::Cluster& cluster, FuzzScript& script,
-                                          std::size_t next) {
-    if (!IsFaultFree(cluster)) return std::nullopt;
-    std::vector<TimedCommand>& commands = script.commands;
-    const auto ask = std::find_if(commands.begin(), commands.end(), WritesProbeKey);
-    LivenessChecker judge(cluster, ask == commands.end() ? std::nullopt : std::optional(ask->at));
-    for (; next < commands.size(); ++next) {
-        if (auto failure = RunRecoveryUntil(cluster, judge, commands[next].at)) return failure;
-        if (!cluster.Do(commands[next].command).ok()) return std::nullopt;
-    }
-    if (auto failure = RunRecoveryUntil(cluster, judge, script.ends_at)) return failure;
-    return judge.FinalCheck(cluster);
-}
-
-}  // namespace
-
-std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
-    sim::Cluster cluster;
-    cluster.SetRecording(false);
-    std::size_t next = 0;
-    const Micros until = script.recovery_start.value_or(script.ends_at);
-    if (ReplayCommands(cluster, script, next, until)) return JudgeSafety(cluster);
-    if (!script.recovery_start.has_value()) return std::nullopt;
-    return ReplayRecovery(cluster, script, next);
-}
-
-std::string KnownDeviationBehind(const FuzzScript& script) {
-    const auto like =
-        std::find_if(script.commands.begin(), script.commands.end(),
-                     [](const TimedCommand& timed) { return timed.command.Is<sim::UseProfile>(); });
-    if (like == script.commands.end()) return {};
-    const std::uint8_t profile = like->command.As<sim::UseProfile>()->profile;
-    using enum sim::OptionName;
-    // As in the shrinker, a safety violation is replayed without the liveness check.
-    FuzzScript original = script;
-    original.recovery_start.reset();
-    FuzzScript replayed = original;
-    const bool unsafe = ReplayFuzzScript(replayed).has_value();
-    std::vector<std::vector<sim::OptionName>> suspects{{kRestartFresh}};
-    // The other deviations are safe, so they must never excuse a safety violation.
-    if (!unsafe) {
-        suspects.insert(
-            suspects.end(),
-            {{kVote}, {kRestartFresh, kVote}, {kConfigWhenApplied}, {kIgnoreEmptyVotes}});
-    }
-    for (const std::vector<sim::OptionName>& names : suspects) {
-        FuzzScript patched = unsafe ? original : script;
-        std::string faults;
-        for (const sim::OptionName name : names) {
-            const sim::SetOption fault = sim::ValueOf(sim::OptionsLike(profile), name);
-            if (!fault.on) continue;
-            faults += (faults.empty() ? "\"" : " and \"") + sim::Print(fault) + "\"";
-            patched.commands.insert(patched.commands.begin() + (like - script.commands.begin()) + 1,
-                                    {like->at, sim::SetOption{name}});
-        }
-        if (faults.empty() || ReplayFuzzScript(patched).has_value()) continue;
-        const sim::Profile& real = sim::Profiles()[profile];
-        return "the simulation of " + real.Release() +
-               " deviates from Raft here: the run passes without " + faults;
-    }
-    return {};
-}
-
-std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,
-                                           const std::optional<FuzzFailure>& failure) {
-    std::vector<sim::Command> commands;
-    Micros now = 0;
-    const auto pass = [&](Micros until) {
-        if (until > now) commands.emplace_back(sim::RunFor{until - now});
-        now = std::max(now, until);
-    };
-    for (const TimedCommand& timed : script.commands) {
-        pass(timed.at);
-        commands.push_back(timed.command);
-    }
-    if (!failure.has_value() || failure->kind == FuzzFailure::Kind::kLiveness) {
-        pass(script.ends_at);
-    } else if (script.ends_at > now) {
-        // Stop at the event that causes the violation.
-        commands.emplace_back(sim::RunUntilHolds{failure->shown, script.ends_at - now});
-    }
-    if (failure.has_value()) commands.emplace_back(sim::ExpectCondition{failure->shown});
-    return commands;
 }
 
 }  // namespace raft::verify

@@ -28,9 +28,8 @@ namespace raft::verify {
 struct FuzzOptions {
     std::optional<std::uint32_t>
         servers{};  // Exactly this many voters and no other servers; nullopt: random.
-    Micros fault_duration = 3 * kSecond;     // Virtual duration of the fault phase.
-    Micros recovery_duration = 2 * kSecond;  // Time allowed to elect a leader and commit a command.
-    BugSet bugs{};  // Bugs injected from the start. The run is biased toward exposing them.
+    Micros fault_duration = 3 * kSecond;  // Virtual duration of the fault phase.
+    BugSet bugs{};  // Bugs injected from the start. They do not change how a run is generated.
     // Index into `Profiles()`. If nonzero, the profile replaces the random protocol options, and
     // all durations are scaled to its timeouts.
     std::uint8_t like = 0;
@@ -79,9 +78,23 @@ struct FuzzResult {
 // Generates, executes and checks the run for `seed`.
 [[nodiscard]] FuzzResult RunFuzzer(std::uint64_t seed, const FuzzOptions& options = {});
 
-// Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands of
-// the fault phase that are now rejected are removed, and a violation in that phase truncates it. If
-// recovery is incomplete or one of its commands is rejected, no liveness failure is reported.
+// Returns the cluster's first safety violation, if any.
+[[nodiscard]] std::optional<FuzzFailure> SafetyFailureOf(const sim::Cluster& cluster);
+
+// A cluster counts as free of faults only up to this latency and this duration of a disk write.
+constexpr Micros kRecoveryLatencyMax = 10 * kMillisecond;
+constexpr Micros kRecoveryFsyncMax = 5 * kMillisecond;
+// Whether a clock is exact, or fast but with heartbeats still arriving in time.
+[[nodiscard]] bool IsTolerableClockRate(PartsPerMillion rate, const NodeOptions& options);
+
+// Runs the recovery phase of `cluster`, which has just executed `script`, and returns the stall or
+// safety violation that it finds. Adds the phase's times and client requests to `script`. Checks
+// nothing if a fault is still active.
+[[nodiscard]] std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script);
+
+// Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands
+// that are now rejected are removed, a violation in the fault phase truncates it, and the recovery
+// phase is recorded anew.
 [[nodiscard]] std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script);
 
 // If the failing `script` uses the profile of a real system, and passes once that system's known

@@ -73,6 +73,10 @@ class Shrinker {
             failure->name != best_.failure.name) {
             return false;
         }
+        // Every replay adds the recovery phase's commands again, so removing them is no progress.
+        std::erase_if(script.commands, [&](const TimedCommand& timed) {
+            return timed.at > script.recovery_start.value_or(timed.at);
+        });
         best_.script = std::move(script);
         best_.failure = std::move(*failure);
         changed_ = true;
@@ -240,6 +244,7 @@ class Shrinker {
     }
 
     void Write() {
+        if (!Safety()) (void)ReplayFuzzScript(best_.script);  // Adds the recovery phase.
         best_.commands = ToScriptCommands(best_.script, best_.failure);
         if (best_.commands.size() <= options_.lines_max) return;
         // `at` can reorder things that happen at the same time, so verify that the script still

@@ -1,0 +1,365 @@
+// The fuzzer's checks of safety and liveness, and the replay of a recorded run.
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/sim/script/client_commands.h"
+#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+#include "raft/verify/fuzz/fuzzer.h"
+
+namespace raft::verify {
+
+namespace {
+
+// Raft is live only with high probability, so these limits are far above what correct servers need.
+// One step of a recovery may take this many of the longest election timeouts.
+constexpr Micros kTimeoutsPerStepMax = 60;
+constexpr int kLeadersMax = 20;
+
+// The key that a client writes and reads during recovery, and that client.
+constexpr const char* kProbeKey = "ping";
+constexpr ClientId kProbeClient{9};
+
+sim::Fact FactOf(sim::Fact::Kind kind, NodeId server = {}, std::uint64_t number = 0) {
+    sim::Fact fact;
+    fact.kind = kind;
+    fact.server = server;
+    fact.number = number;
+    return fact;
+}
+
+sim::Fact Not(sim::Fact fact) {
+    fact.negated = true;
+    return fact;
+}
+
+// Returns true if `id` is neither in the committed configuration nor in a later one that may still
+// be committed.
+bool IsOutsider(const sim::Cluster& cluster, NodeId id) {
+    const Log& committed = cluster.simulation().safety.committed();
+    const Configuration* configuration = &cluster.servers().front().node().initial_configuration();
+    for (Index index = committed.first_index(); index <= committed.last_index(); ++index) {
+        if (const Configuration* later = committed.At(index).configuration()) configuration = later;
+    }
+    return !configuration->IsMember(id) &&
+           std::ranges::none_of(cluster.servers(), [&](const sim::Server& server) {
+               const Node& node = server.node();
+               return node.log().last() >= committed.last() && node.configuration().IsMember(id);
+           });
+}
+
+// Returns true if no fault is active, which is when Raft promises progress (§5.6).
+bool IsFaultFree(const sim::Cluster& cluster) {
+    const sim::ClusterOptions& options = cluster.options();
+    if (options.loss != 0 || options.duplicate != 0) return false;
+    if (options.latency.high > kRecoveryLatencyMax || options.fsync.high > kRecoveryFsyncMax)
+        return false;
+    const sim::Network& network = cluster.network();
+    if (!network.cuts().empty() || !network.holds().empty()) return false;
+    for (const sim::LinkSettings& link : network.settings()) {
+        if (link.loss.value_or(0) != 0) return false;
+        if (link.latency.has_value() && link.latency->high > kRecoveryLatencyMax) return false;
+    }
+    return std::ranges::all_of(cluster.servers(), [&](const sim::Server& server) {
+        return server.up() && !server.paused() && !server.stopping() &&
+               !server.crash_at().has_value() &&
+               IsTolerableClockRate(server.clock().rate(), options.node) &&
+               server.fsync().value_or(sim::Range{}).high <= kRecoveryFsyncMax;
+    });
+}
+
+// Watches a cluster without faults until one leader has taken every `Step`. Each step has a goal
+// that is fixed when the step begins, and its own time limit, so that work in progress is never
+// mistaken for a stall. A new leader starts from the first step.
+class Recovery {
+  public:
+    Recovery(sim::Cluster& cluster, FuzzScript& script) : cluster_(cluster), script_(script) {
+        Begin(Step::kElect);
+    }
+
+    std::optional<FuzzFailure> Run() {
+        const NodeOptions& options = cluster_.options().node;
+        while (step_ != Step::kDone) {
+            cluster_.RunUntil(cluster_.now() + options.heartbeat / 2);
+            if (!cluster_.violations().empty()) return SafetyFailureOf(cluster_);
+            FollowLeader();
+            ShutDownDisruptiveServers();
+            while (step_ != Step::kDone && GoalReached())
+                Begin(static_cast<Step>(static_cast<int>(step_) + 1));
+            const bool late = cluster_.now() - since_ > kTimeoutsPerStepMax * options.LongestWait();
+            if (late) return Stall();
+            if (leaders_ > kLeadersMax) return Instability();
+        }
+        return std::nullopt;
+    }
+
+  private:
+    enum class Step : std::uint8_t {
+        kElect,      // There is a leader.
+        kStay,       // It stays the leader for longer than an election timeout.
+        kCommit,     // It commits the log that it has, without help from a client.
+        kWrite,      // It commits and applies a client's write.
+        kChange,     // It finishes or aborts any membership change.
+        kReplicate,  // Every member applies what it has committed.
+        kRead,       // Every member answers a read.
+        kDone,
+    };
+
+    [[nodiscard]] const Node& leader() const { return cluster_.server(leader_).node(); }
+
+    void Do(const sim::Command& command) {
+        if (cluster_.Do(command).ok()) script_.commands.push_back({cluster_.now(), command});
+    }
+
+    void Write() {
+        Do(sim::ClientCommand{.operation = {Operation::Kind::kPut, kProbeKey, "yes"},
+                              .as = kProbeClient,
+                              .no_session = true});  // The write is idempotent.
+    }
+
+    void FollowLeader() {
+        const NodeId id = cluster_.leader().value_or(NodeId{});
+        const Term term = id == NodeId{} ? 0 : cluster_.server(id).node().current_term();
+        if (id == leader_ && term == term_) return;
+        leader_ = id;
+        term_ = term;
+        if (id != NodeId{}) leaders_ += 1;
+        Begin(Step::kElect);
+    }
+
+    // A removed server that keeps campaigning deposes leaders, and with CheckQuorum can still keep
+    // one from being elected. Without pre-vote, the operator must stop it (dissertation §4.2.3).
+    void ShutDownDisruptiveServers() {
+        const NodeOptions& options = cluster_.options().node;
+        if (options.prevote != PreVote::kOff || (options.check_quorum && leader_ != NodeId{}))
+            return;
+        for (const sim::Server& server : cluster_.servers()) {
+            if (server.node().candidate() != nullptr && IsOutsider(cluster_, server.id()))
+                Do(sim::Crash{server.id(), std::nullopt});
+        }
+    }
+
+    void Begin(Step step) {
+        step_ = step;
+        since_ = cluster_.now();
+        if (step == Step::kStay && !cluster_.options().node.noop) {
+            Write();  // Without a no-op, entries of earlier terms wait for one (§5.4.2).
+        } else if (step == Step::kCommit) {
+            goal_ = leader().log().last_index();
+        } else if (step == Step::kWrite) {
+            goal_ = leader().log().last_index() + 1;
+            Write();
+        } else if (step == Step::kReplicate) {
+            goal_ = leader().commit_index();
+        } else if (step == Step::kRead) {
+            for (const NodeId id : leader().configuration().Members())
+                Do(sim::GetValue{kProbeKey, id, kProbeClient, ReadMode::kReadIndex, true});
+        }
+    }
+
+    [[nodiscard]] bool GoalReached() const {
+        if (leader_ == NodeId{}) return false;
+        switch (step_) {
+            case Step::kCommit:
+                return leader().commit_index() >= goal_;
+            case Step::kWrite:
+                return leader().last_applied() >= goal_;
+            case Step::kChange:
+                return !leader().configuration_pending() && !leader().configuration().joint() &&
+                       !leader().leading()->change.has_value();
+            case Step::kReplicate:
+                return LaggingMember() == NodeId{};
+            case Step::kRead:
+                return WaitingRead() == nullptr;
+            case Step::kStay:
+                return cluster_.now() - since_ > cluster_.options().node.LongestWait();
+            case Step::kElect:
+            case Step::kDone:
+                break;
+        }
+        return true;
+    }
+
+    [[nodiscard]] NodeId LaggingMember() const {
+        for (const NodeId id : leader().configuration().Members()) {
+            if (cluster_.Has(id) && cluster_.server(id).machine().last_applied() < goal_) return id;
+        }
+        return {};
+    }
+
+    [[nodiscard]] const sim::Request* WaitingRead() const {
+        const auto found = std::ranges::find_if(cluster_.requests(), [&](const sim::Request& one) {
+            return one.waiting() && one.read.has_value() && one.client == kProbeClient &&
+                   one.asked_at >= since_;
+        });
+        return found == cluster_.requests().end() ? nullptr : &*found;
+    }
+
+    static FuzzFailure Failure(const char* name, const std::string& detail,
+                               std::vector<sim::Fact> shown) {
+        return {FuzzFailure::Kind::kLiveness, name, "all faults are healed, but " + detail,
+                sim::Condition{std::move(shown)}};
+    }
+
+    [[nodiscard]] FuzzFailure Instability() const {
+        return Failure("Leaders Change",
+                       "the leader has changed " + std::to_string(kLeadersMax) + " times",
+                       {FactOf(sim::Fact::Kind::kTerm, {}, term_)});
+    }
+
+    // Describes the current step, which has run out of time.
+    [[nodiscard]] FuzzFailure Stall() const {
+        using enum sim::Fact::Kind;
+        const Micros waited = cluster_.now() - since_;
+        const std::string within = " within " + sim::PrintDuration(waited);
+        if (leader_ == NodeId{})
+            return Failure("No Leader", "no leader lasts" + within, {Not(FactOf(kLeader))});
+        const sim::Fact leads = FactOf(kLeaderIs, leader_);
+        const std::string name =
+            PrintServer(leader_) + ", the leader of term " + std::to_string(term_) + ",";
+        if (step_ == Step::kChange) {
+            return Failure("Unfinished Change",
+                           name + " does not finish its membership change" + within, {leads});
+        }
+        if (step_ == Step::kRead) {
+            return Failure("No Reply",
+                           PrintServer(WaitingRead()->server) + " does not answer a read" + within,
+                           {leads, FactOf(kWaiting, {}, static_cast<std::uint64_t>(waited))});
+        }
+        const std::string index = " index " + std::to_string(goal_) + within;
+        if (step_ != Step::kReplicate && leader().commit_index() < goal_) {
+            return Failure("No Commit", name + " does not commit" + index,
+                           {leads, Not(FactOf(kServerCommit, leader_, goal_))});
+        }
+        const NodeId lagging = step_ == Step::kReplicate ? LaggingMember() : leader_;
+        return Failure("Not Caught Up", PrintServer(lagging) + " does not apply" + index,
+                       {leads, Not(FactOf(kServerApplied, lagging, goal_))});
+    }
+
+    sim::Cluster& cluster_;
+    FuzzScript& script_;
+    Step step_ = Step::kElect;
+    Micros since_ = 0;  // When the step began.
+    Index goal_ = 0;    // The index that the step must commit or apply.
+    NodeId leader_{};   // NodeId{} if there is none.
+    Term term_ = 0;
+    int leaders_ = 0;  // How many leaders there have been.
+};
+
+}  // namespace
+
+bool IsTolerableClockRate(PartsPerMillion rate, const NodeOptions& options) {
+    if (rate == kRatioOne) return true;
+    // With term_resets_timer, a server with a fast clock can keep all others from campaigning.
+    if (rate < kRatioOne || options.term_resets_timer) return false;
+    const Micros between = options.heartbeat + 2 * kRecoveryLatencyMax;
+    return between * rate <
+           std::min(options.election_timeout_min, options.QuorumTimeout()) * kRatioOne;
+}
+
+std::optional<FuzzFailure> SafetyFailureOf(const sim::Cluster& cluster) {
+    if (cluster.violations().empty()) return std::nullopt;
+    const Violation& violation = cluster.violations().front();
+    sim::Fact shown = FactOf(sim::Fact::Kind::kViolation);
+    shown.name = NameOf(violation.property);
+    return FuzzFailure{FuzzFailure::Kind::kSafety, shown.name, violation.detail.english(),
+                       sim::Condition{{shown}}};
+}
+
+std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script) {
+    std::optional<FuzzFailure> failure;
+    script.recovery_start = cluster.now();
+    if (IsFaultFree(cluster)) failure = Recovery(cluster, script).Run();
+    script.ends_at = cluster.now();
+    return failure;
+}
+
+std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
+    sim::Cluster cluster;
+    cluster.SetRecording(false);
+    // As in a script, no events are processed between two commands with the same time.
+    const auto run_until = [&](Micros time) {
+        if (time > cluster.now() && cluster.violations().empty()) cluster.RunUntil(time);
+        return cluster.violations().empty();
+    };
+    std::vector<TimedCommand> accepted;
+    for (TimedCommand& timed : script.commands) {
+        if (timed.at > script.recovery_start.value_or(timed.at) || !run_until(timed.at)) break;
+        if (cluster.Do(timed.command).ok()) accepted.push_back(std::move(timed));
+    }
+    script.commands = std::move(accepted);
+    if (!run_until(script.recovery_start.value_or(script.ends_at))) {
+        script.recovery_start.reset();
+        script.ends_at = cluster.now();
+    }
+    return script.recovery_start ? CheckRecovery(cluster, script) : SafetyFailureOf(cluster);
+}
+
+std::string KnownDeviationBehind(const FuzzScript& script) {
+    const auto like =
+        std::find_if(script.commands.begin(), script.commands.end(),
+                     [](const TimedCommand& timed) { return timed.command.Is<sim::UseProfile>(); });
+    if (like == script.commands.end()) return {};
+    const std::uint8_t profile = like->command.As<sim::UseProfile>()->profile;
+    using enum sim::OptionName;
+    // As in the shrinker, a safety violation is replayed without the liveness check.
+    FuzzScript original = script;
+    original.recovery_start.reset();
+    FuzzScript replayed = original;
+    const bool unsafe = ReplayFuzzScript(replayed).has_value();
+    std::vector<std::vector<sim::OptionName>> suspects{{kRestartFresh}};
+    // The other deviations are safe, so they must never excuse a safety violation.
+    if (!unsafe) {
+        suspects.insert(
+            suspects.end(),
+            {{kVote}, {kRestartFresh, kVote}, {kConfigWhenApplied}, {kIgnoreEmptyVotes}});
+    }
+    for (const std::vector<sim::OptionName>& names : suspects) {
+        FuzzScript patched = unsafe ? original : script;
+        std::string faults;
+        for (const sim::OptionName name : names) {
+            const sim::SetOption fault = sim::ValueOf(sim::OptionsLike(profile), name);
+            if (!fault.on) continue;
+            faults += (faults.empty() ? "\"" : " and \"") + sim::Print(fault) + "\"";
+            patched.commands.insert(patched.commands.begin() + (like - script.commands.begin()) + 1,
+                                    {like->at, sim::SetOption{name}});
+        }
+        if (faults.empty() || ReplayFuzzScript(patched).has_value()) continue;
+        const sim::Profile& real = sim::Profiles()[profile];
+        return "the simulation of " + real.Release() +
+               " deviates from Raft here: the run passes without " + faults;
+    }
+    return {};
+}
+
+std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,
+                                           const std::optional<FuzzFailure>& failure) {
+    std::vector<sim::Command> commands;
+    Micros now = 0;
+    const auto pass = [&](Micros until) {
+        if (until > now) commands.emplace_back(sim::RunFor{until - now});
+        now = std::max(now, until);
+    };
+    for (const TimedCommand& timed : script.commands) {
+        pass(timed.at);
+        commands.push_back(timed.command);
+    }
+    if (!failure.has_value() || failure->kind == FuzzFailure::Kind::kLiveness) {
+        pass(script.ends_at);
+    } else if (script.ends_at > now) {
+        // Stop at the event that causes the violation.
+        commands.emplace_back(sim::RunUntilHolds{failure->shown, script.ends_at - now});
+    }
+    if (failure.has_value()) commands.emplace_back(sim::ExpectCondition{failure->shown});
+    return commands;
+}
+
+}  // namespace raft::verify
