@@ -351,6 +351,7 @@ class Node {
     void SendPending(Progress& progress);  // Sends unsent entries, as flow control allows.
     // A `count` of 0 is a heartbeat. Calls SendSnapshot instead if prevLogTerm was compacted away.
     void SendAppendEntries(Progress& progress, std::size_t count);
+    [[nodiscard]] std::size_t BatchSize(const Progress& progress, Index last) const;
     void HandleAppendEntriesReply(const Message& message, const AppendEntriesReply& reply);
     [[nodiscard]] ProgressReason JudgeSuccess(const Progress& progress,
                                               const AppendEntriesReply& reply) const;

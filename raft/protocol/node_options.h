@@ -90,6 +90,9 @@ struct NodeOptions {
     [[nodiscard]] Micros LongestWait() const {
         return election_timeout_max + suspect_after + (timer_runs_on ? election_timeout_min : 0);
     }
+    // Whether the leader advances nextIndex as it sends, so that several requests can be in flight
+    // (dissertation §10.2.2). Otherwise only a reply changes nextIndex, as in Figure 2.
+    [[nodiscard]] bool Pipelines() const { return inflight != 1; }
     // Whether followers reject other candidates, as leases require (dissertation §6.4.1).
     [[nodiscard]] bool HasLeases() const { return check_quorum && trust != Trust::kNever; }
     bool operator==(const NodeOptions&) const = default;

@@ -9,6 +9,7 @@
 namespace raft {
 
 bool Progress::MaySend(std::size_t window) const {
+    if (awaited_index != 0) return false;
     switch (state) {
         case ProgressState::kProbe:
             return !probe_sent;
@@ -34,6 +35,7 @@ void Progress::OnAccepted(Index index) {
     if (index > match_index) needs_resend = false;
     match_index = std::max(match_index, index);
     next_index = std::max(next_index, match_index + 1);
+    if (match_index >= awaited_index) awaited_index = 0;
     auto first_unacked = inflight.begin();
     while (first_unacked != inflight.end() && *first_unacked <= match_index) ++first_unacked;
     inflight.erase(inflight.begin(), first_unacked);
@@ -55,6 +57,7 @@ void Progress::OnRejected(Index hint) {
     if (state == ProgressState::kReplicate) return BecomeProbe();
     next_index = std::clamp(hint, match_index + 1, next_index - 1);
     probe_sent = false;
+    awaited_index = 0;
 }
 
 void Progress::BecomeProbe() {
@@ -62,6 +65,7 @@ void Progress::BecomeProbe() {
     state = ProgressState::kProbe;
     probe_sent = false;
     needs_resend = false;
+    awaited_index = 0;
     inflight.clear();
 }
 
@@ -73,6 +77,7 @@ void Progress::Reset(Index hint, std::uint64_t next_round) {
     probe_sent = true;
     reset_round = next_round;
     needs_resend = false;
+    awaited_index = 0;
     inflight.clear();
     sending.reset();
 }
@@ -84,6 +89,7 @@ void Progress::BeginSnapshot(std::shared_ptr<const Snapshot> snapshot) {
     chunk_sent = false;
     probe_sent = false;
     needs_resend = false;
+    awaited_index = 0;
     inflight.clear();
 }
 

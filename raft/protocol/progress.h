@@ -14,7 +14,7 @@ namespace raft {
 
 enum class ProgressState : std::uint8_t {
     kProbe,      // Searching for the last matching entry, one request at a time (§5.3).
-    kReplicate,  // The logs match, and requests are pipelined (dissertation §10.2.2).
+    kReplicate,  // The logs match, and requests may be pipelined (dissertation §10.2.2).
     kSnapshot,   // The follower needs entries that are compacted, and is sent a snapshot (§7).
 };
 
@@ -22,6 +22,7 @@ enum class ProgressState : std::uint8_t {
 // - match_index < next_index.
 // - match_index never decreases, except in Reset.
 // - `inflight` is increasing, lies between the two indexes, and is empty outside kReplicate.
+// - awaited_index is 0 or at least next_index. If it is not 0, `inflight` is empty.
 // - `sending` is non-null exactly in kSnapshot, and then stored <= sending->data->size().
 //
 // Times are on the leader's clock, except for lease_since. For rounds, see Leader::round.
@@ -38,7 +39,11 @@ struct Progress {
     // Acknowledgements from rounds before this one predate such a loss. 0 if there was none.
     std::uint64_t reset_round = 0;
 
-    std::vector<Index> inflight{};  // The last index of each unacknowledged request.
+    // Without pipelining: the last index of the one unacknowledged request, or 0 if there is none.
+    // Each heartbeat repeats that request, and no other entries are sent.
+    Index awaited_index = 0;
+
+    std::vector<Index> inflight{};  // The last index of each unacknowledged pipelined request.
     // kReplicate: an in-flight request was rejected, and match_index has not risen since.
     bool needs_resend = false;
 
@@ -58,7 +63,7 @@ struct Progress {
     // Whether entries may be sent now. `window` limits the requests in flight; 0 is unlimited.
     [[nodiscard]] bool MaySend(std::size_t window) const;
 
-    // Records that the entries from next_index through `last` were sent.
+    // Records that the entries from next_index through `last` were sent, with pipelining.
     void OnSent(Index last);
     // Records that the follower's log matches up to `index`.
     void OnAccepted(Index index);

@@ -50,7 +50,9 @@ void Node::Heartbeat() {
             HeartbeatDuringSnapshot(progress);
             continue;
         }
-        SendAppendEntries(progress, 0);
+        // Without pipelining, the heartbeat retries a request that has had no reply (§5.3).
+        const bool retry = progress.awaited_index != 0;
+        SendAppendEntries(progress, retry ? BatchSize(progress, progress.awaited_index) : 0);
         if (resend) SendPending(progress);
         // TimeoutNow has no reply and may have been lost.
         if (leader.transfer.has_value() && leader.transfer->told) MaybeSendTimeoutNow(progress);
@@ -85,11 +87,15 @@ void Node::AppendAndSend(Entry entry, LogReason reason) {
 void Node::SendPending(Progress& progress) {
     const Index last = PersistsBeforeSending() ? saved_index_ : log_.last_index();
     while (last >= progress.next_index && progress.MaySend(options_.inflight)) {
-        std::size_t count = last + 1 - progress.next_index;
-        if (options_.max_entries != 0) count = std::min<std::size_t>(count, options_.max_entries);
-        SendAppendEntries(progress, count);
+        SendAppendEntries(progress, BatchSize(progress, last));
         if (progress.state != ProgressState::kReplicate) return;  // Only then can it pipeline.
     }
+}
+
+// Returns how many of the entries from nextIndex through `last` fit into one request.
+std::size_t Node::BatchSize(const Progress& progress, Index last) const {
+    const std::size_t count = last + 1 - progress.next_index;
+    return options_.max_entries != 0 ? std::min<std::size_t>(count, options_.max_entries) : count;
 }
 
 // Sends `count` entries starting at nextIndex; 0 sends a heartbeat. The leader writes to its own
@@ -103,8 +109,14 @@ void Node::SendAppendEntries(Progress& progress, std::size_t count) {
                           .entries = Slice(progress.next_index, count),
                           .leader_commit = commit_index_,
                           .round = leader_state().round};
-    if (count == 0 && options_.lease != 0) MaybeGrantLease(progress, request);
-    if (count > 0) progress.OnSent(prev_index + count);
+    // A retry takes the place of a heartbeat. Under load, there may be no empty request at all.
+    const bool retry = progress.awaited_index != 0;
+    if ((count == 0 || retry) && options_.lease != 0) MaybeGrantLease(progress, request);
+    if (count > 0 && options_.Pipelines() && !retry) {
+        progress.OnSent(prev_index + count);
+    } else if (count > 0) {
+        progress.awaited_index = prev_index + count;  // Figure 2: nextIndex waits for the reply.
+    }
     if (DiskBlocksSending()) return SendAfterPersist(progress.id, std::move(request));
     Send(progress.id, std::move(request));
 }

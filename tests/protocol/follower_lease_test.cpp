@@ -109,6 +109,20 @@ TEST_CASE("grant: is not sent with entries, or when leases are disabled") {
     CHECK(GrantedTo(off, S2) == 0);
 }
 
+TEST_CASE("grant: is sent with a request that is repeated in place of a heartbeat") {
+    NodeOptions options = Leasing();
+    options.inflight = 1;
+    Server server = LeaderOf(3, options);
+    Confirms(server, S2, 7777);
+    server.Propose(Put("x", "1"));
+    CHECK(GrantedTo(server, S2) == 0);
+
+    server.Heartbeat();
+
+    CHECK(BodiesTo<AppendEntries>(S2, server.out).at(0).entries.size() == 1);
+    CHECK(GrantedTo(server, S2) == 400);
+}
+
 TEST_CASE("grant: is not sent to a follower that lacks committed entries") {
     Server server = LeaderOf(3);
     server.Propose(Put("x", "1"));

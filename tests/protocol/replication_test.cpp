@@ -218,6 +218,72 @@ TEST_CASE("limits: max_entries bounds a request, and inflight bounds unacknowled
     CHECK(SentTo(server, S2)[0].prev_log.index == 5);
 }
 
+TEST_CASE("no pipelining: nextIndex advances on success, and only then are more entries sent") {
+    Server server = Elected({1}, {.inflight = 1});
+    server.Step(Accept({S2, S1, 2}, 2));
+
+    server.Propose(Put("x", "1"));
+    CHECK(SentTo(server, S2).size() == 1);
+    CHECK(server.ProgressOf(S2).next_index == 3);
+    server.Propose(Put("x", "2"));
+    CHECK(SentTo(server, S2).empty());
+    server.Step(Accept({S2, S1, 2}, 2));  // A duplicate.
+    CHECK(SentTo(server, S2).empty());
+
+    server.Step(Accept({S2, S1, 2}, 3));
+    CHECK(server.ProgressOf(S2).next_index == 4);
+    REQUIRE(SentTo(server, S2).size() == 1);
+    CHECK(SentTo(server, S2)[0].prev_log.index == 3);
+}
+
+TEST_CASE("no pipelining: each heartbeat repeats the unacknowledged request") {
+    Server server = Elected({1}, {.inflight = 1});
+    server.Step(Accept({S2, S1, 2}, 2));
+    server.Step(Accept({S3, S1, 2}, 2));
+    server.Propose(Put("x", "1"));
+    server.Propose(Put("x", "2"));
+
+    for (int i = 0; i < 2; ++i) {
+        server.Heartbeat();
+        REQUIRE(SentTo(server, S2).size() == 1);
+        CHECK(SentTo(server, S2)[0].prev_log.index == 2);
+        CHECK(SentTo(server, S2)[0].entries.size() == 1);
+        CHECK(SentTo(server, S2)[0].leader_commit == server.node.commit_index());
+        // S4 has not even acknowledged the no-op.
+        CHECK(SentTo(server, S4).at(0).prev_log.index == 1);
+        CHECK(SentTo(server, S4).at(0).entries.size() == 1);
+    }
+
+    server.Step(Accept({S2, S1, 2}, 3));
+    server.Step(Accept({S2, S1, 2}, 4));
+    server.Heartbeat();
+    CHECK(SentTo(server, S2).at(0).entries.empty());
+}
+
+TEST_CASE("no pipelining: a rejection is retried at once, and its duplicate is ignored") {
+    Server server = Elected({1, 1, 1}, {.backoff = Backoff::kNaive, .inflight = 1});
+    const Message rejection = Reject({S2, S1, 2}, {.prev_index = 3, .conflict_index = 1});
+
+    server.Step(rejection);
+    CHECK(SentTo(server, S2).at(0).entries.size() == 2);
+    server.Step(rejection);
+    CHECK(SentTo(server, S2).empty());
+    CHECK(server.ProgressOf(S2).next_index == 3);
+}
+
+TEST_CASE("no pipelining: a lost request is still repeated after pipelining is turned on") {
+    Server server = Elected({1}, {.inflight = 1});
+    server.Step(Accept({S2, S1, 2}, 2));
+    server.Propose(Put("x", "1"));
+    server.node.SetOptions({});
+
+    for (int i = 0; i < 2; ++i) {
+        server.Heartbeat();
+        CHECK(SentTo(server, S2).at(0).entries.size() == 1);
+        CHECK(server.ProgressOf(S2).next_index == 3);
+    }
+}
+
 TEST_CASE("rejection: naive back-off goes one index back at a time") {
     Server server = Probing({1, 1, 4, 4}, {.backoff = Backoff::kNaive});
 

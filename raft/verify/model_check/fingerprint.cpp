@@ -137,7 +137,7 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
 void Fingerprint::PutProgress(const Node& node, const Progress& progress) {
     Add(progress.id, static_cast<int>(progress.state), progress.next_index, progress.match_index,
         progress.probe_sent, progress.match_round, progress.reset_round, progress.needs_resend,
-        LeftOn(node, progress.lease_until));
+        progress.awaited_index, LeftOn(node, progress.lease_until));
     if (progress.sending != nullptr)
         Add(progress.sending->last_included, progress.stored, progress.chunk_sent);
     const NodeOptions& options = node.options();
