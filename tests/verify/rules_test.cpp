@@ -13,6 +13,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -634,7 +635,7 @@ TEST_CASE("rules: in random runs, the highlighted steps and their values agree w
     }
     if (runs < 1000) return;
     for (const RuleHandler& handler : RuleHandlers()) {
-        for (const RuleSpec& rule : RulesOf(handler)) {
+        for (const RuleSpec& rule : RulesOf(handler, /*pipelining=*/false)) {
             CHECK_MESSAGE(reached.at(static_cast<std::size_t>(rule.rule)) > 0,
                           std::string(rule.text.english()));
         }
@@ -667,6 +668,33 @@ TEST_CASE("rules: a past event shows the bugs of its own time") {
     });
     CHECK(TraceRules(&*vote, find, cluster, Language::kEnglish).bugs.Has(Bug::kVoteForAll));
     CHECK(TraceRules(nullptr, find, cluster, Language::kEnglish).bugs.empty());
+}
+
+TEST_CASE("rules: nextIndex is attributed to Figure 2 only without pipelining, event by event") {
+    const Cluster cluster = Play(
+        "cluster 3 simple\ntimeout S1\nrun 100ms\nset inflight 0\nput x 1\nrun 100ms\n"
+        "set inflight 1\n");
+    const auto find = [&](EventId id) {
+        return &cluster.events().at(id - cluster.events().front().id);
+    };
+    std::set<std::pair<Rule, bool>> seen;
+    for (const Event& event : cluster.events()) {
+        const RuleTrace trace = TraceRules(&event, find, cluster, Language::kEnglish);
+        if (trace.deciding != kReplicate && trace.deciding != kOnSuccess) continue;
+        const auto rules = RulesOf(*trace.handler, trace.pipelining);
+        const RuleSpec& rule = *std::ranges::find(rules, *trace.deciding, &RuleSpec::rule);
+        const bool pipelining = event.at >= 100 * kMillisecond;
+        CHECK(rule.extension == pipelining);
+        CHECK(Cite(rule.source, Language::kEnglish) ==
+              (pipelining ? "Dissertation §10.2.2" : "Figure 2, §5.3"));
+        seen.emplace(rule.rule, pipelining);
+        const std::string caption = Describe(event).text;
+        if (caption.starts_with("After"))
+            CHECK((caption.find("and nextIndex") == std::string::npos) == pipelining);
+    }
+    CHECK(seen.size() == 4);
+    CHECK_FALSE(TraceRules(nullptr, find, cluster, Language::kEnglish).pipelining);
+    CHECK(TraceRules(nullptr, find, Play("cluster 3\n"), Language::kEnglish).pipelining);
 }
 
 }  // namespace raft::sim::rules_test

@@ -247,7 +247,8 @@ struct Event {
     // Describe the event without giving reasons: set when a hidden bug is active, and for messages
     // of an imported trace.
     bool plain = false;
-    BugSet bugs{};  // The bugs that were injected at the time, except for a hidden one.
+    BugSet bugs{};            // The bugs that were injected at the time, except for a hidden one.
+    bool pipelining = false;  // `NodeOptions::Pipelines` at the time.
 };
 
 // Calls `visit` with the event's payload, unwrapping a nested `raft::NodeEvent`. `visit` must have

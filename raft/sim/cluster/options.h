@@ -259,7 +259,8 @@ inline constexpr OptionSpec kOptions[] = {
      OptionKind::kCount, "8",
      _("The maximum number of entries in one AppendEntries (0: no limit).")},
     {"inflight", OptionName::kInflight, &NodeField<&NodeOptions::inflight>, OptionKind::kCount, "4",
-     _("The maximum number of unacknowledged AppendEntries per follower (0: no limit).")},
+     _("The maximum number of unacknowledged AppendEntries per follower (0: no limit). With 1 "
+       "there is no pipelining: nextIndex advances only on success, as in Figure 2.")},
     {"lease", OptionName::kLease, &NodeField<&NodeOptions::lease>, OptionKind::kDuration, "50ms",
      _("The duration of a follower lease (0ms: no follower leases). Requires checkquorum.")},
     {"clock-drift-bound", OptionName::kClockDriftBound, &NodeField<&NodeOptions::clock_drift_bound>,

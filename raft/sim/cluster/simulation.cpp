@@ -183,7 +183,8 @@ void Simulation::Settle() {
 
 void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody body) {
     const BugSet bugs = server.has_value() ? options.BugsOn(*server) : options.node.bugs;
-    events.push_back({last_event, cause, now, server, std::move(body), false, bugs});
+    events.push_back(
+        {last_event, cause, now, server, std::move(body), false, bugs, options.node.Pipelines()});
 }
 
 EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
@@ -193,8 +194,8 @@ EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::Node
 }
 
 void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
-    events.push_back(
-        {last_event, cause, now, server, event, options.hidden_bug != 0, options.BugsOn(server)});
+    events.push_back({last_event, cause, now, server, event, options.hidden_bug != 0,
+                      options.BugsOn(server), options.node.Pipelines()});
 }
 
 EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& flight, EventId cause,
@@ -214,7 +215,7 @@ void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& flight, 
         {last_event, cause, now, server,
          MessageEvent{fate, flight.id, flight.message, flight.sent_at, flight.due(), loss, original,
                       recorded ? recorded->RawFieldsOf(flight.id) : nullptr},
-         recorded.has_value(), options.BugsOn(where)});
+         recorded.has_value(), options.BugsOn(where), options.node.Pipelines()});
 }
 
 const std::vector<std::string>* TraceInfo::ShortNames() const {

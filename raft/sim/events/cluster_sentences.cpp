@@ -303,7 +303,8 @@ constexpr RuleCitation kPersistBeforeReply = {
     "§3.8"};
 constexpr RuleCitation kHeartbeats = {
     _("The leader sends periodic heartbeats (AppendEntries with no entries), so that its followers "
-      "do not time out and start an election."),
+      "do not time out and start an election. Without pipelining, a follower that has not "
+      "acknowledged a request is sent that request again instead."),
     "§5.2", "§3.4"};
 constexpr RuleCitation kReplication = {
     _("The leader sends new entries to every follower, and retries until each has stored them."),

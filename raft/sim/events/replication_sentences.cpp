@@ -388,7 +388,7 @@ DescriptionTemplate TemplateFor(ProgressReason reason) {
                     {_("With pipelining, a rejection means that an earlier AppendEntries was "
                        "either overtaken or lost. The leader waits until its next heartbeat before "
                        "it resends."),
-                     "§5.3", "§3.5"},
+                     "", "§10.2.2"},
                     Tone::kPlain};
         case ProgressReason::kLost:
             return {_("{server} found that {follower} had lost entry {refused} after acknowledging "
@@ -440,6 +440,11 @@ DescriptionTemplate TemplateFor(ProgressReason reason) {
     }
     RAFT_CHECK(false);
 }
+
+// With pipelining, nextIndex has usually advanced before the acknowledgement arrives.
+constexpr MsgId kAcceptedPipelined =
+    _("After {follower}'s acknowledgement, {server} set matchIndex[{follower}] = {match}; "
+      "nextIndex[{follower}] stood at {next}.");
 
 constexpr DescriptionTemplate kBackedOffByTerm = {
     _("{server} backed up to nextIndex[{follower}] = {next}: {follower} reported a conflict in "
@@ -543,9 +548,11 @@ DescriptionTemplate TemplateFor(HoldBackReason reason) {
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ProgressJudged& event) {
     const bool fast = event.reason == ProgressReason::kBackedOff && event.fast;
-    const DescriptionTemplate& wording = !fast                      ? TemplateFor(event.reason)
-                                         : event.conflict_term == 0 ? kBackedOffToEnd
-                                                                    : kBackedOffByTerm;
+    DescriptionTemplate wording = !fast                      ? TemplateFor(event.reason)
+                                  : event.conflict_term == 0 ? kBackedOffToEnd
+                                                             : kBackedOffByTerm;
+    if (event.reason == ProgressReason::kAccepted && formatter.event().pipelining)
+        wording.text = kAcceptedPipelined;
     return formatter.Say(wording, {{"follower", PrintServer(event.follower)},
                                    {"match", event.match_index},
                                    {"next", event.next_index},

@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "raft/sim/events/rules.h"
 
@@ -223,6 +224,20 @@ static_assert(std::size(kRuleSpecs) == kRuleCount &&
               std::ranges::adjacent_find(kRuleSpecs, std::ranges::greater_equal{},
                                          &RuleSpec::rule) == std::end(kRuleSpecs));
 
+constexpr RuleSpec kPipeliningRules[] = {
+    {Rule::kReplicate,
+     "",
+     _("Send each follower the entries from its nextIndex on. Pipelining extension: once the logs "
+       "match, advance nextIndex when sending"),
+     {0, "", "§10.2.2"},
+     true},
+    {Rule::kOnSuccess,
+     "",
+     _("On success, update its matchIndex and keep nextIndex above it"),
+     {0, "", "§10.2.2"},
+     true},
+};
+
 constexpr RuleHandler kRuleHandlers[] = {
     {"all-servers", _("Rules for all servers"), Rule::kApply, Rule::kCompact, {2}},
     {"follower", _("Follower rules"), Rule::kRespond, Rule::kFollowerTimeout, {2, "§5.2"}},
@@ -321,9 +336,15 @@ const RuleHandler& HandlerOf(Rule rule) {
     return *std::ranges::lower_bound(kRuleHandlers, rule, {}, &RuleHandler::last);
 }
 
-std::span<const RuleSpec> RulesOf(const RuleHandler& handler) {
-    const auto first = static_cast<std::size_t>(handler.first);
-    return std::span(kRuleSpecs).subspan(first, static_cast<std::size_t>(handler.last) + 1 - first);
+std::vector<RuleSpec> RulesOf(const RuleHandler& handler, bool pipelining) {
+    std::vector<RuleSpec> rules(std::begin(kRuleSpecs) + static_cast<int>(handler.first),
+                                std::begin(kRuleSpecs) + static_cast<int>(handler.last) + 1);
+    if (!pipelining) return rules;
+    for (const RuleSpec& replacement : kPipeliningRules) {
+        const auto replaced = std::ranges::find(rules, replacement.rule, &RuleSpec::rule);
+        if (replaced != rules.end()) *replaced = replacement;
+    }
+    return rules;
 }
 
 std::span<const RuleEdit> RuleEdits() {

@@ -208,6 +208,7 @@ class RuleTracer {
         trace_.deciding = rule;
         trace_.server = event_.server;
         trace_.bugs = event_.bugs;
+        trace_.pipelining = event_.pipelining;
         if (!trace_.title.empty()) return;
         trace_.title = words_.Server(event_.server) + " · " + words_.In(trace_.handler->name);
     }
@@ -1069,6 +1070,14 @@ const RuleStep* RuleTrace::Find(Rule rule) const {
     return found == steps.end() ? nullptr : &*found;
 }
 
+RuleTrace RulesInEffect(const RuleHandler& handler, const Cluster& cluster, Language language) {
+    // The options of an imported trace do not say whether its servers pipeline.
+    return {.handler = &handler,
+            .title = handler.name.In(language),
+            .bugs = cluster.options().node.bugs,
+            .pipelining = !cluster.recorded() && cluster.options().node.Pipelines()};
+}
+
 RuleTrace TraceRules(const Event* event, const EventLookup& find, const Cluster& cluster,
                      Language language) {
     RuleTrace trace{.handler = FindRuleHandler("follower")};
@@ -1087,9 +1096,9 @@ RuleTrace TraceRules(const Event* event, const EventLookup& find, const Cluster&
         trace = RuleTracer(*event, past, language).Trace();
     }
     if (trace.deciding.has_value()) return trace;
-    trace.title = trace.handler->name.In(language);
-    trace.bugs = cluster.options().node.bugs;
-    return trace;
+    RuleTrace rules = RulesInEffect(*trace.handler, cluster, language);
+    rules.note = std::move(trace.note);
+    return rules;
 }
 
 }  // namespace raft::sim

@@ -59,6 +59,7 @@ struct RuleSpec {
     const char* number = "";  // Its step number in the source, such as "2a"; empty if it has none.
     MsgId text{};
     RuleSource source{};
+    bool extension = false;  // It replaces a rule of Figure 2.
 };
 
 // A group of rules, such as one box of Figure 2.
@@ -82,7 +83,8 @@ struct RuleEdit {
 // Returns null if there is no handler with this id.
 [[nodiscard]] const RuleHandler* FindRuleHandler(std::string_view id);
 [[nodiscard]] const RuleHandler& HandlerOf(Rule rule);
-[[nodiscard]] std::span<const RuleSpec> RulesOf(const RuleHandler& handler);
+// With `pipelining`, its rules for nextIndex take the place of those in Figure 2.
+[[nodiscard]] std::vector<RuleSpec> RulesOf(const RuleHandler& handler, bool pipelining);
 [[nodiscard]] std::span<const RuleEdit> RuleEdits();
 // Formats `source`: "Figure 2, §5.3" or "Dissertation §9.6". Empty if it has no parts.
 [[nodiscard]] std::string Cite(const RuleSource& source, Language language);
@@ -112,11 +114,16 @@ struct RuleTrace {
     std::vector<RuleStep> steps{};         // Rules of `handler`; the others were not reached.
     std::optional<Rule> deciding{};        // The step that explains the event.
     std::string note{};
-    BugSet bugs{};  // The bugs to display, which never include a hidden one.
+    BugSet bugs{};            // The bugs to display, which never include a hidden one.
+    bool pipelining = false;  // The argument for `RulesOf`.
 
     // Returns null if `rule` was not reached.
     [[nodiscard]] const RuleStep* Find(Rule rule) const;
 };
+
+// Returns the rules of `handler` as `cluster` now follows them, with no step highlighted.
+[[nodiscard]] RuleTrace RulesInEffect(const RuleHandler& handler, const Cluster& cluster,
+                                      Language language);
 
 // Returns the event with this id, or null. The pointer need only be valid until the next call.
 using EventLookup = std::function<const Event*(EventId)>;

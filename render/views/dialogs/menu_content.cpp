@@ -354,7 +354,7 @@ void AddOptionRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
              sim::DefaultRead::kLeader);
     add_read(_("Read mode: any server's local state"),
              _("Any server that lags behind can return a stale value."), sim::DefaultRead::kLocal);
-    const bool pipelining = options.node.inflight != 1;
+    const bool pipelining = options.node.Pipelines();
     menu.Separate().AddOption(
         _("Pipelining"), _("The leader sends new entries without waiting for replies."), pipelining,
         sim::SetOption{.name = kInflight, .count = pipelining ? 1U : 0U});

@@ -58,6 +58,7 @@ struct RuleSheet {
 struct RuleSheetKey {
     const RuleHandler* handler = nullptr;
     raft::BugSet bugs{};
+    bool pipelining = false;
     Translator translator{};
     Vec2 size{};
     float font_size = 0;
@@ -80,17 +81,20 @@ class RuleSheetBuilder {
     // `reserved` is the width of the controls to the right of the title.
     [[nodiscard]] RuleSheet Build(const RuleTrace& trace, float reserved) {
         sheet_.highlighted = trace.deciding.has_value();
-        const auto rules = RulesOf(*trace.handler);
+        const auto rules = RulesOf(*trace.handler, trace.pipelining);
         sheet_.indent = sheet_.highlighted ? theme_.type.large + theme_.space.tight : 0;
         sheet_.indent += *rules.front().number != '\0' ? theme_.type.body * 1.4F
                          : sheet_.highlighted          ? 0
                                                        : theme_.type.body;
         raft::sim::RuleSource source = trace.handler->source;
+        bool extension = trace.handler->extension;
         for (const raft::sim::RuleSpec& rule : rules) {
             sheet_.rows.push_back(RowOf(rule, trace));
-            if (rule.rule == trace.deciding) source = rule.source;
+            if (rule.rule != trace.deciding) continue;
+            source = rule.source;
+            extension = extension || rule.extension;
         }
-        BuildHeader(trace, source, reserved);
+        BuildHeader(trace, source, extension, reserved);
         PlaceRows();
         return std::move(sheet_);
     }
@@ -119,10 +123,11 @@ class RuleSheetBuilder {
         }
     }
 
-    void BuildHeader(const RuleTrace& trace, const raft::sim::RuleSource& source, float reserved) {
+    void BuildHeader(const RuleTrace& trace, const raft::sim::RuleSource& source, bool extension,
+                     float reserved) {
         const TypeScale& type = theme_.type;
         sheet_.source = Cite(source, view_.translator.language());
-        if (trace.handler->extension) {
+        if (extension) {
             sheet_.source =
                 view_.Say(_("Extension")) + (sheet_.source.empty() ? "" : " · " + sheet_.source);
         }
@@ -338,8 +343,8 @@ struct RuleSheetCache {
     void Draw(const View& view, const RuleTrace& trace, bool changed, const Rect& area,
               float reserved) {
         ImguiCanvas canvas = WindowCanvas(view);
-        const RuleSheetKey wanted{trace.handler, trace.bugs, view.translator, area.max - area.min,
-                                  view.theme.type.body};
+        const RuleSheetKey wanted{trace.handler,   trace.bugs,          trace.pipelining,
+                                  view.translator, area.max - area.min, view.theme.type.body};
         changed = std::exchange(key, wanted) != wanted || changed;
         if (changed) sheet = RuleSheetBuilder(view, canvas, wanted.size).Build(trace, reserved);
         DrawRuleHeader(view.theme, canvas, sheet, area, reserved);
@@ -348,9 +353,7 @@ struct RuleSheetCache {
 };
 
 RuleTrace WithoutHighlight(const View& view, const RuleHandler& handler) {
-    return {.handler = &handler,
-            .title = view.Say(handler.name),
-            .bugs = view.cluster.options().node.bugs};
+    return RulesInEffect(handler, view.cluster, view.translator.language());
 }
 
 // ---- The panel ----
@@ -362,6 +365,7 @@ struct RuleTraceKey {
     std::uint64_t jumps = 0;
     const RuleHandler* browsed = nullptr;
     raft::BugSet bugs{};
+    bool pipelining = false;
     bool hidden_bug = false;
     bool has_leader = false;
     Language language{};
@@ -413,6 +417,7 @@ bool UpdateRuleTrace(const View& view, RulesPanelState& state) {
         view.app_state.history.jumps(),
         state.browsed,
         view.cluster.options().node.bugs,
+        view.cluster.options().node.Pipelines(),
         view.cluster.options().hidden_bug != 0,
         view.cluster.leader().has_value(),
         view.translator.language()};
