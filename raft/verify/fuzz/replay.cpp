@@ -96,7 +96,7 @@ class Recovery {
                 Begin(static_cast<Step>(static_cast<int>(step_) + 1));
             const bool late = cluster_.now() - since_ > kTimeoutsPerStepMax * options.LongestWait();
             if (late) return Stall();
-            if (leaders_ > kLeadersMax) return Instability();
+            if (leaders_ > kLeadersMax) return IsDisrupted() ? std::nullopt : Instability();
         }
         return std::nullopt;
     }
@@ -209,7 +209,18 @@ class Recovery {
                 sim::Condition{std::move(shown)}};
     }
 
-    [[nodiscard]] FuzzFailure Instability() const {
+    // Whether a server whose removal is not committed yet can depose the leader. Without pre-vote
+    // or CheckQuorum it may do so faster than any leader can commit that removal.
+    [[nodiscard]] bool IsDisrupted() const {
+        const NodeOptions& options = cluster_.options().node;
+        return options.prevote == PreVote::kOff && !options.check_quorum &&
+               std::ranges::any_of(cluster_.servers(), [&](const sim::Server& server) {
+                   return server.up() && server.node().election_timer_runs() &&
+                          !leader().configuration().IsMember(server.id());
+               });
+    }
+
+    [[nodiscard]] std::optional<FuzzFailure> Instability() const {
         return Failure("Leaders Change",
                        "the leader has changed " + std::to_string(kLeadersMax) + " times",
                        {FactOf(sim::Fact::Kind::kTerm, {}, term_)});
