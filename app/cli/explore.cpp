@@ -37,6 +37,7 @@ progress. Any message may be delayed, reordered or lost.
 {options}
 
 The default bounds depend on the cluster and on the injected bugs. Every result states its bounds.
+By default, no snapshot is taken and no leadership transfer is started.
 
 Exit status: 0 nothing found, 1 a run was found, 2 usage or I/O error, 3 undecided (out of time or
 memory, or the cluster uses a feature that the search does not model).
@@ -44,6 +45,7 @@ memory, or the cluster uses a feature that the search does not model).
 Examples:
   $ raftarium explore --break forget-vote -o found.raft
   $ raftarium explore my-run.raft --for 'S3 leads'
+  $ raftarium explore --snapshots 1 --transfers 1 --heartbeats 1 --steps 10
 )"),
     .operands_max = 1};
 
@@ -76,6 +78,8 @@ void AddBoundFlags(CommandLine& args, std::vector<ExploreOptions::Bound>& bounds
         {"reads", _("Reads by ReadIndex, or by lease if that is enabled")},
         {"retries", _("Retries of the first command while it is unanswered")},
         {"changes", _("Membership changes, to any set of the servers")},
+        {"snapshots", _("Snapshots taken, by any server and up to any applied entry")},
+        {"transfers", _("Leadership transfers started, to any voter; each may time out")},
         {"waits", _("Clock advances by an election timeout or a lease, within the drift bound")},
         {"in-flight", _("Messages in flight at a time, or any; the rest are lost")},
         {"steps", _("Steps (a message delivery or one of the above), or any")}};
@@ -152,18 +156,13 @@ bool SearchToEnd(ModelCheckJob& check_job, const ExploreOptions& options) {
     return !signals.received();
 }
 
-std::string FoundScript(std::string way, const ModelCheckJob& check_job, bool with_texts) {
-    for (const std::string& line : check_job.found()->Lines(with_texts)) way += line + "\n";
-    return with_texts ? way + "pause-here\n" : way;
-}
-
 void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& way,
                            const ExploreOptions& options) {
     if (options.json) {
         Json json = session::ModelCheckJson(check_job);
         json["shard"] = std::to_string(options.shard) + "/" + std::to_string(options.shards);
         json["cpu_ms"] = std::clock() / (CLOCKS_PER_SEC / 1000);
-        if (check_job.found()) json["script"] = FoundScript(way, check_job, false);
+        if (check_job.found()) json["script"] = check_job.found()->ScriptText(way, false);
         return Print(Line(json) + "\n");
     }
     const auto say = [&](const raft::LocalizedText& text) {
@@ -180,7 +179,7 @@ void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& wa
         return say(raft::FormatText(_("To watch it, step by step: raftarium {file}"),
                                     {{"file", raft::LocalizedText(options.out)}}));
     say(_("As a script (-o FILE.raft writes it with captions, for the window):"));
-    Print("\n" + FoundScript(way, check_job, false));
+    Print("\n" + check_job.found()->ScriptText(way, false));
 }
 
 Result<int> RunExplore(const ExploreOptions& options) {
@@ -204,7 +203,8 @@ Result<int> RunExplore(const ExploreOptions& options) {
     if (check_job.answer() == ModelCheckJob::Answer::kRefused) return Error{check_job.Headline()};
     const bool whole = SearchToEnd(check_job, options);
     if (check_job.found() && !options.out.empty()) {
-        const auto written = WriteFileAtomically(options.out, FoundScript(way, check_job, true));
+        const auto written =
+            WriteFileAtomically(options.out, check_job.found()->ScriptText(way, true));
         if (!written.ok()) return Error{written.error()};
     }
     if (!check_job.found() || options.json || !IsStandardOutput(options.out))

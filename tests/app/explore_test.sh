@@ -20,6 +20,20 @@ expect 0 'Not within these bounds' --terms 1
 expect 0 'steps per run ≤ 7' --break vote-without-log-check --steps 7
 expect 1 'in 8 steps' --break vote-without-log-check --steps 8 -o found.raft
 "$program" run found.raft >out && grep -q 'In correct Raft' out || fail "the script: $(cat out)"
+# Every bug's script runs to its end. A search that is too slow for this test may stay undecided.
+bugs=$("$program" list | grep -oE '\bbug-[a-z-]+' | cut -d- -f2-)
+replayed=0
+for bug in $bugs; do
+    "$program" explore --break "$bug" --time 5s -o "$bug.raft" >out
+    [ $? = 3 ] && continue
+    "$program" run "$bug.raft" >out 2>&1 || fail "the script of $bug: $(tail -n 1 out)"
+    replayed=$((replayed + 1))
+done
+[ "$replayed" -ge 15 ] || fail "only $replayed scripts were replayed"
+expect 0 'new snapshots ≤ 1, new leadership transfers ≤ 2' --snapshots 1 --transfers 2 --steps 6
+expect 0 'no .*new snapshots, new leadership transfers' --steps 2
+expect 1 '^transfer S. via' --for 'S1 leader and S1 term 2' --timeouts 1 --transfers 1
+expect 2 'from 0 to 3' --transfers 4
 expect 1 '^expect violation' --break heartbeat-without-check --jobs 1
 mv out alone
 expect 1 '^expect violation' --break heartbeat-without-check --jobs 5

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/history/script_runner.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "tests/seeds.h"
 
@@ -87,6 +88,7 @@ const verify::ScriptLines kActions{"put x 1",
                                    "snapshot S?",
                                    "crash S3 / put x 9 / run 80ms / snapshot S1 / restart S3",
                                    "transfer S2",
+                                   "isolate S2 / transfer S2 / run 140ms / put x 1 no-session",
                                    "remove S?",
                                    "add S3",
                                    "set hand-over on / stop S1",
@@ -101,8 +103,9 @@ const verify::ScriptLines kActions{"put x 1",
                                    "wipe S?"};
 // User actions during the continuation, all of which the search claims to cover.
 const verify::ScriptLines kInterventions{
-    "heal",    "resume S?",  "restart S?", "release",  "drop",
-    "deliver", "timeout S?", "persist S?", "apply S?", "crash S1 / restart S1"};
+    "heal",        "resume S?",     "restart S?",  "release",     "drop",
+    "deliver",     "timeout S?",    "persist S?",  "apply S?",    "crash S1 / restart S1",
+    "snapshot S?", "snapshot S1 1", "snapshot S1", "transfer S?", "transfer S2"};
 
 // A cluster, and the script that rebuilds it.
 struct Run {
@@ -118,7 +121,17 @@ struct Run {
             lines[at + 1] = static_cast<char>('1' + Below(std::ssize(cluster.servers())));
         for (lines += " / "; !lines.empty(); lines.erase(0, lines.find(" / ") + 3)) {
             const std::string line = lines.substr(0, lines.find(" / "));
-            if (verify::ExecuteLines(cluster, {line}).ok()) script += line + "\n";
+            const std::vector<ScheduledCommand> scheduled = cluster.simulation().scheduled;
+            if (verify::ExecuteLines(cluster, {line}).ok()) {
+                script += line + "\n";
+                continue;
+            }
+            // A `run` or `step` that fails in a scheduled command still discards that command.
+            for (const ScheduledCommand& one : scheduled) {
+                if (std::ranges::count(cluster.simulation().scheduled, one.number,
+                                       &ScheduledCommand::number) == 0)
+                    script += "cancel " + std::to_string(one.number) + "\n";
+            }
         }
     }
     void DoOneOf(const verify::ScriptLines& choices) {
@@ -172,8 +185,7 @@ ParseContext KindsOf(const Cluster& cluster) {
         add("disk", node.configuration().voters.size() == 1 || node.configuration().joint());
         add("snapshot", node.snapshot() != nullptr);
         add("membership change", node.configuration_index() > node.commit_index());
-        add("timers",
-            node.leading() != nullptr && (node.leading()->transfer || node.leading()->change));
+        add("timers", node.leading() != nullptr && node.leading()->change);
     }
     std::set<std::uint64_t> messages;
     for (const InFlightMessage* flight : cluster.network().InFlight()) {
@@ -185,7 +197,6 @@ ParseContext KindsOf(const Cluster& cluster) {
     add("scheduled", !cluster.simulation().scheduled.empty());
     add("load", cluster.load().per_second != 0);
     add("apply", options.apply == DriveMode::kManual);
-    add("compaction", options.snapshot_every != 0);
     add("autopilot", options.auto_join || options.evict_after != 0);
     add("timers", options.node.check_quorum || options.node.prevote == PreVote::kOn);
     return kinds;
@@ -214,9 +225,36 @@ std::vector<Fact> FactsOf(const Cluster& cluster) {
     return facts;
 }
 
+// Returns how often each step of snapshots and leadership transfers occurs in `later`'s events.
+std::map<std::string, std::uint32_t> ExtensionStepsOf(const Cluster& later) {
+    std::map<std::string, std::uint32_t> steps;
+    for (const Event& event : later.events()) {
+        const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
+        if (inside == nullptr) continue;
+        const auto add = [&](const char* name, bool happened) {
+            if (happened) steps[name] += 1;
+        };
+        const auto* const chunk = std::get_if<SnapshotJudged>(inside);
+        const auto* const progress = std::get_if<ProgressJudged>(inside);
+        const auto* const transfer = std::get_if<TransferEvent>(inside);
+        const auto* const role = std::get_if<RoleChanged>(inside);
+        add("snapshot taken", std::holds_alternative<SnapshotTaken>(*inside));
+        add("snapshot installed", chunk && chunk->verdict == SnapshotVerdict::kInstalled);
+        add("snapshot acknowledged", progress && progress->reason == ProgressReason::kInstalled);
+        add("transfer started", transfer && transfer->reason == TransferReason::kStarted);
+        add("transfer aborted", transfer && transfer->reason == TransferReason::kAborted);
+        add("TimeoutNow obeyed", role && role->reason == RoleReason::kTransfer);
+    }
+    return steps;
+}
+
 // Bounds that the run from `start` to `later` meets, counted from the events of `later`.
 verify::Bounds BoundsOf(const Cluster& start, const Cluster& later) {
     verify::Bounds used{.terms = 0, .timeouts = 0, .steps = 0};
+    auto extension_steps = ExtensionStepsOf(later);
+    used.snapshots = extension_steps["snapshot taken"];
+    used.transfers = extension_steps["transfer started"];
+    used.steps = used.snapshots + used.transfers;
     std::set<RequestId> accepted;
     for (const Event& event : later.events()) {
         bool step = false;
@@ -225,9 +263,12 @@ verify::Bounds BoundsOf(const Cluster& start, const Cluster& later) {
             used.duplicates += message->fate == MessageFate::kDuplicated ? 1 : 0;
         } else if (const auto* timer = std::get_if<TimerFired>(&event.body)) {
             step = true;
-            (timer->timer == Timer::kElection ? used.timeouts : used.heartbeats) += 1;
+            if (timer->timer != Timer::kTransfer)
+                (timer->timer == Timer::kElection ? used.timeouts : used.heartbeats) += 1;
         } else if (const auto* command = std::get_if<CommandEvent>(&event.body)) {
-            step = command->text.starts_with("timeout") || command->text.starts_with("restart");
+            step = command->text.starts_with("timeout") || command->text.starts_with("restart") ||
+                   command->text.starts_with("heartbeat");
+            used.heartbeats += command->text.starts_with("heartbeat") ? 1 : 0;
             used.timeouts += command->text.starts_with("timeout") ? 1 : 0;
             used.crashes += command->text.starts_with("crash") ? 1 : 0;
         } else if (const auto* request = std::get_if<RequestEvent>(&event.body)) {
@@ -259,8 +300,6 @@ ParseContext ExcusesOf(const Cluster& start, const Cluster& later) {
     if (later.simulation().scheduled.size() == start.simulation().scheduled.size())
         kinds.erase("scheduled");
     if (!changed([](const Server& one) { return one.node().log().last(); })) kinds.erase("load");
-    if (!changed([](const Server& one) { return one.node().log().base(); }))
-        kinds.erase("compaction");
     if (!changed([](const Server& one) { return one.node().configuration(); }))
         kinds.erase("autopilot");
     return kinds;
@@ -270,12 +309,22 @@ struct Tally {
     std::uint64_t found = 0;
     std::uint64_t omitted = 0;
     std::uint64_t refused = 0;
-    std::map<std::string, std::uint64_t> found_with{};   // By kind of state.
+    std::map<std::string, std::uint64_t> found_with{};   // By kind of state or of step.
     std::map<std::string, std::uint64_t> omitted_for{};  // By name of omission.
 };
 
+// Runs the script of `found` after that of `start`, as `raftarium run` does.
+void CheckScriptOf(verify::Counterexample found, const Run& start, const std::string& goal) {
+    found.expected.push_back("expect " + goal);
+    const auto script = ParseScript(found.ScriptText(start.script, true));
+    REQUIRE(std::holds_alternative<Script>(script));
+    const auto problem = CheckScript(std::get<Script>(script));
+    CHECK((problem ? problem->sentence.english() : "") == "");
+}
+
 // False if the search did not find the goal, which holds in `later`.
-bool Compare(const Cluster& start, const Cluster& later, const std::string& goal, Tally& tally) {
+bool Compare(const Run& first, const Cluster& later, const std::string& goal, Tally& tally) {
+    const Cluster& start = first.cluster;
     const verify::Bounds bounds = BoundsOf(start, later);
     const verify::SearchTarget sought =
         std::get<verify::SearchTarget>(verify::ParseSearchTarget(goal, start));
@@ -297,7 +346,9 @@ bool Compare(const Cluster& start, const Cluster& later, const std::string& goal
             CHECK(verify::ExecuteLines(replay, step.lines).ok());
         CHECK(sought.HoldsIn(replay));
         CHECK(verify::ExecuteLines(replay, check_job.found()->after).ok());
+        CheckScriptOf(*check_job.found(), first, goal);
         tally.found += 1;
+        for (const auto& step : ExtensionStepsOf(later)) tally.found_with[step.first] += 1;
         for (const std::string& kind : kinds) tally.found_with[kind] += 1;
         return true;
     }
@@ -317,7 +368,8 @@ void CompareContinuation(std::uint64_t seed, Tally& tally) {
     constexpr std::uint32_t kStepsMax = 8;
     constexpr int kEventsMax = 40;
     Run run = RandomStart(seed);
-    const Cluster start = run.cluster;
+    const Run first = run;
+    const Cluster& start = first.cluster;
     run.script += "# The search begins here.\n";
     ParseContext reached;
     for (int i = 0; i < kEventsMax; ++i) {
@@ -326,7 +378,8 @@ void CompareContinuation(std::uint64_t seed, Tally& tally) {
         // Outside of all bounds: a crash that loses the writes of several steps.
         if (writes > 1 && run.script.ends_with("crash S1\nrestart S1\n")) return;
         const verify::Bounds bounds = BoundsOf(start, run.cluster);
-        if (bounds.steps > kStepsMax || bounds.timeouts + bounds.heartbeats + bounds.crashes > 3)
+        if (bounds.steps > kStepsMax || bounds.timeouts + bounds.heartbeats + bounds.crashes > 3 ||
+            bounds.snapshots + bounds.transfers > 3)
             return;
         INFO(run.script);
         // A goal of few facts leaves servers unnamed, and so lets the search use their symmetry.
@@ -341,7 +394,7 @@ void CompareContinuation(std::uint64_t seed, Tally& tally) {
         if (!run.cluster.violations().empty()) goals.emplace_back("violation");
         for (const std::string& goal : goals) {
             // All later states follow from one that was not found, and would only repeat it.
-            if (reached.insert(goal).second && !Compare(start, run.cluster, goal, tally)) return;
+            if (reached.insert(goal).second && !Compare(first, run.cluster, goal, tally)) return;
         }
     }
 }
@@ -360,11 +413,50 @@ TEST_CASE("explore: it finds every state that the simulator reaches, or names wh
     for (const std::string kind :
          {"read", "write", "queued in a client", "sent to one server", "waiting to retry", "paused",
           "crashed", "unfinished", "snapshot", "membership change", "held message", "duplicates",
-          "cut link", "timers"})
+          "cut link", "timers", "snapshot taken", "transfer started", "TimeoutNow obeyed"})
         CHECK_MESSAGE(tally.found_with[kind] >= 10, kind);
-    for (const std::string name :
-         {"scheduled", "load", "unfinished", "disk", "compaction", "timers"})
+    for (const std::string name : {"scheduled", "load", "unfinished", "disk", "timers"})
         CHECK_MESSAGE(tally.omitted_for[name] > 0, name);
+}
+
+// Random continuations are too short to contain the whole of a snapshot's or a transfer's course.
+TEST_CASE("explore: it finds every state of simulated snapshots and leadership transfers") {
+    const std::string led = "set fsync 0ms / timeout S1 / run 90ms / ";
+    const std::string lagging =
+        "isolate S3 / " + led + "put x 1 to S1 no-session / run 40ms / drop all / heal";
+    const std::string install = "deliver InstallSnapshot S1 -> S3";
+    const std::string acknowledge = "deliver InstallSnapshotReply S3 -> S1";
+    const std::pair<std::string, verify::ScriptLines> cases[] = {
+        {"cluster 3 / " + lagging,
+         {"snapshot S1 1", "heartbeat S1", install, acknowledge, "deliver AppendEntries S1 -> S3",
+          "crash S3 / restart S3"}},
+        {"cluster 3 / set chunk 2 / " + lagging,
+         {"snapshot S1", "transfer S3", "heartbeat S1", install, acknowledge, install, acknowledge,
+          "deliver TimeoutNow S1 -> S3"}},
+        {"cluster 2 spare 1 / set membership single / " + led + "add S3 now / drop all",
+         {"snapshot S1", "heartbeat S1", "deliver AppendEntries S1 -> S3",
+          "deliver AppendEntriesReply S3 -> S1", install, acknowledge}},
+        {"cluster 3 / " + led +
+             "transfer S2 / drop all / set delivery manual / run 140ms / drop all / "
+             "set requests manual / put x 1 to S1 no-session",
+         {"run 11ms", "deliver request 1 to S1", "transfer S3", "deliver AppendEntries S1 -> S3"}}};
+    Tally tally;
+    for (const auto& [set_up, continuation] : cases) {
+        Run first;
+        first.Do(set_up);
+        first.cluster.ClearEvents();
+        Run run = first;
+        for (const std::string& lines : continuation) {
+            const std::size_t before = run.script.size();
+            run.Do(lines);
+            INFO(run.script);
+            REQUIRE_MESSAGE(run.script.size() > before, lines);
+            CHECK(Compare(first, run.cluster, PrintCondition({FactsOf(run.cluster)}), tally));
+        }
+    }
+    for (const std::string step : {"snapshot taken", "snapshot installed", "snapshot acknowledged",
+                                   "transfer started", "transfer aborted", "TimeoutNow obeyed"})
+        CHECK_MESSAGE(tally.found_with[step] > 0, step);
 }
 
 }  // namespace raft::sim::explore_differential_test

@@ -7,10 +7,12 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "raft/verify/model_check/risk_marks.h"
@@ -48,14 +50,43 @@ verify::ModelCheckJob Asked(const verify::ModelCheckQuery& query) {
     return check_job;
 }
 
-// Returns the abstract state of tests/bench/Grouped.tla, with S1 to S3 renamed to `names`.
+std::string TextOf(const verify::ScriptLines& lines) {
+    std::string text;
+    for (const std::string& line : lines) text += line + "\n";
+    return text;
+}
+
+// Runs both forms of the script of `found` as `raftarium run` does, with their bookmarks, captions
+// and expectations. The script `earlier` leads to the state from which the search began.
+void CheckScriptsOf(const verify::Counterexample& found, const std::string& earlier = "") {
+    for (const bool with_texts : {false, true}) {
+        const std::string text = found.ScriptText(earlier, with_texts);
+        INFO(text);
+        const auto script = ParseScript(text);
+        REQUIRE(std::holds_alternative<Script>(script));
+        const auto problem = CheckScript(std::get<Script>(script));
+        CHECK((problem ? problem->sentence.english() : "") == "");
+    }
+}
+
+// S1 leads, and S3 lacks all of its entries.
+const verify::ScriptLines kLaggingFollower{
+    "cluster 3", "isolate S3", "timeout S1", "run 60ms", "put x 1 to S1 no-session",
+    "run 60ms",  "drop all"};
+
+// Returns the abstract state of tests/bench/Grouped.tla, with S1 to S3 renamed to `names`. It also
+// shows snapshots and leadership transfers, which that specification lacks.
 std::string AbstractStateOf(const Cluster& cluster, const std::string& names) {
     std::string look;
     for (const char name : {'a', 'b', 'c'}) {
         const Node& node = cluster.servers()[names.find(name)].node();
         look += std::to_string(node.current_term()) + NameOf(node.role());
         look += node.voted_for() ? names[Number(*node.voted_for()) - 1] : '-';
-        for (Index i = 1; i <= node.log().last_index(); ++i)
+        if (node.snapshot() != nullptr) look += "[" + std::to_string(node.log().base().index) + "]";
+        if (const Leader* leader = node.leading(); leader != nullptr && leader->transfer)
+            look += {'>', names[Number(leader->transfer->target) - 1]};
+        if (node.leading() != nullptr && node.leading()->sent_timeout_now) look += "!";
+        for (Index i = node.log().first_index(); i <= node.log().last_index(); ++i)
             look += std::to_string(node.log().At(i).term);
         look += "/" + std::to_string(node.leading() != nullptr ? node.commit_index() : 0) + " ";
     }
@@ -65,25 +96,32 @@ std::string AbstractStateOf(const Cluster& cluster, const std::string& names) {
 // Returns each abstract state that was reached, with the fewest steps that lead to it.
 using AbstractStates = std::map<std::string, std::size_t>;
 
+// Records that `steps` steps lead to `cluster`, under every renaming of its servers.
+void Reach(const Cluster& cluster, std::size_t steps, AbstractStates& looks) {
+    std::string names = "abc";
+    const auto known = looks.find(AbstractStateOf(cluster, names));
+    if (known != looks.end() && known->second <= steps) return;
+    do {
+        looks[AbstractStateOf(cluster, names)] = steps;
+    } while (std::ranges::next_permutation(names).found);
+}
+
 AbstractStates AbstractStatesOf(const Cluster& start, const verify::Explorer& explorer) {
     AbstractStates looks;
     for (std::uint32_t state = 0; state < explorer.states(); ++state) {
         const auto run =
             verify::ReplayMoves(start, explorer.space(), explorer.TraceTo(state), false);
         REQUIRE(run);
-        std::string names = "abc";
-        do {
-            looks.emplace(AbstractStateOf(run->end, names), run->steps.size());
-        } while (std::ranges::next_permutation(names).found);
+        Reach(run->end, run->steps.size(), looks);
     }
     return looks;
 }
 
 // Tries every order of commands on copies of the whole cluster, without any reduction.
+// `left.terms` is the highest term allowed.
 void BruteForce(const Cluster& cluster, const verify::Bounds& left, std::size_t steps,
                 AbstractStates& looks) {
-    std::size_t& fewest = looks.emplace(AbstractStateOf(cluster, "abc"), steps).first->second;
-    fewest = std::min(fewest, steps);
+    Reach(cluster, steps, looks);
     if (steps == left.steps) return;
     const auto attempt = [&](const verify::ScriptLines& lines,
                              std::uint32_t verify::Bounds::*spent = nullptr) {
@@ -98,8 +136,14 @@ void BruteForce(const Cluster& cluster, const verify::Bounds& left, std::size_t 
         attempt({"deliver #" + std::to_string(flight->id)});
     for (const Server& server : cluster.servers()) {
         const std::string name = PrintServer(server.id());
-        attempt({"timeout " + name});
+        attempt({"timeout " + name}, &verify::Bounds::timeouts);
+        for (Index index = 1; index <= server.node().last_applied(); ++index)
+            attempt({"snapshot " + name + " " + std::to_string(index)}, &verify::Bounds::snapshots);
         if (server.node().leading() == nullptr) continue;
+        for (const Server& target : cluster.servers())
+            attempt({"transfer " + PrintServer(target.id()) + " via " + name},
+                    &verify::Bounds::transfers);
+        if (server.node().leading()->transfer) attempt({"set tick 150ms", "tick " + name});
         attempt({"heartbeat " + name}, &verify::Bounds::heartbeats);
         attempt({"put x 1 to " + name + " no-session"}, &verify::Bounds::commands);
     }
@@ -118,6 +162,23 @@ TEST_CASE("explore: it reaches what brute force reaches, and in as few steps") {
     BruteForce(start, bounds, 0, tried);
     CHECK(tried.size() > 250);
     CHECK(AbstractStatesOf(start, Explored(start, bounds)) == tried);
+}
+
+TEST_CASE("explore: with snapshots and transfers, it reaches what brute force reaches") {
+    verify::Bounds bounds{.terms = 1,
+                          .timeouts = 0,
+                          .commands = 1,
+                          .heartbeats = 1,
+                          .snapshots = 1,
+                          .transfers = 1,
+                          .steps = IsQuickRun() ? 5U : 6U};
+    const Cluster start = Held(kLaggingFollower, bounds);
+    const AbstractStates found = AbstractStatesOf(start, Explored(start, bounds));
+    bounds.terms += static_cast<std::uint32_t>(start.highest_term());
+    AbstractStates tried;
+    BruteForce(start, bounds, 0, tried);
+    CHECK(tried.size() > 250);
+    CHECK(found == tried);
 }
 
 TEST_CASE("explore: three servers in two terms reach as many states as in TLC") {
@@ -154,6 +215,25 @@ TEST_CASE("explore: symmetry and dead-message reduction lose no abstract state")
     CHECK(AbstractStatesOf(start, all) == AbstractStatesOf(start, few));
 }
 
+TEST_CASE("explore: the reductions lose no abstract state with snapshots and transfers") {
+    const verify::Bounds bounds{.terms = 1,
+                                .timeouts = 1,
+                                .heartbeats = 1,
+                                .snapshots = 1,
+                                .transfers = 1,
+                                .steps = IsQuickRun() ? 5U : 6U};
+    // S2 and S3 are alike.
+    const Cluster start =
+        Held({"cluster 3", "set clock manual", "timeout S1", "deliver all"}, bounds);
+    const Cluster lagging = Held(kLaggingFollower, bounds);
+    for (const Cluster* one : {&start, &lagging}) {
+        const verify::Explorer all = Explored(*one, bounds, kNoReductions);
+        const verify::Explorer few = Explored(*one, bounds);
+        CHECK(all.states() > few.states());
+        CHECK(AbstractStatesOf(*one, all) == AbstractStatesOf(*one, few));
+    }
+}
+
 TEST_CASE("explore: partial-order reduction loses no state, and traces replay in the simulator") {
     const verify::Bounds all{.commands = 1,
                              .crashes = 1,
@@ -182,7 +262,18 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
         {{"cluster 2", "set checkquorum on", "set lease 100ms", "run 1s"}, timed},
         {{"cluster 3", "set chunk 4", "crash S3", "put x 1", "run 1s", "snapshot S1",
           "snapshot S2"},
-         {.terms = 1, .heartbeats = 2, .steps = all.steps + 3}}};
+         {.terms = 1, .heartbeats = 2, .steps = all.steps + 3}},
+        {kLaggingFollower,
+         {.terms = 1, .crashes = 1, .snapshots = 2, .transfers = 1, .steps = all.steps}},
+        {{"cluster 2 spare 1", "set membership single", "timeout S1", "run 90ms"},
+         {.terms = 1,
+          .timeouts = 0,
+          .changes = 1,
+          .snapshots = 2,
+          .transfers = 1,
+          .steps = all.steps + 2}},
+        {{"cluster 2", "set checkquorum on", "timeout S1", "run 90ms"},
+         {.terms = 1, .commands = 1, .reads = 1, .transfers = 1, .waits = 1, .steps = all.steps}}};
     for (const auto& [lines, bounds] : cases) {
         const Cluster start = Held(lines, bounds);
         const verify::Explorer explorer = Explored(start, bounds);
@@ -249,6 +340,112 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
         Cluster again = After(query.set_up);
         CHECK(verify::ExecuteLines(again, told.Lines(false)).ok());
         CHECK(again.violations().size() == told.outcome.size());
+        CheckScriptsOf(told, TextOf(query.set_up));
+    }
+}
+
+TEST_CASE("explore: a script's bookmarks differ from those of the script that it continues") {
+    const verify::ModelCheckQuery query = verify::QueryOfText("break forget-vote", Cluster());
+    const verify::ModelCheckJob check_job =
+        Asked({.cluster = After(query.set_up), .bounds = query.bounds});
+    CheckScriptsOf(check_job.found().value(),
+                   TextOf(query.set_up) + "bookmark \"broken rule\"\nbookmark \"broken rule 3\"\n");
+}
+
+TEST_CASE("explore: snapshots and transfers happen within their bounds, and their scripts run") {
+    struct Case {
+        verify::ScriptLines lines;
+        std::string goal;
+        verify::Bounds bounds;
+        std::uint32_t verify::Bounds::*needed;  // With one less of this, the goal is unreachable.
+        std::string line;                       // A line of the script.
+    };
+    constexpr auto kSnapshots = &verify::Bounds::snapshots;
+    constexpr auto kTransfers = &verify::Bounds::transfers;
+    const verify::ScriptLines pair{"cluster 2", "timeout S1", "run 90ms"};
+    const Case cases[] = {
+        {kLaggingFollower,
+         "log S1 [1:x=1]",
+         {.terms = 0, .snapshots = 1},
+         kSnapshots,
+         "snapshot S1 1"},
+        // S3 installs a snapshot.
+        {kLaggingFollower,
+         "log S3 [] and S3 applied 2 and S1 commit 2",
+         {.terms = 0, .heartbeats = 1, .snapshots = 1},
+         kSnapshots,
+         "snapshot S1 2"},
+        // A server that joins later installs a snapshot, and then becomes the leader.
+        {{"cluster 1 spare 1", "set membership single", "timeout S1", "run 90ms"},
+         "S2 leader and log S2 [2]",
+         {.terms = 1, .timeouts = 0, .heartbeats = 1, .changes = 1, .snapshots = 2, .transfers = 1},
+         kTransfers,
+         "transfer S2 via S1"},
+        {pair,
+         "S1 leader and S1 term 4",
+         {.terms = 3, .timeouts = 1, .transfers = 2},
+         kTransfers,
+         "transfer S1 via S2"}};
+    for (const Case& one : cases) {
+        CAPTURE(one.goal);
+        verify::ModelCheckQuery query{
+            .cluster = After(one.lines), .sought = one.goal, .bounds = one.bounds};
+        const verify::ModelCheckJob check_job = Asked(query);
+        REQUIRE_MESSAGE(check_job.found(), check_job.Headline().english());
+        CHECK(std::ranges::count(check_job.found()->Lines(false), one.line) == 1);
+        verify::Counterexample found = *check_job.found();
+        found.expected.push_back("expect " + one.goal);
+        CheckScriptsOf(found, TextOf(one.lines));
+        query.bounds.*one.needed -= 1;
+        CHECK(Asked(query).answer() == Answer::kNo);
+    }
+}
+
+TEST_CASE("explore: a transfer times out, but only in a clock jump if the rules read clocks") {
+    verify::ScriptLines lines{"cluster 2",   "timeout S1", "run 90ms",
+                              "transfer S2", "drop all",   "run 1ms"};
+    verify::ModelCheckQuery query{.cluster = After(lines),
+                                  .sought = "S1 holds 1:key1=1",
+                                  .bounds = {.terms = 0, .commands = 1}};
+    const verify::Counterexample found = Asked(query).found().value();
+    CHECK(found.steps.size() == 2);
+    CHECK(found.steps.front().summary.english().find("transfer") != std::string::npos);
+    CheckScriptsOf(found, TextOf(lines));
+    Cluster later = query.cluster;
+    CHECK(verify::ExecuteLines(later, found.Lines(false)).ok());
+    CHECK(later.options() == query.cluster.options());
+
+    lines.insert(lines.begin() + 1, "set prevote on");
+    query.cluster = After(lines);
+    CHECK(Asked(query).answer() == Answer::kUndecided);
+    query.bounds.waits = 1;
+    CHECK(Asked(query).answer() == Answer::kYes);
+}
+
+TEST_CASE("explore: a read may see a put through a snapshot, after a restart or an installation") {
+    const verify::Bounds restart{.commands = 1, .crashes = 1, .reads = 1, .snapshots = 1};
+    CHECK(Explored(Held({"cluster 1"}, restart), restart).status() ==
+          verify::Explorer::Status::kNone);
+    const verify::Bounds install{
+        .terms = 0, .commands = 1, .heartbeats = 1, .reads = 1, .snapshots = 1};
+    const Cluster start =
+        Held({"cluster 1 learners 1", "isolate S2", "timeout S1", "run 10ms"}, install);
+    CHECK(Explored(start, install).status() == verify::Explorer::Status::kNone);
+}
+
+TEST_CASE("explore: the fingerprint tells snapshots apart by their data and configuration") {
+    const auto voters = [](std::uint32_t count) {
+        return InitialConfiguration({.voters = count}, NodeId{1});
+    };
+    std::set<std::uint64_t> prints;
+    for (const auto& [count, data] : {std::pair(2U, "x=1\n"), {2U, "x=2\n"}, {3U, "x=1\n"}}) {
+        DiskState disk{.hard = {.term = 1}};
+        disk.log.ResetTo({1, 1});
+        disk.snapshot = std::make_shared<const Snapshot>(
+            Snapshot{{1, 1}, voters(count), 0, std::make_shared<const std::string>(data)});
+        Node node(NodeId{1}, voters(2), {}, 1);
+        node.Restart(disk);
+        CHECK(prints.insert(Fingerprint().Add(node).value()).second);
     }
 }
 
@@ -304,6 +501,7 @@ TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has 
         const verify::Counterexample told =
             Asked(verify::QueryOfText("break " + rule, Cluster())).found().value();
         CHECK_FALSE(After(told.Lines(false)).stalls().empty());
+        CheckScriptsOf(told);
         CHECK(std::ranges::count_if(told.steps, &verify::Counterexample::Step::diverges) == 1);
     }
     CHECK(Asked({.set_up = {"cluster 3"}, .bounds = {.steps = 2}, .cycles = true}).answer() ==
@@ -408,7 +606,7 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
         {"autopilot", {"set auto-join on"}},
         {"stop", {"set hand-over on", "stop S1"}},
         {"timers", {"set checkquorum on"}},
-        {"timers", {"transfer S2"}}};
+        {"timers", {"add S3"}}};
     const auto ask = [](const verify::ScriptLines& lines) {
         Cluster here = After({"cluster 2", "timeout S1", "run 100ms"});
         REQUIRE(verify::ExecuteLines(here, lines).ok());
@@ -426,7 +624,7 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
     }
     // These cannot matter within the bounds.
     for (const std::string line :
-         {"at 1s expect leader", "set snapshot-every 50", "set forward on"})
+         {"at 1s expect leader", "set snapshot-every 50", "set forward on", "transfer S2"})
         CHECK_MESSAGE(ask({line}).answer() == Answer::kNo, line);
 }
 

@@ -18,6 +18,8 @@ std::span<const BoundSpec> BoundSpecs() {
         {"reads", &Bounds::reads, _("client reads"), 7},
         {"retries", &Bounds::retries, _("client retries"), 7},
         {"changes", &Bounds::changes, _("membership changes"), 7},
+        {"snapshots", &Bounds::snapshots, _("new snapshots"), 7},
+        {"transfers", &Bounds::transfers, _("new leadership transfers"), 3},
         {"waits", &Bounds::waits, _("clock jumps"), 7},
         {"in-flight", &Bounds::in_flight, _("messages in flight"), 3},
         {"steps", &Bounds::steps, _("steps per run"), 200},
@@ -43,7 +45,6 @@ std::string BoundsText(const Bounds& bounds, Language language) {
             add(some, name + " ≤ " + std::to_string(most));
         }
     }
-    add(none, _("new snapshots or transfers").In(language));
     if (bounds.crashes > 0)
         add(none, _("crashes that lose a write of an earlier step").In(language));
     return FormatText(_("{some}; no {none}"),

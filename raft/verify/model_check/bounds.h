@@ -27,6 +27,8 @@ struct Bounds {
     std::uint32_t reads = 0;
     std::uint32_t retries = 0;
     std::uint32_t changes = 0;
+    std::uint32_t snapshots = 0;  // Those taken. Sending and installing one is not limited.
+    std::uint32_t transfers = 0;  // Those started. Aborting one is not limited.
     std::uint32_t waits = 0;
     std::uint32_t in_flight = kNoBound;  // Any excess messages are lost.
     std::uint32_t steps = kNoBound;

@@ -49,6 +49,10 @@ int RankInStep(const sim::Event& event) {
     if (const auto* role = InsideEvent<RoleChanged>(event))
         return role->reason == RoleReason::kStarted ? 0 : role->to == Role::kFollower ? 3 : 6;
     if (InsideEvent<CommitAdvanced>(event) != nullptr) return 6;
+    if (InsideEvent<SnapshotTaken>(event) != nullptr ||
+        InsideEvent<SnapshotJudged>(event) != nullptr ||
+        InsideEvent<TransferEvent>(event) != nullptr)
+        return 5;
     if (InsideEvent<VoteJudged>(event) != nullptr || InsideEvent<LogChanged>(event) != nullptr ||
         InsideEvent<ChangeJudged>(event) != nullptr)
         return 4;
@@ -204,16 +208,25 @@ std::vector<LocalizedText> MoralOf(const Counterexample& example) {
 
 }  // namespace
 
-ScriptLines Counterexample::Lines(bool with_texts) const {
+ScriptLines Counterexample::Lines(bool with_texts, std::string_view earlier) const {
     ScriptLines lines = before;
     const auto say = [&](const LocalizedText& text) {
-        if (with_texts) lines.push_back(SayLine(text));
+        if (with_texts && !text.empty()) lines.push_back(SayLine(text));
+    };
+    int bookmarks = 0;
+    const auto unused_name = [&] {
+        for (;;) {
+            bookmarks += 1;
+            std::string name = sim::PrintText(
+                bookmarks == 1 ? "broken rule" : "broken rule " + std::to_string(bookmarks));
+            if (earlier.find(name) == std::string_view::npos) return name;
+        }
     };
     for (const Step& step : steps) {
         lines.insert(lines.end(), step.lines.begin(), step.lines.end());
         if (step.summary != step.wrong) say(step.summary);
         if (!step.diverges()) continue;
-        if (with_texts) lines.emplace_back("bookmark \"broken rule\"");
+        if (with_texts) lines.push_back("bookmark " + unused_name());
         say(WrongOfStep(step));
         say(RightOfStep(step));
     }
@@ -221,6 +234,11 @@ ScriptLines Counterexample::Lines(bool with_texts) const {
     for (const LocalizedText& sentence : MoralOf(*this)) say(sentence);
     lines.insert(lines.end(), after.begin(), after.end());
     return lines;
+}
+
+std::string Counterexample::ScriptText(std::string earlier, bool with_texts) const {
+    for (const std::string& line : Lines(with_texts, earlier)) earlier += line + "\n";
+    return with_texts ? earlier + "pause-here\n" : earlier;
 }
 
 std::string Counterexample::Text(Language language) const {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "raft/verify/model_check/lasso.h"
@@ -30,8 +31,13 @@ struct Counterexample {
     ScriptLines expected{};                // Script lines that assert the violations.
     ScriptLines after{};                   // Script lines that resume automatic operation.
 
-    // Returns the trace as a script. `with_texts` adds a `say` line per step, in all languages.
-    [[nodiscard]] ScriptLines Lines(bool with_texts) const;
+    // Returns the trace as script lines. `with_texts` adds a `say` line per step, in all languages,
+    // and a bookmark at each step that diverges. The bookmarks' names differ from each other and
+    // from those in `earlier`, the text of the script that the lines will follow.
+    [[nodiscard]] ScriptLines Lines(bool with_texts, std::string_view earlier = {}) const;
+    // Returns the text of a whole script: `earlier`, which is empty or ends in a newline, followed
+    // by `Lines`. With `with_texts`, it pauses at its end.
+    [[nodiscard]] std::string ScriptText(std::string earlier, bool with_texts) const;
     // Formats the trace for a terminal: numbered steps, one sentence per line.
     [[nodiscard]] std::string Text(Language language) const;
 };

@@ -58,7 +58,9 @@ class StateSpace::Expansion {
   private:
     using enum Move::Kind;
 
-    // The bounds counter has three bits per move kind. Deliveries count only if duplicated.
+    // The bounds counter has three bits per move kind, and the remaining two for `kTransfer`. Later
+    // kinds are not counted. Deliveries count only if duplicated.
+    static_assert(3 * static_cast<unsigned>(kTransfer) + 2 == 32);
     static constexpr std::uint32_t One(Move::Kind kind) {
         return 1U << (3 * static_cast<unsigned>(kind));
     }
@@ -91,6 +93,16 @@ class StateSpace::Expansion {
             for (std::uint32_t voters = 1; bounds_.changes > 0 && voters < 1U << space_.servers_;
                  ++voters)
                 within(bounds_.changes, kChange, voters);
+            for (std::uint32_t target = 0; bounds_.transfers > 0 && target < space_.servers_;
+                 ++target)
+                within(bounds_.transfers, kTransfer, target);
+            // Where rules read clocks, one clock must not run ahead alone: there `kWait` aborts.
+            if (facts.transfers && !DependsOnClocks(space_.options_)) Try({kAbort, server}, 0);
+        }
+        if (bounds_.snapshots > 0) {
+            const Node& node = space_.replicas_[row_[kServers + server]].node();
+            for (Index index = node.last_applied(); index > node.log().base().index; --index)
+                within(bounds_.snapshots, kSnapshot, static_cast<std::uint32_t>(index));
         }
         within(bounds_.crashes, kCrash, 0);
     }

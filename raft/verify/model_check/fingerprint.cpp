@@ -59,6 +59,13 @@ void Fingerprint::Put(const Log& log) {
     for (Index index = log.first_index(); index <= log.last_index(); ++index) Put(log.At(index));
 }
 
+void Fingerprint::Put(const std::shared_ptr<const Snapshot>& snapshot) {
+    Put(snapshot != nullptr);
+    if (snapshot == nullptr) return;
+    Add(snapshot->last_included, *snapshot->configuration, snapshot->configuration_index,
+        *snapshot->data);
+}
+
 void Fingerprint::Put(const Message& message) {
     Add(message.from, message.to, static_cast<int>(TypeOf(message)));
     Message copy = message;
@@ -78,14 +85,16 @@ void Fingerprint::Put(const Message& message) {
 }
 
 // Omitted because the election timer may fire at any time: election_timeout_, election_elapsed_,
-// fixed_timeout_, random_. Equal in all states: initial_. Implied by the log's base: snapshot_.
-// Empty between inputs: ready_, hard_state_unsaved_, first_unsaved_, snapshot_unsaved_. Without
-// effect on behavior: last_write_number_, slice_, slice_first_.
+// fixed_timeout_, random_. Empty between inputs: ready_, hard_state_unsaved_, first_unsaved_,
+// snapshot_unsaved_. Without effect on behavior: last_write_number_, slice_, slice_first_.
 void Fingerprint::Put(const Node& node) {
     Add(node.id_, node.current_term_, node.voted_for_, node.log_, node.commit_index_,
         node.last_applied_, node.last_applying_, node.saved_index_, node.pending_writes_.size(),
-        node.state_.index(), node.leader_, *node.configurations_.front().configuration,
+        node.state_.index(), node.leader_, node.snapshot_, node.configurations_.size(),
         node.forwarded_.size());
+    // It never changes, but it keeps a server that joined later from being symmetric to the others.
+    Put(*node.initial_);
+    for (const auto& one : node.configurations_) Add(one.index, *one.configuration);
     // applied_configuration_ matters only through the configuration that it selects.
     if (node.options_.config_when_applied) Put(node.configuration_index());
     if (const auto* state = std::get_if<Candidate>(&node.state_);
@@ -138,8 +147,7 @@ void Fingerprint::PutProgress(const Node& node, const Progress& progress) {
     Add(progress.id, static_cast<int>(progress.state), progress.next_index, progress.match_index,
         progress.probe_sent, progress.match_round, progress.reset_round, progress.needs_resend,
         LeftOn(node, progress.lease_until));
-    if (progress.sending != nullptr)
-        Add(progress.sending->last_included, progress.stored, progress.chunk_sent);
+    if (progress.sending != nullptr) Add(progress.sending, progress.stored, progress.chunk_sent);
     const NodeOptions& options = node.options();
     if (options.inflight != 0) {
         for (const Index last : progress.inflight) Put(last);

@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -52,6 +53,7 @@ class Fingerprint {
     void Put(const Configuration& configuration);
     void Put(const Entry& entry);
     void Put(const Log& log);
+    void Put(const std::shared_ptr<const Snapshot>& snapshot);  // May be null.
     void Put(const Message& message);
     void Put(const Node& node);
     void Put(const SafetyMonitor& monitor);

@@ -72,11 +72,17 @@ bool HasRunningTimer(const sim::Cluster& cluster) {
     const NodeOptions& options = cluster.options().node;
     return std::ranges::any_of(cluster.servers(), [&](const sim::Server& server) {
         const Leader* const leader = server.node().leading();
-        if (leader != nullptr && (leader->transfer || leader->change)) return true;
+        if (leader != nullptr && leader->change) return true;
         return DependsOnClocks(options) &&
                (cluster.now() > 0 || server.clock().rate() != kRatioOne ||
                 server.node().election_timeout() < options.election_timeout_min);
     });
+}
+
+// A search that takes snapshots covers the automatic ones too, up to the bound that it states.
+bool NeedsCompaction(const sim::ClusterOptions& options, const StateSpace& space) {
+    return options.snapshot_every != 0 && space.bounds().snapshots == 0 &&
+           space.observed().uncompacted >= options.snapshot_every;
 }
 
 bool HasAutopilot(const sim::ClusterOptions& options) {
@@ -108,8 +114,7 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
          {"disk", _("the state of a sole voter while it writes to its disk")}},
         {options.apply == sim::DriveMode::kManual,
          {"apply", _("runs in which committed entries are applied late")}},
-        {options.snapshot_every != 0 && observed.uncompacted >= options.snapshot_every,
-         {"compaction", _("automatic log compaction")}},
+        {NeedsCompaction(options, space), {"compaction", _("automatic log compaction")}},
         {HasAutopilot(options), {"autopilot", _("automatic membership changes")}},
         {std::ranges::any_of(cluster.servers(), &sim::Server::stopping),
          {"stop", _("the shutdown of a leader that is transferring leadership")}},

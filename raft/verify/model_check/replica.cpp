@@ -26,6 +26,23 @@ Micros ClockJumpOf(const NodeOptions& options, std::uint32_t bits) {
     return fast ? timeout : (timeout * kRatioOne + drift - 1) / drift;
 }
 
+std::optional<Micros> UntilTransferTimeout(const Node& node) {
+    const Leader* const leader = node.leading();
+    if (leader == nullptr || !leader->transfer) return std::nullopt;
+    return std::max<Micros>(leader->transfer->until - node.clock(), 0);
+}
+
+// The precondition of `Node::Compact`.
+static bool CanCompact(const Node& node, Index index) {
+    return index > node.log().base().index &&
+           index <= std::min(node.commit_index(), node.last_applied());
+}
+
+static void KeepRelevantEvents(const Ready& ready, MoveOutput& output) {
+    std::ranges::copy_if(ready.events, std::back_inserter(output.events),
+                         &SafetyMonitor::IsRelevantEvent);
+}
+
 std::optional<MembershipChange> ChangeTo(const Node& leader, std::uint32_t voters) {
     std::vector<NodeId> wanted;
     for (std::uint32_t i = 0; i < kExploredServersMax; ++i) {
@@ -177,15 +194,32 @@ void Replica::ForgetPending() {
     blocking_.clear();
 }
 
-void Replica::Restart() {
-    if (restarts_fresh_) disk_.Wipe();
-    node_.Restart(disk_.durable());
-    node_.DiscardReady();  // As in Servers::RestartNow: a restart applies nothing, even with
-                           // apply-when-appended.
-    machine_ = sim::MachineFromSnapshot(disk_.durable().snapshot.get());
-    up_ = true;
+void Replica::RestoreMachine(const Snapshot* snapshot) {
+    machine_ = sim::MachineFromSnapshot(snapshot);
     apply_until_ = machine_.last_applied();
     last_put_ = 0;
+}
+
+// As Servers::CompactLog.
+void Replica::TakeSnapshot(Index index) {
+    if (!CanCompact(node_, index)) return;
+    StateMachine machine = index == machine_.last_applied()
+                               ? machine_
+                               : sim::MachineFromSnapshot(node_.snapshot().get());
+    for (Index next = machine.last_applied() + 1; next <= index; ++next)
+        machine.Apply(next, node_.log().At(next), sessions_max_);
+    node_.Compact(index, std::make_shared<const std::string>(machine.Save()));
+}
+
+void Replica::Restart(MoveOutput& output) {
+    if (restarts_fresh_) disk_.Wipe();
+    node_.Restart(disk_.durable());
+    // As in Servers::RestartNow: a restart applies nothing, even with apply-when-appended.
+    Ready ready;
+    node_.TakeReady(ready);
+    KeepRelevantEvents(ready, output);
+    RestoreMachine(disk_.durable().snapshot.get());
+    up_ = true;
     ForgetPending();
     reads_.clear();
 }
@@ -214,7 +248,8 @@ void Replica::Receive(const WaitingRequest& waiting, const Workload& workload) {
     if (result.accepted && position) blocking_.push_back({result.entry, *position});
 }
 
-void Replica::Feed(const Move& move, const Message* message, const Workload& workload) {
+void Replica::Feed(const Move& move, const Message* message, const Workload& workload,
+                   MoveOutput& output) {
     const NodeOptions& options = node_.options();
     switch (move.kind) {
         case Move::Kind::kDeliver:
@@ -239,9 +274,17 @@ void Replica::Feed(const Move& move, const Message* message, const Workload& wor
             return;
         case Move::Kind::kWait:
             return node_.Tick(ClockJumpOf(options, move.number));
+        case Move::Kind::kSnapshot:
+            return TakeSnapshot(move.number);
+        case Move::Kind::kTransfer:
+            node_.TransferLeadership(NodeId{move.number + 1});
+            return;
+        case Move::Kind::kAbort:
+            if (const auto left = UntilTransferTimeout(node_)) node_.Tick(*left);
+            return;
         case Move::Kind::kCrash:
         case Move::Kind::kRestart:
-            return Restart();
+            return Restart(output);
     }
 }
 
@@ -250,12 +293,11 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
     if (!up_ && move.kind != Move::Kind::kRestart) return output;
     if (move.kind == Move::Kind::kRead) output.asked = move.number;
     if (move.kind == Move::Kind::kRequest) output.arrived = move.number;
-    Feed(move, message, workload);
+    Feed(move, message, workload, output);
     Ready ready;
     for (bool first = true;; first = false) {
         node_.TakeReady(ready);
-        std::ranges::copy_if(ready.events, std::back_inserter(output.events),
-                             &SafetyMonitor::IsRelevantEvent);
+        KeepRelevantEvents(ready, output);
         std::ranges::move(ready.messages, std::back_inserter(output.sent));
         for (const raft::NodeEvent& event : ready.events) {
             const auto* const role = std::get_if<RoleChanged>(&event);
@@ -280,12 +322,13 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
 
 void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& output) {
     const Log& log = node_.log();
-    std::erase_if(pending_, [&](EntryId entry) { return !log.Matches(entry); });
-    std::erase_if(blocking_, [&](const BlockingEntry& one) { return !log.Matches(one.entry); });
-    if (ready.restore) {
-        machine_ = sim::MachineFromSnapshot(ready.snapshot.get());
-        apply_until_ = machine_.last_applied();
-    }
+    // An entry that was overwritten, or replaced by an installed snapshot, gets no answer.
+    const auto gone = [&](EntryId entry) {
+        return entry.index <= log.base().index || !log.Matches(entry);
+    };
+    std::erase_if(pending_, gone);
+    std::erase_if(blocking_, [&](const BlockingEntry& one) { return gone(one.entry); });
+    if (ready.restore) RestoreMachine(ready.snapshot.get());
     if (ready.apply_last != 0) apply_until_ = ready.apply_last;
     for (const ReadState& state : ready.reads) {
         const auto open = std::ranges::find(reads_, state.read, &OpenRead::id);
@@ -314,26 +357,36 @@ void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& ou
             }
             return true;
         });
-        AnswerReads(output);
+        AnswerReads(workload, output);
     }
-    AnswerReads(output);
+    AnswerReads(workload, output);
 }
 
-void Replica::AnswerReads(MoveOutput& output) {
+void Replica::AnswerReads(const Workload& workload, MoveOutput& output) {
     std::erase_if(reads_, [&](const OpenRead& read) {
         if (!read.index || *read.index > machine_.last_applied()) return false;
-        if (read.id >= kFirstExploredRead)
-            output.read.emplace_back(read.id - kFirstExploredRead, last_put_);
+        if (read.id >= kFirstExploredRead) {
+            ReadAnswer answer{static_cast<std::uint32_t>(read.id - kFirstExploredRead), last_put_};
+            const auto& values = machine_.values();
+            if (const auto found = values.find(workload.key()); found != values.end())
+                answer.value = found->second;
+            output.read.push_back(std::move(answer));
+        }
         if (machine_.last_applied() < read.oldest_state) output.stale = true;
         return true;
     });
 }
 
-// Between moves, the disk and the state machine follow from the node's log, so they are not hashed.
 void Replica::AddTo(Fingerprint& fingerprint) const {
     fingerprint.Add(node_, up_, disk_.durable().hard.vote, last_put_, pending_.size());
     if (const Term term = disk_.durable().hard.term; term != node_.current_term())
         fingerprint.Add(term);  // The bug forget-term.
+    // Between moves, the disk and the state machine follow from a complete log. That they also
+    // agree with a snapshot is something to check, not to assume.
+    if (node_.snapshot() != nullptr) {
+        fingerprint.Add(disk_.durable().log, disk_.durable().snapshot, machine_.last_applied(),
+                        machine_.Save());
+    }
     for (const EntryId entry : pending_) fingerprint.Add(entry);
     for (const BlockingEntry& one : blocking_) fingerprint.Add(one.entry, one.position);
     for (const OpenRead& read : reads_) fingerprint.Add(read.id, read.index.value_or(kNumberMax));

@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "raft/sim/cluster/cluster.h"
@@ -20,14 +19,17 @@ struct Move {
         kDeliver,  // Delivers message `number`.
         kTimeout,
         kHeartbeat,
-        kCommand,  // Proposes the trace's command `number`, counted from 0.
-        kRetry,    // Retries the first command.
-        kRead,     // Starts the trace's read `number`.
-        kChange,   // Changes the membership to the voters in the bit mask `number`.
-        kCrash,    // Crashes and restarts at once; downtime is modeled as message loss.
-        kWait,     // Advances all clocks. `number` has two bits per server; see `ClockJumpOf`.
-        kRestart,  // Restarts a server that was down in the initial state.
-        kRequest,  // Delivers `Workload::waiting()[number]` to the server.
+        kCommand,   // Proposes the trace's command `number`, counted from 0.
+        kRetry,     // Retries the first command.
+        kRead,      // Starts the trace's read `number`.
+        kChange,    // Changes the membership to the voters in the bit mask `number`.
+        kCrash,     // Crashes and restarts at once; downtime is modeled as message loss.
+        kWait,      // Advances all clocks. `number` has two bits per server; see `ClockJumpOf`.
+        kSnapshot,  // Takes a snapshot up to index `number`.
+        kTransfer,  // Starts a leadership transfer to server `number`, counted from 0.
+        kAbort,     // Advances only this leader's clock, until it aborts its transfer.
+        kRestart,   // Restarts a server that was down in the initial state.
+        kRequest,   // Delivers `Workload::waiting()[number]` to the server.
     };
     Kind kind = Kind::kDeliver;
     std::uint8_t server = 0;  // S1 is 0.
@@ -44,6 +46,9 @@ struct Move {
 // drift bound (otherwise the slowest). Bit 1 selects a follower lease as the duration (otherwise an
 // election timeout).
 [[nodiscard]] Micros ClockJumpOf(const NodeOptions& options, std::uint32_t bits);
+// Returns the time until `node` aborts its leadership transfer, on its own clock, or nullopt if
+// it has no transfer in progress.
+[[nodiscard]] std::optional<Micros> UntilTransferTimeout(const Node& node);
 // Returns the change that takes `leader` to the voters in the bit mask `voters`, or nullopt if no
 // single change does.
 [[nodiscard]] std::optional<MembershipChange> ChangeTo(const Node& leader, std::uint32_t voters);
@@ -104,6 +109,14 @@ class Workload {
     sim::RequestId last_request_ = 0;
 };
 
+// The answer to one of the reads that a search adds.
+struct ReadAnswer {
+    std::uint32_t number = 0;
+    // The index of the put that it saw; 0 if it saw none, or if `value` came from a snapshot.
+    Index put = 0;
+    std::optional<std::string> value{};
+};
+
 // The externally visible output of one server in one move.
 struct MoveOutput {
     std::vector<Message> sent{};
@@ -112,8 +125,7 @@ struct MoveOutput {
     Index written = 0;                      // The index of a put that was acknowledged, or 0.
     std::optional<std::string> counted{};   // The result returned for the increment.
     std::optional<std::uint32_t> asked{};   // The number of the read that started.
-    // Answered reads: the read's number, and the index of the put that it saw.
-    std::vector<std::pair<std::uint32_t, Index>> read{};
+    std::vector<ReadAnswer> read{};
     bool ahead = false;             // Output was visible before the move's first write finished.
     bool changed_by_write = false;  // A finished write changed its role or commit index.
     // The remaining fields refer to `Workload::waiting()`.
@@ -133,7 +145,8 @@ class Replica {
     // crash. A move that is not enabled changes nothing.
     [[nodiscard]] MoveOutput Take(const Move& move, const Message* message,
                                   const Workload& workload);
-    void Restart();
+    // Crashes and restarts. Adds the events of the restart to `output`.
+    void Restart(MoveOutput& output);
 
     [[nodiscard]] const Node& node() const { return node_; }
     [[nodiscard]] bool up() const { return up_; }
@@ -151,12 +164,15 @@ class Replica {
         std::uint8_t position = 0;  // In Workload::waiting().
     };
 
-    void Feed(const Move& move, const Message* message, const Workload& workload);
+    void Feed(const Move& move, const Message* message, const Workload& workload,
+              MoveOutput& output);
+    void TakeSnapshot(Index index);  // Does nothing unless the log can be compacted to `index`.
+    void RestoreMachine(const Snapshot* snapshot);  // Null gives an empty state machine.
     void Propose(raft::LogCommand command);
     void Receive(const WaitingRequest& waiting, const Workload& workload);
     void ForgetPending();
     void Apply(const Ready& ready, const Workload& workload, MoveOutput& output);
-    void AnswerReads(MoveOutput& output);
+    void AnswerReads(const Workload& workload, MoveOutput& output);
 
     Node node_;
     sim::Disk disk_;
@@ -166,7 +182,7 @@ class Replica {
     bool fails_at_step_down_;
     std::uint32_t sessions_max_;
     Index apply_until_;
-    Index last_put_ = 0;              // Index of the last applied put of the workload.
+    Index last_put_ = 0;              // As `ReadAnswer::put`, for a read that is answered now.
     std::vector<EntryId> pending_{};  // Entries whose clients wait for a reply from this server.
     std::vector<BlockingEntry> blocking_{};
     std::vector<OpenRead> reads_{};

@@ -110,7 +110,7 @@ std::uint32_t StateSpace::NumberOf(const Replica& replica) {
     server_facts_.push_back({AgeOfRole(node.current_term(), node.role()),
                              Fingerprint().Add(node.log()).value(),
                              search_target_.ContributionOf(node, replica.up()), replica.up(),
-                             node.leading() != nullptr});
+                             node.leading() != nullptr, UntilTransferTimeout(node).has_value()});
     return number;
 }
 
@@ -155,14 +155,18 @@ StateSpace::MessageFacts StateSpace::FactsOf(const Message& message) const {
         return facts;
     facts.from = static_cast<std::uint8_t>(Number(message.from) - 1);
     const MessageType type = TypeOf(message);
+    const bool replicates =
+        type == MessageType::kAppendEntries || type == MessageType::kInstallSnapshot;
     if (type == MessageType::kRequestVoteReply) {
         // A rejection carries only its term: a candidate does not give up a lost election.
         const bool granted = std::get<RequestVoteReply>(message.body).vote_granted;
         facts.receiver_age = AgeOfRole(message.term, granted ? Role::kLeader : Role::kCandidate);
-    } else if (type == MessageType::kAppendEntriesReply) {
+    } else if (type == MessageType::kAppendEntriesReply ||
+               type == MessageType::kInstallSnapshotReply) {
         facts.receiver_age = AgeOfRole(message.term, Role::kFollower);
-    } else if (type == MessageType::kRequestVote ||
-               (type == MessageType::kAppendEntries && !old_appends_count)) {
+    } else if (type == MessageType::kTimeoutNow) {
+        facts.receiver_age = AgeOfRole(message.term + 1, Role::kCandidate);
+    } else if (type == MessageType::kRequestVote || (replicates && !old_appends_count)) {
         // Rejecting a stale request tells its sender a newer term, unless it is already in the last
         // term.
         facts.receiver_age = AgeOfRole(message.term + 1, Role::kCandidate);
@@ -188,7 +192,10 @@ StateSpace::Effect StateSpace::EffectOf(std::uint32_t state, const Move& move) {
     const bool idle =
         effect.seen == state && output.sent.empty() && output.read.empty() && !output.stale;
     if (idle && move.kind != Move::Kind::kWait) return {};
-    if (move.torn) replica.Restart();
+    if (move.torn) {
+        MoveOutput restart;  // Checked in the plain crash, which restarts from the same disk.
+        replica.Restart(restart);
+    }
     effect.next = move.torn ? NumberOf(replica) : effect.seen;
     effect.sent_from = static_cast<std::uint32_t>(sent_.size());
     for (const Message& message : std::exchange(output.sent, {})) {
@@ -203,6 +210,19 @@ StateSpace::Effect StateSpace::EffectOf(std::uint32_t state, const Move& move) {
         outputs_.emplace_back(effect.seen, std::move(output));
     }
     return effect;
+}
+
+// A snapshot keeps a put's value but not its index. Every put of the workload has its own value,
+// and a snapshot covers only committed entries.
+Index StateSpace::PutSeenBy(const ReadAnswer& answer, const Log& committed) const {
+    if (answer.put != 0 || !answer.value) return answer.put;
+    for (Index index = committed.last_index(); index > committed.base().index; --index) {
+        const raft::LogCommand* const command = committed.At(index).command();
+        if (command != nullptr && command->operation.key == workload_.key() &&
+            command->operation.value == *answer.value)
+            return index;
+    }
+    return 0;
 }
 
 StateSpace::Verdict StateSpace::RecordAfter(Record record, const Node& node,
@@ -225,8 +245,9 @@ StateSpace::Verdict StateSpace::RecordAfter(Record record, const Node& node,
     record.counted = record.counted || output.counted.has_value();
     if (output.asked) record.owed.at(*output.asked) = record.known;
     record.known = std::max(record.known, output.written);
-    for (const auto& [read, seen] : output.read) {
-        if (seen < std::exchange(record.owed.at(read), 0)) linearizable = false;
+    for (const ReadAnswer& answer : output.read) {
+        const Index seen = PutSeenBy(answer, record.monitor.committed());
+        if (seen < std::exchange(record.owed.at(answer.number), 0)) linearizable = false;
         record.known = std::max(record.known, seen);
     }
     if (!linearizable) record.violated |= ViolationBit(Property::kLinearizability);

@@ -118,6 +118,7 @@ class StateSpace {
         std::uint32_t share = 0;  // See `SearchTarget::ContributionOf`.
         bool up = true;
         bool leads = false;
+        bool transfers = false;  // It has a leadership transfer in progress.
     };
     // What `Expand` needs to know about a message. The message is dead once its receiver and its
     // sender have both reached these ages.
@@ -165,6 +166,8 @@ class StateSpace {
     [[nodiscard]] std::uint64_t KeyOf(const CacheMiss& unknown) const;
     // Executes `move` on a copy of a server state, interns the results and updates `observed_`.
     Effect EffectOf(std::uint32_t state, const Move& move);
+    // Returns the index of the put that `answer` saw, or 0 if there is none.
+    [[nodiscard]] Index PutSeenBy(const ReadAnswer& answer, const Log& committed) const;
     Verdict RecordAfter(Record record, const Node& node, const MoveOutput& output);
     Verdict VerdictOn(const CacheMiss& unknown);
 

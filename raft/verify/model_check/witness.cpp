@@ -66,6 +66,14 @@ ScriptLines LinesOfWait(const sim::Cluster& cluster, std::uint32_t leaps) {
     return lines;
 }
 
+ScriptLines LinesOfAbort(const sim::Cluster& cluster, const sim::Server& server) {
+    const auto timeout = UntilTransferTimeout(server.node());
+    if (!timeout) return {};
+    return {"set tick " + sim::PrintDuration(*timeout - server.TimeSinceLastTick(cluster.now())),
+            "tick " + PrintServer(server.id()),
+            "set tick " + sim::PrintDuration(cluster.options().tick)};
+}
+
 ScriptLines LinesOfInput(const sim::Cluster& cluster, const Workload& workload, const Move& move,
                          sim::MessageId message) {
     const NodeId id{move.server + 1U};
@@ -100,6 +108,12 @@ ScriptLines LinesOfInput(const sim::Cluster& cluster, const Workload& workload, 
             return {"crash " + server, "restart " + server};
         case Move::Kind::kWait:
             return LinesOfWait(cluster, move.number);
+        case Move::Kind::kSnapshot:
+            return {sim::TakeSnapshot{id, move.number}.Text()};
+        case Move::Kind::kTransfer:
+            return {sim::TransferLeadershipCommand{NodeId{move.number + 1}, id}.Text()};
+        case Move::Kind::kAbort:
+            return LinesOfAbort(cluster, cluster.server(id));
         case Move::Kind::kRestart:
             return {"restart " + server};
     }
