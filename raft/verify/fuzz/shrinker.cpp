@@ -19,12 +19,13 @@ namespace raft::verify {
 
 namespace {
 
-// Counts the commands that must not be removed, or the run would fail for a different reason: the
-// clock drift bound and the system profile.
+// Counts the commands that must not be removed. Without the clock drift bound or the system profile,
+// the run would fail for a different reason. Without `cluster`, the cluster could not shrink.
 std::size_t CountRequiredCommands(const FuzzScript& script) {
     return static_cast<std::size_t>(std::count_if(
         script.commands.begin(), script.commands.end(), [](const TimedCommand& timed) {
-            if (timed.command.Is<sim::UseProfile>()) return true;
+            if (timed.command.Is<sim::UseProfile>() || timed.command.Is<sim::MakeCluster>())
+                return true;
             const auto* set = timed.command.As<sim::SetOption>();
             return set != nullptr && set->name == sim::OptionName::kClockDriftBound;
         }));
@@ -44,6 +45,8 @@ class Shrinker {
         do {
             before = best_.replays;
             changed_ = false;
+            RemovePeriods();
+            RemoveByType();
             Removals().RemoveChunks(commands().size() / 2);
             FewerServers();
             LessTime();
@@ -89,6 +92,33 @@ class Shrinker {
 
     Minimizer<TimedCommand> Removals() {
         return {commands(), [this](auto fewer) { return Try(With(std::move(fewer))); }};
+    }
+
+    // Cuts periods out of the run: removes their commands, and moves the later ones forward.
+    void RemovePeriods() {
+        for (std::size_t length = commands().size() / 2; length > 1; length /= 2) {
+            for (std::size_t first = 0; first + length < commands().size();) {
+                const Micros start = commands()[first].at;
+                FuzzScript script = Earlier(first + length, commands()[first + length].at - start);
+                const auto begin = script.commands.begin() + static_cast<std::ptrdiff_t>(first);
+                script.commands.erase(begin, begin + static_cast<std::ptrdiff_t>(length));
+                if (start == 0 || !Try(std::move(script))) first += (length + 1) / 2;
+            }
+        }
+    }
+
+    // Tries to remove all commands of one type at once, such as all reads.
+    void RemoveByType() {
+        std::vector<const sim::Command::Type*> types;
+        for (const TimedCommand& timed : commands()) {
+            if (std::ranges::count(types, &timed.command.type()) == 0)
+                types.push_back(&timed.command.type());
+        }
+        for (const sim::Command::Type* const type : types) {
+            std::vector<TimedCommand> fewer = commands();
+            const auto matches = [&](const auto& timed) { return &timed.command.type() == type; };
+            if (std::erase_if(fewer, matches) > 1) (void)Try(With(std::move(fewer)));
+        }
     }
 
     void FewerServers() {
