@@ -205,8 +205,7 @@ void Disturb(Server& server, MessageFuzzer& fuzzer) {
             server.Transfer(NodeId{static_cast<std::uint32_t>(1 + fuzzer.Below(6))});
             return;
         case 7:
-            if (std::min(node.last_applied(), node.commit_index()) != node.last_applied()) return;
-            if (node.last_applied() > node.log().base().index) server.Compact();
+            if (node.CanCompact(node.last_applied())) server.Compact();
             return;
         case 8:
             return server.Heartbeat();
