@@ -63,6 +63,7 @@ struct TermChanged {
     Term from = 0;
     Term to = 0;
     std::optional<NodeId> source{};  // The sender of the higher term; nullopt for its own election.
+    bool pre = false;  // It was inferred from the sender's PreVote, which carried `to` + 1.
 };
 
 // A RequestVote was decided. If a real vote was granted, votedFor is now the candidate.

@@ -237,6 +237,12 @@ void Node::AfterConfigurationCommit() {
 
 // A configuration takes effect as soon as it is in the log (§6).
 void Node::AfterConfigurationAppend() {
+    if (config_when_applied() != options_.config_when_applied) {
+        // Switching here is safe, because this entry proves that the previous one is committed.
+        applied_configuration_.reset();
+        if (options_.config_when_applied) applied_configuration_ = ProvenConfigurationIndex();
+        hard_state_unsaved_ = true;
+    }
     if (options_.config_when_applied) return UseCommittedConfiguration(ProvenConfigurationIndex());
     AfterConfigurationChange(ConfigurationReason::kAppended);
 }
@@ -276,7 +282,7 @@ const Node::IndexedConfiguration& Node::ConfigurationAsOf(Index index) const {
     return latest == configurations_.rend() ? configurations_.front() : *latest;
 }
 
-void Node::RebuildConfigurations(Index applied) {
+void Node::RebuildConfigurations(std::optional<Index> applied) {
     configurations_.clear();
     if (snapshot_ != nullptr) {
         configurations_.push_back({snapshot_->configuration_index, snapshot_->configuration});
@@ -288,8 +294,9 @@ void Node::RebuildConfigurations(Index applied) {
         if (entry.configuration() == nullptr) continue;
         configurations_.push_back({index, {entry.payload, entry.configuration()}});
     }
-    const Index known = std::max(ConfigurationAsOf(applied).index, ProvenConfigurationIndex());
-    applied_configuration_ = options_.config_when_applied ? known : 0;
+    if (applied.has_value())
+        applied = std::max(ConfigurationAsOf(*applied).index, ProvenConfigurationIndex());
+    applied_configuration_ = applied;
     if (configuration_index() != 0) AfterConfigurationChange(ConfigurationReason::kStarted);
 }
 

@@ -21,7 +21,7 @@ namespace raft {
 // Figure 2, RequestVote RPC.
 struct RequestVote {
     EntryId last_log{};     // lastLogTerm and lastLogIndex.
-    bool pre = false;       // A pre-vote, which changes no state (dissertation §9.6).
+    bool pre = false;       // A pre-vote, whose term is not adopted (dissertation §9.6).
     bool transfer = false;  // Part of a leadership transfer, so it overrides leader stickiness.
 
     bool operator==(const RequestVote&) const = default;

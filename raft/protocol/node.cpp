@@ -129,13 +129,7 @@ void Node::Become(const GivenState& given) {
 
 void Node::SetOptions(const NodeOptions& options) {
     const NodeOptions before = options_;
-    const Index in_effect = configuration_index();
     options_ = options;
-    applied_configuration_ = options.config_when_applied ? in_effect : 0;
-    if (options.config_when_applied && !before.config_when_applied && in_effect != 0)
-        hard_state_unsaved_ = true;
-    if (configuration_index() != in_effect)
-        AfterConfigurationChange(ConfigurationReason::kAppended);
     // Follower leases of the old length may still be outstanding.
     if (options.lease < before.lease || options.clock_drift_bound < before.clock_drift_bound) {
         shortened_leases_until_ =
@@ -204,8 +198,8 @@ void Node::Dispatch(const Message& message) {
 
 // Sets currentTerm and converts to follower (§5.1). A follower's election timer is not reset:
 // otherwise a fast server with an outdated log could keep an electable one from ever campaigning.
-void Node::AdoptTerm(Term term, NodeId source) {
-    Emit(TermChanged{current_term_, term, source});
+void Node::AdoptTerm(Term term, NodeId source, bool pre) {
+    Emit(TermChanged{current_term_, term, source, pre});
     EnterTerm(term, std::nullopt);
     ResetTimerOnHigherTerm();  // A variant.
     BecomeFollower(RoleReason::kHigherTerm);
@@ -289,7 +283,7 @@ void Node::TruncateLog(Index last) {
     const Index before = configuration_index();
     // The server falls back to the previous configuration (dissertation §4.1).
     while (latest_configuration_index() > last) configurations_.pop_back();
-    applied_configuration_ = std::min(applied_configuration_, latest_configuration_index());
+    if (config_when_applied()) applied_configuration_ = configuration_index();
     if (before > last) AfterConfigurationChange(ConfigurationReason::kReturned);
 }
 
@@ -317,6 +311,12 @@ void Node::TakeReady(Ready& ready) {
     RequestApply(ready);
 }
 
+std::vector<NodeEvent> Node::TakeEvents() {
+    std::vector<NodeEvent> events = ready_.events;  // A copy, to keep the capacity.
+    ready_.events.clear();
+    return events;
+}
+
 void Node::DiscardReady() {
     Ready discarded;
     TakeReady(discarded);
@@ -325,10 +325,13 @@ void Node::DiscardReady() {
 // Figure 2, "Persistent state": currentTerm, votedFor and the log go to stable storage.
 void Node::RequestWrite(Ready& ready) {
     ready.write_number = ++last_write_number_;
-    if (hard_state_unsaved_) {
-        ready.hard_state = HardState{current_term_, voted_for_, applied_configuration_};
+    // A variant: with config_when_applied, every write records a newly committed configuration.
+    const bool awaited = AwaitsConfiguration(commit_index_);
+    if (hard_state_unsaved_ || awaited) {
+        const std::optional<Index> committed = awaited ? commit_index_ : applied_configuration_;
+        ready.hard_state = HardState{current_term_, voted_for_, committed};
         if (HasBug(Bug::kForgetVote)) ready.hard_state->vote.reset();
-        if (HasBug(Bug::kForgetTerm)) ready.hard_state = {0, std::nullopt, applied_configuration_};
+        if (HasBug(Bug::kForgetTerm)) ready.hard_state = {0, std::nullopt, committed};
     }
     if (snapshot_unsaved_) ready.snapshot = snapshot_;
     if (first_unsaved_.has_value()) {

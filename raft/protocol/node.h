@@ -128,6 +128,8 @@ class Node {
 
     // Replaces the contents of `ready` with all output produced since the previous call.
     void TakeReady(Ready& ready);
+    // Takes only Ready::events, and leaves the rest of the output for the next TakeReady.
+    std::vector<NodeEvent> TakeEvents();
     // Takes the output and drops it.
     void DiscardReady();
     // Returns false only if TakeReady would produce an empty Ready.
@@ -158,8 +160,10 @@ class Node {
     // The leader of the current term, if this server knows it.
     [[nodiscard]] std::optional<NodeId> leader() const { return leader_; }
     // The configuration in effect: the latest one in the log, committed or not (§6), unless
-    // NodeOptions::config_when_applied is set.
+    // config_when_applied().
     [[nodiscard]] const Configuration& configuration() const { return *InEffect().configuration; }
+    // Whether NodeOptions::config_when_applied was set when a configuration was last appended.
+    [[nodiscard]] bool config_when_applied() const { return applied_configuration_.has_value(); }
     [[nodiscard]] const Configuration& initial_configuration() const { return *initial_; }
     // The log index of configuration(); 0 for the initial one.
     [[nodiscard]] Index configuration_index() const { return InEffect().index; }
@@ -249,8 +253,8 @@ class Node {
     [[nodiscard]] bool HasBug(Bug bug) const { return options_.bugs.Has(bug); }
     [[nodiscard]] bool IsVoter(NodeId id) const { return configuration().IsVoter(id); }
     [[nodiscard]] const IndexedConfiguration& InEffect() const {
-        return options_.config_when_applied ? ConfigurationAsOf(applied_configuration_)
-                                            : configurations_.back();
+        return applied_configuration_.has_value() ? ConfigurationAsOf(*applied_configuration_)
+                                                  : configurations_.back();
     }
     [[nodiscard]] bool MustSave() const {
         return hard_state_unsaved_ || first_unsaved_.has_value() || snapshot_unsaved_;
@@ -298,7 +302,8 @@ class Node {
 
     // node.cpp: rules for all servers, log changes, and Ready.
     void Dispatch(const Message& message);
-    void AdoptTerm(Term term, NodeId source);  // Also becomes a follower, with no vote.
+    // Also becomes a follower, with no vote. `pre` is TermChanged::pre.
+    void AdoptTerm(Term term, NodeId source, bool pre = false);
     // Also forgets the leader, the follower lease and any partial snapshot. Keeps the role.
     void EnterTerm(Term term, std::optional<NodeId> voted_for);
     // No-op for a follower. A leader fails its own pending reads and resets its election timer.
@@ -334,6 +339,7 @@ class Node {
     // prevote.cpp
     void BecomePreCandidate(RoleReason reason);
     void HandlePreVote(const Message& message, const RequestVote& request);
+    [[nodiscard]] bool ProvesLeaderStale(const Message& pre_vote) const;
     [[nodiscard]] VoteVerdict JudgePreVoteRequest(const Message& message,
                                                   const RequestVote& request) const;
     void HandlePreVoteReply(const Message& message, const RequestVoteReply& reply);
@@ -413,7 +419,7 @@ class Node {
     void AfterConfigurationAppend();
     void AfterConfigurationChange(ConfigurationReason reason);
     void SyncProgress();  // Rebuilds Leader::progress for the current members.
-    void RebuildConfigurations(Index applied);  // `applied`: HardState::configuration_index.
+    void RebuildConfigurations(std::optional<Index> applied);  // HardState::configuration_index.
     [[nodiscard]] const IndexedConfiguration& ConfigurationAsOf(Index index) const;
 
     // transfer.cpp
@@ -534,8 +540,9 @@ class Node {
 
     // The configuration at log_.base(), then those in the log, by index. Never empty.
     std::vector<IndexedConfiguration> configurations_{};
-    // With config_when_applied: the index of the one in effect. Persistent.
-    Index applied_configuration_ = 0;
+    // The index of the one in effect, which is committed; nullopt if the latest one is in effect
+    // because it was appended, as in the paper. Persistent.
+    std::optional<Index> applied_configuration_{};
 
     std::optional<PartialSnapshot> incoming_{};  // Always from the current term.
     std::vector<std::uint64_t> forwarded_{};     // Reads waiting for the leader's ReadIndexReply.

@@ -76,7 +76,8 @@ struct NodeOptions {
     // A vote from a server with an empty log counts only if every voter grants its vote.
     bool ignore_empty_votes = false;
     // A configuration takes effect when its entry is applied, not when it is appended. The caller
-    // must then call Node::ApplyConfiguration.
+    // must then call Node::ApplyConfiguration. Changing this option affects a server only from the
+    // next configuration entry that it appends.
     bool config_when_applied = false;
     std::uint32_t start_entries = 1;  // The number of entries that `noop` appends.
     Micros quorum_timeout = 0;        // The timeout of CheckQuorum; 0 is an election timeout.

@@ -1,7 +1,7 @@
 // Pre-vote: a server increments its term only after a majority has said that it could win, so a
 // server that rejoins after a partition does not depose the leader (dissertation §9.6).
 //
-// A pre-vote changes no persistent state, so its messages do not wait for the disk. They are the
+// A pre-vote is not binding, so its messages do not wait for the disk. They are the
 // only messages that may carry a term other than the sender's currentTerm.
 #include "raft/protocol/node.h"
 #include "raft/protocol/vote.h"
@@ -23,6 +23,7 @@ void Node::BecomePreCandidate(RoleReason reason) {
 }
 
 void Node::HandlePreVote(const Message& message, const RequestVote& request) {
+    if (ProvesLeaderStale(message)) AdoptTerm(message.term - 1, message.from, /*pre=*/true);
     const VoteVerdict verdict = JudgePreVoteRequest(message, request);
     EmitVote(message, request, verdict);
     // A grant echoes the proposed term. A rejection carries currentTerm, so that a sender that is
@@ -30,6 +31,14 @@ void Node::HandlePreVote(const Message& message, const RequestVote& request) {
     const bool granted = verdict == VoteVerdict::kGranted;
     const Term term = granted ? message.term : current_term_;
     ready_.messages.push_back({id_, message.from, term, RequestVoteReply{granted, /*pre=*/true}});
+}
+
+// Whether this server would reject `pre_vote` for the sake of a leader whose term is lower than the
+// sender's currentTerm. Not in the dissertation: if that leader's configuration lacks the sender,
+// no reply tells it the higher term, and without CheckQuorum it would block elections forever.
+bool Node::ProvesLeaderStale(const Message& pre_vote) const {
+    if (options_.check_quorum || options_.prevote == PreVote::kLogOnly) return false;
+    return pre_vote.term > current_term_ + 1 && StickinessAgainst(pre_vote.from).has_value();
 }
 
 VoteVerdict Node::JudgePreVoteRequest(const Message& message, const RequestVote& request) const {

@@ -19,8 +19,9 @@ namespace raft {
 struct HardState {
     Term term = 0;
     std::optional<NodeId> vote{};
-    // With NodeOptions::config_when_applied: the log index of the configuration in effect.
-    Index configuration_index = 0;
+    // Set if Node::config_when_applied(): a committed log index. The latest configuration at or
+    // below it is in effect after a restart.
+    std::optional<Index> configuration_index{};
 
     bool operator==(const HardState&) const = default;
 };

@@ -210,7 +210,7 @@ void SafetyMonitor::CheckConfiguration(const Node& node, Index first) {
     if (in_use >= log.first_index())
         expected = in_use <= log.last_index() ? log.At(in_use).configuration() : nullptr;
     // With config_when_applied, later configurations wait in the log.
-    if (!node.options().config_when_applied) {
+    if (!node.config_when_applied()) {
         first = std::max({first, in_use + 1, log.first_index()});
         for (Index index = first; index <= log.last_index(); ++index) {
             if (const Configuration* const later = log.At(index).configuration()) expected = later;
@@ -218,11 +218,12 @@ void SafetyMonitor::CheckConfiguration(const Node& node, Index first) {
     }
     const Configuration& used = node.configuration();
     if (expected == &used || (expected != nullptr && *expected == used)) return;
-    Report(Property::kConfigurationInvariant, node.id(),
-           FormatText(_("{server} uses the configuration {used}, which is not the latest one in its "
-                        "log or snapshot"),
-                      {{"server", PrintServer(node.id())}, {"used", PrintConfiguration(used)}}),
-           0);
+    Report(
+        Property::kConfigurationInvariant, node.id(),
+        FormatText(_("{server} uses the configuration {used}, which is not the latest one in its "
+                     "log or snapshot"),
+                   {{"server", PrintServer(node.id())}, {"used", PrintConfiguration(used)}}),
+        0);
 }
 
 void SafetyMonitor::CheckSnapshotConfiguration(const EventContext& context) {
@@ -231,14 +232,15 @@ void SafetyMonitor::CheckSnapshotConfiguration(const EventContext& context) {
     const EntryId last = snapshot->last_included;
     const Configuration* const committed = CommittedConfiguration(context, last.index);
     if (committed == nullptr || *committed == *snapshot->configuration) return;
-    Report(Property::kConfigurationInvariant, context.node.id(),
-           FormatText(_("{server} has a snapshot up to {last} with the configuration {has}, but the "
-                        "committed configuration as of that index is {committed}"),
-                      {{"server", PrintServer(context.node.id())},
-                       {"last", NameOf(last)},
-                       {"has", PrintConfiguration(*snapshot->configuration)},
-                       {"committed", PrintConfiguration(*committed)}}),
-           EventOfCommit(last.index));
+    Report(
+        Property::kConfigurationInvariant, context.node.id(),
+        FormatText(_("{server} has a snapshot up to {last} with the configuration {has}, but the "
+                     "committed configuration as of that index is {committed}"),
+                   {{"server", PrintServer(context.node.id())},
+                    {"last", NameOf(last)},
+                    {"has", PrintConfiguration(*snapshot->configuration)},
+                    {"committed", PrintConfiguration(*committed)}}),
+        EventOfCommit(last.index));
 }
 
 const Configuration* SafetyMonitor::CommittedConfiguration(const EventContext& context,

@@ -47,7 +47,7 @@ void Node::FixElectionTimeout(std::optional<Micros> length) {
 bool Node::election_timer_runs() const {
     if (leading() != nullptr) return false;
     if (IsVoter(id_)) return true;
-    if (options_.config_when_applied) return false;  // Then its removal is committed.
+    if (config_when_applied()) return false;  // Then its removal is committed.
     // A voter that is being removed may campaign until its removal is committed, since it may have
     // the only up-to-date log. Its own vote does not count (dissertation §4.2.2).
     return configuration_index() > commit_index_ && configurations_.size() > 1 &&

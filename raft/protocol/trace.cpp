@@ -234,7 +234,7 @@ void Node::EmitConfiguration(ConfigurationReason reason) {
     Emit(ConfigurationChanged{
         configuration_index(), reason, static_cast<std::uint32_t>(config.voters.size()),
         static_cast<std::uint32_t>(config.outgoing.size()),
-        static_cast<std::uint32_t>(config.learners.size()), options_.config_when_applied});
+        static_cast<std::uint32_t>(config.learners.size()), config_when_applied()});
 }
 
 void Node::EmitLeaderRead(const PendingRead& read, ReadReason reason, Micros lease_left) {

@@ -73,12 +73,18 @@ void Node::CountVoteUnlessEmpty(NodeId voter, const RequestVoteReply& reply) {
 //
 // 1. A leader starts a change only once the previous one is in effect (JudgeChange).
 // 2. A server that has committed a configuration applies it before it campaigns (Campaign).
-// 3. The configuration in effect survives a restart (HardState). etcd persists commitIndex.
+// 3. The configuration in effect survives a restart (HardState). etcd persists commitIndex. As
+//    there, a write of entries also records a configuration that is committed but not yet applied
+//    (RequestWrite). Otherwise a promoted learner could restart with the longest log, unable to
+//    campaign and unwilling to vote.
 // 4. By rule 1, a configuration entry proves that the one before it is committed, which therefore
 //    takes effect. In etcd, the persisted commitIndex that accompanies the entry has this role.
+//
+// A change of the option waits for the next configuration entry (AfterConfigurationAppend), so a
+// membership change in progress continues under the rule with which the server appended it.
 
 bool Node::AwaitsConfiguration(Index index) const {
-    return options_.config_when_applied && ConfigurationAsOf(index).index > configuration_index();
+    return config_when_applied() && ConfigurationAsOf(index).index > configuration_index();
 }
 
 Index Node::ProvenConfigurationIndex() const {

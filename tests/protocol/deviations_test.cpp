@@ -267,13 +267,39 @@ TEST_CASE("config_when_applied: a restart keeps the configuration in effect, and
     }
 }
 
-TEST_CASE("config_when_applied: turning it on persists the configuration in effect") {
-    Server server({.servers = 3, .log = {1}, .commit = 1});
-    Receive(server, {S1, S2}, 2);
-    server.node.SetOptions({.config_when_applied = true});
-    server.Tick(1);
+TEST_CASE("config_when_applied: a write of entries also records a committed configuration") {
+    Server server = Applying(Role::kFollower);
+    server.auto_configure = false;
+    Receive(server, {S1, S2}, 1);
+    server.Step(Append({S2, S1, 1}, {.prev = {1, 2}, .entries = {1}, .commit = 2}));
+    REQUIRE(server.node.configuration_index() == 0);
     server.Restart();
-    CHECK_FALSE(server.node.configuration().IsVoter(S3));
+    CHECK(server.node.configuration_index() == 2);
+}
+
+TEST_CASE("config_when_applied: turning it on affects only later entries, also after a restart") {
+    Server server({.servers = 3, .log = {1}, .commit = 1});
+    Receive(server, {S2, S3}, 1);
+    server.node.SetOptions({.config_when_applied = true});
+    CHECK(server.node.election_timer_runs());  // Its removal is not committed.
+    server.Restart();
+    CHECK(server.node.configuration_index() == 2);
+    CHECK(server.node.election_timer_runs());
+    Receive(server, {S2, S3, S4}, 1);
+    server.Restart();
+    CHECK(server.node.configuration_index() == 2);
+}
+
+TEST_CASE("config_when_applied: turning it off affects only later entries") {
+    Server server = Applying(Role::kLeader, Membership::kJoint);
+    server.auto_configure = false;
+    server.Change({ChangeKind::kRemove, S3});
+    server.Step(Accept({S2, S1, 1}, 2));
+    server.node.SetOptions(kPaper);
+    server.ApplyConfiguration();
+    CHECK(server.node.configuration() == Configuration{{S1, S2}});
+    server.Restart();
+    CHECK(server.node.configuration() == Configuration{{S1, S2}});
 }
 
 TEST_CASE("config_when_applied: a configuration entry puts the one before it into effect") {
@@ -281,7 +307,7 @@ TEST_CASE("config_when_applied: a configuration entry puts the one before it int
     Receive(server, {S1, S2, S3, S4}, 0);
     Receive(server, {S1, S2, S3, S4, S5}, 0);
     CHECK(server.node.configuration_index() == 2);
-    server.disk.hard.configuration_index = 0;  // As on a disk that was written without the option.
+    server.disk.hard.configuration_index = 0;  // As on a disk whose log was edited.
     server.Restart();
     CHECK(server.node.configuration_index() == 2);
     server.Step(Append({S3, S1, 2}, {.prev = {1, 2}, .entries = {2}}));

@@ -290,6 +290,39 @@ TEST_CASE("pre-vote: a leader rejects it") {
     CHECK(server.node.role() == Role::kLeader);
 }
 
+TEST_CASE("pre-vote: a stale leader and its followers adopt the sender's currentTerm") {
+    struct Row {
+        const char* what = "";
+        NodeOptions options = PreVoteOptions();
+        Term asked = 6;
+        Term term_after = 4;
+        VoteVerdict verdict = VoteVerdict::kGranted;  // On the follower.
+    };
+    NodeOptions checking = PreVoteOptions();
+    checking.check_quorum = true;
+    const std::vector<Row> rows = {
+        {"the sender is ahead", PreVoteOptions(), 6, 5, VoteVerdict::kGranted},
+        {"the sender is in the same term", PreVoteOptions(), 5, 4, VoteVerdict::kLeaderHeard},
+        {"CheckQuorum ends a stale leadership", checking, 6, 4, VoteVerdict::kLeaderHeard},
+        {"no leader blocks it", PreVoteOptions(PreVote::kLogOnly), 6, 4, VoteVerdict::kGranted},
+    };
+
+    for (const Row& row : rows) {
+        CAPTURE(row.what);
+        Server leader({.options = row.options, .log = {1}, .term = 4, .role = Role::kLeader});
+        Server follower({.options = row.options, .log = {1}, .term = 4});
+        follower.Step(Append({S2, S1, 4}, {.prev = {1, 1}}));
+
+        for (Server* const server : {&leader, &follower}) {
+            server->Step(AskPreVote({S6, S1, row.asked}, {4, 9}));
+            CHECK(server->disk.hard.term == row.term_after);
+        }
+
+        CHECK((leader.node.role() == Role::kLeader) == (row.term_after == 4));
+        CHECK(VerdictOf(follower) == row.verdict);
+    }
+}
+
 TEST_CASE("pre-vote: a pre-candidate grants it despite a recent heartbeat") {
     Server server = Voter();
     server.Step(Append({S2, S1, 4}, {.prev = {1, 2}}));

@@ -247,4 +247,17 @@ TEST_CASE("ready: Clear releases the snapshot") {
     CHECK(ready.snapshot == nullptr);
 }
 
+TEST_CASE("ready: taking the events leaves the write and the messages") {
+    Server server({.servers = 3});
+    server.node.Campaign(RoleReason::kManualCampaign);
+
+    CHECK_FALSE(server.node.TakeEvents().empty());
+
+    Ready ready;
+    server.node.TakeReady(ready);
+    CHECK(ready.events.empty());
+    CHECK(ready.must_save());
+    CHECK(ready.messages_after_persist.size() == 2);
+}
+
 }  // namespace raft::ready_test

@@ -45,6 +45,10 @@ std::vector<Row> ElectionRows() {
         {MakeNodeEvent(S1, TermChanged{2, 4, S3}), "term",
          "S1 saw term 4 in a message from S3 and updated its currentTerm from 2 to 4.", "§5.1",
          "§3.3"},
+        {MakeNodeEvent(S1, TermChanged{2, 4, S3, true}), "term",
+         "S3's PreVote showed that S3 had reached term 4, so S1 updated its currentTerm from 2 to "
+         "4.",
+         "§5.1", "§3.3"},
         {MakeNodeEvent(S1, TermChanged{2, 3, {}}), "term",
          "S1 incremented its currentTerm from 2 to 3 to start an election.", "§5.1", "§3.3"},
         {MakeNodeEvent(S3, Vote(VoteVerdict::kGranted, {2, 4}, {2, 3})), "vote",

@@ -270,13 +270,20 @@ std::optional<bool> AgreesOnElection(const RuleStep& step, const Handled& in) {
         case kAskPreVotes:
             return before.options().prevote != PreVote::kOff &&
                    Shows(step, "currentTerm = " + Text(before.current_term()));
+        case kStaleLeader:
+            return in.body<RequestVote>()->pre && before.leader().has_value() &&
+                   after.current_term() + 1 == in.message->term &&
+                   Shows(step, "term = " + Text(in.message->term) + ", " + terms);
         case kStickiness:
             return in.body<RequestVote>() != nullptr &&
                    after.current_term() == before.current_term() &&
                    after.LeaderStickiness().has_value();
         case kAnswerPreVote:
-            return in.body<RequestVote>()->pre && after.voted_for() == before.voted_for() &&
-                   Shows(step, Terms(in));
+            return in.body<RequestVote>()->pre &&
+                   (after.voted_for() == before.voted_for() ||
+                    after.current_term() > before.current_term()) &&
+                   Shows(step, "term = " + Text(in.message->term) +
+                                   ", currentTerm = " + Text(after.current_term()));
         case kWinPreVote:
             return (step.outcome == kPassed) == next_term &&
                    (step.outcome == kWaiting) == (after.role() == Role::kPreCandidate);
@@ -632,6 +639,15 @@ TEST_CASE("rules: in random runs, the highlighted steps and their values agree w
         CAPTURE(seed);
         RunChecker(reached).Replay(script);
     }
+    // Random runs rarely have a PreVote that reveals a stale leader.
+    verify::FuzzScript stale;
+    stale.ends_at = 400 * kMillisecond;
+    const auto parsed = ParseScript(
+        "cluster 3\nset prevote on\ngiven S1 term 1 role leader\ngiven S3 term 4\ncut S1 -> S3\n");
+    for (const auto& line : std::get<Script>(parsed).lines)
+        stale.commands.push_back({.at = 0, .command = line.command});
+    RunChecker(reached).Replay(stale);
+    CHECK(reached.at(static_cast<std::size_t>(kStaleLeader)) > 0);
     if (runs < 1000) return;
     for (const RuleHandler& handler : RuleHandlers()) {
         for (const RuleSpec& rule : RulesOf(handler)) {

@@ -426,9 +426,7 @@ void Servers::CompactLog(Simulation& sim, Server& server, Index index) {
 }
 
 void Servers::FlushNodeEvents(Simulation& sim, Server& server, EventId cause) {
-    Ready ready;
-    server.node_.TakeReady(ready);
-    EmitNodeEvents(sim, server, ready.events, cause);
+    EmitNodeEvents(sim, server, server.node_.TakeEvents(), cause);
 }
 
 }  // namespace raft::sim

@@ -135,6 +135,7 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
         state.disk.hard.vote = server.id();
     for (const Entry& entry : given.log) state.disk.log.Append(entry);
     state.commit = std::max(given.commit, given.snapshot);
+    if (sim.options.node.config_when_applied) state.disk.hard.configuration_index = state.commit;
     state.role = given.role;
     server.machine_ = {};
     for (Index index = 1; index <= state.commit; ++index) {

@@ -161,7 +161,7 @@ class Servers {
     void CompactIfLong(Simulation& sim, Server& server, EventId cause);
     // No-op unless `Node::CanCompact(index)`.
     void CompactLog(Simulation& sim, Server& server, Index index);
-    // Emits the events that the node produced outside any input.
+    // Emits the events that the node produced outside any input. Other output waits for an input.
     void FlushNodeEvents(Simulation& sim, Server& server, EventId cause);
 
     std::vector<Server> servers_{};

@@ -311,7 +311,7 @@ constexpr RuleCitation kReplication = {
 
 constexpr RuleCitation kPreVotes = {
     _("A pre-vote asks whether a server would vote for the sender in the next term. The receiver "
-      "changes no state, and its reply is not binding."),
+      "does not adopt that term, and its reply is not binding."),
     "", "§9.6"};
 constexpr RuleCitation kSnapshots = {_("The leader sends its snapshot to a follower that needs "
                                        "entries which the leader has already discarded."),
@@ -462,7 +462,7 @@ struct SummaryOf {
 
     Lines operator()(const RequestVote& vote) const {
         Lines lines{WithEntryId(_("lastLogIndex {index}, lastLogTerm {term}"), vote.last_log)};
-        if (vote.pre) lines.emplace_back(_("pre-vote: does not change any term"));
+        if (vote.pre) lines.emplace_back(_("pre-vote: its term is not adopted"));
         if (vote.transfer) lines.emplace_back(_("part of a leadership transfer"));
         return lines;
     }

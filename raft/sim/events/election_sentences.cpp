@@ -134,6 +134,15 @@ constexpr DescriptionTemplate kTermAdopted = {
      "§5.1", "§3.3"},
     Tone::kPlain};
 
+constexpr DescriptionTemplate kTermInferred = {
+    _("{source}'s PreVote showed that {source} had reached term {to}, so {server} updated its "
+      "currentTerm from {from} to {to}."),
+    {_("A PreVote carries the sender's currentTerm plus one. If that currentTerm exceeds the "
+       "leader's, the leader is stale. Without CheckQuorum it might never step down, so Raftarium "
+       "lets the leader and its followers adopt the sender's currentTerm."),
+     "§5.1", "§3.3"},
+    Tone::kPlain};
+
 constexpr DescriptionTemplate kTermIncremented = {
     _("{server} incremented its currentTerm from {from} to {to} to start an election."),
     {_("Every election starts a new term."), "§5.1", "§3.3"},
@@ -250,7 +259,9 @@ EventDescription DescribeBody(const EventFormatter& formatter, const RoleChanged
 
 EventDescription DescribeBody(const EventFormatter& formatter, const TermChanged& event) {
     return formatter.Say(
-        event.source ? kTermAdopted : kTermIncremented,
+        event.pre      ? kTermInferred
+        : event.source ? kTermAdopted
+                       : kTermIncremented,
         {{"from", event.from}, {"to", event.to}, {"source", formatter.Server(event.source)}});
 }
 
@@ -298,8 +309,9 @@ constexpr RuleCitation kRestartStickinessRule = {
     "§8", "§6.4.1"};
 
 constexpr RuleCitation kPreVoteRequestRule = {
-    _("A pre-vote asks whether a server would vote for the sender in the next term. It changes no "
-      "state and is not binding. The term and log checks are those of a real vote, and by default "
+    _("A pre-vote asks whether a server would vote for the sender in the next term. The receiver "
+      "does not adopt that term, and its reply is not binding. The term and log checks are those "
+      "of a real vote, and by default "
       "a server that has a current leader denies it."),
     "", "§9.6"};
 

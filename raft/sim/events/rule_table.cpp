@@ -134,6 +134,8 @@ constexpr RuleSpec kRuleSpecs[] = {
      "",
      _("Before incrementing currentTerm, ask for pre-votes"),
      {0, "", "§9.6"}},
+    {Rule::kStaleLeader, "",
+     _("Without CheckQuorum, adopt a PreVote sender's currentTerm if it exceeds the leader's")},
     {Rule::kStickiness,
      "",
      _("While a leader may be active, reject PreVote; with CheckQuorum, also ignore RequestVote"),

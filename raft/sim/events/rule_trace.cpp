@@ -284,8 +284,9 @@ std::string RuleTracer::TermValues(Term term, Term current_term) const {
 void RuleTracer::AdoptTerm() {
     const auto* const term = InInput<TermChanged>();
     if (term == nullptr) return;
-    Decide(Rule::kAdoptTerm, kPassed,
-           words_.Server(term->source) + ": " + TermValues(term->to, term->to));
+    Decide(term->pre ? Rule::kStaleLeader : Rule::kAdoptTerm, kPassed,
+           words_.Server(term->source) + ": " +
+               TermValues(term->pre ? term->to + 1 : term->to, term->to));
 }
 
 void RuleTracer::StartElection(Rule deciding) {
@@ -419,7 +420,9 @@ void RuleTracer::operator()(const VoteJudged& event) {
 }
 
 void RuleTracer::AnswerPreVote(const VoteJudged& event) {
-    std::string values = TermValues(event.candidacy.term, event.ballot.current_term);
+    AdoptTerm();
+    std::string values =
+        Variables({{"term", event.candidacy.term}, {"currentTerm", event.ballot.current_term}});
     if (event.verdict == VoteVerdict::kAlreadyVoted) {
         values += ", " + Variables({{"votedFor", VotedForText(event.ballot.voted_for)}});
     } else if (event.verdict != VoteVerdict::kStaleTerm) {

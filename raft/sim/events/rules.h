@@ -37,7 +37,7 @@ enum class Rule : std::uint8_t {
     kLoadSnapshot,
     kPersist, kReplyAfterWrite, kCrash, kRestart,
     kRedirect, kRetry, kSessionExpired, kDuplicate, kExecute,
-    kAskPreVotes, kStickiness, kAnswerPreVote, kWinPreVote, kCheckQuorum,
+    kAskPreVotes, kStaleLeader, kStickiness, kAnswerPreVote, kWinPreVote, kCheckQuorum,
     kStartTransfer, kSendTimeoutNow, kOnTimeoutNow, kAbortTransfer,
     kReadAfterCommit, kSetReadIndex, kConfirmLeadership, kServeRead, kFollowerRead,
     kLeaseLength, kLeaseRead, kFollowerLease, kAwaitLeaseHolders,

@@ -490,8 +490,11 @@ class WhyNotAnalyzer {
 
     // Asks for the vote in a future term, in which nobody has voted yet.
     [[nodiscard]] VoteJudged SimulateFutureVote(NodeId voter, NodeId candidate) const {
-        return SimulateVote(voter, candidate, cluster_.highest_term() + 1,
-                            options_.node.prevote != PreVote::kOff);
+        if (options_.node.prevote == PreVote::kOff)
+            return SimulateVote(voter, candidate, cluster_.highest_term() + 1, /*pre=*/false);
+        // A third server's higher term would wrongly tell the voter that its leader is stale.
+        const Term term = std::max(NodeOf(voter).current_term(), NodeOf(candidate).current_term());
+        return SimulateVote(voter, candidate, term + 1, /*pre=*/true);
     }
 
     void ReportVoteRejection(NodeId voter, const VoteJudged& judged) {

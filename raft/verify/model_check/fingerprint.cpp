@@ -86,8 +86,9 @@ void Fingerprint::Put(const Node& node) {
         node.last_applied_, node.last_applying_, node.saved_index_, node.pending_writes_.size(),
         node.state_.index(), node.leader_, *node.configurations_.front().configuration,
         node.forwarded_.size());
-    // applied_configuration_ matters only through the configuration that it selects.
-    if (node.options_.config_when_applied) Put(node.configuration_index());
+    // The value of applied_configuration_ matters only through the configuration that it selects.
+    if (node.config_when_applied() && node.latest_configuration_index() != 0)
+        Put(node.configuration_index());
     if (const auto* state = std::get_if<Candidate>(&node.state_);
         state != nullptr && !state->empty_votes.empty())
         Put(state->empty_votes);

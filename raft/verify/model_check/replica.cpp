@@ -180,8 +180,7 @@ void Replica::ForgetPending() {
 void Replica::Restart() {
     if (restarts_fresh_) disk_.Wipe();
     node_.Restart(disk_.durable());
-    node_.DiscardReady();  // As in Servers::RestartNow: a restart applies nothing, even with
-                           // apply-when-appended.
+    node_.TakeEvents();
     machine_ = sim::MachineFromSnapshot(disk_.durable().snapshot.get());
     up_ = true;
     apply_until_ = machine_.last_applied();
@@ -251,6 +250,8 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
     if (move.kind == Move::Kind::kRead) output.asked = move.number;
     if (move.kind == Move::Kind::kRequest) output.arrived = move.number;
     Feed(move, message, workload);
+    // As in Servers::RestartNow, apply-when-appended applies nothing until the next input.
+    if (move.kind == Move::Kind::kCrash || move.kind == Move::Kind::kRestart) return output;
     Ready ready;
     for (bool first = true;; first = false) {
         node_.TakeReady(ready);
