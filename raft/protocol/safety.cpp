@@ -210,7 +210,7 @@ void SafetyMonitor::CheckConfiguration(const Node& node, Index first) {
     if (in_use >= log.first_index())
         expected = in_use <= log.last_index() ? log.At(in_use).configuration() : nullptr;
     // With config_when_applied, later configurations wait in the log.
-    if (!node.options().config_when_applied) {
+    if (!node.config_when_applied()) {
         first = std::max({first, in_use + 1, log.first_index()});
         for (Index index = first; index <= log.last_index(); ++index) {
             if (const Configuration* const later = log.At(index).configuration()) expected = later;

@@ -95,8 +95,9 @@ void Fingerprint::Put(const Node& node) {
     // It never changes, but it keeps a server that joined later from being symmetric to the others.
     Put(*node.initial_);
     for (const auto& one : node.configurations_) Add(one.index, *one.configuration);
-    // applied_configuration_ matters only through the configuration that it selects.
-    if (node.options_.config_when_applied) Put(node.configuration_index());
+    // The value of applied_configuration_ matters only through the configuration that it selects.
+    if (node.config_when_applied() && node.latest_configuration_index() != 0)
+        Put(node.configuration_index());
     if (const auto* state = std::get_if<Candidate>(&node.state_);
         state != nullptr && !state->empty_votes.empty())
         Put(state->empty_votes);

@@ -32,8 +32,8 @@ std::optional<Micros> UntilTransferTimeout(const Node& node) {
     return std::max<Micros>(leader->transfer->until - node.clock(), 0);
 }
 
-static void KeepRelevantEvents(const Ready& ready, MoveOutput& output) {
-    std::ranges::copy_if(ready.events, std::back_inserter(output.events),
+static void KeepRelevantEvents(const std::vector<raft::NodeEvent>& events, MoveOutput& output) {
+    std::ranges::copy_if(events, std::back_inserter(output.events),
                          &SafetyMonitor::IsRelevantEvent);
 }
 
@@ -208,10 +208,7 @@ void Replica::TakeSnapshot(Index index) {
 void Replica::Restart(MoveOutput& output) {
     if (restarts_fresh_) disk_.Wipe();
     node_.Restart(disk_.durable());
-    // As in Servers::RestartNow: a restart applies nothing, even with apply-when-appended.
-    Ready ready;
-    node_.TakeReady(ready);
-    KeepRelevantEvents(ready, output);
+    KeepRelevantEvents(node_.TakeEvents(), output);
     RestoreMachine(disk_.durable().snapshot.get());
     up_ = true;
     ForgetPending();
@@ -288,10 +285,12 @@ MoveOutput Replica::Take(const Move& move, const Message* message, const Workloa
     if (move.kind == Move::Kind::kRead) output.asked = move.number;
     if (move.kind == Move::Kind::kRequest) output.arrived = move.number;
     Feed(move, message, workload, output);
+    // As in Servers::RestartNow, apply-when-appended applies nothing until the next input.
+    if (move.kind == Move::Kind::kCrash || move.kind == Move::Kind::kRestart) return output;
     Ready ready;
     for (bool first = true;; first = false) {
         node_.TakeReady(ready);
-        KeepRelevantEvents(ready, output);
+        KeepRelevantEvents(ready.events, output);
         std::ranges::move(ready.messages, std::back_inserter(output.sent));
         for (const raft::NodeEvent& event : ready.events) {
             const auto* const role = std::get_if<RoleChanged>(&event);
