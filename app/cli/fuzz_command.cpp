@@ -5,7 +5,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
+#include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -31,10 +33,10 @@ constexpr Usage kFuzzUsage{
 Usage:
   raftarium fuzz [OPTIONS]
 
-Each seed determines a cluster, its options, faults, membership changes, clients and clocks. For
+Each seed determines a cluster, its features, and its own mix of faults and requests. For up to
 three simulated seconds faults are injected; the safety properties must hold, and the answers to
-clients must be linearizable. In a recovery phase without faults, a leader must then be elected
-and commit an entry.
+clients must be linearizable. In a recovery phase without faults, a leader must then be elected,
+commit an entry and serve reads. Runs are generated in the same way with or without --break.
 
 {options}
 
@@ -121,6 +123,13 @@ class FuzzCampaign {
     }
 
   private:
+    struct UncountedRun {
+        bool finished = false;
+        bool failed = false;
+        std::uint64_t events = 0;
+        Json failure{};  // Set once a failed run is finished.
+    };
+
     // Runs on each worker thread.
     void Work() {
         const raft::verify::FuzzOptions fuzz_options{
@@ -129,20 +138,45 @@ class FuzzCampaign {
             .like = options_.cluster.like.value_or(0),
             .settings = ClusterFlags{.settings = options_.cluster.settings}.Commands(),
             .record_script = false};
-        while (const auto seed = runner_.Next()) {
+        while (const auto seed = StartRun()) {
             const auto result = raft::verify::RunFuzzer(*seed, fuzz_options);
-            // Count first: shrinking is slow, and only the failures that are reported need it.
-            if (Count(result) && result.failure) Found(FailureJson(options_, *seed, result));
+            // Shrinking is slow, and only the failures that are reported need it.
+            const bool reported = result.failure && MarkFailed(*seed);
+            FinishRun(*seed, result.events,
+                      reported ? FailureJson(options_, *seed, result) : Json());
         }
     }
 
-    // Adds a run to the totals. Returns false instead if enough failures have been found.
-    bool Count(const raft::verify::FuzzResult& result) {
+    std::optional<std::uint64_t> StartRun() {
         const std::scoped_lock lock(mutex_);
-        if (Enough()) return false;
-        runs_ += 1;
-        events_ += result.events;
-        failures_ += result.failure ? 1 : 0;
+        const auto seed = runner_.Next();
+        if (seed.has_value()) uncounted_[*seed] = {};
+        return seed;
+    }
+
+    // Returns false if lower seeds have already yielded enough failures.
+    bool MarkFailed(std::uint64_t seed) {
+        const std::scoped_lock lock(mutex_);
+        if (options_.failures_max == 0) return true;
+        uncounted_[seed].failed = true;
+        std::uint64_t rank = failures_;
+        for (const auto& [other, run] : uncounted_) rank += other <= seed && run.failed ? 1 : 0;
+        if (rank >= options_.failures_max) runner_.Stop();
+        return rank <= options_.failures_max;
+    }
+
+    // Counts and reports runs in the order of their seeds, so that the output does not depend on
+    // which thread is faster.
+    void FinishRun(std::uint64_t seed, std::uint64_t events, Json failure) {
+        const std::scoped_lock lock(mutex_);
+        uncounted_[seed] = {true, !failure.is_null(), events, std::move(failure)};
+        for (auto first = uncounted_.begin();
+             first != uncounted_.end() && first->second.finished && !Enough();
+             first = uncounted_.erase(first)) {
+            runs_ += 1;
+            events_ += first->second.events;
+            if (first->second.failed) Found(first->second.failure);
+        }
         if (Enough()) runner_.Stop();
         progress_.Update([&] {
             const double rate = static_cast<double>(runs_) / runner_.seconds();
@@ -152,7 +186,6 @@ class FuzzCampaign {
                  {"rate", raft::sim::GroupDigits(static_cast<std::uint64_t>(rate))},
                  {"found", raft::sim::GroupDigits(failures_)}});
         });
-        return true;
     }
 
     [[nodiscard]] bool Enough() const {
@@ -190,8 +223,9 @@ class FuzzCampaign {
         options_.Report(before + text + "\n");
     }
 
+    // REQUIRES: `mutex_` is held.
     void Found(const Json& failure) {
-        const std::scoped_lock lock(mutex_);
+        failures_ += 1;
         progress_.Clear();
         const std::uint64_t seed = failure.at("seed");
         const std::string script = failure.value("script", "");
@@ -215,6 +249,7 @@ class FuzzCampaign {
 
     std::mutex mutex_{};  // Guards the members below, and the terminal.
     ProgressLine progress_{!options_.json};
+    std::map<std::uint64_t, UncountedRun> uncounted_{};  // By seed, from the lowest unfinished one.
     std::uint64_t runs_ = 0;
     std::uint64_t events_ = 0;
     std::uint64_t failures_ = 0;

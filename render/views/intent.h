@@ -184,7 +184,7 @@ struct CancelJob {};
 // Fuzzes clusters of the current size and rules in the background. A failing run can then be opened
 // as a script.
 struct StartFuzzing {
-    std::uint32_t runs = 2000;
+    std::uint32_t runs = 10'000;
     std::optional<raft::BugSet> yours{};  // The student's rules, instead of the cluster's.
 
     bool operator==(const StartFuzzing&) const = default;

@@ -45,6 +45,13 @@ expect 1 --seeds 1..500 --break apply-when-appended --json --failures 2
 [ "$(grep -c '"kind":"failure"' "$folder/out")" = 2 ] || fail "not two failures"
 tail -n 1 "$folder/out" | grep -q '"kind":"summary"' || fail "no summary in JSON"
 
+# The failures and their order do not depend on the number of threads.
+for jobs in 1 4; do
+    expect 1 --break vote-for-all --failures 5 --jobs $jobs --json
+    sed 's/"seconds":[^,]*,//' "$folder/out" >"$folder/jobs-$jobs"
+done
+cmp -s "$folder/jobs-1" "$folder/jobs-4" || fail "--jobs changes the result"
+
 # A verdict never rests on zero runs.
 expect 2 --time 0s
 expect 2 --seeds 1..3 --shard 7/16

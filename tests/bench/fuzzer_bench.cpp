@@ -1,6 +1,6 @@
 // Benchmarks the single-core throughput of `raftarium fuzz`.
 //
-// One iteration is one seed: a random cluster, three virtual seconds of faults and two of recovery,
+// One iteration is one seed: a random cluster, up to three virtual seconds of faults, and recovery,
 // with safety and linearizability checked at every event.
 #include <benchmark/benchmark.h>
 

@@ -257,11 +257,49 @@ TEST_CASE("monitor: keeps the first committed entry, and reports a conflict once
     CHECK(servers.monitor.violations().size() == 1);
 }
 
-TEST_CASE("monitor: only new leaders, log changes and commits are relevant") {
+TEST_CASE("configuration invariant: a snapshot must have the committed configuration") {
+    // The configuration is S1 to S5 up to index 2, and S1 to S4 from index 3 on.
+    const auto violated = [](Index last, std::uint32_t voters) {
+        MonitoredServers servers({{.log = {1, 1}}, {}});
+        const auto four = std::make_shared<const Payload>(*VotersUpTo(4));
+        servers[S1].Step(AppendOne({S3, S1, 1}, {1, 2}, {1, four}));
+        servers.ShowCommit(S1, 0, 3);
+        servers[S2].Step(Chunk({S3, S2, 1}, {.last = {1, last}, .config = VotersUpTo(voters)}));
+        for (const NodeEvent& event : servers[S2].events) servers.Show(S2, event);
+        return servers.Violated();
+    };
+
+    CHECK(violated(2, 5).empty());
+    CHECK(violated(3, 4).empty());
+    CHECK(violated(2, 4) == Violated{Property::kConfigurationInvariant});
+    CHECK(violated(3, 5) == Violated{Property::kConfigurationInvariant});
+    CHECK(violated(4, 3).empty());  // The monitor does not know what is committed there.
+}
+
+TEST_CASE("configuration invariant: a server must use the latest configuration in its log") {
+    // A correct node cannot be forced into another configuration, so change its log behind its back.
+    const auto violated = [](const NodeEvent& event) {
+        MonitoredServers servers({{.log = {1}}});
+        const_cast<Log&>(servers[S1].node.log())
+            .Append({1, std::make_shared<const Payload>(*VotersUpTo(4))});
+        servers.Show(S1, event);
+        return servers.Violated();
+    };
+
+    const Violated expected{Property::kConfigurationInvariant};
+    CHECK(violated(RoleChanged{.reason = RoleReason::kStarted}) == expected);
+    CHECK(violated(LogChanged{LogReason::kReplicated, 2, 2}) == expected);
+    CHECK(violated(LogChanged{LogReason::kConflict, 3, 3}) == expected);
+    CHECK(violated(LogChanged{LogReason::kCompacted, 1, 0}) == expected);
+}
+
+TEST_CASE("monitor: only new leaders, restarts, log changes and commits are relevant") {
     CHECK(SafetyMonitor::IsRelevantEvent(RoleChanged{Role::kCandidate, Role::kLeader, 1}));
     CHECK(SafetyMonitor::IsRelevantEvent(LogChanged{}));
     CHECK(SafetyMonitor::IsRelevantEvent(CommitAdvanced{}));
-    CHECK_FALSE(SafetyMonitor::IsRelevantEvent(RoleChanged{Role::kFollower, Role::kCandidate, 1}));
+    CHECK(SafetyMonitor::IsRelevantEvent(RoleChanged{.reason = RoleReason::kStarted}));
+    CHECK_FALSE(SafetyMonitor::IsRelevantEvent(
+        RoleChanged{Role::kFollower, Role::kCandidate, 1, RoleReason::kElectionTimeout}));
     CHECK_FALSE(SafetyMonitor::IsRelevantEvent(VoteJudged{}));
     CHECK_FALSE(SafetyMonitor::IsRelevantEvent(TimerRestarted{}));
 }

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <string>
 
+#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "tests/seeds.h"
@@ -78,6 +79,23 @@ TEST_CASE("fuzzer: the same seed gives the same run, to the last event") {
     }
 }
 
+TEST_CASE("fuzzer: an injected bug changes a run only through its effect on the servers") {
+    // With a single voter and a fixed membership, these bugs have no effect.
+    const FuzzOptions correct{.servers = 1};
+    for (const Bug bug : {Bug::kVoteForAll, Bug::kVoteWithoutLogCheck, Bug::kLongerLogWins,
+                          Bug::kObeyOldLeader, Bug::kCommitOwnLog, Bug::kAnswerBeforeDisk,
+                          Bug::kAlwaysTruncate, Bug::kIgnoreHeartbeats, Bug::kCountOldAnswers}) {
+        FuzzOptions injected = correct;
+        injected.bugs.Set(bug, true);
+        for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+            FuzzResult result = RunFuzzer(seed, injected);
+            std::erase_if(result.script.commands,
+                          [](const TimedCommand& timed) { return timed.command.Is<sim::SetBug>(); });
+            CHECK(Text(result) == Text(RunFuzzer(seed, correct)));
+        }
+    }
+}
+
 TEST_CASE("fuzzer: record_script does not change the run, and a failure always has a script") {
     FuzzOptions options;
     options.bugs.Set(Bug::kVoteWithoutLogCheck, true);
@@ -95,8 +113,12 @@ TEST_CASE("fuzzer: record_script does not change the run, and a failure always h
 }
 
 TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
-    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    for (std::uint64_t seed = 1; seed <= Seeds() / 4; ++seed) {
+        CAPTURE(seed);
         const FuzzResult result = RunFuzzer(seed);
+        FuzzScript replayed = result.script;
+        CHECK_FALSE(ReplayFuzzScript(replayed).has_value());
+        CHECK(Text({.script = replayed}) == Text(result));
         sim::Cluster again;
         again.SetRecording(false);
 

@@ -20,7 +20,7 @@ namespace raft::verify::injected_bugs_test {
 
 namespace {
 
-constexpr std::uint64_t kSeedsMax = 20'000;
+constexpr std::uint64_t kSeedsMax = 40'000;
 constexpr std::size_t kLinesMax = 25;
 constexpr std::size_t kFailures = 3;
 
@@ -28,13 +28,12 @@ constexpr std::size_t kFailures = 3;
 std::vector<FuzzResult> FirstFailures(Bug bug) {
     FuzzOptions options;
     options.bugs.Set(bug, true);
-    const auto kind =
-        sim::SpecOf(bug).liveness ? FuzzFailure::Kind::kLiveness : FuzzFailure::Kind::kSafety;
     std::vector<FuzzResult> failures;
     for (std::uint64_t seed = 1; seed <= kSeedsMax && failures.size() < kFailures; ++seed) {
         FuzzResult result = RunFuzzer(seed, options);
         if (!result.failure.has_value()) continue;
-        CHECK(result.failure->kind == kind);
+        // A safety bug may also stall a cluster, but a liveness bug must not violate safety.
+        if (sim::SpecOf(bug).liveness) CHECK(result.failure->kind == FuzzFailure::Kind::kLiveness);
         failures.push_back(std::move(result));
     }
     return failures;
@@ -56,12 +55,12 @@ bool FailsWithRuleRestored(FuzzScript script) {
 
 }  // namespace
 
-// Skipped if RAFTARIUM_SEEDS limits the runs, since some bugs take a thousand runs to find.
+// Skipped if RAFTARIUM_SEEDS limits the runs, since some bugs take thousands of runs to find.
 TEST_CASE("broken rules: the fuzzer finds each and shrinks it to a script that needs the bug" *
           doctest::skip(SeedsFromEnvironment().has_value())) {
     for (std::size_t i = 0; i < kBugCount; ++i) {
         const Bug bug = static_cast<Bug>(i);
-        CAPTURE(std::string(sim::LegacyBugId(bug)));
+        CAPTURE(std::string(sim::BugName(bug)));
         const std::vector<FuzzResult> failures = FirstFailures(bug);
         REQUIRE(failures.size() == kFailures);
 

@@ -18,17 +18,17 @@ namespace raft::verify {
 // ---- Fuzzing ----
 //
 // A run has two phases. The fault phase checks safety after every event. The recovery phase repairs
-// all faults and also checks liveness: the cluster must elect a leader and commit.
+// all faults and also checks liveness: the cluster must elect a leader, commit and serve reads.
 //
-// The fuzzer stays within Raft's fault model: it never wipes a disk or forces a timer, keeps clock
-// drift within the bound when leases depend on it, and never retries a command outside a session.
+// The fuzzer stays within Raft's fault model: it never wipes a disk, and when reads rely on
+// leases, it never forces a timer and keeps clock drift within the bound.
 //
 // Dissertation Figure 3.2 (safety) and §3.9 (progress once timing is back within bounds).
 
 struct FuzzOptions {
     std::optional<std::uint32_t>
         servers{};  // Exactly this many voters and no other servers; nullopt: random.
-    Micros fault_duration = 3 * kSecond;  // Virtual duration of the fault phase.
+    Micros fault_duration = 3 * kSecond;  // Approximate limit of the fault phase.
     BugSet bugs{};  // Bugs injected from the start. They do not change how a run is generated.
     // Index into `Profiles()`. If nonzero, the profile replaces the random protocol options, and
     // all durations are scaled to its timeouts.

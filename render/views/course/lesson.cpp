@@ -948,8 +948,7 @@ void AdvanceNarration(const View& view) {
     } else if (IsBare(view.ui)) {
         // A bare view shows one lesson only.
     } else if (narration.yours) {
-        constexpr std::uint32_t kFuzzRuns = 10'000;
-        view.PostIntent(StartFuzzing{kFuzzRuns, narration.yours});
+        view.PostIntent(StartFuzzing{.yours = narration.yours});
     } else if (IsToBeHandedIn(view)) {
         view.ui.hand_in_open = true;
     } else if (narration.next_lesson.empty()) {

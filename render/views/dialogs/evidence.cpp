@@ -285,7 +285,8 @@ PropertyStatement PropertyStatementOf(Property property) {
                       "takes effect once, at some point between its request and its response."),
                     "§8"};
         case Property::kConfigurationInvariant:
-            return {_("A server uses the latest configuration in its log, and a snapshot has the "
+            return {_("A server uses the latest configuration in its log (or, with "
+                      "config-when-applied, the latest applied one), and a snapshot has the "
                       "configuration that is committed as of its last entry."),
                     "§6, §7"};
     }

@@ -1,0 +1,51 @@
+// Regression tests: the fuzzer reported stalls of correct clusters, which recovered by themselves or
+// were kept from it by a removed server (dissertation §4.2.3).
+#include <doctest/doctest.h>
+
+#include <string>
+
+#include "raft/sim/script/script.h"
+#include "raft/verify/fuzz/fuzzer.h"
+
+namespace raft::verify::false_stall_test {
+
+namespace {
+
+// Runs `text`, which must end without faults. Returns the name of the recovery's failure, or "".
+std::string FailureAfter(const std::string& text) {
+    sim::Cluster cluster;
+    const auto parsed = sim::ParseScript(text);
+    for (const auto& line : std::get<sim::Script>(parsed).lines)
+        REQUIRE(cluster.Do(line.command).ok());
+    FuzzScript script;
+    const std::optional<FuzzFailure> failure = CheckRecovery(cluster, script);
+    REQUIRE(script.ends_at > script.recovery_start);  // The check applied.
+    return failure.value_or(FuzzFailure{}).name;
+}
+
+}  // namespace
+
+TEST_CASE("liveness check: a leader that is about to commit has not stalled") {
+    // The first leader to last is elected just before the seventh second, when the check ended.
+    CHECK(FailureAfter("cluster 3\n seed 859798\n set latency 4ms\n"
+                       "set election-timeout 250ms..500ms\n set heartbeat 80ms\n"
+                       "set checkquorum on\n delete x\n crash S3 at persist\n run 400ms\n"
+                       "pause S1\n restart S3\n run 350ms\n resume S1\n change {S1}\n run 1s\n"
+                       "change {S4}\n run 900ms\n add S3 now\n put ping yes\n") == "");
+}
+
+TEST_CASE("liveness check: removed servers that disrupt elections are shut down") {
+    CHECK(FailureAfter("cluster 5\n set latency 5ms\n timeout S1\n run 100ms\n"
+                       "change {S1 S2}\n run 1s\n") == "");
+}
+
+TEST_CASE("liveness check: a real stall is still reported") {
+    const std::string start = "cluster 3\n set latency 5ms\n";
+    CHECK(FailureAfter(start + "break equal-timeouts\n timeout S1\n timeout S2\n timeout S3\n") ==
+          "No Leader");
+    CHECK(FailureAfter(start + "break ignore-heartbeats\n") == "Leaders Change");
+    CHECK(FailureAfter(start + "break noop-as-heartbeat\n given S1 term 1 log [1]\n"
+                               "given S2 term 1 log [1]\n") == "No Commit");
+}
+
+}  // namespace raft::verify::false_stall_test
