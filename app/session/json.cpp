@@ -524,13 +524,13 @@ Json EntryJson(raft::Index index, const raft::Entry& entry) {
         const bool nobody = raft::Number(command->client) == 0;
         json["client"] = nobody ? Json(nullptr) : Json(raft::PrintClient(command->client));
         json["serial"] = command->serial;
+        if (command->session != 0) json["session"] = command->session;
     } else if (const auto* configuration = entry.configuration()) {
         json["kind"] = "config";
         json["config"] = ConfigurationJson(*configuration);
     } else if (const auto* session = entry.session()) {
         json["kind"] = "session";
         json["client"] = raft::PrintClient(session->client);
-        if (session->after != 0) json["serial"] = session->after;
     } else {
         json["kind"] = "noop";
     }

@@ -30,15 +30,16 @@ struct LogCommand {
     Operation operation{};
     ClientId client{};
     std::uint64_t serial = 0;
+    // Identifies the session by the log index of its OpenSession entry. 0 if sessions never expire:
+    // a client then has only one. Where they do, 0 means that the client has not learned the index.
+    Index session = 0;
 
     bool operator==(const LogCommand&) const = default;
 };
 
-// Opens a client session (RegisterClient in dissertation §6.3). Commands with serial numbers up to
-// `after` belong to an earlier, expired session and are treated as duplicates.
+// Opens a session for a client that has none (RegisterClient in dissertation §6.3).
 struct OpenSession {
     ClientId client{};
-    std::uint64_t after = 0;
 
     bool operator==(const OpenSession&) const = default;
 };

@@ -25,6 +25,13 @@ void Node::Read(ReadMode mode, std::uint64_t read) {
     Send(*leader_, ReadIndex{read});
 }
 
+// A follower-lease read waits for uncommitted entries too. If a later leader deletes them, the log
+// may never grow that long again, and they were not among the writes that the read must see. Any
+// other read index is committed, and may be ahead of a follower's log.
+Index IndexToAwait(ReadMode mode, Index index, Index last_index) {
+    return mode == ReadMode::kFollowerLease ? std::min(index, last_index) : index;
+}
+
 // The steps of dissertation §6.4. `from` is this server or the follower that forwarded the read.
 // The caller does steps 4 and 5: it waits until readIndex is applied, then runs the query.
 void Node::ReadAsLeader(ReadMode mode, std::uint64_t read, NodeId from) {

@@ -33,6 +33,10 @@ struct ReadState {
     std::optional<NodeId> leader{};  // On failure: the leader to redirect to, if known.
 };
 
+// Returns the index that a read in `mode`, which waits for `index`, must wait for now that the
+// server's log ends at `last_index`. Call it whenever the log may have become shorter.
+[[nodiscard]] Index IndexToAwait(ReadMode mode, Index index, Index last_index);
+
 struct Ready {
     // Identifies this write for Node::Saved; 0 if there is nothing to persist. Numbers increase by
     // one, and writes must become durable in that order.

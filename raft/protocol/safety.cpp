@@ -18,16 +18,13 @@ LocalizedText NameOf(EntryId id) {
     return FormatText(_("entry {index} (term {term})"), {{"index", id.index}, {"term", id.term}});
 }
 
-// "x=1", "noop" or "config{S1 S2}". With `with_client`, a command also names its client and serial
-// number: "x=1@C1/7".
+// "x=1", "noop" or "config{S1 S2}". With `with_client`, a command also names its client, its serial
+// number and any session index: "x=1@C1/7", "x=1@C1/7@2".
 std::string PayloadText(const Entry& entry, bool with_client) {
-    const auto client = [](ClientId id, std::uint64_t serial) {
-        return "@" + PrintClient(id) + "/" + std::to_string(serial);
-    };
     if (const Configuration* config = entry.configuration())
         return "config" + PrintConfiguration(*config);
     if (const OpenSession* session = entry.session())
-        return "session" + client(session->client, session->after);
+        return "session@" + PrintClient(session->client);
     const LogCommand* command = entry.command();
     if (command == nullptr) return "noop";
     const Operation& operation = command->operation;
@@ -35,7 +32,9 @@ std::string PayloadText(const Entry& entry, bool with_client) {
     if (operation.kind == Operation::Kind::kIncrement)
         text = operation.key + "+=" + std::to_string(operation.amount);
     if (operation.kind == Operation::Kind::kDelete) text = "-" + operation.key;
-    return with_client ? text + client(command->client, command->serial) : text;
+    if (!with_client) return text;
+    text += "@" + PrintClient(command->client) + "/" + std::to_string(command->serial);
+    return command->session == 0 ? text : text + "@" + std::to_string(command->session);
 }
 
 // Describes `entry` with enough detail to tell it from `other`, a different entry at that index.
@@ -218,11 +217,12 @@ void SafetyMonitor::CheckConfiguration(const Node& node, Index first) {
     }
     const Configuration& used = node.configuration();
     if (expected == &used || (expected != nullptr && *expected == used)) return;
-    Report(Property::kConfigurationInvariant, node.id(),
-           FormatText(_("{server} uses the configuration {used}, which is not the latest one in its "
-                        "log or snapshot"),
-                      {{"server", PrintServer(node.id())}, {"used", PrintConfiguration(used)}}),
-           0);
+    Report(
+        Property::kConfigurationInvariant, node.id(),
+        FormatText(_("{server} uses the configuration {used}, which is not the latest one in its "
+                     "log or snapshot"),
+                   {{"server", PrintServer(node.id())}, {"used", PrintConfiguration(used)}}),
+        0);
 }
 
 void SafetyMonitor::CheckSnapshotConfiguration(const EventContext& context) {
@@ -231,14 +231,15 @@ void SafetyMonitor::CheckSnapshotConfiguration(const EventContext& context) {
     const EntryId last = snapshot->last_included;
     const Configuration* const committed = CommittedConfiguration(context, last.index);
     if (committed == nullptr || *committed == *snapshot->configuration) return;
-    Report(Property::kConfigurationInvariant, context.node.id(),
-           FormatText(_("{server} has a snapshot up to {last} with the configuration {has}, but the "
-                        "committed configuration as of that index is {committed}"),
-                      {{"server", PrintServer(context.node.id())},
-                       {"last", NameOf(last)},
-                       {"has", PrintConfiguration(*snapshot->configuration)},
-                       {"committed", PrintConfiguration(*committed)}}),
-           EventOfCommit(last.index));
+    Report(
+        Property::kConfigurationInvariant, context.node.id(),
+        FormatText(_("{server} has a snapshot up to {last} with the configuration {has}, but the "
+                     "committed configuration as of that index is {committed}"),
+                   {{"server", PrintServer(context.node.id())},
+                    {"last", NameOf(last)},
+                    {"has", PrintConfiguration(*snapshot->configuration)},
+                    {"committed", PrintConfiguration(*committed)}}),
+        EventOfCommit(last.index));
 }
 
 const Configuration* SafetyMonitor::CommittedConfiguration(const EventContext& context,

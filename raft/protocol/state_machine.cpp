@@ -30,6 +30,7 @@ std::int64_t Sum(std::int64_t a, std::int64_t b) {
 //
 //     x=1
 //     C1 serial=3 used=7 value=1
+//     C2 serial=1 used=9 opened=8
 //
 // Only session lines contain spaces; a space in a key or value is escaped as "\s".
 
@@ -87,6 +88,8 @@ std::optional<StateMachine::ClientSession> SessionIn(std::string_view line) {
     const auto used = NumberNamed<Index>("used=", TakeUpTo(line, ' '));
     if (!serial.has_value() || !used.has_value()) return std::nullopt;
     StateMachine::ClientSession session{*serial, std::nullopt, *used};
+    if (line.starts_with("opened="))
+        session.opened = NumberNamed<Index>("opened=", TakeUpTo(line, ' ')).value_or(0);
     if (line.empty()) return session;
     if (!line.starts_with(kValue)) return std::nullopt;
     session.last_value = Unescaped(line.substr(kValue.size()));
@@ -104,7 +107,7 @@ ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t ses
         // Reopening keeps the session's state. The request may be a retry, and forgetting the
         // serial number could execute a command twice (dissertation §6.3).
         const auto [session, opened] = sessions_.try_emplace(open->client);
-        if (opened) session->second.last_serial = open->after;
+        if (opened && sessions_max != 0) session->second.opened = index;
         session->second.last_used = index;
         Expire(sessions_max);
         return {};
@@ -120,8 +123,10 @@ ApplyResult StateMachine::Apply(Index index, const Entry& entry, std::size_t ses
     if (command->serial == session.last_serial) {
         return {ApplyVerdict::kRepeated, session.last_value};
     }
-    // A client has one outstanding command at a time, so it already has the response to this one.
-    if (command->serial < session.last_serial) return {ApplyVerdict::kRepeated, std::nullopt};
+    // The command belongs to an earlier session of this client, which may have executed it.
+    if (command->session < session.opened) return {ApplyVerdict::kExpired, std::nullopt};
+    // This may be a late duplicate, or a command that was overtaken and never executed.
+    if (command->serial < session.last_serial) return {ApplyVerdict::kSuperseded, std::nullopt};
     session.last_serial = command->serial;
     session.last_value = Execute(command->operation);
     return {ApplyVerdict::kDone, session.last_value};
@@ -163,6 +168,7 @@ std::string StateMachine::Save() const {
         text.append("C").append(std::to_string(Number(client)));
         text.append(" serial=").append(std::to_string(session.last_serial));
         text.append(" used=").append(std::to_string(session.last_used));
+        if (session.opened != 0) text.append(" opened=").append(std::to_string(session.opened));
         if (session.last_value.has_value()) {
             AppendEscaped(text.append(" value="), *session.last_value);
         }
@@ -188,8 +194,8 @@ std::optional<StateMachine> StateMachine::Restored(const std::string& text, Inde
         const auto client = NumberNamed<std::uint32_t>("C", TakeUpTo(line, ' '));
         const auto session = SessionIn(line);
         if (!client.has_value() || !session.has_value()) return std::nullopt;
-        // A session cannot have been used by an entry after the snapshot.
-        if (session->last_used > last) return std::nullopt;
+        // A session cannot have been used after the snapshot, or before it was opened.
+        if (session->last_used > last || session->opened > session->last_used) return std::nullopt;
         machine.sessions_[ClientId{*client}] = *session;
     }
     // The format is canonical. This rejects reordered, duplicated or truncated lines.

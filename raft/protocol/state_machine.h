@@ -15,9 +15,12 @@
 namespace raft {
 
 enum class ApplyVerdict : std::uint8_t {
-    kDone,       // The command was executed.
-    kRepeated,   // A duplicate: not executed. The latest command's cached result is returned.
-    kExpired,    // The client has no open session: not executed.
+    kDone,      // The command was executed.
+    kRepeated,  // A duplicate: not executed. The latest command's cached result is returned.
+    kExpired,   // The command's session is not open: not executed.
+    // Not executed, because the session has executed a later command. Whether an earlier copy was
+    // executed is no longer known.
+    kSuperseded,
     kNoCommand,  // The entry is a no-op, a configuration or OpenSession.
 };
 
@@ -29,7 +32,7 @@ struct ApplyResult {
 class StateMachine {
   public:
     // Applies `entry`. Beyond `sessions_max` sessions (0 is unlimited), the least recently used one
-    // expires. REQUIRES: index == last_applied() + 1.
+    // expires. REQUIRES: index == last_applied() + 1, and one `sessions_max` for the whole log.
     ApplyResult Apply(Index index, const Entry& entry, std::size_t sessions_max);
 
     // Serializes the values and sessions, but not last_applied(), as canonical text for a snapshot.
@@ -45,6 +48,7 @@ class StateMachine {
         std::uint64_t last_serial = 0;  // The serial number of the latest command executed.
         std::optional<std::string> last_value{};  // Its result, cached for retries.
         Index last_used = 0;                      // The log index of the session's latest entry.
+        Index opened = 0;  // The log index at which it was opened; 0 if sessions never expire.
 
         bool operator==(const ClientSession&) const = default;
     };

@@ -173,6 +173,8 @@ MsgId StatusTitle(raft::sim::RequestStatus status) {
             return _("outcome unknown");
         case raft::sim::RequestStatus::kExpired:
             return _("session expired");
+        case raft::sim::RequestStatus::kSuperseded:
+            return _("superseded");
     }
     RAFT_CHECK(false);
 }

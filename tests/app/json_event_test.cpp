@@ -203,7 +203,7 @@ TEST_CASE("json events: every enumerator in simulator events has a distinct name
     });
     CheckWords("step", raft::sim::RequestStep::kRejectedStale,
                [](auto step) { return raft::sim::RequestEvent{.step = step}; });
-    CheckWords("status", raft::sim::RequestStatus::kExpired,
+    CheckWords("status", raft::sim::RequestStatus::kSuperseded,
                [](auto status) { return raft::sim::RequestEvent{.status = status}; });
     CheckWords("mode", raft::ReadMode::kLocal,
                [](auto mode) { return raft::sim::RequestEvent{.read = mode}; });

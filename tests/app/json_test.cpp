@@ -142,10 +142,9 @@ TEST_CASE("json: an entry says its kind and what it carries") {
         std::make_shared<const raft::Payload>(raft::OpenSession{raft::ClientId{1}});
     CHECK(Line(session::EntryJson(5, {2, session})) ==
           R"({"index":5,"term":2,"kind":"session","client":"C1"})");
-    const auto later =
-        std::make_shared<const raft::Payload>(raft::OpenSession{raft::ClientId{1}, 7});
-    CHECK(Line(session::EntryJson(5, {2, later})) ==
-          R"({"index":5,"term":2,"kind":"session","client":"C1","serial":7})");
+    const auto bound = std::make_shared<const raft::Payload>(
+        raft::LogCommand{{.key = "x", .value = "1"}, raft::ClientId{1}, 7, 5});
+    CHECK(Line(session::EntryJson(6, {2, bound})).ends_with(R"("serial":7,"session":5})"));
     const auto command = std::make_shared<const raft::Payload>(
         raft::LogCommand{{raft::Operation::Kind::kIncrement, "n", "", 5}, raft::ClientId{2}, 7});
     CHECK(Line(session::EntryJson(6, {2, command})) ==

@@ -16,13 +16,14 @@ std::shared_ptr<const Payload> Open(ClientId client) {
     return std::make_shared<const Payload>(OpenSession{client});
 }
 
-std::shared_ptr<const Payload> Add(ClientId client, std::uint64_t serial) {
+std::shared_ptr<const Payload> Add(ClientId client, std::uint64_t serial, Index session = 0) {
     LogCommand command;
     command.operation.kind = Operation::Kind::kIncrement;
     command.operation.key = "n";
     command.operation.amount = 1;
     command.client = client;
     command.serial = serial;
+    command.session = session;
     return std::make_shared<const Payload>(std::move(command));
 }
 
@@ -189,14 +190,14 @@ TEST_CASE("§6.3: every server expires the least recently used session at the sa
         driver->sessions_max = 2;
         driver->Apply(Open(kC1));
         driver->Apply(Open(kC2));
-        driver->Apply(Add(kC1, 1));
+        driver->Apply(Add(kC1, 1, 1));
         driver->Apply(Open(ClientId{3}));
     }
 
     CHECK(one.machine == other.machine);
     CHECK(one.machine.sessions().contains(kC1));
     CHECK_FALSE(one.machine.sessions().contains(kC2));
-    CHECK(one.Apply(Add(kC2, 1)).verdict == ApplyVerdict::kExpired);
+    CHECK(one.Apply(Add(kC2, 1, 2)).verdict == ApplyVerdict::kExpired);
 }
 
 TEST_CASE("§6.3, paper 7, §5.1: the sessions are part of a snapshot") {

@@ -315,4 +315,10 @@ TEST_CASE("read: a non-leader ignores a ReadIndex request") {
     CHECK(server.Events<MessageIgnored>().at(0).reason == IgnoreReason::kNotLeader);
 }
 
+TEST_CASE("reads: only a follower-lease read stops waiting for entries beyond the log") {
+    CHECK(IndexToAwait(ReadMode::kFollowerLease, 5, 3) == 3);
+    CHECK(IndexToAwait(ReadMode::kFollowerLease, 5, 7) == 5);
+    CHECK(IndexToAwait(ReadMode::kReadIndex, 5, 3) == 5);
+}
+
 }  // namespace raft::reads_test

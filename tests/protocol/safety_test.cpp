@@ -211,8 +211,10 @@ TEST_CASE("violation: shows how two entries with the same index and term differ"
         {entry(LogCommand{increment}), entry(Noop{}), "x+=1", "noop"},
         {entry(LogCommand{put, ClientId{1}, 7}), entry(LogCommand{put, ClientId{2}, 7}), "x=1@C1/7",
          "x=1@C2/7"},
-        {entry(OpenSession{ClientId{1}, 0}), entry(OpenSession{ClientId{1}, 3}), "session@C1/0",
-         "session@C1/3"},
+        {entry(LogCommand{put, ClientId{1}, 7}), entry(LogCommand{put, ClientId{1}, 7, 3}),
+         "x=1@C1/7", "x=1@C1/7@3"},
+        {entry(OpenSession{ClientId{1}}), entry(OpenSession{ClientId{2}}), "session@C1",
+         "session@C2"},
         {entry(Configuration{{S1, S2}, {}, {S3}}), entry(Configuration{{S1, S2}, {S1}, {}}),
          "config{S1 S2}+{S3}", "config{S1}->{S1 S2}"}};
     for (const auto& one : cases) {

@@ -23,8 +23,10 @@ Entry Holding(Payload payload) {
     return {1, std::make_shared<const Payload>(std::move(payload))};
 }
 
-Entry Increment(std::int64_t amount, ClientId client = {}, std::uint64_t serial = 0) {
-    return Holding(LogCommand{{Operation::Kind::kIncrement, "x", "", amount}, client, serial});
+Entry Increment(std::int64_t amount, ClientId client = {}, std::uint64_t serial = 0,
+                Index session = 0) {
+    return Holding(
+        LogCommand{{Operation::Kind::kIncrement, "x", "", amount}, client, serial, session});
 }
 
 Entry Write(std::string value) {
@@ -96,13 +98,13 @@ TEST_CASE("session: a duplicate command returns the cached result and is not exe
     CHECK(fixture.machine.values() == Values{{"x", "11"}});
 }
 
-TEST_CASE("session: a command with an older serial number is not executed") {
+TEST_CASE("session: a command with an older serial number is rejected") {
     MachineFixture fixture;
     fixture.Apply(Open(C1));
     fixture.Apply(Increment(1, C1, 1));
     fixture.Apply(Increment(1, C1, 2));
 
-    CHECK(fixture.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kRepeated);
+    CHECK(fixture.Apply(Increment(1, C1, 1)).verdict == ApplyVerdict::kSuperseded);
     CHECK(fixture.machine.values() == Values{{"x", "2"}});
     CHECK(fixture.machine.sessions().at(C1).last_serial == 2);
 }
@@ -120,10 +122,10 @@ TEST_CASE("session: clients do not share serial numbers") {
 TEST_CASE("session: reopening keeps its serial number and refreshes it") {
     MachineFixture fixture;
     fixture.Apply(Open(C1), 2);
-    fixture.Apply(Increment(1, C1, 1), 2);
+    fixture.Apply(Increment(1, C1, 1, 1), 2);
     fixture.Apply(Open(C2), 2);
     fixture.Apply(Open(C1), 2);
-    CHECK(fixture.Apply(Increment(1, C1, 1), 2).verdict == ApplyVerdict::kRepeated);
+    CHECK(fixture.Apply(Increment(1, C1, 1, 1), 2).verdict == ApplyVerdict::kRepeated);
     CHECK(fixture.machine.values() == Values{{"x", "1"}});
 
     fixture.Apply(Open(C1), 2);
@@ -135,12 +137,32 @@ TEST_CASE("session: reopening keeps its serial number and refreshes it") {
 TEST_CASE("session: a delayed duplicate is not executed after the session expires and reopens") {
     MachineFixture fixture;
     fixture.Apply(Open(C1), 1);
-    fixture.Apply(Increment(7, C1, 1), 1);
+    fixture.Apply(Increment(7, C1, 1, 1), 1);
     fixture.Apply(Open(C2), 1);  // Evicts C1's session.
-    fixture.Apply(Holding(OpenSession{C1, 1}), 1);
+    fixture.Apply(Open(C1), 1);
+    const auto restored = StateMachine::Restored(fixture.machine.Save(), 4);
+    CHECK(restored == fixture.machine);
 
-    CHECK(fixture.Apply(Increment(7, C1, 1), 1).verdict == ApplyVerdict::kRepeated);
-    CHECK(fixture.Apply(Increment(1, C1, 2), 1).value == "8");
+    CHECK(fixture.Apply(Increment(7, C1, 1, 1), 1).verdict == ApplyVerdict::kExpired);
+    CHECK(fixture.Apply(Increment(1, C1, 2, 4), 1).value == "8");
+}
+
+TEST_CASE("session: a command may name any registration since its session was opened") {
+    MachineFixture fixture;
+    fixture.Apply(Open(C1), 1);
+    fixture.Apply(Open(C1), 1);
+
+    CHECK(fixture.Apply(Increment(1, C1, 1, 2), 1).value == "1");
+    CHECK(fixture.Apply(Increment(1, C1, 2, 1), 1).value == "2");
+}
+
+TEST_CASE("session: a command that names no session can only fetch the cached result") {
+    MachineFixture fixture;
+    fixture.Apply(Open(C1), 1);
+    CHECK(fixture.Apply(Increment(7, C1, 1), 1).verdict == ApplyVerdict::kExpired);
+    fixture.Apply(Increment(7, C1, 1, 1), 1);
+
+    CHECK(fixture.Apply(Increment(7, C1, 1), 1).value == "7");
 }
 
 TEST_CASE("session: a command with a serial number is not executed without a session") {
@@ -163,21 +185,21 @@ TEST_CASE("session: the least recently used session, in log order, expires first
     MachineFixture fixture;
     fixture.Apply(Open(C1), 2);
     fixture.Apply(Open(C2), 2);
-    fixture.Apply(Increment(1, C1, 1), 2);
+    fixture.Apply(Increment(1, C1, 1, 1), 2);
 
     fixture.Apply(Open(C3), 2);
 
     CHECK(fixture.machine.sessions().size() == 2);
-    CHECK(fixture.Apply(Increment(1, C2, 1), 2).verdict == ApplyVerdict::kExpired);
-    CHECK(fixture.Apply(Increment(1, C1, 2), 2).verdict == ApplyVerdict::kDone);
+    CHECK(fixture.Apply(Increment(1, C2, 1, 2), 2).verdict == ApplyVerdict::kExpired);
+    CHECK(fixture.Apply(Increment(1, C1, 2, 1), 2).verdict == ApplyVerdict::kDone);
 }
 
 TEST_CASE("session: a repeated command keeps its session alive") {
     MachineFixture fixture;
     fixture.Apply(Open(C1), 2);
-    fixture.Apply(Increment(1, C1, 1), 2);
+    fixture.Apply(Increment(1, C1, 1, 1), 2);
     fixture.Apply(Open(C2), 2);
-    fixture.Apply(Increment(1, C1, 1), 2);
+    fixture.Apply(Increment(1, C1, 1, 1), 2);
 
     fixture.Apply(Open(C3), 2);
 
@@ -198,8 +220,9 @@ TEST_CASE("machine: the same log produces the same state") {
     MachineFixture two;
     for (int step = 0; step < 2'000; ++step) {
         const ClientId client{static_cast<std::uint32_t>(random.Next() % 6)};
-        const Entry entry =
-            random.Next() % 5 == 0 ? Open(client) : Increment(1, client, random.Next() % 9);
+        const Entry entry = random.Next() % 5 == 0 ? Open(client)
+                                                   : Increment(1, client, random.Next() % 9,
+                                                               one.machine.last_applied());
         const ApplyResult first = one.Apply(entry, 3);
         REQUIRE(first.value == two.Apply(entry, 3).value);
         REQUIRE(one.machine == two.machine);
@@ -277,6 +300,8 @@ TEST_CASE("machine: malformed data is rejected") {
         "C4294967296 serial=1 used=1\n",
         "C1 used=1 serial=1\n",
         "C1 serial=1 used=8\n",
+        "C1 serial=1 used=1 opened=2\n",
+        "C1 serial=1 used=1 opened=x\n",
         "C1 serial=1 used=1 value=a b\n",
         "C1 serial=1 used=1 \n",
         "C2 serial=1 used=1\nC1 serial=1 used=1\n",

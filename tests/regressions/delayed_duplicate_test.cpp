@@ -3,46 +3,24 @@
 // The session expired while copies of the command were in flight. The client's new session had no
 // serial number, so a late copy was executed again. In addition, a new command could overtake an
 // earlier one that was being retried. Found by fuzz --seeds 9423 --servers 5 and by seed 95928,
-// then shrunk.
+// then shrunk. A late copy of the first registration could also open the second session.
 #include <doctest/doctest.h>
 
-#include <memory>
-
-#include "raft/sim/cluster/cluster.h"
-#include "raft/sim/script/script.h"
+#include "raft/sim/cluster/print.h"
+#include "tests/sim/helpers.h"
 
 namespace raft::sim::late_copy_test {
 
-namespace {
-
-Entry Adding(std::int64_t amount, ClientId client, std::uint64_t serial) {
-    raft::LogCommand command;
-    command.operation.kind = Operation::Kind::kIncrement;
-    command.operation.key = "n";
-    command.operation.amount = amount;
-    command.client = client;
-    command.serial = serial;
-    return {1, std::make_shared<const Payload>(std::move(command))};
-}
-
-Entry Opening(ClientId client, std::uint64_t after) {
-    return {1, std::make_shared<const Payload>(OpenSession{client, after})};
-}
-
-}  // namespace
-
 TEST_CASE("sessions: a delayed duplicate is not executed in its client's next session") {
-    constexpr std::size_t kKept = 1;
-    const ClientId first{1};
-    const ClientId second{2};
-    StateMachine machine;
-    machine.Apply(1, Opening(first, 0), kKept);
-    CHECK(machine.Apply(2, Adding(7, first, 1), kKept).value == "7");
-    machine.Apply(3, Opening(second, 0), kKept);  // Evicts the first session.
-    machine.Apply(4, Opening(first, 1), kKept);
-
-    CHECK(machine.Apply(5, Adding(7, first, 1), kKept).verdict == ApplyVerdict::kRepeated);
-    CHECK(machine.Apply(6, Adding(1, first, 2), kKept).value == "8");
+    Cluster cluster({.voters = 3});
+    // Request 1 is the increment, and request 2 registers C1.
+    DoAll(cluster,
+          "set sessions 1; timeout S1; run 200ms; increment n 1; run 200ms; register C2; "
+          "run 200ms; set requests manual; deliver request 2 to S1; deliver request 1 to S1; "
+          "run 200ms; expect state S1 n=1");
+    const Server& leader = cluster.server(kS1);
+    CHECK(PrintEntryWithClient(leader.node().log().At(6)) == "1:n+=1@C1/1@2");
+    CHECK(leader.machine().sessions().at(ClientId{1}).opened == 5);
 }
 
 TEST_CASE("sessions: a client's next command waits for the one that it is retrying") {

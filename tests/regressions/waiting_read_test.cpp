@@ -19,4 +19,16 @@ TEST_CASE("reads: removing a voter can confirm a pending read") {
                  "expect read C1 y=none"});
 }
 
+// The read waited for the follower's last index, which the log never reached again.
+TEST_CASE("reads: a follower-lease read does not wait for entries that were deleted") {
+    Cluster cluster({.voters = 5});
+    DoAll(cluster,
+          "set checkquorum on; set lease 600ms; set latency 10ms; timeout S1; run 1500ms; "
+          "partition {S1 S2} {S3 S4 S5}; put x 1 to S1 no-session; put x 2 to S1 no-session; "
+          "put x 3 to S1 no-session; run 30ms; get x from S2 as C2 mode follower-lease; run 2s");
+    REQUIRE(cluster.requests().back().waiting());
+
+    DoAll(cluster, "heal; run 2s; expect read C2 x=none; expect not violation");
+}
+
 }  // namespace raft::sim::waiting_read_test

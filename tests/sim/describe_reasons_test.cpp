@@ -118,7 +118,7 @@ TEST_CASE("describe: every enumerator of simulator events has a distinct text") 
     });
     CheckAll(RequestStep::kRejectedStale,
              [](RequestStep step) { return MakeSimEvent(S1, MakePutEvent(step)); });
-    CheckAll(RequestStatus::kExpired, [](RequestStatus status) {
+    CheckAll(RequestStatus::kSuperseded, [](RequestStatus status) {
         return MakeSimEvent(S1, MakePutEvent(RequestStep::kAnswered, status));
     });
     CheckAll(RequestStep::kRejectedStale, [](RequestStep step) {

@@ -61,6 +61,7 @@ Entry ValueGenerator::LogEntry() {
     if (Maybe()) command.client = Client();
     if (command.client != ClientId{} && Maybe())
         command.serial = std::max<std::uint64_t>(Number(), 1);
+    if (command.serial != 0 && Maybe()) command.session = Number();
     switch (In(0, 4)) {
         case 0:
             break;
@@ -71,8 +72,7 @@ Entry ValueGenerator::LogEntry() {
             entry.payload = std::make_shared<const Payload>(Members());
             break;
         case 3:
-            entry.payload = std::make_shared<const Payload>(
-                OpenSession{Client(), Maybe() ? Number() : std::uint64_t{0}});
+            entry.payload = std::make_shared<const Payload>(OpenSession{Client()});
             break;
         default:
             entry.payload = std::make_shared<const Payload>(command);

@@ -83,7 +83,7 @@ void ShowNetwork(std::ostringstream& out, const Network& network) {
 void ShowClients(std::ostringstream& out, const Cluster& cluster) {
     for (const Client& client : cluster.clients()) {
         out << "client " << Number(client.id) << " " << static_cast<int>(client.session) << " "
-            << client.serial << " " << client.answered_serial << " " << Name(client.leader) << " "
+            << client.serial << " " << client.session_index << " " << Name(client.leader) << " "
             << client.queue.size() << " " << client.seen.index << "\n";
     }
     for (const Request& request : cluster.requests()) {

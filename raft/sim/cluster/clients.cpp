@@ -16,7 +16,56 @@ namespace raft::sim {
 //
 // Dissertation §6.2 (finding the leader), §6.3 (serial numbers make retries idempotent).
 
+// ---- Sessions ----
+//
+// A command is executed at most once because only one session can execute it: every copy names the
+// session that the first one did, and a session that is opened later rejects it.
+
+std::shared_ptr<const Payload> InSession(std::shared_ptr<const Payload> command, Index session) {
+    if (std::get<raft::LogCommand>(*command).session == session) return command;
+    raft::LogCommand copy = std::get<raft::LogCommand>(*command);
+    copy.session = session;
+    return std::make_shared<const Payload>(std::move(copy));
+}
+
+ProposeResult ProposeWithOpening(Node& node, std::shared_ptr<const Payload> command,
+                                 std::size_t sessions_max) {
+    if (node.role() != Role::kLeader) return node.Propose(std::move(command));
+    const ClientId client = std::get<raft::LogCommand>(*command).client;
+    const ProposeResult opening =
+        node.Propose(std::make_shared<const Payload>(OpenSession{client}));
+    return node.Propose(InSession(std::move(command), sessions_max == 0 ? 0 : opening.entry.index));
+}
+
+// Puts a command that has had no effect yet into the client's open session, or lets it open one.
+static void ChooseSession(const Client& client, Request& request) {
+    request.opens_session = client.session != Client::SessionState::kOpen;
+    request.payload = InSession(request.payload, request.opens_session ? 0 : client.session_index);
+}
+
+// Updates what `client` knows about its session from its finished write or registration.
+static void UpdateSession(const Simulation& sim, Client& client, const Request& request) {
+    using enum Client::SessionState;
+    const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
+    if (request.status == RequestStatus::kDone && (command == nullptr || request.opens_session)) {
+        client.session = kOpen;
+        const Index opening = request.entry.index - (command == nullptr ? 0 : 1);
+        if (sim.options.sessions != 0)
+            client.session_index = std::max(client.session_index, opening);
+    } else if (command == nullptr) {
+        if (client.session == kOpening) client.session = kNone;
+    } else if (request.status == RequestStatus::kExpired) {
+        if (command->session == client.session_index) client.session = kExpired;
+    }
+}
+
 // ---- Lookup ----
+
+bool Request::had_no_effect() const {
+    const bool rejected = status == RequestStatus::kRefused || status == RequestStatus::kExpired ||
+                          status == RequestStatus::kSuperseded;
+    return rejected && attempt == 1 && !shared;
+}
 
 std::string Request::command() const {
     if (read.has_value()) return "get " + PrintName(key);
@@ -70,6 +119,7 @@ RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operati
     Request request;
     request.client = client.id;
     if (session) {
+        used_sessions_ = true;
         client.serial += 1;
         command.serial = client.serial;
         request.serial = client.serial;
@@ -83,10 +133,8 @@ RequestId Clients::NewCommand(Simulation& sim, Client& client, Operation operati
 RequestId Clients::NewOpening(Simulation& sim, const Client& client) {
     Request request;
     request.client = client.id;
-    // The new session treats all earlier serial numbers as used (§6.3).
-    const std::uint64_t next =
-        client.queue.empty() ? client.serial + 1 : RequestOf(client.queue.front())->serial;
-    request.payload = std::make_shared<const Payload>(OpenSession{client.id, next - 1});
+    request.payload = std::make_shared<const Payload>(OpenSession{client.id});
+    used_sessions_ = true;
     return NewRequest(sim, std::move(request));
 }
 
@@ -133,6 +181,7 @@ void Clients::StartNext(Simulation& sim, Client& client, EventId cause) {
     if (RequestOf(first)->asked) return;
     if (cause != 0) RequestOf(first)->cause = cause;
     if (client.session == Client::SessionState::kOpen) {
+        ChooseSession(client, *RequestOf(first));
         return SendRequest(sim, first, ChooseServer(sim, client), RequestStep::kAsked);
     }
     if (client.session == Client::SessionState::kOpening) return;
@@ -253,13 +302,8 @@ void Clients::FinishRequest(Simulation& sim, Request& request, const Reply& repl
         if (done) client.reads[request.key] = reply.value;
         return ForgetOldRequests();
     }
-    const bool opening = std::holds_alternative<OpenSession>(*request.payload);
     if (done) client.leader = reply.server;
-    if (done && (opening || request.opens_session)) client.session = Client::SessionState::kOpen;
-    if (!done && opening && client.session == Client::SessionState::kOpening) {
-        client.session = Client::SessionState::kNone;
-    }
-    if (reply.status == RequestStatus::kExpired) client.session = Client::SessionState::kExpired;
+    UpdateSession(sim, client, request);
     // The request need not be first: `retry` queues a copy ahead of one that is still pending.
     std::erase(client.queue, request.id);
     StartNext(sim, client, request.cause);
@@ -305,7 +349,7 @@ Status Clients::Submit(Simulation& sim, const Operation& operation, std::optiona
     Client& client = ClientOf(as);
     to = OnlyServer(sim, client, to);
     no_session = no_session || !sim.options.client_sessions;
-    AbandonOpenOperation(client);
+    ReleaseOperation(client, std::exchange(client.open, 0));
     const BugSet bugs = EffectiveNodeOptions(sim.options, NodeId{}).bugs;
     const bool session = !no_session && !bugs.Has(Bug::kRetryWithoutSession);
     const RequestId id = NewCommand(sim, client, operation, session);
@@ -314,7 +358,7 @@ Status Clients::Submit(Simulation& sim, const Operation& operation, std::optiona
     if (to.has_value()) {
         request.once = true;
         // It is sent only once, so it must open the session itself if necessary.
-        request.opens_session = session && client.session != Client::SessionState::kOpen;
+        if (session) ChooseSession(client, request);
         SendRequest(sim, id, *to, RequestStep::kAsked);
     } else if (!session) {
         SendRequest(sim, id, ChooseServer(sim, client), RequestStep::kAsked);
@@ -367,15 +411,12 @@ Status Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
     again.serial = last->serial;
     again.once = to.has_value();
     RecordRetry(client, again);
-    // Never reopen a session that a reply has shown to be open: if it has expired since, it must
-    // not be reopened under an old serial number (§6.3). If it may have expired unnoticed, open it
-    // only when the first attempt certainly had no effect, and only once, not with every retry.
-    const bool for_ever = sim.options.sessions == 0;
-    const bool untouched = last->status == RequestStatus::kRefused && !last->shared;
-    const bool may_open = again.serial != 0 && client.session == Client::SessionState::kNone &&
-                          (for_ever || untouched);
-    again.opens_session = may_open && (for_ever || again.once);
-    const bool opens_first = may_open && !again.opens_session;
+    // If sessions expire, a command that may have been executed must stay in its session, and only
+    // a request that arrives at most once may open one (§6.3).
+    const bool expire = sim.options.sessions != 0;
+    if (again.serial != 0 && !(expire && again.shared)) ChooseSession(client, again);
+    const bool opens_first = again.opens_session && expire && !again.once;
+    if (opens_first) again.opens_session = false;
     const bool in_turn = !again.once && again.serial != 0;
     const RequestId id = NewRequest(sim, std::move(again));
     client.last = id;
@@ -496,13 +537,11 @@ void Clients::SendReply(Simulation& sim, const Reply& reply) {
                         QueueItem::Kind::kReply, slot, 0);
 }
 
-ProposeResult Clients::Propose(Server& server, RequestId id) {
+ProposeResult Clients::Propose(const Simulation& sim, Server& server, RequestId id) {
     const Request* const request = RequestOf(id);
     if (request == nullptr) return {};
-    if (request->opens_session && server.node_.role() == Role::kLeader) {
-        server.node_.Propose(
-            std::make_shared<const Payload>(OpenSession{request->client, request->serial - 1}));
-    }
+    if (request->opens_session)
+        return ProposeWithOpening(server.node_, request->payload, sim.options.sessions);
     return server.node_.Propose(request->payload);
 }
 
@@ -553,6 +592,8 @@ void Clients::AnswerApplied(Simulation& sim, Server& server, EntryId entry,
             reply.status = RequestStatus::kLost;  // Another leader's entry replaced it.
         } else if (result.verdict == ApplyVerdict::kExpired) {
             reply.status = RequestStatus::kExpired;
+        } else if (result.verdict == ApplyVerdict::kSuperseded) {
+            reply.status = RequestStatus::kSuperseded;
         } else {
             reply.value = result.value;
         }
@@ -662,7 +703,7 @@ void Clients::StartRead(Server& server, RequestId id) {
     if (!NeedsConfirmation(*request.read)) return;
     // A retry replaces the earlier attempt.
     std::erase_if(server.reads_, [&](const WaitingRead& read) { return read.request == id; });
-    server.reads_.push_back({id, request.attempt, std::nullopt, request.cause});
+    server.reads_.push_back({id, request.attempt, std::nullopt, request.cause, *request.read});
     server.node_.Read(*request.read, id);
 }
 
@@ -711,6 +752,10 @@ void Clients::OnReadStates(Simulation& sim, Server& server, const std::vector<Re
 
 void Clients::AnswerReads(Simulation& sim, Server& server, EventId cause) {
     const Index applied = server.machine().last_applied();
+    for (WaitingRead& read : server.reads_) {
+        if (read.index.has_value())
+            read.index = IndexToAwait(read.mode, *read.index, server.node().log().last_index());
+    }
     std::vector<WaitingRead> ripe;
     std::erase_if(server.reads_, [&](const WaitingRead& read) {
         const bool now = read.index.has_value() && *read.index <= applied;
@@ -844,15 +889,10 @@ void Clients::RecordResponse(Simulation& sim, Request& request, const Reply& rep
         request.operation = 0;
         return history_.Abandon(operation);
     }
-    if (reply.status != RequestStatus::kDone) {
-        // A request that was rejected, or whose session had expired, had no effect.
-        const bool certain =
-            reply.status == RequestStatus::kRefused || reply.status == RequestStatus::kExpired;
-        return RecordFailure(request, certain && request.attempt == 1 && !request.shared);
-    }
+    if (reply.status != RequestStatus::kDone) return RecordFailure(request);
     request.operation = 0;
     Client& client = ClientOf(request.client);
-    client.answered_serial = std::max(client.answered_serial, request.serial);
+    if (client.open == operation) client.open = 0;
     if (request.shared) {
         for (Request& other : requests_) {
             if (other.operation != operation) continue;
@@ -860,12 +900,6 @@ void Clients::RecordResponse(Simulation& sim, Request& request, const Reply& rep
             other.repeats = true;
         }
     }
-    const auto* const command =
-        request.read.has_value() ? nullptr : &std::get<raft::LogCommand>(*request.payload);
-    const bool told = reply.value.has_value() || command == nullptr ||
-                      command->operation.kind == Operation::Kind::kDelete;
-    // A late duplicate, whose result the state machine no longer stores.
-    if (!told) return history_.Abandon(operation);
     const auto conflicting_event =
         history_.Return(operation, reply.value, sim.now, request.cause, reply.server);
     if (!conflicting_event.has_value()) return;
@@ -875,42 +909,31 @@ void Clients::RecordResponse(Simulation& sim, Request& request, const Reply& rep
     sim.EmitViolations(before, request.cause);
 }
 
-void Clients::RecordFailure(Request& request, bool certain) {
+void Clients::RecordFailure(Request& request) {
     const OperationId operation = std::exchange(request.operation, 0);
-    if (certain || request.read.has_value()) return history_.Fail(operation);
-    const bool asked_elsewhere =
-        request.shared && std::any_of(requests_.begin(), requests_.end(), [&](const Request& r) {
-            return r.waiting() && r.operation == operation;
-        });
-    if (asked_elsewhere) return;
+    if (request.had_no_effect() || request.read.has_value()) return history_.Fail(operation);
     Client& client = ClientOf(request.client);
-    if (request.exactly_once && client.last == request.id) {
-        client.open = operation;
-    } else {
-        history_.Abandon(operation);
-    }
+    if (request.exactly_once && client.last == request.id) client.open = operation;
+    ReleaseOperation(client, operation);
 }
 
 void Clients::RecordRetry(Client& client, Request& again) {
     Request& last = *RequestOf(client.last);
     again.exactly_once = last.exactly_once;
-    if (!last.exactly_once) return;
-    if (last.operation != 0 || client.open != 0) {
-        again.operation = last.operation != 0 ? last.operation : client.open;
-        again.shared = true;
-        last.shared = true;
-        client.open = 0;
-    } else {
-        // Retrying a definitely rejected command is a new operation; retrying an answered one is
-        // not.
-        const bool answered = again.serial != 0 && again.serial <= client.answered_serial;
-        again.repeats = last.repeats || last.status == RequestStatus::kDone || answered;
-    }
+    // Retrying a command that had no effect is a new operation.
+    if (!last.exactly_once || last.had_no_effect()) return;
+    again.shared = true;
+    last.shared = true;
+    again.operation = last.operation != 0 ? last.operation : std::exchange(client.open, 0);
+    again.repeats = again.operation == 0;
 }
 
-void Clients::AbandonOpenOperation(Client& client) {
-    if (client.open != 0 && history_known_) history_.Abandon(client.open);
-    client.open = 0;
+void Clients::ReleaseOperation(const Client& client, OperationId operation) {
+    if (operation == 0 || operation == client.open || !history_known_) return;
+    const bool awaited = std::ranges::any_of(requests_, [&](const Request& request) {
+        return request.waiting() && request.operation == operation;
+    });
+    if (!awaited) history_.Abandon(operation);
 }
 
 void Clients::RecordInjectedCommand(const Simulation& sim, NodeId server,

@@ -100,7 +100,15 @@ struct EditEvent {
 // The state of a client request. `kLost`: its entry was removed from the log. `kFailed`: the server
 // could not answer (for example, it crashed), so the result is unknown. `kExpired`: the client's
 // session had expired.
-enum class RequestStatus : std::uint8_t { kWaiting, kDone, kRefused, kLost, kFailed, kExpired };
+enum class RequestStatus : std::uint8_t {
+    kWaiting,
+    kDone,
+    kRefused,
+    kLost,
+    kFailed,
+    kExpired,
+    kSuperseded
+};
 
 enum class RequestStep : std::uint8_t {
     kAsked,          // The client sent it to `Event::server`.

@@ -602,6 +602,8 @@ const char* NameOf(RequestStatus status) {
             return "failed";
         case RequestStatus::kExpired:
             return "expired";
+        case RequestStatus::kSuperseded:
+            return "superseded";
     }
     return nullptr;
 }

@@ -269,7 +269,7 @@ inline constexpr OptionSpec kOptions[] = {
     {"sessions", OptionName::kSessions, &ClusterField<&ClusterOptions::sessions>,
      OptionKind::kCount, "2",
      _("The maximum number of client sessions; the least recently used one expires first (0: no "
-       "limit).")},
+       "limit). Set it before the first session.")},
     {"client-sessions", OptionName::kClientSessions,
      &ClusterField<&ClusterOptions::client_sessions>, OptionKind::kOnOff, "on|off",
      _("Whether a client registers a session and numbers its writes, so that a retried write is "

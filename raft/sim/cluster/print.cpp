@@ -123,11 +123,10 @@ std::string PrintEntry(const Entry& entry) {
 
 std::string PrintEntryWithClient(const Entry& entry) {
     std::string text = PrintEntry(entry);
-    // "session@C1" names its client already.
-    if (const OpenSession* session = entry.session()) return text + PrintSerial(session->after);
     const raft::LogCommand* command = entry.command();
     if (command == nullptr || command->client == ClientId{}) return text;
-    return text + "@" + PrintClient(command->client) + PrintSerial(command->serial);
+    text += "@" + PrintClient(command->client) + PrintSerial(command->serial);
+    return command->session == 0 ? text : text + "@" + std::to_string(command->session);
 }
 
 std::string PrintEntries(const std::vector<Entry>& entries) {

@@ -184,6 +184,7 @@ struct WaitingRead {
     // The read index: reply once it is applied. nullopt until the read is confirmed.
     std::optional<Index> index{};
     EventId cause = 0;  // The latest protocol event about this read.
+    ReadMode mode = ReadMode::kReadIndex;
 };
 
 // Returns the configuration that server `id` starts with, before any entry; empty for a spare.

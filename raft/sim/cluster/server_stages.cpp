@@ -223,7 +223,7 @@ ProposeResult Servers::DispatchToNode(Simulation& sim, Server& server, Input::Ki
         case Input::Kind::kChange:
             break;
         case Input::Kind::kRequest:
-            if (!sim.clients.IsRead(number)) return sim.clients.Propose(server, number);
+            if (!sim.clients.IsRead(number)) return sim.clients.Propose(sim, server, number);
             sim.clients.StartRead(server, number);
             break;
         case Input::Kind::kWritten:

@@ -91,6 +91,10 @@ DescriptionTemplate TemplateFor(RequestStatus status) {
         case RequestStatus::kExpired:
             return {_("{client}'s \"{command}\" was rejected: its session had expired."), kSessions,
                     Tone::kNotable};
+        case RequestStatus::kSuperseded:
+            return {_("{client}'s \"{command}\" was rejected: its session had already executed a "
+                      "later command."),
+                    kSessions, Tone::kNotable};
     }
     RAFT_CHECK(false);
 }
@@ -175,6 +179,7 @@ DescriptionTemplate ReadTemplateFor(RequestStatus status) {
             return {_("{client} got no reply to \"{command}\" ({mode}) from {server}."), kNoRule,
                     Tone::kBad};
         case RequestStatus::kExpired:
+        case RequestStatus::kSuperseded:
             return {_("{client}'s \"{command}\" ({mode}) was rejected: its session had expired."),
                     kNoRule, Tone::kNotable};
     }

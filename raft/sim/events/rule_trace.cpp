@@ -977,13 +977,17 @@ void RuleTracer::ApplyInSession(const AppliedEvent& event) {
     Step(Rule::kSessionExpired, kPassed);
     if (event.verdict == ApplyVerdict::kRepeated)
         return Decide(Rule::kDuplicate, kRejected, values);
+    if (event.verdict == ApplyVerdict::kSuperseded) {
+        return Decide(Rule::kDuplicate, kRejected,
+                      JoinValues(values, Text(_("a later one was executed"))));
+    }
     Step(Rule::kDuplicate, kPassed);
     Decide(Rule::kExecute, kPassed, values);
 }
 
 void RuleTracer::operator()(const AppliedEvent& event) {
     if (event.restored) return TraceCause();
-    if (event.verdict == ApplyVerdict::kExpired || event.verdict == ApplyVerdict::kRepeated)
+    if (event.verdict != ApplyVerdict::kDone && event.verdict != ApplyVerdict::kNoCommand)
         return ApplyInSession(event);
     Decide(Rule::kApply, kPassed,
            Variables({{"commitIndex", event.commit_index},

@@ -111,6 +111,8 @@ MsgId RequestOutcomeText(RequestStatus status) {
             return _("{a} did not return a result; the request may or may not have been executed.");
         case RequestStatus::kExpired:
             return _("{a} found that the client's session had expired.");
+        case RequestStatus::kSuperseded:
+            return _("{a} found that the client's session had already executed a later command.");
     }
     RAFT_CHECK(false);
 }

@@ -324,9 +324,28 @@ std::string SetOption::Text() const {
     return std::string("set ") + RowOf(name).name + " " + PrintOptionValue(*this);
 }
 
+// Whether a session has been requested, or written into a log or snapshot by hand.
+static bool HasSessions(const Simulation& sim) {
+    if (sim.clients.used_sessions()) return true;
+    for (const Server& server : sim.servers) {
+        if (!MachineFromSnapshot(server.node().snapshot().get()).sessions().empty()) return true;
+        const Log& log = server.node().log();
+        for (Index index = log.first_index(); index <= log.last_index(); ++index) {
+            if (log.At(index).session() != nullptr) return true;
+        }
+    }
+    return false;
+}
+
 Status SetOption::Do(Simulation& sim) const {
     const OptionSpec& row = RowOf(name);
     RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, row));
+    // The limit is not in the log, so a server that replayed its log would reach another state.
+    if (name == OptionName::kSessions && count != sim.options.sessions && HasSessions(sim)) {
+        return Refused(
+            _("the session limit cannot change once sessions are in use, because all "
+              "servers must expire the same ones; set it before the first session"));
+    }
     StoreOptionValue(sim.options, *this);
     if (row.kind == OptionKind::kAutoManual) sim.servers.OnDriveModeChanged(sim, name);
     sim.servers.SetNodeOptions(sim);
@@ -450,7 +469,9 @@ constexpr CommandSpec kGivenCommand{
         "follower|precandidate|candidate|leader.\nOmitted fields are 0, none or empty.\nENTRY: "
         "1:x=1 (term 1, put x 1), 2:n+=5 (increment), 2:-x (delete), 3:noop or just "
         "3,\n4:config{S1 S2}, with learners 4:config{S1 S2}+{S3}, joint (old to new)\n4:config{S1 "
-        "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7."),
+        "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7.\n"
+        "If sessions can expire, a command also needs the index that registered its session: "
+        "1:x=1@C1/7@2."),
     .parse = &ParseGiven,
 };
 

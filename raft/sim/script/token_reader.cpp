@@ -720,12 +720,13 @@ Owner ReadOwner(TokenReader& reader) {
     return owner;
 }
 
-// Reads an optional "@C1/7" into `command`.
+// Reads an optional "@C1/7" or "@C1/7@2" into `command`.
 void TakeOwner(TokenReader& reader, raft::LogCommand& command) {
     if (!reader.TakeAdjacent('@')) return;
     const Owner owner = ReadOwner(reader);
     command.client = owner.client;
     command.serial = owner.serial;
+    if (reader.TakeAdjacent('@')) command.session = ReadNumber(reader, _("a session's log index"));
 }
 
 Payload ReadDelete(TokenReader& reader) {
@@ -747,10 +748,8 @@ Payload ReadContent(TokenReader& reader) {
         if (EqualsIgnoreCase(key, "noop")) return Noop{};
         if (EqualsIgnoreCase(key, "config") && reader.AdjacentIs('{'))
             return ReadConfiguration(reader);
-        if (EqualsIgnoreCase(key, "session") && reader.TakeAdjacent('@')) {
-            const Owner owner = ReadOwner(reader);
-            return OpenSession{owner.client, owner.serial};
-        }
+        if (EqualsIgnoreCase(key, "session") && reader.TakeAdjacent('@'))
+            return OpenSession{ReadClient(reader)};
     }
 
     raft::LogCommand command;

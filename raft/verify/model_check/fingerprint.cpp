@@ -46,11 +46,12 @@ void Fingerprint::Put(const Configuration& configuration) {
 void Fingerprint::Put(const Entry& entry) {
     Add(entry.term, entry.noop() ? 0 : entry.payload->index());
     if (const auto* configuration = entry.configuration()) Put(*configuration);
-    if (const auto* session = entry.session()) Add(Number(session->client), session->after);
+    if (const auto* session = entry.session()) Add(Number(session->client));
     if (const auto* command = entry.command()) {
         const Operation& what = command->operation;
-        Add(Number(command->client), command->serial, static_cast<int>(what.kind), what.key,
-            what.value, what.amount);
+        // The model does not predict the session index of a queued command; see Replica::Receive.
+        Add(Number(command->client), command->serial, command->session != 0,
+            static_cast<int>(what.kind), what.key, what.value, what.amount);
     }
 }
 

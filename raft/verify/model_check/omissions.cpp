@@ -26,9 +26,11 @@ bool MayForwardRequest(const sim::Cluster& start, const Workload& workload) {
            });
 }
 
-// The answer to a request outside of the client's queue can open or close the queue's session.
+// The answer to a request outside of the client's queue can open or close the queue's session. If
+// sessions expire, the search also does not know in which one a queued command will be sent.
 bool MayChangeSession(const sim::Cluster& start) {
     return std::ranges::any_of(start.requests(), [&](const sim::Request& request) {
+        if (!request.asked && start.options().sessions != 0) return true;
         const bool in_session =
             request.serial != 0 || std::get_if<OpenSession>(request.payload.get()) != nullptr;
         const auto is_queued = [&](const sim::Request& other) {

@@ -168,7 +168,7 @@ Replica::Replica(const sim::Server& server, const sim::Cluster& cluster, const W
     for (const sim::WaitingRead& read : server.reads()) {
         if (const auto position = workload.PositionOf(read.request))
             reads_.push_back(
-                {read.request, read.index, workload.waiting()[*position].oldest_state});
+                {read.request, read.index, workload.waiting()[*position].oldest_state, read.mode});
     }
 }
 
@@ -190,10 +190,12 @@ void Replica::Restart() {
     reads_.clear();
 }
 
-void Replica::Propose(raft::LogCommand command) {
-    if (command.serial != 0)
-        node_.Propose(std::make_shared<const Payload>(OpenSession{command.client}));
-    const ProposeResult result = node_.Propose(std::make_shared<const Payload>(std::move(command)));
+// As in Clients::Repeat, a retry opens no session if sessions can expire.
+void Replica::Propose(raft::LogCommand command, bool retry) {
+    const bool opens = command.serial != 0 && (!retry || sessions_max_ == 0);
+    const auto payload = std::make_shared<const Payload>(std::move(command));
+    const ProposeResult result =
+        opens ? sim::ProposeWithOpening(node_, payload, sessions_max_) : node_.Propose(payload);
     if (result.accepted) pending_.push_back(result.entry);
 }
 
@@ -202,14 +204,17 @@ void Replica::Receive(const WaitingRequest& waiting, const Workload& workload) {
     const sim::Request& request = waiting.request;
     if (request.read) {
         std::erase_if(reads_, [&](const OpenRead& read) { return read.id == request.id; });
-        reads_.push_back({request.id, std::nullopt, waiting.oldest_state});
+        reads_.push_back({request.id, std::nullopt, waiting.oldest_state, *request.read});
         return node_.Read(*request.read, request.id);
     }
-    if (request.opens_session) {
-        node_.Propose(
-            std::make_shared<const Payload>(OpenSession{request.client, request.serial - 1}));
-    }
-    const ProposeResult result = node_.Propose(request.payload);
+    // A queued command learns its session during the search. This assumes that it is the client's
+    // current one, which `OmissionsOf` reports.
+    const auto payload = request.asked || sessions_max_ == 0
+                             ? request.payload
+                             : sim::InSession(request.payload, node_.log().last_index());
+    const ProposeResult result = request.opens_session
+                                     ? sim::ProposeWithOpening(node_, payload, sessions_max_)
+                                     : node_.Propose(payload);
     const auto position = workload.BlockingPositionOf(request.id);
     if (result.accepted && position) blocking_.push_back({result.entry, *position});
 }
@@ -226,11 +231,12 @@ void Replica::Feed(const Move& move, const Message* message, const Workload& wor
             return node_.Heartbeat();
         case Move::Kind::kCommand:
         case Move::Kind::kRetry:
-            Propose(workload.CommandAt(move.number));
+            Propose(workload.CommandAt(move.number), move.kind == Move::Kind::kRetry);
             if (!workload.watched()) pending_.clear();
             return;
         case Move::Kind::kRead:
-            reads_.push_back({kFirstExploredRead + move.number});
+            reads_.push_back(
+                {.id = kFirstExploredRead + move.number, .mode = ReadModeUnder(options)});
             return node_.Read(ReadModeUnder(options), kFirstExploredRead + move.number);
         case Move::Kind::kRequest:
             return Receive(workload.waiting()[move.number], workload);
@@ -292,6 +298,9 @@ void Replica::Apply(const Ready& ready, const Workload& workload, MoveOutput& ou
         if (open == reads_.end()) continue;
         open->index = state.index;
         if (state.failed) reads_.erase(open);
+    }
+    for (OpenRead& read : reads_) {
+        if (read.index) read.index = IndexToAwait(read.mode, *read.index, log.last_index());
     }
     while (machine_.last_applied() < std::min(apply_until_, log.last_index())) {
         const Index index = machine_.last_applied() + 1;

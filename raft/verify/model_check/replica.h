@@ -144,6 +144,7 @@ class Replica {
         std::uint64_t id = 0;  // The id passed to `Node::Read`.
         std::optional<Index> index{};
         Index oldest_state = 0;  // As in WaitingRequest.
+        ReadMode mode = ReadMode::kReadIndex;
     };
     // An entry whose client sends its next request once the entry is applied here.
     struct BlockingEntry {
@@ -152,7 +153,7 @@ class Replica {
     };
 
     void Feed(const Move& move, const Message* message, const Workload& workload);
-    void Propose(raft::LogCommand command);
+    void Propose(raft::LogCommand command, bool retry);
     void Receive(const WaitingRequest& waiting, const Workload& workload);
     void ForgetPending();
     void Apply(const Ready& ready, const Workload& workload, MoveOutput& output);
