@@ -157,6 +157,7 @@ class Replica {
         std::uint64_t id = 0;  // The id passed to `Node::Read`.
         std::optional<Index> index{};
         Index oldest_state = 0;  // As in WaitingRequest.
+        ReadMode mode = ReadMode::kReadIndex;
     };
     // An entry whose client sends its next request once the entry is applied here.
     struct BlockingEntry {
@@ -168,7 +169,7 @@ class Replica {
               MoveOutput& output);
     void TakeSnapshot(Index index);  // Does nothing unless the log can be compacted to `index`.
     void RestoreMachine(const Snapshot* snapshot);  // Null gives an empty state machine.
-    void Propose(raft::LogCommand command);
+    void Propose(raft::LogCommand command, bool retry);
     void Receive(const WaitingRequest& waiting, const Workload& workload);
     void ForgetPending();
     void Apply(const Ready& ready, const Workload& workload, MoveOutput& output);
