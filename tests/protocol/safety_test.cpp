@@ -279,7 +279,8 @@ TEST_CASE("configuration invariant: a snapshot must have the committed configura
 }
 
 TEST_CASE("configuration invariant: a server must use the latest configuration in its log") {
-    // A correct node cannot be forced into another configuration, so change its log behind its back.
+    // A correct node cannot be forced into another configuration, so change its log behind its
+    // back.
     const auto violated = [](const NodeEvent& event) {
         MonitoredServers servers({{.log = {1}}});
         const_cast<Log&>(servers[S1].node.log())

@@ -1,5 +1,5 @@
-// Regression tests: the fuzzer reported stalls of correct clusters, which recovered by themselves or
-// were kept from it by a removed server (dissertation §4.2.3).
+// Regression tests: the fuzzer reported stalls of correct clusters, which recovered by themselves
+// or were kept from it by a removed server (dissertation §4.2.3).
 #include <doctest/doctest.h>
 
 #include <string>

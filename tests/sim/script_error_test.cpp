@@ -200,7 +200,8 @@ constexpr Row kSentences[] = {
     {"expect violation \"Log Maching\"", 18,
      "unknown property \"Log Maching\"; the properties are Election Safety, Leader Append-Only, "
      "Log "
-     "Matching, Leader Completeness, State Machine Safety, Linearizability or Liveness"},
+     "Matching, Leader Completeness, State Machine Safety, Linearizability, Configuration "
+     "Invariant or Liveness"},
     {"given S1 log [1:x]", 18, "expected = and a value directly after the key, found \"]\""},
     {"given S1 log [1:x=1", 20, "expected ], found the end of the line"},
     {"given S1 log [1:x=1@X]", 21, "expected a client like C1 or C1/7 after @"},

@@ -89,8 +89,9 @@ TEST_CASE("fuzzer: an injected bug changes a run only through its effect on the 
         injected.bugs.Set(bug, true);
         for (std::uint64_t seed = 1; seed <= 10; ++seed) {
             FuzzResult result = RunFuzzer(seed, injected);
-            std::erase_if(result.script.commands,
-                          [](const TimedCommand& timed) { return timed.command.Is<sim::SetBug>(); });
+            std::erase_if(result.script.commands, [](const TimedCommand& timed) {
+                return timed.command.Is<sim::SetBug>();
+            });
             CHECK(Text(result) == Text(RunFuzzer(seed, correct)));
         }
     }

@@ -119,7 +119,6 @@ struct RunFeatures {
 
 constexpr int kStepsMax = 150;
 constexpr std::int64_t kClients = 3;
-constexpr ClientId kNoSession{4};  // Sends one-shot requests outside any session.
 // Election timeouts that cause many split votes.
 constexpr sim::Range kNarrowTimeouts{150 * kMillisecond, 180 * kMillisecond};
 
@@ -331,6 +330,7 @@ class FuzzRun {
         in_runs(features_.changes > 0 ? 100 : 0, &FuzzRun::ChangeMembers, 2);
         in_runs(90, &FuzzRun::Write, 2);
         in_runs(20, &FuzzRun::Retry);
+        in_runs(10, &FuzzRun::Register);
         in_runs(features_.leases ? 100 : 50, &FuzzRun::Read, 4);
     }
 
@@ -670,11 +670,6 @@ class FuzzRun {
     NodeId Contact() {
         return IsLeader(target()) ? target_ : AnyServerWhere(IsLeader).value_or(target_);
     }
-    [[nodiscard]] bool IsWriting(ClientId id) const {
-        return std::ranges::any_of(cluster_.requests(), [&](const sim::Request& request) {
-            return request.waiting() && request.client == id && !request.read.has_value();
-        });
-    }
     static std::string KeyName(std::int64_t number) { return "k" + std::to_string(number); }
 
     // Operations on one key check each other best, but the cost of checking linearizability is
@@ -704,22 +699,18 @@ class FuzzRun {
             value_ += 100;
             write.operation.value = std::to_string(value_);
         }
-        // A session has one outstanding command (dissertation §6.3).
-        const bool busy = IsWriting(*write.as);
-        if (busy || rng_.Percent(features_.once)) {
+        if (rng_.Percent(features_.once)) {
             write.to = Contact();
-            // If a command that implicitly opens a session is resent after the session has expired,
-            // it opens another one and executes twice. So avoid sessions here if they can expire.
-            write.no_session = busy || cluster_.options().sessions != 0 || rng_.OneIn(2);
-            if (write.no_session) write.as = kNoSession;
+            write.no_session = rng_.OneIn(2);
         }
         Do(write);
     }
 
     void Retry() {
-        sim::Retry retry{AnyClient(), std::nullopt};
-        if (rng_.OneIn(2)) retry.to = Contact();
-        if (!IsWriting(retry.client)) Do(retry);
+        Do(sim::Retry{AnyClient(), rng_.OneIn(2) ? std::optional(Contact()) : std::nullopt});
+    }
+    void Register() {
+        Do(sim::Register{AnyClient(), rng_.OneIn(2) ? std::optional(Contact()) : std::nullopt});
     }
 
     // The cheapest linearizable read that the run uses.

@@ -19,8 +19,9 @@ namespace raft::verify {
 
 namespace {
 
-// Counts the commands that must not be removed. Without the clock drift bound or the system profile,
-// the run would fail for a different reason. Without `cluster`, the cluster could not shrink.
+// Counts the commands that must not be removed. Without the clock drift bound or the system
+// profile, the run would fail for a different reason. Without `cluster`, the cluster could not
+// shrink.
 std::size_t CountRequiredCommands(const FuzzScript& script) {
     return static_cast<std::size_t>(std::count_if(
         script.commands.begin(), script.commands.end(), [](const TimedCommand& timed) {
