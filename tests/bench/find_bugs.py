@@ -54,7 +54,7 @@ def fuzz(command, number, limit):
                 process.wait()
                 return math.inf, "did not end"
             if used > limit and not interrupted:
-                process.send_signal(signal.SIGINT)
+                process.send_signal(signal.SIGTERM)
                 interrupted = True
             time.sleep(0.02)
         output.seek(0)
