@@ -157,15 +157,6 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool logs,
         const raft::sim::Cluster& cluster = shot.session->cluster();
         add(shot.heading.substr(0, shot.heading.find(' ')));
         add(AltTextOf(cluster, language));
-        for (const raft::sim::Server& server : cluster.servers()) {
-            if (views::RoleOf(server) != views::DisplayRole::kLeader ||
-                cluster.leader() == server.id())
-                continue;
-            add(raft::FormatText(_("{server} is also a leader, in term {term}."),
-                                 {{"server", raft::PrintServer(server.id())},
-                                  {"term", server.node().current_term()}})
-                    .In(language));
-        }
         if (logs) {
             add(raft::FormatText(
                     _("Terms of the log entries: {logs}."),
@@ -490,24 +481,34 @@ Result<Figure> DrawShots(const std::vector<Shot>& shots, views::UiState& ui,
 
 std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language) {
     const raft::sim::Translator translator(language);
-    const auto leads = cluster.leader();
-    const raft::sim::Placeholders gaps{
-        {"n", std::to_string(cluster.servers().size())},
-        {"time", raft::sim::TimeText(cluster.now())},
-        {"leader", leads ? raft::PrintServer(*leads) : ""},
-        {"term", std::to_string(cluster.highest_term())},
-        {"last", std::to_string(leads ? cluster.server(*leads).node().log().last_index() : 0)},
-        {"commit", std::to_string(leads ? cluster.server(*leads).node().commit_index() : 0)}};
-    if (leads && cluster.recorded()) {
-        return translator.Say(_("A recording of {n} servers at {time}: {leader} is the leader."),
-                              gaps);
+    const auto say = [&](const raft::MsgId& text, const raft::Node& node) {
+        return translator.Say(text, {{"n", std::to_string(cluster.servers().size())},
+                                     {"time", raft::sim::TimeText(cluster.now())},
+                                     {"server", raft::PrintServer(node.id())},
+                                     {"term", std::to_string(node.current_term())},
+                                     {"highest", std::to_string(cluster.highest_term())},
+                                     {"last", std::to_string(node.log().last_index())},
+                                     {"commit", std::to_string(node.commit_index())}});
+    };
+    const auto leader = cluster.leader();
+    if (!leader) {
+        return say(cluster.recorded()
+                       ? _("A recording of {n} servers at {time}: no leader is known.")
+                       : _("A Raft cluster of {n} servers at {time}: there is no leader, and the "
+                           "highest term is {highest}."),
+                   cluster.servers().front().node());
     }
-    return translator.Say(leads
-                              ? _("A Raft cluster of {n} servers at {time}: {leader} is the leader "
-                                  "of term {term} and has committed {commit} of {last} entries.")
-                              : _("A Raft cluster of {n} servers at {time}: there is no leader, "
-                                  "and the highest term is {term}."),
-                          gaps);
+    std::string text =
+        say(cluster.recorded()
+                ? _("A recording of {n} servers at {time}: {server} is the leader.")
+                : _("A Raft cluster of {n} servers at {time}: {server} is the leader of term "
+                    "{term} and has committed {commit} of {last} entries."),
+            cluster.server(*leader).node());
+    for (const raft::sim::Server& server : cluster.servers()) {
+        if (views::RoleOf(server) == views::DisplayRole::kLeader && server.id() != *leader)
+            text += " " + say(_("{server} is also a leader, in term {term}."), server.node());
+    }
+    return text;
 }
 
 Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,

@@ -12,6 +12,7 @@
 #include "app/os/files.h"
 #include "app/session/assets.h"
 #include "raft/base/random.h"
+#include "raft/verify/fuzz/fuzzer.h"
 #include "render/views/screen.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
@@ -440,6 +441,42 @@ TEST_CASE("figure: random runs give finite numbers and escaped text") {
             CHECK_FALSE(Has(svg, "<a &"));
         }
     }
+}
+
+TEST_CASE("figure: in random runs, the alt text and speaker notes agree with the servers' state") {
+    int behind = 0;  // States in which the leader's term is not the highest.
+    for (std::uint64_t seed = 1; seed <= 200 && (seed <= 10 || behind < 20); ++seed) {
+        raft::sim::Cluster cluster;
+        cluster.SetRecording(false);
+        for (const auto& [at, command] : raft::verify::RunFuzzer(seed).script.commands) {
+            cluster.RunUntil(at);
+            (void)cluster.Do(command);
+            const std::string text = exports::AltTextOf(cluster, raft::Language::kEnglish);
+            INFO("seed ", seed, ": ", text);
+            CHECK(Has(text, "of " + std::to_string(cluster.servers().size()) + " servers"));
+            raft::Term highest = 0;
+            std::vector<raft::Term> led;
+            for (const raft::sim::Server& server : cluster.servers()) {
+                const raft::Node& node = server.node();
+                const std::string name = raft::PrintServer(server.id());
+                const std::string term = std::to_string(node.current_term());
+                highest = std::max(highest, node.current_term());
+                const bool leads = server.up() && node.role() == raft::Role::kLeader;
+                if (leads) led.push_back(node.current_term());
+                CHECK(Has(text, name + " is ") == leads);
+                CHECK((!leads || Has(text, name + " is also a leader, in term " + term + ".") ||
+                       Has(text, name + " is the leader of term " + term + " and has committed " +
+                                     std::to_string(node.commit_index()) + " of " +
+                                     std::to_string(node.log().last_index()) + " entries.")));
+            }
+            CHECK(Has(text, "no leader, and the highest term is " + std::to_string(highest) +
+                                ".") == led.empty());
+            if (led.empty()) continue;
+            CHECK(Has(text, "the leader of term " + std::to_string(std::ranges::max(led)) + " "));
+            behind += std::ranges::max(led) < highest ? 1 : 0;
+        }
+    }
+    CHECK(behind >= 20);
 }
 
 }  // namespace app::figure_test

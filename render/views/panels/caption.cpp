@@ -136,6 +136,8 @@ std::string StateSummary(const View& view) {
             continue;
         values.emplace_back("other", view.translator.Server(other.id()));
         values.emplace_back("old", std::to_string(other.node().current_term()));
+        if (other.node().current_term() == leader.node().current_term())
+            return say(_("{leader} and {other} are both leaders of term {term}."));
         return say(
             _("{leader} is the leader of term {term}. {other} still considers itself the "
               "leader of term {old}."));
