@@ -221,6 +221,10 @@ std::size_t FollowFixes(const Cluster& cluster, const Goal& goal, const WhyNotRe
         const GoalWatch watch(copy, goal);
         copy.RunUntil(copy.now() + suggested_fix.after);
         CHECK(GoalWatch(watch).Reached(copy));
+        if (goal.kind == Goal::Kind::kCommit || goal.kind == Goal::Kind::kApplied) {
+            const auto asked = cluster.server(goal.server).node().log().TermAt(goal.index);
+            CHECK((!asked || copy.simulation().safety.committed().TermAt(goal.index) == asked));
+        }
         if (!suggested_fix.actions.empty())
             CHECK(copy.violations().size() == cluster.violations().size());
     }
@@ -387,6 +391,81 @@ TEST_CASE("why not: a follower that never catches up") {
     CHECK(OverdueGoal(cluster) == GoalOf("S3 commit 3"));
     Do(cluster, {"heal", "run 100ms"});
     CHECK_FALSE(OverdueGoal(cluster));
+}
+
+TEST_CASE("why not: no fix replaces the entry that the question is about") {
+    const std::string lost = "run 100ms; isolate S1; put x 1 to S1 no-session; ";
+    const std::string elected = "timeout S2; run until S2 commit 2; run 50ms";
+    CheckExamples({
+        {lost + elected,
+         "S1 commit 2",
+         {"This entry can never be committed", "No fix exists"},
+         {"  #"}},
+        {lost + elected,
+         "S1 applied 2",
+         {"This entry can never be committed", "No fix exists"},
+         {"  #"}},
+        // Nothing is committed at index 3 yet, but the entry before it has lost.
+        {lost + "put y 1 to S1 no-session as C2; " + elected,
+         "S1 commit 3",
+         {"entry at index 2 is from term 1", "No fix exists"}},
+        {lost + elected + "; run 1s",
+         "answered C1",
+         {"This entry can never be committed", "retry C1"}},
+        // The new leader has not committed anything yet, but will before S1 could be elected.
+        {lost + "timeout S2; run until leader S2",
+         "S1 commit 2",
+         {"only after another entry has replaced it"},
+         {"  #"}},
+        {lost + "run 20ms", "S1 commit 2", {"\n  heal S1 S2  #"}, {"never", "crash S1"}},
+    });
+}
+
+TEST_CASE("why not: if waiting works, what delays it is named") {
+    std::string diverged = "run 100ms; set backoff naive; isolate S1; ";
+    for (int i = 0; i < 8; ++i) diverged += "put x 1 to S1 no-session; ";
+    diverged += "timeout S2; run until S2 commit 2; ";
+    for (int i = 0; i < 10; ++i) diverged += "put y 1 to S2 no-session; ";
+    diverged += "run 100ms; transfer S3; run until S3 commit 13; heal; ";
+    // S4 is a voter for S1 and itself. S2 has not applied that, and S3 is gone.
+    const std::string outdated =
+        "set config-when-applied on; set membership single; set latency 10ms; remove S3; run 1s; "
+        "crash S3; add S4 learner; run 1s; promote S4; run until S2 holds 1:config{S1 S2 S4}; "
+        "run 2ms; cut S1 -> S2; run 200ms; crash S1; run 100ms";
+    const char* const kNone = "No fix is needed";
+    CheckExamples({
+        {diverged + "run 20ms",
+         "S1 commit 13",
+         {"S1's log needs repair: its entries from index 2 on", "must lower nextIndex[S1]"},
+         {kNone}},
+        {diverged + "run 60ms; crash S2; put z 1 to S3 no-session as C2; run 10ms",
+         "answered C2",
+         {"S1's log needs repair"},
+         {kNone}},
+        {diverged + "run 60ms; crash S2; put z 1 to S3 no-session as C2",
+         "answered C2",
+         {"S1's log needs repair"},
+         {kNone}},
+        // A majority does not need S1.
+        {diverged + "run 20ms; put z 1 to S3 no-session as C2; run 10ms",
+         "answered C2",
+         {kNone},
+         {"repair"}},
+        {outdated,
+         "leader",
+         {"S2 still uses the outdated configuration {S1 S2}", "spends its vote on itself"},
+         {kNone}},
+        {outdated, "S2 leader", {"S2 still uses the outdated configuration"}},
+        {outdated, "S4 vote S2", {"S2 still uses the outdated configuration"}},
+        {"crash S3; put x 1; run 1s; snapshot S1; run 10ms; restart S3",
+         "S3 commit 3",
+         {"this delays it: S3 needs a snapshot"},
+         {kNone}},
+        {"set snapshot-every 10; set chunk 4; crash S3; load 100/s; run 2s; restart S3; run 5s",
+         "S3 commit 690",
+         {"S3 is in a snapshot loop"},
+         {kNone}},
+    });
 }
 
 TEST_CASE("why not: state from an earlier term, or lost in a crash, does not decide the answer") {

@@ -353,6 +353,11 @@ Index StallDetector::LagsBehind(NodeId follower) const {
     return i < lags_.size() && lags_[i].reported ? lags_[i].target : 0;
 }
 
+std::uint32_t StallDetector::SnapshotsInARow(NodeId follower) const {
+    const std::size_t i = Number(follower) - std::size_t{1};
+    return i < lags_.size() ? lags_[i].snapshots : 0;
+}
+
 void StallDetector::CheckNoLeader(Simulation& sim, Micros grace_period) {
     const bool led = std::any_of(sim.servers.begin(), sim.servers.end(), [](const Server& server) {
         return Runs(server) && server.node().role() == Role::kLeader;

@@ -56,6 +56,9 @@ class StallDetector {
     [[nodiscard]] bool StillStuck(const Server& leader) const;
     // The committed index that this server has been reported not to reach; 0 if there is none.
     [[nodiscard]] Index LagsBehind(NodeId follower) const;
+    // How many snapshots in a row this server has been seen to need. It is a lower bound, because
+    // the detector only takes samples.
+    [[nodiscard]] std::uint32_t SnapshotsInARow(NodeId follower) const;
     // Whether a full grace period has passed since both `since` and the last disturbance.
     [[nodiscard]] bool ExceedsGracePeriod(const Simulation& sim, Micros since) const;
 

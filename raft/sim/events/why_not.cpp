@@ -52,6 +52,10 @@ constexpr RuleCitation kNeedsLeader{
 constexpr RuleCitation kNeedsDisks{_("Every leader has all entries committed in earlier terms, "
                                      "unless a bug is injected or a disk loses data."),
                                    "§5.4", "§3.6, §3.8"};
+constexpr RuleCitation kNeedsSameEntry{
+    _("Only one entry is ever committed at an index, unless a bug is injected or a disk loses "
+      "data. A leader overwrites the entries that conflict with its log."),
+    "§5.3, §5.4.3", "§3.5, §3.6.3"};
 constexpr RuleCitation kNeedsTerm{_("A leader that sees a higher term steps down."), "§5.1",
                                   "§3.3"};
 constexpr RuleCitation kNeedsRound{
@@ -583,6 +587,64 @@ class WhyNotAnalyzer {
                     {A(id), B(judge), {"members", PrintConfiguration(members)}}, {add});
     }
 
+    // Returns the latest configuration in the logs that are at least as up-to-date as that of `id`,
+    // or null if `id` already uses its voters.
+    [[nodiscard]] const Configuration* NewerConfiguration(NodeId id) const {
+        const Node& node = NodeOf(id);
+        const Configuration* newest = &node.configuration();
+        Index newest_index = node.configuration_index();
+        for (const Server& server : cluster_.servers()) {
+            const Node& other = server.node();
+            const Index index = other.latest_configuration_index();
+            if (other.log().last() < node.log().last() || index <= newest_index) continue;
+            newest_index = index;
+            newest = index > other.configuration_index() ? other.log().At(index).configuration()
+                                                         : &other.configuration();
+        }
+        const Configuration& own = node.configuration();
+        return newest->voters == own.voters && newest->outgoing == own.outgoing ? nullptr : newest;
+    }
+
+    void CheckConfiguration(NodeId id) {
+        const Configuration* const newer = NewerConfiguration(id);
+        if (newer == nullptr) return;
+        const bool campaigns = CampaignsInVain(id) && newer->IsVoter(id);
+        AddObstacle({kOutdatedConfiguration, id},
+                    campaigns ? _("{a} still uses the outdated configuration {old} instead of "
+                                  "{new}. It cannot win, and spends its vote on itself in each "
+                                  "election that it starts.")
+                              : _("{a} still uses the outdated configuration {old} instead of "
+                                  "{new}."),
+                    {A(id),
+                     {"old", PrintConfiguration(NodeOf(id).configuration())},
+                     {"new", PrintConfiguration(*newer)}});
+    }
+
+    // Whether `id` keeps raising its term for elections that it cannot win.
+    [[nodiscard]] bool CampaignsInVain(NodeId id) const {
+        return IsRunning(id) && NodeOf(id).election_timer_runs() && !HeardLeader(id) &&
+               options_.node.prevote == PreVote::kOff && !MajoritySatisfies(id, [&](NodeId voter) {
+                   return AreConnected(id, voter) && LogSuffices(voter, id);
+               });
+    }
+
+    // Names the servers whose outdated configurations make them compete with `id`, which the voters
+    // in `willing` could elect.
+    void CheckRivals(NodeId id, const std::vector<NodeId>& willing) {
+        const auto competes = [&](NodeId other) {
+            return other != id && CampaignsInVain(other) && NewerConfiguration(other) != nullptr;
+        };
+        const bool spare_votes = MajoritySatisfies(
+            id, [&](NodeId voter) { return Contains(willing, voter) && !competes(voter); });
+        const bool failing = cluster_.simulation().stalls.elections() >= 2;
+        for (const Server& server : cluster_.servers()) {
+            const NodeId other = server.id();
+            const bool needed = !spare_votes && Contains(willing, other);
+            if ((needed || (failing && Reaches(other, id))) && competes(other))
+                CheckConfiguration(other);
+        }
+    }
+
     // `named` means that the goal requires this particular server to be elected.
     void ExplainCandidacy(NodeId id, bool named) {
         const Node& node = NodeOf(id);
@@ -594,7 +656,10 @@ class WhyNotAnalyzer {
         // Its requests wait until its own vote is on disk.
         if (node.leading() == nullptr) CheckDisk(id);
         if (node.role() != Role::kFollower) return;
-        if (!node.election_timer_runs()) return ReportNonVoter(id, id);
+        if (!node.election_timer_runs()) {
+            CheckConfiguration(id);
+            return ReportNonVoter(id, id);
+        }
         if (const auto leader = HeardLeader(id))
             return ReportFollowing(id, *leader, {TransferLeadershipCommand{id}});
         if (!IsRunning(id)) return;
@@ -653,7 +718,8 @@ class WhyNotAnalyzer {
             if (needs_.back().obstacles.size() == before) willing.push_back(voter);
         }
         if (willing.size() < VotersFor(id).size()) SetEmptyVotesAside(id, willing);
-        if (!MajoritySatisfies(id, [&](NodeId voter) { return Contains(willing, voter); })) return;
+        if (!MajoritySatisfies(id, [&](NodeId voter) { return Contains(willing, voter); }))
+            return CheckConfiguration(id);
         // Faults are not obstacles if a majority is available despite them.
         needs_.back().obstacles.clear();
         needs_.back().source = kNeedsVotes;
@@ -662,6 +728,7 @@ class WhyNotAnalyzer {
         AddObstacle(
             {kTime, id}, _("Votes so far: {n}. The servers {willing} could elect it."),
             {{"n", votes == nullptr ? 0 : votes->granted.size()}, {"willing", PrintSet(willing)}});
+        CheckRivals(id, willing);
         const std::uint32_t elections = cluster_.simulation().stalls.elections();
         if (elections < 2 || RunningLeader(cluster_)) return;
         const Micros least = options_.node.election_timeout_min;
@@ -686,7 +753,10 @@ class WhyNotAnalyzer {
             return;
         }
         AddPrecondition(_("Its RequestVote must reach {a}."), {A(voter)});
-        if (!node.configuration().IsVoter(voter)) ReportNonVoter(voter, id);
+        if (!node.configuration().IsVoter(voter)) {
+            CheckConfiguration(id);
+            ReportNonVoter(voter, id);
+        }
         const bool asks = node.role() >= Role::kCandidate;
         const bool unsaved = asks && Granted(voter, id);
         if (!unsaved) CheckLink(id, voter, Traffic::kForVotes);
@@ -706,6 +776,7 @@ class WhyNotAnalyzer {
                               : _("{a} would if {b}'s RequestVote arrived now."),
                         {A(voter), B(id)});
         }
+        if (voter != id && CampaignsInVain(voter)) CheckConfiguration(voter);
         if (!asks && Granted(voter, id)) {
             AddObstacle({kTime, voter, id},
                         _("{a} voted for {b} in term {term}, but that election is over."),
@@ -853,6 +924,7 @@ class WhyNotAnalyzer {
                 if (!member && stable)
                     needs_.back().obstacles.back().repairs.emplace_back(Crash{id});
                 member ? CheckLink(leader, id) : ReportNonVoter(id, leader);
+                if (!member) CheckConfiguration(id);
             }
         }
         if (options_.node.check_quorum)
@@ -891,7 +963,12 @@ class WhyNotAnalyzer {
             OwnDisk(leader, kNeedsDiskFirst);
         AddPrecondition(_("{a} must be able to reach {majority}."),
                         {A(leader), Majority(NodeOf(leader).configuration())}, source);
-        Unreached(leader, writes, [](NodeId) { return false; });
+        const auto nobody = [](NodeId) { return false; };
+        Unreached(leader, writes, nobody);
+        if (!writes || !Met() || HasCurrentMajority(leader, nobody)) return;
+        for (const NodeId id : VotersFor(leader)) {
+            if (AreConnected(leader, id) && MustCatchUp(id, leader)) ReportCatchUp(id, leader);
+        }
     }
 
     [[nodiscard]] Index Stored(NodeId leader, NodeId id) const {
@@ -900,15 +977,74 @@ class WhyNotAnalyzer {
         return progress == nullptr ? 0 : progress->match_index;
     }
 
-    void Behind(NodeId id, NodeId leader, Index index) {
+    // Returns the last index at which the logs of `id` and `leader` agree. If that is compacted in
+    // either log, returns some index before the later snapshot.
+    [[nodiscard]] Index LastAgreement(NodeId id, NodeId leader) const {
+        const Log& own = NodeOf(id).log();
+        const Log& leaders = NodeOf(leader).log();
+        const Index first = std::max(own.base().index, leaders.base().index);
+        Index index = std::min(own.last_index(), leaders.last_index());
+        while (index > 0 && index >= first && own.TermAt(index) != leaders.TermAt(index)) --index;
+        return index;
+    }
+
+    // Whether `leader` must first send `id` a snapshot, or find where their logs agree.
+    [[nodiscard]] bool MustCatchUp(NodeId id, NodeId leader) const {
+        const Progress* const progress = NodeOf(leader).leading()->Of(id);
+        if (id == leader || progress == nullptr) return false;
+        const Index agreed = LastAgreement(id, leader);
+        // A difference among committed entries is never repaired; see `Diverged`.
+        const bool differs = agreed < NodeOf(id).log().last_index();
+        if (differs && agreed < NodeOf(id).commit_index()) return false;
+        return progress->state == ProgressState::kSnapshot ||
+               agreed < NodeOf(leader).log().base().index ||
+               (progress->state == ProgressState::kProbe && progress->next_index > agreed + 1) ||
+               (differs && agreed < NodeOf(leader).log().last_index());
+    }
+
+    // Whether a majority has `answered`, or could without first catching up.
+    template <class Test>
+    [[nodiscard]] bool HasCurrentMajority(NodeId leader, const Test& answered) const {
+        return MajoritySatisfies(leader, [&](NodeId id) {
+            return answered(id) || (AreConnected(leader, id) && !MustCatchUp(id, leader));
+        });
+    }
+
+    // REQUIRES: `MustCatchUp(id, leader)`.
+    void ReportCatchUp(NodeId id, NodeId leader) {
+        const Progress& progress = *NodeOf(leader).leading()->Of(id);
+        const Index agreed = LastAgreement(id, leader);
+        if (progress.state == ProgressState::kSnapshot ||
+            agreed < NodeOf(leader).log().base().index)
+            return ReportSnapshot(leader, progress);
+        if (agreed < NodeOf(id).log().last_index()) {
+            AddObstacle({kLogRepair, id, leader, agreed + 1},
+                        _("{a}'s log needs repair: its entries from index {index} on conflict with "
+                          "{b}'s, and must be replaced."),
+                        {A(id), B(leader), {"index", agreed + 1}});
+        }
+        if (progress.state != ProgressState::kProbe || progress.next_index <= agreed + 1) return;
+        std::vector<Command> repairs;
+        if (options_.node.backoff == Backoff::kNaive)
+            repairs = {SetOption{.name = OptionName::kBackoff, .on = true}};
+        AddObstacle(
+            {kLogRepair, id, leader, agreed + 1},
+            _("To repair {a}'s log, {b} must lower nextIndex[{a}] from {n} to {index}. Each "
+              "attempt takes a round trip."),
+            {A(id), B(leader), {"n", progress.next_index}, {"index", agreed + 1}},
+            std::move(repairs));
+    }
+
+    // `needed`: the goal cannot be reached without this server.
+    void Behind(NodeId id, NodeId leader, Index index, bool needed = true) {
         if (Stored(leader, id) >= index) return;
         AddObstacle({kBehind, id, leader, index},
                     id == leader
                         ? _("{a} itself has persisted its log only up to index {n}, not {index}.")
                         : _("matchIndex[{a}] is {n}, not yet {index}."),
                     {A(id), {"n", Stored(leader, id)}, {"index", index}});
-        if (const Progress* const progress = SnapshotUnderWay(leader, id))
-            return Installing(leader, *progress);
+        if (needed && MustCatchUp(id, leader)) ReportCatchUp(id, leader);
+        if (SnapshotUnderWay(leader, id) != nullptr) return;
         const NodeOptions& limits = options_.node;
         const Index window = Index{limits.inflight} * limits.max_entries;
         if (id == leader || window == 0 || index - Stored(leader, id) <= window) return;
@@ -937,28 +1073,63 @@ class WhyNotAnalyzer {
                     {A(id), B(leader), {"index", index}}, {Wipe{id}, Restart{id}});
     }
 
-    void Installing(NodeId leader, const Progress& progress) {
+    void ReportSnapshot(NodeId leader, const Progress& progress) {
         const NodeId id = progress.id;
-        const Index last = progress.sending->last_included.index;
-        AddObstacle({kSnapshot, id, leader, last},
-                    _("{b} is sending {a} a snapshot up to index {index}; {n} of {total} bytes are "
-                      "acknowledged."),
-                    {A(id),
-                     B(leader),
-                     {"index", last},
-                     {"n", progress.stored},
-                     {"total", progress.sending->data->size()}});
         const Index compacted = NodeOf(leader).log().base().index;
-        if (compacted <= last) return;
+        const Snapshot* const sending = progress.sending.get();
+        if (sending == nullptr) {
+            AddObstacle({kSnapshot, id, leader, compacted},
+                        _("{a} needs a snapshot, because {b} has compacted its log up to index "
+                          "{index}."),
+                        {A(id), B(leader), {"index", compacted}});
+        } else {
+            AddObstacle({kSnapshot, id, leader, sending->last_included.index},
+                        _("{b} is sending {a} a snapshot up to index {index}; {n} of {total} bytes "
+                          "are acknowledged."),
+                        {A(id),
+                         B(leader),
+                         {"index", sending->last_included.index},
+                         {"n", progress.stored},
+                         {"total", sending->data->size()}});
+        }
         std::vector<Command> repairs;
         if (options_.node.chunk != 0) repairs.emplace_back(SetOption{OptionName::kChunk});
         if (options_.snapshot_every != 0)
             repairs.emplace_back(SetOption{OptionName::kSnapshotEvery});
+        const bool outdated = sending != nullptr && compacted > sending->last_included.index;
+        const std::uint32_t count = cluster_.simulation().stalls.SnapshotsInARow(id);
+        if (count > 2 || (count == 2 && outdated)) {
+            AddObstacle({kSnapshotLoop, id, leader, compacted},
+                        _("{a} is in a snapshot loop: it has needed at least {n} snapshots in a "
+                          "row, because {b} compacts its log again before each is installed."),
+                        {A(id), B(leader), {"n", count}}, repairs);
+        }
+        if (!outdated) return;
         AddObstacle(
-            {kSnapshot, id, leader, compacted},
+            {kSnapshotLoop, id, leader, compacted},
             _("{b} has since compacted its log up to index {index}, so {a} will need another "
               "snapshot."),
             {A(id), B(leader), {"index", compacted}}, std::move(repairs));
+    }
+
+    // Reports and returns whether the entry of `id` at `index` conflicts with a committed one, or
+    // follows such an entry.
+    bool CheckSuperseded(NodeId id, Index index) {
+        const Log& log = NodeOf(id).log();
+        const Log& committed = cluster_.simulation().safety.committed();
+        if (index > log.last_index() || cluster_.IsCommitted(log, index)) return false;
+        const Index at = std::min(index, committed.last_index());
+        const auto own = log.TermAt(at);
+        const auto winner = committed.TermAt(at);
+        if (!own || !winner || own == winner) return false;
+        AddPrecondition(_("{a}'s entry {index} must not conflict with a committed entry."),
+                        {A(id), {"index", index}}, kNeedsSameEntry);
+        AddObstacle(
+            {kSuperseded, id, {}, index},
+            _("This entry can never be committed: {a}'s entry at index {at} is from term {own}, "
+              "but another entry, from term {term}, is committed at that index."),
+            {A(id), {"at", at}, {"own", *own}, {"term", *winner}});
+        return true;
     }
 
     // A write whose key no scenario uses and whose client nobody waits for.
@@ -1021,7 +1192,9 @@ class WhyNotAnalyzer {
             old && has_own ? kNeedsOwnTerm : kNeedsCopies);
         Unreached(leader, true, holds);
         if (Met() && !MajoritySatisfies(leader, holds)) {
-            for (const NodeId id : VotersFor(leader)) Behind(id, leader, index);
+            const bool enough = HasCurrentMajority(leader, holds);
+            for (const NodeId id : VotersFor(leader))
+                Behind(id, leader, index, !enough && AreConnected(leader, id));
         }
         if (old) OwnEntry(leader);
         if (const Micros until = node.leading()->commit_again_at; until != 0) {
@@ -1041,8 +1214,12 @@ class WhyNotAnalyzer {
     }
 
     void Commit(NodeId id, Index index) {
+        const bool superseded = CheckSuperseded(id, index);
         RequireRunning(id);
-        const auto leader = RequireLeader(id);
+        // A replaced leader counts as a follower if it hears its successor, or has lost the entry.
+        const auto newest = RunningLeader(cluster_);
+        const bool follows = superseded || (newest && AreConnected(id, *newest));
+        const auto leader = RequireLeader(follows ? NodeId{} : id);
         const NodeId sender = leader ? *leader : LikeliestWinner();
         leader ? ExplainReplicaCount(sender, index) : RequireLogEntry(sender, index);
         if (sender == id) return;
@@ -1056,8 +1233,8 @@ class WhyNotAnalyzer {
         CheckLink(sender, id);
         if (WaitsForDisk(id)) CheckDisk(id);
         Diverged(id, sender);
-        const bool installs = SnapshotUnderWay(sender, id) != nullptr;
-        if (leader && (Met() || installs) && !NewerTerm(id, sender)) Behind(id, sender, index);
+        const bool catches_up = leader && AreConnected(sender, id) && MustCatchUp(id, sender);
+        if (leader && (Met() || catches_up) && !NewerTerm(id, sender)) Behind(id, sender, index);
         AddObstacle({kTime, id}, _("{a}'s commitIndex is {n}; {b}'s is {theirs}."),
                     {A(id),
                      B(sender),
@@ -1119,6 +1296,7 @@ class WhyNotAnalyzer {
     }
 
     void RecordedCommit(NodeId id, Index index) {
+        CheckSuperseded(id, index);
         RequireRunning(id);
         const auto leader = NodeOf(id).leading() != nullptr ? id : RunningLeader(cluster_);
         if (!leader) return RecordedElection(LikeliestWinner());
@@ -1295,6 +1473,14 @@ Status CheckAnswerable(const Cluster& cluster, const Goal& goal) {
 }
 
 }  // namespace
+
+const Obstacle* WhyNotResult::Find(Obstacle::Kind kind) const {
+    for (const Precondition& need : needs) {
+        const auto found = std::ranges::find(need.obstacles, kind, &Obstacle::kind);
+        if (found != need.obstacles.end()) return &*found;
+    }
+    return nullptr;
+}
 
 WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* history) {
     WhyNotResult analysis;

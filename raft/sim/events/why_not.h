@@ -36,10 +36,14 @@ struct Obstacle {
         kOlderTerm,  // The leader `server` has no entry of its term.
         kBehind,     // `other` does not know that `server` holds `index`.
         kDiverged,   // `server` has committed another entry at `index` than the leader `other` has.
-        kSnapshot,   // `other` is sending `server` a snapshot.
-        kNotAsked,   // No client request or membership change is in progress.
-        kSetting,    // An option or an injected bug.
-        kTime,       // Only time has to pass.
+        kSuperseded,    // The entry of `server` at `index` conflicts with a committed one.
+        kSnapshot,      // `server` needs a snapshot from `other`.
+        kSnapshotLoop,  // `other` compacts its log before `server` has installed a snapshot.
+        kLogRepair,     // The log of `server` differs from that of the leader `other` at `index`.
+        kOutdatedConfiguration,  // `server` does not use the latest configuration.
+        kNotAsked,               // No client request or membership change is in progress.
+        kSetting,                // An option or an injected bug.
+        kTime,                   // Only time has to pass.
     };
     Kind kind = Kind::kTime;
     NodeId server{};
@@ -62,6 +66,9 @@ struct WhyNotResult {
     Status status{};       // An error if the question cannot be answered for this cluster.
     bool reached = false;  // The goal already holds.
     std::vector<Precondition> needs{};
+
+    // Returns the first obstacle of this kind, or null.
+    [[nodiscard]] const Obstacle* Find(Obstacle::Kind kind) const;
 };
 
 // Analyzes why `goal` does not hold. If `history` is given, faults are reported with their start

@@ -13,10 +13,20 @@ namespace raft::verify {
 
 namespace {
 
-bool HasObstacle(const sim::WhyNotResult& analysis, sim::Obstacle::Kind kind) {
-    return std::ranges::any_of(analysis.needs, [&](const sim::Precondition& need) {
-        return std::ranges::count(need.obstacles, kind, &sim::Obstacle::kind) > 0;
-    });
+// Returns the text of an obstacle that makes waiting slow, or empty text.
+LocalizedText CauseOfDelay(const sim::WhyNotResult& analysis) {
+    using enum sim::Obstacle::Kind;
+    for (const auto kind :
+         {kSlowDisk, kSnapshotLoop, kSnapshot, kOutdatedConfiguration, kLogRepair}) {
+        if (const sim::Obstacle* const obstacle = analysis.Find(kind)) return obstacle->text;
+    }
+    return {};
+}
+
+// Returns the entry of `server` at `index`, if it has one.
+std::optional<EntryId> EntryAt(const sim::Cluster& cluster, NodeId server, Index index) {
+    const auto term = cluster.server(server).node().log().TermAt(index);
+    return term ? std::optional(EntryId{*term, index}) : std::nullopt;
 }
 
 // Returns trials that crash or restart the leader and the servers named by obstacles, and that
@@ -24,7 +34,7 @@ bool HasObstacle(const sim::WhyNotResult& analysis, sim::Obstacle::Kind kind) {
 std::vector<std::vector<sim::Command>> OperatorActions(const sim::Cluster& cluster,
                                                        const sim::WhyNotResult& analysis) {
     // A new leader's no-op would fill a missing index, which is not what was asked for.
-    if (HasObstacle(analysis, sim::Obstacle::Kind::kNoEntry)) return {};
+    if (analysis.Find(sim::Obstacle::Kind::kNoEntry) != nullptr) return {};
     const auto leader = sim::RunningLeader(cluster);
     std::vector<NodeId> suspects;
     if (leader) suspects.push_back(*leader);
@@ -63,7 +73,7 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
           2 * (sim::StableLeaderDuration(cluster) + cluster.options().node.suspect_after),
           10 * kSecond, sim::kMaxDuration)),
       operations_(OperatorActions(cluster, analysis)),
-      slow_disk_(HasObstacle(analysis, sim::Obstacle::Kind::kSlowDisk)),
+      delay_(CauseOfDelay(analysis)),
       trial_({.voters = 1}),
       watch_(cluster, goal) {
     start_.ClearEvents();
@@ -88,7 +98,17 @@ FixSearch::FixSearch(const sim::Cluster& cluster, const sim::Goal& goal,
     if (wanted != NodeId{})
         repairs_.emplace_back(
             sim::At{later - later % kMillisecond, sim::TransferLeadershipCommand{wanted}});
-    if (analysis.needs.empty() || cluster.recorded()) phase_ = Phase::kOver;
+    const bool about_index =
+        goal.kind == sim::Goal::Kind::kCommit || goal.kind == sim::Goal::Kind::kApplied;
+    if (about_index && !analysis.needs.empty()) {
+        superseded_ = analysis.Find(sim::Obstacle::Kind::kSuperseded) != nullptr;
+        entry_ = EntryAt(cluster, goal.server, goal.index);
+        own_entry_ = entry_.has_value();
+        const bool open = goal.index > cluster.simulation().safety.committed().last_index();
+        if (const auto leader = sim::RunningLeader(cluster); leader && open && !own_entry_)
+            entry_ = EntryAt(cluster, *leader, goal.index);
+    }
+    if (analysis.needs.empty() || cluster.recorded() || superseded_) phase_ = Phase::kOver;
     Try({});
 }
 
@@ -110,7 +130,10 @@ void FixSearch::RunSlice(std::int64_t events) {
         const bool reached = due != trial_.now() && watch_.Reached(trial_);
         if (reached || !due || *due > start_.now() + within_) {
             const bool unsafe = trial_.violations().size() > start_.violations().size();
-            AfterTrial(reached && (tried_.empty() || !unsafe));
+            // Waiting is always an answer to a question about an empty slot.
+            const bool replaced = reached && (own_entry_ || !tried_.empty()) && ReplacedEntry();
+            replaced_ |= replaced;
+            AfterTrial(reached && !replaced && (tried_.empty() || !unsafe));
         } else {
             const sim::EventId before = trial_.last_event();
             trial_.StepEvent();
@@ -118,6 +141,13 @@ void FixSearch::RunSlice(std::int64_t events) {
         }
         if (spent_ >= kEventsMax) phase_ = Phase::kOver;
     }
+}
+
+bool FixSearch::ReplacedEntry() const {
+    if (!entry_) return false;
+    auto term = trial_.server(goal_.server).node().log().TermAt(entry_->index);
+    if (!term) term = trial_.simulation().safety.committed().TermAt(entry_->index);
+    return term && *term != entry_->term;
 }
 
 void FixSearch::AfterTrial(bool reached) {
@@ -150,7 +180,7 @@ bool FixSearch::TryNext(bool reached) {
     constexpr std::size_t kEnough = 4;
     const bool helped = !found_.empty() && !found_.back().actions.empty();
     if (phase_ == Phase::kWaiting) {
-        if (reached && !slow_disk_) return false;
+        if (reached && delay_.empty()) return false;
         phase_ = Phase::kAlone;
     }
     if (phase_ == Phase::kAlone) {
@@ -183,10 +213,19 @@ LocalizedText FixSearch::Summary() const {
     const FormatArg time{"time", sim::PrintDuration(within_)};
     if (start_.recorded()) return _("Fixes cannot be simulated on an imported trace.");
     if (!done()) return kSearchingForFixesText;
+    if (superseded_) return _("No fix exists: this entry can never be committed.");
     if (found_.empty() && spent_ >= kEventsMax)
         return _("This cluster is too busy to simulate all possible fixes.");
+    if (found_.empty() && replaced_) {
+        return _(
+            "None of the fixes that were tried commits this entry. The index is reached only "
+            "after another entry has replaced it.");
+    }
     if (found_.empty())
         return FormatText(_("None of the fixes that were tried worked within {time}."), {time});
+    if (found_.back().actions.empty() && !delay_.empty()) {
+        return FormatText(_("Waiting works, but this delays it: {cause}"), {{"cause", delay_}});
+    }
     if (found_.back().actions.empty()) return _("No fix is needed: it will happen if you wait.");
     if (found_.front().actions.empty()) return _("Waiting works, but there are faster fixes:");
     if (found_.back().actions.size() == 1) return _("One action is enough:");

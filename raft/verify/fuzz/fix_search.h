@@ -21,7 +21,7 @@ struct SuggestedFix {
 // An incremental search. It tries waiting; then each repair from the why-not analysis alone; then
 // all repairs together, removing one at a time while the goal is still reached. Finally it tries
 // generic operator actions: crash, restart and leadership transfer. Actions that lead to a safety
-// violation are never suggested.
+// violation, or that replace the entry that the goal is about, are never suggested.
 class FixSearch : public Job {
   public:
     // REQUIRES: `analysis` is the result of `ExplainWhyNot` for this cluster and goal.
@@ -41,6 +41,8 @@ class FixSearch : public Job {
     void RunSlice(std::int64_t events) override;
     // Starts a trial on a fresh copy of the cluster, skipping the actions that it refuses.
     void Try(const std::vector<sim::Command>& actions);
+    // Whether the trial, which has reached the goal, committed another entry in place of `entry_`.
+    [[nodiscard]] bool ReplacedEntry() const;
     void AfterTrial(bool reached);  // Calls `Keep` if `reached`, then continues or ends the search.
     // Discards `fix` if a known fix covers it. In `kFewer`, first removes the previous fix.
     void Keep(SuggestedFix fix);
@@ -54,7 +56,15 @@ class FixSearch : public Job {
     // How many of `repairs_` come from the analysis. The rest are drastic or slow fallbacks.
     std::size_t named_ = 0;
     std::vector<std::vector<sim::Command>> operations_{};  // The trials of kOperator.
-    bool slow_disk_ = false;  // Waiting may work, but only once a slow disk has answered.
+    // An obstacle that time may remove, but slowly, such as a snapshot loop; empty if there is
+    // none.
+    LocalizedText delay_{};
+    // For a goal about an index: the uncommitted entry that its server, or else the leader, has
+    // there.
+    std::optional<EntryId> entry_{};
+    bool own_entry_ = false;   // `entry_` is in the log of the goal's server.
+    bool superseded_ = false;  // That server's entry can never be committed.
+    bool replaced_ = false;    // A trial was rejected because it replaced `entry_`.
     Phase phase_ = Phase::kWaiting;
     std::size_t next_ = 0;  // Index of the next repair to try alone, or of the action to remove.
     sim::EventId spent_ = 0;
