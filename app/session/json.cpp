@@ -323,6 +323,8 @@ struct AddBody {
         json["index"] = event.index;
         json["term"] = event.term;
         json["restored"] = event.restored;
+        if (!event.skipped()) return;
+        json["skipped"] = event.verdict == raft::ApplyVerdict::kRepeated ? "duplicate" : "expired";
     }
     void operator()(const raft::sim::LifecycleEvent& event) const {
         if (event.stage) json["stage"] = NameOf(*event.stage);

@@ -212,7 +212,8 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     return {.term = entry.term,
             .label = Label(entry, view.translator),
             .committed = view.cluster.IsCommitted(node.log(), index),
-            .saved = index <= node.saved_index()};
+            .saved = index <= node.saved_index(),
+            .skipped = view.cluster.server(node.id()).WhySkipped(index).has_value()};
 }
 
 }  // namespace render::views

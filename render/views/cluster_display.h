@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "render/views/view.h"
+#include "render/widgets/icons.h"
 
 namespace render::views {
 
@@ -19,6 +20,7 @@ struct EntryCell {
     std::string label{};     // "x=1", or for a configuration its members: "{1,2,3}"
     bool committed = false;  // In the cluster, even if this server does not know it yet.
     bool saved = true;       // False until the entry is durable on this server's disk.
+    bool skipped = false;    // This server's state machine did not execute its command.
 };
 
 // Returns the hue index for `Theme::Term`: `term` - 1, or `kNoTermHue` for term 0.
@@ -60,6 +62,16 @@ struct PropertyStatement {
     const char* source = "";  // "Fig. 3, §5.2"
 };
 [[nodiscard]] PropertyStatement PropertyStatementOf(raft::Property property);
+// Whether a violation of `property` in this run would have been recorded.
+[[nodiscard]] bool IsChecked(const raft::sim::Cluster& cluster, raft::Property property);
+
+// How a verdict is drawn: `kGood` as a check mark, `kPlain` as unknown, and the rest as a warning.
+struct StatusLook {
+    Icon icon{};
+    Color ink{};
+    Color fill{};
+};
+[[nodiscard]] StatusLook LookOf(const Theme& theme, Tone tone);
 
 // Returns the time remaining (> 0) on `server`'s lease at the cluster's current time, measured on
 // the server's own clock. Returns nullopt if it holds no lease or is down.

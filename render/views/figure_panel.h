@@ -30,6 +30,7 @@ struct LogColumns {
     bool commit = false;
     bool progress = false;
     bool dashed = false;
+    bool skipped = false;
     // Space for annotations: right of the logs, and below each server's log (S1 first).
     float room_right = 0;
     std::vector<float> room_below{};

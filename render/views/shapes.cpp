@@ -169,6 +169,7 @@ float LightOn(const raft::Node& node, const LogRowLayout& position, Index index)
 struct CellText {
     std::vector<std::string> headings{};
     std::string detail{};
+    bool struck = false;  // Strikes out the detail or, if that is not drawn, the heading.
 };
 
 CellText EntryText(const View& view, const raft::Entry& entry, const std::string& label) {
@@ -208,6 +209,12 @@ void DrawCellText(Canvas& canvas, const Theme& theme, const CellText& text, cons
     const auto width = [&](const std::string& line, const TextStyle& style) {
         return canvas.MeasureText(line, style).x;
     };
+    const auto draw_last = [&](Vec2 at, const std::string& line, const TextStyle& style) {
+        canvas.Text(at, line, style);
+        if (!text.struck) return;
+        const Vec2 half{std::min(width(line, style) + theme.space.tight, room) / 2, 0};
+        canvas.Line(at - half, at + half, {style.color, style.size / 10});
+    };
     const float gap = theme.space.tight;
     const auto heading_for = [&](float space, std::size_t skipped) {
         return *std::find_if(text.headings.begin(),
@@ -224,16 +231,16 @@ void DrawCellText(Canvas& canvas, const Theme& theme, const CellText& text, cons
     if (text.detail.empty() || (!stacked && !beside) ||
         (!fits && detail_room < 2.6F * plain.size)) {
         heading = heading_for(room, 0);
-        return canvas.Text(box.center(), heading, ShrunkToFit(canvas, heading, bold, room + 2));
+        return draw_last(box.center(), heading, ShrunkToFit(canvas, heading, bold, room + 2));
     }
     const std::string detail = Ellipsize(canvas, text.detail, plain, detail_room);
     if (stacked) {
         const Vec2 apart{0, bold.size * 0.48F};
         canvas.Text(box.center() - apart, heading, ShrunkToFit(canvas, heading, bold, room));
-        return canvas.Text(box.center() + apart, detail, plain);
+        return draw_last(box.center() + apart, detail, plain);
     }
     canvas.Text(box.center() - Vec2{(width(detail, plain) + gap) / 2, 0}, heading, bold);
-    canvas.Text(box.center() + Vec2{(width(heading, bold) + gap) / 2, 0}, detail, plain);
+    draw_last(box.center() + Vec2{(width(heading, bold) + gap) / 2, 0}, detail, plain);
 }
 
 // The width of the pointed ends of a configuration entry, at scale 1.
@@ -267,10 +274,10 @@ void DrawEntry(const View& view, Canvas& canvas, const raft::Node& node, Index i
         canvas.FillRect(box, theme.radius_small, fill);
         if (outlined) canvas.StrokeRect(box, theme.radius_small, rim);
     }
-    DrawCellText(canvas, theme,
-                 position.terms_only ? CellText{{std::to_string(cell.term)}}
-                                     : EntryText(view, entry, cell.label),
-                 box, position.letters);
+    CellText text = position.terms_only ? CellText{{std::to_string(cell.term)}}
+                                        : EntryText(view, entry, cell.label);
+    text.struck = cell.skipped;
+    DrawCellText(canvas, theme, text, box, position.letters);
 }
 
 // Draws the entries that a snapshot replaced as a stack of sheets, with the last included entry.

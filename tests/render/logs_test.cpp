@@ -78,4 +78,26 @@ TEST_CASE("logs: the palette can show nextIndex") {
     CHECK(screen.ShowsTextOnStage("match"));
 }
 
+TEST_CASE("logs: a retry that its session recognizes is marked and told as skipped") {
+    HeadlessScreen screen;
+    Show(screen, "cluster 3\ntimeout S1\nrun until commit 1\nincrement n 1\nrun 200ms\n");
+    CHECK_FALSE(screen.ShowsText("struck out"));
+    Show(screen, "retry C1\nrun 200ms\n");
+    CHECK(screen.ShowsText("struck out: skipped"));
+    std::string story;
+    for (const auto& event : screen.story.told()) story += Describe(event).text + "\n";
+    CHECK(story.find("S3 skipped entry 4 as a duplicate: it repeats serial number 1") !=
+          story.npos);
+    CHECK(story.find("succeeded: S1 skipped entry 4 as a duplicate") != story.npos);
+    CHECK(story.find("applied entry 4") == story.npos);
+    const auto skipped = [&](raft::Index index) {
+        return screen.history.cluster().server(raft::NodeId{3}).WhySkipped(index).has_value();
+    };
+    CHECK((skipped(4) && !skipped(3)));
+    screen.Play("crash S3\n");
+    CHECK_FALSE(skipped(4));
+    screen.Play("restart S3\nrun 200ms\n");
+    CHECK(skipped(4));
+}
+
 }  // namespace render::views::logs_test

@@ -188,7 +188,8 @@ EventId Clients::EmitRequestEvent(Simulation& sim, const Request& request, Reque
     return sim.Emit(request.server, cause, [&] {
         return RequestEvent{request.id,        step,          request.client, request.status,
                             request.command(), request.entry, leader,         request.value,
-                            request.read,      state,         request.inner,  request.stale};
+                            request.read,      state,         request.inner,  request.stale,
+                            request.duplicate};
     });
 }
 
@@ -238,10 +239,12 @@ void Clients::FinishRequest(Simulation& sim, Request& request, const Reply& repl
     request.stale = reply.status == RequestStatus::kDone &&
                     reply.state.index < request.committed_index &&
                     reply.value != request.committed_value;
+    request.duplicate = reply.duplicate;
     ended_ += 1;
     if (request.load) load_waiting_ -= 1;
     request.cause = EmitRequestEvent(sim, request, RequestStep::kAnswered, reply.cause,
                                      reply.leader, reply.state);
+    if (request.stale) last_stale_read_ = request.cause;
 
     RecordResponse(sim, request, reply);
 
@@ -555,6 +558,7 @@ void Clients::AnswerApplied(Simulation& sim, Server& server, EntryId entry,
             reply.status = RequestStatus::kExpired;
         } else {
             reply.value = result.value;
+            reply.duplicate = result.verdict == ApplyVerdict::kRepeated;
         }
         SendReply(sim, reply);
     }

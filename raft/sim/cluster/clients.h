@@ -37,7 +37,8 @@ struct Request {
     // Reads only: the last committed index when the read was created, and the key's value there.
     Index committed_index = 0;
     std::optional<std::string> committed_value{};
-    bool stale = false;  // The read returned a different value, from a state before that index.
+    bool stale = false;      // The read returned a different value, from a state before that index.
+    bool duplicate = false;  // The reply came from the session: `entry` was not executed.
 
     bool asked = false;          // Has been sent; false while it waits in `Client::queue`.
     bool once = false;           // Sent to one server only: no redirect, no retry.
@@ -104,6 +105,7 @@ struct Reply {
     EntryId entry{};
     EntryId state{};  // For reads: the last entry reflected in the state that was read.
     EventId cause = 0;
+    bool duplicate = false;  // See `Request::duplicate`.
 };
 
 // The load generator writes the keys "a" to "j" in turn.
@@ -134,6 +136,8 @@ class Clients {
     [[nodiscard]] const Request* RequestOf(RequestId id) const;
     Request* RequestOf(RequestId id);
     [[nodiscard]] const LoadState& load() const { return load_; }
+    // The reply to the latest read that returned a stale value; 0 if no read has.
+    [[nodiscard]] EventId last_stale_read() const { return last_stale_read_; }
     // How many requests and answers are between clients and servers, held ones included.
     [[nodiscard]] std::size_t in_transit() const { return in_transit_ + held_.size(); }
     // Oldest first. A request appears once for each time it was sent, even if it has ended since.
@@ -204,6 +208,7 @@ class Clients {
     void RecordGivenCommands(const Simulation& sim);
     // Called when a whole state machine was injected, after which results cannot be checked.
     void DisableLinearizabilityCheck() { history_known_ = false; }
+    [[nodiscard]] bool checks_linearizability() const { return history_known_; }
 
   private:
     // References to clients and requests stay valid until the next one is created or finishes.
@@ -266,7 +271,8 @@ class Clients {
     std::uint32_t load_waiting_ = 0;  // Unanswered requests of the load generator.
     LoadState load_{};
     LinearizabilityMonitor history_{};
-    bool history_known_ = true;         // False after `DisableLinearizabilityCheck`.
+    bool history_known_ = true;  // False after `DisableLinearizabilityCheck`.
+    EventId last_stale_read_ = 0;
     std::uint64_t injected_count_ = 0;  // Commands that no client submitted.
 };
 

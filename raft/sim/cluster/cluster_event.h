@@ -75,6 +75,11 @@ struct AppliedEvent {
     Index commit_index = 0;
     ApplyVerdict verdict = ApplyVerdict::kNoCommand;
     std::uint64_t serial = 0;  // The command's serial number; 0 if it has no session.
+
+    // Whether the entry has a command that was not executed (§8; dissertation §6.3).
+    [[nodiscard]] bool skipped() const {
+        return verdict == ApplyVerdict::kRepeated || verdict == ApplyVerdict::kExpired;
+    }
 };
 
 enum class LifecycleChange : std::uint8_t { kCrashed, kRestarted, kPaused, kResumed, kWiped };
@@ -124,9 +129,10 @@ struct RequestEvent {
     std::optional<NodeId> leader{};
     std::optional<std::string> value{};
     std::optional<ReadMode> read{};  // The read mode; nullopt if not a read.
-    EntryId state{};     // For replies to reads: the last entry in the state that was read.
-    bool inner = false;  // See `Request::inner`.
-    bool stale = false;  // See `Request::stale`.
+    EntryId state{};         // For replies to reads: the last entry in the state that was read.
+    bool inner = false;      // See `Request::inner`.
+    bool stale = false;      // See `Request::stale`.
+    bool duplicate = false;  // See `Request::duplicate`.
 };
 
 enum class LinkChange : std::uint8_t { kCut, kHealed };
@@ -247,7 +253,9 @@ struct Event {
     // Describe the event without giving reasons: set when a hidden bug is active, and for messages
     // of an imported trace.
     bool plain = false;
-    BugSet bugs{};  // The bugs that were injected at the time, except for a hidden one.
+    // The bugs that `server` had at the time, except for a hidden one. A violation, a stall and an
+    // event without a server have the bugs of all servers.
+    BugSet bugs{};
 };
 
 // Calls `visit` with the event's payload, unwrapping a nested `raft::NodeEvent`. `visit` must have

@@ -287,6 +287,28 @@ void Server::LoadMachine() {
     apply_until_ = machine_.last_applied();
 }
 
+ApplyResult Server::Apply(Index index, const Entry& entry, std::size_t sessions_max) {
+    ApplyResult result = machine_.Apply(index, entry, sessions_max);
+    // After a restart, entries are applied again.
+    while (!skipped_.empty() && skipped_.back().first.index >= index) skipped_.pop_back();
+    if (!AppliedEvent{.verdict = result.verdict}.skipped()) return result;
+    const auto compacted = [&](const auto& one) {
+        return one.first.index <= node_.log().base().index;
+    };
+    skipped_.erase(skipped_.begin(), std::ranges::partition_point(skipped_, compacted));
+    skipped_.emplace_back(EntryId{entry.term, index}, result.verdict);
+    return result;
+}
+
+std::optional<ApplyVerdict> Server::WhySkipped(Index index) const {
+    const auto found = std::ranges::lower_bound(skipped_, index, {},
+                                                [](const auto& one) { return one.first.index; });
+    if (found == skipped_.end() || found->first.index != index || index > machine_.last_applied() ||
+        !node_.log().Matches(found->first))
+        return std::nullopt;
+    return found->second;
+}
+
 StateMachine Server::MachineAsOf(Index index, std::size_t sessions_max) const {
     StateMachine machine = MachineFromSnapshot(node_.snapshot().get());
     RAFT_CHECK(machine.last_applied() == node_.log().base().index);

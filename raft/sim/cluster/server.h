@@ -209,6 +209,9 @@ class Server {
     [[nodiscard]] const Node& node() const { return node_; }
     [[nodiscard]] const Disk& disk() const { return disk_; }
     [[nodiscard]] const StateMachine& machine() const { return machine_; }
+    // Returns `kRepeated` or `kExpired` if the state machine has skipped the command at `index` of
+    // this server's log, and otherwise nullopt. A restart forgets it until it is applied again.
+    [[nodiscard]] std::optional<ApplyVerdict> WhySkipped(Index index) const;
     [[nodiscard]] const LocalClock& clock() const { return clock_; }
 
     // The next stage to run, if an input is in progress or queued; nullopt if the server is idle.
@@ -297,9 +300,14 @@ class Server {
     // Number of queue elements in progress: 0 or 1.
     [[nodiscard]] std::size_t taken() const { return busy_ && !timer_first_ ? 1 : 0; }
 
+    // Applies `entry` to the state machine, and remembers if its command is skipped.
+    // REQUIRES: index == machine().last_applied() + 1.
+    ApplyResult Apply(Index index, const Entry& entry, std::size_t sessions_max);
+
     Node node_;
     Disk disk_{};
     StateMachine machine_{};
+    std::vector<std::pair<EntryId, ApplyVerdict>> skipped_{};  // Sorted by index.
     LocalClock clock_{};
     Micros node_clock_ = 0;  // Local time up to which the node has been ticked.
 

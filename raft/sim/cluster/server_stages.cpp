@@ -366,7 +366,7 @@ void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last) {
 
 void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
     const Entry& entry = server.node_.log().At(index);
-    const ApplyResult result = server.machine_.Apply(index, entry, sim.options.sessions);
+    const ApplyResult result = server.Apply(index, entry, sim.options.sessions);
     const EventId id = sim.Emit(server.id(), server.causes.commit, [&] {
         const LogCommand* const command = entry.command();
         return AppliedEvent{.index = index,

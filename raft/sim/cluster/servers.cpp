@@ -138,7 +138,7 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
     state.role = given.role;
     server.machine_ = {};
     for (Index index = 1; index <= state.commit; ++index) {
-        server.machine_.Apply(index, state.disk.log.At(index), sim.options.sessions);
+        server.Apply(index, state.disk.log.At(index), sim.options.sessions);
         if (index == given.snapshot) {
             state.disk.snapshot =
                 SnapshotOf(given, server.machine_, InitialConfiguration(sim.shape, server.id()));

@@ -192,6 +192,11 @@ constexpr DescriptionTemplate kStaleRead = {
 DescriptionTemplate WordingOfCommand(const RequestEvent& event) {
     DescriptionTemplate wording = TemplateFor(event.step);
     if (event.step == RequestStep::kAnswered) wording = TemplateFor(event.status);
+    if (event.step == RequestStep::kAnswered && event.duplicate) {
+        return {_("{client}'s \"{command}\" succeeded: {server} skipped entry {index} as a "
+                  "duplicate and returned the session's saved result{value}."),
+                kSessions, Tone::kGood};
+    }
 
     const bool refused =
         event.step == RequestStep::kAnswered && event.status == RequestStatus::kRefused;
@@ -829,8 +834,16 @@ EventDescription DescribeBody(const EventFormatter& formatter, const PersistEven
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEvent& event) {
-    return formatter.Say(event.restored ? kRestored : kApplied,
-                         {{"index", event.index}, {"term", event.term}});
+    DescriptionTemplate wording = event.restored ? kRestored : kApplied;
+    if (event.skipped()) {
+        wording = {event.verdict == ApplyVerdict::kRepeated
+                       ? _("{server} skipped entry {index} as a duplicate: it repeats serial "
+                           "number {serial} of its client's session.")
+                       : _("{server} skipped entry {index}: its client has no open session."),
+                   kSessions, Tone::kNotable};
+    }
+    return formatter.Say(wording,
+                         {{"index", event.index}, {"term", event.term}, {"serial", event.serial}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEvent& event) {

@@ -314,9 +314,9 @@ EventClass ClassifyEvent(const MessageEvent& event) {
 EventClass ClassifyEvent(const PersistEvent& event) {
     return {event.durable ? Kind("persist") : Kind("persist-begun"), kDetail, EventIcon::kDisk};
 }
-// A detail, because it follows from the commit.
-EventClass ClassifyEvent(const AppliedEvent&) {
-    return {Kind("applied"), kDetail, EventIcon::kCommit};
+// A detail, because it follows from the commit, unless the command is not executed.
+EventClass ClassifyEvent(const AppliedEvent& event) {
+    return {Kind("applied"), event.skipped() ? kNormal : kDetail, EventIcon::kCommit};
 }
 EventClass ClassifyEvent(const LifecycleEvent& event) {
     const bool back =

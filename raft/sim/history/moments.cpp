@@ -93,6 +93,7 @@ struct Ranker {
                              event.text.starts_with("seed ");
         return sets_up && whole.at == 0 ? 0 : 1;
     }
+    int operator()(const AppliedEvent& event) const { return event.skipped() ? 5 : 0; }
     int operator()(const LifecycleEvent& /*event*/) const { return 9; }
     int operator()(const EditEvent& /*event*/) const { return 9; }
     int operator()(const StallEvent& /*event*/) const { return 9; }
@@ -122,6 +123,7 @@ bool ServesRequests(const Event& event) {
     const auto* inner = std::get_if<NodeEvent>(&event.body);
     if (inner == nullptr) {
         return std::holds_alternative<RequestEvent>(event.body) ||
+               std::holds_alternative<AppliedEvent>(event.body) ||
                std::holds_alternative<MessageEvent>(event.body);
     }
     return std::visit(

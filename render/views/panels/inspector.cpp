@@ -470,6 +470,14 @@ void AddEventFields(const View& view, const sim::Event& event, Fields& fields) {
     }
 }
 
+// Says why `server` did not execute the command at `index`; empty unless it has skipped it.
+MsgId SkipReason(const Server& server, raft::Index index) {
+    const auto verdict = server.WhySkipped(index);
+    if (!verdict) return {};
+    return verdict == raft::ApplyVerdict::kRepeated ? _("skipped: duplicate")
+                                                    : _("skipped: no open session");
+}
+
 void AddEntryFields(const View& view, const Server& server, Fields& fields) {
     const Translator& translator = view.translator;
     const Node& node = server.node();
@@ -486,6 +494,8 @@ void AddEntryFields(const View& view, const Server& server, Fields& fields) {
     fields.Add(_("≤ commitIndex"), yes_or_no(index <= node.commit_index()), kMemory);
     const bool saved = index <= node.saved_index();
     fields.Add(_("persisted"), translator.Say(saved ? _("yes") : _("being written")), kDisk);
+    if (const MsgId skipped = SkipReason(server, index); !skipped.empty())
+        fields.Add(_("result"), translator.Say(skipped), kMemory);
 }
 
 std::string DirectionText(const View& view, NodeId from, NodeId to) {
@@ -710,15 +720,19 @@ std::vector<std::string> LinkTooltip(const View& view, NodeId a, NodeId b) {
 std::vector<std::string> EntryTooltip(const View& view, const Node& node, raft::Index index) {
     const Translator& translator = view.translator;
     const raft::Entry& entry = node.log().At(index);
-    return {translator.Say(_("Entry {index} of {server}"),
-                           {{"index", Digits(index)}, {"server", translator.Server(node.id())}}),
-            sim::PrintEntryContent(entry) + translator.Say(_(", ")) +
-                translator.Say(kTermNumber, {{"term", Digits(entry.term)}}),
-            translator.Say(index <= node.commit_index() ? _("committed")
-                           : view.cluster.IsCommitted(node.log(), index)
-                               ? _("committed, but {server} does not know it yet")
-                               : _("not committed"),
-                           {{"server", translator.Server(node.id())}})};
+    std::vector<std::string> lines{
+        translator.Say(_("Entry {index} of {server}"),
+                       {{"index", Digits(index)}, {"server", translator.Server(node.id())}}),
+        sim::PrintEntryContent(entry) + translator.Say(_(", ")) +
+            translator.Say(kTermNumber, {{"term", Digits(entry.term)}}),
+        translator.Say(index <= node.commit_index() ? _("committed")
+                       : view.cluster.IsCommitted(node.log(), index)
+                           ? _("committed, but {server} does not know it yet")
+                           : _("not committed"),
+                       {{"server", translator.Server(node.id())}})};
+    if (const MsgId skipped = SkipReason(view.cluster.server(node.id()), index); !skipped.empty())
+        lines.push_back(translator.Say(skipped));
+    return lines;
 }
 
 }  // namespace

@@ -132,6 +132,7 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right,
         return std::exchange(at, at + Vec2{apart + wide + theme.space.large, 0});
     };
     write(used.terms_only, view.Say(_("number in entry: term")), 0);
+    write(used.skipped, view.Say(_("struck out: skipped, not executed")), 0);
     write(used.dashed, view.Say(_("dashed: not committed")), 0);
     if (const auto mark = write(used.commit, "commitIndex", theme.space.small)) {
         const Vec2 half{0, 7 * theme.scale};
@@ -168,6 +169,7 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
             const EntryCell cell = CellOf(view, node, index);
             all.label_width = std::max(all.label_width, canvas.MeasureText(cell.label, label).x);
             all.dashed |= (commits || view.InLesson()) && !cell.committed;
+            all.skipped |= cell.skipped;
         }
     }
     // Annotations may refer to empty slots beyond all logs.
@@ -324,10 +326,21 @@ class LogsWindow {
         DrawLogsKey(view_, canvas, {area_.min.x + theme_.space.medium, foot}, right,
                     {.commit = commits,
                      .progress = progress_,
-                     .dashed = last_ > 0 && !HidesCommitment(view_)});
+                     .dashed = last_ > 0 && !HidesCommitment(view_),
+                     .skipped = ShowsSkippedEntry()});
     }
 
   private:
+    [[nodiscard]] bool ShowsSkippedEntry() const {
+        for (const Server& server : view_.cluster.servers()) {
+            for (Index index = row_.first; index < row_.first + row_.columns; ++index) {
+                if (index > server.node().log().base().index && server.WhySkipped(index))
+                    return true;
+            }
+        }
+        return false;
+    }
+
     void LayOutRows(Canvas& canvas) {
         const float s = theme_.scale;
         const auto servers = static_cast<float>(view_.cluster.servers().size());
