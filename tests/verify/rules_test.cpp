@@ -669,4 +669,33 @@ TEST_CASE("rules: a past event shows the bugs of its own time") {
     CHECK(TraceRules(nullptr, find, cluster, Language::kEnglish).bugs.empty());
 }
 
+TEST_CASE("rules: a violation or a stall is attributed only to bugs that can cause it") {
+    const auto trace_of = [](const std::string& script) {
+        const Cluster cluster = Play("cluster 3\n" + script);
+        const auto event = std::ranges::find_if(cluster.events(), [](const Event& one) {
+            return std::holds_alternative<ViolationEvent>(one.body) ||
+                   std::holds_alternative<StallEvent>(one.body);
+        });
+        REQUIRE(event != cluster.events().end());
+        return TraceRules(
+            &*event, [](EventId) { return nullptr; }, cluster, Language::kEnglish);
+    };
+    // Only S3 has the bug, and the violation shows on another server.
+    const std::string two_leaders =
+        "break vote-for-all on S3\ncut S1 S2\ntimeout S1\ntimeout S2\nrun 50ms\n";
+    for (const std::string other : {"count-old-terms", "always-truncate", "read-own-state",
+                                    "vote-without-log-check", "noop-as-heartbeat"}) {
+        const RuleTrace trace = trace_of("break " + other + "\n" + two_leaders);
+        CHECK(trace.handler == &HandlerOf(kVotedFor));
+        CHECK(trace.note.starts_with("The injected bug vote-for-all "));
+    }
+    const RuleTrace unsure = trace_of("break forget-vote\n" + two_leaders);
+    CHECK(unsure.handler != &HandlerOf(kPersist));
+    CHECK(unsure.note.ends_with(": forget-vote, vote-for-all."));
+    CHECK(trace_of("break equal-timeouts\ncrash S1\ncrash S2\nrun 5s\n").note ==
+          "No rule runs for this event.");
+    CHECK(trace_of("break count-old-terms\nbreak ignore-heartbeats\nrun 10s\n").handler ==
+          &HandlerOf(kResetOnLeader));
+}
+
 }  // namespace raft::sim::rules_test

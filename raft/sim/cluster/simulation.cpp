@@ -182,7 +182,10 @@ void Simulation::Settle() {
 // ---- Emitting events ----
 
 void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody body) {
-    const BugSet bugs = server.has_value() ? options.BugsOn(*server) : options.node.bugs;
+    // A bug of one server can cause a violation or a stall that shows on another.
+    const bool own = server.has_value() && !std::holds_alternative<ViolationEvent>(body) &&
+                     !std::holds_alternative<StallEvent>(body);
+    const BugSet bugs = own ? options.BugsOn(*server) : options.node.bugs;
     events.push_back({last_event, cause, now, server, std::move(body), false, bugs});
 }
 

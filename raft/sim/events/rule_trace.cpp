@@ -13,6 +13,7 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/events/translator.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
 
 namespace raft::sim {
@@ -143,8 +144,8 @@ class RuleTracer {
         if (event.change == LinkChange::kCut) Note("follower", kFaultNote);
     }
     void operator()(const EditEvent& /*event*/) { Note("persistent-state", kDiskNote); }
-    void operator()(const ViolationEvent& /*event*/) { NoteBugs(); }
-    void operator()(const StallEvent& /*event*/) { NoteBugs(); }
+    void operator()(const ViolationEvent& /*event*/) {}  // For these two, see `NoteSuspects`.
+    void operator()(const StallEvent& /*event*/) {}
     void operator()(const SayEvent& /*event*/) {}
     void operator()(const ObservedEvent& /*event*/) {}
 
@@ -261,7 +262,6 @@ class RuleTracer {
     void Send(const Message& message);
     void ApplyInSession(const AppliedEvent& event);
     void Answer(const RequestEvent& event);
-    void NoteBugs();
 
     const Event event_;
     const EventLookup& find_;
@@ -1046,10 +1046,61 @@ const RuleHandler& HandlerAlteredBy(Bug bug) {
     return HandlerOf(std::ranges::find(RuleEdits(), bug, &RuleEdit::bug)->rule);
 }
 
-void RuleTracer::NoteBugs() {
-    if (event_.bugs.empty()) return;
-    Note(HandlerAlteredBy(event_.bugs.List().front()).id,
-         _("With a bug injected, the servers do not follow the rules of Raft."));
+bool CanCause(Bug bug, const StallEvent& stall) {
+    using enum StallCause;
+    if (stall.cause == kLeftEarly) return bug == Bug::kLeaveAtOnce;
+    if (stall.cause == kNoOwnEntry) return bug == Bug::kNoopAsHeartbeat;
+    if (stall.cause == kDeposed) return bug == Bug::kIgnoreHeartbeats;
+    if (stall.cause == kSplitVotes)
+        return bug == Bug::kEqualTimeouts || bug == Bug::kRefusalRestartsTimer;
+    // The other known causes are faults or settings.
+    return stall.cause == kNotKnown && SpecOf(bug).liveness;
+}
+
+// Whether `bug` can violate `property` in a run that has had no other violation.
+bool CanCause(Bug bug, Property property) {
+    const BugSpec& spec = SpecOf(bug);
+    if (spec.liveness) return false;
+    if (property == Property::kElectionSafety) {
+        return spec.topic == BugTopic::kMembers || bug == Bug::kVoteForAll ||
+               bug == Bug::kForgetVote || bug == Bug::kForgetTerm || bug == Bug::kCountOldAnswers;
+    }
+    if (property != Property::kLinearizability) return spec.topic != BugTopic::kClients;
+    // The logs are still intact, or another property would have failed first.
+    return spec.topic == BugTopic::kClients || bug == Bug::kApplyWhenAppended ||
+           bug == Bug::kCountOldAnswers;
+}
+
+// Returns the injected bugs that can have caused `event`, if it is a violation or a stall.
+std::vector<Bug> SuspectsOf(const Event& event, const Cluster& cluster) {
+    const auto* const stall = std::get_if<StallEvent>(&event.body);
+    const auto* const violation = std::get_if<ViolationEvent>(&event.body);
+    std::vector<Bug> bugs = event.bugs.List();
+    std::erase_if(bugs, [&](Bug bug) {
+        if (violation == nullptr) return stall == nullptr || !CanCause(bug, *stall);
+        // A violation may be the consequence of an earlier one.
+        for (const Violation& earlier : cluster.violations()) {
+            if (CanCause(bug, earlier.property)) return false;
+            if (earlier.detail == violation->detail) break;
+        }
+        return true;
+    });
+    return bugs;
+}
+
+// Names the suspects. The events do not show which of several is at fault, so a bug's rules are
+// opened only if they are those of every suspect.
+void NoteSuspects(const std::vector<Bug>& bugs, Language language, RuleTrace& trace) {
+    if (bugs.empty()) return;
+    const RuleHandler& handler = HandlerAlteredBy(bugs.front());
+    if (std::ranges::all_of(bugs, [&](Bug bug) { return &HandlerAlteredBy(bug) == &handler; }))
+        trace.handler = &handler;
+    trace.note = FormatText(bugs.size() == 1
+                                ? _("The injected bug {names} alters these rules, and can cause "
+                                    "this.")
+                                : _("Each of these injected bugs can cause this: {names}."),
+                            {{"names", BugNames(bugs, ", ")}})
+                     .In(language);
 }
 
 void RuleTracer::operator()(const CommandEvent& event) {
@@ -1085,6 +1136,7 @@ RuleTrace TraceRules(const Event* event, const EventLookup& find, const Cluster&
             return id == 0 || id > last ? nullptr : find(id);
         };
         trace = RuleTracer(*event, past, language).Trace();
+        NoteSuspects(SuspectsOf(*event, cluster), language, trace);
     }
     if (trace.deciding.has_value()) return trace;
     trace.title = trace.handler->name.In(language);
