@@ -162,4 +162,14 @@ TEST_CASE("terms: thousands of terms are merged to the available pixels") {
     CHECK(screen.ShowsText("1500"));
 }
 
+TEST_CASE("terms: a term with two leaders shows both") {
+    HeadlessScreen screen;
+    const Vec2 strip = Show(
+        screen, "cluster 3\nbreak vote-for-all\ncut S1 S2\ntimeout S1\ntimeout S2\nrun 50ms\n");
+    CHECK((screen.ShowsTextOnStage("S1 + S2") || screen.ShowsTextOnStage("S2 + S1")));
+    PointAtLast(screen, strip);
+    CHECK(screen.ShowsText("S1 was elected at"));
+    CHECK(screen.ShowsText("S2 was elected at"));
+}
+
 }  // namespace render::views::terms_test

@@ -2,6 +2,7 @@
 // term that each server was in.
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <string>
 
 #include "raft/sim/history/history_queries.h"
@@ -24,11 +25,16 @@ constexpr std::ptrdiff_t kTermPiecesMax = 20'000;
 // Dragging by this many pixels scrolls by one term.
 constexpr float kTermDragStep = 48;
 
+struct TermLeader {
+    std::size_t server = 0;  // S1 is 0.
+    StateBand elected{};
+};
+
 struct TermPast {
     StateBand began{};  // The first band of any server in this term.
     std::size_t candidates = 0;
-    std::optional<std::size_t> leader{};  // The term's first leader; S1 is 0.
-    StateBand elected{};                  // That leader's band, if there is one.
+    // In order of election. A second one violates Election Safety.
+    std::vector<TermLeader> leaders{};
 };
 
 struct TermsPast {
@@ -49,10 +55,12 @@ void NoteTerm(TermsPast& past, std::size_t server, const StateBand& band) {
         past.stood_last[server] = band.term;
         term->candidates += 1;
     }
-    const bool first = !term->leader || band.at < term->elected.at;
-    if (band.state != StateBand::State::kLeader || !first) return;
-    term->leader = server;
-    term->elected = band;
+    std::vector<TermLeader>& leaders = term->leaders;
+    if (band.state != StateBand::State::kLeader ||
+        std::ranges::count(leaders, server, &TermLeader::server) > 0)
+        return;
+    leaders.push_back({server, band});
+    std::ranges::sort(leaders, {}, [](const TermLeader& one) { return one.elected.event; });
 }
 
 const std::vector<TermPast>& TermsOf(const View& view) {
@@ -173,7 +181,8 @@ class TermStrip {
         return {.first = i,
                 .last = i,
                 .from = static_cast<double>(term.began.at),
-                .elected = static_cast<double>(term.leader ? std::min(term.elected.at, to) : to),
+                .elected = static_cast<double>(
+                    term.leaders.empty() ? to : std::min(term.leaders[0].elected.at, to)),
                 .to = static_cast<double>(to)};
     }
     // Returns whether `block` is term 0, the time before the first election.
@@ -181,7 +190,12 @@ class TermStrip {
         return terms_[block.last]->began.term == 0;
     }
     [[nodiscard]] bool HasLeader(const Block& block) const {
-        return !block.merged() && terms_[block.last]->leader;
+        return !block.merged() && !terms_[block.last]->leaders.empty();
+    }
+    [[nodiscard]] bool HasSeveralLeaders(const Block& block) const {
+        return std::ranges::any_of(
+            std::span(terms_).subspan(block.first, block.last + 1 - block.first),
+            [](const TermPast* term) { return term->leaders.size() > 1; });
     }
     [[nodiscard]] std::string NameOf(const Block& block) const {
         const std::string number = TermNumber(view_, terms_[block.last]->began.term);
@@ -192,11 +206,14 @@ class TermStrip {
         if (IsBefore(block) && !view_.cluster.recorded()) return Say(_("no term yet"));
         return Say(_("term {n}"), {{"n", number}});
     }
-    // Returns the leader's name, or why there is none.
+    // Returns the names of the leaders, or why there is none.
     [[nodiscard]] std::string OutcomeOf(const Block& block) const {
         if (block.merged() || IsBefore(block)) return {};
         const TermPast& term = *terms_[block.last];
-        if (term.leader) return view_.translator.Server(NodeAt(*term.leader));
+        std::string names;
+        for (const TermLeader& leader : term.leaders)
+            names += (names.empty() ? "" : " + ") + view_.translator.Server(NodeAt(leader.server));
+        if (!names.empty()) return names;
         return Say(block.last + 1 < terms_.size() ? _("no leader") : _("election", "under way"));
     }
 
@@ -401,7 +418,7 @@ class TermStrip {
             const auto led =
                 std::count_if(terms_.begin() + static_cast<std::ptrdiff_t>(block.first),
                               terms_.begin() + static_cast<std::ptrdiff_t>(block.last) + 1,
-                              [](const TermPast* term) { return term->leader.has_value(); });
+                              [](const TermPast* term) { return !term->leaders.empty(); });
             lines.push_back(Say(_("{n} terms, {led} of them with a leader."),
                                 {{"n", std::to_string(block.last + 1 - block.first)},
                                  {"led", std::to_string(led)}}));
@@ -432,26 +449,29 @@ class TermStrip {
                 : term.candidates == 1 ? _("Began at {time}, with {n} candidate.")
                                        : _("Began at {time}, with {n} candidates."),
                 {{"time", TimeText(term.began.at)}, {"n", std::to_string(term.candidates)}}));
-        if (term.leader) {
+        for (const TermLeader& leader : term.leaders) {
             lines.push_back(Say(_("{server} was elected at {time}, after {length}."),
-                                {{"server", view_.translator.Server(NodeAt(*term.leader))},
-                                 {"time", TimeText(term.elected.at)},
-                                 {"length", DurationText(term.elected.at - term.began.at)}}));
-            const std::string votes = VotesOf(term);
+                                {{"server", view_.translator.Server(NodeAt(leader.server))},
+                                 {"time", TimeText(leader.elected.at)},
+                                 {"length", DurationText(leader.elected.at - term.began.at)}}));
+            const std::string votes = VotesOf(leader);
             if (!votes.empty()) lines.push_back(votes);
-            if (static_cast<double>(term.elected.at) > block.to) {
+            if (static_cast<double>(leader.elected.at) > block.to) {
                 lines.push_back(
                     Say(_("By then, another server had already started a higher term.")));
             }
-        } else if (block.last + 1 < terms_.size()) {
-            lines.push_back(Say(_("No candidate won a majority before the next election began.")));
         }
+        if (term.leaders.size() > 1)
+            lines.push_back(Say(_("More than one leader in a term violates Election Safety.")));
+        if (term.leaders.empty() && block.last + 1 < terms_.size())
+            lines.push_back(Say(_("No candidate won a majority before the next election began.")));
     }
 
-    // Describes the vote count that elected the term's leader; empty if it is unavailable.
-    [[nodiscard]] std::string VotesOf(const TermPast& term) const {
-        const raft::sim::EventId won = EventStartingBand(
-            view_.app_state.history, term.elected, 0, *term.leader, raft::sim::SummaryKind::kRole);
+    // Describes the vote count that elected `leader`; empty if it is unavailable.
+    [[nodiscard]] std::string VotesOf(const TermLeader& leader) const {
+        const raft::sim::EventId won =
+            EventStartingBand(view_.app_state.history, leader.elected, 0, leader.server,
+                              raft::sim::SummaryKind::kRole);
         // The deciding vote is the event just before the role change.
         const raft::sim::Event* const event = won == 0 ? nullptr : view_.app_state.find(won - 1);
         const auto* const counted =
@@ -488,6 +508,7 @@ class TermStrip {
             if (led) canvas_.FillRect({{elected, body.min.y}, body.max}, 0, hue.fill);
         }
         Stroke rim{before ? theme_.border : hue.rim, theme_.thin};
+        if (HasSeveralLeaders(block)) rim = {theme_.alarm, theme_.thick};
         if (looks_.hovered == term) {
             rim.color = theme_.accent;
             rim.width = theme_.line * 1.4F;
@@ -517,7 +538,9 @@ class TermStrip {
             canvas_.FillRect({at - half, at + half}, theme_.radius_small, theme_.card);
             style.color = theme_.ink;
         } else if (wide + Px(17) + 2 * pad <= room.width()) {
-            DrawIcon(canvas_, Icon::kCrown, at - Vec2{wide / 2 + Px(2), 0}, Px(13), hue.rim);
+            const bool several = HasSeveralLeaders(block);
+            DrawIcon(canvas_, several ? Icon::kWarning : Icon::kCrown,
+                     at - Vec2{wide / 2 + Px(2), 0}, Px(13), several ? theme_.alarm : hue.rim);
             at.x += Px(17) / 2;
         }
         canvas_.Text(at, text, style);
