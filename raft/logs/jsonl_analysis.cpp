@@ -271,7 +271,11 @@ LocalizedText JsonlConclusion(const ClusterTrace& trace) {
         if (run.has_verdict) return _("The test failed.");
         return _("The test failed, although no safety violation was found in its trace.");
     }
+    if (run.has_verdict && (!run.complete || run.ignored_lines > 0))
+        return _("The trace's own verdict is a pass, but a part of the trace was ignored.");
     if (run.has_verdict) return _("The test passed, according to the trace's own verdict.");
+    if (run.ignored_lines > 0)
+        return _("No violation was found, but some lines of the trace were ignored.");
     if (!run.complete)
         return _("No violation was found, but a part of the trace could not be checked.");
     if (run.unfinished)

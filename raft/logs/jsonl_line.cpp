@@ -223,12 +223,9 @@ MsgId ReadRunKey(std::string_view key, const JsonValue& value, JsonlLine& line) 
 bool LooksLikeJsonl(std::string_view text, bool in_trace) {
     const auto has = [&](auto... parts) { return ((text.find(parts) != text.npos) || ...); };
     if (!has('{')) return false;
-    if (has("\"server\"")) {
-        if (has("\"at\"", "\"role\"", "\"commit\"", "\"vote\"")) return true;
-        if (in_trace &&
-            has("\"term\"", "\"log\"", "\"snapshot\"", "\"apply\"", "\"restore\"", "\"send\""))
-            return true;
-    }
+    if (has("\"server\"") && has("\"at\"", "\"role\"", "\"commit\"", "\"vote\"")) return true;
+    // Within a trace, a line with a misspelled key must be reported rather than taken for output.
+    if (in_trace && has("\"server\"", "\"at\"", "\"role\"")) return true;
     return (in_trace || has("\"at\"") || text.starts_with("{\"test\"")) &&
            has("\"test\"", "\"fault\"", "\"receive\"", "\"lost\"", "\"note\"", "\"verdict\"");
 }
@@ -249,6 +246,11 @@ LocalizedText ParseJsonlLine(std::string_view text, JsonlLine& line) {
     const bool of_server = line.fault && *line.fault < JsonlFault::kPartition;
     if (line.server.empty() && (of_server || line.IsFromServer()))
         return _("\"server\" must name one of at most 99 servers");
+    const bool has_effect = line.IsFromServer() || line.fault || line.receive || line.lost ||
+                            line.test || line.passed || object.contains("note") ||
+                            object.contains("instance");
+    if (!has_effect && object.size() > object.count("at") + object.count("server"))
+        return _("no key of this line describes a state, a fault or a message; check the spelling");
     return {};
 }
 

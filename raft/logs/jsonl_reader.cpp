@@ -89,11 +89,26 @@ bool JsonlReader::BeginsAnotherRun(const JsonlLine& line) const {
                                  : line.instance != server->instance;
 }
 
-bool JsonlReader::AdmitInstance(const JsonlLine& line) {
+bool JsonlReader::AdmitInstance(const JsonlLine& line, const LogEvent& where) {
     constexpr std::size_t kRetiredMax = 100'000;
     if (line.instance.empty() || line.server.empty()) return true;
     if (retired_instances_.size() > kRetiredMax) retired_instances_.clear();
-    return !retired_instances_.contains(InstanceKey(line.server, line.instance));
+    if (!retired_instances_.contains(InstanceKey(line.server, line.instance))) return true;
+    run_.builder.Ignore(_("this \"instance\" was replaced or belongs to an earlier test; if the "
+                          "server started again, print a new value"),
+                        where);
+    // A failure counts, whoever reports it.
+    if (line.passed == false)
+        (void)run_.builder.Add({.passed = false, .property = line.property, .text = line.text},
+                               where);
+    return false;
+}
+
+void JsonlReader::IgnoreEarlyLines(std::uint64_t first, std::uint64_t count) {
+    run_.builder.Ignore(_("a trace begins at its first line with \"at\", \"role\", \"commit\" or "
+                          "\"vote\"; add one of these keys"),
+                        {.line = first, .file = static_cast<std::uint32_t>(files_.size() - 1)},
+                        count);
 }
 
 // Implementations number their roles in any order, so the first use of a number decides.
@@ -136,21 +151,21 @@ LocalizedText JsonlReader::ReadTraceLine(std::string_view text, std::uint64_t nu
         ReadTestOutput(text, number);  // A failure may have cut the line short.
         return problem;
     }
-    if (!line.test && !AdmitInstance(line)) return {};
+    const auto file = static_cast<std::uint32_t>(files_.size() - 1);
+    const auto where = [&] { return LogEvent{.at = at_, .line = number, .file = file}; };
+    if (!line.test && !AdmitInstance(line, where())) return {};
     if (BeginsAnotherRun(line)) {
         EndRun();
         if (line.test) retired_instances_.clear();
         run_.name = line.test.value_or("");
     }
-    if (!AdmitInstance(line)) return {};
+    if (!AdmitInstance(line, where())) return {};
     // The faults after a test's result only clean up, or set up the next test.
     if (run_.ended) line.fault.reset();
     if (line.role_number && !TranslateRole(line))
         problem = _("the meaning of this \"role\" number is unknown; print the role's name");
     at_ = line.at.value_or(at_);
-    const auto file = static_cast<std::uint32_t>(files_.size() - 1);
-    if (problem.empty())
-        problem = run_.builder.Add(line, {.at = at_, .line = number, .file = file});
+    if (problem.empty()) problem = run_.builder.Add(line, where());
     if (!problem.empty()) run_.builder.run().complete = false;
     if (!problem.empty() || run_.builder.Find(line.server) == nullptr) return problem;
     if (line.at && line.IsFromServer()) run_.state_times[line.server] = *line.at;
@@ -247,15 +262,19 @@ void JsonlReader::EndRun() {
     // Its servers may go on printing during the next test.
     for (const auto& [server, instance] : run.instances)
         retired_instances_.insert(InstanceKey(server, instance));
+    constexpr std::size_t kCaveatsMax = 10;
+    const auto keep_caveats = [&](const std::vector<LocalizedText>& caveats) {
+        for (const LocalizedText& caveat : caveats) {
+            if (result_.caveats.size() < kCaveatsMax) result_.caveats.push_back(caveat);
+        }
+    };
+    if (run.builder.empty()) keep_caveats(run.builder.IgnoredLines(files_));
     if (run.builder.empty()) return KeepFailures(run.builder.run().failures);
     run.builder.run().unfinished = run.began && !run.ended;
     ClusterTrace trace = run.builder.Finish(files_);
     runs_ += 1;
     trace.group = run.name.empty() && runs_ > 1 ? "#" + std::to_string(runs_) : run.name;
-    constexpr std::size_t kCaveatsMax = 10;
-    for (const LocalizedText& caveat : trace.run->caveats) {
-        if (result_.caveats.size() < kCaveatsMax) result_.caveats.push_back(caveat);
-    }
+    keep_caveats(trace.run->caveats);
     std::size_t& kept = trace.run->failures.empty() ? passed_size_ : failed_size_;
     if (kept > kRunSizeKept) {
         runs_dropped_ += 1;

@@ -27,6 +27,9 @@ class JsonlReader {
     // Reads a line for which `LooksLikeJsonl` holds. `number` counts from 1. Returns what is wrong
     // with the line, or empty text.
     [[nodiscard]] LocalizedText ReadTraceLine(std::string_view text, std::uint64_t number);
+    // Records `count` lines, from line `first` on, that came before the file was known to be a
+    // trace.
+    void IgnoreEarlyLines(std::uint64_t first, std::uint64_t count);
     // Reads any other line, which may report that a test begins, passes or fails.
     void ReadTestOutput(std::string_view text, std::uint64_t number);
     // Forgets the failures in the current file, because it has turned out to be a system's log.
@@ -36,8 +39,9 @@ class JsonlReader {
 
   private:
     [[nodiscard]] bool BeginsAnotherRun(const JsonlLine& line) const;
-    // Returns false if the line is from an instance that has been replaced.
-    bool AdmitInstance(const JsonlLine& line);
+    // Returns false, and records the line as ignored, if it is from an instance that has been
+    // replaced. `where` has its file and line number.
+    bool AdmitInstance(const JsonlLine& line, const LogEvent& where);
     // Sets `line.role` from `line.role_number`. Returns false if its meaning is unknown.
     bool TranslateRole(JsonlLine& line);
     void AddFailure(std::uint64_t number, const std::string& text);

@@ -71,9 +71,10 @@ struct JsonlRun {
     bool has_logs = false;
     bool has_commits = false;  // If false, the applied index stands in for commitIndex.
     bool has_applies = false;
-    bool has_verdict = false;  // If true, the run is not checked again.
-    bool complete = true;      // If false, lines were skipped or logs were ignored.
-    bool unfinished = false;   // A test began, and the input ends before its result.
+    bool has_verdict = false;         // If true, the run is not checked again.
+    bool complete = true;             // If false, lines were skipped or logs were ignored.
+    std::uint64_t ignored_lines = 0;  // Valid lines that had no effect; `caveats` says why.
+    bool unfinished = false;          // A test began, and the input ends before its result.
     // The first line at which a server's term decreases without a restart.
     std::optional<LogEvent> term_decrease{};
 };

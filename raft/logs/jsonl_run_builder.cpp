@@ -51,10 +51,11 @@ void ExtendCommitted(std::vector<Entry>& committed, const WholeLog& log, Index l
         committed.push_back(log.entries[committed.size()]);
 }
 
-LocalizedText AtLine(const ClusterTrace& trace, const LogEvent& where, LocalizedText sentence) {
-    return FormatText(_("{file}: line {line}: {sentence}"), {{"file", trace.files[where.file]},
-                                                             {"line", where.line},
-                                                             {"sentence", std::move(sentence)}});
+LocalizedText AtLine(const std::vector<std::string>& files, const LogEvent& where,
+                     LocalizedText sentence) {
+    return FormatText(
+        _("{file}: line {line}: {sentence}"),
+        {{"file", files[where.file]}, {"line", where.line}, {"sentence", std::move(sentence)}});
 }
 
 }  // namespace
@@ -125,6 +126,28 @@ LocalizedText JsonlRunBuilder::Add(const JsonlLine& line, LogEvent where) {
     return {};
 }
 
+void JsonlRunBuilder::Ignore(const MsgId& why, const LogEvent& where, std::uint64_t count) {
+    run_.ignored_lines += count;
+    for (Ignored& known : ignored_) {
+        if (std::string_view(known.why.english()) != why.english()) continue;
+        known.count += count;
+        return;
+    }
+    ignored_.push_back({why, where, count});
+}
+
+std::vector<LocalizedText> JsonlRunBuilder::IgnoredLines(
+    const std::vector<std::string>& files) const {
+    std::vector<LocalizedText> warnings;
+    for (const auto& [why, first, count] : ignored_) {
+        warnings.push_back(AtLine(files, first,
+                                  FormatText(count == 1 ? _("{sentence} (this line was ignored)")
+                                                        : _("{sentence} ({n} lines were ignored)"),
+                                             {{"sentence", why}, {"n", count}})));
+    }
+    return warnings;
+}
+
 JsonlRunBuilder::Event& JsonlRunBuilder::Emit(LogEvent where, LogEventKind event_kind) {
     where.event_kind = event_kind;
     where.term = servers_[Number(where.server) - 1].term;
@@ -158,6 +181,11 @@ void JsonlRunBuilder::AddServerLine(const JsonlLine& line, const LogEvent& where
     if (!line.instance.empty()) server.instance = line.instance;
     const bool restarts = replaced || line.fault == JsonlFault::kRestart;
     if (restarts) server.crashed = false;
+    if (server.crashed && line.IsFromServer() && line.fault != JsonlFault::kCrash) {
+        Ignore(_("this server has crashed; if it is running again, first print a line with "
+                 "\"fault\": \"restart\""),
+               where);
+    }
     if (server.crashed || (!restarts && !line.IsFromServer())) return;
     AddState(line, where, restarts);
     if (line.restore) Emit(where, kRestores).log_event.index = *line.restore;
@@ -415,20 +443,22 @@ void JsonlRunBuilder::ResolveMessages() {
 }
 
 void JsonlRunBuilder::AddCaveats(const ClusterTrace& trace) {
+    run_.caveats = IgnoredLines(trace.files);
     if (logs_dropped_at_ && std::exchange(run_.has_logs, false)) {
         run_.complete = false;
-        run_.caveats.push_back(AtLine(trace, *logs_dropped_at_,
+        run_.caveats.push_back(AtLine(trace.files, *logs_dropped_at_,
                                       FormatText(_("{sentence}; the logs of this run are ignored"),
                                                  {{"sentence", why_logs_dropped_}})));
     }
     if (truncated_at_) {
         run_.complete = false;
-        run_.caveats.push_back(AtLine(
-            trace, *truncated_at_, _("the run is too long; it is analyzed only up to this line")));
+        run_.caveats.push_back(
+            AtLine(trace.files, *truncated_at_,
+                   _("the run is too long; it is analyzed only up to this line")));
     }
     if (run_.term_decrease && !run_.has_verdict) {
         run_.caveats.push_back(AtLine(
-            trace, *run_.term_decrease,
+            trace.files, *run_.term_decrease,
             _("a term decreases without a restart; if this line is from another test or a crashed "
               "server, print \"instance\" to tell them apart")));
     }

@@ -44,6 +44,12 @@ class JsonlRunBuilder {
     // no line has had one. Returns what is wrong with the line, or empty text.
     // REQUIRES: `line.role_number` has been translated to `line.role`.
     [[nodiscard]] LocalizedText Add(const JsonlLine& line, LogEvent where);
+    // Records that `count` lines were ignored, of which `where` is the first. `why` is a sentence
+    // about that line.
+    void Ignore(const MsgId& why, const LogEvent& where, std::uint64_t count = 1);
+    // Returns one warning for each reason given to `Ignore`. `files` holds the file names.
+    [[nodiscard]] std::vector<LocalizedText> IgnoredLines(
+        const std::vector<std::string>& files) const;
     // Returns null if no line has named the server.
     [[nodiscard]] const Server* Find(const std::string& name) const;
     // Returns whether no line has reported the state of a server.
@@ -70,6 +76,11 @@ class JsonlRunBuilder {
         std::uint64_t id = 0;
         LogEvent line{};
         bool lost = false;
+    };
+    struct Ignored {
+        MsgId why{};
+        LogEvent first{};
+        std::uint64_t count = 0;
     };
 
     NodeId IdOf(const std::string& name);  // Adds the server if it is new. `kNobody` for "".
@@ -105,6 +116,7 @@ class JsonlRunBuilder {
     std::optional<LogEvent> truncated_at_{};
     std::optional<LogEvent> logs_dropped_at_{};
     LocalizedText why_logs_dropped_{};
+    std::vector<Ignored> ignored_{};
     JsonlRun run_{};
 };
 

@@ -148,7 +148,8 @@ class JsonlScriptWriter {
         const sim::BeginTrace begin{.logs = run_.has_logs,
                                     .names = names_,
                                     .messages = !run_.messages.empty(),
-                                    .unchecked = run_.has_verdict};
+                                    .unchecked = run_.has_verdict,
+                                    .incomplete = !run_.complete || run_.ignored_lines > 0};
         const bool entries = std::ranges::any_of(trace_.log_events, [](const LogEvent& event) {
             return event.Is(LogEventKind::kChangesLog);
         });

@@ -194,6 +194,8 @@ void LogReader::ReadLine(std::string_view line, std::string_view previous) {
     // Test output may precede the first JSONL line. Detection is slow, so give up eventually.
     if (file_.is_jsonl || (!file_.known && file_.line < 100'000)) {
         if (LooksLikeJsonl(line, file_.is_jsonl)) return ReadJsonlLine(line);
+        if (!file_.is_jsonl && LooksLikeJsonl(line, /*in_trace=*/true) && file_.early_lines++ == 0)
+            file_.first_early_line = file_.line;
         jsonl_reader_.ReadTestOutput(line.substr(0, kLineOfSystem), file_.line);
     } else if (line.starts_with("--- FAIL: ") || line.starts_with("FAIL\t")) {
         jsonl_reader_.ReadTestOutput(line.substr(0, kLineOfSystem), file_.line);
@@ -303,6 +305,8 @@ void LogReader::KeepMatches(LogSegment& segment, std::string_view line, LogTimes
 void LogReader::ReadJsonlLine(std::string_view text) {
     const LocalizedText problem = jsonl_reader_.ReadTraceLine(text, file_.line);
     if (problem.empty()) {
+        if (!file_.is_jsonl && file_.early_lines > 0)
+            jsonl_reader_.IgnoreEarlyLines(file_.first_early_line, file_.early_lines);
         file_.known = file_.is_jsonl = true;
     } else if (file_.problems++ == 0) {
         file_.first_problem =

@@ -73,6 +73,9 @@ class LogReader {
         std::string_view unsupported{};  // An unsupported system whose lines it holds, if any.
         bool known = false;
         bool is_jsonl = false;
+        // Lines that would count in a JSON trace, but came before any line that identifies one.
+        std::uint64_t early_lines = 0;
+        std::uint64_t first_early_line = 0;
         std::uint64_t problems = 0;
         LocalizedText first_problem{};
     };

@@ -168,7 +168,9 @@ func main() {
 }
 END
 (cd lab && go run .) | "$program" explain >said 2>&1
-grep -q "All five properties hold" said && grep -q "S1 leads term 2, because S0's process" said ||
+# The last line is from the replaced instance.
+grep -q "No violation was found, but some lines" said && grep -q "(this line was ignored)" said &&
+    grep -q "S1 leads term 2, because S0's process" said ||
     fail "the Go example: $(cat said)"
 
 [ $failures = 0 ]

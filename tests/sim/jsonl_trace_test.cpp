@@ -76,6 +76,8 @@ void CheckHas(const std::string& text, const std::string& part) {
 }
 
 constexpr const char* kAllHold = "\nAll five properties hold in this run.\n";
+constexpr const char* kSomeIgnored =
+    "\nNo violation was found, but some lines of the trace were ignored.\n";
 
 // Of three servers, `leader` leads term 1 from 100 ms on, and has committed one entry.
 std::string Healthy(int leader = 0, const std::string& more = "") {
@@ -135,7 +137,7 @@ TEST_CASE("JSON trace: tests in one stream are separate runs, and a failed one c
           Healthy() + Of(0, 900, "'term':1") + Healthy(1)}) {
         const LogImport reading = Read({text + "--- FAIL: TestB\n"});
         REQUIRE_MESSAGE(reading.traces.size() == 2, text);
-        CHECK(reading.caveats.empty());
+        CHECK(reading.caveats.size() == (text.ends_with(late) ? 1 : 0));
         CHECK(reading.traces[0].group != reading.traces[1].group);
         CHECK(FindTraceViolations(reading.traces[0]).empty());
         CheckHas(VerdictOf(reading.traces[0]), "--- FAIL: TestB");
@@ -150,13 +152,40 @@ TEST_CASE("JSON trace: a killed instance that keeps printing causes no violation
     const std::string ghost = "'term':1,'role':'leader','log':[[1,7],[1,8]]";
     CHECK(VerdictOf(Healthy(0, "'instance':1,") + Of(0, 200, "'instance':2,'term':1") +
                     Of(1, 300, "'term':2,'role':'leader','log':[[1,7],[2,9]],'commit':2") +
-                    Of(0, 400, "'instance':1,'commit':2," + ghost)) == kAllHold);
+                    Of(0, 400, "'instance':1,'commit':2," + ghost)) == kSomeIgnored);
     const std::string crashed = Healthy() + Of(0, 200, "'fault':'crash'") + Of(0, 210, ghost);
     CHECK_FALSE(Played(crashed).server(NodeId{3}).up());
     const sim::Cluster restarted = Played(crashed + Of(0, 300, "'fault':'restart'"));
     CHECK(restarted.server(NodeId{3}).up());
     CHECK(restarted.server(NodeId{3}).node().log().last_index() == 1);
     CHECK(restarted.server(NodeId{3}).node().commit_index() == 0);
+}
+
+TEST_CASE("JSON trace: a run with ignored lines does not pass, and a warning names the first") {
+    const std::string rival = "'term':1,'role':'leader'";
+    const std::string named = Healthy(0, "'instance':1,");
+    const std::pair<std::string, const char*> cases[] = {
+        {Healthy() + Of(1, 200, "'fault':'crash'") + Of(1, 900, rival) + Of(1, 910, "'commit':1"),
+         "line 9: this server has crashed"},
+        {named + Of(1, 200, "'instance':2") + Of(1, 300, "'instance':1," + rival),
+         "line 9: this \"instance\" was replaced"},
+        {"{\"server\":1,\"term\":1,\"log\":[[1,8]]}\n" + Healthy(), "line 1: a trace begins"},
+        {Healthy() + Json(200, "'node':1," + rival), "line 8: \"server\" must name"},
+        {Healthy() + Of(1, 200, "'state':'leader'"), "line 8: no key of this line"},
+        {Healthy() + "{\"at\":0.2,\"ser\n", "line 8: this is not a complete"}};
+    for (const auto& [text, warning] : cases) {
+        CheckHas(Read({text}).caveats.at(0).english(), warning);
+        CheckHas(VerdictOf(text), "No violation was found, but");
+        CheckHas(VerdictOf(text + Json(950, "'verdict':'pass'")), "was ignored");
+        CHECK(Played(text).recorded()->incomplete);
+    }
+    CHECK_FALSE(Played(Healthy()).recorded()->incomplete);
+    // A second test that uses the same values of "instance" has no line left.
+    CheckHas(Read({named + "=== RUN   TestB\n" + named}).caveats.at(0).english(),
+             "(7 lines were ignored)");
+    CheckHas(VerdictOf(named + Of(1, 200, "'instance':2") +
+                       Of(1, 300, "'instance':1,'verdict':'fail','text':'late'")),
+             "The test failed");
 }
 
 TEST_CASE("JSON trace: incremental logs and snapshots give the whole logs") {

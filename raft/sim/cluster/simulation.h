@@ -42,6 +42,7 @@ struct TraceInfo {
     std::vector<EventId> last_seen{};  // Recent events that later ones can cite as their cause.
     bool messages = false;    // Whether the trace includes all messages, with their latencies.
     bool checked = true;      // If false, the safety monitor is off: the trace has its own verdict.
+    bool incomplete = false;  // Some lines of the trace were left out.
     LocalizedText failure{};  // Why the recorded test failed, once it has.
 
     struct ServerInfo {

@@ -60,6 +60,7 @@ static Command ParseRecorded(TokenReader& reader) {
     BeginTrace begin{.logs = reader.TakeWord("logs")};
     begin.messages = reader.TakeWord("messages");
     begin.unchecked = reader.TakeWord("unchecked");
+    begin.incomplete = reader.TakeWord("incomplete");
     if (reader.TakeWord("start")) begin.start = ReadWallClock(reader);
     while (!reader.AtEnd()) begin.names.push_back(reader.TakeText(_("a server's name in quotes")));
     return begin;
@@ -68,14 +69,17 @@ static Command ParseRecorded(TokenReader& reader) {
 constexpr CommandSpec kRecordedCommand{
     .word = "recorded",
     .category = CommandCategory::kSetUp,
-    .usage = "recorded [logs] [messages] [unchecked] [start \"DATE-AND-TIME\"] [\"NAME\"...]",
+    .usage =
+        "recorded [logs] [messages] [unchecked] [incomplete] [start \"DATE-AND-TIME\"] "
+        "[\"NAME\"...]",
     .sentence = _("Marks this script as an imported trace of a real cluster, as written by "
                   "raftarium explain."),
     .example = "recorded \"db1\" \"db2\" \"db3\"",
     .parts = _("Nothing is simulated; only \"seen\" lines take effect. With \"logs\", entries and "
                "commits are known too.\n\"start\" gives the wall-clock time of time 0, like "
                "\"2026-12-23T05:49:51.210\", for the axes of figures.\nWith \"messages\", "
-               "all messages are known. With \"unchecked\", the trace brings its own verdict."),
+               "all messages are known. With \"unchecked\", the trace brings its own verdict.\n"
+               "With \"incomplete\", some of its lines were left out."),
     .parse = &ParseRecorded,
 };
 
@@ -83,6 +87,7 @@ std::string BeginTrace::Text() const {
     std::string line = logs ? "recorded logs" : "recorded";
     if (messages) line += " messages";
     if (unchecked) line += " unchecked";
+    if (incomplete) line += " incomplete";
     if (start) line += " start " + PrintText(PrintWallClock(*start));
     for (const std::string& name : names) line += " " + PrintText(name);
     return line;
@@ -92,7 +97,11 @@ Status BeginTrace::Do(Simulation& sim) const {
     if (sim.begun || sim.now > 0 || !sim.scheduled.empty() || !sim.givens.empty()) {
         return Refused(_("\"recorded\" must directly follow \"cluster\""));
     }
-    sim.recorded = {.names = names, .logs = logs, .messages = messages, .checked = !unchecked};
+    sim.recorded = {.names = names,
+                    .logs = logs,
+                    .messages = messages,
+                    .checked = !unchecked,
+                    .incomplete = incomplete};
     sim.recorded->servers.resize(sim.servers.size());
     sim.recorded->names.resize(sim.servers.size());
     sim.options.clock = DriveMode::kManual;

@@ -16,16 +16,17 @@
 
 namespace raft::sim {
 
-// `recorded [logs] [messages] [unchecked] [start "2026-12-23T05:49:51.210"] "db1" "db2"`: puts the
-// cluster in trace mode. Must directly follow `cluster`.
+// `recorded [logs] [messages] [unchecked] [incomplete] [start "2026-12-23T05:49:51.210"] "db1"
+// "db2"`: puts the cluster in trace mode. Must directly follow `cluster`.
 struct BeginTrace {
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     bool logs = false;                 // The trace includes log entries and commit indexes.
     std::vector<std::string> names{};  // The real servers' names, S1 first.
     // The wall-clock time of time 0 in the logs' time zone, in microseconds since 1970.
     std::optional<Micros> start{};
-    bool messages = false;   // The trace includes all messages.
-    bool unchecked = false;  // Only `seen ... violates` reports a violation.
+    bool messages = false;    // The trace includes all messages.
+    bool unchecked = false;   // Only `seen ... violates` reports a violation.
+    bool incomplete = false;  // Some lines of the trace were left out.
 
     [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
