@@ -158,7 +158,9 @@ void Document::ReportScriptProblem() {
     if (!runner_.problem()) return;
     playback_.Pause();
     problem_ = runner_.TakeProblem();
-    ReportError(problem_->sentence);
+    Sync();  // Otherwise a text or a violation before the failed line would replace the error.
+    ReportError(
+        raft::FormatText(_("The script stopped early: {error}"), {{"error", problem_->sentence}}));
 }
 
 void Document::RunDueLines() {
@@ -347,6 +349,7 @@ void Document::OnNewCluster(const Command& command) {
         script_.script.lines.push_back({0, raft::sim::Print(line), line});
     }
     runner_ = raft::sim::ScriptRunner();
+    problem_.reset();
     ClearEventsAndUndo();
     last_command_ = raft::sim::Print(command);
     notice_ = {};

@@ -135,6 +135,8 @@ struct AppState {
     bool modified = false;          // The user has issued a command since it was opened.
     bool continued = false;         // The session was restored from disk.
     raft::LocalizedText unsaved{};  // Why saving currently fails; empty if it works.
+    // The error at which the script stopped before its end; empty if there was none.
+    raft::LocalizedText script_error{};
 
     // Playback.
     bool playing = false;

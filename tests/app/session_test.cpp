@@ -144,7 +144,7 @@ TEST_CASE("session: an expectation that fails is shown, and time is the user's")
     REQUIRE(session.document().problem().has_value());
     CHECK(session.document().problem()->line == 2);
     CHECK(session.document().notice().text.english() ==
-          session.document().problem()->sentence.english());
+          "The script stopped early: " + session.document().problem()->sentence.english());
 }
 
 TEST_CASE("session: once the user has acted, the script expects nothing any more") {

@@ -54,4 +54,46 @@ TEST_CASE("evidence: a violation shows its events, the conflicting logs and the 
     CHECK(screen.ui.evidence_of.empty());
 }
 
+TEST_CASE("evidence: every property is listed with its state, and a click shows its evidence") {
+    HeadlessScreen screen;
+    Open(screen, kClash, "Election Safety");
+    for (std::size_t i = 0; i < raft::kProperties; ++i)
+        CHECK(screen.ShowsText(raft::NameOf(static_cast<raft::Property>(i))));
+    CHECK(screen.ShowsText("Violated"));
+    CHECK_FALSE(screen.ShowsText("Conflicts with"));
+    ClickItem(screen, kScreen, {"###Leader Completeness"});
+    screen.Frame();
+    CHECK(screen.ShowsText("Violated once."));
+}
+
+TEST_CASE("evidence: a stale read stays on the badge, which leads to it") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 3\ntimeout S1\nrun 100ms\nset prevote on\nisolate S3\nput x 1\nrun 100ms\n"
+        "get x from S3 as C2 mode local\nrun 50ms\n");
+    for (int i = 0; i < 10; ++i) screen.Play("put y 1\nrun 50ms\n");
+    screen.Frame();
+    CHECK_FALSE(screen.ShowsText("Safety holds"));
+    ClickItem(screen, screen.Layout().top, {"###badge"});
+    screen.Frame();
+    CHECK(screen.ui.evidence_of == "Linearizability");
+    CHECK(screen.ShowsText("A read returned a stale value."));
+    CHECK(FindItem(screen, kScreen, {"stale", "###why"}));
+}
+
+TEST_CASE("evidence: nothing is said to hold that was not checked") {
+    const auto says = [](const std::string& mode, const char* property, const char* text) {
+        HeadlessScreen screen;
+        const std::string script =
+            "cluster 3\nrecorded " + mode + "\nseen S1 leader term 1 \"a\"\n";
+        Open(screen, script.c_str(), property);
+        return screen.ShowsText(text);
+    };
+    CHECK(says("logs", "Log Matching", "Holds. Checked"));
+    CHECK_FALSE(says("logs", "Linearizability", "Holds. Checked"));
+    CHECK_FALSE(says("logs incomplete", "Log Matching", "Holds"));
+    CHECK(says("logs incomplete", "Log Matching", "No violation seen"));
+    CHECK(says("logs unchecked", "Log Matching", "No violation seen"));
+}
+
 }  // namespace render::views::evidence_test

@@ -339,7 +339,7 @@ TEST_CASE("sandbox: a stale local read is explained by the caption, the badge an
     while (box.Request(2).waiting()) box.Play("step\n");
     box.Frame();
     CHECK(box.ShowsText("A local read is not guaranteed to be linearizable."));
-    CHECK(box.ShowsText("local reads may be stale"));
+    CHECK(box.ShowsText("Stale read"));
     RecordingCanvas paper;
     box.DrawOn(paper, [](const View& view) { DrawRules(view, kWholeScreen); });
     CHECK(std::ranges::any_of(paper.shapes(), [](const Shape& shape) {

@@ -95,6 +95,8 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         [](session::Session&, UiState& ui) { ui.evidence_of = "State Machine Safety"; });
     add("evidence-clash", "bug-read-own-state",
         [](session::Session&, UiState& ui) { ui.evidence_of = "Linearizability"; });
+    add("evidence-stale", "stale-read",
+        [](session::Session&, UiState& ui) { ui.evidence_of = "Linearizability"; });
     add("edit", "leader-crash", [](session::Session& session, UiState& ui) {
         Do(session, "pause S2");
         ui.selected = {TargetKind::kServer, 1, 0};

@@ -6,6 +6,7 @@
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
 #include "render/views/views.h"
+#include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 #include "tests/translation_checks.h"
@@ -58,6 +59,35 @@ TEST_CASE("sandbox: after a lesson it shows the ring and the logs") {
     ui.dock_view = views::ViewById("terms");
     driver.DrawFrame();
     CHECK(ui.dock_view == views::ViewById("terms"));
+}
+
+TEST_CASE("sandbox: a script that stops early says so, and safety is not said to hold") {
+    exports::OffscreenRenderer screen({1280, 720});
+    for (const std::string text : {"", "say \"Look.\"\n", "say \"Look.\"\npause-here\n"}) {
+        session::Session session{
+            ScriptOf("cluster 3\nrun 20ms\n" + text + "expect leader S3\nrun 1s\n")};
+        views::UiState ui;
+        const auto shows = [&](std::string wanted) {
+            for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+            std::string all;
+            for (const DrawnWord& word : ReadFrameText().words) all += word.text;
+            std::erase(wanted, ' ');
+            return all.find(wanted) != std::string::npos;
+        };
+        CHECK(shows("Safety holds"));
+        // The window narrates a script that pauses.
+        if (text.ends_with("pause-here\n")) {
+            session.GoToPage(SIZE_MAX);
+        } else {
+            session.document().FinishScript();
+        }
+        CHECK(shows("The script stopped early: line"));
+        session.Apply(views::RunCommandText{"run 1s"});
+        CHECK(shows("Script stopped early"));
+        CHECK_FALSE(shows("Safety holds"));
+        session.Apply(views::RunCommandText{"cluster 5"});
+        CHECK(shows("Safety holds"));
+    }
 }
 
 }  // namespace app::sandbox_test

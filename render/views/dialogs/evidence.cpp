@@ -1,4 +1,4 @@
-// The evidence dialog of a top bar badge: whether a safety property holds, or how it was violated.
+// The dialog of the safety badge: the state of every property, and the evidence for one of them.
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -167,38 +167,92 @@ void DrawClashingLogs(TextColumn& column) {
 
 // ---- Verdict and rules ----
 
+// The state of one property in the current run.
+struct PropertyStatus {
+    Tone tone = Tone::kPlain;
+    MsgId brief{};
+    std::string sentence{};
+};
+
+PropertyStatus PropertyStatusOf(const View& view, Property property) {
+    const Cluster& cluster = view.cluster;
+    const auto count =
+        std::ranges::count(cluster.violations(), property, &raft::Violation::property);
+    if (count > 0) {
+        return {Tone::kBad, _("Violated"),
+                view.translator.Say(count == 1 ? _("Violated once.") : _("Violated {n} times."),
+                                    {{"n", std::to_string(count)}})};
+    }
+    if (property == Property::kLinearizability &&
+        cluster.simulation().clients.last_stale_read() != 0)
+        return {Tone::kBad, _("Stale read"), view.Say(_("A read returned a stale value."))};
+    if (!IsChecked(cluster, property)) {
+        return {Tone::kPlain, _("Not checked"),
+                view.Say(_("A violation of this property would not be recorded in this run."))};
+    }
+    if (cluster.recorded() && cluster.recorded()->incomplete) {
+        return {
+            Tone::kPlain, _("Partly checked"),
+            view.Say(_("No violation was found, but a part of the trace could not be checked."))};
+    }
+    if (!view.app_state.script_error.empty()) {
+        return {Tone::kPlain, _("Holds so far"),
+                view.Say(_("No violation so far, but the script stopped early."))};
+    }
+    return {Tone::kGood, _("Holds"),
+            view.translator.Say(_("Holds. Checked after every event ({n} so far)."),
+                                {{"n", std::to_string(cluster.last_event())}})};
+}
+
+// Lists every property with its state. A click on one shows its evidence.
+void DrawPropertyList(TextColumn& column, Property chosen) {
+    const View& view = column.view;
+    const Theme& theme = view.theme;
+    ImguiCanvas canvas = WindowCanvas(view);
+    const std::size_t columns = column.width >= 540 * theme.scale ? 2 : 1;
+    const std::size_t rows = (raft::kProperties + columns - 1) / columns;
+    const Vec2 cell{column.width / static_cast<float>(columns), 30 * theme.scale};
+    for (std::size_t i = 0; i < raft::kProperties; ++i) {
+        const auto property = static_cast<Property>(i);
+        const std::size_t across = i / rows;
+        const Vec2 corner = column.at + Vec2{cell.x * static_cast<float>(across),
+                                             cell.y * static_cast<float>(i % rows)};
+        const Rect box = Rect{corner, corner + cell}.Inset(theme.space.hair);
+        const std::string name = raft::NameOf(property);
+        if (InvisibleButtonAt(("###" + name).c_str(), box)) view.ui.evidence_of = name;
+        const PropertyStatus status = PropertyStatusOf(view, property);
+        const StatusLook look = LookOf(theme, status.tone);
+        canvas.FillRect(box, theme.radius, ImGui::IsItemHovered() ? theme.hovered : look.fill);
+        if (property == chosen) canvas.StrokeRect(box, theme.radius, {theme.accent, theme.line});
+        const Vec2 left{box.min.x + theme.space.medium, box.center().y};
+        const Vec2 right{box.max.x - theme.space.small, left.y};
+        DrawIcon(canvas, look.icon, left, 12 * theme.scale, look.ink);
+        const TextStyle style{look.ink, theme.type.small, FontKind::kSemiBold, Align::kRight};
+        canvas.Text(right, view.Say(status.brief), style);
+        const float taken = canvas.MeasureText(view.Say(status.brief), style).x;
+        DrawEllipsized(canvas, left + Vec2{theme.space.medium, 0},
+                       view.Say(raft::NamesOf(property)), {theme.ink, theme.type.small},
+                       right.x - left.x - taken - theme.space.large);
+    }
+    column.at.y += cell.y * static_cast<float>(rows) + theme.space.medium;
+}
+
 void DrawEvidenceVerdict(TextColumn& column, Property property) {
     const View& view = column.view;
     const Theme& theme = view.theme;
-    const auto& violations = view.cluster.violations();
-    const auto count =
-        std::count_if(violations.begin(), violations.end(),
-                      [&](const auto& violation) { return violation.property == property; });
-    const bool holds = count == 0;
-    const auto& recorded = view.cluster.recorded();
-    if (holds && recorded &&
-        (!recorded->checked || (!recorded->logs && property != Property::kElectionSafety))) {
-        return column.SaySoftly(view.Say(
-            _("The trace reports no violation so far. It is not checked for this property here.")));
-    }
-    const std::string text = view.translator.Say(
-        holds        ? _("Holds. Checked after every event ({n} so far).")
-        : count == 1 ? _("Violated once.")
-                     : _("Violated {n} times."),
-        {{"n",
-          std::to_string(holds ? view.cluster.last_event() : static_cast<std::uint64_t>(count))}});
-    ImguiCanvas canvas = WindowCanvas(view);
-    const Color ink = holds ? theme.good : theme.alarm;
-    const float tall = theme.type.body * 2;
-    const Rect box{column.at, column.at + Vec2{column.width, tall}};
-    canvas.FillRect(box, theme.radius, holds ? theme.good_soft : theme.alarm_soft);
-    const float y = box.center().y;
-    DrawIcon(canvas, holds ? Icon::kCheck : Icon::kWarning, {box.min.x + theme.space.large, y},
-             14 * theme.scale, ink);
-    DrawEllipsized(canvas, {box.min.x + 2 * theme.space.large, y}, text,
-                   {ink, theme.type.body, FontKind::kSemiBold},
-                   box.width() - 3 * theme.space.large);
-    column.at.y += tall + theme.space.medium;
+    const PropertyStatus status = PropertyStatusOf(view, property);
+    column.Say(status.sentence, FontKind::kSemiBold, theme.type.body,
+               LookOf(theme, status.tone).ink);
+    // A violation cites its read itself.
+    if (property != Property::kLinearizability ||
+        std::ranges::count(view.cluster.violations(), property, &raft::Violation::property) > 0)
+        return;
+    const Event* const stale =
+        view.app_state.find(view.cluster.simulation().clients.last_stale_read());
+    if (stale == nullptr) return;
+    column.Say(TimeText(stale->at) + "  " + view.translator.Tell(*stale).text, FontKind::kRegular,
+               theme.type.small, theme.ink);
+    DrawEventLinks(column, "stale", stale->id);
 }
 
 // Lists the injected bugs. If there is only one, offers a button that removes it.
@@ -234,6 +288,8 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     const PropertyStatement& statement = PropertyStatementOf(property);
+    DrawPropertyList(column, property);
+    column.Say(view.Say(raft::NamesOf(property)), FontKind::kSemiBold, theme.type.large, theme.ink);
     column.Say(view.translator.Say(statement.text), FontKind::kRegular, theme.type.body, theme.ink);
     column.SaySoftly(
         view.translator.Say(_("Raft paper, {section}"), {{"section", statement.source}}));
@@ -241,6 +297,8 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
         column.SaySoftly(
             view.Say(_("The check covers commands and linearizable reads. It excludes local, "
                        "snapshot and validated reads, which may return stale values.")));
+        if (view.cluster.load().generation != 0)
+            column.SaySoftly(view.Say(_("It also excludes the keys that \"load\" writes.")));
     }
     column.at.y += theme.space.small;
     DrawEvidenceVerdict(column, property);
@@ -288,6 +346,26 @@ PropertyStatement PropertyStatementOf(Property property) {
     RAFT_CHECK(false);
 }
 
+bool IsChecked(const Cluster& cluster, Property property) {
+    constexpr std::size_t kViolationsKept = 100;  // See `SafetyMonitor::violations`.
+    if (cluster.violations().size() >= kViolationsKept) return false;
+    const auto& recorded = cluster.recorded();
+    if (!recorded) {
+        return property != Property::kLinearizability ||
+               cluster.simulation().clients.checks_linearizability();
+    }
+    if (!recorded->checked || (!recorded->logs && cluster.highest_term() == 0)) return false;
+    // A trace has neither clients nor configurations, and may have no entries.
+    return property == Property::kElectionSafety ||
+           (recorded->logs && property <= Property::kStateMachineSafety);
+}
+
+StatusLook LookOf(const Theme& theme, Tone tone) {
+    if (tone == Tone::kGood) return {Icon::kCheck, theme.good, theme.good_soft};
+    if (tone == Tone::kPlain) return {Icon::kQuestion, theme.ink_soft, theme.track};
+    return {Icon::kWarning, theme.alarm, theme.alarm_soft};
+}
+
 void DrawEvidence(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     std::string& open = view.ui.evidence_of;
@@ -299,13 +377,15 @@ void DrawEvidence(const View& view, Vec2 screen) {
     const auto property = static_cast<Property>(number);
     float& height = view.ViewState<EvidenceState>().height;
     const float wide = std::min(kEvidenceWide * theme.scale, screen.x - 2 * theme.space.huge);
+    // The top is fixed, so that the list does not move when another property is chosen.
+    const Vec2 anchor{screen.x / 2, std::min(56 * theme.scale, screen.y * 0.08F)};
     // Size the dialog by the content's height in the previous frame.
-    const float most = screen.y - 2 * theme.space.huge;
+    const float most = screen.y - anchor.y - theme.space.medium;
     const float tall = std::min(height > 0 ? height * theme.scale : most, most);
-    if (!BeginDialog(view, "###evidence-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall})) {
+    if (!BeginDialog(view, "###evidence-sheet", anchor, {0.5F, 0}, {wide, tall})) {
         open.clear();
     }
-    const Vec2 top = DrawDialogTitle(view, view.translator.Say(raft::NamesOf(property)));
+    const Vec2 top = DrawDialogTitle(view, view.Say(_("Safety properties")));
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     const Rect body{top, corner + Vec2{wide - theme.space.small, tall - theme.space.small}};
     BeginPanel("###evidence-body", body, theme.raised, true);

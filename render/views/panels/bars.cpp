@@ -46,19 +46,10 @@ struct StatusPill {
     std::string text{};
     std::string brief{};  // Used if `text` does not fit; may be empty.
     std::string tip{};
-    bool ok = false;
+    Tone tone = Tone::kBad;
     std::string property{};                    // A click opens the evidence for this property,
     std::optional<raft::sim::Goal> overdue{};  // or the "why not?" card for this goal.
 };
-
-// Whether one of the latest requests, which the ring may still show, is a stale local read.
-bool HasStaleLocalRead(const raft::sim::Cluster& cluster) {
-    const auto& requests = cluster.requests();
-    const auto latest = std::min<std::ptrdiff_t>(std::ssize(requests), 8);
-    return std::any_of(requests.end() - latest, requests.end(), [](const auto& request) {
-        return request.stale && request.read == raft::ReadMode::kLocal;
-    });
-}
 
 StatusPill SafetyPill(const View& view) {
     const Translator& translator = view.translator;
@@ -86,33 +77,37 @@ StatusPill SafetyPill(const View& view) {
                 .tip = stall->text,
                 .overdue = stall->goal};
     }
-    if (HasStaleLocalRead(view.cluster)) {
+    if (view.cluster.simulation().clients.last_stale_read() != 0) {
         return {.id = "###badge",
-                .text = view.Say(_("Safety holds (local reads may be stale)")),
-                .brief = view.Say(_("Safety holds")),
-                .tip = view.Say(_("A local read is not guaranteed to be linearizable, so a stale "
-                                  "one is not a violation.")),
-                .ok = true,
-                .property = raft::NameOf(raft::Property{})};
+                .text = view.Say(_("Stale read")),
+                .brief = view.Say(_("Stale read")),
+                .tip = view.Say(_("A read returned a stale value. Click for details.")),
+                .property = raft::NameOf(raft::Property::kLinearizability)};
     }
-    // Without terms, not even Election Safety can be checked.
-    const bool has_terms = std::ranges::any_of(view.cluster.servers(), [](const auto& server) {
-        return server.node().current_term() != 0;
-    });
-    return {
-        .id = "###badge",
-        .text = view.Say(!elections_only ? _("Safety holds")
-                         : has_terms     ? _("Election Safety holds")
-                                         : _("No violation seen")),
-        .tip = view.Say(_("No safety property has been violated in this run. Click for details.")),
-        .ok = true,
-        .property = raft::NameOf(raft::Property{})};
+    const bool partial = !view.app_state.script_error.empty() ||
+                         (recorded && recorded->incomplete) ||
+                         !IsChecked(view.cluster, raft::Property::kElectionSafety);
+    return {.id = "###badge",
+            .text = view.Say(partial          ? _("No violation seen")
+                             : elections_only ? _("Election Safety holds")
+                                              : _("Safety holds")),
+            .tip = view.Say(partial ? _("Only a part of this run was checked. Click for details.")
+                                    : _("No safety property has been violated in this run. Click "
+                                        "for details.")),
+            .tone = partial ? Tone::kPlain : Tone::kGood,
+            .property = raft::NameOf(raft::Property{})};
 }
 
-// Returns the pills from right to left: the safety badge, injected bugs and a failure to save.
+// Returns the pills from right to left: the safety badge, an error in the script, injected bugs and
+// a failure to save.
 std::vector<StatusPill> StatusPills(const View& view) {
     std::vector<StatusPill> pills;
     if (!view.ui.start_open) pills.push_back(SafetyPill(view));
+    if (!view.app_state.script_error.empty() && !view.ui.start_open) {
+        pills.push_back({"###stopped", view.Say(_("Script stopped early")),
+                         view.Say(_("Script error")),
+                         view.translator.Say(view.app_state.script_error)});
+    }
     const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
     if (!bugs.empty() && !view.ui.start_open) {
         const std::string text = view.translator.Say(
@@ -308,12 +303,12 @@ class TopBar {
         TooltipForLastItem(view_, pill.tip.c_str());
         const Vec2 half{slot.width() / 2 - 3 * theme_.scale, 13 * theme_.scale};
         const Rect box{slot.center() - half, slot.center() + half};
-        style.color = pill.ok ? theme_.good : theme_.alarm;
-        canvas_.FillRect(box, half.y, pill.ok ? theme_.good_soft : theme_.alarm_soft);
+        const StatusLook look = LookOf(theme_, pill.tone);
+        style.color = look.ink;
+        canvas_.FillRect(box, half.y, look.fill);
         if (ImGui::IsItemHovered()) canvas_.StrokeRect(box, half.y, {style.color, theme_.thin});
         const Vec2 icon{box.min.x + 14 * theme_.scale, box.center().y};
-        DrawIcon(canvas_, pill.ok ? Icon::kCheck : Icon::kWarning, icon, 12 * theme_.scale,
-                 style.color);
+        DrawIcon(canvas_, look.icon, icon, 12 * theme_.scale, style.color);
         canvas_.Text(icon + Vec2{11 * theme_.scale, 0}, pill.text, style);
     }
 
