@@ -434,11 +434,15 @@ const answer = line => JSON.parse(program.ccall('answer', 'string', ['string'], 
 
 // A request is a script command or, from a <raftarium-view>, an object that names one of
 // `viewCalls`. Requests are answered in order.
+//
+// Only the embedding page may send them, and an embedded page never opens the user's stored files.
+// A page that is not embedded does, and any site that has opened it can post messages to it.
 let requests = Promise.resolve();
 window.addEventListener('message', ({source, data}) => {
+  if (!embedded || source !== window.parent) return;
   const request = data?.raftarium;
   const isCommand = typeof request === 'string';
-  const isCall = hosted && source === window.parent && Object.hasOwn(viewCalls, request?.call);
+  const isCall = hosted && Object.hasOwn(viewCalls, request?.call);
   if (!isRunning || !(isCommand || isCall)) return;
   requests = requests.then(async () => {
     const reply = isCommand ? {line: request, answer: answer(request)} :

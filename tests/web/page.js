@@ -323,6 +323,36 @@ testAll('Back closes a dialog, then opens the start page, then leaves', async ()
   await signal.after(goBack);
 });
 
+testAll('a site that opens the app in a window can neither read nor change the session', async () => {
+  // The app tells this server about each message that has reached it, and what S1 is then doing.
+  const reports = [];
+  const app = await site({
+    files: {up(response) { reports.push('up'); response.end(); },
+            down(response) { reports.push('down'); response.end(); }},
+    also: () => addEventListener('message', () => {
+      if (typeof isRunning === 'undefined' || !isRunning) return;
+      setTimeout(() => fetch(answer('state S1').servers[0].up ? 'up' : 'down', {method: 'POST'}));
+    })});
+  const other = await serve(folder, {files: {'other.html': `<body style="margin: 0">
+      <button style="width: 200px; height: 200px"></button><script>
+      var popup, replies = [];
+      onmessage = ({data}) => replies.push(data);
+      onclick = () => popup = open('${app.url}${kMoment}', '', 'width=400,height=600');
+      </script>`}});
+  await browser.go(other.url + 'other.html');
+  await browser.click('mouse', [100, 100]);
+  try {
+    await until('three messages to reach the running app', async () => {
+      await run(() => popup.postMessage({raftarium: 'crash S1'}, '*'));
+      return reports.length >= 3;
+    });
+    assert.ok(!reports.includes('down'), 'the command was executed');
+    assert.deepEqual(await run(() => replies), []);
+  } finally {
+    await run(() => popup?.close());
+  }
+});
+
 testExtended('the app opens offline, with and without index.html in the URL', async () => {
   const there = await visit('', {offline: true});
   await waitInPage('the files to be stored',
