@@ -70,6 +70,7 @@ struct ExamOptions {
     std::string out{};
     std::string key{};  // Empty unless the format is PDF.
     exports::PaperSize paper = exports::kA4Paper;
+    bool overwrite = false;
 };
 
 std::optional<std::vector<raft::course::Exercise>> ParseExamTopics(const std::string& text) {
@@ -122,6 +123,7 @@ void AddExamFlags(CommandLine& args, ExamOptions& options) {
              ValueSyntax<std::string>{"TEXT", ParseExamTitle, _("one line of 1 to 100 characters"),
                                       "'Final exam'"},
              plan.title, _("Title of the exam"));
+    args.Add("--overwrite", options.overwrite, _("Replace an existing exam and its answer key"));
     args.BeginGroup(_("PDF options"));
     args.Add("--key", "FILE", options.key, _("File for the answer key (default: NAME-key.pdf)"));
     args.Add("--paper",
@@ -141,6 +143,25 @@ std::optional<Error> CompleteExamPlan(const CommandLine& args, ExamPlan& plan) {
     if (args.Given("--topics") && plan.questions < plan.topics.size()) {
         return Error{raft::FormatText(_("--count must be at least {n}, the number of --topics"),
                                       {{"n", plan.topics.size()}})};
+    }
+    return std::nullopt;
+}
+
+// Checks that all files can be written. An existing one may hold the only copy of the answers and
+// the random seed of an exam that has been handed out.
+std::optional<Error> CheckExamFiles(const ExamOptions& options, const std::string& example) {
+    for (const std::string& path : {options.key, options.out}) {
+        const auto writable = CheckOutput(path, {}, example);
+        if (!writable.ok()) return Error{writable.error()};
+    }
+    for (const std::string& path : {options.key, options.out}) {
+        std::error_code problem;
+        if (options.overwrite || path == kStandardOutput ||
+            std::filesystem::file_size(path, problem) == 0 || problem)
+            continue;
+        return Error{raft::FormatText(_("{path} already exists, and may belong to an exam that is "
+                                        "in use; choose another name, or add --overwrite"),
+                                      {{"path", path}})};
     }
     return std::nullopt;
 }
@@ -180,11 +201,7 @@ std::optional<Error> CompleteExamOutput(const CommandLine& args, ExamOptions& op
                 {{"character", glyph}})};
         }
     }
-    for (const std::string& path : {out, options.key}) {
-        const auto writable = CheckOutput(path, {}, "new" + std::string(known->first));
-        if (!writable.ok()) return Error{writable.error()};
-    }
-    return std::nullopt;
+    return CheckExamFiles(options, "new" + std::string(known->first));
 }
 
 // Returns the version, and the command that generates the same questions in that version.

@@ -51,6 +51,9 @@ cmp -s random.json other.json && fail "the default seed is predictable"
 "$program" run "$(exercises one.json | head -n 1)" >/dev/null || fail "the exercise does not open"
 exam -o letter.pdf --key answers.pdf --paper letter --count 1
 pdfinfo answers.pdf | grep -q '(letter)' || fail "--paper or --key was ignored"
+cp answers.pdf before.pdf
+exam -o letter.pdf --key answers.pdf --count 1 --overwrite
+cmp -s answers.pdf before.pdf && fail "--overwrite kept the old key"
 
 # ---- A failure or an interrupt changes nothing ----
 
@@ -58,7 +61,8 @@ mkdir failures failures/folder.pdf
 cd failures || exit 1
 echo old >a.pdf
 echo old >a-key.pdf
-state() { ls -AR && cat ./a*.pdf; }
+echo old >a.json
+state() { ls -AR && cat ./a*; }
 before=$(state)
 while IFS=';' read -r message arguments; do
     read -ra words <<<"$arguments"
@@ -72,15 +76,20 @@ supported formats;-o a.png
 other than the exam;-o a.pdf --key ./a.pdf
 other than the exam;-o a.pdf --key b.txt
 cannot write;-o a.pdf --key missing/b.pdf
-cannot write;-o a.pdf --key folder.pdf --count 1
+cannot write;-o a.pdf --key folder.pdf --count 1 --overwrite
 who-can-win;-o a.pdf --topics old-leader-commits
 at least 2;-o a.pdf --topics who-can-win,what-survives --count 1
 --variants;-o a.pdf --variants 27
+a-key.pdf already exists;-o a.pdf
+a-key.pdf already exists;-o a.pdf --seed 1
+a-key.pdf already exists;-o b.pdf --key a-key.pdf
+a.pdf already exists;-o a.pdf --key b.pdf
+a.json already exists;-o a.json
 fonts have no;-o a.pdf --title 🦆
 END
-(trap '' XFSZ && ulimit -f 1 && "$program" exam -o a.pdf --count 1 2>/dev/null)
+(trap '' XFSZ && ulimit -f 1 && "$program" exam -o a.pdf --count 1 --overwrite 2>/dev/null)
 [ $? = 2 ] || fail "a failed write was not reported"
-timeout --preserve-status 1 "$program" exam -o a.pdf --count 100 --variants 26
+timeout --preserve-status 1 "$program" exam -o a.pdf --count 100 --variants 26 --overwrite
 [ $? = 130 ] || fail "an interrupt did not cancel the export"
 [ "$(state)" = "$before" ] || fail "a failed export changed files: $(state)"
 exit $((failures > 0))
