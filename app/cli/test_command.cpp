@@ -35,6 +35,10 @@ and answers with one line. docs/your-raft describes both, and has templates for 
 
 The four stages (elections, log, persistence and snapshots) run in order, until one fails.
 
+The tested code is not sandboxed. It runs with your permissions, so it can read and change your
+files, and it can fake the verdict. Test code that you do not trust, such as a student's, only in a
+container or virtual machine; docs/your-raft explains how.
+
 {options}
 
 A failure is shrunk to the necessary steps, explained, and saved as a file for the window.
