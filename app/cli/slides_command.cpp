@@ -68,7 +68,7 @@ EarlyExit ParseSlidesOptions(CommandLine& args, SlidesOptions& options) {
     AddViewFlags(args, options.views, options.deck.without);
     if (auto early = args.Parse(kSlidesUsage)) return early;
     if (auto error = args.Conflict("--output", "--out-dir")) return *error;
-    options.deck.language = args.given_language().value_or(Language::kEnglish);
+    options.deck.language = args.language();
     const bool pdf = options.out.ends_with(".pdf") || options.out == kStandardOutput;
     if (!pdf && !options.pptx() && options.out_dir.empty())
         return Error{_("choose the output: -o OUT.pdf, -o OUT.pptx or --out-dir DIR")};

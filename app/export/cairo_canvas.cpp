@@ -142,7 +142,9 @@ class CairoCanvas final : public render::Canvas {
         // inlined in one web page would mix them up.
         const bool outlines =
             cairo_surface_get_type(cairo_get_target(cairo_)) == CAIRO_SURFACE_TYPE_SVG;
-        faces.EachRun(text, [&](cairo_font_face_t* face, std::string_view part) {
+        // After one character that Cairo rejects, it would draw nothing more.
+        const std::string printable = render::PrintableText(text);
+        faces.EachRun(printable, [&](cairo_font_face_t* face, std::string_view part) {
             cairo_set_font_face(cairo_, face);
             cairo_set_font_size(cairo_, letters);
             (outlines ? cairo_text_path : cairo_show_text)(cairo_, std::string(part).c_str());
@@ -254,8 +256,10 @@ cairo_surface_t* SurfaceOf(const CairoTarget& paper, std::string* file) {
     }
     cairo_surface_t* const pdf = cairo_pdf_surface_create_for_stream(Append, file, width, height);
     const std::string date = DateOfSource();
-    cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_TITLE, paper.title.c_str());
-    cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_SUBJECT, paper.description.c_str());
+    cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_TITLE,
+                                   render::PrintableText(paper.title).c_str());
+    cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_SUBJECT,
+                                   render::PrintableText(paper.description).c_str());
     cairo_pdf_surface_set_metadata(pdf, CAIRO_PDF_METADATA_CREATE_DATE, date.c_str());
     return pdf;
 }

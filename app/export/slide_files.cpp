@@ -11,6 +11,8 @@
 
 #include "app/export/figure_files.h"
 #include "app/os/subprocess.h"
+#include "raft/base/text.h"
+#include "render/widgets/svg_canvas.h"
 
 namespace app::exports {
 
@@ -18,29 +20,87 @@ namespace {
 
 // ---- Markdown ----
 
+std::string ReplaceAll(std::string text, std::string_view from, std::string_view to) {
+    for (auto at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size()))
+        text.replace(at, from.size(), to);
+    return text;
+}
+
 // Returns `text` on one line, with a backslash before each character in `special`.
 std::string WithBackslashes(std::string_view text, std::string_view special) {
     std::string escaped;
-    for (const char c : text) {
+    for (const char c : render::PrintableText(text)) {
         if (special.find(c) != std::string_view::npos) escaped += '\\';
-        escaped += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+        escaped += c;
     }
     return escaped;
+}
+
+// U+2060, which is invisible and keeps a parser from recognizing a sequence that it interrupts.
+constexpr const char* kWordJoiner = "\xE2\x81\xA0";
+
+// Quarto finds a shortcode such as {{< env HOME >}} even after pandoc has removed the escapes. It
+// also decodes one from the text after a fixed UUID (its readqmd.lua).
+std::string WithoutShortcodes(std::string_view text) {
+    const std::string joiner = kWordJoiner;
+    std::string plain = ReplaceAll(std::string(text), "b58fc729-", "b58fc729" + joiner + "-");
+    if (plain.find("{{") == plain.npos && plain.find("}}") == plain.npos) return plain;
+    return ReplaceAll(ReplaceAll(plain, "{", "{" + joiner), "}", joiner + "}");
 }
 
 // Escapes `text` so that every dialect shows it literally. Further characters are special in the
 // first word, where they could start a list ("(a)", "1."), a block (":::") or notes ("Note:").
 std::string MarkdownText(std::string_view text) {
-    constexpr std::string_view kInline = "\\`*_{}[]<>#|~$^@&";
-    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-    const std::size_t word = std::min(text.find(' '), text.size());
-    return WithBackslashes(text.substr(0, word), std::string(kInline) + "().:+-=%") +
-           WithBackslashes(text.substr(word), kInline);
+    constexpr std::string_view kInline = "\\`*_{}[]>#|~$^@&";
+    const std::string line = WithoutShortcodes(raft::Trim(render::PrintableText(text)));
+    const std::size_t word = std::min(line.find(' '), line.size());
+    // reveal.js puts the Markdown into a script element, which "\</script " would end.
+    return ReplaceAll(WithBackslashes(line.substr(0, word), std::string(kInline) + "().:+-=%") +
+                          WithBackslashes(line.substr(word), kInline),
+                      "<", "&lt;");
 }
 
-// A string in double quotes, for YAML and for pandoc's attributes.
-std::string QuotedText(std::string_view text) {
-    return '"' + WithBackslashes(text, "\\\"") + '"';
+// Like `MarkdownText`, for the alternative text of an image. Marp takes some of its words for
+// options, such as "bg" and "w:100".
+std::string ImageText(std::string_view text) {
+    constexpr std::string_view kMarpOptions =
+        " auto bg blur brightness contain contrast cover drop-shadow fit grayscale h height "
+        "hue-rotate invert left opacity right saturate sepia vertical w width ";
+    std::string spaced;  // Marp splits words at any Unicode space.
+    for (const auto& [code, bytes] : raft::Utf8Chars(text)) {
+        const bool space = code == 0xA0 || code == 0x1680 || (code >= 0x2000 && code <= 0x200A) ||
+                           code == 0x2028 || code == 0x2029 || code == 0x202F || code == 0x205F ||
+                           code == 0x3000 || code == 0xFEFF;
+        spaced += space ? " " : bytes;
+    }
+    const std::string markdown = ReplaceAll(MarkdownText(spaced), "\"", "&quot;");
+    std::string escaped;
+    for (const std::string_view word : raft::SplitWords(markdown)) {
+        const std::string name = " " + std::string(word.substr(0, word.find(':'))) + " ";
+        if (!escaped.empty()) escaped += ' ';
+        if (kMarpOptions.find(name) != std::string_view::npos) escaped += kWordJoiner;
+        escaped += word;
+    }
+    return escaped;
+}
+
+// A string in double quotes for YAML, in which U+2028 and U+2029 can be line breaks.
+std::string YamlString(std::string_view text) {
+    const std::string line = ReplaceAll(WithBackslashes(text, "\\\""), "\xE2\x80\xA8", " ");
+    return '"' + ReplaceAll(line, "\xE2\x80\xA9", " ") + '"';
+}
+
+// A string in double quotes for an attribute or an image's title. Pandoc decodes character
+// references in it, and Quarto expands shortcodes and inline code.
+std::string PandocString(std::string_view text) {
+    return '"' + WithBackslashes(WithoutShortcodes(text), "\\\"&`{}<") + '"';
+}
+
+// One paragraph of the notes in an HTML comment. Marp reads a comment as YAML, and takes it for
+// directives if it has a key such as "footer". The bullet becomes part of any key.
+std::string MarpNote(std::string_view text) {
+    const std::string line = ReplaceAll(render::PrintableText(text), "-->", "→");
+    return "• " + ReplaceAll(line, "--!>", "→");
 }
 
 std::string MarkdownParagraphs(const std::vector<std::string>& paragraphs) {
@@ -89,13 +149,13 @@ std::string SlideCss(const std::string& selector) {
 // The visible part of a slide in CommonMark.
 std::string CommonMarkSlide(const Deck& deck, std::size_t index) {
     const Slide& slide = deck.slides[index];
-    return "## " + MarkdownText(slide.title) + "\n\n![" + MarkdownText(slide.figure.description) +
+    return "## " + MarkdownText(slide.title) + "\n\n![" + ImageText(slide.figure.description) +
            "](" + SlideImageName(deck, index, ".svg") + ")\n\n" + MarkdownParagraphs(slide.caption);
 }
 
 std::string MarpMarkdown(const Deck& deck) {
     std::string text = "---\nmarp: true\nlang: " + LanguageTagOf(deck) + "\ntitle: " +
-                       QuotedText(deck.title.empty() ? deck.slides.front().title : deck.title) +
+                       YamlString(deck.title.empty() ? deck.slides.front().title : deck.title) +
                        "\npaginate: true\n---\n\n<style>\n" + SlideCss("section.raftarium") +
                        "section::after { top: 36px; right: 48px; bottom: auto; font-size: 18px; }\n"
                        "</style>\n\n";
@@ -104,13 +164,8 @@ std::string MarpMarkdown(const Deck& deck) {
     for (std::size_t i = 0; i < deck.slides.size(); ++i) {
         text += std::string(i > 0 ? "\n---\n\n" : "") + "<!-- _class: raftarium -->\n\n" +
                 CommonMarkSlide(deck, i) + "<!--";
-        // Notes are plain text in an HTML comment, which "-->" would end.
-        for (const std::string& paragraph : deck.slides[i].notes) {
-            std::string note = WithBackslashes(paragraph, "");
-            for (auto at = note.find("-->"); at != std::string::npos; at = note.find("-->", at))
-                note.replace(at, 3, "→");
-            text += "\n" + note + "\n";
-        }
+        for (const std::string& paragraph : deck.slides[i].notes)
+            text += "\n" + MarpNote(paragraph) + "\n";
         text += "-->\n";
     }
     return text;
@@ -152,7 +207,7 @@ Reveal.initialize({width: 1280, height: 720, margin: 0, transition: "none", hash
 // The start of a YAML header for pandoc or Quarto, whose values are Markdown.
 std::string PandocHeader(const Deck& deck) {
     return "---\nlang: " + LanguageTagOf(deck) + "\n" +
-           (deck.title.empty() ? "" : "title: " + QuotedText(MarkdownText(deck.title)) + "\n");
+           (deck.title.empty() ? "" : "title: " + YamlString(MarkdownText(deck.title)) + "\n");
 }
 
 std::string PandocNotes(const Slide& slide) {
@@ -179,7 +234,7 @@ std::string QuartoMarkdown(const Deck& deck) {
         const Slide& slide = deck.slides[i];
         text += "## " + MarkdownText(slide.title) + " {.raftarium}\n\n![](" +
                 SlideImageName(deck, i, ".svg") +
-                "){fig-alt=" + QuotedText(slide.figure.description) + "}\n\n" +
+                "){fig-alt=" + PandocString(slide.figure.description) + "}\n\n" +
                 MarkdownParagraphs(slide.caption) + PandocNotes(slide);
     }
     return text;
@@ -240,7 +295,7 @@ std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& fol
         // Without a paragraph, pandoc would choose another layout. Alt text would become visible.
         text += "## " + MarkdownText(slide.title) + "\n\n" +
                 (slide.caption.empty() ? "&nbsp;\n\n" : MarkdownParagraphs(slide.caption)) +
-                "![](" + image + " " + QuotedText(slide.figure.description) + ")\n\n" +
+                "![](" + image + " " + PandocString(slide.figure.description) + ")\n\n" +
                 PandocNotes(slide);
     }
     files.push_back({folder.PathOf("deck.md"), text});

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <cstdio>
 
+#include "raft/base/text.h"
 #include "render/widgets/widgets.h"
 
 namespace render {
@@ -79,9 +80,19 @@ std::string PointsOf(std::span<const Vec2> points) {
 
 }  // namespace
 
+std::string PrintableText(std::string_view text) {
+    std::string printable;
+    for (const auto& [code, bytes] : raft::Utf8Chars(text)) {
+        const bool invalid =
+            code == 0xFFFD || (code >= 0xFDD0 && code <= 0xFDEF) || (code & 0xFFFEU) == 0xFFFE;
+        printable += invalid ? "\xEF\xBF\xBD" : raft::IsControlChar(code) ? " " : bytes;
+    }
+    return printable;
+}
+
 std::string EscapeXml(std::string_view text) {
     std::string escaped;
-    for (const char c : text) {
+    for (const char c : PrintableText(text)) {
         switch (c) {
             case '&':
                 escaped += "&amp;";
@@ -96,8 +107,7 @@ std::string EscapeXml(std::string_view text) {
                 escaped += "&quot;";
                 break;
             default:
-                // Drop control characters, which XML forbids.
-                if (static_cast<unsigned char>(c) >= 0x20) escaped += c;
+                escaped += c;
         }
     }
     return escaped;

@@ -16,7 +16,10 @@ struct FontMetrics {
 };
 [[nodiscard]] FontMetrics FontMetricsOf(FontKind font, bool serif);
 
-// Escapes `text` for an XML element or a double-quoted attribute, and drops control characters.
+// Returns `text` with a space for each control character, and U+FFFD for each invalid byte and
+// Unicode noncharacter. XML, Cairo and pandoc each reject some of these.
+[[nodiscard]] std::string PrintableText(std::string_view text);
+// Escapes `PrintableText(text)` for an XML element or a double-quoted attribute.
 [[nodiscard]] std::string EscapeXml(std::string_view text);
 
 // Collects SVG elements. Numbers are rounded to two decimals, so the output is the same on every

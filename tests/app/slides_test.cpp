@@ -16,6 +16,7 @@
 #include "app/export/figure_files.h"
 #include "app/export/slide_files.h"
 #include "app/os/files.h"
+#include "raft/base/text.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
 
@@ -168,10 +169,36 @@ TEST_CASE("slides: a script's text cannot become markup") {
     for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
         if (!file.path.ends_with("md")) continue;
         CAPTURE(file.path);
-        CHECK(Has(file.bytes, "\n\\(a\\) C\\_old \\<b\\> --\\> \\$x\\$\n"));
+        CHECK(Has(file.bytes, "\n\\(a\\) C\\_old &lt;b\\> --\\> \\$x\\$\n"));
         CHECK(Has(file.bytes, "\n\\-\\-\\-\n"));
         CHECK_FALSE(Has(file.bytes, "<b> -->"));
     }
+}
+
+TEST_CASE("slides: no text acts as a directive, image option or shortcode, or breaks a file") {
+    // U+FFFF, U+FDD0, a control character and an invalid byte.
+    const std::string invalid = "\xEF\xBF\xBF\xEF\xB7\x90\x01\xFF";
+    const std::string text =
+        "footer: bg w:9 b58fc729- {{< env HOME >}} &#xFFFF; </script --!> " + invalid;
+    exports::Deck deck = DeckOf({ScriptOf("cluster 3\nnote S1 \"a\xEF\xBF\xBF\"\nsay \"x\"\n")});
+    exports::Slide& slide = deck.slides.at(0);
+    deck.title = slide.title = slide.figure.description = text;
+    slide.caption = slide.notes = {text};
+    for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
+        CAPTURE(file.path);
+        for (const raft::Utf8Char& one : raft::Utf8Chars(invalid))
+            CHECK_FALSE(Has(file.bytes, one.bytes));
+        CHECK_FALSE(Has(file.bytes, "\nfooter: "));
+        if (file.path == "marp.md") CHECK(Has(file.bytes, "![footer\\: \u2060bg \u2060w:9 "));
+        if (file.path == "reveal.md") CHECK_FALSE(Has(file.bytes, "</script"));
+        if (file.path != "quarto.qmd") continue;
+        std::string unescaped = file.bytes;
+        std::erase(unescaped, '\\');
+        CHECK_FALSE((Has(unescaped, "{{") || Has(unescaped, "}}") || Has(unescaped, "b58fc729-")));
+        CHECK_FALSE(Has(file.bytes, " &#xFFFF;"));
+    }
+    const std::string pdf = exports::EncodePdf(exports::DrawDeckPages(deck, true));
+    CHECK(Has(pdf, "%%EOF"));
 }
 
 TEST_CASE("slides: an image does not depend on those that were encoded before it") {

@@ -28,6 +28,8 @@ page notes.pdf 1 | grep -q 'ARaftclusterof4servers' || fail "--notes adds no not
     "./marp.md ./quarto.qmd ./reveal.html ./reveal.md ./slide-01.svg ./slide-02.svg" ] ||
     fail "the folder has other files: $(ls -A new/deck)"
 xmllint --noout new/deck/*.svg || fail "a slide is not XML"
+env -u LC_ALL -u LC_MESSAGES LANG=zh_CN.UTF-8 "$program" slides split-vote:1 --out-dir zh >/dev/null
+grep -q '^lang: zh' zh/marp.md || fail "the deck does not follow the system locale"
 
 # ---- Errors ----
 
