@@ -151,16 +151,16 @@ void ImguiCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
     float x = at.x;
     if (style.align != Align::kLeft) x -= MeasureText(text, style).x * AlignFraction(style.align);
     const ImVec2 corner{std::round(x), std::round(at.y - style.size / 2)};
-    list_.AddText(FontOf(fonts_, style.font), style.size, corner, ToImgui(style.color), text.data(),
-                  text.data() + text.size());
+    list_.AddText(FontOf(fonts_, style.font), DrawableFontSize(style.size), corner,
+                  ToImgui(style.color), text.data(), text.data() + text.size());
 }
 
 Vec2 ImguiCanvas::MeasureText(std::string_view text, const TextStyle& style) {
     // An empty view may have a null end, which ImGui would take for a NUL-terminated string.
     if (text.empty()) return {0, style.size};
-    return FromImgui(
-        FontOf(fonts_, style.font)
-            ->CalcTextSizeA(style.size, FLT_MAX, 0, text.data(), text.data() + text.size()));
+    return FromImgui(FontOf(fonts_, style.font)
+                         ->CalcTextSizeA(DrawableFontSize(style.size), FLT_MAX, 0, text.data(),
+                                         text.data() + text.size()));
 }
 
 void ImguiCanvas::PushClip(const Rect& rect) {

@@ -85,5 +85,10 @@ class ImguiCanvas final : public Canvas {
 [[nodiscard]] ImVec4 ToImguiVec4(Color c);
 // Returns the font of this kind, or ImGui's current font if it was not loaded.
 [[nodiscard]] ImFont* FontOf(const UiFonts& fonts, FontKind kind);
+// Returns `size`, but at least one pixel. Text that is fitted into a tiny window can have any size,
+// and ImGui aborts on one that rounds to zero or less.
+[[nodiscard]] inline float DrawableFontSize(float size) {
+    return size >= 1 ? size : 1;
+}
 
 }  // namespace render

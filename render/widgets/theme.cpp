@@ -143,7 +143,8 @@ void ApplyStyle(const Theme& theme) {
     style.ScrollbarRounding = 6;
     style.GrabRounding = 6;
     style.ScrollbarSize = 10;
-    style.ScaleAllSizes(theme.scale);
+    // Below a quarter, sizes that ImGui requires to be positive would be truncated to 0.
+    style.ScaleAllSizes(std::max(theme.scale, 0.25F));
     style.PopupBorderSize = theme.thin;  // ScaleAllSizes does not scale borders.
     style.FrameBorderSize = theme.thin;
 

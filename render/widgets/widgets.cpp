@@ -69,8 +69,9 @@ std::vector<std::string_view> WrapLines(ImFont* font, float size, std::string_vi
             good = at;
             good_width = used;
         }
-        const float advance =
-            font->CalcTextSizeA(size, FLT_MAX, 0, here.data(), here.data() + here.size()).x;
+        const float advance = font->CalcTextSizeA(DrawableFontSize(size), FLT_MAX, 0, here.data(),
+                                                  here.data() + here.size())
+                                  .x;
         // A trailing space may overflow.
         if (used + advance > width && at > begin && here != " ") {
             const bool found = good > begin;
@@ -112,7 +113,7 @@ Color KitInkOf(const Theme& theme, ButtonStyle look) {
 }  // namespace
 
 FontScope::FontScope(const UiContext& ui_context, FontKind kind, float size) {
-    ImGui::PushFont(FontOf(ui_context.fonts, kind), size);
+    ImGui::PushFont(FontOf(ui_context.fonts, kind), DrawableFontSize(size));
 }
 
 FontScope::~FontScope() {
@@ -148,7 +149,10 @@ float WrappedHeight(const UiContext& ui_context, std::string_view text, FontKind
     if (NeedsOwnBreaks(text)) {
         return static_cast<float>(WrapLines(face, size, text, width).size()) * size;
     }
-    return face->CalcTextSizeA(size, FLT_MAX, width, text.data(), text.data() + text.size()).y;
+    return face
+        ->CalcTextSizeA(DrawableFontSize(size), FLT_MAX, width, text.data(),
+                        text.data() + text.size())
+        .y;
 }
 
 void DrawWrappedText(const UiContext& ui_context, Vec2 corner, std::string_view text, FontKind font,
@@ -156,8 +160,8 @@ void DrawWrappedText(const UiContext& ui_context, Vec2 corner, std::string_view 
     ImFont* face = FontOf(ui_context.fonts, font);
     ImVec2 at{std::round(corner.x), std::round(corner.y)};
     if (!NeedsOwnBreaks(text) && ui_context.paper == nullptr) {
-        return ImGui::GetWindowDrawList()->AddText(face, size, at, ToImgui(color), text.data(),
-                                                   text.data() + text.size(), width);
+        return ImGui::GetWindowDrawList()->AddText(face, DrawableFontSize(size), at, ToImgui(color),
+                                                   text.data(), text.data() + text.size(), width);
     }
     ImguiCanvas canvas = WindowCanvas(ui_context);
     for (const std::string_view line : WrapLines(face, size, text, width)) {
