@@ -719,6 +719,14 @@ Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& 
         until_here.script.lines.resize(i);
         auto status = RenderPending(std::move(until_here), parsed.value(), pending);
         if (!status.ok() || status.value() != 0) return status;
+        constexpr std::size_t kPendingBytesMax = std::size_t{512} << 20U;
+        std::size_t bytes = 0;
+        for (const exports::OutputFile& file : pending) bytes += file.bytes.size();
+        if (bytes > kPendingBytesMax) {
+            return Error{raft::FormatText(
+                _("{file}: its render commands write more than {most} MB; split the script"),
+                {{"file", options.file}, {"most", kPendingBytesMax >> 20U}})};
+        }
     }
     if (pending.empty()) {
         return Error{

@@ -265,7 +265,7 @@ void Narrator::RunAhead(Run run) {
 std::optional<std::size_t> Narrator::LookAhead(Run run) {
     using End = sim::ScriptRunner::Stop;
     auto& [history, runner] = run;
-    const End end = runner.RunSlice(history, true);
+    End end = runner.RunSlice(history, true);
     ahead_->Take(history.cluster().events());
     history.ClearEvents();
     if (ahead_->server) {
@@ -273,7 +273,17 @@ std::optional<std::size_t> Narrator::LookAhead(Run run) {
         return std::nullopt;
     }
     ahead_->jumped = ahead_->jumped || end == End::kArrives;
-    if (end == End::kAboutToJump && StartsNewCluster(script_, runner.next_line(history))) {
+    const bool new_cluster =
+        end == End::kAboutToJump && StartsNewCluster(script_, runner.next_line(history));
+    constexpr std::size_t kKeptBytesMax = std::size_t{128} << 20U;
+    std::size_t kept_bytes = history.retained_bytes();
+    for (std::size_t i = 0; new_cluster && i < cluster_; ++i)
+        kept_bytes += clusters_[i].history.retained_bytes();
+    if (new_cluster && kept_bytes > kKeptBytesMax) {
+        runner.RefuseNextLine(history, _("the earlier clusters need too much memory to be kept; "
+                                         "split the script into several"));
+        end = End::kProblem;
+    } else if (new_cluster) {
         clusters_.resize(cluster_ + 2);
         Kept& kept = clusters_[cluster_++];
         kept = {history, runner};

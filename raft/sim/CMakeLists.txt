@@ -9,6 +9,7 @@ raftarium_library(raft_sim
     cluster/enum_names.cpp
     cluster/goal.cpp
     cluster/linearizability.cpp
+    cluster/memory.cpp
     cluster/message_delivery.cpp
     cluster/network.cpp
     cluster/options.cpp

@@ -7,6 +7,10 @@
 namespace raft::sim {
 
 void SendMessage(Simulation& sim, Message&& message, EventId cause) {
+    // A `History` stops well before this many messages wait, but the copies on which searches run
+    // cannot stop. Their network discards further messages, as a real one with full buffers does.
+    constexpr std::size_t kInFlightMax = 1'000'000;
+    if (sim.network.size() >= kInFlightMax) return;
     const Network::Slot slot = sim.network.Send(std::move(message), sim.now, sim.options);
     InFlightMessage& flight = sim.network.at(slot);
     if (flight.link != kNoLink) sim.sightings.Mark(false, TypeOf(flight.message), flight.link);

@@ -110,6 +110,7 @@ class EventQueue {
         if (++end_ > kWindow + kSoonMax) Spill();
     }
     [[nodiscard]] bool empty() const { return end_ == kWindow && heap_.empty(); }
+    [[nodiscard]] std::size_t size() const { return end_ - kWindow + heap_.size(); }
     // REQUIRES (here and in `Pop`): not `empty()`.
     [[nodiscard]] const QueueItem& next() const {
         return end_ == kWindow ? heap_.front() : sorted_[end_ - 1];

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/memory.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
@@ -111,6 +112,7 @@ BranchId History::Fork(std::string name) {
 Status History::DoOne(const MakeBranch& command) {
     RAFT_RETURN_IF_ERROR(BadName(command.name));
     if (Find(command.name).has_value()) return IsThere(command.name);
+    RAFT_RETURN_IF_ERROR(CheckRoomForBranch());
     Fork(command.name);
     return Status::Ok();
 }
@@ -194,6 +196,12 @@ Status History::DoOne(const SetBookmark& command) {
             _("a bookmark named {text} already exists, at {time}"),
             {{"text", PrintText(command.text)}, {"time", PrintDuration(there->position.at)}}));
     }
+    std::size_t count = 0;
+    for (const Branch& branch : branches_) count += branch.pruned ? 0 : branch.bookmarks.size();
+    if (count >= limits_.bookmarks) {
+        return Refused(FormatText(_("there are already {most} bookmarks; remove one first"),
+                                  {{"most", limits_.bookmarks}}));
+    }
     std::vector<Bookmark>& marks = branches_[OwnerOf(cursor())].bookmarks;
     const auto behind = std::upper_bound(
         marks.begin(), marks.end(), position(),
@@ -276,7 +284,8 @@ void History::Restart(EventId last) {
     first.fork = position();  // Not time 0 if the history starts from a copy of a cluster.
     loaded_.clear();
     undone_from_.reset();
-    event_bytes_ = counted_ = 0;
+    event_bytes_ = action_bytes_ = counted_ = 0;
+    congested_ = false;
     IndexNewEvents();
     MarkEnd();
     AddCheckpoint();
@@ -359,7 +368,11 @@ Status History::Perform(const Command& command) {
         LeaveRecordedFuture();
     }
     const Position before = position();
+    CountNewEvents();
     RAFT_RETURN_IF_ERROR(here_.cluster.Do(command));
+    action_bytes_ += CountNewEvents();
+    retained_bytes_ += sizeof(HistoryAction);
+    congested_ = false;
     Branch& branch = branches_[here_.branch];
     here_.actions += 1;
     branch.actions.push_back({before, command, position()});
@@ -434,6 +447,7 @@ void History::RollBackTo(Mark mark) {
     here_.actions = mark.here.actions;
     here_.branch = mark.here.branch;
     event_bytes_ = counted_ = 0;
+    congested_ = false;
 }
 
 Status History::RollBackOnFailure(const Mark& mark) {
@@ -455,30 +469,22 @@ Status History::RollBackOnFailure(const Mark& mark) {
 
 namespace {
 
-// Memory use is estimated, not measured, so that the limits apply deterministically.
-
 // An entry with its payload, in the log storage that all copies share.
 constexpr std::size_t kBytesOfEntry = 200;
 
-std::size_t BytesOf(const Event& event) {
-    const auto* message = std::get_if<MessageEvent>(&event.body);
-    if (message == nullptr) return sizeof(Event);
-    const auto* append = std::get_if<AppendEntries>(&message->message.body);
-    return sizeof(Event) + (append == nullptr ? 0 : append->entries.size() * sizeof(Entry));
-}
-
 // The memory that a copy does not share with others.
-std::size_t BytesOf(const Cluster& cluster) {
+std::size_t UnsharedBytes(const Cluster& cluster) {
     // Heap memory of a typical idle server, and of one key or session in its state machine.
     constexpr std::size_t kAround = 4096;
     constexpr std::size_t kInMachine = 128;
-    std::size_t bytes = sizeof(Cluster) + cluster.requests().size() * sizeof(Request) +
+    const Network& network = cluster.network();
+    std::size_t bytes = sizeof(Cluster) + BacklogBytes(cluster.simulation()) +
                         cluster.clients().size() * sizeof(Client) +
-                        cluster.network().room() * sizeof(InFlightMessage);
+                        cluster.simulation().scheduled.size() * sizeof(ScheduledCommand) +
+                        (network.room() - network.size()) * sizeof(InFlightMessage);
     for (const Server& server : cluster.servers()) {
         const StateMachine& machine = server.machine();
-        bytes += sizeof(Server) + kAround + server.queued() * sizeof(Input) +
-                 server.pending().size() * sizeof(UnansweredRequest) +
+        bytes += sizeof(Server) + kAround +
                  (machine.values().size() + machine.sessions().size()) * kInMachine;
     }
     return bytes;
@@ -507,7 +513,7 @@ void History::AddCheckpoint() {
     here_.cluster.ShareLogsWith(here_.cluster);
     Replay copy{here_.cluster.SaveState(), here_.actions, here_.branch};
     (void)copy.cluster.TakeFailure();
-    const std::size_t bytes = BytesOf(copy.cluster);
+    const std::size_t bytes = UnsharedBytes(copy.cluster);
     branches_[here_.branch].checkpoints.push_back(
         {position(), std::make_shared<const Cluster>(std::move(copy.cluster)), bytes});
     const auto too_many = [this] {
@@ -606,6 +612,8 @@ std::size_t History::noted() const {
 void History::RecountRetainedBytes() {
     retained_bytes_ = noted() * sizeof(EventSummary);
     for (const Branch& branch : branches_) {
+        retained_bytes_ +=
+            branch.event_index.fixed_bytes() + branch.actions.size() * sizeof(HistoryAction);
         if (branch.checkpoints.empty()) continue;
         for (const Checkpoint& one : branch.checkpoints) retained_bytes_ += one.bytes;
         const Index before =
@@ -619,24 +627,72 @@ void History::CountSteps(std::uint64_t steps) const {
     if (limits_.steps != nullptr) *limits_.steps -= std::min(steps, *limits_.steps);
 }
 
-bool History::CheckMemoryBudget(bool living) {
+std::size_t History::CountNewEvents() {
     const std::vector<Event>& events = here_.cluster.events();
+    std::size_t bytes = 0;
+    for (; counted_ < events.size(); ++counted_) bytes += BytesOf(events[counted_]);
+    unmeasured_bytes_ += bytes;
     // Count twice: a growing vector temporarily holds two copies.
-    for (; counted_ < events.size(); ++counted_) event_bytes_ += 2 * BytesOf(events[counted_]);
+    event_bytes_ += 2 * bytes;
+    return 2 * bytes;
+}
+
+bool History::BacklogExceeds(std::size_t most) {
+    // Whatever joins the backlog is reported by an event of about its size, or takes a step.
+    unmeasured_bytes_ += sizeof(Event);
+    if (unmeasured_bytes_ < kBacklogBytesMax / 16) return false;
+    const std::size_t bytes = BacklogBytes(here_.cluster.simulation());
+    if (bytes <= kBacklogBytesMax) unmeasured_bytes_ = 0;
+    return bytes > most;
+}
+
+// The limits are above those for time, so that the user can still act when time has stopped.
+Status History::CheckRoomForAction() {
+    CountNewEvents();
+    if (action_bytes_ > limits_.bytes / 4) {
+        return Refused(
+            _("the preceding commands have caused too many events; use fewer commands in a row"));
+    }
+    if (retained_bytes_ + event_bytes_ > limits_.bytes + limits_.bytes / 8) return TooMuchToHold();
+    if (BacklogExceeds(kBacklogBytesMax + kBacklogBytesMax / 2)) return BacklogTooLarge();
+    return at_end() || AheadIsUndone() ? Status::Ok() : CheckRoomForBranch();
+}
+
+Status History::CheckRoomForBranch() const {
+    std::size_t count = 0;
+    std::size_t bytes = 0;
+    for (const Branch& branch : branches_) {
+        count += branch.pruned ? 0 : 1;
+        bytes += sizeof(Branch) + branch.event_index.fixed_bytes();
+    }
+    if (count >= limits_.branches) {
+        return Refused(FormatText(_("there are already {most} branches; prune one first"),
+                                  {{"most", limits_.branches}}));
+    }
+    if (bytes <= limits_.bytes / 8) return Status::Ok();
+    return Refused(
+        _("the branches need too much memory; start over with a command such as "
+          "\"cluster 5\""));
+}
+
+bool History::CheckMemoryBudget(bool living) {
+    CountNewEvents();
     const std::size_t left = limits_.bytes - std::min(retained_bytes_, limits_.bytes);
     // Replaying the past always gets at least a quarter of the budget.
     const bool fits = event_bytes_ < (living ? left : std::max(left, limits_.bytes / 4));
     // If there is a step budget, exceeding the memory limit exhausts it.
     if (living || !fits) CountSteps(fits ? 1 : std::numeric_limits<std::uint64_t>::max());
+    congested_ = living && BacklogExceeds(kBacklogBytesMax);
     if (fits && !(living && full())) return true;
-    failure_ = TooMuchToHold();
+    failure_ = congested_ ? BacklogTooLarge() : TooMuchToHold();
     failed_ = 0;
     return false;
 }
 
 void History::ClearEvents() {
+    CountNewEvents();
     here_.cluster.ClearEvents();
-    event_bytes_ = counted_ = 0;
+    event_bytes_ = action_bytes_ = counted_ = 0;
 }
 
 }  // namespace raft::sim

@@ -296,6 +296,13 @@ EventId EventIndex::LastUntil(Micros at) const {
     return page.first + static_cast<EventId>(note - page.notes.begin()) - 1;
 }
 
+std::size_t EventIndex::fixed_bytes() const {
+    constexpr std::size_t kBytesOfMapNode = 64;
+    std::size_t bytes = pages_.size() * sizeof(Page) + in_flight_.size() * kBytesOfMapNode;
+    for (const std::vector<StateBand>& bands : bands_) bytes += bands.size() * sizeof(StateBand);
+    return bytes;
+}
+
 void EventIndex::DropSummaries(std::size_t page) {
     noted_ -= pages_[page].notes.size();
     pages_[page].notes = std::vector<EventSummary>();

@@ -137,6 +137,8 @@ class EventIndex {
     // ---- Memory ----
 
     [[nodiscard]] std::size_t noted() const { return noted_; }  // Summaries in memory.
+    // The estimated memory that remains when all summaries have been dropped.
+    [[nodiscard]] std::size_t fixed_bytes() const;
     void DropSummaries(std::size_t page);
     // Rebuilds a page's summaries. REQUIRES: `events` is contiguous and covers the page (it may
     // start earlier), and `in_flight` is the state just before its first element.

@@ -31,6 +31,7 @@ Status History::Do(const Command& command) {
         case CommandKind::kAction:
         case CommandKind::kSilentAction:
         case CommandKind::kLesson:
+            RAFT_RETURN_IF_ERROR(CheckRoomForAction());
             return Perform(command);
         case CommandKind::kQuestion:
             return here_.cluster.Do(command);
@@ -110,7 +111,13 @@ void History::RunUntil(Micros t) {
     if (t < now()) return;
     while (!at_end()) {
         if (!CheckMemoryBudget(false)) return;
-        ReplayUntil(here_, std::min(t, now() + kPiece));
+        const Micros until = std::min(t, now() + kPiece);
+        // Any number of actions can lie in one slice.
+        if (const HistoryAction* act = NextAction(here_); act && act->position.at <= until) {
+            ReplayAction(here_, *act);
+            continue;
+        }
+        ReplayUntil(here_, until);
         // Replayed entries share storage with the checkpoints.
         const auto& copies = branches_[OwnerOf(cursor())].checkpoints;
         if (!copies.empty()) here_.cluster.ShareLogsWith(*copies.back().cluster);
@@ -557,6 +564,7 @@ void History::Arrive(Replay replay) {
     here_.cluster.SetRecording(true);
     ClearEvents();
     undone_from_.reset();
+    congested_ = false;
     jumps_ += 1;
 }
 

@@ -96,6 +96,8 @@ struct HistoryLimits {
     std::size_t fresh_pages = 64;
     // Total memory, including logs and uncleared events. Beyond it, time does not advance.
     std::size_t bytes = std::size_t{3} << 29;  // Keeps the process below 2 GB.
+    std::size_t branches = 1000;               // Pruned ones do not count.
+    std::size_t bookmarks = 10'000;
     // Remaining simulation steps, shared by all histories that hold this pointer. A seek costs up
     // to `checkpoint_every` steps. Null means unlimited.
     std::shared_ptr<std::uint64_t> steps{};
@@ -227,10 +229,12 @@ class History {
     // The number of checkpoints, and of event summaries, in memory.
     [[nodiscard]] std::size_t checkpoints() const;
     [[nodiscard]] std::size_t noted() const;
-    // Whether the memory or step budget is exhausted. Simulating further then fails; see
-    // `TakeFailure`.
+    // The estimated memory in bytes, without the cluster at the cursor and its events.
+    [[nodiscard]] std::size_t retained_bytes() const { return retained_bytes_; }
+    // Whether the memory or step budget is exhausted, or the cluster's backlog has been found to
+    // exceed `kBacklogBytesMax`. Simulating further then fails; see `TakeFailure`.
     [[nodiscard]] bool full() const {
-        return retained_bytes_ >= limits_.bytes ||
+        return congested_ || retained_bytes_ >= limits_.bytes ||
                (limits_.steps != nullptr && *limits_.steps == 0);
     }
 
@@ -309,6 +313,14 @@ class History {
     // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
     // the budget or if `living` (about to simulate new events) and the history is full.
     bool CheckMemoryBudget(bool living);
+    // Adds the events since the last call to `event_bytes_`, and returns by how much that grew.
+    std::size_t CountNewEvents();
+    // Returns whether the backlog exceeds `most` bytes. Measures it only if it may have grown much
+    // since it was last within `kBacklogBytesMax`.
+    bool BacklogExceeds(std::size_t most);
+    // Return an error if there is no room for another action, or for another branch.
+    Status CheckRoomForAction();
+    [[nodiscard]] Status CheckRoomForBranch() const;
 
     // ---- Commands that move the cursor ----
     // Returns the target of `back`. `count` applies only to `StepUnit::kEvent`.
@@ -360,6 +372,9 @@ class History {
     std::size_t retained_bytes_ = 0;  // Estimated memory, excluding the current cluster's events.
     std::size_t event_bytes_ = 0;     // Estimated memory of the first `counted_` of those events.
     std::size_t counted_ = 0;
+    std::size_t action_bytes_ = 0;      // The part of `event_bytes_` that actions have caused.
+    std::size_t unmeasured_bytes_ = 0;  // Of the events and steps since the backlog was measured.
+    bool congested_ = false;            // The backlog has stopped the simulation at the cursor.
     std::uint64_t jumps_ = 0;
     std::uint64_t changes_ = 0;
     std::uint64_t beginnings_ = 0;

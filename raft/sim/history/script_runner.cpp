@@ -162,6 +162,12 @@ void ScriptRunner::Fail(const History& history, const Script::Line& line,
     Abandon(history.branch());
 }
 
+void ScriptRunner::RefuseNextLine(const History& history, const LocalizedText& sentence) {
+    State& state = Here(history).state;
+    state.ignore_failures = false;
+    Fail(history, state.script->lines[state.next], sentence);
+}
+
 const Task* ScriptRunner::TaskThatEnds(const State& state) {
     if (!state.current_line().command.Is<EndOfTask>()) return nullptr;
     for (std::size_t i = state.next - 1; i > 0; --i) {
@@ -235,7 +241,7 @@ bool ScriptRunner::PassUntil(History& history, Micros limit) {
         if (until.deadline > limit && limit <= history.now()) return false;
         const auto due = history.NextDue();
         if (due && *due <= end) {
-            history.StepEvent();
+            if (!history.StepEvent()) return true;  // `GoOn` reports the history's failure.
             until.between = false;
             continue;
         }

@@ -104,6 +104,8 @@ class ScriptRunner {
     [[nodiscard]] const std::optional<ScriptProblem>& problem() const { return problem_; }
     // Returns and clears the problem, after which time can advance again.
     std::optional<ScriptProblem> TakeProblem();
+    // Ends the script with a problem in its next line. REQUIRES: the script has a next line.
+    void RefuseNextLine(const History& history, const LocalizedText& sentence);
     // The position of the current branch's script.
     [[nodiscard]] HistoryCursor ScriptCursor(const History& history) const;
 

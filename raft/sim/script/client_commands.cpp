@@ -20,6 +20,18 @@ constexpr MsgId kClientParts =
       "\"no-session\" sends\nit outside a client session, so a retry can execute it twice. The "
       "default client is C1.");
 
+// Reads a key or a value. Every event about a request holds a copy of it, so its size is limited.
+static std::string ReadKeyOrValue(TokenReader& reader, const MsgId& what) {
+    constexpr std::size_t kBytesMax = 1000;
+    const std::size_t at = reader.Offset();
+    std::string text = reader.TakeName(what);
+    if (text.size() > kBytesMax) {
+        reader.Fail(at, FormatText(_("a key or value must not exceed {most} bytes"),
+                                   {{"most", kBytesMax}}));
+    }
+    return text;
+}
+
 // "[to S2] [as C1] [no-session]", in any order.
 static ClientCommand ReadRequestOptions(TokenReader& reader, Operation operation) {
     ClientCommand command{.operation = std::move(operation)};
@@ -39,21 +51,21 @@ static ClientCommand ReadRequestOptions(TokenReader& reader, Operation operation
 
 static Command ParsePut(TokenReader& reader) {
     Operation operation{.kind = Operation::Kind::kPut};
-    operation.key = reader.TakeName(kAKey);
-    operation.value = reader.TakeName(kAValue);
+    operation.key = ReadKeyOrValue(reader, kAKey);
+    operation.value = ReadKeyOrValue(reader, kAValue);
     return ReadRequestOptions(reader, std::move(operation));
 }
 
 static Command ParseIncrement(TokenReader& reader) {
     Operation operation{.kind = Operation::Kind::kIncrement};
-    operation.key = reader.TakeName(kAKey);
+    operation.key = ReadKeyOrValue(reader, kAKey);
     operation.amount = ReadSignedInteger(reader);
     return ReadRequestOptions(reader, std::move(operation));
 }
 
 static Command ParseDelete(TokenReader& reader) {
     Operation operation{.kind = Operation::Kind::kDelete};
-    operation.key = reader.TakeName(kAKey);
+    operation.key = ReadKeyOrValue(reader, kAKey);
     return ReadRequestOptions(reader, std::move(operation));
 }
 
@@ -101,7 +113,7 @@ Status ClientCommand::Do(Simulation& sim) const {
 
 // "[from S2] [as C1] [mode lease]", in any order.
 static Command ParseGet(TokenReader& reader) {
-    GetValue get{.key = reader.TakeName(kAKey)};
+    GetValue get{.key = ReadKeyOrValue(reader, kAKey)};
     bool from = false;
     bool as = false;
     bool mode = false;

@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <optional>
 #include <utility>
 #include <variant>
 
+#include "raft/sim/cluster/memory.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/command_table.h"
@@ -55,8 +57,29 @@ Status TickServer::Do(Simulation& sim) const {
         return Refused(
             FormatText(_("at most {most} ticks are allowed at once"), {{"most", kTicksMax}}));
     }
-    Server& target = sim.servers[server];
-    sim.servers.TickManually(sim, target, count);
+    // Ticks that cannot be processed now are queued, and then take effect in a single step.
+    constexpr std::size_t kQueuedMax = 1000;
+    if (sim.stepping_by_stages || sim.servers[server].paused()) {
+        std::size_t queued = count;
+        for (const Server& each : sim.servers.all()) queued += each.queued();
+        if (queued > kQueuedMax) {
+            return Refused(FormatText(_("more than {most} inputs would be waiting; let the servers "
+                                        "process theirs first"),
+                                      {{"most", kQueuedMax}}));
+        }
+    }
+    // Each tick can send a message to every server. So few ticks need no copy to return to.
+    constexpr std::uint32_t kTicksPerCheck = 10;
+    std::optional<Simulation> before;
+    if (count > kTicksPerCheck) before = sim.SaveState();
+    EventBudget budget(sim);
+    for (std::uint32_t done = 0; done < count && sim.servers[server].up(); done += kTicksPerCheck) {
+        sim.servers.TickManually(sim, sim.servers[server], std::min(count - done, kTicksPerCheck));
+        if (Status status = budget.Check(sim); before && !status.ok()) {
+            sim.RollBackTo(std::move(*before));
+            return status;
+        }
+    }
     return Status::Ok();
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/sim/cluster/memory.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/command_table.h"
@@ -64,11 +65,16 @@ static Status DeliverAll(Simulation& sim, const MessageFilter& filter) {
     constexpr int kDeliveriesMax = 100'000;
     const bool held_too = filter != MessageFilter{};
     Simulation before = sim.SaveState();
+    EventBudget budget(sim);
     for (int delivered = 0; delivered < kDeliveriesMax; ++delivered) {
         const auto slot = sim.network.Oldest(filter, held_too);
         if (!slot.has_value()) return Status::Ok();
         DeliverNow(sim, *slot);
         sim.servers.Drain(sim);
+        if (Status status = budget.Check(sim); !status.ok()) {
+            sim.RollBackTo(std::move(before));
+            return status;
+        }
     }
     sim.RollBackTo(std::move(before));
     return Refused(FormatText(
@@ -160,8 +166,18 @@ std::string Duplicate::Text() const {
 }
 
 Status Duplicate::Do(Simulation& sim) const {
+    // Each `duplicate all` doubles the messages in flight.
+    constexpr std::size_t kInFlightMax = 10'000;
     std::vector<Network::Slot> slots;
     RAFT_RETURN_IF_ERROR(SelectMessages(sim, which, slots, true));
+    if (sim.network.size() + slots.size() > kInFlightMax) {
+        return Refused(FormatText(_("this would put more than {most} messages in flight; deliver "
+                                    "or drop some first"),
+                                  {{"most", kInFlightMax}}));
+    }
+    std::size_t bytes = BacklogBytes(sim);
+    for (const Network::Slot slot : slots) bytes += BytesOf(sim.network.at(slot).message);
+    if (bytes > kBacklogBytesMax) return BacklogTooLarge();
     for (const Network::Slot slot : slots) {
         const MessageId original = sim.network.at(slot).id;
         const Network::Slot copy = sim.network.Duplicate(slot, sim.now, sim.options);

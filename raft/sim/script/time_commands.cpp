@@ -217,6 +217,11 @@ Status At::Do(Simulation& sim) const {
         return Refused(FormatText(_("this command cannot be scheduled: \"{command}\""),
                                   {{"command", Print(command)}}));
     }
+    constexpr std::size_t kScheduledMax = 10'000;
+    if (sim.scheduled.size() >= kScheduledMax) {
+        return Refused(FormatText(_("{most} commands are already scheduled; let some run first"),
+                                  {{"most", kScheduledMax}}));
+    }
     sim.last_scheduled += 1;
     sim.scheduled.push_back({sim.last_scheduled, *this, command});
     sim.event_queue.Add(time, QueueItem::Kind::kCommand, 0, sim.last_scheduled);
