@@ -17,6 +17,7 @@ raftarium_library(app_session
     link.cpp
     log_files.cpp
     main_loop.cpp
+    other_runs.cpp
     packed_text.cpp
     parse_values.cpp
     scenarios.cpp

@@ -55,13 +55,16 @@ void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState
 }
 
 void Analyses::AdvanceWhatIf(const raft::sim::History& history, views::UiState& ui) {
+    if (what_if_ && !what_if_->Matches(history)) what_if_.reset();
     if (!ui.what_if_open || ui.start_open) {
-        if (what_if_) ui.selected = {};  // The selection referred to a copy.
-        what_if_.reset();
+        // The selection referred to a copy.
+        if (std::exchange(what_if_shown_, false)) ui.selected = {};
+        if (what_if_ && what_if_->actions().empty()) what_if_.reset();
         ui.compare_with.reset();
         ui.what_if_open = false;
         return;
     }
+    what_if_shown_ = true;
     // The request is consumed, so that a later one replaces the runs while the page is open.
     if (const auto right =
             history.Find(std::exchange(ui.compare_with, std::nullopt).value_or(""))) {

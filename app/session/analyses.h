@@ -31,13 +31,15 @@ class Analyses {
     // Discards all results that depend on the history. The experiment does not.
     void ForgetHistory();
 
+    // The runs of the what-if page, or null. They outlast the page until the history changes.
+    [[nodiscard]] raft::sim::WhatIfRun* what_if() { return what_if_.get(); }
     // The pointers are valid until the next call of another method.
     [[nodiscard]] views::AnalysisJobs jobs() const;
 
   private:
     // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets `ui.told`.
     void RestartExperiment(views::UiState& ui);
-    // Creates, plays or discards `what_if_`, depending on whether its page is open.
+    // Creates and plays `what_if_` while its page is open, and discards it once it is outdated.
     void AdvanceWhatIf(const raft::sim::History& history, views::UiState& ui);
     void Steer(const views::SteerWhatIf& request);
 
@@ -48,6 +50,7 @@ class Analyses {
     std::shared_ptr<raft::verify::ExperimentRunner> experiment_{};
     std::string experiment_line_{};  // The text that `experiment_` was built from.
     std::unique_ptr<raft::sim::WhatIfRun> what_if_{};
+    bool what_if_shown_ = false;
     raft::LocalizedText what_if_error_{};  // Why its last action was refused, until that is shown.
 };
 

@@ -355,6 +355,14 @@ void Document::OnNewCluster(const Command& command) {
     Sync();
 }
 
+void Document::OnBranchAdded(raft::sim::BranchId branch) {
+    // The branch already has the script's later actions.
+    runner_.Follow(history_, std::nullopt);
+    runner_.Abandon(branch);
+    modified_ = true;
+    Sync();
+}
+
 void Document::OnHistoryReplaced() {
     undo_stack_.Clear();  // Its steps refer to the previous cluster.
     steps_.clear();

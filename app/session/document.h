@@ -93,6 +93,8 @@ class Document {
     void OnCommand(const raft::sim::Command& command);
     // Like `OnCommand`, for a command that created a new cluster: it becomes the whole script.
     void OnNewCluster(const raft::sim::Command& command);
+    // Call when the user's what-if run was added to the history as `branch`.
+    void OnBranchAdded(raft::sim::BranchId branch);
     // Call when the history was swapped for that of another cluster.
     void OnHistoryReplaced();
 

@@ -122,12 +122,30 @@ void FollowSession(Session& session, views::UiState& ui) {
                              {{"key", views::ShortcutLabel(views::Action::kRestart, ui.language)}})
                 .In(ui.language);
     }
+    // Moving from one lesson to the next needs no reminder.
+    if (chosen && ui.told.empty() && session.undo_restores_work() && !ui.slide && !source.empty() &&
+        !session.document().continued()) {
+        ui.told =
+            raft::FormatText(_("Your previous run is kept. Press {key} to return to it."),
+                             {{"key", views::ShortcutLabel(views::Action::kUndo, ui.language)}})
+                .In(ui.language);
+    }
     const bool wished = session.script().class_names;
     if (wished && !ui.class_names) {
         ui.class_names = ui.class_names_from_scenario = true;
     } else if (!wished && ui.class_names_from_scenario) {
         ui.class_names = ui.class_names_from_scenario = false;
     }
+}
+
+// Keeps the run of the what-if page, which has been closed, and says where to find it.
+void KeepWhatIfRun(Session& session, views::UiState& ui) {
+    const std::string branch = session.KeepWhatIfRun();
+    // A lesson does not show its branches.
+    if (branch.empty() || session.front().lesson().InLesson()) return;
+    ui.told =
+        raft::FormatText(_("The what-if run is kept as the branch {name}."), {{"name", branch}})
+            .In(ui.language);
 }
 
 void HandInAs(const Session& session, views::UiState& ui, const std::string& name) {
@@ -339,12 +357,14 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     // Time is paused while the start page, the what-if comparison or the experiments page is open.
     session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : real);
     FollowSession(session, ui);
+    if (!ui.what_if_open || ui.start_open || ui.compare_with) KeepWhatIfRun(session, ui);
     Analyses& analyses = session.analyses();
     analyses.Advance(session.front().history(), session.front().playing(), ui);
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
     views::AppState app_state = ProgramOf(session.front(), ui, platform);
     app_state.analyses = analyses.jobs();
+    app_state.sandbox_kept = session.sandbox_kept();
     const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, real);
     if (demo) app_state.demo = &*demo;
     const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);

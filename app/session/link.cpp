@@ -460,8 +460,10 @@ void LinkNavigator::Follow(Session& self, const Link& link) {
     }
     const auto lines =
         std::make_shared<const std::vector<raft::sim::Script::Line>>(self.script().script.lines);
+    const auto repeated = std::make_shared<std::size_t>(0);
     for (const std::string& act : link.actions) {
-        jobs.AppendAction([&self, act, lines] { ReplayLinkAction(self, act, *lines); });
+        jobs.AppendAction(
+            [&self, act, lines, repeated] { ReplayLinkAction(self, act, *lines, *repeated); });
     }
     jobs.AppendAction([&self, behind = link.after.has_value()] { PauseAtTarget(self, behind); });
 }
@@ -480,7 +482,10 @@ void LinkNavigator::SeekAfterAction(Session& self, std::size_t count) {
 }
 
 void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
-                                     const std::vector<raft::sim::Script::Line>& lines) {
+                                     const std::vector<raft::sim::Script::Line>& lines,
+                                     std::size_t& repeated) {
+    // A few characters name a whole range of lines, and a link can name it many times.
+    constexpr std::size_t kRepeatedBytesMax = 4 * kPackedTextMax;
     JobQueue& jobs = self.jobs();
     const JobQueue::OnError fail = [&jobs, act](const raft::LocalizedText& why) {
         jobs.Fail(raft::FormatText(_("the command \"{act}\" in the link failed: {why}"),
@@ -495,8 +500,11 @@ void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
     if (first && last) {
         for (const auto& line : lines) {
             const auto number = static_cast<std::size_t>(line.line);
-            if (number >= *first && number <= *last) commands.push_back(line.command);
+            if (number < *first || number > *last) continue;
+            commands.push_back(line.command);
+            repeated += line.text.size();
         }
+        if (repeated > kRepeatedBytesMax) return fail(_("the link repeats too many lines"));
         if (commands.empty()) return fail(_("the scenario has no such line"));
     } else {
         const raft::sim::ParseContext names{
@@ -526,6 +534,7 @@ void LinkNavigator::PauseAtTarget(Session& self, bool behind_acts) {
     self.document().Pause();
     self.document().undo_stack().Clear();
     self.document().Sync();
+    self.linked_ = self.revision();
 }
 
 // ---- Building a link ----

@@ -97,8 +97,10 @@ class LinkNavigator {
     // Seeks to just after action `count` and branches, unless at the end. Fails if there is none.
     static void SeekAfterAction(Session& self, std::size_t count);
     // Queues one item of "do=": a duration, a command, or a range of the scenario's `lines`.
+    // `repeated` sums the bytes of the lines in all ranges.
     static void ReplayLinkAction(Session& self, const std::string& act,
-                                 const std::vector<raft::sim::Script::Line>& lines);
+                                 const std::vector<raft::sim::Script::Line>& lines,
+                                 std::size_t& repeated);
     // Pauses and clears the undo stack. `behind_acts` ("after=") also re-anchors the narrator or,
     // without narration, abandons the rest of the script.
     static void PauseAtTarget(Session& self, bool behind_acts);

@@ -122,9 +122,11 @@ std::size_t Session::GoToPage(std::size_t page) {
 // ---- Intents ----
 
 void Session::Apply(const views::Intent& intent) {
+    KeepWhatIfRun();
     if (const auto* request = std::get_if<views::NarratorRequest>(&intent)) {
         return lesson_->Follow(*request);
     }
+    if (std::holds_alternative<views::ReturnToSandbox>(intent)) return ReturnToSandbox();
     const bool ends_session = std::holds_alternative<views::OpenScenario>(intent) ||
                               std::holds_alternative<views::Restart>(intent) ||
                               std::holds_alternative<views::Quit>(intent);
@@ -196,7 +198,10 @@ void Session::ApplyNow(const views::Intent& intent) {
         if (answer->open && good && good->saved) {
             Open(OpenedScript(std::move(*good)));
         } else if (answer->open && good) {
+            OtherRun replaced = CopyRun();
+            const bool keeps = document_->worth_saving();
             Begin(std::move(*good));
+            if (keeps) KeepRun(std::move(replaced), OpenStep(script()));
             RunInitialSlices();
         }
     } else if (std::holds_alternative<views::Quit>(intent)) {
@@ -236,65 +241,46 @@ bool Session::ApplyToJobs(const views::Intent& intent) {
 }
 
 void Session::Act(const Command& command) {
-    if (auto why_not = lesson_->WhyNot(command); !why_not.empty())
-        return document_->ReportError(std::move(why_not));
-    if (command.Is<raft::sim::MakeCluster>()) return StartCluster(command);
     const bool redo = command.Is<raft::sim::Redo>();
     const bool undo_or_redo = redo || command.Is<raft::sim::Undo>();
-    if (undo_or_redo && CanSwapRuns(redo)) return SwapRuns();
+    if (undo_or_redo && CanSwapRuns(redo)) return SwapRuns(redo);
+    if (auto why_not = lesson_->WhyNot(command); !why_not.empty())
+        return document_->ReportError(std::move(why_not));
+    if (command.Is<raft::sim::MakeCluster>()) return static_cast<void>(StartCluster(command));
     // An action replaces the undone future by itself.
     if (!undo_or_redo && !IsAction(command) && KindOf(command) != raft::sim::CommandKind::kQuestion)
         lesson_->DiscardUndoneFuture();
     jobs_->Do(command);
-    // Like any new action, this one discards what could be redone.
-    if (other_run_ && other_run_->undone && IsAction(command) &&
-        document_->last_command() == raft::sim::Print(command))
-        other_run_.reset();
+    if (IsAction(command) && document_->last_command() == raft::sim::Print(command))
+        RetireLaterRuns(OpenStep(script()));
     RunInitialSlices();
 }
 
-void Session::StartCluster(const Command& command) {
+raft::sim::Status Session::StartCluster(const Command& command) {
     Save();
-    const std::size_t before = document_->id();
-    std::unique_ptr<OtherRun> replaced;
-    if (!lesson_->InLesson()) {
-        replaced = std::make_unique<OtherRun>(OtherRun{
-            *document_, lesson_->narrator(), lesson_->referee(), raft::sim::Print(command)});
-    }
-    jobs_->Do(command);
-    if (document_->id() == before) return;  // The command was rejected.
-    other_run_ = std::move(replaced);
-    if (other_run_) other_run_->partner = document_->id();
-}
-
-bool Session::CanSwapRuns(bool redo) const {
-    if (!other_run_ || other_run_->partner != document_->id() || other_run_->undone != redo)
-        return false;
-    return redo ? !document_->undo_stack().can_redo() : !document_->undo_stack().can_undo();
-}
-
-void Session::SwapRuns() {
-    Save();
-    std::swap(*document_, other_run_->document);
-    std::swap(lesson_->narrator(), other_run_->narrator);
-    std::swap(lesson_->referee(), other_run_->referee);
-    other_run_->partner = document_->id();
-    other_run_->undone = !other_run_->undone;
-    document_->CopySpeedFrom(other_run_->document);
-    document_->Pause();
-}
-
-std::string Session::undo_text() const {
-    return CanSwapRuns(false) ? other_run_->command : document_->undo_stack().undo_text();
-}
-
-std::string Session::redo_text() const {
-    return CanSwapRuns(true) ? other_run_->command : document_->undo_stack().redo_text();
+    OtherRun replaced = CopyRun();
+    RAFT_RETURN_IF_ERROR(lesson_->Do(command));
+    KeepRun(std::move(replaced), raft::sim::Print(command));
+    return raft::sim::Status::Ok();
 }
 
 raft::sim::Status Session::Do(const Command& command) {
-    if (command.Is<raft::sim::MakeCluster>()) Save();
-    return lesson_->Do(command);
+    KeepWhatIfRun();
+    return command.Is<raft::sim::MakeCluster>() ? StartCluster(command) : lesson_->Do(command);
+}
+
+std::string Session::KeepWhatIfRun() {
+    raft::sim::WhatIfRun* const runs = analyses_->what_if();
+    Session& shown = front();
+    if (runs == nullptr || !runs->has_unkept_run() || !runs->Matches(shown.history())) return {};
+    // A branch would get around the rules of a challenge.
+    const bool forbidden = std::ranges::any_of(runs->actions(), [&](const Command& action) {
+        return !shown.lesson().referee().WhyNot(action).empty();
+    });
+    if (forbidden) return {};
+    const raft::sim::BranchId branch = runs->KeepAsBranch(shown.history());
+    shown.document().OnBranchAdded(branch);
+    return shown.history().branches()[branch].name;
 }
 
 void Session::OpenFailingRun() {
@@ -355,12 +341,31 @@ void Session::CancelJob() {
 
 // ---- Opening ----
 
+Revision Session::revision() const {
+    return {.session_id = document_->id(),
+            .branch = history().branch(),
+            .position = history().position(),
+            .end = history().branches()[history().branch()].end,
+            .changes = history().changes(),
+            .page = narration().page,
+            .answered = lesson_->narrator().answered().size()};
+}
+
 void Session::ReplaceWith(Session other) {
+    KeepWhatIfRun();
     Save();
     other.save_ = std::move(save_);
     other.analyses_ = std::move(analyses_);
     other.lesson_->SetNarrates(lesson_->narrates());
     other.document_->CopySpeedFrom(*document_);
+    other.earlier_runs_ = std::move(earlier_runs_);
+    other.later_runs_ = std::move(later_runs_);
+    const std::string step = OpenStep(other.script());
+    other.RetireLaterRuns(step);
+    if (const OtherRun::Work work = WorkOnScreen();
+        work != OtherRun::Work::kNone || document_->worth_saving()) {
+        other.KeepRun({std::move(*document_), lesson_->narrator(), lesson_->referee(), work}, step);
+    }
     *this = std::move(other);
 }
 

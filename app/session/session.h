@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <functional>
 #include <memory>
@@ -29,9 +30,24 @@ struct LoadFailure {
     std::size_t session_id = 0;
 };
 
+// A summary of a session that changes whenever the session needs to be saved.
+struct Revision {
+    std::size_t session_id = 0;
+    raft::sim::BranchId branch = 0;
+    raft::sim::Position position{};
+    raft::sim::Position end{};
+    std::uint64_t changes = 0;
+    std::size_t page = 0;
+    std::size_t answered = 0;
+
+    bool operator==(const Revision&) const = default;
+};
+
 // A session holds no display state (see `render::UiState`) and does not depend on a window. A
 // script being opened is loaded into a second session, which replaces this one when it is ready;
 // references to the parts of this one then become invalid.
+//
+// A run that another one replaces is kept, and `undo` returns to it.
 class Session {
   public:
     // Executes the script up to the first line that needs time to pass. A saved session is replayed
@@ -74,9 +90,16 @@ class Session {
     // notice.
     raft::sim::Status Do(const raft::sim::Command& command);
     // The commands that `undo` and `redo` would affect, or "". Beyond the document's undo stack,
-    // that is the user's latest `cluster` command, unless it ended a lesson.
-    [[nodiscard]] std::string undo_text() const;
-    [[nodiscard]] std::string redo_text() const;
+    // that is the step between two runs: a `cluster` command, or "open" and a title.
+    [[nodiscard]] std::string undo_text() const { return UndoOrRedoText(false); }
+    [[nodiscard]] std::string redo_text() const { return UndoOrRedoText(true); }
+    // Whether `undo` would return to a run outside a lesson in which the user has just acted.
+    [[nodiscard]] bool undo_restores_work() const;
+    // Whether `views::ReturnToSandbox` has a run to return to.
+    [[nodiscard]] bool sandbox_kept() const;
+    // Adds the run of the what-if page to the history on screen, if it is not there yet. Returns
+    // the name of its branch, or "" if nothing was added.
+    std::string KeepWhatIfRun();
     // Simulates up to time `at`, as a job if that is far away. Does nothing while loading.
     void SkipToIncrementally(raft::sim::Micros at);
     // Turns narration on: this script is restarted, and it and later ones stop at each page. A
@@ -99,9 +122,15 @@ class Session {
 
     // ---- Opening and saving ----
 
-    // Saves this session and replaces it with `other`. The save callback, the speed, the analyses
-    // and whether scripts are narrated carry over.
+    [[nodiscard]] Revision revision() const;
+    // Whether a link has opened this run, and nothing has changed since.
+    [[nodiscard]] bool as_linked() const { return linked_ == revision(); }
+    // Saves this session and replaces it with `other`. The save callback, the speed, the analyses,
+    // the other runs and whether scripts are narrated carry over.
     void ReplaceWith(Session other);
+    // Lets `undo` reach `saved`, after all other runs. It is replayed only then. REQUIRES: it is a
+    // saved session.
+    void AddOldestRun(LoadedScript saved);
     // Replaces this session with `script`, at `page` if that is above 1. For a damaged script it
     // offers the valid prefix; an error becomes the notice.
     void Open(OpenedScript script, std::size_t page = 0);
@@ -138,10 +167,7 @@ class Session {
     // Executes a user's command, if the lesson allows it.
     void Act(const raft::sim::Command& command);
     // Executes a `cluster` command and keeps the run that it replaces.
-    void StartCluster(const raft::sim::Command& command);
-    // Whether the next undo (or redo, if `redo` is set) exchanges this run with `other_run_`.
-    [[nodiscard]] bool CanSwapRuns(bool redo) const;
-    void SwapRuns();
+    raft::sim::Status StartCluster(const raft::sim::Command& command);
     // Opens the fuzz job's failure: as a scene if the student's own rules were fuzzed, else as a
     // script.
     void OpenFailingRun();
@@ -178,15 +204,37 @@ class Session {
         std::optional<LoadedScript> imported{};  // The trace read from logs.
     };
 
-    // The run before the latest `cluster` command or, once that is undone, the run after it.
+    // A run that is not on screen.
     struct OtherRun {
+        // What the user would lose with it, in ascending order.
+        enum class Work : std::uint8_t { kNone, kLesson, kOwnRun };
+
         Document document;
-        raft::course::Narrator narrator;
-        raft::course::Referee referee;
-        std::string command{};
-        std::size_t partner = 0;  // The id of the document that it can be exchanged with.
-        bool undone = false;
+        raft::course::Narrator narrator{};
+        raft::course::Referee referee{};
+        Work work = Work::kNone;
+        std::string step{};  // The step between it and the next run in the direction of this one.
     };
+
+    // ---- Other runs (other_runs.cpp) ----
+
+    [[nodiscard]] OtherRun::Work WorkOnScreen() const;
+    [[nodiscard]] OtherRun CopyRun() const;
+    // Call when `step` has replaced the run `replaced`. Makes that the newest earlier run.
+    void KeepRun(OtherRun replaced, const std::string& step);
+    // Call after `step`, which cannot be followed by a redo. Later runs with work become earlier
+    // ones.
+    void RetireLaterRuns(const std::string& step);
+    // Drops the least valuable earlier runs until the rest fit the limits.
+    void TrimEarlierRuns();
+    // Whether the next undo (or redo, if `redo` is set) goes to another run.
+    [[nodiscard]] bool CanSwapRuns(bool redo) const;
+    [[nodiscard]] std::string UndoOrRedoText(bool redo) const;
+    void SwapRuns(bool redo);
+    // Exchanges the run on screen with `other`, and pauses.
+    void SwapWith(OtherRun& other);
+    [[nodiscard]] static bool IsKeptSandbox(const OtherRun& run);
+    void ReturnToSandbox();
 
     // On the heap, because they and the queued tasks refer to each other while a session moves.
     std::unique_ptr<Document> document_;
@@ -197,10 +245,16 @@ class Session {
     std::deque<views::Intent> deferred_{};  // Applied when `jobs_` is done.
     std::unique_ptr<Session> next_{};       // Being loaded; will replace this session.
     Files files_{};
-    std::unique_ptr<OtherRun> other_run_{};
+    // The runs that undo and redo lead to; in both, the nearest is last.
+    std::vector<OtherRun> earlier_runs_{};
+    std::vector<OtherRun> later_runs_{};
+    std::optional<Revision> linked_{};  // Where the link that opened this session has left it.
     std::function<void(const Session&)> save_{};
     raft::LocalizedText unsaved_{};
     bool quit_ = false;
 };
+
+// Returns how undo and redo describe the step of opening `script`.
+[[nodiscard]] std::string OpenStep(const LoadedScript& script);
 
 }  // namespace app::session

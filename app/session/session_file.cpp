@@ -21,6 +21,9 @@ namespace {
 namespace files = std::filesystem;
 
 constexpr int kPreviousMax = 5;
+// Larger files take too long to read while the user waits for something else. No lesson is so
+// large.
+constexpr std::uintmax_t kQuickBytesMax = std::uintmax_t{4} << 20U;
 
 std::string NumberedSession(const std::string& path, const char* name, int number) {
     return (files::path(path).parent_path() / (name + std::to_string(number) + ".raft")).string();
@@ -83,17 +86,6 @@ std::string SessionFilePath() {
 
 SessionFile::SessionFile(std::string path) : path_(std::move(path)) {}
 
-SessionFile::State SessionFile::StateOf(const Session& session) {
-    const raft::sim::History& history = session.history();
-    return {.session_id = session.document().id(),
-            .branch = history.branch(),
-            .position = history.position(),
-            .end = history.branches()[history.branch()].end,
-            .changes = history.changes(),
-            .text = session.narration().page,
-            .answered = session.lesson().narrator().answered().size()};
-}
-
 bool SessionFile::Holds(std::size_t session_id) {
     saving_.Finish();
     return holds_ == session_id;
@@ -101,7 +93,9 @@ bool SessionFile::Holds(std::size_t session_id) {
 
 bool SessionFile::has_unsaved_changes(const Session& session) const {
     if (path_.empty()) return false;
-    return !saving_.done() || (session.document().worth_saving() && StateOf(session) != saved_);
+    if (!saving_.done()) return true;
+    if (session.as_linked() && saved_.session_id != session.document().id()) return false;
+    return session.document().worth_saving() && session.revision() != saved_;
 }
 
 void SessionFile::Follow(const Session& session, raft::sim::Micros real) {
@@ -128,7 +122,7 @@ raft::LocalizedText SessionFile::why_not() const {
 void SessionFile::Begin(const Session& session) {
     // First retry the failed save of the previous session.
     if (!saving_.done() && saved_.session_id != session.document().id()) return saving_.Repeat();
-    saved_ = StateOf(session);
+    saved_ = session.revision();
     saving_.Begin([this, session_id = session.document().id(), text = SessionText(session)] {
         return Write(session_id, text);
     });
@@ -206,14 +200,13 @@ void LeadBackToLesson(LoadedScript& script) {
 
 void RememberHomework(LoadedScript& script) {
     if (script.homework.lesson.empty() || script.homework.number != 0) return;
-    constexpr std::uintmax_t kBytesMax = std::uintmax_t{4} << 20U;  // Larger files are not lessons.
     std::error_code problem;
     files::file_time_type newest = files::file_time_type::min();
     const std::string folder = files::path(SessionFilePath()).parent_path().string();
     for (const std::string& path : ScriptsIn(folder)) {
         const files::file_time_type written = files::last_write_time(path, problem);
         const bool may_be =
-            !problem && written > newest && files::file_size(path, problem) <= kBytesMax;
+            !problem && written > newest && files::file_size(path, problem) <= kQuickBytesMax;
         auto saved = may_be ? SavedSessionIn(path) : std::nullopt;
         if (!saved || saved->homework.lesson != script.homework.lesson) continue;
         newest = written;
@@ -445,6 +438,20 @@ void ResumeLastSession(Session& session, SessionFile& file) {
     SetAside(session, file);
 }
 
+// Lets undo reach the user's autosaved runs, except last.raft if it has been `resumed`. Lessons are
+// resumed from the start page instead.
+void AddAutosavedRuns(Session& session, const std::string& last, bool resumed) {
+    for (int number = resumed ? 1 : 0; number <= kPreviousMax && !last.empty(); ++number) {
+        const std::string path = number == 0 ? last : NumberedSession(last, "previous-", number);
+        std::error_code problem;
+        if (files::file_size(path, problem) > kQuickBytesMax || problem) continue;
+        auto script = LoadScript(path);
+        if (!script.ok() || !script.value().saved || !script.value().saved->acted) continue;
+        const Homework& work = script.value().saved->homework;
+        if (work.lesson.empty() || work.in_sandbox) session.AddOldestRun(std::move(script.value()));
+    }
+}
+
 }  // namespace
 
 bool MoveDamagedSessionAside(Session& session, SessionFile& file) {
@@ -465,6 +472,7 @@ Result<Session> StartSession(const StartOptions& options, SessionFile& file) {
     Session& begun = session.value();
     begun.SetSaveCallback([&file](const Session& left) { file.Save(left); });
     if (goes_on) ResumeLastSession(begun, file);
+    AddAutosavedRuns(begun, file.path(), goes_on);
     // A long script may still be loading.
     const Session& next = begun.at_work() != nullptr ? *begun.at_work() : begun;
     if (named && HoldsHomework(file.path(), next.lesson().homework().number)) {

@@ -5,7 +5,9 @@
 // out of date. Earlier sessions are previous-1.raft (the newest) to previous-5.raft next to it.
 //
 // Only the session that wrote the file, or was loaded from it, overwrites it. Before any other
-// session is written, the file is rotated to previous-1.raft.
+// session is written, the file is rotated to previous-1.raft. A run that a link has opened is
+// written only once it has changed, because any web site can open links, and could otherwise rotate
+// the user's own work away.
 #pragma once
 
 #include <cstddef>
@@ -57,19 +59,6 @@ class SessionFile {
     [[nodiscard]] std::string MoveAside();
 
   private:
-    // A summary of a session that changes whenever the session needs to be saved.
-    struct State {
-        std::size_t session_id = 0;
-        raft::sim::BranchId branch = 0;
-        raft::sim::Position position{};
-        raft::sim::Position end{};
-        std::uint64_t changes = 0;
-        std::size_t text = 0;  // The current page.
-        std::size_t answered = 0;
-
-        bool operator==(const State&) const = default;
-    };
-    [[nodiscard]] static State StateOf(const Session& session);
     // Starts saving `session`, unless another session's save failed: that is retried instead.
     void Begin(const Session& session);
     // Runs on the saving thread. First rotates the file if it belongs to another session.
@@ -79,7 +68,7 @@ class SessionFile {
     // The id of the session in the file; 0: one from an earlier process. While a save is in
     // progress, only the saving thread may access it.
     std::size_t holds_ = 0;
-    State saved_{};  // The state of the last save that was started.
+    Revision saved_{};  // That of the last save that was started.
     BackgroundSave saving_{};
 };
 

@@ -221,10 +221,10 @@ std::vector<ActionSpec> HistoryActions() {
         view.PostIntent(ToggleVideoRecording{ui.stage_view, ui.theme, ui.language});
     };
     return {
-        Within(ActionScope::kTasks, Named(Action::kUndo, std::move(undo))),
-        Within(ActionScope::kTasks, Named(Action::kRedo, std::move(redo))),
+        Named(Action::kUndo, std::move(undo)),
+        Named(Action::kRedo, std::move(redo)),
         Named(Action::kRestart,
-              Row(_("Start over"), _("Reload the scenario or lesson, discarding your actions."),
+              Row(_("Start over"), _("Reload the scenario or lesson without your actions."),
                   {DesktopOrWebKey(kCtrl, kShift) | ImGuiKey_R}, PostsIntent(Restart{}))),
         Within(
             ActionScope::kSandbox,
@@ -409,11 +409,13 @@ std::vector<ActionSpec> AppearanceActions() {
 
 // ---- Application ----
 
-// Returns to the sandbox. If a scenario, lesson or file is open, starts a new cluster.
+// Returns to the sandbox. If a scenario, lesson or file is open, and the user has not left a
+// sandbox run for it, starts a new cluster.
 void GoToSandbox(const View& view) {
     CloseDialogs(view.ui);
     view.ui.start_open = false;
     if (view.app_state.source.empty()) return;
+    if (view.app_state.sandbox_kept) return view.PostIntent(ReturnToSandbox{});
     view.Do(sim::MakeCluster{.simple = true});
     view.PostIntent(Play{});
 }

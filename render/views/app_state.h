@@ -150,6 +150,7 @@ struct AppState {
     // The commands that undo and redo would affect; empty if there is none.
     std::string undo{};
     std::string redo{};
+    bool sandbox_kept = false;  // The user has left a sandbox run and can return to it.
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.
     const raft::LocalizedText* damage = nullptr;

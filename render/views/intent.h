@@ -178,6 +178,9 @@ struct OpenScenario {
 // Restarts the current scenario from the beginning.
 struct Restart {};
 
+// Returns to the sandbox run that the user has left; see `AppState::sandbox_kept`.
+struct ReturnToSandbox {};
+
 // Stops the running job and keeps its results so far.
 struct CancelJob {};
 
@@ -345,7 +348,8 @@ using AnyIntent =
                  ReplayWithoutRule, WatchRun, OpenModelChecker, StartModelCheck, CancelModelCheck,
                  SearchForFixes, EstimateRisk, FindTurningPoint, SteerWhatIf, GuessMissingRule,
                  ToggleDemoServer, Quit, Select, AskWhy, ShowBranches, CompareBranches, Explain,
-                 EditDisk, ToggleTheme, ShowExperiment, StepForward, StepBack, SetAutoSpeed>;
+                 EditDisk, ToggleTheme, ShowExperiment, StepForward, StepBack, SetAutoSpeed,
+                 ReturnToSandbox>;
 
 // Any one intent. A struct, so that the variant's special members are compiled only once.
 struct Intent : AnyIntent {

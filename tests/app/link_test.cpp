@@ -272,6 +272,26 @@ TEST_CASE("links: what makes no sense gets a sentence that names it") {
     }
 }
 
+TEST_CASE("links: a link cannot repeat its script's lines without end") {
+    const session::LoadedScript script = ScriptOf("say \"" + std::string(10'000, 'a') + "\"\n");
+    session::Link link{.actions = std::vector<std::string>(20, "1")};
+    CHECK(session::LinkNavigator::At(link, script).ok());
+    link.actions.resize(30, "1");
+    const auto refused = session::LinkNavigator::At(link, script);
+    REQUIRE_FALSE(refused.ok());
+    CHECK(refused.error().english().find("too many lines") != std::string::npos);
+}
+
+TEST_CASE("links: narration keeps only so many earlier clusters") {
+    std::string text;
+    for (int i = 0; i < 400; ++i) text += "cluster 99\ncrash S1\n";
+    const auto opened = session::LinkNavigator::At({}, ScriptOf(text + "say \"End.\"\n"));
+    REQUIRE(opened.ok());
+    const auto& problem = opened.value().document().problem();
+    REQUIRE(problem.has_value());
+    CHECK(problem->sentence.english().find("earlier clusters") != std::string::npos);
+}
+
 TEST_CASE("links: bytes of any kind are read or refused") {
     constexpr std::array<const char*, 16> kPieces{
         "#",   "&",       "=",       "%", ";", "+",   "page=",    "at=",

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "app/session/analyses.h"
 #include "app/session/scenarios.h"
 #include "app/session/session_file.h"
 #include "raft/sim/history/history_queries.h"
@@ -119,6 +120,60 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
             CHECK(session::SessionText(room.session) == before);
             room.Press(ImGuiKey_Escape);
             CHECK_FALSE(Reads("Original run"));
+        }
+    }
+}
+
+TEST_CASE("classroom: closing the what-if page keeps its run, as a branch and for the page") {
+    Classroom room("first-election", 0);
+    room.session.document().SkipTo(400 * raft::sim::kMillisecond);
+    const raft::sim::Position before = room.session.history().position();
+    room.OpenWhatIf();
+    for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_C, ImGuiKey_Escape}) room.Press(key);
+    CHECK(Reads("kept as the branch what-if"));
+    CHECK(room.session.history().position() == before);
+    CHECK(room.session.cluster().servers()[1].up());
+    room.OpenWhatIf();
+    CHECK(Reads("What if: crash S2"));
+    // Undoing on the page starts another run, and leaves the kept one alone.
+    for (const ImGuiKey key : {ImGuiKey_LeftArrow, ImGuiKey_3, ImGuiKey_C, ImGuiKey_Escape})
+        room.Press(key);
+    room.session.Apply(views::RunCommandText{"switch what-if"});
+    CHECK_FALSE(room.session.cluster().servers()[1].up());
+    CHECK(room.session.cluster().now() > before.at);
+    room.session.Apply(views::RunCommandText{"switch what-if-2"});
+    CHECK(room.session.cluster().servers()[1].up());
+    CHECK_FALSE(room.session.cluster().servers()[2].up());
+}
+
+TEST_CASE("classroom: Ctrl+Z returns from a lesson to the sandbox run") {
+    Classroom room("first-election", 1);
+    for (const char* line : {"cluster 3 simple", "crash S2"})
+        room.session.Apply(views::RunCommandText{line});
+    room.session.Apply(views::OpenScenario{"lesson-01-leader-election"});
+    room.Wait(3);
+    CHECK(Reads("Your previous run is kept"));
+    room.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Z);
+    room.Wait(3);
+    CHECK(room.session.undo_text() == "crash S2");
+}
+
+TEST_CASE("classroom: the what-if page works in a window of any size") {
+    for (const render::Vec2 size :
+         {render::Vec2{1, 1}, {1, 720}, {1280, 1}, {20, 20}, {90, 60}, {200, 120}}) {
+        for (const bool acts_before : {false, true}) {
+            INFO(size.x, "x", size.y);
+            session::Session session(session::LoadScript("first-election").value());
+            session.document().SkipTo(400 * raft::sim::kMillisecond);
+            views::UiState ui{.what_if_open = !acts_before};
+            InputDriver driver{session, ui, size};
+            for (const ImGuiKey key : {ImGuiKey_C, ImGuiKey_Space, ImGuiKey_C, ImGuiKey_P}) {
+                driver.Press(key);
+                for (int i = 0; i < 4; ++i) driver.DrawFrame(raft::sim::kSecond / 5);
+            }
+            ui.what_if_open = true;
+            for (int i = 0; i < 3; ++i) driver.DrawFrame();
+            CHECK(session.analyses().what_if()->diverged() != acts_before);
         }
     }
 }

@@ -3,9 +3,10 @@
 #include "raft/sim/history/what_if_run.h"
 
 #include <algorithm>
-#include <utility>
+#include <string>
 
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/history_commands.h"
 
 namespace raft::sim {
 
@@ -13,39 +14,68 @@ bool NobodyTimesOut(const Cluster& cluster) {
     return cluster.options().node.election_timeout_min >= 100 * kSecond;
 }
 
-WhatIfRun::WhatIfRun(const History& history) : first_(history), origin_(history.cursor()) {}
-
-WhatIfRun::WhatIfRun(const History& history, BranchId left, BranchId right)
+WhatIfRun::WhatIfRun(const History& history)
     : first_(history),
       origin_(history.cursor()),
-      other_(history),
-      fork_{left, DivergenceOf(history, left, right).position},
-      other_id_(right) {
+      second_(history),
+      source_changes_(history.changes()),
+      source_end_(history.branches()[history.branch()].end) {}
+
+WhatIfRun::WhatIfRun(const History& history, BranchId left, BranchId right) : WhatIfRun(history) {
+    compares_ = true;
+    fork_ = {left, DivergenceOf(history, left, right).position};
+    other_id_ = right;
     ReturnToFork();
 }
 
 const Cluster& WhatIfRun::second() const {
-    if (other_) return other_->cluster();
-    return second_ ? *second_ : first_.cluster();
+    return diverged() ? second_.cluster() : first_.cluster();
 }
 
 Status WhatIfRun::Do(const Command& command) {
-    if (other_) return Refused(_("Close the comparison to change a branch."));
-    Cluster changed = second();
-    RAFT_RETURN_IF_ERROR(changed.Do(command));
-    if (actions_.empty()) {
-        fork_ = first_.cursor();
-        for (const BranchId on : first_.PathTo(fork_.branch)) {
-            const Position end = first_.EndOn(on, fork_.branch);
-            for (const HistoryAction& act : first_.branches()[on].actions) {
-                if (act.position >= fork_.position && act.after <= end) later_.push_back(act);
-            }
-        }
+    if (compares_) return Refused(_("Close the comparison to change a branch."));
+    const bool forks = actions_.empty();
+    if (forks) RAFT_RETURN_IF_ERROR(Fork());
+    if (Status status = second_.Do(command); !status.ok()) {
+        if (forks) ReturnToFork();
+        return status;
     }
-    second_ = std::move(changed);
     actions_.push_back(command);
     Play();
     return Status::Ok();
+}
+
+Status WhatIfRun::Fork() {
+    fork_ = first_.cursor();
+    second_.Go(fork_);
+    std::string name = "what-if";
+    for (int number = 2; second_.Find(name); ++number) name = "what-if-" + std::to_string(number);
+    RAFT_RETURN_IF_ERROR(second_.Do(MakeBranch{name}));
+    for (const BranchId on : first_.PathTo(fork_.branch)) {
+        const Position end = first_.EndOn(on, fork_.branch);
+        for (const HistoryAction& act : first_.branches()[on].actions) {
+            if (act.position >= fork_.position && act.after <= end) later_.push_back(act);
+        }
+    }
+    return Status::Ok();
+}
+
+bool WhatIfRun::Matches(const History& source) const {
+    return source.changes() == source_changes_ && source.branch() == origin_.branch &&
+           source.position() == origin_.position &&
+           source.branches()[source.branch()].end == source_end_;
+}
+
+BranchId WhatIfRun::KeepAsBranch(History& source) {
+    // Observers of `source` must see that its cursor has jumped.
+    const std::uint64_t jumps = source.jumps();
+    source = second_;
+    do {
+        source.Go(origin_);
+    } while (source.jumps() == jumps);
+    source_changes_ = source.changes();
+    kept_until_ = second_.position();
+    return second_.branch();
 }
 
 void WhatIfRun::Back(std::span<const EventId> stops) {
@@ -106,40 +136,42 @@ void WhatIfRun::RunUntil(Micros t) {
         RepeatActionsAt(later_.front().position.at);
     first_.RunUntil(t);
     first_.ClearEvents();
-    if (other_) {
-        other_->RunUntil(t);
-        return other_->ClearEvents();
-    }
-    second_->RunUntil(t);
-    second_->ClearEvents();
+    second_.RunUntil(t);
+    second_.ClearEvents();
+    // `Advance` notices a limit by the time reached. A scheduled command may fail in either run.
+    static_cast<void>(second_.TakeFailure());
 }
 
 void WhatIfRun::RepeatActionsAt(Micros at) {
     if (first_.now() < at) {
         first_.RunUntil(at - 1);
-        second_->RunUntil(at - 1);
+        second_.RunUntil(at - 1);
     }
     // Several events can be due in one microsecond; keep the action's order among them.
     std::uint64_t steps = first_.position().steps;
     for (; !later_.empty() && later_.front().position.at == at; later_.pop_front()) {
         const HistoryAction& act = later_.front();
         for (; steps < act.position.steps; ++steps) {
-            if (second_->NextDue() == at) second_->StepEvent();
+            if (second_.NextDue() == at) second_.StepEvent();
         }
-        if (second_->now() < at) second_->RunUntil(at);
+        if (second_.now() < at) second_.RunUntil(at);
         // May fail, e.g. crashing a server that is down.
-        static_cast<void>(second_->Do(act.command));
+        static_cast<void>(second_.Do(act.command));
         steps = act.after.steps;
     }
 }
 
 void WhatIfRun::ReturnToFork() {
     first_.Go(fork_);
-    second_.reset();
     actions_.clear();
     later_.clear();
-    if (!other_) return;
-    other_->Go({other_id_, fork_.position});
+    if (!compares_) {
+        const std::string name = second_.branches()[second_.branch()].name;
+        second_.Go(origin_);
+        if (!kept_until_) static_cast<void>(second_.Do(PruneBranch{name}));
+        return kept_until_.reset();
+    }
+    second_.Go({other_id_, fork_.position});
     Play();
 }
 

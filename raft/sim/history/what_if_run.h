@@ -1,8 +1,10 @@
 // Two runs side by side: the original and a what-if alternative, or two branches of one history.
 //
-// Both are copies, so the source history (for example, a lesson in progress) is not affected.
+// Both are copies, so the source history (for example, a lesson in progress) is not affected until
+// `KeepAsBranch` is called.
 #pragma once
 
+#include <cstdint>
 #include <deque>
 #include <optional>
 #include <span>
@@ -25,10 +27,10 @@ class WhatIfRun {
     // The other run, at the same time.
     [[nodiscard]] const Cluster& second() const;
     // The right branch; null unless two branches are compared.
-    [[nodiscard]] const History* other_branch() const { return other_ ? &*other_ : nullptr; }
+    [[nodiscard]] const History* other_branch() const { return compares_ ? &second_ : nullptr; }
     // The actions executed only in the alternative run, in order.
     [[nodiscard]] const std::vector<Command>& actions() const { return actions_; }
-    [[nodiscard]] bool diverged() const { return other_ || !actions_.empty(); }
+    [[nodiscard]] bool diverged() const { return compares_ || !actions_.empty(); }
     // The time at which the runs diverge. REQUIRES: `diverged()`.
     [[nodiscard]] Micros fork_time() const { return fork_.position.at; }
     // Where the source history was when this was created.
@@ -54,16 +56,32 @@ class WhatIfRun {
     // `diverged()`.
     void RunUntil(Micros t);
 
+    // Whether `source` has the same branches and cursor as when this was created or last kept.
+    [[nodiscard]] bool Matches(const History& source) const;
+    // Whether the alternative run has actions or time that `KeepAsBranch` has not yet kept.
+    [[nodiscard]] bool has_unkept_run() const {
+        return !actions_.empty() && kept_until_ != second_.position();
+    }
+    // Adds the alternative run to `source` as a branch, or extends the branch that an earlier call
+    // has added. The cursor of `source` stays where it is. REQUIRES: `has_unkept_run()` and
+    // `Matches(source)`.
+    BranchId KeepAsBranch(History& source);
+
   private:
     void Play();
+    // Starts the branch for the alternative run at the cursor of `first_`.
+    Status Fork();
     void ReturnToFork();
     // Repeats the actions in `later_` that were executed at time `at`.
     void RepeatActionsAt(Micros at);
 
     History first_;
     HistoryCursor origin_;
-    std::optional<Cluster> second_{};
-    std::optional<History> other_{};
+    History second_;  // The source, with a branch for each alternative run.
+    bool compares_ = false;
+    std::uint64_t source_changes_;          // `History::changes()` of the source.
+    Position source_end_;                   // The end of the source's current branch.
+    std::optional<Position> kept_until_{};  // Where the alternative run was when it was last kept.
     HistoryCursor fork_{};
     BranchId other_id_ = 0;
     std::vector<Command> actions_{};

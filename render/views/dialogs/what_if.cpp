@@ -1,7 +1,8 @@
 // The what-if page: two runs side by side. The second is either the first with the user's added
 // actions, or another branch.
 //
-// It covers the screen and shows copies, so the session is not affected.
+// It covers the screen and shows copies, so the session is not affected. When the page closes, the
+// session keeps the second run as a branch.
 #include <algorithm>
 #include <initializer_list>
 #include <string>

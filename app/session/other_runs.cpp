@@ -1,0 +1,154 @@
+// The runs that a `Session` has left, and how undo and redo return to them.
+
+#include <algorithm>
+#include <iterator>
+#include <span>
+#include <utility>
+
+#include "app/session/session.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/history_commands.h"
+
+namespace app::session {
+
+std::string OpenStep(const LoadedScript& script) {
+    return "open " + raft::sim::PrintText(script.title.english());
+}
+
+// Whether the run began with the user's own cluster, not with a scenario or a file.
+static bool IsSandbox(const LoadedScript& script) {
+    return (script.saved ? script.saved->scenario : script.source).empty();
+}
+
+// ---- Keeping runs ----
+
+Session::OtherRun::Work Session::WorkOnScreen() const {
+    const bool worked = document_->modified() || !lesson_->narrator().answered().empty();
+    if (!worked || as_linked()) return OtherRun::Work::kNone;
+    return lesson_->InLesson() ? OtherRun::Work::kLesson : OtherRun::Work::kOwnRun;
+}
+
+Session::OtherRun Session::CopyRun() const {
+    return {*document_, lesson_->narrator(), lesson_->referee(), WorkOnScreen()};
+}
+
+void Session::KeepRun(OtherRun replaced, const std::string& step) {
+    RetireLaterRuns(step);
+    replaced.step = step;
+    earlier_runs_.push_back(std::move(replaced));
+    TrimEarlierRuns();
+}
+
+void Session::RetireLaterRuns(const std::string& step) {
+    for (OtherRun& run : std::exchange(later_runs_, {})) {
+        run.step = step;
+        if (run.work != OtherRun::Work::kNone) earlier_runs_.push_back(std::move(run));
+    }
+    TrimEarlierRuns();
+}
+
+void Session::AddOldestRun(LoadedScript saved) {
+    OtherRun run{.document = Document(document_->limits(), nullptr),
+                 .referee = raft::course::Referee(saved.saved->scenario),
+                 .work = OtherRun::Work::kOwnRun,
+                 .step = OpenStep(earlier_runs_.empty() ? (next_ ? next_->script() : script())
+                                                        : earlier_runs_.front().document.script())};
+    run.document.Reset(std::move(saved));
+    earlier_runs_.insert(earlier_runs_.begin(), std::move(run));
+}
+
+void Session::TrimEarlierRuns() {
+    constexpr std::size_t kRunsMax = 50;
+    constexpr std::size_t kBytesMax = std::size_t{256} << 20U;
+    const auto bytes_of = [](const OtherRun& run) {
+        return run.document.history().retained_bytes();
+    };
+    // The newest run always stays.
+    while (earlier_runs_.size() > 1) {
+        const std::span older(earlier_runs_.data(), earlier_runs_.size() - 1);
+        std::size_t bytes = 0;
+        for (const OtherRun& run : older) bytes += bytes_of(run);
+        if (bytes <= kBytesMax && earlier_runs_.size() <= kRunsMax) return;
+        const auto dropped = bytes > kBytesMax
+                                 ? std::ranges::max_element(older, {}, bytes_of)
+                                 : std::ranges::min_element(older, {}, &OtherRun::work);
+        earlier_runs_.erase(earlier_runs_.begin() + (dropped - older.begin()));
+    }
+}
+
+// ---- Undo and redo ----
+
+// Whether the document's own undo stack has a step, and the lesson allows it on this page.
+static bool CanStepWithin(Document& document, const LessonPlayer& lesson, bool redo) {
+    return (redo ? document.undo_stack().can_redo() : document.undo_stack().can_undo()) &&
+           lesson.WhyNot(raft::sim::Undo{}).empty();
+}
+
+bool Session::CanSwapRuns(bool redo) const {
+    return !(redo ? later_runs_ : earlier_runs_).empty() &&
+           !CanStepWithin(*document_, *lesson_, redo);
+}
+
+std::string Session::UndoOrRedoText(bool redo) const {
+    if (CanSwapRuns(redo)) return (redo ? later_runs_ : earlier_runs_).back().step;
+    if (!CanStepWithin(*document_, *lesson_, redo)) return {};
+    return redo ? document_->undo_stack().redo_text() : document_->undo_stack().undo_text();
+}
+
+bool Session::undo_restores_work() const {
+    return CanSwapRuns(false) && earlier_runs_.back().work == OtherRun::Work::kOwnRun &&
+           earlier_runs_.back().document.modified();
+}
+
+void Session::SwapRuns(bool redo) {
+    std::vector<OtherRun>& from = redo ? later_runs_ : earlier_runs_;
+    SwapWith(from.back());
+    (redo ? earlier_runs_ : later_runs_).push_back(std::move(from.back()));
+    from.pop_back();
+    RunInitialSlices();
+}
+
+void Session::SwapWith(OtherRun& other) {
+    Save();
+    other.work = WorkOnScreen();
+    jobs_->Clear();
+    deferred_.clear();
+    fuzz_job_.reset();
+    files_ = {};
+    std::swap(*document_, other.document);
+    std::swap(lesson_->narrator(), other.narrator);
+    std::swap(lesson_->referee(), other.referee);
+    document_->CopySpeedFrom(other.document);
+    document_->Pause();
+    if (!script().saved || document_->continued()) return;
+    Document& document = *document_;
+    jobs_->Append([&document] { return document.ReplaySlice(); });
+    jobs_->AppendAction([&document] { document.RestoreSavedPosition(); });
+}
+
+// ---- The sandbox ----
+
+// A saved session that has not been replayed is from an earlier visit.
+bool Session::IsKeptSandbox(const OtherRun& run) {
+    return IsSandbox(run.document.script()) && run.document.modified();
+}
+
+bool Session::sandbox_kept() const {
+    return !IsSandbox(script()) && (std::ranges::any_of(earlier_runs_, IsKeptSandbox) ||
+                                    std::ranges::any_of(later_runs_, IsKeptSandbox));
+}
+
+void Session::ReturnToSandbox() {
+    if (!sandbox_kept()) return;
+    while (lesson_->scene() != nullptr) lesson_->Follow({views::NarratorRequest::Wish::kLeave});
+    next_.reset();
+    std::vector<OtherRun>& runs =
+        std::ranges::any_of(later_runs_, IsKeptSandbox) ? later_runs_ : earlier_runs_;
+    const auto newest = std::prev(std::find_if(runs.rbegin(), runs.rend(), IsKeptSandbox).base());
+    OtherRun other = std::move(*newest);
+    runs.erase(newest);
+    SwapWith(other);
+    KeepRun(std::move(other), OpenStep(script()));
+}
+
+}  // namespace app::session
