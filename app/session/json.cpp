@@ -324,7 +324,9 @@ struct AddBody {
         json["term"] = event.term;
         json["restored"] = event.restored;
         if (!event.skipped()) return;
-        json["skipped"] = event.verdict == raft::ApplyVerdict::kRepeated ? "duplicate" : "expired";
+        json["skipped"] = event.verdict == raft::ApplyVerdict::kRepeated  ? "duplicate"
+                          : event.verdict == raft::ApplyVerdict::kExpired ? "expired"
+                                                                          : "superseded";
     }
     void operator()(const raft::sim::LifecycleEvent& event) const {
         if (event.stage) json["stage"] = NameOf(*event.stage);

@@ -78,7 +78,7 @@ struct AppliedEvent {
 
     // Whether the entry has a command that was not executed (§8; dissertation §6.3).
     [[nodiscard]] bool skipped() const {
-        return verdict == ApplyVerdict::kRepeated || verdict == ApplyVerdict::kExpired;
+        return verdict != ApplyVerdict::kDone && verdict != ApplyVerdict::kNoCommand;
     }
 };
 

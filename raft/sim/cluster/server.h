@@ -210,7 +210,7 @@ class Server {
     [[nodiscard]] const Node& node() const { return node_; }
     [[nodiscard]] const Disk& disk() const { return disk_; }
     [[nodiscard]] const StateMachine& machine() const { return machine_; }
-    // Returns `kRepeated` or `kExpired` if the state machine has skipped the command at `index` of
+    // Returns the verdict if the state machine has skipped the command at `index` of
     // this server's log, and otherwise nullopt. A restart forgets it until it is applied again.
     [[nodiscard]] std::optional<ApplyVerdict> WhySkipped(Index index) const;
     [[nodiscard]] const LocalClock& clock() const { return clock_; }

@@ -845,7 +845,10 @@ EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEven
         wording = {event.verdict == ApplyVerdict::kRepeated
                        ? _("{server} skipped entry {index} as a duplicate: it repeats serial "
                            "number {serial} of its client's session.")
-                       : _("{server} skipped entry {index}: its client has no open session."),
+                   : event.verdict == ApplyVerdict::kSuperseded
+                       ? _("{server} skipped entry {index}: its session has already executed a "
+                           "command later than serial number {serial}.")
+                       : _("{server} skipped entry {index}: its session is not open."),
                    kSessions, Tone::kNotable};
     }
     return formatter.Say(wording,

@@ -474,8 +474,9 @@ void AddEventFields(const View& view, const sim::Event& event, Fields& fields) {
 MsgId SkipReason(const Server& server, raft::Index index) {
     const auto verdict = server.WhySkipped(index);
     if (!verdict) return {};
+    if (verdict == raft::ApplyVerdict::kSuperseded) return _("skipped: superseded");
     return verdict == raft::ApplyVerdict::kRepeated ? _("skipped: duplicate")
-                                                    : _("skipped: no open session");
+                                                    : _("skipped: session not open");
 }
 
 void AddEntryFields(const View& view, const Server& server, Fields& fields) {
