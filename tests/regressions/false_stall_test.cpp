@@ -11,12 +11,16 @@ namespace raft::verify::false_stall_test {
 
 namespace {
 
-// Runs `text`, which must end without faults. Returns the name of the recovery's failure, or "".
-std::string FailureAfter(const std::string& text) {
-    sim::Cluster cluster;
+void Run(sim::Cluster& cluster, const std::string& text) {
     const auto parsed = sim::ParseScript(text);
     for (const auto& line : std::get<sim::Script>(parsed).lines)
         REQUIRE(cluster.Do(line.command).ok());
+}
+
+// Runs `text`, which must end without faults. Returns the name of the recovery's failure, or "".
+std::string FailureAfter(const std::string& text) {
+    sim::Cluster cluster;
+    Run(cluster, text);
     FuzzScript script;
     const std::optional<FuzzFailure> failure = CheckRecovery(cluster, script);
     REQUIRE(script.ends_at > script.recovery_start);  // The check applied.
@@ -37,6 +41,18 @@ TEST_CASE("liveness check: a leader that is about to commit has not stalled") {
 TEST_CASE("liveness check: removed servers that disrupt elections are shut down") {
     CHECK(FailureAfter("cluster 5\n set latency 5ms\n timeout S1\n run 100ms\n"
                        "change {S1 S2}\n run 1s\n") == "");
+}
+
+TEST_CASE("liveness check: without pre-vote, a fast clock is a fault once the membership changed") {
+    sim::Cluster cluster;
+    const auto tolerable_after = [&](const std::string& text) {
+        Run(cluster, text);
+        return HasTolerableClock(cluster, cluster.server(NodeId{2}));
+    };
+
+    CHECK(tolerable_after("cluster 3\n clock S2 2\n timeout S1\n run 100ms\n"));
+    CHECK_FALSE(tolerable_after("remove S3\n"));
+    CHECK(tolerable_after("set prevote on\n"));
 }
 
 TEST_CASE("liveness check: a real stall is still reported") {

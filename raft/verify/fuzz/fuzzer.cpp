@@ -554,8 +554,7 @@ class FuzzRun {
         const sim::Range quick{kMillisecond, kMillisecond};
         if (now.fsync.high > kRecoveryFsyncMax) SetLengths(kFsync, quick);
         for (const sim::Server& server : cluster_.servers()) {
-            if (!IsTolerableClockRate(server.clock().rate(), now.node))
-                Do(sim::SetClockRate{server.id(), kRatioOne});
+            if (!HasTolerableClock(cluster_, server)) Do(sim::SetClockRate{server.id(), kRatioOne});
             if (server.fsync().value_or(quick).high > kRecoveryFsyncMax)
                 Do(sim::SetServerFsync{server.id(), quick});
             // Trigger a pending crash or shutdown now, so that it cannot happen during recovery.

@@ -84,8 +84,9 @@ struct FuzzResult {
 // A cluster counts as free of faults only up to this latency and this duration of a disk write.
 constexpr Micros kRecoveryLatencyMax = 10 * kMillisecond;
 constexpr Micros kRecoveryFsyncMax = 5 * kMillisecond;
-// Whether a clock is exact, or fast but with heartbeats still arriving in time.
-[[nodiscard]] bool IsTolerableClockRate(PartsPerMillion rate, const NodeOptions& options);
+// Whether the server's clock is exact, or fast in a way that cannot keep the cluster from making
+// progress.
+[[nodiscard]] bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server);
 
 // Runs the recovery phase of `cluster`, which has just executed `script`, and returns the stall or
 // safety violation that it finds. Adds the phase's times and client requests to `script`. Checks

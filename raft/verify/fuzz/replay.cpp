@@ -70,8 +70,7 @@ bool IsFaultFree(const sim::Cluster& cluster) {
     }
     return std::ranges::all_of(cluster.servers(), [&](const sim::Server& server) {
         return server.up() && !server.paused() && !server.stopping() &&
-               !server.crash_at().has_value() &&
-               IsTolerableClockRate(server.clock().rate(), options.node) &&
+               !server.crash_at().has_value() && HasTolerableClock(cluster, server) &&
                server.fsync().value_or(sim::Range{}).high <= kRecoveryFsyncMax;
     });
 }
@@ -267,10 +266,19 @@ class Recovery {
 
 }  // namespace
 
-bool IsTolerableClockRate(PartsPerMillion rate, const NodeOptions& options) {
+bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server) {
+    const NodeOptions& options = cluster.options().node;
+    const PartsPerMillion rate = server.clock().rate();
     if (rate == kRatioOne) return true;
-    // With term_resets_timer, a server with a fast clock can keep all others from campaigning.
+    // With term_resets_timer, a server with a fast clock can prevent all elections.
     if (rate < kRatioOne || options.term_resets_timer) return false;
+    // Without pre-vote, so can one with an outdated configuration: it raises its term unheard, and
+    // then rejects every candidate as stale.
+    const auto changed = [](const sim::Server& one) {
+        return one.node().latest_configuration_index() != 0;
+    };
+    if (options.prevote == PreVote::kOff && std::ranges::any_of(cluster.servers(), changed))
+        return false;
     const Micros between = options.heartbeat + 2 * kRecoveryLatencyMax;
     return between * rate <
            std::min(options.election_timeout_min, options.QuorumTimeout()) * kRatioOne;
