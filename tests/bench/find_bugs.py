@@ -5,8 +5,9 @@ Without MUTATIONS, it measures each injectable bug. Otherwise it links a program
 in the given files. NAME.txt changes raft/protocol/NAME.cpp, in the format of
 tests/protocol/mutations.sh, except that one mutation may have several replacements.
 
-Each row gives the median over disjoint seed ranges, and how the ranges ended. A crash counts as
-found, because it is usually a failed RAFT_CHECK. Needs Linux and a finished release build.
+Each row gives the median over disjoint seed ranges, and how the ranges ended. A bug counts as found
+if the failure occurs within the limit, even if shrinking it takes longer. So does a crash, which is
+usually a failed RAFT_CHECK. Needs Linux and a finished release build.
 
 Examples:
   tests/bench/find_bugs.py
@@ -61,7 +62,7 @@ def fuzz(command, number, limit):
         first_line = output.readline()
     after = resource.getrusage(resource.RUSAGE_CHILDREN)
     seconds = after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
-    if process.returncode < 0:
+    if -process.returncode in (signal.SIGABRT, signal.SIGSEGV, signal.SIGFPE):
         return seconds, "crash"
     if process.returncode == 1:
         return seconds, json.loads(first_line)["name"]

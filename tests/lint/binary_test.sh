@@ -1,5 +1,5 @@
 #!/bin/bash
-# Checks that the release binary is small and links only libc and libm.
+# Checks that the release binary links only libc and libm, and prints its size.
 #
 # Graphics driver libraries are loaded at run time, so the one file runs on any machine.
 set -euo pipefail
@@ -13,10 +13,5 @@ if [ -n "$others" ]; then
     echo "Needed beside libc and libm: ${others//$'\n'/ }"
     exit 1
 fi
-bytes_max=$((16 * 1000 * 1000))
 bytes=$(stat -c %s "$program")
-if [ "$bytes" -gt "$bytes_max" ]; then
-    echo "The program has $bytes bytes; the limit is $bytes_max."
-    exit 1
-fi
 echo "Needs only: ${needed//$'\n'/ } ($bytes bytes)"

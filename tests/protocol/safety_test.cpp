@@ -282,7 +282,7 @@ TEST_CASE("configuration invariant: a server must use the latest configuration i
     // A correct node cannot be forced into another configuration, so change its log behind its
     // back.
     const auto violated = [](const NodeEvent& event) {
-        MonitoredServers servers({{.log = {1}}});
+        MonitoredServers servers({{.log = {1}}, {}});
         const_cast<Log&>(servers[S1].node.log())
             .Append({1, std::make_shared<const Payload>(*VotersUpTo(4))});
         servers.Show(S1, event);

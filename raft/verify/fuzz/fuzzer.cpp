@@ -161,9 +161,13 @@ class FuzzRun {
         if (cluster_.violations().empty()) {
             RepairAll();
             result_.failure = CheckRecovery(cluster_, result_.script);
-            if (may_stall_) result_.script.recovery_start.reset();
+            if (result_.failure && IsKnownStall(*result_.failure)) {
+                result_.failure.reset();
+                result_.script.recovery_start.reset();
+            }
+        } else {
+            result_.failure = SafetyFailureOf(cluster_);
         }
-        if (may_stall_ || !result_.failure) result_.failure = SafetyFailureOf(cluster_);
         if (!options_.record_script) result_.script.commands.clear();
         result_.script.ends_at = cluster_.now();
         result_.events = cluster_.last_event();
@@ -262,8 +266,16 @@ class FuzzRun {
                                            kErrorAtStepDown, kConfigWhenApplied}) {
             if (rng_.OneIn(3)) SetSwitch(name, true);
         }
-        // Like etcd's library, this variant can get stuck during a membership change.
-        may_stall_ = node_options().config_when_applied;
+        drew_when_applied_ = node_options().config_when_applied;
+    }
+
+    // Like etcd's library, config-when-applied can leave a cluster without a leader during a
+    // change. That is a failure only if the user asked for the option.
+    [[nodiscard]] bool IsKnownStall(const FuzzFailure& failure) const {
+        return drew_when_applied_ && failure.name == "No Leader" &&
+               std::ranges::any_of(cluster_.servers(), [](const sim::Server& server) {
+                   return server.node().config_when_applied();
+               });
     }
 
     // Chooses the options that also vary under a system profile.
@@ -735,9 +747,13 @@ class FuzzRun {
     // Waits for the latest write, and then reads its key from every server that can answer by
     // itself, and from some others.
     void ReadBack() {
-        const std::vector<sim::Request>& requests = cluster_.requests();
-        RunUntil(6 * Hop(), [&] { return !requests.back().waiting(); });
-        if (requests.back().status != sim::RequestStatus::kDone) return;
+        const auto write = [&]() -> const sim::Request& {
+            // Skip the registration that it may need first.
+            return *std::find_if(cluster_.requests().rbegin(), cluster_.requests().rend(),
+                                 [](const sim::Request& request) { return !request.inner; });
+        };
+        RunUntil(6 * Hop(), [&] { return !write().waiting(); });
+        if (write().status != sim::RequestStatus::kDone) return;
         for (const sim::Server& server : cluster_.servers()) {
             if (server.up() && (IsLeader(server) || server.node().LeaseLeft() || rng_.OneIn(4)))
                 Do(sim::GetValue{KeyName(key_), server.id(), AnyClient(), FastestRead()});
@@ -747,9 +763,9 @@ class FuzzRun {
     Rng rng_;  // Independent of the cluster's generators.
     const FuzzOptions& options_;
     RunFeatures features_;
-    sim::Cluster cluster_;    // Its initializer uses the members above.
-    bool may_stall_ = false;  // The drawn options do not promise liveness.
-    bool hurried_ = false;    // The run forces elections instead of waiting for them.
+    sim::Cluster cluster_;  // Its initializer uses the members above.
+    bool drew_when_applied_ = false;
+    bool hurried_ = false;  // The run forces elections instead of waiting for them.
     RandomChoice<Trigger> triggers_{};
     RandomChoice<Aim> aims_{};
     RandomChoice<Action> actions_{};

@@ -49,11 +49,19 @@ bool IsOutsider(const sim::Cluster& cluster, NodeId id) {
     for (Index index = committed.first_index(); index <= committed.last_index(); ++index) {
         if (const Configuration* later = committed.At(index).configuration()) configuration = later;
     }
-    return !configuration->IsMember(id) &&
-           std::ranges::none_of(cluster.servers(), [&](const sim::Server& server) {
-               const Node& node = server.node();
-               return node.log().last() >= committed.last() && node.configuration().IsMember(id);
-           });
+    if (configuration->IsMember(id)) return false;
+    for (const sim::Server& server : cluster.servers()) {
+        const Log& log = server.node().log();
+        if (log.last() < committed.last()) continue;
+        // With config_when_applied, the configuration in effect can be an earlier one.
+        if (server.node().configuration().IsMember(id)) return false;
+        for (Index index = log.last_index();
+             index > std::max(committed.last_index(), log.base().index); --index) {
+            const Configuration* const later = log.At(index).configuration();
+            if (later != nullptr && later->IsMember(id)) return false;
+        }
+    }
+    return true;
 }
 
 // Returns true if no fault is active, which is when Raft promises progress (§5.6).
@@ -108,7 +116,7 @@ class Recovery {
         kWrite,      // It commits and applies a client's write.
         kChange,     // It finishes or aborts any membership change.
         kReplicate,  // Every member applies what it has committed.
-        kRead,       // Every member answers a read.
+        kRead,       // Every member serves a read.
         kDone,
     };
 
@@ -177,7 +185,7 @@ class Recovery {
             case Step::kReplicate:
                 return LaggingMember() == NodeId{};
             case Step::kRead:
-                return WaitingRead() == nullptr;
+                return UnservedRead() == nullptr;
             case Step::kStay:
                 return cluster_.now() - since_ > cluster_.options().node.LongestWait();
             case Step::kElect:
@@ -194,10 +202,10 @@ class Recovery {
         return {};
     }
 
-    [[nodiscard]] const sim::Request* WaitingRead() const {
+    [[nodiscard]] const sim::Request* UnservedRead() const {
         const auto found = std::ranges::find_if(cluster_.requests(), [&](const sim::Request& one) {
-            return one.waiting() && one.read.has_value() && one.client == kProbeClient &&
-                   one.asked_at >= since_;
+            return one.status != sim::RequestStatus::kDone && one.read.has_value() &&
+                   one.client == kProbeClient && one.asked_at >= since_;
         });
         return found == cluster_.requests().end() ? nullptr : &*found;
     }
@@ -240,9 +248,12 @@ class Recovery {
                            name + " does not finish its membership change" + within, {leads});
         }
         if (step_ == Step::kRead) {
-            return Failure("No Reply",
-                           PrintServer(WaitingRead()->server) + " does not answer a read" + within,
-                           {leads, FactOf(kWaiting, {}, static_cast<std::uint64_t>(waited))});
+            const sim::Request& read = *UnservedRead();
+            std::vector shown{leads};
+            if (read.waiting())
+                shown.push_back(FactOf(kWaiting, {}, static_cast<std::uint64_t>(waited)));
+            return Failure("No Read", PrintServer(read.server) + " does not serve a read" + within,
+                           shown);
         }
         const std::string index = " index " + std::to_string(goal_) + within;
         if (step_ != Step::kReplicate && leader().commit_index() < goal_) {
