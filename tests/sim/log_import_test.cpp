@@ -221,7 +221,8 @@ TEST_CASE("log import: invalid or deeply nested JSON is reported with its line")
         const LogImport result = Read({Own(1, R"("term": 1, "role": "leader")") + line});
         return result.caveats.empty() ? "" : result.caveats[0].english();
     };
-    CHECK(problem(R"(node_test.go:7: {"server": 2, "at": 1.2e-05, "other": {}} (ok))") == "");
+    CHECK(problem(R"(node_test.go:7: {"server": 2, "at": 1.2e-05, "term": 1, "other": {}} (ok))") ==
+          "");
     for (const char* fields : {R"("role": leader)", R"("log": [1, 2)", "\"vote\": \"\xFF\""})
         CHECK(problem(Own(2, fields)).starts_with("1.log: line 2: this is not a complete, valid"));
     const std::string deep = std::string(400'000, '[') + std::string(400'000, ']');

@@ -199,9 +199,12 @@ TEST_CASE("position: in random runs, the fast path matches stepping by stages") 
         Cluster parts;
         for (const verify::TimedCommand& one :
              verify::RunFuzzer(seed, {.fault_duration = kSecond, .like = like}).script.commands) {
-            whole.RunUntil(one.at);
-            while (parts.NextDue().value_or(one.at + 1) <= one.at) parts.StepStage();
-            parts.RunUntil(one.at);
+            // As in a script, no events are processed between two commands with the same time.
+            if (one.at > whole.now()) {
+                whole.RunUntil(one.at);
+                while (parts.NextDue().value_or(one.at + 1) <= one.at) parts.StepStage();
+                parts.RunUntil(one.at);
+            }
             REQUIRE(whole.Do(one.command).ok());
             REQUIRE(parts.Do(one.command).ok());
         }

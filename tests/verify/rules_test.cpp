@@ -463,6 +463,8 @@ bool AgreesOnSimulation(const RuleStep& step, const Event& event, const Server& 
         return command != nullptr &&
                (step.outcome == kPassed || Shows(step, "serial number " + Text(command->serial)));
     }
+    // A reply shows the values at its cause, and the server may have restarted since.
+    if (std::holds_alternative<RequestEvent>(event.body)) return true;
     const bool lifecycle = std::holds_alternative<LifecycleEvent>(event.body);
     if (lifecycle && step.rule == kCrash) return !server.up();
     if (!lifecycle && step.rule != kPersist) return true;
@@ -552,6 +554,9 @@ class RunChecker {
         std::size_t sequence = 0;
         for (EventId id = last + 1; id <= cluster_.last_event(); ++id)
             sequence = sequence * 1'000'003 + KindOf(*Find(id));
+        // The tracer does not look further, for example when a leader fails dozens of reads at
+        // once.
+        if (cluster_.last_event() - last >= kRuleTraceReach / 2) return;
         if (sequence == 0 || !seen_.insert(sequence).second) return;
         for (EventId id = last + 1; id <= cluster_.last_event(); ++id) {
             Check(*Find(id), std::holds_alternative<NodeEvent>(Find(id)->body) ? handled : nullptr);

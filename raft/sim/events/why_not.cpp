@@ -310,6 +310,14 @@ class WhyNotAnalyzer {
         return SlowDisk(id) && cluster_.server(id).disk().under_way();
     }
 
+    // Names the clock of this server, if it is much too slow or, unless `slow`, much too fast.
+    void CheckClock(NodeId id, bool slow) {
+        const PartsPerMillion rate = cluster_.server(id).clock().rate();
+        if (slow ? 3 * rate > 2 * kRatioOne : 2 * rate < 3 * kRatioOne) return;
+        AddObstacle({kSetting, id}, _("{a}'s clock runs at {rate} times normal speed."),
+                    {A(id), {"rate", PrintRate(rate)}}, {SetClockRate{id}});
+    }
+
     // Names the disk of this server, if it is slow.
     void CheckDisk(NodeId id) {
         if (!SlowDisk(id)) return;
@@ -736,6 +744,7 @@ class WhyNotAnalyzer {
         CheckRivals(id, willing);
         const std::uint32_t elections = cluster_.simulation().stalls.elections();
         if (elections < 2 || RunningLeader(cluster_)) return;
+        CheckClock(id, /*slow=*/false);  // Its timer may expire before the votes arrive.
         const Micros least = options_.node.election_timeout_min;
         const Range timeout{least, options_.node.election_timeout_max};
         const bool narrow = timeout.high - least < options_.latency.high;
@@ -909,11 +918,7 @@ class WhyNotAnalyzer {
         }
         for (const Server& server : cluster_.servers()) {
             const NodeId id = server.id();
-            if (const PartsPerMillion rate = server.clock().rate();
-                id == leader ? 3 * rate <= 2 * kRatioOne : 2 * rate >= 3 * kRatioOne) {
-                AddObstacle({kSetting, id}, _("{a}'s clock runs at {rate} times normal speed."),
-                            {A(id), {"rate", PrintRate(rate)}}, {SetClockRate{id}});
-            }
+            CheckClock(id, /*slow=*/id == leader);
             if (id == leader || !IsRunning(id) || !server.node().election_timer_runs()) continue;
             const bool member = NodeOf(leader).configuration().IsMember(id);
             if (member && Reaches(leader, id)) {
