@@ -5,7 +5,7 @@
 # in the source root, receives the path of raftarium as its first argument, and can skip itself with
 # tests/skip.sh.
 if(NOT TARGET doctest::doctest)
-    message(WARNING "No tests in this build: doctest is missing (run third_party/install tests).")
+    message(WARNING "No tests in this build: doctest is missing (run third_party/install quick-tests).")
     return()
 endif()
 include(${PROJECT_SOURCE_DIR}/third_party/benchmark.cmake)
@@ -40,6 +40,9 @@ endif()
 add_library(frame_text STATIC screen/frame_text.cpp)
 target_link_libraries(frame_text PUBLIC render_views)
 
+# What the tests with the label `quick` need. A plain `tests/run` runs only these.
+add_custom_target(quick_tests)
+add_dependencies(quick_tests raftarium)
 # The test programs that also run under sanitizers.
 add_custom_target(core_tests)
 
@@ -54,7 +57,8 @@ function(raftarium_test_program name folder)
     if(WIN32)
         target_link_libraries(${name}_tests PRIVATE windows_resources)
     endif()
-    set(labels ${folder} portable)
+    set(labels ${folder} quick)
+    add_dependencies(quick_tests ${name}_tests)
     if(program_CORE)
         list(APPEND labels core)
         add_dependencies(core_tests ${name}_tests)
@@ -77,19 +81,18 @@ add_dependencies(app_tests raftarium)  # It starts the program as a subprocess.
 raftarium_test_program(screen screen LIBRARIES frame_text app_desktop)
 raftarium_test_program(lint lint LIBRARIES raft_base)
 
-# An ordinary run makes fewer random runs in the two slowest test programs.
-foreach(name sim verify)
-    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
-    raftarium_test(${name}/all_seeds COMMAND $<TARGET_FILE:${name}_tests> LABELS full TIMEOUT 900)
-endforeach()
+# The quick tests make fewer random runs in the two slowest test programs.
+set_property(TEST sim verify APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
+raftarium_test(sim/all_seeds COMMAND sim_tests LABELS full TIMEOUT 900)
+raftarium_test(verify/all_seeds COMMAND verify_tests LABELS verify TIMEOUT 900)
 
 # Prints every event of some runs, so that the builds of two compilers can be compared.
 add_executable(dump_runs determinism/dump_runs.cpp)
 target_link_libraries(dump_runs PRIVATE raft_course)
 
-# The tests with the label `portable` run on all systems. The rest need Linux and Debian's tools.
+# The tests up to here run on all systems. The rest need Linux, and most need Debian's tools.
 raftarium_test(platform/smoke COMMAND bash tests/platform/smoke ${CMAKE_CROSSCOMPILING_EMULATOR}
-    $<TARGET_FILE:raftarium> LABELS platform portable TIMEOUT 600)
+    $<TARGET_FILE:raftarium> LABELS platform quick TIMEOUT 600)
 if(WIN32 OR APPLE)
     return()
 endif()
@@ -120,9 +123,12 @@ if(TARGET raftarium)
         if(folder STREQUAL "web")
             set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
         endif()
-        # These do not fit into the time limit of an ordinary run.
-        if(name MATCHES
-            "^(protocol/mutations|app/determinism|screen/(ten_tasks|monkey|long_jobs)|web/(firefox|webkit))$")
+        # These take seconds, and need only a shell.
+        if(name MATCHES "^app/(conventions|exit_codes|experiment|fuzz|output)$")
+            set_property(TEST ${name} APPEND PROPERTY LABELS quick)
+        endif()
+        # These do not fit into the time limit of CI.
+        if(name MATCHES "^(screen/(ten_tasks|long_jobs)|web/(firefox|webkit))$")
             set_property(TEST ${name} APPEND PROPERTY LABELS full)
         endif()
         # These compile the program for another system.
@@ -179,8 +185,7 @@ if(RAFTARIUM_FUZZ)
 endif()
 
 # The tests of the asan build, as tests of this build. They use fewer seeds, because sanitizers are
-# slow and find most faults in the first few runs. tests/run runs them only with --full, because
-# they need a third build.
+# slow and find most faults in the first few runs.
 if(RAFTARIUM_OTHER_BUILDS)
     set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${PROJECT_SOURCE_DIR}/build/asan
         --no-tests=error --output-on-failure)
@@ -190,5 +195,4 @@ if(RAFTARIUM_OTHER_BUILDS)
     # The highest COST starts first.
     set_tests_properties(asan/protocol asan/simulator PROPERTIES TIMEOUT 1200 COST 1000
         ENVIRONMENT "RAFTARIUM_SEEDS=50" FAIL_REGULAR_EXPRESSION "\\(Skipped\\)")
-    set_property(TEST asan/protocol asan/simulator determinism/compilers APPEND PROPERTY LABELS full)
 endif()

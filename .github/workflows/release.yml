@@ -44,7 +44,10 @@ jobs:
           name: package-macos
           path: build/packages/raftarium*
   publish:
-    if: github.ref_type == 'tag'
+    # The macOS job has never run, so its package is included only if that job succeeds.
+    if: >-
+      !cancelled() && github.ref_type == 'tag' &&
+      needs.test.result == 'success' && needs.debian.result == 'success'
     needs: [test, debian, macos]
     runs-on: ubuntu-latest
     permissions:

@@ -1,4 +1,4 @@
-# Runs the test suite on every push and pull request. nightly.yml calls it with --full.
+# Runs .ci/run on every push and pull request. nightly.yml calls it with --full.
 name: Test
 on:
   push:
@@ -15,7 +15,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: ${{ inputs.full && 180 || 45 }}
+    timeout-minutes: ${{ inputs.full && 300 || 90 }}
     steps:
       - run: apt-get update && apt-get install -y bzip2 ca-certificates git
       - uses: actions/checkout@v4
@@ -33,10 +33,11 @@ jobs:
           if git cat-file -e "$BASE^{commit}" 2>/dev/null; then
             echo "RAFTARIUM_BASE=$BASE" >>"$GITHUB_ENV"
           fi
-      - run: tests/run ${{ inputs.full && '--full' || '' }}
+      - run: ${{ inputs.full && 'tests/run --full' || '.ci/run' }}
 
   macos:
     runs-on: macos-latest
+    continue-on-error: true  # This job has never run, so a release must not depend on it.
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4

@@ -10,7 +10,7 @@ other=${RAFTARIUM_OTHER_RUNS:-}
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 
-[ -x "$other" ] || skip "there is no Clang build to compare with; tests/run --full makes one"
+[ -x "$other" ] || skip "there is no Clang build to compare with; tests/run --slow makes one"
 "$own" assets/scenarios/*.raft >"$folder/own"
 "$other" assets/scenarios/*.raft >"$folder/other"
 if ! cmp "$folder/own" "$folder/other"; then
