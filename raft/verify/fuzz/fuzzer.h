@@ -95,7 +95,7 @@ constexpr Micros kRecoveryFsyncMax = 5 * kMillisecond;
 
 // Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands
 // that are now rejected are removed, a violation in the fault phase truncates it, and the recovery
-// phase is recorded anew.
+// phase is recorded again.
 [[nodiscard]] std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script);
 
 // If the failing `script` uses the profile of a real system, and passes once that system's known
