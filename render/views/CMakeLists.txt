@@ -10,6 +10,7 @@ raftarium_library(render_views
     presenter.cpp
     screen.cpp
     shapes.cpp
+    symbols.cpp
     ui_state.cpp
     view.cpp
     course/answer_builder.cpp

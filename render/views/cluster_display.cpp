@@ -2,6 +2,8 @@
 
 #include "render/views/cluster_display.h"
 
+#include <algorithm>
+#include <numeric>
 #include <variant>
 
 #include "raft/protocol/configuration.h"
@@ -115,6 +117,27 @@ std::string ServerTitle(const View& view, const raft::sim::Server& server) {
     if (role != DisplayRole::kFollower || cluster.recorded() || lists(server.id()))
         return RoleTitle(role, view.translator);
     return view.Say(cluster.leader() && lists(*cluster.leader()) ? _("Joining") : _("Non-member"));
+}
+
+std::vector<std::size_t> PartsOf(const raft::sim::Cluster& cluster) {
+    const raft::sim::Network& network = cluster.network();
+    if (network.cuts().empty()) return {};
+    const std::size_t count = cluster.servers().size();
+    // Start with singletons, and merge two partitions under the lower id unless their link is cut
+    // in both directions.
+    std::vector<std::size_t> part(count);
+    std::iota(part.begin(), part.end(), std::size_t{0});
+    for (std::size_t a = 0; a < count; ++a) {
+        for (std::size_t b = a + 1; b < count; ++b) {
+            const bool apart =
+                network.IsCut(NodeAt(a), NodeAt(b)) && network.IsCut(NodeAt(b), NodeAt(a));
+            if (apart || part[a] == part[b]) continue;
+            const auto [low, high] = std::minmax(part[a], part[b]);
+            std::replace(part.begin(), part.end(), std::size_t{high}, std::size_t{low});
+        }
+    }
+    const bool whole = std::all_of(part.begin(), part.end(), [](std::size_t p) { return p == 0; });
+    return whole ? std::vector<std::size_t>{} : part;
 }
 
 bool ReachesMajority(const raft::sim::Cluster& cluster, const raft::sim::Server& leader) {

@@ -37,6 +37,9 @@ struct EntryCell {
 // Returns the title of the server's role, or "Joining" or "Non-member" for a follower that is not
 // in its own configuration.
 [[nodiscard]] std::string ServerTitle(const View& view, const raft::sim::Server& server);
+// Returns each slot's side of a network partition, as the lowest slot that it is connected to,
+// directly or not. Returns an empty vector if there is only one side.
+[[nodiscard]] std::vector<std::size_t> PartsOf(const raft::sim::Cluster& cluster);
 // Whether `leader` can exchange messages with a majority of its configuration.
 [[nodiscard]] bool ReachesMajority(const raft::sim::Cluster& cluster,
                                    const raft::sim::Server& leader);

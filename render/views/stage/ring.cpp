@@ -3,7 +3,6 @@
 #include <array>
 #include <cmath>
 #include <map>
-#include <numeric>
 #include <optional>
 #include <span>
 #include <string>
@@ -63,28 +62,6 @@ struct ShownMessage {
     bool gone = false;                 // No longer in flight.
     const std::string* raw = nullptr;  // See `MessageEvent::raw`.
 };
-
-// Returns each slot's partition id (its connected component); empty if there is only one.
-std::vector<std::size_t> PartsOf(const raft::sim::Cluster& cluster) {
-    const Network& network = cluster.network();
-    if (network.cuts().empty()) return {};
-    const std::size_t count = cluster.servers().size();
-    // Start with singletons, and merge two partitions under the lower id unless their link is cut
-    // in both directions.
-    std::vector<std::size_t> part(count);
-    std::iota(part.begin(), part.end(), std::size_t{0});
-    for (std::size_t a = 0; a < count; ++a) {
-        for (std::size_t b = a + 1; b < count; ++b) {
-            const bool apart =
-                network.IsCut(NodeAt(a), NodeAt(b)) && network.IsCut(NodeAt(b), NodeAt(a));
-            if (apart || part[a] == part[b]) continue;
-            const auto [low, high] = std::minmax(part[a], part[b]);
-            std::replace(part.begin(), part.end(), std::size_t{high}, std::size_t{low});
-        }
-    }
-    const bool whole = std::all_of(part.begin(), part.end(), [](std::size_t p) { return p == 0; });
-    return whole ? std::vector<std::size_t>{} : part;
-}
 
 float ProgressOf(Micros from, Micros to, Micros now) {
     if (to <= from) return 1;

@@ -1,0 +1,183 @@
+// Draws replies, log cells, majorities and the marks of focus.
+#include "render/views/symbols.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <span>
+#include <string>
+
+#include "render/views/cluster_display.h"
+
+namespace render::views {
+
+namespace {
+
+// Lengths in a tally, as multiples of the side of a mark.
+constexpr float kMarkPitch = 1.2F;
+constexpr float kMajorityGap = 0.35F;
+constexpr float kTallyRowPitch = 1.4F;
+constexpr std::size_t kMarksMost = 9;
+
+void DrawMarkShape(Canvas& canvas, MarkShape shape, Vec2 center, float size, Color fill,
+                   Stroke outline) {
+    const float half = (size - outline.width) / 2;
+    if (shape == MarkShape::kCircle) {
+        canvas.Disc(center, size / 2, outline.color);
+        if (fill != outline.color) canvas.Disc(center, size / 2 - outline.width, fill);
+    } else if (shape == MarkShape::kHexagon) {
+        std::array<Vec2, 7> corners{};
+        for (std::size_t i = 0; i < corners.size(); ++i) {
+            const float angle = kPi * static_cast<float>(i) / 3;
+            corners.at(i) = center + Vec2{std::cos(angle), std::sin(angle)} * (half * 1.15F);
+        }
+        canvas.Polygon(std::span(corners).first(6), fill);
+        canvas.Polyline(corners, outline);
+    } else {
+        const Rect box = Rect{center, center}.Inset(-half);
+        const bool dashed = shape == MarkShape::kDashedSquare;
+        if (dashed) outline = {outline.color, outline.width, size * 0.2F, size * 0.12F};
+        // A gap inside the dashes keeps them visible around a solid fill.
+        const bool solid = fill == outline.color;
+        canvas.FillRect(box.Inset(dashed && solid ? outline.width * 1.1F : 0), size * 0.14F, fill);
+        canvas.StrokeRect(box, size * 0.16F, outline);
+    }
+}
+
+TextStyle RowNameStyle(const Theme& theme, float mark) {
+    return {theme.ink_soft, std::max(std::round(mark * 1.15F), theme.type.tiny),
+            FontKind::kSemiBold};
+}
+
+const char* RowName(const View& view, std::size_t row) {
+    return view.Say(row == 0 ? _("old", "the voters of C_old") : _("new", "the voters of C_new"));
+}
+
+float RowNameWidth(const View& view, Canvas& canvas, const QuorumTally& tally, float mark) {
+    if (tally.rows.size() < 2) return 0;
+    const TextStyle style = RowNameStyle(view.theme, mark);
+    return std::max(canvas.MeasureText(RowName(view, 0), style).x,
+                    canvas.MeasureText(RowName(view, 1), style).x) +
+           mark * kMajorityGap;
+}
+
+float RowPitch(const Theme& theme, const QuorumTally& tally, float mark) {
+    return std::max(mark * kTallyRowPitch,
+                    tally.rows.size() > 1 ? RowNameStyle(theme, mark).size : 0);
+}
+
+float RowWidth(const QuorumTally::Row& row, float mark) {
+    const auto marks = static_cast<float>(std::min(row.voters, kMarksMost));
+    return (marks * kMarkPitch + kMajorityGap) * mark;
+}
+
+// `start` is the middle of the row's left edge.
+void DrawTallyRow(Canvas& canvas, const Theme& theme, MarkShape shape, const QuorumTally::Row& row,
+                  Vec2 start, float mark) {
+    const std::size_t majority = raft::MajorityOf(row.voters);
+    float line = start.x + (static_cast<float>(majority) * kMarkPitch + kMajorityGap / 2) * mark;
+    if (row.voters > kMarksMost) {
+        const float each = RowWidth(row, mark) / static_cast<float>(row.voters);
+        const auto fill = [&](std::size_t from, std::size_t to, Color color) {
+            canvas.FillRect({start + Vec2{each * static_cast<float>(from), -mark * 0.35F},
+                             start + Vec2{each * static_cast<float>(to), mark * 0.35F}},
+                            0, color);
+        };
+        fill(0, row.voters, theme.link);
+        fill(0, row.votes.yes, theme.ink);
+        fill(row.voters - row.votes.no, row.voters, theme.alarm);
+        line = start.x + each * static_cast<float>(majority);
+    }
+    for (std::size_t i = 0; row.voters <= kMarksMost && i < row.voters; ++i) {
+        const raft::Answer answer = i < row.votes.yes                ? raft::Answer::kYes
+                                    : i >= row.voters - row.votes.no ? raft::Answer::kNo
+                                                                     : raft::Answer::kNone;
+        const float x =
+            (static_cast<float>(i) + 0.5F) * kMarkPitch + (i >= majority ? kMajorityGap : 0);
+        DrawAnswer(canvas, theme, shape, answer, start + Vec2{x * mark, 0}, mark);
+    }
+    canvas.Line({line, start.y - mark * 0.68F}, {line, start.y + mark * 0.68F},
+                {theme.ink, std::max(mark * 0.11F, theme.thin)});
+}
+
+}  // namespace
+
+void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::Answer answer,
+                Vec2 center, float size) {
+    const float width = std::max(size * 0.085F, theme.thin);
+    const auto at = [&](float x, float y) { return center + Vec2{x, y} * size; };
+    if (answer == raft::Answer::kYes) {
+        DrawMarkShape(canvas, shape, center, size, theme.ink, {theme.ink, width});
+        canvas.Polyline(std::array{at(-0.21F, 0), at(-0.06F, 0.16F), at(0.22F, -0.17F)},
+                        {theme.panel, width * 1.45F});
+    } else if (answer == raft::Answer::kNo) {
+        DrawMarkShape(canvas, shape, center, size, theme.panel, {theme.alarm, width});
+        for (const float y : {-0.19F, 0.19F})
+            canvas.Line(at(-0.19F, y), at(0.19F, -y), {theme.alarm, width * 1.45F});
+    } else {
+        DrawMarkShape(canvas, shape, center, size, theme.panel, {theme.no_term.rim, width * 0.8F});
+    }
+}
+
+void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term, bool committed,
+                  const Rect& box) {
+    const TermHue& hue = theme.Term(HueOf(term));
+    const float side = std::min(box.width(), box.height());
+    const float width = Clamp(side * 0.05F, theme.thin, theme.line * 1.3F);
+    const float dash = committed ? 0 : width * 2.6F;
+    canvas.FillRect(box, side * 0.12F, hue.fill);
+    canvas.StrokeRect(box, side * 0.12F, {hue.rim, width, dash, dash * 0.75F});
+    const std::string digits = std::to_string(term);
+    TextStyle style{theme.ink_on_term, std::round(box.height() * 0.85F), FontKind::kSemiBold,
+                    Align::kCenter};
+    const float needed = canvas.MeasureText(digits, style).x / (box.width() * 0.86F);
+    if (needed > 1) style.size = std::max(std::floor(style.size / needed), 1.0F);
+    canvas.Text(box.center(), digits, style);
+}
+
+QuorumTally CountAnswers(MarkShape shape, const raft::Configuration& configuration,
+                         const std::function<raft::Answer(raft::NodeId)>& answer_of) {
+    QuorumTally tally{shape};
+    for (const auto* voters : {&configuration.outgoing, &configuration.voters}) {
+        if (!voters->empty())
+            tally.rows.push_back({raft::VotesOf(*voters, answer_of), voters->size()});
+    }
+    return tally;
+}
+
+Vec2 TallySize(const View& view, Canvas& canvas, const QuorumTally& tally, float mark) {
+    float width = 0;
+    for (const QuorumTally::Row& row : tally.rows) width = std::max(width, RowWidth(row, mark));
+    return {RowNameWidth(view, canvas, tally, mark) + width,
+            static_cast<float>(tally.rows.size()) * RowPitch(view.theme, tally, mark)};
+}
+
+void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 corner,
+               float mark) {
+    const float indent = RowNameWidth(view, canvas, tally, mark);
+    const float pitch = RowPitch(view.theme, tally, mark);
+    for (std::size_t i = 0; i < tally.rows.size(); ++i) {
+        const Vec2 start = corner + Vec2{0, (static_cast<float>(i) + 0.5F) * pitch};
+        if (indent > 0) canvas.Text(start, RowName(view, i), RowNameStyle(view.theme, mark));
+        DrawTallyRow(canvas, view.theme, tally.shape, tally.rows[i], start + Vec2{indent, 0}, mark);
+    }
+}
+
+void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius) {
+    canvas.StrokeRect(rect, corner_radius, {theme.ink, theme.line * 1.5F});
+}
+
+void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, float tooth) {
+    const float length = Distance(from, to);
+    if (length < 1 || tooth < 1) return;
+    const Vec2 across = Vec2{from.y - to.y, to.x - from.x} * (tooth * 0.22F / length);
+    const int teeth = std::max(static_cast<int>(length / tooth), 1);
+    std::vector<Vec2> points;
+    for (int i = 0; i <= teeth; ++i) {
+        const Vec2 at = Lerp(from, to, static_cast<float>(i) / static_cast<float>(teeth));
+        points.push_back(i % 2 == 0 ? at + across : at - across);
+    }
+    canvas.Polyline(points, {theme.alarm, theme.line * 1.6F});
+}
+
+}  // namespace render::views

@@ -1,0 +1,61 @@
+// The marks that the cluster picture and the logs share: replies, log cells, majorities and focus.
+//
+// A square belongs to an election and a circle to replication. A solid mark with a check means yes,
+// and a hollow one with a cross means no, so that neither depends on color.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <vector>
+
+#include "raft/protocol/configuration.h"
+#include "render/views/view.h"
+
+namespace render::views {
+
+enum class MarkShape : std::uint8_t {
+    kSquare,        // A vote.
+    kDashedSquare,  // A pre-vote.
+    kCircle,        // An acknowledgement, or the result of a consistency check.
+    kHexagon,       // The reply to a snapshot.
+};
+
+// Draws a reply in a square of side `size` around `center`. `kNone` is an empty outline.
+void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::Answer answer,
+                Vec2 center, float size);
+
+// Draws an entry that shows only its term, as one large digit. It is dashed unless `committed`.
+void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term, bool committed,
+                  const Rect& box);
+
+// The replies that a candidate or a leader has counted toward a majority.
+struct QuorumTally {
+    struct Row {
+        raft::Votes votes{};
+        std::size_t voters = 0;
+    };
+
+    MarkShape shape = MarkShape::kSquare;
+    std::vector<Row> rows{};  // One; in a joint configuration C_old, then C_new.
+};
+
+// Counts `answer_of` over the voters of `configuration`.
+[[nodiscard]] QuorumTally CountAnswers(MarkShape shape, const raft::Configuration& configuration,
+                                       const std::function<raft::Answer(raft::NodeId)>& answer_of);
+// Returns the size of `tally` if each of its marks has the side `mark`.
+[[nodiscard]] Vec2 TallySize(const View& view, Canvas& canvas, const QuorumTally& tally,
+                             float mark);
+// Draws a row of marks per set of voters, from the top left `corner`: yes from the left, no from
+// the right, and a line after the mark that completes a majority. Two rows are named "old" and
+// "new". A row of more than nine voters is a bar.
+void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 corner, float mark);
+
+// Outlines what the event in focus or the lesson is about. The user's own selection looks
+// different; see `DrawSelection`.
+void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius);
+
+// Draws the zigzag line between two sides of a partition. `tooth` is the length of one segment.
+void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, float tooth);
+
+}  // namespace render::views
