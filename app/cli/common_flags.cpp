@@ -133,7 +133,7 @@ Result<int> WriteOutput(const std::string& path, const std::string& text,
 static std::optional<raft::sim::ScreenPart> ParseMark(const std::string& text) {
     using Part = raft::sim::ScreenPart;
     for (const Part part : {Part::kTimers, Part::kLinks, Part::kVotes, Part::kCommit,
-                            Part::kProgress, Part::kValues}) {
+                            Part::kProgress, Part::kValues, Part::kDisks}) {
         if (text == NameOf(part)) return part;
     }
     return std::nullopt;
@@ -155,7 +155,7 @@ void AddViewFlags(CommandLine& args, std::vector<render::views::ViewKind>& shown
                  "VIEW,...", ParseCommaList<ViewKind, render::views::FindViewById>,
                  raft::FormatText(_("one or more of: {names}"), {ViewNamesArg()}), "ring,logs"},
              shown, _("Views to draw side by side, such as ring,logs"));
-    const raft::FormatArg marks("names", "timers, links, votes, commit, progress, values");
+    const raft::FormatArg marks("names", "timers, links, votes, commit, progress, values, disks");
     args.Add("--without",
              ValueSyntax<std::vector<ScreenPart>>{
                  "MARK,...", ParseCommaList<ScreenPart, ParseMark>,

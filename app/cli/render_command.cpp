@@ -101,13 +101,10 @@ std::optional<raft::course::Target> ParseSelection(std::string_view text) {
 std::optional<PanelSwitch> ParsePanel(const std::string& text) {
     using views::UiState;
     constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
-        {"dock", &UiState::dock_open},
-        {"timeline", &UiState::timeline_open},
-        {"lost", &UiState::risk_open},
-        {"caption", &UiState::caption_open},
-        {"everything", &UiState::story_shows_all}};
-    // There is no legend any more, but existing scripts may still name it.
-    if (text == "legend=on" || text == "legend=off") return PanelSwitch{};
+        {"dock", &UiState::dock_open},     {"timeline", &UiState::timeline_open},
+        {"lost", &UiState::risk_open},     {"caption", &UiState::caption_open},
+        {"legend", &UiState::legend_open}, {"values", &UiState::show_state_machines},
+        {"disks", &UiState::show_disks},   {"everything", &UiState::story_shows_all}};
     for (const std::string name : {"story", "inspector"}) {
         if (text != name + "=on" && text != name + "=off") continue;
         return PanelSwitch{nullptr, text.ends_with("=on"), *views::FindViewById(name)};
@@ -165,8 +162,8 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
                                  _("dock, timeline, lost, caption or everything, with =on or =off"),
                                  "story=off"},
         options.panels,
-        _("Show or hide a part (repeatable): dock (the side panel), timeline, caption, lost (risk "
-          "over time) or everything (minor events)"));
+        _("Show or hide a part (repeatable): dock (the side panel), timeline, caption, legend, "
+          "values (state machines), disks, lost (risk over time) or everything (minor events)"));
     args.Add("--select",
              ValueSyntax<raft::course::Target>{
                  "ID", ParseSelection, _("a server from S1 to S99, or a message like '#17'"), "S3"},

@@ -36,7 +36,8 @@ constexpr double kUnit = 0.775;
 
 // ---- The times shown in a figure ----
 
-using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
+using session::AnnotationLines;
+using session::AnnotationsBefore;
 
 // One point in time that the figure shows.
 struct Shot {
@@ -44,22 +45,6 @@ struct Shot {
     std::string heading{};                // "(b) 245 ms"; empty if the figure has only one.
     AnnotationLines annotations{};
 };
-
-// Returns the annotations between `bookmark` and the previous bookmark. For an empty name, returns
-// those at the end of the script, which only `render` lines may follow.
-AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::string& bookmark) {
-    AnnotationLines found;
-    bool drawn = false;
-    for (const auto& line : script.lines) {
-        const bool draws = line.command.Is<raft::sim::RenderCommand>();
-        if (std::exchange(drawn, draws) && !draws) found.clear();
-        const std::string* const name = session::BookmarkIn(line);
-        if (name != nullptr && !bookmark.empty() && *name == bookmark) return found;
-        if (name != nullptr) found.clear();
-        if (line.command.Is<raft::sim::Annotation>()) found.push_back(&line);
-    }
-    return bookmark.empty() ? found : AnnotationLines();
-}
 
 // Expands "bookmarks" to one entry per bookmark of the script.
 Result<std::vector<session::TimeSpec>> EachMoment(const raft::sim::Script& script,
@@ -300,12 +285,13 @@ class FigureLayout {
         if (view == views::ViewById("clients")) return 210;
         if (view == views::ViewById("inside")) return std::max(wide, 700.0F);
         // Other views draw from the top, and the unused space is cropped.
-        return view == views::ViewById("ring") ? wide * 0.8F : kTallest;
+        return view == views::ViewById("ring") ? wide * 0.95F : kTallest;
     }
 
     Drawing Print(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         ui_.session_view_state = {};
         panel.settings = &settings_;
+        panel.beside_logs = HasLogs();
         panel.annotations = AnnotationsIn(shot.annotations);
         const views::FigurePanel wanted = panel;
         Drawing paper;
@@ -613,6 +599,8 @@ Result<Figure> DrawFigure(session::Session& session, const views::UiState& windo
     ui.language = window.language;
     ui.class_names = window.class_names;
     ui.selected = window.selected;
+    ui.show_state_machines = window.show_state_machines;
+    ui.show_disks = window.show_disks;
     ui.arrangement = window.arrangement;
     ui.places = window.places;
     FigureOptions options{.views = {wish.view}, .width = wish.width};

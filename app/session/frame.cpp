@@ -21,10 +21,12 @@
 #include "app/session/link.h"
 #include "app/session/scenarios.h"
 #include "app/session/session_file.h"
+#include "app/session/time_spec.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "opengl_functions.h"
 #include "render/views/actions.h"
+#include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/screen.h"
 #include "render/widgets/theme.h"
@@ -245,6 +247,31 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
         .field_guide = &FieldGuide};
 }
 
+// What the views take from the figure commands of the script that was shown last.
+struct ScriptFigure {
+    std::size_t document = 0;
+    raft::Language language{};
+    views::FigureSettings settings{};
+    bool annotated = false;
+};
+
+// Adds the script's names, hidden servers and notes to `app_state`.
+void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& app_state) {
+    ScriptFigure& figure = ui.own.Of<ScriptFigure>();
+    if (figure.document != session.document().id() || figure.language != ui.language) {
+        const raft::sim::Script& script = session.script().script;
+        figure = {session.document().id(), ui.language,
+                  views::FigureSettingsOf(script, ui.language),
+                  std::ranges::any_of(script.lines, [](const raft::sim::Script::Line& line) {
+                      return line.command.Is<raft::sim::Annotation>();
+                  })};
+    }
+    app_state.settings = &figure.settings;
+    if (!figure.annotated) return;
+    for (const raft::sim::Script::Line* line : AnnotationsHere(session))
+        app_state.annotations.push_back(line->command.As<raft::sim::Annotation>());
+}
+
 // Returns the start page's live cluster, which is null while that page is not visible.
 std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
     return ui.own.Of<std::shared_ptr<DemoCluster>>();
@@ -364,6 +391,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
     views::AppState app_state = ProgramOf(session.front(), ui, platform);
+    AddFigureCommands(session.front(), ui, app_state);
     app_state.analyses = analyses.jobs();
     app_state.sandbox_kept = session.sandbox_kept();
     const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, real);
@@ -375,16 +403,18 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
 
 std::string CaptionOf(Session& session, views::UiState& ui) {
     const Platform none;
-    const views::AppState app_state = ProgramOf(session.front(), ui, none);
+    views::AppState app_state = ProgramOf(session.front(), ui, none);
+    AddFigureCommands(session.front(), ui, app_state);
     const render::Theme theme = render::MakeTheme(ui.theme);
     const render::UiFonts fonts;
     std::vector<views::Intent> intents;
-    return views::CaptionText({{.theme = theme, .fonts = fonts, .controls = !ui.slide},
-                               app_state.history.cluster(),
-                               app_state,
-                               raft::sim::Translator(ui.language, ui.class_names),
-                               ui,
-                               intents});
+    return views::CaptionText(
+        {{.theme = theme, .fonts = fonts, .controls = !ui.slide},
+         app_state.history.cluster(),
+         app_state,
+         raft::sim::Translator(ui.language, ui.class_names, &app_state.settings->names),
+         ui,
+         intents});
 }
 
 void RunFigureView(Session& session, views::UiState& ui, const render::UiContext& ui_context,

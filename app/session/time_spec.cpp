@@ -8,7 +8,9 @@
 
 #include "app/session/parse_values.h"
 #include "app/session/session.h"
+#include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/views/bands.h"
 
@@ -110,6 +112,44 @@ std::optional<TimeSpec> ParseTimeSpec(const std::string& text) {
         if (word == name && number > 0) return TimeSpec{offset, kind, number};
     }
     return std::nullopt;
+}
+
+AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::string& bookmark) {
+    AnnotationLines found;
+    bool drawn = false;
+    for (const auto& line : script.lines) {
+        const bool draws = line.command.Is<raft::sim::RenderCommand>();
+        if (std::exchange(drawn, draws) && !draws) found.clear();
+        const std::string* const name = BookmarkIn(line);
+        if (name != nullptr && !bookmark.empty() && *name == bookmark) return found;
+        if (name != nullptr) found.clear();
+        if (line.command.Is<raft::sim::Annotation>()) found.push_back(&line);
+    }
+    return bookmark.empty() ? found : AnnotationLines();
+}
+
+AnnotationLines AnnotationsHere(Session& session) {
+    const raft::sim::Script& script = session.script().script;
+    const raft::sim::History& history = session.history();
+    const raft::course::Narrator& narrator = session.lesson().narrator();
+    AnnotationLines found;
+    if (session.playing()) return found;
+    if (narrator.on()) {
+        for (std::size_t i = narrator.first_line(); i < narrator.line(); ++i) {
+            if (script.lines[i].command.Is<raft::sim::Annotation>())
+                found.push_back(&script.lines[i]);
+        }
+        return found;
+    }
+    const raft::sim::ScriptRunner& runner = session.document().runner();
+    if (runner.finished(history) && runner.ScriptCursor(history).position == history.position())
+        found = AnnotationsBefore(script, "");
+    for (const auto& bookmark : history.branches()[history.OwnerOf(history.cursor())].bookmarks) {
+        if (bookmark.position != history.position()) continue;
+        const AnnotationLines own = AnnotationsBefore(script, bookmark.text);
+        found.insert(found.end(), own.begin(), own.end());
+    }
+    return found;
 }
 
 const std::string* BookmarkIn(const raft::sim::Script::Line& line) {

@@ -36,6 +36,15 @@ struct TimeSpec {
 // Parses one of the forms above. Returns nullopt for anything else.
 [[nodiscard]] std::optional<TimeSpec> ParseTimeSpec(const std::string& text);
 
+using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
+// Returns the annotations between `bookmark` and the previous bookmark. For an empty name, returns
+// those at the end of the script, which only `render` lines may follow.
+[[nodiscard]] AnnotationLines AnnotationsBefore(const raft::sim::Script& script,
+                                                const std::string& bookmark);
+// Returns the annotations for the session's current position: those of its page, of a bookmark
+// there, or of the end of its script.
+[[nodiscard]] AnnotationLines AnnotationsHere(Session& session);
+
 // Returns the name of the bookmark that `line` sets, or null if it sets none.
 [[nodiscard]] const std::string* BookmarkIn(const raft::sim::Script::Line& line);
 

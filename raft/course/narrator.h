@@ -47,6 +47,8 @@ class Narrator {
     [[nodiscard]] std::optional<SuggestedAction> Proposal(const sim::Cluster& cluster) const;
     // Returns the script line (from 1) at which the current page ends, or 0 if there is no page.
     [[nodiscard]] std::size_t line() const { return pages_.empty() ? 0 : here().line; }
+    // Returns the `line` of the previous page, or 0 if there is none.
+    [[nodiscard]] std::size_t first_line() const { return at_ == 0 ? 0 : pages_[at_ - 1].line; }
     // Returns whether the current page is on the script's first cluster.
     [[nodiscard]] bool on_first_cluster() const {
         return !pages_.empty() && here().cluster == pages_.front().cluster;

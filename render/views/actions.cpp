@@ -315,6 +315,11 @@ std::vector<ActionSpec> ViewActions() {
                     &UiState::timeline_open)),
         Switch(_("Show nextIndex"), _("Mark the leader's nextIndex and matchIndex in each log."),
                &UiState::logs_show_progress),
+        Switch(_("Show state machines"), _("Show each server's keys and values beside it."),
+               &UiState::show_state_machines),
+        Switch(_("Show disk and memory"),
+               _("Show what each server has persisted, and what a crash would lose."),
+               &UiState::show_disks),
     };
     for (std::size_t i = 0; i < std::size(kViewSpecs); ++i) {
         const auto kind = static_cast<ViewKind>(i);
@@ -445,6 +450,8 @@ std::vector<ActionSpec> ProgramActions() {
                      Action::kSettings),
         DialogAction(_("Keyboard and mouse"), _("List the shortcuts and gestures."),
                      {'?', ImGuiKey_F1}, &UiState::help_open, Action::kHelp),
+        DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."), {},
+                     &UiState::legend_open, Action::kLegend),
         Named(Action::kQuit, Row(_("Quit"), _("The session is saved automatically."),
                                  {Anywhere(kCtrl | ImGuiKey_Q)}, PostsIntent(Quit{}))),
     };
@@ -611,12 +618,12 @@ bool CloseTopmost(const View& view) {
         return true;
     }
     return close(ui.palette_open) || CloseHistoryDialog(view) || close(ui.help_open) ||
-           close(ui.scenarios_open) || close(ui.search_open) || forget(ui.editing) ||
-           !std::exchange(ui.evidence_of, {}).empty() || close(ui.settings_open) ||
-           close(ui.game_open) || close(ui.actions_open) || close(ui.tools_open) ||
-           close(ui.review_open) || forget(ui.real_systems_page) || close(ui.start_open) ||
-           close(ui.what_if_open) || close(ui.experiment_open) || close(ui.speed_open) ||
-           forget(ui.cut) || forget(ui.why_not);
+           close(ui.legend_open) || close(ui.scenarios_open) || close(ui.search_open) ||
+           forget(ui.editing) || !std::exchange(ui.evidence_of, {}).empty() ||
+           close(ui.settings_open) || close(ui.game_open) || close(ui.actions_open) ||
+           close(ui.tools_open) || close(ui.review_open) || forget(ui.real_systems_page) ||
+           close(ui.start_open) || close(ui.what_if_open) || close(ui.experiment_open) ||
+           close(ui.speed_open) || forget(ui.cut) || forget(ui.why_not);
 }
 
 void HandleEscape(const View& view) {
@@ -650,14 +657,14 @@ bool IsModalOpen(const View& view) {
 bool HasOpenDialog(const UiState& ui) {
     return ui.palette_open || ui.actions_open || ui.tools_open || ui.settings_open ||
            ui.game_open || !ui.evidence_of.empty() || ui.editing || ui.search_open ||
-           ui.help_open || ui.scenarios_open || ui.branches_open || ui.bookmark_open ||
-           ui.save_open || ui.hand_in_open || ui.figure_open || ui.what_if_open ||
-           ui.experiment_open;
+           ui.help_open || ui.legend_open || ui.scenarios_open || ui.branches_open ||
+           ui.bookmark_open || ui.save_open || ui.hand_in_open || ui.figure_open ||
+           ui.what_if_open || ui.experiment_open;
 }
 
 void CloseDialogs(UiState& ui) {
     ui.palette_open = ui.actions_open = ui.tools_open = ui.settings_open = ui.game_open = false;
-    ui.help_open = ui.scenarios_open = ui.search_open = false;
+    ui.help_open = ui.legend_open = ui.scenarios_open = ui.search_open = false;
     ui.branches_open = ui.bookmark_open = ui.save_open = ui.figure_open = false;
     ui.hand_in_open = ui.what_if_open = ui.experiment_open = false;
     ui.evidence_of.clear();

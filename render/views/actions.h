@@ -77,6 +77,7 @@ enum class Action : std::uint8_t {
     kMenu,
     kSettings,
     kHelp,
+    kLegend,
     kQuit
 };
 

@@ -64,14 +64,19 @@ static bool FilterCovers(const raft::sim::MessageFilter& filter,
            (!filter.to || filter.to == message.to);
 }
 
+const FigureSettings& SettingsOf(const View& view) {
+    static const FigureSettings none = FigureSettingsOf({}, raft::Language::kEnglish);
+    if (view.panel != nullptr) return *view.panel->settings;
+    return view.app_state.settings != nullptr ? *view.app_state.settings : none;
+}
+
 bool IsHidden(const View& view, raft::NodeId server) {
-    return view.panel != nullptr && raft::Contains(view.panel->settings->hidden_servers, server);
+    return raft::Contains(SettingsOf(view).hidden_servers, server);
 }
 
 bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from, raft::NodeId to) {
-    if (view.panel == nullptr) return false;
     return IsHidden(view, from) || IsHidden(view, to) ||
-           std::ranges::any_of(view.panel->settings->hidden_messages, [&](const auto& filter) {
+           std::ranges::any_of(SettingsOf(view).hidden_messages, [&](const auto& filter) {
                return FilterCovers(filter, {type, from, to});
            });
 }
@@ -310,24 +315,21 @@ Vec2 EdgeTowards(const Rect& box, Vec2 point) {
     return inside ? inside->second : box.center();
 }
 
-Vec2 NearestIn(const Rect& box, Vec2 point) {
-    return {Clamp(point.x, box.min.x, box.max.x), Clamp(point.y, box.min.y, box.max.y)};
-}
-
 // Returns the free rectangle of `size` whose leader lines to `things` are shortest and cross the
-// least. `boxes` are occupied. There always is a free one below `drawn`, their bounds.
-Rect PlaceForNote(const Rect& drawn, std::span<const Rect> boxes, float width, Vec2 size,
+// least. `boxes` are occupied. Its top left corner is in `corners`, and is their first if no
+// rectangle is free.
+Rect PlaceForNote(const Rect& corners, std::span<const Rect> boxes, Vec2 size,
                   std::span<const Rect> things) {
     constexpr float kStep = 4;
     constexpr float kCrossing = 30;  // The cost of a crossing, in pixels of length.
     constexpr float kApart = 12;     // Minimum length of a leader line.
-    Rect best;
+    Rect best{corners.min, corners.min + size};
     float least = std::numeric_limits<float>::max();
     // Align the search grid so that one row is level with the first target.
     const float level = things.front().center().y - size.y / 2;
-    const float top = level - std::floor(std::max(level - drawn.min.y, 0.0F) / kStep) * kStep;
-    for (float y = top; y < drawn.max.y + 3 * kApart; y += kStep) {
-        for (float x = 0; x == 0 || x + size.x <= width; x += kStep) {
+    const float top = level - std::floor(std::max(level - corners.min.y, 0.0F) / kStep) * kStep;
+    for (float y = top; y < corners.max.y; y += kStep) {
+        for (float x = corners.min.x; x <= std::max(corners.max.x, corners.min.x); x += kStep) {
             const Rect position{{x, y}, Vec2{x, y} + size};
             float cost = 0;
             for (const Rect& thing : things) {
@@ -423,8 +425,8 @@ class Annotator {
 
     void DrawNotes() {
         for (const Note& note : notes_) {
-            const NoteText text =
-                WrapNote(ui_context_, sketch_, note.text, std::min(width_, note.width_max));
+            const NoteText text = WrapNote(ui_context_, sketch_, note.text,
+                                           std::min(width_, note.width_max * theme_.scale));
             std::vector<Rect> boxes = sketch_.boxes();
             std::erase_if(boxes, [&](const Rect& box) {
                 return std::ranges::count(panel_.backgrounds, box) > 0;
@@ -434,8 +436,14 @@ class Annotator {
                 for (const float y : {band.min.y, band.max.y})
                     boxes.push_back({{band.min.x, y}, {band.max.x, y}});
             }
-            const Rect place =
-                PlaceForNote(sketch_.Bounds(), boxes, width_, text.size, note.things);
+            // A figure grows, so there always is a free place below it.
+            constexpr float kBelow = 36;
+            const Rect drawn = sketch_.Bounds();
+            const Rect corners =
+                panel_.room ? Rect{panel_.room->min, panel_.room->max - text.size}
+                            : Rect{{0, drawn.min.y}, {width_ - text.size.x, drawn.max.y + kBelow}};
+            const Rect place = PlaceForNote(corners, boxes, text.size, note.things);
+            if (panel_.room) sketch_.FillRect(place.Inset(-2), theme_.radius_small, theme_.panel);
             Write(text, place, Align::kLeft);
             for (const Rect& thing : note.things) {
                 const Vec2 end = NearestIn(thing, place.center());
@@ -648,6 +656,44 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
     annotator.DrawBraces();
     annotator.DrawNotes();
     return left_out;
+}
+
+void DrawAnnotated(const View& view, const std::function<void(const View&)>& draw) {
+    if (view.app_state.annotations.empty()) return draw(view);
+    ImguiCanvas metrics(*ImGui::GetWindowDrawList(), view.fonts);
+    DisplayList sketch(metrics);
+    FigurePanel panel{.settings = &SettingsOf(view)};
+    View recorded = view;
+    recorded.sketch = &sketch;
+    recorded.notes = &panel;
+    draw(recorded);
+    if (!panel.room) return;
+    sketch.ForgetShapes();
+    // Whatever is much larger than a server or an entry is a background.
+    float largest = 0;
+    for (const Anchor& anchor : panel.anchors)
+        largest = std::max(largest, anchor.box.width() * anchor.box.height());
+    for (const Rect& box : sketch.boxes()) {
+        if (box.width() * box.height() > 2 * largest) panel.backgrounds.push_back(box);
+    }
+    // The window's rows leave no room for braces.
+    std::vector<Annotation> annotations;
+    for (const Annotation* annotation : view.app_state.annotations) {
+        Annotation& copy = annotations.emplace_back(*annotation);
+        if (copy.kind == Annotation::Kind::kBrace) copy.kind = Annotation::Kind::kBox;
+    }
+    for (const Annotation& annotation : annotations) panel.annotations.push_back(&annotation);
+    Theme theme = view.theme;
+    theme.type.tiny = theme.type.large;
+    // A target that is scrolled out of view or in a closed panel is no error here.
+    static_cast<void>(Annotate({theme, view.fonts}, sketch, panel.room->max.x, panel, view.cluster,
+                               view.ui.language));
+    ImGui::SetCursorScreenPos({0, 0});
+    ImGui::BeginChild("###notes", ImGui::GetIO().DisplaySize, 0,
+                      ImGuiWindowFlags_NoInputs | ImGuiWindowFlags_NoBackground);
+    ImguiCanvas canvas = WindowCanvas(view);
+    sketch.DrawOn(canvas);
+    ImGui::EndChild();
 }
 
 }  // namespace render::views

@@ -1,7 +1,9 @@
-// Applies a script's figure commands (raft/sim/script/figure_commands.h) to the panels of a figure.
+// Applies a script's figure commands (raft/sim/script/figure_commands.h) to the panels of a figure,
+// and to the window.
 // Lengths are in the drawing units of the panel.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -26,7 +28,10 @@ struct FigureSettings {
 [[nodiscard]] FigureSettings FigureSettingsOf(const raft::sim::Script& script,
                                               raft::Language language);
 
-// Return whether the figure being drawn leaves out a server or a message; false outside figures.
+// Returns the settings of the script that `view` shows.
+[[nodiscard]] const FigureSettings& SettingsOf(const View& view);
+
+// Return whether the script hides a server or a message.
 [[nodiscard]] bool IsHidden(const View& view, raft::NodeId server);
 [[nodiscard]] bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from,
                             raft::NodeId to);
@@ -49,5 +54,8 @@ struct FigureSettings {
                                                                  const FigurePanel& panel,
                                                                  const raft::sim::Cluster& cluster,
                                                                  raft::Language language);
+
+// Calls `draw`, and draws `AppState::annotations` over what it has drawn into the current window.
+void DrawAnnotated(const View& view, const std::function<void(const View&)>& draw);
 
 }  // namespace render::views

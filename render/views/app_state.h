@@ -20,7 +20,8 @@
 
 namespace raft::sim {
 class WhatIfRun;
-}
+struct Annotation;
+}  // namespace raft::sim
 
 namespace raft::verify {
 class FixSearch;
@@ -55,6 +56,8 @@ using raft::sim::Story;
 using raft::sim::TimeText;
 using raft::sim::Tone;
 using raft::sim::Translator;
+
+struct FigureSettings;  // See annotations.h.
 
 // One field of a JSON object. A string value has no quotes.
 struct JsonField {
@@ -129,9 +132,11 @@ struct AppState {
         return FigurePreview();
     };
     bool writes_pdf = true;
-    bool shows_folders = false;     // Whether `ShowFigureFolder` is supported.
-    raft::LocalizedText title{};    // The title of the open script.
-    std::string source{};           // Its file path or scenario id.
+    bool shows_folders = false;                // Whether `ShowFigureFolder` is supported.
+    raft::LocalizedText title{};               // The title of the open script.
+    std::string source{};                      // Its file path or scenario id.
+    const FigureSettings* settings = nullptr;  // Its `name`, `hide` and `fields`; may be null.
+    std::vector<const raft::sim::Annotation*> annotations{};  // Its notes for this position.
     bool modified = false;          // The user has issued a command since it was opened.
     bool continued = false;         // The session was restored from disk.
     raft::LocalizedText unsaved{};  // Why saving currently fails; empty if it works.

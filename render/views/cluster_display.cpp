@@ -140,14 +140,14 @@ std::vector<std::size_t> PartsOf(const raft::sim::Cluster& cluster) {
     return whole ? std::vector<std::size_t>{} : part;
 }
 
+bool Reaches(const raft::sim::Cluster& cluster, raft::NodeId from, raft::NodeId to) {
+    const bool runs = cluster.Has(to) && cluster.server(to).up() && !cluster.server(to).paused();
+    return runs && !cluster.network().IsCut(from, to) && !cluster.network().IsCut(to, from);
+}
+
 bool ReachesMajority(const raft::sim::Cluster& cluster, const raft::sim::Server& leader) {
     const auto reaches = [&](raft::NodeId id) {
-        const raft::sim::Network& network = cluster.network();
-        const bool runs =
-            cluster.Has(id) && cluster.server(id).up() && !cluster.server(id).paused();
-        return runs && !network.IsCut(leader.id(), id) && !network.IsCut(id, leader.id())
-                   ? raft::Answer::kYes
-                   : raft::Answer::kNo;
+        return Reaches(cluster, leader.id(), id) ? raft::Answer::kYes : raft::Answer::kNo;
     };
     return raft::Count(leader.node().configuration(), reaches) == raft::Tally::kWon;
 }

@@ -40,6 +40,8 @@ struct EntryCell {
 // Returns each slot's side of a network partition, as the lowest slot that it is connected to,
 // directly or not. Returns an empty vector if there is only one side.
 [[nodiscard]] std::vector<std::size_t> PartsOf(const raft::sim::Cluster& cluster);
+// Whether server `to` is running, and its link with `from` works in both directions.
+[[nodiscard]] bool Reaches(const raft::sim::Cluster& cluster, raft::NodeId from, raft::NodeId to);
 // Whether `leader` can exchange messages with a majority of its configuration.
 [[nodiscard]] bool ReachesMajority(const raft::sim::Cluster& cluster,
                                    const raft::sim::Server& leader);

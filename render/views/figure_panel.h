@@ -53,12 +53,14 @@ struct FigurePanel {
     std::span<const raft::sim::ScreenPart> without{};
     bool legend = true;  // Set for only one panel of a figure.
     LogColumns logs{};
+    bool beside_logs = false;                  // The figure also has the log view.
     const FigureSettings* settings = nullptr;  // Never null while a view draws.
     // The annotations that may be added to the panel, so that the view can leave space for them.
     std::vector<const raft::sim::Annotation*> annotations{};
 
     // ---- Output ----
     std::vector<Anchor> anchors{};
+    std::optional<Rect> room{};       // In the window: the bounds of the panels that have anchors.
     std::optional<Rect> time_axis{};  // From the x of `from` to the x of `to`, if drawn to scale.
     std::vector<Rect> backgrounds{};  // Filled rectangles that annotations may cover.
     raft::LocalizedText fit_error{};  // Why the content cannot be shown in full; empty if it can.

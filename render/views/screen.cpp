@@ -305,6 +305,7 @@ void DrawPages(const View& view, const ScreenLayout& layout, Vec2 screen) {
     DrawModelCheckerDialog(view, screen);
     DrawScenarioPicker(view, layout.top.max.y, screen);
     DrawHelpDialog(view, screen);
+    DrawLegendDialog(view, screen);
     DrawHistoryDialogs(view, screen);
     DrawFigureDialog(view, screen);
     DrawJobDialog(view, screen);
@@ -312,6 +313,13 @@ void DrawPages(const View& view, const ScreenLayout& layout, Vec2 screen) {
     // Lessons and the full-screen pages place the toast themselves.
     const bool own = ui.what_if_open || ui.experiment_open || (view.InLesson() && !ui.start_open);
     if (!own) DrawToast(view, layout.stage);
+}
+
+// Returns the names that replace S1, S2 and so on. Long names from imported logs do not.
+std::vector<std::string> ServerNames(const AppState& app_state) {
+    if (const auto& recorded = app_state.history.cluster().recorded())
+        return recorded->ShortNames() ? recorded->names : std::vector<std::string>();
+    return app_state.settings != nullptr ? app_state.settings->names : std::vector<std::string>();
 }
 
 // Counts down until tooltips are hidden. A click shortens the time; pointer movement resets it.
@@ -345,9 +353,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     const Theme& theme = ui_context.theme;
     std::vector<Intent> intents;
     // A copy, because drawing may replace the history's cluster.
-    const auto& recorded = app_state.history.cluster().recorded();
-    const std::vector<std::string> names =
-        recorded && recorded->ShortNames() ? recorded->names : std::vector<std::string>();
+    const std::vector<std::string> names = ServerNames(app_state);
     View context{
         ui_context, app_state.history.cluster(),
         app_state,  Translator(ui.language, ui.class_names, names.empty() ? nullptr : &names),
@@ -360,8 +366,9 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     if (ui.slide && !ui.slide->bare) {
         context.controls = context.tooltips = false;
         BeginScreen(theme, size);
-        context.InLesson() && !ui.slide->alone ? DrawLesson(context, size)
-                                               : DrawSlide(context, size);
+        DrawAnnotated(context, [&](const View& view) {
+            view.InLesson() && !ui.slide->alone ? DrawLesson(view, size) : DrawSlide(view, size);
+        });
         ImGui::End();
         return intents;
     }
@@ -378,16 +385,15 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     if (!covered) DrawMenu(context);
     const Target hovered_before = ui.hovered;
     ui.hovered = {};
-    if (ui.start_open || covered) {
-        // The page covers the panels. The web app also shows it before their code has loaded.
-    } else if (context.InLesson()) {
-        DrawLesson(WithoutControlsIfBare(context), size);
-    } else if (ui.slide) {
-        DrawSlide(WithoutControlsIfBare(context), size);
-    } else {
-        DrawPanels(context, layout);
-        const Rect strip{{0, size.y - RiskStripHeight(context, size)}, size};
-        if (Open(strip)) DrawRiskStrip(context, strip);
+    // A page covers the panels. The web app also shows the start page before their code has loaded.
+    if (!ui.start_open && !covered) {
+        DrawAnnotated(context, [&](const View& view) {
+            if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
+            if (ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);
+            DrawPanels(view, layout);
+            const Rect strip{{0, size.y - RiskStripHeight(view, size)}, size};
+            if (Open(strip)) DrawRiskStrip(view, strip);
+        });
     }
     HandleKeys(context);
     ImGui::End();

@@ -10,6 +10,7 @@
 
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
+#include "render/views/symbols.h"
 
 namespace render::views {
 
@@ -41,12 +42,13 @@ struct ServerColors {
     Color ink{};
 };
 
-// A leader is solid, a follower is tinted, and a learner, which has no vote, is hollow.
+// A leader is solid, a follower is tinted, and a candidate or a learner is hollow.
 ServerColors ColorsOf(const Theme& theme, const Server& server) {
     const TermHue& hue = theme.Term(HueOf(server.node().current_term()));
     const DisplayRole role = RoleOf(server);
     if (role == DisplayRole::kLeader) return {hue.rim, hue.rim, theme.ink_on_accent};
-    if (role == DisplayRole::kLearner) return {theme.panel, hue.rim, theme.ink};
+    if (role == DisplayRole::kLearner || IsCampaigning(role))
+        return {theme.panel, hue.rim, theme.ink};
     if (role == DisplayRole::kDown) return {theme.down_fill, theme.border, theme.ink_soft};
     if (role == DisplayRole::kUnknown) return {theme.stage, theme.ink_soft, theme.ink_soft};
     return {hue.fill, hue.rim, theme.ink_on_term};
@@ -90,7 +92,7 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
     const float width = std::max(position.radius * 0.09F, 1.2F);
     const float share = std::min(static_cast<float>(left) / static_cast<float>(whole), 1.0F);
     canvas.Arc(position.center, position.radius * kTimerReach - width / 2, {0, share},
-               {view.theme.ink_soft, width});
+               {Mix(view.theme.ink_soft, view.theme.stage, 0.35F), width});
 }
 
 // Draws the name, the role and the term on three lines, each as large as the disc allows.
@@ -111,21 +113,13 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
         write(name, -0.27F, 1.6F, style(0.68F, FontKind::kSemiBold));
         return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular));
     }
-    const DisplayRole role = DisplayRoleOf(server);
     // In an imported trace the server may have shut down gracefully.
     const std::string title = view.cluster.recorded() && !server.up() ? view.Say(_("Not running"))
                                                                       : ServerTitle(view, server);
-    TextStyle role_style = style(kTermFontRatio, FontKind::kSemiBold);
-    if (IsCampaigning(role)) {
-        // A solid band: halfway between a follower and a leader.
-        const Vec2 middle = position.center + Vec2{0, 0.04F * r};
-        const Vec2 half{0.99F * r, 0.21F * r};
-        canvas.FillRect({middle - half, middle + half}, 0.06F * r, colors.rim);
-        role_style.color = view.theme.ink_on_accent;
-    }
-    write(name, -0.46F, 1.4F, style(0.54F, FontKind::kSemiBold));
-    write(title, 0.04F, 1.86F, role_style);
-    write(TermText(view, term), 0.47F, 1.5F, style(kTermFontRatio, FontKind::kRegular));
+    const float small = Clamp(position.font / r, kTermFontRatio, 0.44F);
+    write(name, -0.48F, 1.3F, style(0.58F, FontKind::kSemiBold));
+    write(title, 0.02F, 1.74F, style(small, FontKind::kSemiBold));
+    write(TermText(view, term), 0.45F, 1.4F, style(small, FontKind::kRegular));
 }
 
 // Draws icons on the edge of the disc, for a fault, a violation and a pending disk write.
@@ -462,12 +456,15 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     }
     // The outline is a larger disc underneath, which is cheaper to draw than an arc.
     canvas.Disc(position.center, r, colors.rim);
-    canvas.Disc(position.center, r - std::min(theme.line, r * 0.08F), colors.fill);
+    const float rim = IsCampaigning(RoleOf(server)) ? r * 0.1F : std::min(theme.line, r * 0.08F);
+    canvas.Disc(position.center, r - rim, colors.fill);
     DrawElectionTimer(view, canvas, server, position);
     const Rect disc = Rect{position.center, position.center}.Inset(-r);
-    if (view.ui.selected == target || view.PointsAt(target) ||
-        view.app_state.narration.you == server.id()) {
-        DrawSelection(canvas, theme, disc.Inset(-r * (kTimerReach - 1)));
+    const Rect around = disc.Inset(-r * (kTimerReach - 1) - theme.line);
+    if (view.Selects(target)) {
+        DrawSelection(canvas, theme, around);
+    } else if (view.PointsAt(target) || view.app_state.narration.you == server.id()) {
+        DrawHighlight(canvas, theme, around, r * 0.7F);
     }
     view.AnchorAt(disc, server.id());
     DrawBadges(view, canvas, server, position);
@@ -499,27 +496,6 @@ LineKind KindOf(raft::MessageType type, bool empty) {
             return LineKind::kOther;
     }
     return LineKind::kOther;
-}
-
-void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& message,
-                 const MessagePlacement& position) {
-    const float size = position.size * (IsRoutine(message) ? 0.62F : 1);
-    if (position.lost) {
-        return DrawIcon(canvas, Icon::kCross, position.at, size * 1.9F,
-                        theme.alarm.WithAlpha(Clamp(1.6F * (1 - *position.lost), 0.0F, 1.0F)));
-    }
-    const Color color = theme.Term(HueOf(message.term)).rim;
-    const Vec2 tip = position.at + position.along * (size * 1.1F);
-    const Vec2 back = position.at - position.along * size;
-    const Vec2 side = Vec2{-position.along.y, position.along.x} * (size * 0.62F);
-    const std::array<Vec2, 5> outline{back, back - side, tip, back + side, back};
-    const bool reply = raft::IsReply(raft::TypeOf(message));
-    canvas.Polygon(std::span(outline).subspan(1, 3), reply ? theme.raised : color);
-    if (reply) canvas.Polyline(outline, {color, std::max(size * 0.2F, theme.thin)});
-    if (!position.held) return;
-    const Vec2 corner = position.at + Vec2{position.size * 1.2F, -position.size * 1.2F};
-    canvas.Disc(corner, position.size * 0.75F, theme.raised);
-    DrawIcon(canvas, Icon::kPause, corner, position.size * 0.9F, theme.ink_soft);
 }
 
 bool HidesCommitment(const View& view) {

@@ -69,6 +69,7 @@ struct ServerPlacement {
     float radius = 0;
     DetailLevel detail = DetailLevel::kFull;
     Vec2 outward{0, -1};  // Unit vector toward the name at `kSmall`.
+    float font = 0;       // The role and the term are at least this large, if they fit.
     bool named = true;    // Whether that name is drawn.
 };
 
@@ -83,21 +84,7 @@ void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& serve
 // Returns whether a safety violation is attributed to server `id`.
 [[nodiscard]] bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id);
 
-// ---- Messages in flight ----
-
-// Where a message's marker is drawn, and in which state.
-struct MessagePlacement {
-    Vec2 at{};
-    Vec2 along{1, 0};             // Unit vector in the direction of travel.
-    float size = 9;               // Half of the marker's length.
-    bool held = false;            // Held on its link.
-    std::optional<float> lost{};  // Set if lost: fade-out progress in [0, 1].
-};
-
-// Draws an arrowhead in the hue of the message's term: filled for a request, hollow for a reply,
-// and smaller for a heartbeat or its reply. A lost message is a red cross.
-void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& message,
-                 const MessagePlacement& position);
+// ---- Messages on a timeline ----
 
 // The style of a message's timeline line, by ascending prominence. Merged lines use the highest.
 enum class LineKind : std::uint8_t { kHeartbeat, kEntries, kOther, kSnapshot, kPreVote, kVote };

@@ -1,4 +1,4 @@
-// Draws replies, log cells, majorities and the marks of focus.
+// Draws messages, log cells, majorities and the marks of focus.
 #include "render/views/symbols.h"
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 #include <string>
 
 #include "render/views/cluster_display.h"
+#include "render/views/shapes.h"
 
 namespace render::views {
 
@@ -25,13 +26,16 @@ void DrawMarkShape(Canvas& canvas, MarkShape shape, Vec2 center, float size, Col
     if (shape == MarkShape::kCircle) {
         canvas.Disc(center, size / 2, outline.color);
         if (fill != outline.color) canvas.Disc(center, size / 2 - outline.width, fill);
-    } else if (shape == MarkShape::kHexagon) {
-        std::array<Vec2, 7> corners{};
-        for (std::size_t i = 0; i < corners.size(); ++i) {
-            const float angle = kPi * static_cast<float>(i) / 3;
-            corners.at(i) = center + Vec2{std::cos(angle), std::sin(angle)} * (half * 1.15F);
+    } else if (shape == MarkShape::kHexagon || shape == MarkShape::kDiamond) {
+        const int sides = shape == MarkShape::kHexagon ? 6 : 4;
+        std::vector<Vec2> corners;
+        // The outline overlaps itself by one side, so that all corners are joined.
+        for (int i = 0; i <= sides + 1; ++i) {
+            const float angle = 2 * kPi * static_cast<float>(i) / static_cast<float>(sides);
+            corners.push_back(center + Vec2{std::cos(angle), std::sin(angle)} *
+                                           (half * (sides == 6 ? 1.15F : 1.35F)));
         }
-        canvas.Polygon(std::span(corners).first(6), fill);
+        canvas.Polygon(std::span(corners).first(corners.size() - 2), fill);
         canvas.Polyline(corners, outline);
     } else {
         const Rect box = Rect{center, center}.Inset(-half);
@@ -42,6 +46,72 @@ void DrawMarkShape(Canvas& canvas, MarkShape shape, Vec2 center, float size, Col
         canvas.FillRect(box.Inset(dashed && solid ? outline.width * 1.1F : 0), size * 0.14F, fill);
         canvas.StrokeRect(box, size * 0.16F, outline);
     }
+}
+
+MarkShape ShapeOf(raft::MessageType type) {
+    using enum raft::MessageType;
+    switch (type) {
+        case kRequestVote:
+        case kRequestVoteReply:
+            return MarkShape::kSquare;
+        case kPreVote:
+        case kPreVoteReply:
+            return MarkShape::kDashedSquare;
+        case kAppendEntries:
+        case kAppendEntriesReply:
+        case kTimeoutNow:
+            return MarkShape::kCircle;
+        case kInstallSnapshot:
+        case kInstallSnapshotReply:
+            return MarkShape::kHexagon;
+        case kReadIndex:
+        case kReadIndexReply:
+            return MarkShape::kDiamond;
+    }
+    RAFT_CHECK(false);
+}
+
+// Returns `theme` with the colors of symbols moved toward the background.
+Theme FadedTheme(Theme theme, float faded) {
+    if (faded <= 0) return theme;
+    for (Color* color : {&theme.ink, &theme.ink_on_term, &theme.alarm, &theme.panel})
+        *color = Mix(*color, theme.stage, faded);
+    for (TermHue& hue : theme.terms)
+        hue = {Mix(hue.fill, theme.stage, faded), Mix(hue.rim, theme.stage, faded)};
+    return theme;
+}
+
+// Draws the entries of an AppendEntries side by side, and returns their bounds.
+Rect DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol, Vec2 center,
+                      float size) {
+    const Vec2 half{size * static_cast<float>(symbol.cells.size()) / 2, size / 2};
+    const Rect all{center - half, center + half};
+    // Further entries are a stack behind the last cell.
+    for (float behind = symbol.more ? 0.3F : 0; behind > 0.1F; behind -= 0.15F) {
+        const Vec2 end = all.max + Vec2{behind, -behind / 2} * size;
+        const TermHue& hue = theme.Term(HueOf(symbol.cells.back().term));
+        FramedRect(canvas, {end - Vec2{size, size}, end}, size * 0.12F, hue.fill,
+                   {hue.rim, theme.thin});
+    }
+    Vec2 corner = all.min;
+    for (const MessageSymbol::Cell& cell : symbol.cells) {
+        DrawTermCell(canvas, theme, cell.term, cell.committed, {corner, corner + Vec2{size, size}});
+        corner.x += size;
+    }
+    return all;
+}
+
+// Draws a request without entries, in the color of its term.
+void DrawRequest(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol, Vec2 center,
+                 float size) {
+    const Color color = theme.Term(HueOf(symbol.term)).rim;
+    const MarkShape shape = ShapeOf(symbol.type);
+    DrawMarkShape(canvas, shape, center, size, color, {color, std::max(size * 0.085F, theme.thin)});
+    if (symbol.type == raft::MessageType::kAppendEntries) return;
+    const Icon icon = shape == MarkShape::kCircle    ? Icon::kCrown
+                      : shape == MarkShape::kHexagon ? Icon::kDisk
+                                                     : Icon::kQuestion;
+    DrawIcon(canvas, icon, center, size * 0.62F, theme.panel);
 }
 
 TextStyle RowNameStyle(const Theme& theme, float mark) {
@@ -133,6 +203,69 @@ void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term, bool comm
     const float needed = canvas.MeasureText(digits, style).x / (box.width() * 0.86F);
     if (needed > 1) style.size = std::max(std::floor(style.size / needed), 1.0F);
     canvas.Text(box.center(), digits, style);
+}
+
+MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size_t cells) {
+    MessageSymbol symbol{raft::TypeOf(message), message.term, true, IsRoutine(message)};
+    if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
+        symbol.yes = vote->vote_granted;
+    } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
+        symbol.yes = reply->success;
+    } else if (const auto* stored = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
+        symbol.yes = stored->success;
+    } else if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
+        const raft::Log* const log = view.cluster.Has(message.from)
+                                         ? &view.cluster.server(message.from).node().log()
+                                         : nullptr;
+        symbol.more = append->entries.size() > cells;
+        for (std::size_t i = 0; i < std::min(append->entries.size(), cells); ++i) {
+            const raft::EntryId id{.term = append->entries[i].term,
+                                   .index = append->prev_log.index + 1 + i};
+            const bool committed =
+                id.index <= append->leader_commit ||
+                (log != nullptr && log->Matches(id) && view.cluster.IsCommitted(*log, id.index));
+            symbol.cells.push_back({id.term, committed || HidesCommitment(view)});
+        }
+    }
+    return symbol;
+}
+
+Rect DrawMessage(Canvas& canvas, const Theme& full, const MessageSymbol& symbol,
+                 const MessagePlacement& position) {
+    const Theme theme = FadedTheme(full, position.faded);
+    const bool reply = raft::IsReply(symbol.type);
+    const float size = position.size * (!symbol.routine ? 1 : reply ? 0.58F : 0.45F);
+    const Vec2 at = position.at;
+    if (const float length = Distance({}, position.trail); length > size / 2) {
+        const Color color = !reply       ? theme.Term(HueOf(symbol.term)).rim
+                            : symbol.yes ? theme.ink
+                                         : theme.alarm;
+        const Vec2 side =
+            Vec2{-position.trail.y, position.trail.x} * (position.size * 0.15F / length);
+        canvas.Polygon(std::array{at + position.trail, at + side, at - side},
+                       color.WithAlpha(0.4F));
+    }
+    Rect box = Rect{at, at}.Inset(-size / 2);
+    if (reply) {
+        DrawAnswer(canvas, theme, ShapeOf(symbol.type),
+                   symbol.yes ? raft::Answer::kYes : raft::Answer::kNo, at, size);
+    } else if (symbol.cells.empty()) {
+        DrawRequest(canvas, theme, symbol, at, size);
+    } else {
+        box = DrawCarriedCells(canvas, theme, symbol, at, size);
+    }
+    if (position.lost) {
+        const Rect around = box.Inset(-size * 0.18F);
+        canvas.Line({around.min.x, around.max.y}, {around.max.x, around.min.y},
+                    {full.alarm.WithAlpha(Clamp(2.5F * (1 - position.faded), 0.0F, 1.0F)),
+                     std::max(size * 0.13F, full.line)});
+    }
+    if (position.held) {
+        const Vec2 corner{box.max.x, box.min.y};
+        canvas.Disc(corner, position.size * 0.3F, theme.panel);
+        DrawIcon(canvas, Icon::kPause, corner, position.size * 0.36F, full.ink_soft);
+    }
+    return box;
 }
 
 QuorumTally CountAnswers(MarkShape shape, const raft::Configuration& configuration,

@@ -1,7 +1,8 @@
-// The marks that the cluster picture and the logs share: replies, log cells, majorities and focus.
+// The symbols of the cluster picture and the logs: messages, log cells, majorities and focus.
 //
-// A square belongs to an election and a circle to replication. A solid mark with a check means yes,
-// and a hollow one with a cross means no, so that neither depends on color.
+// The shape gives the RPC: a square belongs to an election, and a circle to replication. A solid
+// mark with a check means yes, and a hollow one with a cross means no, so that neither depends on
+// color.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +19,8 @@ enum class MarkShape : std::uint8_t {
     kSquare,        // A vote.
     kDashedSquare,  // A pre-vote.
     kCircle,        // An acknowledgement, or the result of a consistency check.
-    kHexagon,       // The reply to a snapshot.
+    kHexagon,       // A snapshot.
+    kDiamond,       // A read.
 };
 
 // Draws a reply in a square of side `size` around `center`. `kNone` is an empty outline.
@@ -28,6 +30,39 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::Answe
 // Draws an entry that shows only its term, as one large digit. It is dashed unless `committed`.
 void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term, bool committed,
                   const Rect& box);
+
+// What the symbol of a message shows.
+struct MessageSymbol {
+    struct Cell {
+        raft::Term term = 0;
+        bool committed = false;
+    };
+
+    raft::MessageType type = raft::MessageType::kAppendEntries;
+    raft::Term term = 0;
+    bool yes = true;            // For a reply.
+    bool routine = false;       // A heartbeat, or a reply that accepts one.
+    std::vector<Cell> cells{};  // The first entries of an AppendEntries,
+    bool more = false;          // and whether there are others.
+};
+
+// Describes `message`, with at most `cells` of its entries.
+[[nodiscard]] MessageSymbol SymbolOf(const View& view, const raft::Message& message,
+                                     std::size_t cells = 3);
+
+// Where a message's symbol is drawn, and in which state.
+struct MessagePlacement {
+    Vec2 at{};
+    float size = 24;    // The side of a square symbol.
+    Vec2 trail{};       // From `at` to the end of its trail.
+    float faded = 0;    // From 0, fully visible, to 1, invisible.
+    bool held = false;  // Held on its link.
+    bool lost = false;  // Struck through.
+};
+
+// Draws `symbol`, and returns its bounds without the trail.
+Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
+                 const MessagePlacement& position);
 
 // The replies that a candidate or a leader has counted toward a majority.
 struct QuorumTally {

@@ -165,13 +165,16 @@ struct UiState {
     bool experiment_open = false;         // The experiments page covers the screen and the session.
     std::string experiment = "failover";  // The arguments of the `experiment` command shown.
 
-    bool logs_show_progress = false;  // Mark matchIndex and nextIndex in the logs.
-    bool inspector_json = false;      // Show JSON instead of fields.
-    bool story_shows_all = false;     // List minor events too.
-    bool story_to_asked = false;      // Requests a scroll to `asked_event`.
-    bool search_open = false;         // The model checker dialog.
-    std::string search_text{};        // The query that it should run next.
+    bool logs_show_progress = false;   // Mark matchIndex and nextIndex in the logs.
+    bool show_state_machines = false;  // Draw each server's state machine beside it.
+    bool show_disks = false;           // The same for its disk and memory.
+    bool inspector_json = false;       // Show JSON instead of fields.
+    bool story_shows_all = false;      // List minor events too.
+    bool story_to_asked = false;       // Requests a scroll to `asked_event`.
+    bool search_open = false;          // The model checker dialog.
+    std::string search_text{};         // The query that it should run next.
     bool help_open = false;
+    bool legend_open = false;  // The legend of the cluster picture.
     bool scenarios_open = false;
 
     std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.

@@ -31,19 +31,27 @@ bool View::PointsAt(const Target& target) const {
     return flight != nullptr && wanted && Matches(*wanted, flight->message);
 }
 
+static void AddAnchor(const View& view, raft::sim::ScreenTargets thing, const Rect& box) {
+    FigurePanel& panel = view.panel != nullptr ? *view.panel : *view.notes;
+    panel.anchors.push_back({std::move(thing), box});
+    if (view.panel != nullptr) return;
+    const Vec2 corner = FromImgui(ImGui::GetWindowPos());
+    const Rect window{corner, corner + FromImgui(ImGui::GetWindowSize())};
+    panel.room = Union(panel.room.value_or(window), window);
+}
+
 void View::AnchorAt(const Rect& box, raft::NodeId server) const {
-    if (panel != nullptr) panel->anchors.push_back({{.servers = {server}}, box});
+    if (panel != nullptr || notes != nullptr) AddAnchor(*this, {.servers = {server}}, box);
 }
 
 void View::AnchorAt(const Rect& box, raft::NodeId server, raft::Index index) const {
-    if (panel != nullptr) panel->anchors.push_back({{.entries = {{server, index}}}, box});
+    if (panel != nullptr || notes != nullptr) AddAnchor(*this, {.entries = {{server, index}}}, box);
 }
 
 void View::AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,
                     raft::NodeId to) const {
-    if (panel == nullptr) return;
-    panel->anchors.push_back(
-        {{.messages = raft::sim::MessageFilter{.type = type, .from = from, .to = to}}, box});
+    if (panel != nullptr || notes != nullptr)
+        AddAnchor(*this, {.messages = raft::sim::MessageFilter{type, from, to}}, box);
 }
 
 void View::PostIntent(Intent intent) const {

@@ -27,17 +27,21 @@ struct View : UiContext {
     UiState& ui;
     std::vector<Intent>& intents;
     FigurePanel* panel = nullptr;  // Set exactly when `paper` is: while drawing a figure.
+    FigurePanel* notes = nullptr;  // Set exactly when `sketch` is; collects only the anchors.
 
     // Returns whether `part` is drawn. Lessons hide parts not yet introduced, figures can omit
-    // parts, and imported traces have no timers, votes or replication progress.
+    // parts, and imported traces have no timers, votes or replication progress. State machines and
+    // disks are drawn only if the script or the user asks for them.
     [[nodiscard]] bool Shows(raft::sim::ScreenPart part) const {
         if (panel != nullptr && std::ranges::count(panel->without, part) > 0) return false;
         using enum raft::sim::ScreenPart;
-        const bool inner = part == kTimers || part == kVotes || part == kProgress;
+        const bool inner = part == kTimers || part == kVotes || part == kProgress || part == kDisks;
         if (inner && cluster.recorded()) return false;
         const auto& parts = app_state.narration.parts;
-        return !InLesson() || !parts ||
-               std::find(parts->begin(), parts->end(), part) != parts->end();
+        const bool asked = parts && std::ranges::count(*parts, part) > 0;
+        if (part == kValues) return asked || ui.show_state_machines;
+        if (part == kDisks) return asked || ui.show_disks;
+        return asked || !parts || !InLesson();
     }
     // Returns whether the lesson layout is shown instead of the panels.
     [[nodiscard]] bool InLesson() const {
@@ -53,7 +57,13 @@ struct View : UiContext {
     }
     // Returns whether the narration highlights `target` or the student has picked it as an answer.
     [[nodiscard]] bool PointsAt(const Target& target) const;
-    // Record where a server, entry or message was drawn, for annotations. No-ops outside figures.
+    // Returns whether the user has selected `target`, or picked it as an answer. A figure shows no
+    // selection.
+    [[nodiscard]] bool Selects(const Target& target) const {
+        return panel == nullptr && (ui.selected == target ||
+                                    std::ranges::count(app_state.narration.clicked, target) > 0);
+    }
+    // Record where a server, entry or message was drawn, for annotations.
     void AnchorAt(const Rect& box, raft::NodeId server) const;
     void AnchorAt(const Rect& box, raft::NodeId server, raft::Index index) const;
     void AnchorAt(const Rect& box, raft::MessageType type, raft::NodeId from,

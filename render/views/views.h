@@ -189,6 +189,7 @@ void DrawPalette(const View& view, Vec2 screen);
 void DrawSettingsDialog(const View& view, Vec2 screen);
 void DrawModelCheckerDialog(const View& view, Vec2 screen);
 void DrawHelpDialog(const View& view, Vec2 screen);
+void DrawLegendDialog(const View& view, Vec2 screen);
 // Draws the main menu or the Tools menu. `top` is the y of the top bar's lower edge.
 void DrawTopMenus(const View& view, float top, Vec2 screen);
 void DrawScenarioPicker(const View& view, float top, Vec2 screen);

@@ -38,6 +38,9 @@ class DisplayList final : public Canvas {
     // Replays all shapes on `canvas`, scaled by `scale`, with the origin at `at`.
     void DrawOn(Canvas& canvas, Vec2 at = {}, float scale = 1) const;
 
+    // Discards the shapes, but keeps their `boxes`.
+    void ForgetShapes() { shapes_.clear(); }
+
     // The bounding box of each shape (several for a slanted line), and the union of them all.
     [[nodiscard]] const std::vector<Rect>& boxes() const { return boxes_; }
     [[nodiscard]] Rect Bounds() const;

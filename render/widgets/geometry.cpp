@@ -50,6 +50,15 @@ std::optional<std::pair<Vec2, Vec2>> ClipSegment(Vec2 a, Vec2 b, const Rect& rec
     return std::pair(Lerp(a, b, enters), Lerp(a, b, leaves));
 }
 
+Color Mix(Color a, Color b, float fraction) {
+    const auto mix = [fraction](std::uint8_t from, std::uint8_t to) {
+        const auto start = static_cast<float>(from);
+        return static_cast<std::uint8_t>(
+            std::lround(start + (static_cast<float>(to) - start) * fraction));
+    };
+    return {mix(a.r, b.r), mix(a.g, b.g), mix(a.b, b.b), mix(a.a, b.a)};
+}
+
 Rect Union(const Rect& a, const Rect& b) {
     return {{std::min(a.min.x, b.min.x), std::min(a.min.y, b.min.y)},
             {std::max(a.max.x, b.max.x), std::max(a.max.y, b.max.y)}};

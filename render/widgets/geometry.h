@@ -86,6 +86,12 @@ struct Color {
 // The bounding box of two rectangles, and their (possibly empty) intersection.
 [[nodiscard]] Rect Union(const Rect& a, const Rect& b);
 [[nodiscard]] Rect Intersection(const Rect& a, const Rect& b);
+// Returns the point of `box` that is closest to `point`.
+[[nodiscard]] constexpr Vec2 NearestIn(const Rect& box, Vec2 point) {
+    return {Clamp(point.x, box.min.x, box.max.x), Clamp(point.y, box.min.y, box.max.y)};
+}
+// Mixes two colors: `a` at 0, `b` at 1.
+[[nodiscard]] Color Mix(Color a, Color b, float fraction);
 // Interpolates linearly: `a` at 0, `b` at 1.
 [[nodiscard]] constexpr Vec2 Lerp(Vec2 a, Vec2 b, float fraction) {
     return a + (b - a) * fraction;

@@ -134,7 +134,8 @@ void EndPanel() {
 }
 
 ImguiCanvas WindowCanvas(const UiContext& ui_context) {
-    return {*ImGui::GetWindowDrawList(), ui_context.fonts, ui_context.paper};
+    return {*ImGui::GetWindowDrawList(), ui_context.fonts,
+            ui_context.paper != nullptr ? ui_context.paper : ui_context.sketch};
 }
 
 // Dear ImGui would wrap Chinese at any character, and "§3.6" or "1.72s" after the dot.

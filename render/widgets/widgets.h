@@ -34,9 +34,10 @@ namespace render {
 struct UiContext {
     const Theme& theme;
     const UiFonts& fonts;
-    bool tooltips = true;     // Whether tooltips may be shown.
-    bool controls = true;     // False in figures and videos: controls are not drawn.
-    Canvas* paper = nullptr;  // Export canvas of a figure, which gets a copy of all shapes.
+    bool tooltips = true;      // Whether tooltips may be shown.
+    bool controls = true;      // False in figures and videos: controls are not drawn.
+    Canvas* paper = nullptr;   // Export canvas of a figure, which gets a copy of all shapes.
+    Canvas* sketch = nullptr;  // The same in the window, while notes must avoid what is drawn.
 };
 
 // Sets the font and size of ImGui's own text until the end of the scope.

@@ -144,6 +144,7 @@ enum class ScreenPart : std::uint8_t {
     kCommit,    // Each server's commit index.
     kProgress,  // The leader's replication progress for each follower.
     kValues,    // The contents of the state machines.
+    kDisks,     // What each server has on disk, against what it has in memory.
     kFutures,   // All logs twice: at the end of the first branch, and now.
     kWaiting,   // The cost of an election timeout, with sliders for it and for the network.
 };

@@ -714,6 +714,8 @@ const char* NameOf(ScreenPart part) {
             return "progress";
         case ScreenPart::kValues:
             return "values";
+        case ScreenPart::kDisks:
+            return "disks";
         case ScreenPart::kFutures:
             return "futures";
         case ScreenPart::kWaiting:

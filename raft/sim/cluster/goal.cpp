@@ -8,9 +8,6 @@
 
 namespace raft::sim {
 
-namespace {
-
-// Returns the latest committed configuration, ignoring uncommitted changes and elections.
 const Configuration& CommittedMembers(const Cluster& cluster) {
     const Node* best = &cluster.servers().front().node();
     for (const Server& one : cluster.servers()) {
@@ -24,6 +21,8 @@ const Configuration& CommittedMembers(const Cluster& cluster) {
     }
     return best->committed_configuration();
 }
+
+namespace {
 
 bool HasVoted(const Server& voter, const Node& candidate) {
     const HardState& saved = voter.disk().durable().hard;

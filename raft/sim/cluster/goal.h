@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "raft/protocol/configuration.h"
 #include "raft/protocol/types.h"
 
 namespace raft::sim {
@@ -62,5 +63,8 @@ class GoalWatch {
 
 // Returns the goal for which the cluster has waited longer than its timeouts explain, or nullopt.
 [[nodiscard]] std::optional<Goal> OverdueGoal(const Cluster& cluster);
+
+// Returns the latest committed configuration, ignoring uncommitted changes and elections.
+[[nodiscard]] const Configuration& CommittedMembers(const Cluster& cluster);
 
 }  // namespace raft::sim

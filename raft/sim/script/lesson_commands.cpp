@@ -90,9 +90,11 @@ constexpr CommandSpec kShowCommand{
     .usage = "show PART ...",
     .sentence = _("Shows these parts of the lesson screen and hides all others."),
     .example = "show ring timers",
-    .parts = _("PART: ring (the servers), logs, clients; timers, links, votes, terms, commit, "
-               "progress, values;\nfutures (the logs at the end of the first branch, beside the "
-               "current logs);\nwaiting (the trade-off of election timeouts, with sliders)."),
+    .parts =
+        _("PART: ring (the servers), logs, clients; timers, links, votes, terms, commit, "
+          "progress;\nvalues (the state machines) and disks (disk against memory), which also "
+          "work outside lessons;\nfutures (the logs at the end of the first branch, beside the "
+          "current logs);\nwaiting (the trade-off of election timeouts, with sliders)."),
     .parse = &ParseShow,
 };
 

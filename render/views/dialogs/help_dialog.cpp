@@ -1,13 +1,15 @@
-// The glossary of Raft terms, and the help dialog that lists shortcuts and mouse gestures.
+// The glossary of Raft terms, the list of shortcuts and mouse gestures, and the legend.
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <functional>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "raft/base/text.h"
 #include "render/views/actions.h"
+#include "render/views/symbols.h"
 #include "render/views/views.h"
 #include "render/widgets/fuzzy_match.h"
 
@@ -242,44 +244,132 @@ void DrawHelpLine(const View& view, Canvas& canvas, const HelpLine& line, Vec2 a
                    width - keys);
 }
 
-}  // namespace
-
-// Uses as many columns as fit on the screen.
-void DrawHelpDialog(const View& view, Vec2 screen) {
-    if (!view.ui.help_open) return;
+// Draws a dialog with a list of `rows` that are `pitch` apart, in as many columns as fit.
+// `draw_row` gets the row's number, the middle of its left edge and its width. Returns false when
+// the user closes it.
+bool DrawListDialog(const View& view, Vec2 screen, const MsgId& title, std::size_t rows,
+                    float pitch,
+                    const std::function<void(Canvas&, std::size_t, Vec2, float)>& draw_row) {
     constexpr std::size_t kColumnsMax = 2;
     const Theme& theme = view.theme;
-    const std::vector<HelpLine> lines = HelpLines(view);
     const float most = screen.x - 2 * theme.space.small;
     const float inner = most - 2 * theme.space.large;
-    const float column = std::min(360 * theme.scale, inner);
+    const float column = std::min(400 * theme.scale, inner);
     const std::size_t columns =
         Clamp<std::size_t>(static_cast<std::size_t>(inner / column), 1, kColumnsMax);
-    const std::size_t tall = (lines.size() + columns - 1) / columns;
-    const float pitch = 24 * theme.scale;
+    const std::size_t tall = (rows + columns - 1) / columns;
     const float list = pitch * static_cast<float>(tall);
     const float height = list + theme.type.title + theme.space.medium + 2 * theme.space.large;
     const Vec2 size{static_cast<float>(columns) * column + 2 * theme.space.large,
                     std::min(height, screen.y - 2 * theme.space.small)};
-    if (!BeginDialog(view, "###help-sheet", screen * 0.5F, {0.5F, 0.5F}, size)) {
-        view.ui.help_open = false;
-    }
-    const Vec2 corner = DrawDialogTitle(view, view.Say(_("Keyboard and mouse")));
+    bool open = BeginDialog(view, "###help-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
+    const Vec2 corner = DrawDialogTitle(view, view.Say(title));
     const Vec2 end = FromImgui(ImGui::GetWindowPos()) + size;
     BeginPanel("###help-lines", {corner, end - Vec2{theme.space.small, theme.space.small}},
                theme.raised, true);
     ImguiCanvas canvas = WindowCanvas(view);
     const Vec2 first = FromImgui(ImGui::GetCursorScreenPos());
-    for (std::size_t i = 0; i < lines.size(); ++i) {
+    for (std::size_t i = 0; i < rows; ++i) {
         const std::size_t column_index = i / tall;
         const Vec2 at = first + Vec2{static_cast<float>(column_index) * column,
                                      (static_cast<float>(i % tall) + 0.5F) * pitch};
-        DrawHelpLine(view, canvas, lines[i], at, column - theme.space.small);
+        draw_row(canvas, i, at, column - theme.space.small);
     }
     ImGui::Dummy({1, list});
     EndPanel();
-    if (DialogCloseButton(view)) view.ui.help_open = false;
+    if (DialogCloseButton(view)) open = false;
     EndDialog();
+    return open;
+}
+
+// ---- The legend ----
+
+struct LegendRow {
+    MsgId text;
+    std::vector<MessageSymbol> symbols{};
+    MessagePlacement state{};
+    std::optional<MarkShape> tally{};
+    bool highlight = false;
+};
+
+std::vector<LegendRow> LegendRows() {
+    using enum raft::MessageType;
+    const auto replies = [](raft::MessageType type) {
+        return std::vector<MessageSymbol>{{type, 2}, {type, 2, false}};
+    };
+    const MessageSymbol vote{kRequestVote, 2};
+    return {
+        {_("RequestVote"), {vote}},
+        {_("Vote granted, vote denied"), replies(kRequestVoteReply)},
+        {_("Votes; the line marks a majority"), {}, {}, MarkShape::kSquare},
+        {_("AppendEntries, with the terms of its entries"),
+         {{.term = 2, .cells = {{1, true}, {2, false}}}}},
+        {_("Entries accepted, entries rejected"), replies(kAppendEntriesReply)},
+        {_("Acknowledgements of an uncommitted entry"), {}, {}, MarkShape::kCircle},
+        {_("Heartbeat, and its reply"),
+         {{kAppendEntries, 2, true, true}, {kAppendEntriesReply, 2, true, true}}},
+        {_("The message in focus; the line leads to its sender"), {vote}, {}, {}, true},
+        {_("PreVote, and its replies"),
+         {{kPreVote, 2}, {kPreVoteReply}, {kPreVoteReply, 2, false}}},
+        {_("InstallSnapshot, and its replies"),
+         {{kInstallSnapshot, 2}, {kInstallSnapshotReply}, {kInstallSnapshotReply, 2, false}}},
+        {_("ReadIndex, and its reply"), {{kReadIndex, 2}, {kReadIndexReply}}},
+        {_("TimeoutNow: a leadership transfer"), {{kTimeoutNow, 2}}},
+        {_("A lost message"), {vote}, {.faded = 0.4F, .lost = true}},
+        {_("A held message"), {vote}, {.held = true}},
+        {_("A color is a term. A solid server is a leader.")},
+        {_("The arc around a server is its election timer.")},
+    };
+}
+
+void DrawLegendRow(const View& view, Canvas& canvas, const LegendRow& row, Vec2 at, float width) {
+    const Theme& theme = view.theme;
+    const float size = 22 * theme.scale;
+    const float indent = row.symbols.empty() && !row.tally ? 0 : 4.4F * size;
+    MessagePlacement position = row.state;
+    position.size = size;
+    position.at = at + Vec2{(row.highlight ? 2.2F : 0.7F) * size, 0};
+    if (row.highlight) {
+        canvas.Line(at, position.at, {theme.ink, theme.line});
+        DrawHighlight(canvas, theme, Rect{position.at, position.at}.Inset(-0.75F * size), size);
+    }
+    for (const MessageSymbol& symbol : row.symbols) {
+        if (!symbol.cells.empty()) position.at.x += size / 2;
+        DrawMessage(canvas, theme, symbol, position);
+        position.at.x += 1.4F * size;
+    }
+    if (row.tally) {
+        const QuorumTally tally{*row.tally, {{{2, row.tally == MarkShape::kSquare ? 1U : 0U}, 5}}};
+        const float mark = 0.63F * size;
+        DrawTally(view, canvas, tally, at - Vec2{0, TallySize(view, canvas, tally, mark).y / 2},
+                  mark);
+    }
+    const float height = WrappedHeight(view, view.Say(row.text), FontKind::kRegular,
+                                       theme.type.body, width - indent);
+    DrawWrappedText(view, at + Vec2{indent, -height / 2}, view.Say(row.text), FontKind::kRegular,
+                    theme.type.body, theme.ink, width - indent);
+}
+
+}  // namespace
+
+void DrawHelpDialog(const View& view, Vec2 screen) {
+    if (!view.ui.help_open) return;
+    const std::vector<HelpLine> lines = HelpLines(view);
+    view.ui.help_open =
+        DrawListDialog(view, screen, _("Keyboard and mouse"), lines.size(), 24 * view.theme.scale,
+                       [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
+                           DrawHelpLine(view, canvas, lines[row], at, width);
+                       });
+}
+
+void DrawLegendDialog(const View& view, Vec2 screen) {
+    if (!view.ui.legend_open) return;
+    const std::vector<LegendRow> rows = LegendRows();
+    view.ui.legend_open =
+        DrawListDialog(view, screen, _("Legend"), rows.size(), 38 * view.theme.scale,
+                       [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
+                           DrawLegendRow(view, canvas, rows[row], at, width);
+                       });
 }
 
 }  // namespace render::views

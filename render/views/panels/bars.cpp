@@ -357,7 +357,7 @@ std::vector<Action> TopMenuActions(const View& view) {
     rows.push_back(kPalette);
     if (!view.ui.start_open)
         rows.insert(rows.end(), {kRestart, kSave, kFigure, kCopyLink, kRecord});
-    rows.insert(rows.end(), {kNextTheme, kSettings, kHelp});
+    rows.insert(rows.end(), {kNextTheme, kSettings, kLegend, kHelp});
 #ifndef __EMSCRIPTEN__
     rows.push_back(kQuit);
 #endif

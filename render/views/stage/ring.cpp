@@ -1,4 +1,4 @@
-// The ring view: servers, links, clients and messages in flight, and their mouse interaction.
+// The cluster picture: servers, links, clients and messages in flight, and their mouse interaction.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -21,6 +21,7 @@
 #include "render/views/panels/why_not_card.h"
 #include "render/views/stage/ring_labels.h"
 #include "render/views/stage/ring_layout.h"
+#include "render/views/symbols.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -32,7 +33,7 @@ using raft::sim::Network;
 
 constexpr float kDragStart = 6;
 // A message dragged this many times its size off its path is dropped on release.
-constexpr float kDropDistance = 3.5F;
+constexpr float kDropDistance = 1.4F;
 
 // The state of a mouse drag.
 struct RingDrag {
@@ -41,15 +42,6 @@ struct RingDrag {
     std::optional<raft::sim::MessageId> message{};  // The dragged message, if any.
     Vec2 at{};                                      // The pointer position.
 };
-
-// Where a message's labels were in the previous frame. They can be clicked, and they keep their
-// offset from the message for as long as possible, so that they do not jump.
-struct PlacedMessage {
-    Vec2 at{};
-    Rect brief{};
-    Rect detailed{};
-};
-using PlacedMessages = std::map<raft::sim::MessageId, PlacedMessage>;
 
 // A message in flight, or one that was just lost or delivered.
 struct ShownMessage {
@@ -194,14 +186,158 @@ std::string InjectedBugs(const View& view) {
                                {{"n", std::to_string(bugs.size() - kNamed)}});
 }
 
-// Returns the groups of a partition, such as "S1 S3 | S2 S4 S5".
-std::string GroupsText(const View& view, std::span<const std::size_t> parts) {
-    std::map<std::size_t, std::vector<NodeId>> groups;
-    for (Slot slot = 0; slot < parts.size(); ++slot) groups[parts[slot]].push_back(NodeAt(slot));
-    std::string text;
-    for (const auto& [part, ids] : groups)
-        text += (text.empty() ? "" : " | ") + view.translator.Servers(ids);
-    return text;
+// ---- The areas around the cluster ----
+
+// The smallest font size of the picture. A class must be able to read it from the back.
+float LeastFont(const View& view) {
+    if (view.panel != nullptr) return view.theme.type.tiny;
+    const bool projected = view.ui.presenting || view.ui.slide;
+    return projected && !view.InLesson() ? view.theme.type.large : view.theme.type.small;
+}
+
+// Names the modes in which the cluster does not run by itself; empty if there is none.
+std::string ModesText(const View& view) {
+    if (view.InLesson() || !view.controls) return {};
+    if (view.cluster.recorded()) return view.Say(_("Imported from logs"));
+    const raft::sim::ClusterOptions& options = view.cluster.options();
+    std::string text =
+        options.clock == raft::sim::DriveMode::kManual ? view.Say(_("Manual clock")) : "";
+    if (options.delivery != raft::sim::DriveMode::kManual) return text;
+    return text + (text.empty() ? "" : " · ") + view.Say(_("Manual delivery"));
+}
+
+// The top bar and lessons have banners of their own.
+bool ShowsBugBanner(const View& view) {
+    return !view.InLesson() && (!view.controls || view.ui.presenting) &&
+           !InjectedBugs(view).empty();
+}
+
+// The fixed parts of the stage. None of them depends on the messages in flight.
+struct StageAreas {
+    Rect header{};  // The bug banner and the modes; without height if there are none.
+    Rect cluster{};
+    Rect card{};   // The message in focus.
+    Rect links{};  // Two rows of links, right-aligned.
+};
+
+StageAreas StageAreasOf(const View& view, const Rect& area) {
+    const float font = LeastFont(view);
+    const float margin = view.theme.space.small;
+    const bool header = ShowsBugBanner(view) || !ModesText(view).empty();
+    StageAreas areas{{area.min, {area.max.x, area.min.y + (header ? 2 * font : 0)}}};
+    const Rect rest{{area.min.x, areas.header.max.y}, area.max};
+    const float links = view.controls ? (view.InLesson() ? 4 : 7.2F) * view.theme.type.small : 0;
+    areas.links = {rest.max - Vec2{margin + links, margin + 2.5F * font},
+                   rest.max - Vec2{margin, margin}};
+    // A wide stage has room to spare at its sides, and any other needs its whole width.
+    if (const float column = 17 * font; rest.width() - 2 * column > 1.4F * rest.height()) {
+        areas.cluster = {rest.min + Vec2{column, 0}, rest.max - Vec2{column, 0}};
+        areas.card = {{rest.min.x + margin, rest.max.y - margin - 7 * font},
+                      {areas.cluster.min.x, rest.max.y - margin}};
+        return areas;
+    }
+    const float width = rest.width() - 3 * margin - links;
+    const float height = (width < 30 * font ? 3.8F : 2.8F) * font;
+    areas.card = {{rest.min.x + margin, rest.max.y - margin / 2 - height},
+                  {rest.min.x + margin + width, rest.max.y - margin / 2}};
+    areas.cluster = {rest.min, {rest.max.x, std::max(areas.card.min.y - 2, rest.min.y)}};
+    return areas;
+}
+
+// ---- The layout, and the motion from one to the next ----
+
+// What one cluster picture keeps between frames.
+struct RingMotion {
+    RingSpec spec{};
+    RingLayout target{};
+    RingLayout shown{};
+    RingLayout from{};   // Its labels correspond to those of `spec`.
+    float progress = 1;  // From `from` to `target`.
+    int frame = -1;      // The ImGui frame in which it was last drawn.
+};
+
+// A comparison draws two pictures, so they are kept by the id of their panel.
+struct RingMotions {
+    std::map<ImGuiID, RingMotion> by_panel{};
+    ImGuiID last = 0;
+};
+
+// Returns the layout for `spec`, leaving the servers where they are if only labels have changed.
+RingLayout NextLayout(const RingMotion& motion, const RingSpec& spec) {
+    RingSpec before = motion.spec;
+    before.labels = spec.labels;
+    if (before != spec || spec.labels.size() < motion.spec.labels.size()) return LayOutRing(spec);
+    const auto is_complete = [](const RingLayout& ring) {
+        return std::ranges::count(ring.labels, std::optional<Rect>()) == 0;
+    };
+    RingLayout ring = WithLabels(motion.target, spec);
+    return is_complete(ring) || !is_complete(motion.target) ? ring : LayOutRing(spec);
+}
+
+// Starts a motion from what is shown to the layout for `spec`.
+void Retarget(RingMotion& motion, RingSpec spec) {
+    motion.target = NextLayout(motion, spec);
+    motion.from = motion.shown;
+    motion.from.labels.clear();
+    for (const LabelSpec& label : spec.labels) {
+        const auto& old = motion.spec.labels;
+        const auto same = std::ranges::find_if(old, [&](const LabelSpec& one) {
+            return one.kind == label.kind && one.number == label.number;
+        });
+        motion.from.labels.push_back(
+            same == old.end() ? std::nullopt
+                              : motion.shown.labels[static_cast<std::size_t>(same - old.begin())]);
+    }
+    motion.spec = std::move(spec);
+    motion.progress = 0;
+}
+
+RingLayout Between(const RingLayout& from, RingLayout to, float fraction) {
+    const auto mix = [&](const Rect& a, const Rect& b) {
+        return Rect{Lerp(a.min, b.min, fraction), Lerp(a.max, b.max, fraction)};
+    };
+    to.node_radius = std::lerp(from.node_radius, to.node_radius, fraction);
+    for (Slot slot = 0; slot < std::min(from.nodes.size(), to.nodes.size()); ++slot)
+        to.nodes[slot] = Lerp(from.nodes[slot], to.nodes[slot], fraction);
+    for (std::size_t i = 0; i < to.labels.size(); ++i) {
+        if (from.labels[i] && to.labels[i]) to.labels[i] = mix(*from.labels[i], *to.labels[i]);
+    }
+    return to;
+}
+
+// Lays out the cluster in `area`, and advances the motion toward that layout by one frame.
+RingMotion& AdvanceLayout(const View& view, const Rect& area, std::vector<Slot> outsiders,
+                          const std::vector<RingLabel>& labels) {
+    constexpr float kMotionSeconds = 0.5F;
+    // A projector's larger scale would only cost detail, since the area stays the same.
+    const bool projector = view.ui.theme == ThemeKind::kProjector;
+    RingSpec spec{.area = area,
+                  .servers = view.cluster.servers().size(),
+                  .scale = projector ? view.ui.scale : view.theme.scale,
+                  .arrangement = view.InLesson() ? Arrangement::kRing : view.ui.arrangement,
+                  .places = view.ui.places,
+                  .parts = PartsOf(view.cluster),
+                  .outsiders = std::move(outsiders),
+                  .large = projector,
+                  .font = LeastFont(view)};
+    for (const RingLabel& label : labels) spec.labels.push_back(label.spec);
+
+    RingMotions& motions = view.SessionViewState<RingMotions>();
+    RingMotion& motion = motions.by_panel[motions.last = ImGui::GetID("###ring")];
+    const int frame = ImGui::GetFrameCount();
+    const bool continues = std::exchange(motion.frame, frame) == frame - 1;
+    if (spec != motion.spec) Retarget(motion, std::move(spec));
+    const bool animated = continues && !view.ui.reduced_motion && !view.ui.still;
+    const bool moves =
+        motion.from.nodes != motion.target.nodes || motion.from.labels != motion.target.labels;
+    // The first frame after a pause reports the whole pause as its duration.
+    const float seconds = std::min(ImGui::GetIO().DeltaTime, 0.06F);
+    motion.progress =
+        animated && moves ? std::min(motion.progress + seconds / kMotionSeconds, 1.0F) : 1;
+    const float t = motion.progress;
+    motion.shown = t < 1 ? Between(motion.from, motion.target, t * t * (3 - 2 * t)) : motion.target;
+    if (t < 1) view.ui.wants_frame = true;
+    return motion;
 }
 
 class Ring {
@@ -214,37 +350,35 @@ class Ring {
           servers_(view.cluster.servers()),
           canvas_(canvas),
           drag_(view.ViewState<RingDrag>()),
-          parts_(PartsOf(view.cluster)),
           focus_(FocusedMessageEvent(view)),
           shown_messages_(ShownMessagesOf(view, focus_)),
-          home_(RingOf(view, area)),
-          ring_(home_),
-          barriers_(PartitionLines(home_, parts_)),
-          font_(std::round(Clamp(home_.node_radius * (view.InLesson() ? 0.38F : 0.32F),
-                                 theme_.type.tiny, theme_.type.clock))) {}
+          areas_(StageAreasOf(view, area)),
+          outsiders_(OutsidersOf(view)),
+          labels_(RingLabelsOf(view, canvas, outsiders_)),
+          motion_(AdvanceLayout(view, areas_.cluster, outsiders_, labels_)),
+          parts_(motion_.spec.parts),
+          home_(motion_.shown),
+          ring_(home_) {}
 
     [[nodiscard]] const RingLayout& home() const { return home_; }
 
-    // Places what goes in the corners. Call this before adding the ImGui item that covers the ring,
-    // so that the buttons among them get the pointer.
-    void PlaceCorners() {
-        const Rect& area = ring_.area;
-        for (std::size_t i = 0; i < ring_.sites.size(); ++i) placer_.Reserve(SiteNameRect(i));
-        // The top bar and lessons have banners of their own.
-        if (!view_.InLesson() && (!view_.controls || ui_.presenting)) PlaceBugBanner();
-        if (view_.Shows(raft::sim::ScreenPart::kClients)) PlaceClients();
-        if (view_.InLesson() || !view_.controls) return;
-        PlaceModes();
-        if (ui_.arrangement == Arrangement::kCustom &&
-            CornerLink("###as-ring", _("Reset layout"), area.max)) {
+    // Adds the buttons. Call this before adding the ImGui item that covers the ring, so that they
+    // get the pointer.
+    void AddButtons() {
+        if (!view_.controls) return;
+        if (CornerLink("###legend", _("Legend"), 0)) ui_.legend_open = true;
+        if (view_.InLesson()) return;
+        if (!view_.cluster.recorded() && !ui_.presenting && !RunningLeader(view_.cluster)) {
+            if (CornerLink("###why-no-leader", _("Why no leader?"), 1)) OpenWhyNot(view_, {});
+        } else if (ui_.arrangement == Arrangement::kCustom &&
+                   CornerLink("###as-ring", _("Reset layout"), 1)) {
             ui_.arrangement = Arrangement::kRing;
             ui_.places.clear();
         }
-        const bool leaderless =
-            !view_.cluster.recorded() && !ui_.presenting && !RunningLeader(view_.cluster);
-        if (leaderless &&
-            CornerLink("###why-no-leader", _("Why no leader?"), {area.min.x, area.max.y}))
-            OpenWhyNot(view_, {});
+        for (std::size_t i = 0; i < labels_.size(); ++i) {
+            if (labels_[i].request != nullptr && ring_.labels[i])
+                AddClientButton(*labels_[i].request, *ring_.labels[i]);
+        }
     }
 
     // Handles the pointer for the last ImGui item, which covers the ring. Dragging a server moves
@@ -291,16 +425,18 @@ class Ring {
 
     // Draws from back to front.
     void Draw() {
-        if (drag_.server) {
-            ring_ = RingOf(view_, home_.area, drag_.server, drag_.at);
+        if (drag_.server && *drag_.server < servers_.size()) {
+            MoveServer(ring_, *drag_.server, drag_.at);
+            // The layout continues from where the server is dropped.
+            motion_.shown = motion_.from = ring_;
+            motion_.progress = 0;
         }
-        const float s = theme_.scale;
         const std::vector<ShownLink> links = ShownLinks();
-        const ShownMessage* const detailed = DetailedMessage();
-        DrawSites();
-        DrawBarriers();
+        const ShownMessage* const focused = MessageInFocus();
+        DrawGroups();
+        DrawFocusedServer();
         for (const ShownLink& link : links) DrawLink(link);
-        if (detailed != nullptr) DrawPath(*detailed);
+        if (focused != nullptr) DrawPath(*focused);
         for (const ShownLink& link : links) DrawLinkSign(link);
         if (ui_.cut) {
             for (const auto& [a, b] : LinksAcross(ring_, *ui_.cut)) {
@@ -308,38 +444,32 @@ class Ring {
                                  {theme_.alarm.WithAlpha(0.45F), theme_.line * 1.4F});
             }
         }
-        for (const ClientLine& line : client_lines_) DrawClientLine(line);
-        DrawServers();
-        PlaceServerLabels();
-        PlaceBarrierLabel();
-        for (const ShownLink& link : links) PlaceLinkNote(link);
-        DrawMessages(detailed);
         DrawLabels();
+        DrawServers();
+        for (const ShownLink& link : links) DrawLinkNote(link);
+        DrawMessages(focused);
+        DrawHeaderAndCard(focused);
         if (ui_.cut) {
             canvas_.Line(ui_.cut->from, ui_.cut->to, {theme_.alarm, theme_.line * 1.4F});
-            DrawIcon(canvas_, Icon::kScissors, ui_.cut->to + Vec2{0, -16 * s}, 16 * s,
-                     theme_.alarm);
+            DrawIcon(canvas_, Icon::kScissors, ui_.cut->to + Vec2{0, -16 * theme_.scale},
+                     16 * theme_.scale, theme_.alarm);
         }
         if (const ShownMessage* one = Pulled()) DrawPulled(*one);
         if (NewPart()) DrawDropHint(_("Release to join this side"));
     }
 
   private:
-    struct ClientLine {
-        Rect box{};
-        Slot server = 0;
-        bool waiting = false;
-    };
-
     // ---- Pointer input ----
 
     // In a lesson, a click answers a question or opens the context menu.
     void HandleLessonPointer(Vec2 pointer) {
         const Narration::State state = view_.app_state.narration.state;
         const bool actions = view_.ReaderActs();
-        if (!actions && state != Narration::State::kAsks) return;
         if (!ImGui::IsItemHovered()) return;
         const Target target = TargetAt(pointer);
+        // On any page, pointing at a message names it.
+        if (target.kind == TargetKind::kMessage) ui_.hovered = target;
+        if (!actions && state != Narration::State::kAsks) return;
         if (target.kind == TargetKind::kRing) return;
         ui_.hovered = target;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -353,18 +483,15 @@ class Ring {
     // Hit-tests in order of priority: message, server, link, background.
     [[nodiscard]] Target TargetAt(Vec2 p) const {
         // Moving messages are hard to hit, so their target is larger than their shape.
-        const float reach = MessageSize() * 1.5F + 3;
+        const float reach = MessageSize() * 0.6F + 3;
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
             if (!one->gone && Distance(PlaceOf(*one).at, p) <= reach) {
                 return {TargetKind::kMessage, one->id, 0};
             }
         }
-        for (const auto& [id, placed] : view_.ViewState<PlacedMessages>()) {
-            const bool hit = placed.brief.Contains(p) || placed.detailed.Contains(p);
-            if (hit && network_.Find(id) != nullptr) return {TargetKind::kMessage, id, 0};
-        }
         for (Slot slot = 0; slot < servers_.size(); ++slot) {
-            if (Distance(home_.nodes[slot], p) <= home_.node_radius * 1.15F) {
+            if (!IsHidden(view_, NodeAt(slot)) &&
+                Distance(home_.nodes[slot], p) <= home_.node_radius * 1.15F) {
                 return {TargetKind::kServer, slot, 0};
             }
         }
@@ -373,7 +500,7 @@ class Ring {
         for (Slot a = 0; a < servers_.size(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
                 const float distance = DistanceTo(LinkOf(home_, a, b), p);
-                if (distance >= nearest_distance) continue;
+                if (distance >= nearest_distance || !HasLink(a, b)) continue;
                 nearest_distance = distance;
                 nearest = {TargetKind::kLink, a, b};
             }
@@ -390,8 +517,9 @@ class Ring {
         }
         if (const auto part = NewPart()) {
             ChangeSides(*drag_.server, *part);
-        } else if (drag_.server && *drag_.server < servers_.size()) {
-            ui_.places = ManualPositions(home_, *drag_.server, drag_.at);
+        } else if (drag_.server && *drag_.server < servers_.size() && parts_.empty()) {
+            MoveServer(ring_, *drag_.server, drag_.at);
+            ui_.places = ManualPositions(ring_);
             ui_.arrangement = Arrangement::kCustom;
         }
         if (drag_.message && PulledOff()) view_.Do(raft::sim::Drop{{.id = drag_.message}});
@@ -409,8 +537,11 @@ class Ring {
     // Returns the partition that the dragged server would join on release; nullopt if unchanged.
     [[nodiscard]] std::optional<std::size_t> NewPart() const {
         if (!drag_.server || *drag_.server >= parts_.size()) return {};
-        const std::size_t part = PartAt(home_, parts_, drag_.at);
-        return part == parts_[*drag_.server] ? std::nullopt : std::optional(part);
+        for (const ServerGroup& side : home_.groups) {
+            const std::size_t part = parts_[side.slots.front()];
+            if (side.box.Contains(drag_.at) && part != parts_[*drag_.server]) return part;
+        }
+        return {};
     }
 
     // Moves a server to partition `part` by cutting and healing only its own links.
@@ -441,157 +572,112 @@ class Ring {
                DistanceTo(LaneOf(*one), drag_.at) > std::max(MessageSize() * kDropDistance, 24.0F);
     }
 
-    // ---- Labels ----
+    // ---- Text ----
 
-    [[nodiscard]] Vec2 SizeOf(const RingLabel& label) const {
-        return RingLabelSize(canvas_, label, font_);
+    // Draws a link in the lower right corner, `row` rows up. Returns whether it was clicked.
+    bool CornerLink(const char* id, const MsgId& words, int row) {
+        const TextStyle style{theme_.accent, ui_.presenting ? LeastFont(view_) : theme_.type.small,
+                              FontKind::kSemiBold};
+        const char* const text = view_.Say(words);
+        const Vec2 size = canvas_.MeasureText(text, style);
+        const Vec2 at =
+            areas_.links.max - Vec2{size.x, style.size * (0.5F + 1.4F * static_cast<float>(row))};
+        return TextLink(view_, id, text, at, style).clicked;
     }
 
-    // Queues `label` for `DrawLabels`, unless no place was found for it.
-    void Add(RingLabel label, const std::optional<Rect>& box) {
-        if (box) labels_.emplace_back(std::move(label), *box);
+    // A click on a client explains its request.
+    void AddClientButton(const raft::sim::Request& request, const Rect& box) {
+        const std::string id = "###client " + std::to_string(raft::Number(request.client));
+        const bool clicked = InvisibleButtonAt(id.c_str(), box);
+        TooltipForLastItem(view_, view_.Say(_("Explain this client's latest request")));
+        if (clicked && request.waiting())
+            OpenWhyNot(view_, {.kind = raft::sim::Goal::Kind::kAnswered, .client = request.client});
+        if (clicked && !request.waiting()) view_.PostIntent(AskWhy{request.cause});
     }
 
     void DrawLabels() {
-        for (const auto& [label, box] : labels_) DrawRingLabel(canvas_, theme_, label, font_, box);
-        labels_.clear();
-    }
-
-    // The banner covers a server if there is no free place, since it must appear in every export.
-    void PlaceBugBanner() {
-        const std::string bugs = InjectedBugs(view_);
-        if (bugs.empty()) return;
-        const Rect& area = ring_.area;
-        RingLabel label{{{view_.Say(_("Bug injected")), true, theme_.stamp}},
-                        {theme_.stamp, theme_.line}};
-        for (const auto line :
-             WrapLines(FontOf(view_.fonts, FontKind::kRegular), font_, bugs, 13 * font_))
-            label.lines.push_back({std::string(line), false, theme_.stamp});
-        const Vec2 size = SizeOf(label);
-        const Rect box = placer_.Near(area.max, size).value_or(Rect{area.max - size, area.max});
-        placer_.Reserve(box);
-        Add(std::move(label), box);
-    }
-
-    // Draws a link near `corner`. Returns whether it was clicked.
-    bool CornerLink(const char* id, const MsgId& words, Vec2 corner) {
-        const TextStyle style{theme_.accent, theme_.type.small, FontKind::kSemiBold};
-        const char* const text = view_.Say(words);
-        const auto box = placer_.Near(corner, canvas_.MeasureText(text, style));
-        return box && TextLink(view_, id, text, {box->min.x, box->center().y}, style).clicked;
-    }
-
-    // Names the modes in which the cluster does not run by itself.
-    void PlaceModes() {
-        RingLabel label;
-        const auto add = [&](bool on, const MsgId& words) {
-            if (on) label.lines.push_back({view_.Say(words), false, theme_.ink_soft});
-        };
-        const bool recorded = view_.cluster.recorded().has_value();
-        const raft::sim::ClusterOptions& options = view_.cluster.options();
-        add(recorded, _("Imported from logs"));
-        add(!recorded && options.clock == raft::sim::DriveMode::kManual, _("Manual clock"));
-        add(!recorded && options.delivery == raft::sim::DriveMode::kManual, _("Manual delivery"));
-        if (!label.lines.empty())
-            Add(label, placer_.Near({ring_.area.min.x, ring_.area.max.y}, SizeOf(label)));
-    }
-
-    void PlaceServerLabels() {
-        for (Slot slot = 0; slot < servers_.size(); ++slot) {
-            if (ring_.detail != DetailLevel::kFull && !IsProminent(slot)) continue;
-            if (IsHidden(view_, NodeAt(slot))) continue;
-            RingLabel label = ServerLabel(view_, servers_[slot]);
-            const Vec2 at = ring_.nodes[slot];
-            const float gap = ring_.node_radius * (kTimerReach + 0.1F);
-            // In a crowded ring, drop lines from the end until the label fits.
-            for (; !label.lines.empty(); label.lines.pop_back()) {
-                const auto box = placer_.Beside(at, gap, ring_.outward[slot], SizeOf(label));
-                if (!box) continue;
-                // Tie it to its server, since another one may be just as close.
-                const Vec2 near{Clamp(at.x, box->min.x, box->max.x),
-                                Clamp(at.y, box->min.y, box->max.y)};
-                canvas_.Line(Lerp(at, near, ring_.node_radius / Distance(at, near)),
-                             Lerp(at, near, 1.05F), {theme_.ink_soft, theme_.line});
-                Add(std::move(label), box);
-                break;
+        const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
+        for (std::size_t i = 0; i < labels_.size(); ++i) {
+            const RingLabel& label = labels_[i];
+            if (label.lines.empty()) continue;
+            if (!ring_.labels[i]) {
+                omitted_ += 1;
+                continue;
+            }
+            const Vec2 server = ring_.nodes[label.spec.server];
+            const Vec2 dragged = server - home_.nodes[label.spec.server];
+            const Rect place{ring_.labels[i]->min + dragged, ring_.labels[i]->max + dragged};
+            const Rect box = DrawRingLabel(view_, canvas_, label, ring_.font, place, server);
+            if (label.border.width > 0) canvas_.Line(server, NearestIn(box, server), label.border);
+            if (view_.tooltips && ImGui::IsItemHovered() && box.Contains(pointer)) {
+                ui_.hovered = {};
+                DrawTooltip(view_, label.tooltip);
             }
         }
     }
 
-    // ---- Clients ----
-
-    // Gives each recently active client a corner. A click explains its latest request.
-    void PlaceClients() {
-        // In a wide area, stay close to the servers.
-        Rect area{ring_.center, ring_.center};
-        for (const Vec2 node : ring_.nodes)
-            area = Union(area, Rect{node, node}.Inset(-2 * ring_.node_radius));
-        const std::array corners{area.min, Vec2{area.max.x, area.min.y},
-                                 Vec2{area.min.x, area.max.y}, area.max};
-        std::size_t next = 0;
-        for (ClientRequests& requests :
-             RecentRequests(view_.cluster, corners.size(), view_.InLesson() ? 3 : 2)) {
-            const Vec2 corner = corners.at(next++);
-            RingLabel label = ClientLabel(view_, requests);
-            std::optional<Rect> box = placer_.Near(corner, SizeOf(label), ring_.node_radius);
-            if (!box) {
-                requests.erase(requests.begin(), requests.end() - 1);
-                label = ClientLabel(view_, requests);
-                box = placer_.Near(corner, SizeOf(label));
-            }
-            if (!box) continue;
-            Add(std::move(label), box);
-            const raft::sim::Request& last = *requests.back();
-            for (const raft::sim::Request* request : requests) {
-                if ((request == &last || request->waiting()) && request->asked &&
-                    view_.cluster.Has(request->server) && !IsHidden(view_, request->server))
-                    client_lines_.push_back(
-                        {*box, SlotOf(view_.cluster, request->server), request->waiting()});
-            }
-            if (view_.InLesson() || !view_.controls) continue;
-            const bool clicked = InvisibleButtonAt(
-                ("###client " + std::to_string(raft::Number(last.client))).c_str(), *box);
-            TooltipForLastItem(view_, view_.Say(_("Explain this client's latest request")));
-            if (clicked && last.waiting())
-                OpenWhyNot(view_,
-                           {.kind = raft::sim::Goal::Kind::kAnswered, .client = last.client});
-            if (clicked && !last.waiting()) view_.PostIntent(AskWhy{last.cause});
+    void DrawHeaderAndCard(const ShownMessage* focused) {
+        const float font = LeastFont(view_);
+        const Rect header = areas_.header.Inset(theme_.space.tight);
+        if (ShowsBugBanner(view_)) {
+            DrawBugBanner(view_, canvas_, header);
+        } else if (header.height() > 0) {
+            DrawEllipsized(canvas_, {header.min.x + theme_.space.tight, header.center().y},
+                           ModesText(view_), {theme_.ink_soft, font}, header.width());
+        }
+        if (view_.panel != nullptr) view_.panel->unlabelled += omitted_;
+        if (focused != nullptr) {
+            DrawMessageCard(view_, canvas_, *focused->message, focused->raw,
+                            focused->lost.has_value(), font, areas_.card);
+        } else if (omitted_ > 0 && ring_.detail != DetailLevel::kSmall) {
+            DrawEllipsized(canvas_, {areas_.card.min.x, areas_.card.max.y - font},
+                           view_.translator.Count(omitted_, _("No room for {n} label"),
+                                                  _("No room for {n} labels")),
+                           {theme_.ink_soft, font}, areas_.card.width());
         }
     }
 
-    // Draws an arrow to the server while the request waits, and a plain line once it has ended.
-    void DrawClientLine(const ClientLine& line) {
-        const LanePoints points = PointsOf(LaneAround(ring_, line.box.center(), line.server));
-        const Color color = line.waiting ? theme_.accent : theme_.ink_soft.WithAlpha(0.6F);
-        canvas_.Polyline(points, {color, line.waiting ? theme_.line * 1.3F : theme_.thin});
-        if (line.waiting)
-            DrawArrowHead(canvas_, *(points.end() - 2), points.back(), font_ * 0.6F, 0.45F, color);
-    }
+    // ---- Groups and links ----
 
-    // ---- Links and partitions ----
-
-    [[nodiscard]] const char* SiteName(std::size_t site) const {
-        return view_.Say(site == 0 ? _("Site A") : _("Site B"));
-    }
-
-    // The names are at the outer edges, since the partition label goes between them.
-    [[nodiscard]] Rect SiteNameRect(std::size_t site) const {
-        const Rect& frame = ring_.sites[site];
-        const float size = theme_.type.tiny;
-        const float width = canvas_.MeasureText(SiteName(site), {{}, size}).x;
-        const float left = site == 0 ? frame.min.x + theme_.space.medium
-                                     : frame.max.x - theme_.space.medium - width;
-        return {{left, frame.min.y + size * 0.5F}, {left + width, frame.min.y + size * 1.5F}};
-    }
-
-    // Draws the backgrounds and names of the two sites.
-    void DrawSites() {
-        for (std::size_t i = 0; i < ring_.sites.size(); ++i) {
-            FramedRect(canvas_, ring_.sites[i], theme_.radius_large, theme_.track.WithAlpha(0.45F),
-                       {theme_.border, theme_.thin});
-            canvas_.Text(SiteNameRect(i).center(), SiteName(i),
-                         {theme_.ink_soft, theme_.type.tiny, FontKind::kRegular, Align::kCenter});
+    // Draws the backgrounds and headings of sides and sites, and the borders between sides.
+    void DrawGroups() {
+        // A question may ask which side can commit.
+        const bool tells = view_.app_state.narration.state != Narration::State::kAsks &&
+                           !view_.app_state.source.starts_with(kPracticePrefix);
+        for (const ServerGroup& group : ring_.groups) {
+            if (group.heading.height() <= 0) continue;
+            SideHeading heading{false, {""}};
+            if (group.kind == ServerGroup::Kind::kSite) {
+                heading.texts = {
+                    view_.Say(&group == ring_.groups.data() ? _("Site A") : _("Site B"))};
+            } else if (tells) {
+                heading = HeadingOf(view_, group);
+            }
+            FramedRect(canvas_, group.box, theme_.radius_large, theme_.panel,
+                       heading.majority ? Stroke{theme_.ink, theme_.line}
+                                        : Stroke{theme_.border, theme_.thin});
+            if (view_.panel != nullptr) view_.panel->backgrounds.push_back(group.box);
+            TextStyle style{heading.majority ? theme_.ink : theme_.ink_soft, motion_.spec.font,
+                            FontKind::kSemiBold, Align::kCenter};
+            const float room = group.heading.width() - theme_.space.small;
+            const auto width = [&](const std::string& text) {
+                return canvas_.MeasureText(text, style).x;
+            };
+            const std::string& text =
+                width(heading.texts.front()) <= room ? heading.texts.front() : heading.texts.back();
+            style.size =
+                std::floor(style.size * Clamp(room / std::max(width(text), 1.0F), 0.6F, 1.0F));
+            DrawEllipsized(canvas_, group.heading.center() + Vec2{0, theme_.space.hair}, text,
+                           style, room + 1);
         }
+        for (const auto& [from, to] : ring_.borders)
+            DrawPartitionLine(canvas_, theme_, from, to, 16 * motion_.spec.scale);
+    }
+
+    // The border between two sides stands for all links across it.
+    [[nodiscard]] bool HasLink(Slot a, Slot b) const {
+        return !IsHidden(view_, NodeAt(a)) && !IsHidden(view_, NodeAt(b)) &&
+               (parts_.empty() || parts_[a] == parts_[b]);
     }
 
     [[nodiscard]] bool IsCut(Slot from, Slot to) const {
@@ -608,7 +694,7 @@ class Ring {
                IsSelectedOrHovered({TargetKind::kServer, slot, 0});
     }
 
-    // Returns whether the server gets its labels first when not all of them fit.
+    // Returns whether the server gets its name first when not all of them fit.
     [[nodiscard]] bool IsProminent(Slot slot) const {
         return ShowsAllLinks(slot) || DisplayRoleOf(servers_[slot]) == DisplayRole::kCandidate ||
                IsViolating(view_.cluster, servers_[slot].id());
@@ -627,18 +713,16 @@ class Ring {
         std::vector<ShownLink> links;
         for (Slot a = 0; a < servers_.size(); ++a) {
             for (Slot b = a + 1; b < servers_.size(); ++b) {
-                if (IsHidden(view_, NodeAt(a)) || IsHidden(view_, NodeAt(b))) continue;
+                if (!HasLink(a, b)) continue;
                 const bool cut = IsCut(a, b) || IsCut(b, a);
                 const bool held = IsHeld(network_, NodeAt(a), NodeAt(b)) ||
                                   IsHeld(network_, NodeAt(b), NodeAt(a));
                 std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
                 const bool quiet = !cut && !held && note.empty();
-                // A link between partitions is already represented by the partition line.
-                const bool across = !parts_.empty() && parts_[a] != parts_[b];
-                if (!IsSelectedOrHovered({TargetKind::kLink, a, b})) {
-                    if (across || (crowd && quiet && !ShowsAllLinks(a) && !ShowsAllLinks(b)))
-                        continue;
-                }
+                const bool outside =
+                    std::ranges::count(outsiders_, a) + std::ranges::count(outsiders_, b) > 0;
+                const bool minor = outside || (crowd && !ShowsAllLinks(a) && !ShowsAllLinks(b));
+                if (quiet && minor && !IsSelectedOrHovered({TargetKind::kLink, a, b})) continue;
                 links.push_back({a, b, held, std::move(note)});
             }
         }
@@ -657,16 +741,14 @@ class Ring {
         // A large cluster has over a thousand links, which must not merge into a solid area.
         if (small || (servers_.size() > 5 && ui_.theme == ThemeKind::kProjector))
             stroke.color = theme_.link.WithAlpha(0.5F);
-        // The links that remain show who is on which side of a partition.
-        if (!small && !parts_.empty()) stroke.color = theme_.ink_soft.WithAlpha(0.55F);
         if (IsCut(link.a, link.b) || IsCut(link.b, link.a))
             stroke.color = theme_.alarm.WithAlpha(0.5F);
         if (IsSelectedOrHovered(target)) stroke.width += theme_.line;
-        if (ui_.selected == target) stroke.color = theme_.accent;
+        if (view_.Selects(target)) stroke.color = theme_.accent;
         DrawLane(LinkOf(ring_, link.a, link.b), stroke);
     }
 
-    // Draws a cross at the middle of a cut link, or a pause icon if it holds messages.
+    // Draws a break at the middle of a cut link, or a pause icon if it holds messages.
     void DrawLinkSign(const ShownLink& link) {
         const Lane lane = LinkOf(ring_, link.a, link.b);
         const float sign = Clamp(ring_.node_radius * 0.36F, 5.0F, 20.0F);
@@ -676,71 +758,54 @@ class Ring {
         if (there || back) {
             if (ring_.detail == DetailLevel::kSmall) return;
             if (there != back) DrawOneWay(lane, there, sign);
-            canvas_.Disc(middle, sign * 0.9F, theme_.stage);
-            DrawIcon(canvas_, Icon::kCross, middle, sign * 1.2F, theme_.alarm);
+            const Vec2 along = DirectionOn(lane, 0.5F);
+            const Vec2 across = Vec2{-along.y, along.x} * (sign * 1.1F);
+            DrawPartitionLine(canvas_, theme_, middle - across, middle + across, sign * 0.54F);
         } else if (link.held) {
             canvas_.Disc(middle, sign * 0.7F, theme_.stage);
             DrawIcon(canvas_, Icon::kPause, middle, sign * 0.8F, theme_.ink_soft);
         }
     }
 
-    // Places the link's latency and loss on the link, avoiding the icon in its middle.
-    void PlaceLinkNote(const ShownLink& link) {
+    // Writes the link's latency and loss on the link, avoiding the sign in its middle.
+    void DrawLinkNote(const ShownLink& link) {
         if (link.note.empty() || ring_.detail == DetailLevel::kSmall || view_.InLesson()) return;
-        const RingLabel label{{{link.note, false, theme_.ink_soft}}};
-        const Vec2 half = SizeOf(label) * 0.5F;
+        const TextStyle style{theme_.ink_soft, motion_.spec.font, FontKind::kRegular,
+                              Align::kCenter};
+        const Vec2 half =
+            canvas_.MeasureText(link.note, style) * 0.5F + Vec2{theme_.space.tight, 0};
         const Lane lane = LinkOf(ring_, link.a, link.b);
         const bool sign = link.held || IsCut(link.a, link.b) || IsCut(link.b, link.a);
         for (const float fraction : {0.5F, 0.38F, 0.62F, 0.3F, 0.7F}) {
             const Vec2 at = PointOn(lane, fraction);
-            if ((fraction != 0.5F || !sign) && placer_.TryAt({at - half, at + half}))
-                return Add(label, Rect{at - half, at + half});
+            const Rect box{at - half, at + half};
+            if ((fraction == 0.5F && sign) || !IsFree(ring_, box)) continue;
+            ring_.labels.emplace_back(box);
+            canvas_.FillRect(box, theme_.radius, theme_.panel);
+            return canvas_.Text(at, link.note, style);
         }
-        Add(label, placer_.Near(PointOn(lane, 0.5F), half * 2, ring_.node_radius));
+        omitted_ += 1;
     }
 
-    // Draws an arrowhead in the direction that is cut.
+    // Draws an arrow that ends at the break, in the direction that is cut.
     void DrawOneWay(const Lane& lane, bool there, float size) {
-        const Vec2 tip = PointOn(lane, there ? 0.64F : 0.36F);
-        const Vec2 from = PointOn(lane, there ? 0.64F - 0.05F : 0.36F + 0.05F);
-        const Vec2 along = (tip - from) * (1 / std::max(Distance(from, tip), 1.0F));
-        const Vec2 across = Vec2{-along.y, along.x} * (size * 0.55F);
-        const Vec2 back = tip - along * size;
-        canvas_.Polygon(std::array{tip, back + across, back - across}, theme_.alarm);
-    }
-
-    void DrawBarriers() {
-        for (const PartitionLine& line : barriers_) {
-            std::vector<Vec2> points = line.points;
-            if (line.closed) points.push_back(points.front());
-            canvas_.Polyline(points, {theme_.alarm.WithAlpha(0.13F), ring_.node_radius * 0.36F});
-            canvas_.Polyline(points, {theme_.alarm, theme_.thick});
-        }
-    }
-
-    void PlaceBarrierLabel() {
-        // In a large cluster, leave the space to the server names outside the discs.
-        if (barriers_.empty() || ring_.detail == DetailLevel::kSmall) return;
-        RingLabel label{
-            {{view_.Say(_("Partition", "a label on the dividing line")), true, theme_.alarm}},
-            {theme_.alarm, theme_.thin}};
-        // A group whose servers are not neighbors has several lines, which would suggest more
-        // groups.
-        const auto is_split = [&](const PartitionLine& line) {
-            return std::ranges::count(barriers_, line.part, &PartitionLine::part) > 1;
-        };
-        if (ring_.detail == DetailLevel::kFull && std::ranges::any_of(barriers_, is_split))
-            label.lines.push_back({GroupsText(view_, parts_)});
-        // Prefer the ends of a line, where no messages stop.
-        const std::vector<Vec2>& points = barriers_.front().points;
-        for (const Vec2 at : {points.back(), points.front(), points[points.size() / 2]}) {
-            if (const auto box = placer_.Near(at, SizeOf(label), ring_.node_radius * 0.7F))
-                return Add(label, box);
-        }
-        Add(label, placer_.Near(points[points.size() / 2], SizeOf(label)));
+        const Vec2 along = DirectionOn(lane, 0.5F) * (there ? 1.0F : -1.0F);
+        const Vec2 tip = PointOn(lane, 0.5F) - along * (size * 0.3F);
+        DrawArrowHead(canvas_, tip - along, tip, size, 0.5F, theme_.alarm);
     }
 
     // ---- Servers ----
+
+    // Draws a halo behind the server at which the event in focus happened.
+    void DrawFocusedServer() {
+        const raft::sim::Event* const focus = view_.app_state.focus;
+        if (focus == nullptr || view_.panel != nullptr || view_.InLesson() ||
+            &view_.cluster != &view_.app_state.history.cluster() || !focus->server ||
+            !view_.cluster.Has(*focus->server) || IsHidden(view_, *focus->server))
+            return;
+        canvas_.Disc(ring_.nodes[SlotOf(view_.cluster, *focus->server)], ring_.node_radius * 1.36F,
+                     theme_.ink.WithAlpha(0.09F));
+    }
 
     void DrawServers() {
         std::vector<ServerPlacement> places;
@@ -749,6 +814,7 @@ class Ring {
                               .radius = ring_.node_radius,
                               .detail = ring_.detail,
                               .outward = ring_.outward[slot],
+                              .font = motion_.spec.font,
                               .named = ring_.detail != DetailLevel::kSmall});
         }
         if (ring_.detail == DetailLevel::kSmall) ChooseNames(places);
@@ -764,31 +830,22 @@ class Ring {
 
     // In a large cluster, shows the names that fit, starting with the most relevant servers.
     void ChooseNames(std::vector<ServerPlacement>& places) {
-        std::vector<Rect> taken = placer_.taken();
-        for (const Vec2 node : ring_.nodes) {
-            taken.push_back(Rect{node, node}.Inset(-ring_.node_radius));
-        }
         for (const bool first : {true, false}) {
             for (Slot slot = 0; slot < places.size(); ++slot) {
                 if (IsProminent(slot) != first) continue;
                 const Rect box = OuterNameRect(view_, canvas_, servers_[slot], places[slot]);
-                places[slot].named =
-                    box.min.x >= ring_.area.min.x && box.max.x <= ring_.area.max.x &&
-                    std::none_of(taken.begin(), taken.end(),
-                                 [&](const Rect& other) { return other.Overlaps(box); });
-                if (!places[slot].named) continue;
-                taken.push_back(box.Inset(-theme_.space.hair));
-                placer_.Reserve(box);
+                places[slot].named = IsFree(ring_, box);
+                if (places[slot].named) ring_.labels.emplace_back(box);
             }
         }
     }
 
     // ---- Messages ----
 
-    // Returns half the length of a message's marker.
+    // Returns the side of a message's symbol.
     [[nodiscard]] float MessageSize() const {
-        return std::max(ring_.node_radius * 0.2F,
-                        ring_.detail == DetailLevel::kSmall ? 3.5F : 6.0F);
+        const float least = ring_.detail == DetailLevel::kSmall ? 8 : 16;
+        return std::round(std::max(ring_.node_radius * 0.54F, least * motion_.spec.scale));
     }
 
     [[nodiscard]] Lane LaneOf(const ShownMessage& one) const {
@@ -796,22 +853,40 @@ class Ring {
                              SlotOf(view_.cluster, one.message->to));
     }
 
-    [[nodiscard]] MessagePlacement PlaceOf(const ShownMessage& one) const {
-        const Lane lane = LaneOf(one);
-        Vec2 at = PositionOn(lane, one.progress);
-        if (one.cut) {
-            // The simulator drops the message when it is due. Until then it waits at the cut.
-            const float short_of =
-                1.6F * MessageSize() / std::max(Distance(lane.from, lane.to), 1.0F);
-            const Vec2 stop =
-                PointOn(lane, std::max(CutFraction(lane, barriers_) - short_of, 0.0F));
-            if (Distance(lane.from, at) > Distance(lane.from, stop)) at = stop;
-        }
-        return {at, DirectionOn(lane, one.progress), MessageSize(), one.held, one.lost};
+    // Returns the fraction of its lane at which a message meets a cut or the edge of its side.
+    [[nodiscard]] float CutFraction(const ShownMessage& one, const Lane& lane) const {
+        const float length = std::max(Distance(lane.from, lane.to), 1.0F);
+        const Slot from = SlotOf(view_.cluster, one.message->from);
+        const Slot to = SlotOf(view_.cluster, one.message->to);
+        if (std::max(from, to) >= parts_.size() || parts_[from] == parts_[to])
+            return std::max(0.5F - 0.8F * MessageSize() / length, 0.0F);
+        const Rect side = ring_.groups[GroupOf(ring_, from)].box.Inset(MessageSize() / 2);
+        float fraction = 0;
+        while (fraction < 1 && side.Contains(PointOn(lane, fraction + 0.01F))) fraction += 0.01F;
+        return fraction;
     }
 
-    // Returns the message that shows its fields, or null.
-    [[nodiscard]] const ShownMessage* DetailedMessage() const {
+    // Returns how far along its lane a message is drawn, in [0, 1].
+    [[nodiscard]] float FractionOf(const ShownMessage& one, const Lane& lane) const {
+        // The simulator drops a message on a cut link when it is due. Until then it waits there.
+        return std::min(EasedProgress(one.progress), one.cut ? CutFraction(one, lane) : 1);
+    }
+
+    [[nodiscard]] MessagePlacement PlaceOf(const ShownMessage& one) const {
+        const Lane lane = LaneOf(one);
+        const float fraction = FractionOf(one, lane);
+        const Vec2 at = PointOn(lane, fraction);
+        const float trail = std::min(2.2F * MessageSize(), Distance(lane.from, at) + MessageSize());
+        return {.at = at,
+                .size = MessageSize(),
+                .trail = DirectionOn(lane, fraction) * -trail,
+                .faded = one.lost ? 0.3F + 0.7F * *one.lost : 0,
+                .held = one.held,
+                .lost = one.lost.has_value()};
+    }
+
+    // Returns the message that the card describes, or null.
+    [[nodiscard]] const ShownMessage* MessageInFocus() const {
         const auto find = [&](const auto& test) -> const ShownMessage* {
             const auto found = std::ranges::find_if(shown_messages_, test);
             return found == shown_messages_.end() ? nullptr : &*found;
@@ -835,81 +910,45 @@ class Ring {
 
     // Draws the way that a message has come so far, to show its sender.
     void DrawPath(const ShownMessage& one) {
-        Lane lane = LaneOf(one);
-        lane = {lane.from, PlaceOf(one).at, lane.bend * one.progress * one.progress};
-        const Slot from = SlotOf(view_.cluster, one.message->from);
-        if (lane.bend == 0 && from < servers_.size())
-            lane.from = lane.from - DirectionOn(LaneOf(one), 0) * (ring_.node_radius * 0.5F);
-        DrawLane(lane, {theme_.Term(HueOf(one.message->term)).rim, theme_.line * 1.7F});
+        const Lane lane = LaneOf(one);
+        const float fraction = FractionOf(one, lane);
+        const Vec2 behind = DirectionOn(lane, 0) * (ring_.node_radius * 0.5F);
+        const bool inside = SlotOf(view_.cluster, one.message->from) < servers_.size();
+        DrawLane({inside ? lane.from - behind : lane.from, PointOn(lane, fraction),
+                  lane.bend * fraction * fraction},
+                 {theme_.ink, theme_.line});
     }
 
-    // Draws every marker, and places labels in order of importance for as long as they fit.
-    void DrawMessages(const ShownMessage* detailed) {
-        constexpr std::size_t kLabelsMost = 20;
-        std::vector<std::pair<const ShownMessage*, MessagePlacement>> labeled;
-        // One label is enough for all heartbeats, and one for all messages that wait at a cut.
-        const ShownMessage* heartbeat = nullptr;
-        const ShownMessage* blocked = nullptr;
-        for (const ShownMessage& one : shown_messages_) {
-            if (drag_.message == one.id) continue;
-            const MessagePlacement position = PlaceOf(one);
-            const Rect box = Rect{position.at, position.at}.Inset(-position.size);
-            DrawMessage(canvas_, theme_, *one.message, position);
+    // Draws every symbol. Those that are not in focus recede, and the one in focus is on top.
+    void DrawMessages(const ShownMessage* focused) {
+        constexpr float kReceded = 0.35F;
+        const auto draw = [&](const ShownMessage& one) {
+            if (drag_.message == one.id) return;
+            MessagePlacement position = PlaceOf(one);
+            const bool marked = &one == focused || IsPointedAt(one);
+            if (focused != nullptr && !marked) position.faded = std::max(position.faded, kReceded);
+            if (&one == focused) position.faded = std::min(position.faded, kReceded);
+            const Rect box = DrawMessage(canvas_, theme_, SymbolOf(view_, *one.message), position);
             view_.AnchorAt(box, raft::TypeOf(*one.message), one.message->from, one.message->to);
-            if (IsPointedAt(one) || ui_.selected == Target{TargetKind::kMessage, one.id, 0})
-                DrawSelection(canvas_, theme_, box.Inset(-position.size * 0.5F));
-            if (heartbeat == nullptr && !one.gone && raft::IsHeartbeat(*one.message))
-                heartbeat = &one;
-            if (blocked == nullptr && one.cut && !one.gone && !IsRoutine(*one.message))
-                blocked = &one;
-            const bool wanted = !one.lost && (!one.cut || &one == blocked || &one == heartbeat) &&
-                                ring_.detail != DetailLevel::kSmall &&
-                                labeled.size() < kLabelsMost &&
-                                (!IsRoutine(*one.message) || &one == heartbeat);
-            if (&one != detailed && !wanted) continue;
-            labeled.emplace(&one == detailed ? labeled.begin() : labeled.end(), &one, position);
-            placer_.Reserve(box.Inset(position.size * 0.3F));
-        }
-        PlacedMessages& placed = view_.ViewState<PlacedMessages>();
-        PlacedMessages before = std::exchange(placed, {});
-        for (const auto& [one, position] : labeled)
-            placed[one->id] = PlaceMessageLabel(*one, position, one == detailed, before[one->id]);
-    }
-
-    PlacedMessage PlaceMessageLabel(const ShownMessage& one, const MessagePlacement& position,
-                                    bool detailed, const PlacedMessage& before) {
-        RingLabel label = MessageLabel(view_, *one.message, one.raw, detailed);
-        const Vec2 size = SizeOf(label);
-        const Vec2 moved = position.at - before.at;
-        const auto follow = [&](const Rect& box) { return Rect{box.min + moved, box.max + moved}; };
-        const float gap = position.size + 3;
-        const auto distance = [&](const Rect& box) {
-            const Vec2 at = position.at;
-            return Distance(at,
-                            {Clamp(at.x, box.min.x, box.max.x), Clamp(at.y, box.min.y, box.max.y)});
+            const Rect around = box.Inset(-position.size * 0.3F);
+            if (!one.gone && view_.Selects({TargetKind::kMessage, one.id, 0})) {
+                DrawSelection(canvas_, theme_, around);
+            } else if (marked) {
+                DrawHighlight(canvas_, theme_, around, around.height() / 2);
+            }
         };
-        std::optional<Rect> box = follow(detailed ? before.detailed : before.brief);
-        const bool same_size = Distance(box->max - box->min, size) < 1;
-        if (!same_size || distance(*box) > gap + 1 || !placer_.TryAt(*box))
-            box = placer_.Beside(position.at, gap, position.along * -1, size);
-        if (!box) box = placer_.Near(position.at, size, detailed ? 1e6F : 1.5F * ring_.node_radius);
-        if (box && distance(*box) > gap + 1)
-            canvas_.Line(position.at, box->center(), {theme_.ink_soft, theme_.thin});
-        Add(std::move(label), box);
-        // A hovered message keeps its brief label's place as a target, or the two would alternate.
-        if (detailed) return {position.at, follow(before.brief), box.value_or(Rect{})};
-        return {position.at, box.value_or(Rect{})};
+        for (const ShownMessage& one : shown_messages_) {
+            if (&one != focused) draw(one);
+        }
+        if (focused != nullptr) draw(*focused);
     }
 
-    // Draws the dragged message, marked if releasing it would drop it.
+    // Draws the dragged message, struck through if releasing it would drop it.
     void DrawPulled(const ShownMessage& one) {
-        MessagePlacement position = PlaceOf(one);
-        canvas_.Line(position.at, drag_.at, {theme_.ink_soft, theme_.thin});
-        position.at = drag_.at;
-        DrawMessage(canvas_, theme_, *one.message, position);
-        if (!PulledOff()) return;
-        DrawIcon(canvas_, Icon::kCross, drag_.at, position.size * 2.2F, theme_.alarm);
-        DrawDropHint(_("Release to drop the message"));
+        canvas_.Line(PlaceOf(one).at, drag_.at, {theme_.ink_soft, theme_.thin});
+        DrawMessage(canvas_, theme_, SymbolOf(view_, *one.message),
+                    {.at = drag_.at, .size = MessageSize(), .lost = PulledOff()});
+        if (PulledOff()) DrawDropHint(_("Release to drop the message"));
     }
 
     [[nodiscard]] float WithinWidth(float x, float half) const {
@@ -937,29 +976,23 @@ class Ring {
     const std::vector<raft::sim::Server>& servers_;
     Canvas& canvas_;
     RingDrag& drag_;
-    const std::vector<std::size_t> parts_;
     const raft::sim::Event* const focus_;
     const std::vector<ShownMessage> shown_messages_;
-    const RingLayout home_;  // The layout without the drag.
-    RingLayout ring_;        // The layout with the dragged server under the pointer.
-    const std::vector<PartitionLine> barriers_;
-    const float font_;  // The font size of labels.
-    LabelPlacer placer_{ring_};
-    std::vector<std::pair<RingLabel, Rect>> labels_{};  // Placed, but not drawn yet.
-    std::vector<ClientLine> client_lines_{};
+    const StageAreas areas_;
+    const std::vector<Slot> outsiders_;
+    const std::vector<RingLabel> labels_;
+    RingMotion& motion_;
+    const std::vector<std::size_t>& parts_;
+    const RingLayout home_;    // The layout without the drag.
+    RingLayout ring_;          // The layout with the dragged server under the pointer.
+    std::size_t omitted_ = 0;  // The number of labels for which there is no room.
 };
 
 }  // namespace
 
-RingLayout RingOf(const View& view, const Rect& area, std::optional<Slot> dragged,
-                  Vec2 dragged_to) {
-    const std::vector<std::size_t> parts = PartsOf(view.cluster);
-    // A projector's larger scale would only cost detail, since the area stays the same.
-    const bool projector = view.ui.theme == ThemeKind::kProjector;
-    return LayOutRing(area, view.cluster.servers().size(),
-                      projector ? view.ui.scale : view.theme.scale,
-                      {view.InLesson() ? Arrangement::kRing : view.ui.arrangement, view.ui.places,
-                       parts, projector, dragged, dragged_to});
+const RingLayout& LastRingLayout(UiState& ui) {
+    RingMotions& motions = ui.session_view_state.Of<RingMotions>();
+    return motions.by_panel[motions.last].shown;
 }
 
 void DrawBugBanner(const View& view, Canvas& canvas, const Rect& room) {
@@ -992,7 +1025,7 @@ void DrawRing(const View& view, const Rect& area) {
     ImguiCanvas canvas = WindowCanvas(view);
     Ring ring(view, canvas, area);
     if (view.InLesson()) view.ViewState<LessonLayout>().servers = ring.home().nodes;
-    ring.PlaceCorners();
+    ring.AddButtons();
     InvisibleButtonAt("###ring", area);
     ring.HandlePointer();
     ring.Draw();

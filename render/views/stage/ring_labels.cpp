@@ -1,4 +1,4 @@
-// Words, draws and places the labels of the ring view.
+// Words, measures and draws the text of the cluster picture.
 #include "render/views/stage/ring_labels.h"
 
 #include <algorithm>
@@ -8,202 +8,98 @@
 #include <variant>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/print.h"
+#include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
+#include "render/views/views.h"
 
 namespace render::views {
 
 namespace {
 
-// Distances inside a label, as multiples of its font size.
-constexpr Vec2 kLabelPadding{0.5F, 0.22F};
+using Line = RingLabel::Line;
+using raft::sim::ScreenPart;
+using raft::sim::Server;
+
+// ---- Measuring and drawing; all distances are multiples of the font size ----
+
+constexpr Vec2 kCardPadding{0.5F, 0.25F};
 constexpr float kLabelLine = 1.08F;
 constexpr float kLabelGauge = 0.45F;
-constexpr float kLabelStatusGap = 0.6F;
+constexpr float kColumnGap = 0.55F;
+// The place that every server keeps for its votes, so that an election moves nothing.
+constexpr Vec2 kCaptionPlace{6.5F, 1.5F};
 
 TextStyle LabelStyle(bool strong, float font, Color color = {}, Align align = Align::kLeft) {
     return {color, font, strong ? FontKind::kSemiBold : FontKind::kRegular, align};
 }
 
-// ---- Servers ----
-
-// Returns the counts for the placeholders of a vote or replica tally.
-Placeholders TallyCounts(const raft::Node& node) {
-    const raft::Configuration& members = node.configuration();
-    const auto yes = [&](const std::vector<raft::NodeId>& voters) {
-        return std::to_string(
-            raft::VotesOf(voters, [&](raft::NodeId id) { return AnswerOf(node, id); }).yes);
-    };
-    return {{"index", std::to_string(node.log().last_index())},
-            {"yes", yes(members.voters)},
-            {"all", std::to_string(members.voters.size())},
-            {"needed", std::to_string(raft::MajorityOf(members.voters.size()))},
-            {"old_yes", yes(members.outgoing)},
-            {"old_all", std::to_string(members.outgoing.size())}};
+// More voters get smaller marks, so that a row stays within `kCaptionPlace`.
+float MarkSizeOf(const QuorumTally& tally, float font) {
+    std::size_t voters = 1;
+    for (const QuorumTally::Row& row : tally.rows) voters = std::max(voters, row.voters);
+    return font * Clamp(5.2F / static_cast<float>(voters), 0.62F, 1.0F);
 }
 
-// Adds a line that names `servers`, unless there are none or too many to read.
-void AddServerList(const View& view, const MsgId& text, std::vector<raft::NodeId> servers,
-                   RingLabel& label) {
-    constexpr std::size_t kNamedMost = 6;
-    if (servers.empty() || servers.size() > kNamedMost) return;
-    std::ranges::sort(servers);
-    label.lines.push_back(
-        {view.translator.Say(text, {{"servers", view.translator.Servers(servers)}})});
-}
-
-void AddVoteLines(const View& view, const raft::Node& node, RingLabel& label) {
-    const bool real = node.candidate() != nullptr;
-    const raft::VoteReplies* const votes = real ? node.candidate() : node.precandidate();
-    if (votes == nullptr) return;
-    const MsgId simple =
-        real ? _("Votes: {yes} ({needed} needed)") : _("Pre-votes: {yes} ({needed} needed)");
-    const MsgId joint = real ? _("Votes: old {old_yes}/{old_all}, new {yes}/{all}")
-                             : _("Pre-votes: old {old_yes}/{old_all}, new {yes}/{all}");
-    label.lines.push_back(
-        {view.translator.Say(node.configuration().joint() ? joint : simple, TallyCounts(node)),
-         true});
-    AddServerList(view, _("granted: {servers}"), votes->granted, label);
-    AddServerList(view, _("denied: {servers}"), votes->rejected, label);
-}
-
-void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) {
-    const raft::Leader* const leader = node.leading();
-    if (leader == nullptr) return;
-    const raft::Log& log = node.log();
-    const bool own_term = log.TermAt(log.last_index()) == node.current_term();
-    // Explain the election until the leader has appended more than its no-op.
-    const bool recent =
-        !own_term || (log.last_index() >= log.first_index() && log.At(log.last_index()).noop());
-    if (recent && leader->votes.size() > 1)
-        AddServerList(view, _("Elected by {servers}"), leader->votes, label);
-    if (log.last_index() <= node.commit_index() || !view.Shows(raft::sim::ScreenPart::kCommit))
-        return;
-    const Placeholders counts = TallyCounts(node);
-    // A tally would contradict the log panel, which draws this entry as committed.
-    if (!HidesCommitment(view) && view.cluster.IsCommitted(log, log.last_index())) {
-        label.lines.push_back({view.translator.Say(_("Entry {index}: committed"), counts), true});
-        label.lines.push_back({view.Say(_("this leader does not know yet"))});
-        return;
-    }
-    // The leader counts its own copy only once it is durable.
-    const bool saving = node.saved_index() < log.last_index();
-    const auto confirmed = [&](const raft::Progress& one) {
-        return one.match_index >= log.last_index();
-    };
-    if (saving && std::ranges::none_of(leader->progress, confirmed)) {
-        label.lines.push_back(
-            {view.translator.Say(_("Entry {index}: writing to disk"), counts), true});
-        return;
-    }
-    const bool joint = node.configuration().joint();
-    label.lines.push_back(
-        {view.translator.Say(joint ? _("Entry {index}: old {old_yes}/{old_all}, new {yes}/{all}")
-                                   : _("Entry {index}: {yes} of {all} confirmed"),
-                             counts),
-         true});
-    label.lines.push_back({view.translator.Say(!own_term ? _("from an earlier term")
-                                               : joint   ? _("needs both majorities")
-                                                         : _("a majority is {needed}"),
-                                               counts)});
-}
-
-void AddLeaseLine(const View& view, const raft::sim::Server& server, RingLabel& label) {
-    const raft::Node& node = server.node();
-    const raft::NodeOptions& options = node.options();
-    const bool leads = node.leading() != nullptr;
-    const Micros left = LeaseLeft(view.cluster, server).value_or(0);
-    if (left == 0) {
-        if (leads && options.HasLeases())
-            label.lines.push_back({.text = view.Say(_("No lease")), .gauge = 0.0F});
-        return;
-    }
-    const Micros whole = std::max(leads ? options.election_timeout_min : options.lease, left);
-    label.lines.push_back(
-        {.text = view.translator.Say(_("Lease: {length} left"), {{"length", DurationText(left)}}),
-         .gauge = static_cast<float>(left) / static_cast<float>(whole)});
-}
-
-// Formats the first values of the state machine, such as "x=1 y=2 …".
-std::string StateMachineText(const raft::sim::Server& server) {
-    constexpr std::size_t kLengthMost = 12;
-    std::string text;
-    for (const auto& [key, value] : server.machine().values()) {
-        const std::string item = (text.empty() ? "" : " ") + key + "=" + value;
-        if (text.size() + item.size() > kLengthMost) return text + (text.empty() ? "…" : " …");
-        text += item;
-    }
-    return text;
-}
-
-// ---- Messages ----
-
-// A visitor that returns a message's title and its deciding fields, which keep the paper's names.
-struct MessageWording {
-    struct Words {
-        std::string title{};
-        std::string fields{};
-        std::string more{};  // Follows the message's term.
-    };
-
-    const View& view;
-    bool detailed = false;
-
-    static std::string Field(const char* name, std::uint64_t value) {
-        return name + (" " + std::to_string(value));
-    }
-    static std::string Position(const std::string& prefix, raft::EntryId entry) {
-        return prefix + Field("Index", entry.index) + " · " + prefix + Field("Term", entry.term);
-    }
-    // A reply's title is its result; in detail it also names the RPC.
-    [[nodiscard]] Words Reply(const char* rpc, const MsgId& result, std::string more = {}) const {
-        if (!detailed) return {view.Say(result)};
-        return {view.translator.Say(_("{rpc} reply: {result}"),
-                                    {{"rpc", rpc}, {"result", view.Say(result)}}),
-                {},
-                std::move(more)};
-    }
-
-    Words operator()(const raft::RequestVote& vote) const {
-        return {vote.pre ? "PreVote" : "RequestVote", Position("lastLog", vote.last_log)};
-    }
-    Words operator()(const raft::RequestVoteReply& reply) const {
-        if (reply.pre)
-            return Reply("PreVote",
-                         reply.vote_granted ? _("pre-vote granted") : _("pre-vote denied"));
-        return Reply("RequestVote", reply.vote_granted ? _("vote granted") : _("vote denied"));
-    }
-    Words operator()(const raft::AppendEntries& append) const {
-        if (!detailed) return {append.entries.empty() ? view.Say(_("heartbeat")) : "AppendEntries"};
-        const std::string content =
-            append.entries.empty()
-                ? view.Say(_("heartbeat"))
-                : view.translator.Count(append.entries.size(), _("{n} entry"), _("{n} entries"));
-        return {"AppendEntries · " + content, Position("prevLog", append.prev_log),
-                Field("leaderCommit", append.leader_commit)};
-    }
-    Words operator()(const raft::AppendEntriesReply& reply) const {
-        if (!reply.success) return Reply("AppendEntries", _("rejected", "a reply"));
-        return Reply("AppendEntries", _("success", "a reply"),
-                     Field("matchIndex", reply.match_index));
-    }
-    Words operator()(const raft::InstallSnapshot& snapshot) const {
-        return {"InstallSnapshot", Position("lastIncluded", snapshot.last_included),
-                Field("offset", snapshot.offset) + (snapshot.done ? " · done" : "")};
-    }
-    Words operator()(const raft::InstallSnapshotReply& reply) const {
-        return Reply("InstallSnapshot",
-                     reply.success ? _("success", "a reply") : _("rejected", "a reply"));
-    }
-    Words operator()(const raft::TimeoutNow& /*request*/) const { return {"TimeoutNow"}; }
-    Words operator()(const raft::ReadIndex& /*request*/) const { return {"ReadIndex"}; }
-    Words operator()(const raft::ReadIndexReply& reply) const {
-        return {Field("readIndex", reply.index)};
-    }
+// The extent of a label's content, in pixels.
+struct LabelMetrics {
+    Vec2 size{};
+    std::vector<float> columns{};  // The widths of the table's cells.
 };
 
-// ---- Clients ----
+LabelMetrics MeasureLabel(const View& view, Canvas& canvas, const RingLabel& label, float font) {
+    LabelMetrics metrics;
+    float names = 0;  // The width of the table's first column.
+    for (const Line& line : label.lines) {
+        Vec2 size{canvas.MeasureText(line.text, LabelStyle(line.strong, font)).x,
+                  kLabelLine * font};
+        if (line.tally) size = TallySize(view, canvas, *line.tally, MarkSizeOf(*line.tally, font));
+        // A gauge has a fixed width, so that it does not jitter as its number counts down.
+        if (line.gauge) size = {std::max(size.x, 6 * font), size.y + kLabelGauge * font};
+        if (!line.cells.empty()) names = std::max(names, size.x);
+        metrics.columns.resize(std::max(metrics.columns.size(), line.cells.size()));
+        for (std::size_t i = 0; i < line.cells.size(); ++i) {
+            const Line::Cell& cell = line.cells[i];
+            const float width = canvas.MeasureText(cell.text, LabelStyle(cell.strong, font)).x;
+            metrics.columns[i] = std::max(metrics.columns[i], width + kColumnGap * font);
+        }
+        metrics.size = {std::max(metrics.size.x, size.x), metrics.size.y + size.y};
+    }
+    for (const float column : metrics.columns) names += column;
+    metrics.size.x = std::max(metrics.size.x, names);
+    if (label.border.width > 0) metrics.size = metrics.size + kCardPadding * (2 * font);
+    return metrics;
+}
+
+// Draws `line` at the top of `room`, and returns its height.
+float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const LabelMetrics& metrics,
+                    float font, const Rect& room) {
+    if (line.tally) {
+        const float mark = MarkSizeOf(*line.tally, font);
+        const Vec2 size = TallySize(view, canvas, *line.tally, mark);
+        DrawTally(view, canvas, *line.tally, {room.center().x - size.x / 2, room.min.y}, mark);
+        return size.y;
+    }
+    const float y = room.min.y + kLabelLine * font / 2;
+    const bool row = !line.cells.empty();
+    canvas.Text({row ? room.min.x : room.center().x, y}, line.text,
+                LabelStyle(line.strong, font, line.color, row ? Align::kLeft : Align::kCenter));
+    float right = room.max.x;
+    for (std::size_t i = line.cells.size(); i-- > 0; right -= metrics.columns[i]) {
+        const Line::Cell& cell = line.cells[i];
+        canvas.Text({right, y}, cell.text,
+                    LabelStyle(cell.strong, font, cell.color, Align::kRight));
+    }
+    if (!line.gauge) return kLabelLine * font;
+    const float top = room.min.y + kLabelLine * font;
+    Rect bar{{room.min.x, top}, {room.max.x, top + kLabelGauge * font * 0.7F}};
+    canvas.FillRect(bar, 0, view.theme.link);
+    bar.max.x = bar.min.x + bar.width() * *line.gauge;
+    if (*line.gauge > 0) canvas.FillRect(bar, 0, view.theme.good);
+    return (kLabelLine + kLabelGauge) * font;
+}
 
 // Keeps a long key or value from widening a label.
 std::string Abbreviated(std::string text) {
@@ -214,239 +110,479 @@ std::string Abbreviated(std::string text) {
     return text.substr(0, end) + "…";
 }
 
-RingLabel::Line RequestLine(const View& view, const raft::sim::Request& request) {
-    using raft::sim::RequestStatus;
-    const Theme& theme = view.theme;
-    const auto line = [&](Color color, std::string status) {
-        return RingLabel::Line{Abbreviated(request.command()), false, color, std::move(status)};
-    };
-    if (request.waiting()) {
-        if (!request.asked) return line(theme.ink_soft, view.Say(_("queued", "a request")));
-        if (request.attempt <= 1) return line(theme.accent, view.Say(_("waiting", "a request")));
-        return line(
-            theme.accent,
-            view.translator.Say(_("retry {n}"), {{"n", std::to_string(request.attempt - 1)}}));
+// ---- A server's caption: its votes, its lease and its clock ----
+
+// Adds a tally of the servers' answers. Its tooltip is `title`, and who has given which answer.
+void AddTally(const View& view, const raft::Node& node, MarkShape shape, std::string title,
+              const std::function<raft::Answer(raft::NodeId)>& answer_of, RingLabel& label) {
+    label.lines.push_back({.tally = CountAnswers(shape, node.configuration(), answer_of)});
+    label.tooltip = {std::move(title)};
+    for (const raft::Answer answer : {raft::Answer::kYes, raft::Answer::kNo}) {
+        std::vector<raft::NodeId> servers = node.configuration().Members();
+        std::erase_if(servers, [&](raft::NodeId id) {
+            return !node.configuration().IsVoter(id) || answer_of(id) != answer;
+        });
+        if (servers.empty()) continue;
+        const MsgId text = shape == MarkShape::kCircle    ? _("acknowledged: {servers}")
+                           : answer == raft::Answer::kYes ? _("granted: {servers}")
+                                                          : _("denied: {servers}");
+        label.tooltip.push_back(
+            view.translator.Say(text, {{"servers", view.translator.Servers(servers)}}));
     }
-    if (request.status != RequestStatus::kDone)
-        return line(theme.alarm, view.Say(StatusTitle(request.status)));
+}
+
+// The log view has the same tally, so that one of the two is enough.
+bool ShowsLogsToo(const View& view) {
+    if (view.panel != nullptr) return view.panel->beside_logs;
+    if (view.InLesson()) return view.Shows(ScreenPart::kLogs);
+    return Shows(view.ui, ViewById("logs"));
+}
+
+// Shows the acknowledgements of an uncommitted entry, or else the votes of a new leader.
+void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) {
+    const raft::Log& log = node.log();
+    const raft::Index last = log.last_index();
+    const bool own_term = log.last().term == node.current_term();
+    const bool only_noop = !own_term || (last >= log.first_index() && log.At(last).noop());
+    const bool uncommitted = last > node.commit_index() && !view.cluster.IsCommitted(log, last);
+    if (uncommitted && !only_noop && view.Shows(ScreenPart::kCommit) && !ShowsLogsToo(view)) {
+        const Placeholders index{{"index", std::to_string(last)}};
+        label.lines.push_back(
+            {view.translator.Say(_("entry {index}"), index), view.theme.ink_soft, true});
+        return AddTally(
+            view, node, MarkShape::kCircle,
+            view.translator.Say(_("Acknowledgements of entry {index}"), index),
+            [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
+    }
+    const std::vector<raft::NodeId>& votes = node.leading()->votes;
+    const bool settled = own_term && node.commit_index() == last && !view.InLesson();
+    if (!only_noop || settled || votes.size() < 2) return;
+    const auto answer_of = [&](raft::NodeId id) {
+        return std::ranges::count(votes, id) > 0 ? raft::Answer::kYes : raft::Answer::kNone;
+    };
+    AddTally(view, node, MarkShape::kSquare, view.Say(_("Votes")), answer_of, label);
+}
+
+void AddVoteLines(const View& view, const raft::Node& node, RingLabel& label) {
+    if (node.leading() != nullptr) return AddLeaderLines(view, node, label);
+    if (node.role() != raft::Role::kFollower) {
+        const bool real = node.candidate() != nullptr;
+        return AddTally(
+            view, node, real ? MarkShape::kSquare : MarkShape::kDashedSquare,
+            view.Say(real ? _("Votes") : _("Pre-votes")),
+            [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
+    }
+    // A vote matters while the election of its term is undecided.
+    const auto campaigns = [&](const Server& other) {
+        return RoleOf(other) == DisplayRole::kCandidate &&
+               other.node().current_term() == node.current_term();
+    };
+    if (!node.voted_for() || std::ranges::none_of(view.cluster.servers(), campaigns)) return;
+    label.lines.push_back(
+        {view.translator.Say(_("voted for {server}"),
+                             {{"server", view.translator.Server(*node.voted_for())}}),
+         view.theme.ink_soft, true});
+}
+
+void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
+    const raft::NodeOptions& options = server.node().options();
+    const bool leads = server.node().leading() != nullptr;
+    const Micros left = LeaseLeft(view.cluster, server).value_or(0);
+    if (left == 0 && !(leads && options.HasLeases())) return;
+    const Micros whole =
+        std::max({leads ? options.election_timeout_min : options.lease, left, Micros{1}});
+    label.lines.push_back(
+        {.text = left == 0
+                     ? view.Say(_("No lease"))
+                     : view.translator.Say(_("Lease: {length}"), {{"length", DurationText(left)}}),
+         .color = view.theme.ink,
+         .gauge = static_cast<float>(left) / static_cast<float>(whole)});
+}
+
+RingLabel CaptionLabel(const View& view, const Server& server, bool outsider) {
+    const Theme& theme = view.theme;
+    const Slot slot = SlotOf(view.cluster, server.id());
+    RingLabel label{{LabelSpec::Kind::kCaption, slot, slot}};
+    if (view.app_state.narration.you == server.id())
+        label.lines.push_back(
+            {view.Say(_("You", "the server that the student plays")), theme.accent, true});
+    // A server that has never been a member has no log, and says so in its disc.
+    const raft::Node& node = server.node();
+    if (outsider && (node.log().last_index() > 0 || node.configuration().IsMember(server.id())))
+        label.lines.push_back({view.Say(_("Not a member")), theme.alarm, true});
+    if (const auto& recorded = view.cluster.recorded()) {
+        const std::string& name = recorded->names[slot];
+        // A figure has the name in the disc, where a long one is hard to read.
+        const bool legible = name.size() <= 10 && name == view.translator.Server(server.id());
+        if (!name.empty() && !legible) label.lines.push_back({name, theme.ink});
+        if (const auto applied = recorded->servers[slot].applied)
+            label.lines.push_back({"lastApplied " + std::to_string(*applied), theme.ink});
+    }
+    if (server.up() && view.Shows(ScreenPart::kVotes)) AddVoteLines(view, node, label);
+    // A lease matters only to client reads.
+    if (server.up() && view.Shows(ScreenPart::kClients)) AddLeaseLine(view, server, label);
+    if (server.clock().rate() != raft::kRatioOne) {
+        label.lines.push_back(
+            {view.translator.Say(_("Clock rate: {rate}×"),
+                                 {{"rate", raft::sim::PrintRate(server.clock().rate())}}),
+             theme.ink, true});
+    }
+    return label;
+}
+
+// ---- A server's state machine, memory and disk ----
+
+// Formats the first values of the state machine, such as "x=1 y=2 …".
+std::string StateMachineText(const Server& server) {
+    constexpr std::size_t kLengthMost = 14;
+    std::string text;
+    for (const auto& [key, value] : server.machine().values()) {
+        const std::string item = Abbreviated(key + "=" + value);
+        if (!text.empty() && text.size() + item.size() >= kLengthMost) return text + " …";
+        text += (text.empty() ? "" : " ") + item;
+    }
+    return text;
+}
+
+// Adds a table of the server's variables in memory and on disk. Those that a crash would change
+// are emphasized.
+void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
+    const Theme& theme = view.theme;
+    const raft::Node& node = server.node();
+    const raft::DiskState& disk = server.disk().durable();
+    const auto vote = [&](std::optional<raft::NodeId> id) {
+        return id ? view.translator.Server(*id) : "–";
+    };
+    Line heads;
+    Line memory{view.Say(_("Memory")), theme.ink_soft};
+    Line durable{view.Say(_("Disk")), theme.ink_soft};
+    const auto add = [&](const MsgId& head, const std::string& held, const std::string& saved,
+                         bool unsaved) {
+        heads.cells.push_back({view.Say(head), theme.ink_soft});
+        memory.cells.push_back(
+            {server.up() ? held : "–", server.up() && unsaved ? theme.accent : theme.ink, true});
+        durable.cells.push_back({saved, theme.ink, true});
+    };
+    add(_("term"), std::to_string(node.current_term()), std::to_string(disk.hard.term),
+        node.current_term() != disk.hard.term);
+    add(_("vote", "a column for votedFor"), vote(node.voted_for()), vote(disk.hard.vote),
+        node.voted_for() != disk.hard.vote);
+    add(_("log"), std::to_string(node.log().last_index()), std::to_string(disk.log.last_index()),
+        node.log().last() != disk.log.last());
+    if (view.Shows(ScreenPart::kCommit))
+        add(_("commit", "a column for commitIndex"), std::to_string(node.commit_index()), "–",
+            false);
+    label.lines.insert(label.lines.end(), {heads, memory, durable});
+    label.tooltip = {view.Say(_("Memory and disk")),
+                     view.Say(_("currentTerm, votedFor and the last log index. A crash keeps only "
+                                "what is on disk."))};
+}
+
+RingLabel StateLabel(const View& view, const Server& server) {
+    const Theme& theme = view.theme;
+    const Slot slot = SlotOf(view.cluster, server.id());
+    RingLabel label{{LabelSpec::Kind::kState, slot, slot}, {}, {theme.no_term.rim, theme.thin}};
+    if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
+    if (!view.Shows(ScreenPart::kValues) || view.cluster.recorded()) return label;
+    const std::string values = StateMachineText(server);
+    label.lines.push_back({view.Say(_("State machine")), theme.ink_soft});
+    label.lines.push_back(values.empty() ? Line{view.Say(_("empty")), theme.ink_soft}
+                                         : Line{values, theme.ink, true});
+    return label;
+}
+
+// ---- Clients ----
+
+Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
+    const Theme& theme = view.theme;
+    if (request.waiting()) {
+        if (!request.asked) return {view.Say(_("queued", "a request")), theme.ink_soft, true};
+        if (request.attempt <= 1) return {view.Say(_("waiting", "a request")), theme.accent, true};
+        return {view.translator.Say(_("retry {n}"), {{"n", std::to_string(request.attempt - 1)}}),
+                theme.accent, true};
+    }
+    if (request.status != raft::sim::RequestStatus::kDone)
+        return {view.Say(StatusTitle(request.status)), theme.alarm, true};
     const raft::LogCommand* const command =
         request.payload ? std::get_if<raft::LogCommand>(request.payload.get()) : nullptr;
     const bool counts = command != nullptr &&
                         command->operation.kind == raft::Operation::Kind::kIncrement &&
                         request.value;
-    if (!request.read && !counts) return line(theme.good, view.Say(StatusTitle(request.status)));
+    if (!request.read && !counts) return {view.Say(StatusTitle(request.status)), theme.good, true};
     const std::string value = "→ " + Abbreviated(request.value.value_or(view.Say(_("none"))));
-    if (request.stale) return line(theme.alarm, value + " " + view.Say(_("(stale)")));
-    return line(theme.good, value);
+    if (request.stale) return {value + " " + view.Say(_("(stale)")), theme.alarm, true};
+    return {value, theme.good, true};
+}
+
+// `requests` are the client's recent ones, oldest first, and not empty. The client stands beside
+// the server that it waits for, or else the one that answered last.
+RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> requests) {
+    const Theme& theme = view.theme;
+    const auto sent = std::ranges::find_if(
+        requests, [](const raft::sim::Request* one) { return one->waiting() && one->asked; });
+    const raft::sim::Request& current = sent != requests.end() ? **sent : *requests.back();
+    const raft::NodeId server = view.cluster.Has(current.server)
+                                    ? current.server
+                                    : view.cluster.leader().value_or(NodeAt(0));
+    RingLabel label{
+        {LabelSpec::Kind::kClient, raft::Number(current.client), SlotOf(view.cluster, server)},
+        {},
+        {current.waiting() ? theme.accent : theme.ink_soft, theme.line},
+        {},
+        &current};
+    // A lesson or a figure may discuss earlier results; otherwise only unfinished requests matter.
+    const bool history = view.InLesson() || view.panel != nullptr;
+    if (!history)
+        std::erase_if(requests,
+                      [&](const auto* one) { return one != &current && !one->waiting(); });
+    const std::size_t rows = view.InLesson() ? 3 : 2;
+    while (requests.size() > rows && requests.front() != &current) requests.erase(requests.begin());
+    const std::size_t more = requests.size() - std::min(requests.size(), rows);
+    requests.resize(requests.size() - more);
+
+    const std::string name = raft::PrintClient(current.client);
+    if (requests.size() == 1) {
+        const Line::Cell status = StatusOf(view, current);
+        label.lines = {{name + ": " + Abbreviated(current.command()), theme.ink, true},
+                       {status.text, status.color, true}};
+        return label;
+    }
+    label.lines = {
+        {view.translator.Say(_("Client {client}"), {{"client", name}}), theme.ink, true}};
+    for (const raft::sim::Request* request : requests) {
+        std::string command = Abbreviated(request->command());
+        if (request->asked && request->server != server && view.cluster.Has(request->server))
+            command += " (" + view.translator.Server(request->server) + ")";
+        label.lines.push_back({command, theme.ink, false, {StatusOf(view, *request)}});
+    }
+    if (more > 0) {
+        label.lines.push_back(
+            {view.translator.Say(_("and {n} more", "requests"), {{"n", std::to_string(more)}}),
+             theme.ink_soft});
+    }
+    return label;
+}
+
+// Adds the most recently active clients, and says on the last one how many others there are.
+void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
+    // Under load there can be a thousand requests; the older ones would not be shown anyway.
+    constexpr std::size_t kScannedMost = 64;
+    constexpr std::size_t kClientsMost = 4;
+    const std::vector<raft::sim::Request>& all = view.cluster.requests();
+    std::map<raft::ClientId, std::vector<const raft::sim::Request*>> shown;
+    std::map<raft::ClientId, bool> others;
+    for (std::size_t age = 0; age < all.size(); ++age) {
+        const raft::sim::Request& request = all[all.size() - 1 - age];
+        if (request.inner) continue;
+        if (!shown.contains(request.client) && shown.size() == kClientsMost) {
+            others[request.client] = true;
+        } else if (auto& own = shown[request.client]; own.empty() || age < kScannedMost) {
+            own.insert(own.begin(), &request);
+        }
+    }
+    const std::size_t before = labels.size();
+    for (auto& [client, requests] : shown) {
+        RingLabel label = ClientLabel(view, std::move(requests));
+        if (!IsHidden(view, NodeAt(label.spec.server))) labels.push_back(std::move(label));
+    }
+    if (others.empty() || labels.size() == before) return;
+    labels.back().lines.push_back(
+        {view.translator.Count(others.size(), _("{n} more client"), _("{n} more clients")),
+         view.theme.ink_soft});
+}
+
+// ---- The card of a message ----
+
+std::string CardTitle(const View& view, const raft::Message& message, bool lost) {
+    std::string name = raft::NameOf(raft::TypeOf(message));
+    if (raft::IsReply(raft::TypeOf(message))) {
+        name.resize(name.size() - std::string_view("Reply").size());
+        name = view.translator.Say(_("{rpc} reply"), {{"rpc", name}});
+    } else if (raft::IsHeartbeat(message)) {
+        name = view.Say(_("Heartbeat"));
+    }
+    return view.translator.Say(
+        lost ? _("{name}: {from} to {to}, lost") : _("{name}: {from} to {to}"),
+        {{"name", name},
+         {"from", view.translator.Server(message.from)},
+         {"to", view.translator.Server(message.to)}});
+}
+
+// Joins `fields` into lines of at most `width` pixels. A longer field gets a line of its own.
+std::vector<std::string> FlowFields(Canvas& canvas, const std::vector<std::string>& fields,
+                                    const TextStyle& style, float width) {
+    std::vector<std::string> lines;
+    for (const std::string& field : fields) {
+        const std::string longer = lines.empty() ? field : lines.back() + "   " + field;
+        if (lines.empty() || canvas.MeasureText(longer, style).x > width) {
+            lines.push_back(field);
+        } else {
+            lines.back() = longer;
+        }
+    }
+    return lines;
 }
 
 }  // namespace
 
-Vec2 RingLabelSize(Canvas& canvas, const RingLabel& label, float font) {
-    Vec2 size{};
-    for (const RingLabel::Line& line : label.lines) {
-        float width = canvas.MeasureText(line.text, LabelStyle(line.strong, font)).x;
-        if (!line.status.empty())
-            width +=
-                kLabelStatusGap * font + canvas.MeasureText(line.status, LabelStyle(true, font)).x;
-        // Round a gauge's width up, so that the label does not jitter as its number counts down.
-        if (line.gauge) width = std::max(width, 7.6F * font);
-        size = {std::max(size.x, width),
-                size.y + (kLabelLine + (line.gauge ? kLabelGauge : 0)) * font};
+std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
+                                    const std::vector<Slot>& outsiders) {
+    constexpr std::size_t kAllLabeledMost = 9;
+    const std::vector<Server>& servers = view.cluster.servers();
+    const bool few = servers.size() <= kAllLabeledMost;
+    const bool keeps_places = few && view.Shows(ScreenPart::kVotes);
+    std::vector<RingLabel> labels;
+    std::vector<RingLabel> states;
+    for (Slot slot = 0; slot < servers.size(); ++slot) {
+        const DisplayRole role = RoleOf(servers[slot]);
+        const bool prominent = role == DisplayRole::kLeader || role == DisplayRole::kCandidate ||
+                               view.ui.selected == Target{TargetKind::kServer, slot, 0};
+        if (IsHidden(view, NodeAt(slot)) || !(few || prominent)) continue;
+        RingLabel caption =
+            CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0);
+        if (keeps_places || !caption.lines.empty()) labels.push_back(std::move(caption));
+        RingLabel state = StateLabel(view, servers[slot]);
+        if (!state.lines.empty()) states.push_back(std::move(state));
     }
-    return size + kLabelPadding * (2 * font);
+    labels.insert(labels.end(), states.begin(), states.end());
+    if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
+    const float font = view.theme.type.small;
+    for (RingLabel& label : labels) {
+        // Rounding up keeps most changes of text from changing the layout.
+        const Vec2 size = MeasureLabel(view, canvas, label, font).size * (2 / font);
+        const Vec2 least = label.border.width > 0 ? Vec2{} : kCaptionPlace;
+        label.spec.size = {std::max(std::ceil(size.x) / 2, least.x),
+                           std::max(std::ceil(size.y) / 2, least.y)};
+    }
+    return labels;
 }
 
-void DrawRingLabel(Canvas& canvas, const Theme& theme, const RingLabel& label, float font,
-                   const Rect& box) {
-    canvas.FillRect(box, theme.radius, theme.raised);
-    if (label.border.width > 0) canvas.StrokeRect(box, theme.radius, label.border);
-    const float left = box.min.x + kLabelPadding.x * font;
-    const float right = box.max.x - kLabelPadding.x * font;
-    float top = box.min.y + kLabelPadding.y * font;
-    for (const RingLabel::Line& line : label.lines) {
-        const float y = top + kLabelLine * font / 2;
-        const Color color = line.color.value_or(theme.ink);
-        if (line.status.empty()) {
-            canvas.Text({box.center().x, y}, line.text,
-                        LabelStyle(line.strong, font, color, Align::kCenter));
-        } else {
-            canvas.Text({left, y}, line.text, LabelStyle(line.strong, font, theme.ink));
-            canvas.Text({right, y}, line.status, LabelStyle(true, font, color, Align::kRight));
-        }
-        top += kLabelLine * font;
-        if (!line.gauge) continue;
-        Rect bar{{left, top}, {right, top + kLabelGauge * font * 0.8F}};
-        canvas.FillRect(bar, 0, theme.track);
-        bar.max.x = left + bar.width() * *line.gauge;
-        if (*line.gauge > 0) canvas.FillRect(bar, 0, theme.good);
-        top += kLabelGauge * font;
+Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font,
+                   const Rect& place, Vec2 server) {
+    const LabelMetrics metrics = MeasureLabel(view, canvas, label, font);
+    const Vec2 half = metrics.size * 0.5F;
+    const Vec2 center = NearestIn({place.min + half, place.max - half}, server);
+    const Rect box{center - half, center + half};
+    Rect room = box;
+    if (label.border.width > 0) {
+        FramedRect(canvas, box, view.theme.radius, view.theme.panel, label.border);
+        room = {box.min + kCardPadding * font, box.max - kCardPadding * font};
     }
+    for (const Line& line : label.lines)
+        room.min.y += DrawLabelLine(view, canvas, line, metrics, font, room);
+    return box;
 }
 
-RingLabel ServerLabel(const View& view, const raft::sim::Server& server) {
+std::vector<Slot> OutsidersOf(const View& view) {
+    // An imported trace need not record the configuration.
+    if (view.cluster.recorded()) return {};
+    const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);
+    const auto leader = view.cluster.leader();
+    std::vector<Slot> outsiders;
+    for (Slot slot = 0; slot < view.cluster.servers().size(); ++slot) {
+        const raft::NodeId id = NodeAt(slot);
+        // A server that an uncommitted entry adds already takes part.
+        const auto adds = [&](const Server& other) {
+            const raft::Node& node = other.node();
+            return (leader ? other.id() == *leader : other.id() != id) &&
+                   node.configuration().IsMember(id) &&
+                   !node.committed_configuration().IsMember(id);
+        };
+        if (!committed.IsMember(id) && std::ranges::none_of(view.cluster.servers(), adds))
+            outsiders.push_back(slot);
+    }
+    if (outsiders.size() == view.cluster.servers().size()) outsiders.clear();
+    return outsiders;
+}
+
+SideHeading HeadingOf(const View& view, const ServerGroup& side) {
+    const raft::sim::Cluster& cluster = view.cluster;
+    // Only a server with the side's most up-to-date log is sure to know its configuration.
+    const Server* latest = &cluster.servers()[side.slots.front()];
+    for (const Slot slot : side.slots) {
+        const Server& server = cluster.servers()[slot];
+        const auto rank = [](const Server& one) {
+            return std::tuple(one.up(), one.node().log().last().term,
+                              one.node().log().last_index());
+        };
+        if (rank(server) > rank(*latest)) latest = &server;
+    }
+    const raft::Configuration& members = latest->node().configuration();
+    SideHeading heading;
+    QuorumTally best;
+    std::size_t most = 0;
+    for (const Slot slot : side.slots) {
+        const auto reached = [&](raft::NodeId id) {
+            const bool runs = Reaches(cluster, NodeAt(slot), NodeAt(slot));
+            return runs && Reaches(cluster, NodeAt(slot), id) ? raft::Answer::kYes
+                                                              : raft::Answer::kNo;
+        };
+        QuorumTally tally = CountAnswers(MarkShape::kCircle, members, reached);
+        std::size_t yes = 0;
+        for (const QuorumTally::Row& row : tally.rows) yes += row.votes.yes;
+        heading.majority =
+            !tally.rows.empty() && raft::Count(members, reached) == raft::Tally::kWon;
+        if (heading.majority || yes >= most) best = std::move(tally);
+        most = std::max(most, yes);
+        if (heading.majority) break;
+    }
+    const std::string verdict = view.Say(heading.majority ? _("Majority") : _("No majority"));
+    if (best.rows.empty()) return {false, {verdict}};
+    const std::string count = view.translator.Say(
+        members.joint() ? _("old {old_yes} of {old_all}, new {yes} of {all}") : _("{yes} of {all}"),
+        {{"old_yes", std::to_string(best.rows.front().votes.yes)},
+         {"old_all", std::to_string(best.rows.front().voters)},
+         {"yes", std::to_string(best.rows.back().votes.yes)},
+         {"all", std::to_string(best.rows.back().voters)}});
+    heading.texts = {
+        view.translator.Say(_("{verdict}: {count}"), {{"verdict", verdict}, {"count", count}}),
+        verdict};
+    return heading;
+}
+
+void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
+                     const std::string* raw, bool lost, float font, const Rect& box) {
     const Theme& theme = view.theme;
-    RingLabel label{.border = {theme.border, theme.thin}};
-    if (view.app_state.narration.you == server.id())
-        label.lines.push_back(
-            {view.Say(_("You", "the server that the student plays")), true, theme.accent});
-    if (const auto& recorded = view.cluster.recorded()) {
-        const std::string& name = recorded->names[SlotOf(view.cluster, server.id())];
-        // A figure has the name in the disc, where a long one is hard to read.
-        const bool legible = name.size() <= 10 && name == view.translator.Server(server.id());
-        if (!name.empty() && !legible) label.lines.push_back({name});
-        if (const auto applied = recorded->servers[SlotOf(view.cluster, server.id())].applied)
-            label.lines.push_back({"lastApplied " + std::to_string(*applied)});
-    }
-    if (server.up() && view.Shows(raft::sim::ScreenPart::kVotes)) {
-        AddVoteLines(view, server.node(), label);
-        AddLeaderLines(view, server.node(), label);
-    }
-    // A lease matters only to client reads.
-    if (server.up() && view.Shows(raft::sim::ScreenPart::kClients))
-        AddLeaseLine(view, server, label);
-    if (server.clock().rate() != raft::kRatioOne) {
-        label.lines.push_back(
-            {view.translator.Say(_("Clock rate: {rate}×"),
-                                 {{"rate", raft::sim::PrintRate(server.clock().rate())}}),
-             true});
-    }
-    if (view.Shows(raft::sim::ScreenPart::kValues) && !server.machine().values().empty()) {
-        std::string values = StateMachineText(server);
-        // Below a line about an entry, bare values would read as that entry's command.
-        if (!label.lines.empty())
-            values = view.translator.Say(_("State: {values}"), {{"values", values}});
-        label.lines.push_back({values});
-    }
-    return label;
-}
-
-RingLabel MessageLabel(const View& view, const raft::Message& message, const std::string* raw,
-                       bool detailed) {
-    const Theme& theme = view.theme;
-    const auto words = std::visit(MessageWording{view, detailed}, message.body);
-    const Color rim = theme.Term(HueOf(message.term)).rim;
-    if (!detailed && IsRoutine(message)) return {{{words.title, false, theme.ink_soft}}};
-    RingLabel label{{{words.title, true}}, {rim, detailed ? theme.line * 1.5F : theme.thin}};
-    if (!detailed) return label;
+    std::vector<std::string> fields;
     if (raw != nullptr) {
-        constexpr std::size_t kLinesMax = 4;
-        constexpr std::size_t kLineLength = 44;
-        std::string_view rest = *raw;
-        while (!rest.empty() && label.lines.size() <= kLinesMax) {
-            std::string_view line = raft::TruncateUtf8(rest, kLineLength);
-            const std::size_t space = line.rfind(' ');
-            if (line.size() < rest.size() && space != line.npos) line = line.substr(0, space + 1);
-            rest.remove_prefix(line.size());
-            label.lines.push_back({std::string(line)});
-        }
-        if (!rest.empty()) label.lines.back().text += "…";
-        return label;
+        for (const std::string_view field : raft::SplitWords(*raw)) fields.emplace_back(field);
+    } else if (!view.cluster.recorded()) {
+        fields = RpcFieldTexts(message, SettingsOf(view));
     }
-    if (!words.fields.empty()) label.lines.push_back({words.fields});
-    label.lines.push_back({MessageWording::Field("term", message.term) +
-                           (words.more.empty() ? "" : " · " + words.more)});
-    return label;
-}
-
-std::vector<ClientRequests> RecentRequests(const raft::sim::Cluster& cluster, std::size_t clients,
-                                           std::size_t requests) {
-    // Under load there can be a thousand requests; the older ones would not be shown anyway.
-    constexpr std::size_t kScannedMost = 64;
-    const std::vector<raft::sim::Request>& all = cluster.requests();
-    std::map<raft::ClientId, ClientRequests> found;
-    for (std::size_t age = 0; age < std::min(all.size(), kScannedMost); ++age) {
-        const raft::sim::Request& request = all[all.size() - 1 - age];
-        if (request.inner || (found.size() == clients && !found.contains(request.client))) continue;
-        ClientRequests& own = found[request.client];
-        if (own.size() < requests) own.insert(own.begin(), &request);
+    if (const auto* reply = std::get_if<raft::ReadIndexReply>(&message.body))
+        fields.push_back("readIndex=" + std::to_string(reply->index));
+    const Vec2 padding = kCardPadding * font;
+    const float width = box.width() - 2 * padding.x;
+    const float icon = 1.6F * font;
+    const std::string title = CardTitle(view, message, lost);
+    TextStyle bold = LabelStyle(true, font, theme.ink);
+    bold.size =
+        std::floor(font * Clamp((width - icon) / canvas.MeasureText(title, bold).x, 0.75F, 1.0F));
+    TextStyle plain = LabelStyle(false, font, theme.ink);
+    const float head = 1.25F * font;
+    const float room = box.height() - 2 * padding.y - head;
+    std::vector<std::string> lines = FlowFields(canvas, fields, plain, width);
+    const auto height = [&] { return static_cast<float>(lines.size()) * plain.size; };
+    while (height() > room && plain.size > 0.75F * font) {
+        plain.size -= 1;
+        lines = FlowFields(canvas, fields, plain, width);
     }
-    std::vector<ClientRequests> result;
-    for (auto& [client, own] : found) result.push_back(std::move(own));
-    return result;
-}
+    for (; height() > room && lines.size() > 1; lines.pop_back())
+        lines[lines.size() - 2] += "   " + lines.back();
 
-RingLabel ClientLabel(const View& view, const ClientRequests& requests) {
-    const std::string name = raft::PrintClient(requests.back()->client);
-    RingLabel label{{{view.translator.Say(_("Client {client}"), {{"client", name}}), true}},
-                    {view.theme.ink_soft, view.theme.line}};
-    for (const raft::sim::Request* request : requests)
-        label.lines.push_back(RequestLine(view, *request));
-    return label;
-}
-
-bool LabelPlacer::IsFree(const Rect& box) const {
-    const Rect room = ring_.area.Inset(2);
-    if (!room.Contains(box.min) || !room.Contains(box.max)) return false;
-    const Rect padded = box.Inset(-2);
-    for (const Rect& other : taken_) {
-        if (other.Overlaps(padded)) return false;
+    float used = icon + canvas.MeasureText(title, bold).x;
+    for (const std::string& line : lines) used = std::max(used, canvas.MeasureText(line, plain).x);
+    const Vec2 corner = box.min + padding;
+    FramedRect(canvas, {box.min, corner + Vec2{std::min(used, width), head + height()} + padding},
+               theme.radius, theme.panel, {theme.ink, theme.line});
+    DrawMessage(canvas, theme, SymbolOf(view, message, 1),
+                {.at = corner + Vec2{0.6F * font, head / 2}, .size = 1.1F * font});
+    DrawEllipsized(canvas, corner + Vec2{icon, head / 2}, title, bold, width - icon + 1);
+    Vec2 at = corner + Vec2{0, head + plain.size / 2};
+    for (const std::string& line : lines) {
+        DrawEllipsized(canvas, at, line, plain, width + 1);
+        at.y += plain.size;
     }
-    const float reach = ring_.node_radius * kTimerReach;
-    for (const Vec2 node : ring_.nodes) {
-        const Vec2 away{Clamp(node.x, box.min.x, box.max.x) - node.x,
-                        Clamp(node.y, box.min.y, box.max.y) - node.y};
-        if (away.x * away.x + away.y * away.y < reach * reach) return false;
-    }
-    return true;
-}
-
-bool LabelPlacer::TryAt(const Rect& box) {
-    if (!IsFree(box)) return false;
-    Reserve(box);
-    return true;
-}
-
-std::optional<Rect> LabelPlacer::Beside(Vec2 anchor, float gap, Vec2 direction, Vec2 size) {
-    constexpr int kDirections = 16;
-    const Vec2 half = size * 0.5F;
-    for (int i = 0; i < kDirections; ++i) {
-        // Alternate between turning right and left, by growing angles.
-        const int steps = i % 2 == 0 ? -i / 2 : (i + 1) / 2;
-        const float angle = 2 * kPi * static_cast<float>(steps) / kDirections;
-        const Vec2 d{direction.x * std::cos(angle) - direction.y * std::sin(angle),
-                     direction.x * std::sin(angle) + direction.y * std::cos(angle)};
-        // The box touches the circle of radius `gap` with a corner, or near an axis with a side.
-        const Vec2 center =
-            anchor + d * gap +
-            Vec2{half.x * Clamp(3 * d.x, -1.0F, 1.0F), half.y * Clamp(3 * d.y, -1.0F, 1.0F)};
-        const Rect box{center - half, center + half};
-        if (TryAt(box)) return box;
-    }
-    return std::nullopt;
-}
-
-std::optional<Rect> LabelPlacer::Near(Vec2 wanted, Vec2 size, float reach) {
-    const Vec2 half = size * 0.5F;
-    const Rect room = ring_.area.Inset(std::max(ring_.node_radius * 0.2F, 3.0F));
-    const Rect centers{room.min + half, room.max - half};
-    if (centers.width() < 0 || centers.height() < 0) return std::nullopt;
-    const auto box_at = [&](Vec2 center) {
-        center = {Clamp(center.x, centers.min.x, centers.max.x),
-                  Clamp(center.y, centers.min.y, centers.max.y)};
-        return Rect{center - half, center + half};
-    };
-    // Search outwards in squares, and stop at the first one that has a free place.
-    const float step = std::max(ring_.node_radius * 0.3F, 10.0F);
-    const int squares =
-        static_cast<int>(std::min(reach, std::max(room.width(), room.height())) / step);
-    const Vec2 start = box_at(wanted).center();
-    std::optional<Rect> best;
-    for (int n = 0; n <= squares && !best; ++n) {
-        for (int y = -n; y <= n; ++y) {
-            for (int x = -n; x <= n; x += std::abs(y) == n ? 1 : 2 * n) {
-                const Vec2 center =
-                    start + Vec2{static_cast<float>(x), static_cast<float>(y)} * step;
-                if (!centers.Inset(-step).Contains(center)) continue;
-                const Rect box = box_at(center);
-                if (!IsFree(box)) continue;
-                if (!best || Distance(box.center(), wanted) < Distance(best->center(), wanted))
-                    best = box;
-            }
-        }
-    }
-    if (best) Reserve(*best);
-    return best;
 }
 
 }  // namespace render::views

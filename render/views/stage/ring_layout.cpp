@@ -1,10 +1,10 @@
-// Positions servers in each of the four arrangements, as large as the area allows,
-// and computes link paths and partition outlines.
+// Divides the area among groups of servers, positions the servers and their labels, and computes
+// the paths of links and messages.
 #include "render/views/stage/ring_layout.h"
 
 #include <algorithm>
 #include <cmath>
-#include <functional>
+#include <map>
 
 namespace render::views {
 
@@ -17,40 +17,87 @@ constexpr float kNameAround = 30;  // The space for a name outside a smaller dis
 // With more servers, curved links would be unreadable.
 constexpr std::size_t kBentMost = 16;
 
-// The layout of one group of servers, in unscaled pixels relative to the area's top left.
-struct Group {
-    std::vector<Vec2> points{};
-    std::vector<Vec2> outward{};
-    float node = 0;  // The disc radius.
-};
-
-DetailLevel DetailFor(float node) {
-    return node >= kFullLeast      ? DetailLevel::kFull
-           : node >= kCompactLeast ? DetailLevel::kCompact
-                                   : DetailLevel::kSmall;
+DetailLevel DetailFor(float radius) {
+    return radius >= kFullLeast      ? DetailLevel::kFull
+           : radius >= kCompactLeast ? DetailLevel::kCompact
+                                     : DetailLevel::kSmall;
 }
 
-// Returns the distance that a disc's center keeps from the edge of the area.
-float MarginFor(float node) {
-    return node * kTimerReach + (node < kCompactLeast ? kNameAround : 6);
+// ---- Groups ----
+
+std::vector<ServerGroup> GroupsOf(const RingSpec& spec) {
+    using enum ServerGroup::Kind;
+    const bool custom = spec.arrangement == Arrangement::kCustom;
+    std::map<std::size_t, ServerGroup> groups;
+    for (Slot slot = 0; slot < spec.servers; ++slot) {
+        std::pair<std::size_t, ServerGroup::Kind> group{0, kCluster};
+        if (!spec.parts.empty()) {
+            group = {spec.parts[slot], kSide};
+        } else if (!custom && std::ranges::count(spec.outsiders, slot) > 0) {
+            group = {2, kOutsiders};
+        } else if (spec.arrangement == Arrangement::kSites && spec.servers > 1) {
+            group = {slot < (spec.servers + 1) / 2 ? 0 : 1, kSite};
+        }
+        groups[group.first].kind = group.second;
+        groups[group.first].slots.push_back(slot);
+    }
+    std::vector<ServerGroup> all;
+    for (auto& [key, group] : groups) all.push_back(std::move(group));
+    return all;
 }
 
-// Returns the largest disc radius for servers that are `apart` from each other in an area of
-// `size`. Discs leave half of that distance to messages, unless their text would become small.
-float RadiusFor(float apart, Vec2 size, bool large) {
-    const float factor = large ? 1.3F : 1;
-    const float readable = 40 * factor;
-    const float wanted = Clamp(std::min(size.x, size.y) * 0.102F * factor, readable, 2 * readable);
-    return std::min(wanted, std::max(apart * 0.26F * factor, std::min(apart * 0.37F, readable)));
+// Returns the group's share of the area, relative to the other groups.
+float WeightOf(const ServerGroup& group) {
+    const auto servers = static_cast<float>(group.slots.size());
+    const float weight = servers <= 2 ? 1.3F : 1.1F * std::sqrt(std::max(servers, 4.0F));
+    return group.kind == ServerGroup::Kind::kOutsiders ? 0.6F * weight : weight;
 }
+
+// Gives each group a box, in `rows` rows, and draws up the borders between sides.
+void DivideArea(RingLayout& ring, std::size_t rows, const RingSpec& spec) {
+    const std::size_t count = ring.groups.size();
+    const auto weight = [&](std::size_t from, std::size_t to) {
+        float sum = 0;
+        for (std::size_t i = from; i < to; ++i) sum += WeightOf(ring.groups[i]);
+        return sum;
+    };
+    const bool sides = !spec.parts.empty();
+    const float half_gap = count == 1 ? 0 : (sides ? 11 : 5) * spec.scale;
+    const Rect whole = ring.area.Inset(count == 1 ? 0 : 6 * spec.scale - half_gap);
+    ring.borders.clear();
+    for (std::size_t row = 0; row < rows; ++row) {
+        const std::size_t first = row * count / rows;
+        const std::size_t end = (row + 1) * count / rows;
+        const auto y = [&](std::size_t i) {
+            return whole.min.y + whole.height() * weight(0, i) / weight(0, count);
+        };
+        const auto x = [&](std::size_t i) {
+            return whole.min.x + whole.width() * weight(first, i) / weight(first, end);
+        };
+        for (std::size_t i = first; i < end; ++i) {
+            ServerGroup& group = ring.groups[i];
+            const Rect box = group.box = Rect{{x(i), y(first)}, {x(i + 1), y(end)}}.Inset(half_gap);
+            const bool named = sides || group.kind == ServerGroup::Kind::kSite;
+            group.heading = {box.min, {box.max.x, box.min.y + (named ? 1.7F * spec.font : 0)}};
+            if (sides && i > first) ring.borders.push_back({{x(i), box.min.y}, {x(i), box.max.y}});
+        }
+        if (sides && row > 0) {
+            ring.borders.push_back(
+                {{whole.min.x + half_gap, y(first)}, {whole.max.x - half_gap, y(first)}});
+        }
+    }
+}
+
+// Returns the part of the group's box that is for servers and labels.
+Rect RoomOf(const ServerGroup& group) {
+    return {{group.box.min.x, group.heading.max.y}, group.box.max};
+}
+
+// ---- Servers ----
 
 // Returns points at equal arc lengths on an ellipse that is `aspect` times as wide as it is high,
-// scaled so that they span [-1, 1] on both axes.
+// scaled so that they span [-1, 1] on both axes. REQUIRES: `servers` > 2.
 std::vector<Vec2> EllipsePoints(std::size_t servers, float aspect) {
-    if (servers < 2) return std::vector<Vec2>(servers);
-    if (servers == 2)
-        return aspect >= 1 ? std::vector<Vec2>{{-1, 0}, {1, 0}}
-                           : std::vector<Vec2>{{0, -1}, {0, 1}};
     constexpr std::size_t kSteps = 64;
     const auto at = [&](float step) {
         const float angle = 2 * kPi * step / kSteps;
@@ -77,180 +124,309 @@ std::vector<Vec2> EllipsePoints(std::size_t servers, float aspect) {
     return points;
 }
 
-// Places servers on an ellipse that fills the area, up to an aspect ratio of `stretch`.
-Group Ellipse(Vec2 size, std::size_t servers, bool large, float stretch) {
-    const auto half_for = [&](float node) {
-        const Vec2 half{std::max(size.x / 2 - MarginFor(node), 1.0F),
-                        std::max(size.y / 2 - MarginFor(node), 1.0F)};
-        return Vec2{std::min(half.x, half.y * stretch), std::min(half.y, half.x * stretch)};
-    };
-    const Vec2 typical = half_for(kFullLeast);
-    const std::vector<Vec2> unit = EllipsePoints(servers, typical.x / typical.y);
-    const auto fits = [&](float node) {
-        const Vec2 half = half_for(node);
-        float apart = 1e6F;
-        // In a flat ellipse with few servers, the closest two need not be neighbors.
-        const std::size_t compared = servers <= kBentMost ? servers / 2 : 1;
-        for (std::size_t i = 0; i < servers; ++i) {
-            for (std::size_t ahead = 1; ahead <= compared; ++ahead) {
-                const Vec2 step = unit[(i + ahead) % servers] - unit[i];
-                apart = std::min(apart, Distance({}, {step.x * half.x, step.y * half.y}));
-            }
-        }
-        return node <= RadiusFor(apart, size, large) &&
-               2 * MarginFor(node) < std::min(size.x, size.y);
-    };
-    // Bisect for the largest radius. The margin jumps at `kCompactLeast`, so search on one side.
-    Group group{.node = fits(kCompactLeast) ? kCompactLeast : 1};
-    float too_large = group.node == kCompactLeast ? 128 : kCompactLeast;
-    for (int i = 0; i < 9; ++i) {
-        const float node = (group.node + too_large) / 2;
-        (fits(node) ? group.node : too_large) = node;
+// Returns offsets from the center, at most `half` on each axis, in a shape that is at most
+// `stretch` times as long as it is wide.
+std::vector<Vec2> RingPoints(std::size_t servers, Vec2 half, float radius, float stretch) {
+    if (servers == 1) return {Vec2{}};
+    if (servers == 2) {
+        const float reach = std::min(std::max(half.x, half.y), 3 * radius);
+        const Vec2 end = half.x >= half.y ? Vec2{reach, 0} : Vec2{0, reach};
+        return {end * -1, end};
     }
-    const Vec2 half = half_for(group.node);
-    for (const Vec2 p : unit) {
-        group.points.push_back(size * 0.5F + Vec2{p.x * half.x, p.y * half.y});
-        const Vec2 out = servers > 1 ? Vec2{p.x * half.y, p.y * half.x} : Vec2{0, 1};
-        group.outward.push_back(out * (1 / Distance({}, out)));
-    }
-    return group;
+    half = {std::min(half.x, half.y * stretch), std::min(half.y, half.x * stretch)};
+    std::vector<Vec2> points = EllipsePoints(servers, half.x / half.y);
+    for (Vec2& p : points) p = {p.x * half.x, p.y * half.y};
+    return points;
 }
 
-// A few servers stay close to a circle, unless the area is too low or too narrow for that.
-Group RingGroup(Vec2 size, std::size_t servers, bool large) {
+// Like `RingPoints`, but from left to right, in as few rows as keep the servers `apart`.
+std::vector<Vec2> LinePoints(std::size_t servers, Vec2 half, float radius, float apart) {
+    const std::size_t columns = std::min(static_cast<std::size_t>(2 * half.x / apart) + 1, servers);
+    const std::size_t rows = (servers + columns - 1) / columns;
+    const Vec2 steps{static_cast<float>(columns - 1), static_cast<float>(rows - 1)};
+    const Vec2 step{std::min(2 * half.x / std::max(steps.x, 1.0F), 5 * radius),
+                    std::min(2 * half.y / std::max(steps.y, 1.0F), 5 * radius)};
+    // A single row sits low, leaving space above for the curved links.
+    const float low = rows > 1 ? 0 : std::max(half.y - 2.2F * radius, 0.0F);
+    std::vector<Vec2> points;
+    for (std::size_t i = 0; i < servers; ++i) {
+        const std::size_t row = i / columns;
+        points.push_back({step.x * (static_cast<float>(i % columns) - steps.x / 2),
+                          step.y * (static_cast<float>(row) - steps.y / 2) + low});
+    }
+    return points;
+}
+
+bool AreApart(const std::vector<Vec2>& points, float apart) {
+    for (std::size_t a = 0; a < points.size(); ++a) {
+        for (std::size_t b = a + 1; b < points.size(); ++b) {
+            if (Distance(points[a], points[b]) < apart * 0.999F) return false;
+        }
+    }
+    return true;
+}
+
+// Returns the radius up to which a larger disc is worth less room for messages.
+float ReadableRadius(const RingSpec& spec) {
+    return std::max((spec.large ? 52.0F : 40.0F) * spec.scale, 2.3F * spec.font);
+}
+
+// Positions the group's servers. Returns false if they are too close, or do not fit.
+bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& spec) {
     constexpr float kStretchMost = 4;
-    const float stretch = std::min(1.1F + 0.12F * static_cast<float>(servers), kStretchMost);
-    const Group round = Ellipse(size, servers, large, stretch);
-    return round.node >= 1.4F * kFullLeast ? round : Ellipse(size, servers, large, kStretchMost);
-}
-
-// Places servers from left to right, wrapping into rows if they would be too small.
-Group LineGroup(Vec2 size, std::size_t servers, bool large) {
-    constexpr std::size_t kRowsMost = 9;
-    Group group;
-    for (std::size_t rows = 1; rows <= std::min(kRowsMost, servers) && group.node < kFullLeast;
-         ++rows) {
-        const std::size_t columns = (servers + rows - 1) / rows;
-        const Vec2 cell{std::min((size.x - 12) / static_cast<float>(columns), 190.0F),
-                        std::min((size.y - 12) / static_cast<float>(rows), 190.0F)};
-        const float node = RadiusFor(std::min(cell.x, cell.y), size, large);
-        if (node <= group.node) continue;
-        const Vec2 span{cell.x * static_cast<float>(columns - 1),
-                        cell.y * static_cast<float>(rows - 1)};
-        // A single row sits low, leaving space above for the curved links.
-        const float low = rows > 1 ? 0 : std::max(size.y / 2 - 3.4F * node, 0.0F);
-        const Vec2 first = (size - span) * 0.5F + Vec2{0, low};
-        group = {.node = node};
-        for (std::size_t i = 0; i < servers; ++i) {
-            const std::size_t row = i / columns;
-            group.points.push_back(first + Vec2{cell.x * static_cast<float>(i % columns),
-                                                cell.y * static_cast<float>(row)});
-            group.outward.push_back({0, 1});
-        }
-    }
-    return group;
-}
-
-// Returns which servers are in the left site: S1's partition if there are two, else the first half.
-std::vector<bool> LeftSite(std::size_t servers, std::span<const std::size_t> parts) {
-    std::vector<bool> left(servers);
-    const bool usable = parts.size() == servers && servers > 0;
-    const auto other = std::find_if(parts.begin(), parts.end(),
-                                    [&](std::size_t part) { return part != parts.front(); });
-    const bool two = usable && other != parts.end() &&
-                     std::all_of(parts.begin(), parts.end(), [&](std::size_t part) {
-                         return part == parts.front() || part == *other;
-                     });
+    const float r = ring.node_radius;
+    const float apart = r * (r > ReadableRadius(spec) * 1.01F ? 4 : 2.9F);
+    const Rect room = RoomOf(group);
+    const float margin =
+        r * kTimerReach + (ring.detail == DetailLevel::kSmall ? kNameAround : 6) * spec.scale;
+    const Vec2 most{room.width() / 2 - margin, room.height() / 2 - margin};
+    const Vec2 half{std::max(most.x * (1 - group.squeeze.x), 0.1F),
+                    std::max(most.y * (1 - group.squeeze.y), 0.1F)};
+    const std::size_t servers = group.slots.size();
+    const bool line = spec.arrangement == Arrangement::kLine && spec.parts.empty();
+    // A few servers stay close to a circle, unless the room is too low or too narrow for that.
+    const float round = std::min(1.1F + 0.12F * static_cast<float>(servers), kStretchMost);
+    std::vector<Vec2> points =
+        line ? LinePoints(servers, half, r, apart) : RingPoints(servers, half, r, round);
+    if (!line && !AreApart(points, apart)) points = RingPoints(servers, half, r, kStretchMost);
+    Vec2 extent{0.1F, 0.1F};
+    for (const Vec2 p : points) extent = {std::max(extent.x, p.x), std::max(extent.y, p.y)};
     for (std::size_t i = 0; i < servers; ++i) {
-        left[i] = two ? parts[i] == parts[0] : i < (servers + 1) / 2;
+        const Vec2 p = points[i];
+        const Vec2 out = line           ? Vec2{0, 1}
+                         : servers == 1 ? Vec2{0, -1}
+                                        : Vec2{p.x / extent.x, p.y / extent.y};
+        ring.nodes[group.slots[i]] = room.center() + p;
+        ring.outward[group.slots[i]] = out * (1 / std::max(Distance({}, out), 1e-3F));
     }
-    return left;
+    return most.x >= 0 && most.y >= 0 && AreApart(points, apart);
 }
 
-void PlaceSites(RingLayout& out, Vec2 size, std::size_t servers, float scale,
-                const RingOptions& layout_options) {
-    constexpr float kGap = 20;  // Between the sites; half of it around them.
-    const std::vector<bool> left = LeftSite(servers, layout_options.parts);
-    const auto in_left = static_cast<std::size_t>(std::count(left.begin(), left.end(), true));
-    const Vec2 half{size.x / 2 - kGap, size.y - kGap / 2};
-    const std::array groups{RingGroup(half, in_left, layout_options.large),
-                            RingGroup(half, servers - in_left, layout_options.large)};
-    out.node_radius =
-        std::min(in_left > 0 ? groups[0].node : 1e6F, servers > in_left ? groups[1].node : 1e6F) *
-        scale;
-    std::array<std::size_t, 2> next{};
-    for (std::size_t i = 0; i < servers; ++i) {
-        const std::size_t site = left[i] ? 0 : 1;
-        const Vec2 corner{site == 0 ? kGap / 2 : size.x / 2 + kGap / 2, kGap / 4};
-        const Group& group = groups.at(site);
-        const std::size_t at = next.at(site)++;
-        out.nodes.push_back(out.area.min + (corner + group.points[at]) * scale);
-        out.outward.push_back(group.outward[at]);
-    }
-    for (const float x : {kGap / 2, size.x / 2 + kGap / 2}) {
-        const Vec2 corner = out.area.min + Vec2{x, kGap / 4} * scale;
-        out.sites.push_back({corner, corner + half * scale});
+void SetRadius(RingLayout& ring, float radius, const RingSpec& spec) {
+    ring.node_radius = radius;
+    ring.detail = DetailFor(radius / spec.scale);
+    ring.font = std::round(Clamp(0.36F * radius, spec.font, 1.45F * spec.font));
+}
+
+// Positions all servers, with the largest radius that their groups allow.
+void PlaceLargestServers(RingLayout& ring, const RingSpec& spec) {
+    const float readable = ReadableRadius(spec);
+    const float side = std::min(ring.area.width(), ring.area.height());
+    float radius = Clamp(side * (spec.large ? 0.13F : 0.102F), readable, 2 * readable);
+    for (bool fits = false; !fits;) {
+        SetRadius(ring, radius, spec);
+        fits = true;
+        for (const ServerGroup& group : ring.groups) fits = PlaceServers(ring, group, spec) && fits;
+        fits = fits || radius < 2;
+        radius = radius > readable ? std::max(radius * 0.95F, readable) : radius * 0.95F;
     }
 }
 
 // Returns the nearest point to `p` that is at least `margin` inside the area.
 Vec2 Clamped(const RingLayout& ring, Vec2 p, float margin) {
-    const Rect room = ring.area.Inset(margin);
-    return {Clamp(p.x, room.min.x, room.max.x), Clamp(p.y, room.min.y, room.max.y)};
+    return NearestIn(ring.area.Inset(margin), p);
 }
 
-Vec2 ClampedServer(const RingLayout& ring, Vec2 p) {
-    return Clamped(ring, p, ring.node_radius * kTimerReach);
+void PlaceByHand(RingLayout& ring, const RingSpec& spec) {
+    for (Slot slot = 0; slot < std::min(spec.servers, spec.places.size()); ++slot) {
+        const Vec2 place = spec.places[slot];
+        MoveServer(ring, slot,
+                   ring.area.min + Vec2{place.x * ring.area.width(), place.y * ring.area.height()});
+        ring.outward[slot] = {0, place.y < 0.5F ? -1.0F : 1.0F};
+    }
+}
+
+// ---- Labels ----
+
+// Places the labels of one group, each in the free place that is closest to its server's outside.
+class LabelPlacer {
+  public:
+    LabelPlacer(RingLayout& ring, const ServerGroup& group, bool off_links)
+        : ring_(ring), group_(group), room_(RoomOf(group).Inset(3)), off_links_(off_links) {}
+
+    // Returns whether all found a place. Unless `partial`, stops at the first that does not.
+    bool PlaceAll(const std::vector<LabelSpec>& labels, bool partial) {
+        const auto is_own = [&](std::size_t i) {
+            return std::ranges::count(group_.slots, labels[i].server) > 0;
+        };
+        for (std::size_t i = 0; i < labels.size(); ++i) {
+            if (is_own(i)) ring_.labels[i].reset();
+        }
+        bool all = true;
+        for (std::size_t i = 0; i < labels.size() && (all || partial); ++i) {
+            if (!is_own(i)) continue;
+            ring_.labels[i] = Place(labels[i]);
+            all = all && ring_.labels[i];
+        }
+        return all;
+    }
+
+  private:
+    std::optional<Rect> Place(const LabelSpec& label) {
+        constexpr int kDirections = 24;
+        const bool caption = label.kind == LabelSpec::Kind::kCaption;
+        const Vec2 node = ring_.nodes[label.server];
+        const Vec2 out = ring_.outward[label.server];
+        const Vec2 half = label.size * (ring_.font / 2);
+        if (2 * half.x > room_.width() || 2 * half.y > room_.height()) return std::nullopt;
+        for (int step = 0; step < (caption ? 1 : 4); ++step) {
+            const float gap = ring_.node_radius * (kTimerReach + 0.08F) +
+                              (caption ? 0 : 0.8F + 1.7F * static_cast<float>(step)) * ring_.font;
+            for (int i = 0; i < kDirections; ++i) {
+                // Alternate between turning right and left, by growing angles.
+                const int turn = i % 2 == 0 ? -i / 2 : (i + 1) / 2;
+                const float angle = 2 * kPi * static_cast<float>(turn) / kDirections;
+                const Vec2 d{out.x * std::cos(angle) - out.y * std::sin(angle),
+                             out.x * std::sin(angle) + out.y * std::cos(angle)};
+                // The box touches the circle with a corner, or near an axis with a side.
+                const Vec2 center = NearestIn({room_.min + half, room_.max - half},
+                                              node + d * gap +
+                                                  Vec2{Clamp(3 * d.x, -1.0F, 1.0F) * half.x,
+                                                       Clamp(3 * d.y, -1.0F, 1.0F) * half.y});
+                const Rect box{center - half, center + half};
+                if (!IsFree(ring_, box) || !IsUnambiguous(label.server, box, caption)) continue;
+                if (!caption) lines_.emplace_back(node, NearestIn(box, node));
+                return box;
+            }
+        }
+        return std::nullopt;
+    }
+
+    // Returns whether a label in `box` clearly belongs to server `own`, and no line runs through
+    // it.
+    [[nodiscard]] bool IsUnambiguous(Slot own, const Rect& box, bool caption) const {
+        const Vec2 node = ring_.nodes[own];
+        const Vec2 end = NearestIn(box, node);
+        for (const Slot a : group_.slots) {
+            const Vec2 other = ring_.nodes[a];
+            const bool confusing =
+                caption ? Distance(other, NearestIn(box, other)) < 1.25F * Distance(node, end)
+                        : DistanceToSegment(other, node, end) < ring_.node_radius * kTimerReach;
+            if (a != own && confusing) return false;
+            for (const Slot b : group_.slots) {
+                if (off_links_ && a < b && ClipSegment(other, ring_.nodes[b], box)) return false;
+            }
+        }
+        const auto crosses = [&](const auto& line) {
+            return ClipSegment(line.first, line.second, box).has_value();
+        };
+        const auto in_between = [&](const std::optional<Rect>& other) {
+            return other && ClipSegment(node, end, *other);
+        };
+        return std::ranges::none_of(lines_, crosses) &&
+               std::ranges::none_of(ring_.labels, in_between);
+    }
+
+    RingLayout& ring_;
+    const ServerGroup& group_;
+    const Rect room_;
+    const bool off_links_;
+    std::vector<std::pair<Vec2, Vec2>> lines_{};  // From servers to their cards.
+};
+
+// Moves the group's servers together until its labels fit. Returns false if they never do.
+bool SqueezeForLabels(RingLayout& ring, ServerGroup& group, const RingSpec& spec, bool off_links) {
+    constexpr auto kSqueezes = std::to_array<Vec2>({{0, 0},
+                                                    {0.12F, 0},
+                                                    {0, 0.14F},
+                                                    {0.25F, 0},
+                                                    {0.12F, 0.14F},
+                                                    {0.4F, 0},
+                                                    {0.25F, 0.14F},
+                                                    {0, 0.3F},
+                                                    {0.4F, 0.14F},
+                                                    {0.25F, 0.3F},
+                                                    {0.55F, 0},
+                                                    {0, 0.5F},
+                                                    {0.55F, 0.25F}});
+    return std::ranges::any_of(kSqueezes, [&](Vec2 squeeze) {
+        group.squeeze = squeeze;
+        return PlaceServers(ring, group, spec) &&
+               LabelPlacer(ring, group, off_links).PlaceAll(spec.labels, false);
+    });
 }
 
 }  // namespace
 
-RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
-                      const RingOptions& layout_options) {
-    RingLayout out;
-    out.area = area;
-    out.center = area.center();
-    out.arrangement = layout_options.arrangement;
-    const Vec2 size{area.width() / scale, area.height() / scale};
-    if (layout_options.arrangement == Arrangement::kSites && servers > 1) {
-        PlaceSites(out, size, servers, scale, layout_options);
-    } else {
-        const bool line = layout_options.arrangement == Arrangement::kLine && servers > 1;
-        Group group = (line ? LineGroup : RingGroup)(size, servers, layout_options.large);
-        out.node_radius = group.node * scale;
-        Vec2 sum{};
-        for (const Vec2 p : group.points) {
-            out.nodes.push_back(area.min + p * scale);
-            sum = sum + out.nodes.back();
-        }
-        if (servers > 0) out.center = sum * (1 / static_cast<float>(servers));
-        out.outward = std::move(group.outward);
+RingLayout LayOutRing(const RingSpec& spec) {
+    // While labels do not fit, the discs and then the font shrink, this many times.
+    constexpr int kShrinkSteps = 9;
+    constexpr int kStepsOffLinks = 3;
+    constexpr int kStepsAtFullFont = 4;
+
+    RingLayout ring{.area = spec.area, .groups = GroupsOf(spec)};
+    ring.nodes.resize(spec.servers);
+    ring.outward.resize(spec.servers);
+    ring.labels.resize(spec.labels.size());
+    const bool arranged = spec.parts.empty() && spec.arrangement != Arrangement::kRing;
+    ring.bent = (arranged || ring.groups.size() > 1) && spec.servers <= kBentMost;
+    RingLayout largest;
+    for (std::size_t rows = 1; rows <= std::min<std::size_t>(ring.groups.size(), 8); ++rows) {
+        DivideArea(ring, rows, spec);
+        PlaceLargestServers(ring, spec);
+        if (ring.node_radius > largest.node_radius * 1.1F) largest = ring;
     }
-    out.detail = DetailFor(out.node_radius / scale);
-    if (layout_options.arrangement == Arrangement::kCustom) {
-        for (std::size_t i = 0; i < std::min(servers, layout_options.places.size()); ++i) {
-            const Vec2 fraction = layout_options.places[i];
-            out.nodes[i] = ClampedServer(
-                out, area.min + Vec2{fraction.x * area.width(), fraction.y * area.height()});
-            out.outward[i] = {0, 1};
-        }
+    if (arranged && spec.arrangement == Arrangement::kCustom) {
+        PlaceByHand(largest, spec);
+        return WithLabels(std::move(largest), spec);
     }
-    if (layout_options.dragged && *layout_options.dragged < servers) {
-        out.nodes[*layout_options.dragged] = ClampedServer(out, layout_options.dragged_to);
+    ring = largest;
+    for (int step = 0; step < kShrinkSteps; ++step) {
+        SetRadius(ring, largest.node_radius * std::pow(0.94F, static_cast<float>(step)), spec);
+        if (ring.detail == DetailLevel::kSmall) break;
+        const auto smaller = static_cast<float>(std::max(step - kStepsAtFullFont + 1, 0));
+        ring.font = std::round(ring.font * (1 - 0.055F * smaller));
+        std::ranges::fill(ring.labels, std::nullopt);
+        const auto fits = [&](ServerGroup& group) {
+            return SqueezeForLabels(ring, group, spec, true) ||
+                   (step >= kStepsOffLinks && SqueezeForLabels(ring, group, spec, false));
+        };
+        if (std::ranges::all_of(ring.groups, fits)) return ring;
     }
-    // On a ring, no server lies between two others.
-    const bool moved = layout_options.dragged || layout_options.arrangement != Arrangement::kRing;
-    out.bent = moved && servers >= 3 && servers <= kBentMost;
-    return out;
+    largest.font = std::min(largest.font, ring.font);
+    return WithLabels(std::move(largest), spec);
 }
 
-std::vector<Vec2> ManualPositions(const RingLayout& ring, Slot moved, Vec2 to) {
+RingLayout WithLabels(RingLayout ring, const RingSpec& spec) {
+    ring.labels.assign(spec.labels.size(), std::nullopt);
+    for (const ServerGroup& group : ring.groups) {
+        const bool few = group.slots.size() <= kBentMost;
+        if (!few || !LabelPlacer(ring, group, true).PlaceAll(spec.labels, false))
+            LabelPlacer(ring, group, false).PlaceAll(spec.labels, true);
+    }
+    return ring;
+}
+
+bool IsFree(const RingLayout& ring, const Rect& box) {
+    const auto covers_label = [padded = box.Inset(-2)](const std::optional<Rect>& other) {
+        return other && other->Overlaps(padded);
+    };
+    const auto covers_server = [&](Vec2 node) {
+        return Distance(node, NearestIn(box, node)) < ring.node_radius * kTimerReach;
+    };
+    return ring.area.Contains(box.min) && ring.area.Contains(box.max) &&
+           std::ranges::none_of(ring.labels, covers_label) &&
+           std::ranges::none_of(ring.nodes, covers_server);
+}
+
+std::size_t GroupOf(const RingLayout& ring, Slot slot) {
+    const auto found = std::ranges::find_if(ring.groups, [&](const ServerGroup& group) {
+        return std::ranges::count(group.slots, slot) > 0;
+    });
+    return static_cast<std::size_t>(found - ring.groups.begin());
+}
+
+void MoveServer(RingLayout& ring, Slot slot, Vec2 to) {
+    ring.nodes[slot] = Clamped(ring, to, ring.node_radius * kTimerReach);
+    ring.bent = ring.nodes.size() <= kBentMost;
+}
+
+std::vector<Vec2> ManualPositions(const RingLayout& ring) {
     std::vector<Vec2> places;
-    const Vec2 size{std::max(ring.area.width(), 1.0F), std::max(ring.area.height(), 1.0F)};
-    for (Slot slot = 0; slot < ring.nodes.size(); ++slot) {
-        const Vec2 at =
-            (slot == moved ? ClampedServer(ring, to) : ring.nodes[slot]) - ring.area.min;
-        places.push_back({at.x / size.x, at.y / size.y});
+    for (const Vec2 node : ring.nodes) {
+        const Vec2 at = node - ring.area.min;
+        places.push_back(
+            {at.x / std::max(ring.area.width(), 1.0F), at.y / std::max(ring.area.height(), 1.0F)});
     }
     return places;
 }
@@ -260,7 +436,7 @@ std::vector<Vec2> ManualPositions(const RingLayout& ring, Slot moved, Vec2 to) {
 namespace {
 
 // A lane's offset from the link's center line, relative to the disc radius.
-constexpr float kLaneShift = 0.16F;
+constexpr float kLaneShift = 0.2F;
 
 // Returns the unit normal to the right of the direction of travel.
 Vec2 RightOf(const Lane& lane) {
@@ -270,7 +446,7 @@ Vec2 RightOf(const Lane& lane) {
 
 // Returns the position of a non-server endpoint: next to server `other`, away from the rest.
 Vec2 OutsideOf(const RingLayout& ring, Slot other) {
-    if (other >= ring.nodes.size()) return ring.center;
+    if (other >= ring.nodes.size()) return ring.area.center();
     // Go diagonally, since there is little space between a server and the edge of the area.
     const Vec2 out = ring.outward[other];
     const Vec2 aslant{out.x - out.y * 2, out.y + out.x * 2};
@@ -342,7 +518,7 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
     if (length <= 0) return link;
     const Vec2 right = RightOf(link) * (ring.node_radius * kLaneShift);
     // Trim less than half at each end, so that the path keeps its direction on a small ring.
-    const float margin = std::min(ring.node_radius * 1.36F, length * 0.42F) / length;
+    const float margin = std::min(ring.node_radius * 1.4F, length * 0.42F) / length;
     const float start = from < ring.nodes.size() ? margin : 0;
     const float end = to < ring.nodes.size() ? 1 - margin : 1;
     // A section of a parabola is a flatter parabola.
@@ -350,32 +526,11 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
     return {PointOn(link, start) + right, PointOn(link, end) + right, link.bend * left * left};
 }
 
-Lane LaneAround(const RingLayout& ring, Vec2 from, Slot to) {
-    const float r = ring.node_radius;
-    const auto is_clear = [&](const Lane& lane) {
-        for (Slot other = 0; other < ring.nodes.size(); ++other) {
-            if (other != to && DistanceTo(lane, ring.nodes[other]) < r * 1.3F) return false;
-        }
-        return ring.area.Contains(PointOn(lane, 0.5F));
-    };
-    Lane lane{from, ring.nodes[to]};
-    for (const float bend :
-         {0.0F, 0.7F, -0.7F, 1.4F, -1.4F, 2.1F, -2.1F, 3.0F, -3.0F, 4.0F, -4.0F}) {
-        if (!is_clear({lane.from, lane.to, bend * r})) continue;
-        lane.bend = bend * r;
-        break;
-    }
-    // Stop at the timer. A section of a parabola is a flatter parabola.
-    float end = 1;
-    while (end > 0.1F && Distance(PointOn(lane, end), lane.to) < r * kTimerReach) end -= 0.01F;
-    return {from, PointOn(lane, end), lane.bend * end * end};
-}
-
-Vec2 PositionOn(const Lane& lane, float progress) {
+float EasedProgress(float progress) {
     // Eases in and out, and is monotonic: x - a sin(2 pi x) has positive slope for a < 1/(2 pi).
     constexpr float kTau = 6.2831853F;
     const float fraction = Clamp(progress, 0.0F, 1.0F);
-    return PointOn(lane, fraction - 0.08F * std::sin(kTau * fraction));
+    return fraction - 0.08F * std::sin(kTau * fraction);
 }
 
 float DistanceTo(const Lane& lane, Vec2 p) {
@@ -395,223 +550,6 @@ bool Crosses(const Lane& lane, Vec2 from, Vec2 to) {
         if (SegmentsCross(from, to, points.at(i), points.at(i + 1))) return true;
     }
     return false;
-}
-
-// ---- Network partitions ----
-
-namespace {
-
-constexpr std::size_t kCurvePoints = 25;
-
-// Returns a curve that enters the ring after slot `first` and leaves it after slot `second`. It
-// passes midway between neighbors, and bends inwards to keep clear of the servers that it encloses.
-std::vector<Vec2> BorderCurve(const RingLayout& ring, std::size_t first, std::size_t second) {
-    const auto gate = [&](std::size_t i) {
-        const Vec2 a = ring.nodes[i];
-        const Vec2 b = ring.nodes[(i + 1) % ring.nodes.size()];
-        const Vec2 middle = Lerp(a, b, 0.5F);
-        return Lane{middle, middle - RightOf({a, b}) * (ring.node_radius * 1.7F)};
-    };
-    const Lane a = gate(first);
-    const Lane b = gate(second);
-    // A cubic Bézier curve that continues both gates smoothly.
-    const auto control = [&](const Lane& end) {
-        const float depth = std::min(Distance(a.from, b.from) * 0.45F, ring.node_radius * 1.5F);
-        return end.from - DirectionOn(end, 0) * depth;
-    };
-    const std::array<Vec2, 4> p{a.from, control(a), control(b), b.from};
-    std::vector<Vec2> points{Clamped(ring, a.to, 1)};
-    for (std::size_t i = 0; i < kCurvePoints; ++i) {
-        const float t = static_cast<float>(i) / static_cast<float>(kCurvePoints - 1);
-        const Vec2 middle = Lerp(p[1], p[2], t);
-        const Vec2 point =
-            Lerp(Lerp(Lerp(p[0], p[1], t), middle, t), Lerp(middle, Lerp(p[2], p[3], t), t), t);
-        if (Distance(point, points.back()) > 0.5F) points.push_back(point);
-    }
-    points.push_back(Clamped(ring, b.to, 1));
-    return points;
-}
-
-std::size_t LargestPart(std::span<const std::size_t> parts) {
-    const auto size = [&](std::size_t part) {
-        return std::count(parts.begin(), parts.end(), part);
-    };
-    std::size_t largest = parts[0];
-    for (const std::size_t part : parts) {
-        if (size(part) > size(largest)) largest = part;
-    }
-    return largest;
-}
-
-// On a ring: adds a curve around each run of neighbors that are in the same partition.
-void AddCurves(const RingLayout& ring, std::span<const std::size_t> parts,
-               std::vector<PartitionLine>& lines) {
-    const std::size_t count = ring.nodes.size();
-    std::vector<std::size_t> gates;
-    for (std::size_t i = 0; i < count; ++i) {
-        if (parts[i] != parts[(i + 1) % count]) gates.push_back(i);
-    }
-    if (gates.size() < 2) return;
-    const std::size_t largest = LargestPart(parts);
-    for (std::size_t i = 0; i < gates.size(); ++i) {
-        if (parts[gates[i]] == largest) continue;
-        const std::size_t before = gates[(i + gates.size() - 1) % gates.size()];
-        lines.push_back({parts[gates[i]], false, gates[i], BorderCurve(ring, before, gates[i])});
-    }
-}
-
-void AddRound(const RingLayout& ring, Slot slot, std::vector<Vec2>& points) {
-    constexpr int kRound = 24;
-    const float reach = ring.node_radius * 1.6F;
-    for (int i = 0; i < kRound; ++i) {
-        const float angle = 2 * kPi * static_cast<float>(i) / kRound;
-        points.push_back(ring.nodes[slot] + Vec2{std::cos(angle), std::sin(angle)} * reach);
-    }
-}
-
-float Turn(Vec2 a, Vec2 b, Vec2 c) {
-    return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
-}
-
-// The convex hull, by Andrew's monotone chain.
-std::vector<Vec2> HullOf(std::vector<Vec2> points) {
-    std::sort(points.begin(), points.end(),
-              [](Vec2 a, Vec2 b) { return a.x != b.x ? a.x < b.x : a.y < b.y; });
-    std::vector<Vec2> hull;
-    for (int side = 0; side < 2; ++side) {
-        const std::size_t base = hull.size();
-        for (const Vec2 p : points) {
-            while (hull.size() >= base + 2 &&
-                   Turn(hull[hull.size() - 2], hull[hull.size() - 1], p) <= 0) {
-                hull.pop_back();
-            }
-            hull.push_back(p);
-        }
-        hull.pop_back();
-        std::reverse(points.begin(), points.end());
-    }
-    return hull;
-}
-
-bool Inside(std::span<const Vec2> polygon, Vec2 p) {
-    bool inside = false;
-    for (std::size_t i = 0, j = polygon.size() - 1; i < polygon.size(); j = i++) {
-        const Vec2 a = polygon[i];
-        const Vec2 b = polygon[j];
-        const bool spans = (a.y > p.y) != (b.y > p.y);
-        if (spans && p.x < (b.x - a.x) * (p.y - a.y) / (b.y - a.y) + a.x) inside = !inside;
-    }
-    return inside;
-}
-
-// Adds an outline around each partition, or around each of its servers if others lie in between.
-void AddOutlines(const RingLayout& ring, std::span<const std::size_t> parts,
-                 std::vector<PartitionLine>& lines) {
-    const std::size_t largest = LargestPart(parts);
-    for (Slot first = 0; first < parts.size(); ++first) {
-        const std::size_t part = parts[first];
-        // Handle each partition once, at its first server.
-        if (part == largest || std::find(parts.begin(), parts.end(), part) !=
-                                   parts.begin() + static_cast<std::ptrdiff_t>(first))
-            continue;
-        std::vector<Vec2> points;
-        for (Slot slot = 0; slot < parts.size(); ++slot) {
-            if (parts[slot] == part) AddRound(ring, slot, points);
-        }
-        std::vector<Vec2> hull = HullOf(std::move(points));
-        bool alone = true;
-        for (Slot slot = 0; slot < parts.size(); ++slot) {
-            alone = alone && (parts[slot] == part || !Inside(hull, ring.nodes[slot]));
-        }
-        if (alone) {
-            lines.push_back({part, true, first, std::move(hull)});
-            continue;
-        }
-        for (Slot slot = first; slot < parts.size(); ++slot) {
-            if (parts[slot] != part) continue;
-            PartitionLine line{part, true, slot, {}};
-            AddRound(ring, slot, line.points);
-            lines.push_back(std::move(line));
-        }
-    }
-}
-
-// Returns whether the partitions coincide with the two sites, so that one vertical line suffices.
-bool SitesAreParts(const RingLayout& ring, std::span<const std::size_t> parts) {
-    if (ring.sites.size() != 2) return false;
-    const float middle = ring.area.center().x;
-    std::vector<std::size_t> left;
-    std::vector<std::size_t> right;
-    for (Slot slot = 0; slot < parts.size(); ++slot) {
-        (ring.nodes[slot].x < middle ? left : right).push_back(parts[slot]);
-    }
-    const auto one = [](const std::vector<std::size_t>& side) {
-        return std::adjacent_find(side.begin(), side.end(), std::not_equal_to<>()) == side.end();
-    };
-    return !left.empty() && !right.empty() && one(left) && one(right) && left[0] != right[0];
-}
-
-}  // namespace
-
-std::vector<PartitionLine> PartitionLines(const RingLayout& ring,
-                                          std::span<const std::size_t> parts) {
-    std::vector<PartitionLine> lines;
-    if (parts.size() != ring.nodes.size() || parts.size() < 2) return lines;
-    if (ring.arrangement == Arrangement::kRing) {
-        AddCurves(ring, parts, lines);
-    } else if (SitesAreParts(ring, parts)) {
-        const float x = ring.area.center().x;
-        const auto right = std::find_if(ring.nodes.begin(), ring.nodes.end(),
-                                        [x](Vec2 node) { return node.x >= x; });
-        const auto slot = static_cast<Slot>(right - ring.nodes.begin());
-        lines.push_back({parts[slot], false, slot, {{x, ring.area.min.y}, {x, ring.area.max.y}}});
-    } else {
-        AddOutlines(ring, parts, lines);
-    }
-    return lines;
-}
-
-float CutFraction(const Lane& lane, std::span<const PartitionLine> lines) {
-    float first = 2;
-    for (const PartitionLine& line : lines) {
-        const std::size_t count = line.points.size();
-        for (std::size_t i = 0; i + (line.closed ? 0 : 1) < count; ++i) {
-            const Vec2 a = line.points[i];
-            const Vec2 b = line.points[(i + 1) % count];
-            if (!SegmentsCross(lane.from, lane.to, a, b)) continue;
-            const float before = Turn(a, b, lane.from);
-            first = std::min(first, before / (before - Turn(a, b, lane.to)));
-        }
-    }
-    return first <= 1 ? first : 0.5F;
-}
-
-std::size_t PartAt(const RingLayout& ring, std::span<const std::size_t> parts, Vec2 p) {
-    for (const PartitionLine& line : PartitionLines(ring, parts)) {
-        if (line.closed) {
-            if (Inside(line.points, p)) return line.part;
-            continue;
-        }
-        // `p` is in this partition if the segment to one of its servers crosses the line an even
-        // number of times. Extend the line outwards at both ends for that test.
-        std::vector<Vec2> points = line.points;
-        const Vec2 ends = points.back() - points.front();
-        const bool upright = points.size() == 2;
-        const Vec2 first = upright ? ends * -1.0F : points.front() - ring.center;
-        const Vec2 last = upright ? ends : points.back() - ring.center;
-        points.insert(points.begin(), points.front() + first * 20);
-        points.push_back(points.back() + last * 20);
-        bool same = true;
-        for (std::size_t i = 0; i + 1 < points.size(); ++i) {
-            if (SegmentsCross(p, ring.nodes[line.inside], points[i], points[i + 1])) same = !same;
-        }
-        if (same) return line.part;
-        if (!upright) continue;
-        const auto other = std::find_if(parts.begin(), parts.end(),
-                                        [&](std::size_t part) { return part != line.part; });
-        return *other;
-    }
-    return LargestPart(parts);
 }
 
 }  // namespace render::views

@@ -1,10 +1,11 @@
-// The geometry of the ring view: server positions, link and message paths, and partition outlines.
+// The geometry of the cluster picture: the positions of servers and labels, and the paths between.
 #pragma once
 
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
-#include <span>
+#include <utility>
 #include <vector>
 
 #include "render/views/shapes.h"
@@ -12,39 +13,76 @@
 
 namespace render::views {
 
-// The positions and common size of all servers in the ring view, in screen coordinates.
+// A label that needs a place beside a server.
+struct LabelSpec {
+    // A caption touches its server. A card is joined to it by a line, and may be further away.
+    enum class Kind : std::uint8_t { kCaption, kState, kClient };
+
+    Kind kind = Kind::kCaption;
+    std::uint64_t number = 0;  // With `kind`, identifies the label from frame to frame.
+    Slot server = 0;
+    Vec2 size{};  // In multiples of the font size.
+
+    bool operator==(const LabelSpec&) const = default;
+};
+
+// Everything that decides a layout.
+struct RingSpec {
+    Rect area{};
+    std::size_t servers = 0;
+    float scale = 1;
+    Arrangement arrangement = Arrangement::kRing;
+    std::vector<Vec2> places{};        // For `kCustom`: fractions of the area, by slot.
+    std::vector<std::size_t> parts{};  // See `PartsOf`. A partition overrides the arrangement.
+    std::vector<Slot> outsiders{};     // The servers that are not members of the cluster.
+    bool large = false;                // Prefer larger discs, for a projector.
+    float font = 14;                   // The smallest font size, unless the labels would not fit.
+    std::vector<LabelSpec> labels{};   // In the order in which they choose their places.
+
+    bool operator==(const RingSpec&) const = default;
+};
+
+// Servers that stand together, apart from the others.
+struct ServerGroup {
+    enum class Kind : std::uint8_t { kCluster, kSide, kSite, kOutsiders };
+
+    Kind kind = Kind::kCluster;
+    std::vector<Slot> slots{};
+    Rect box{};
+    Rect heading{};  // The top of `box`, for a side or a site; otherwise empty.
+    Vec2 squeeze{};  // The fraction of the width and height that its servers leave to labels.
+};
+
+// A layout, in screen coordinates. Nothing in it overlaps, unless the user has placed the servers.
 struct RingLayout {
     Rect area{};
-    Vec2 center{};  // The mean of the servers' positions on a ring, else the area's center.
     float node_radius = 0;
+    float font = 0;  // The font size of labels.
     DetailLevel detail = DetailLevel::kFull;
     std::vector<Vec2> nodes{};    // Centers by slot. On a ring, clockwise from S1 at the top.
-    std::vector<Vec2> outward{};  // By slot: a unit vector pointing away from the others.
-    Arrangement arrangement = Arrangement::kRing;
-    bool bent = false;          // Links curve around servers in their way.
-    std::vector<Rect> sites{};  // The backgrounds of the two sites, if so arranged.
+    std::vector<Vec2> outward{};  // By slot: a unit vector pointing away from its group.
+    bool bent = false;            // Links curve around servers in their way.
+    std::vector<ServerGroup> groups{};
+    std::vector<std::pair<Vec2, Vec2>> borders{};  // The lines between the sides of a partition.
+    std::vector<std::optional<Rect>> labels{};     // As in the spec; nullopt if there is no room.
 };
 
-struct RingOptions {
-    Arrangement arrangement = Arrangement::kRing;
-    std::span<const Vec2> places{};        // For `kCustom`: fractions of the area, by slot.
-    std::span<const std::size_t> parts{};  // Partition ids by slot; two become the two sites.
-    bool large = false;                    // Prefer larger discs, for a projector.
-    std::optional<Slot> dragged{};         // This server is placed at `dragged_to`.
-    Vec2 dragged_to{};
-};
+// Makes the servers as large, and as far apart, as the labels allow.
+[[nodiscard]] RingLayout LayOutRing(const RingSpec& spec);
+// Places the labels of `spec` without moving the servers of `ring`.
+[[nodiscard]] RingLayout WithLabels(RingLayout ring, const RingSpec& spec);
+// Returns whether `box` is inside the area and covers no server or label.
+[[nodiscard]] bool IsFree(const RingLayout& ring, const Rect& box);
+// Returns the index of the group that contains server `slot`. REQUIRES: the slot exists.
+[[nodiscard]] std::size_t GroupOf(const RingLayout& ring, Slot slot);
 
-// Positions `servers` servers in `area`, at the highest detail level that fits.
-[[nodiscard]] RingLayout LayOutRing(const Rect& area, std::size_t servers, float scale,
-                                    const RingOptions& layout_options = {});
-// Returns the layout of the view's cluster in the current arrangement. The last two
-// arguments are those of `RingOptions`.
-[[nodiscard]] RingLayout RingOf(const View& view, const Rect& area,
-                                std::optional<Slot> dragged = {}, Vec2 dragged_to = {});
+// Moves server `slot` to `to`, or as close to it as the area allows.
+void MoveServer(RingLayout& ring, Slot slot, Vec2 to);
+// Returns the `RingSpec::places` that keep every server where it is.
+[[nodiscard]] std::vector<Vec2> ManualPositions(const RingLayout& ring);
 
-// Returns `RingOptions::places` that keep every server where it is, except `moved`, which goes to
-// `to`.
-[[nodiscard]] std::vector<Vec2> ManualPositions(const RingLayout& ring, Slot moved, Vec2 to);
+// Returns the layout that the cluster picture had when it was last drawn. Empty before that.
+[[nodiscard]] const RingLayout& LastRingLayout(UiState& ui);
 
 // ---- Paths ----
 
@@ -70,37 +108,12 @@ using LanePoints = std::array<Vec2, 17>;
 // messages pass each other. `kOutside` is a point beyond the servers.
 [[nodiscard]] Lane LaneOf(const RingLayout& ring, Slot from, Slot to);
 
-// Returns a path from `from` to the rim of server `to` that curves around the other servers.
-[[nodiscard]] Lane LaneAround(const RingLayout& ring, Vec2 from, Slot to);
-
-// Returns a message's position at `progress`, in [0, 1]. The motion eases in and out but is
-// monotonic, so messages on a lane keep their order.
-[[nodiscard]] Vec2 PositionOn(const Lane& lane, float progress);
+// Returns the fraction of its lane that a message has covered at `progress`, in [0, 1]. The motion
+// eases in and out but is monotonic, so messages on a lane keep their order.
+[[nodiscard]] float EasedProgress(float progress);
 
 [[nodiscard]] float DistanceTo(const Lane& lane, Vec2 p);
 // Returns whether the segment from `from` to `to` crosses the lane.
 [[nodiscard]] bool Crosses(const Lane& lane, Vec2 from, Vec2 to);
-
-// ---- Network partitions ----
-
-// A line that separates servers of one partition from the rest. The largest partition needs none.
-struct PartitionLine {
-    std::size_t part = 0;
-    bool closed = false;
-    Slot inside = 0;  // One of the servers that it encloses.
-    std::vector<Vec2> points{};
-};
-
-// `parts` holds each slot's partition id. Returns no lines if it is empty or all ids are equal.
-[[nodiscard]] std::vector<PartitionLine> PartitionLines(const RingLayout& ring,
-                                                        std::span<const std::size_t> parts);
-
-// Returns the fraction of `lane`, in [0, 1], at which it first meets one of `lines`; 0.5 if it
-// meets none.
-[[nodiscard]] float CutFraction(const Lane& lane, std::span<const PartitionLine> lines);
-
-// Returns the id of the partition whose region contains `p`. REQUIRES: the network is partitioned.
-[[nodiscard]] std::size_t PartAt(const RingLayout& ring, std::span<const std::size_t> parts,
-                                 Vec2 p);
 
 }  // namespace render::views
