@@ -382,8 +382,6 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
     if (part.script.lesson.empty() && !Mentions(steps, {"nextIndex", "matchIndex"}))
         options.without.push_back(ScreenPart::kProgress);
     if (IsBuiltinScenario(part.script)) {
-        if (!Mentions(steps, {"appl", "state", "read", "value", "snapshot"}))
-            options.without.push_back(ScreenPart::kValues);
         if (!Mentions(steps, {"client", "Client", "C1", "C2", "read", "write"}))
             options.without.push_back(ScreenPart::kClients);
     }

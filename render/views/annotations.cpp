@@ -481,12 +481,14 @@ class Annotator {
     // Draws a box around each of `rects`, and grows the rectangle to that box.
     void DrawBoxes(std::vector<Rect>& rects) {
         // Servers on the ring are discs, with a timer around them.
-        float margin = 1.8F;
-        for (const Anchor& one : panel_.anchors) {
-            if (!one.thing.servers.empty() && std::abs(one.box.width() - one.box.height()) < 0.1F)
-                margin = std::max(margin, one.box.width() * (kTimerReach - 1) * 0.7F);
-        }
         for (Rect& rect : rects) {
+            float margin = 1.8F;
+            for (const Anchor& one : panel_.anchors) {
+                const bool disc = !one.thing.servers.empty() &&
+                                  std::abs(one.box.width() - one.box.height()) < 0.1F;
+                if (disc && rect.Overlaps(one.box))
+                    margin = std::max(margin, one.box.width() * (kTimerReach - 1) * 0.7F);
+            }
             rect = rect.Inset(-margin);
             sketch_.StrokeRect(rect, theme_.radius_small, {theme_.alarm, theme_.line});
         }

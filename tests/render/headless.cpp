@@ -141,9 +141,11 @@ std::vector<Intent> HeadlessScreen::Run(std::string_view title) {
     return all;
 }
 
-RingLayout HeadlessScreen::Ring() const {
-    return LayOutRing(Layout().stage, history.cluster().servers().size(), ui.scale,
-                      {.large = ui.theme == ThemeKind::kProjector});
+RingLayout HeadlessScreen::Ring() {
+    const bool reduced_motion = std::exchange(ui.reduced_motion, true);
+    Frame();
+    ui.reduced_motion = reduced_motion;
+    return LastRingLayout(ui);
 }
 
 bool HeadlessScreen::ShowsText(std::string_view text) const {

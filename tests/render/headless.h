@@ -55,7 +55,8 @@ class HeadlessScreen {
     std::vector<Intent> Run(std::string_view title);
 
     [[nodiscard]] ScreenLayout Layout() const { return ui.layout; }  // Of the last frame.
-    [[nodiscard]] RingLayout Ring() const;
+    // Draws a frame in which the servers have stopped moving, and returns their layout.
+    [[nodiscard]] RingLayout Ring();
     // Returns true if the last frame shows `text`. Line breaks and spaces are ignored, because the
     // gaps between glyphs in ImGui's default font are as wide as a space.
     [[nodiscard]] bool ShowsText(std::string_view text) const;

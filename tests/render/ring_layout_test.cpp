@@ -18,10 +18,13 @@ namespace {
 
 constexpr Rect kStage{{240, 92}, {820, 440}};
 
-RingLayout Arranged(Arrangement arrangement, std::size_t servers, const Rect& area = kStage) {
-    RingOptions options;
-    options.arrangement = arrangement;
-    return LayOutRing(area, servers, 1, options);
+RingLayout Arranged(Arrangement arrangement, std::size_t servers, const Rect& area = kStage,
+                    std::vector<Vec2> places = {}) {
+    return LayOutRing({area, servers, 1, arrangement, std::move(places)});
+}
+
+RingLayout Circle(const Rect& area, std::size_t servers) {
+    return Arranged(Arrangement::kRing, servers, area);
 }
 
 // Excludes the custom arrangement, in which the user may place servers anywhere.
@@ -96,49 +99,34 @@ TEST_CASE("line: a cut across arcs cuts them") {
     CHECK_FALSE(cuts(1, 2));
 }
 
-TEST_CASE("sites: servers form two halves, which follow a two-way partition") {
+TEST_CASE("sites: servers form two halves") {
     const RingLayout halves = Arranged(Arrangement::kSites, 5);
-    const float middle = kStage.center().x;
-    for (Slot i = 0; i < 5; ++i) CHECK((halves.nodes[i].x < middle) == (i < 3));
-    REQUIRE(halves.sites.size() == 2);
-    CHECK_FALSE(halves.sites[0].Overlaps(halves.sites[1]));
-
-    const std::vector<std::size_t> parts{0, 1, 0, 1, 0};
-    RingOptions options;
-    options.arrangement = Arrangement::kSites;
-    options.parts = parts;
-    const RingLayout parted = LayOutRing(kStage, 5, 1, options);
-    for (Slot i = 0; i < 5; ++i) CHECK((parted.nodes[i].x < middle) == (parts[i] == 0));
+    REQUIRE(halves.groups.size() == 2);
+    CHECK_FALSE(halves.groups[0].box.Overlaps(halves.groups[1].box));
+    for (Slot i = 0; i < 5; ++i) CHECK(halves.groups[i < 3 ? 0 : 1].box.Contains(halves.nodes[i]));
+    CHECK(halves.borders.empty());
 }
 
 TEST_CASE("custom arrangement: servers stay where they were put, within the stage") {
     const RingLayout ring = Arranged(Arrangement::kRing, 3);
+    RingLayout dragged = ring;
     const Vec2 to{400, 250};
-    const std::vector<Vec2> places = ManualPositions(ring, 1, to);
-    REQUIRE(places.size() == 3);
-    RingOptions options;
-    options.arrangement = Arrangement::kCustom;
-    options.places = places;
-    const RingLayout moved = LayOutRing(kStage, 3, 1, options);
+    MoveServer(dragged, 1, to);
+    const RingLayout moved = Arranged(Arrangement::kCustom, 3, kStage, ManualPositions(dragged));
     CHECK(Distance(moved.nodes[1], to) < 1);
     CHECK(Distance(moved.nodes[0], ring.nodes[0]) < 1);
 
-    const std::vector<Vec2> wild{{-3, 0.5F}, {9, 9}, {0.5F, -1}};
-    options.places = wild;
-    for (const Vec2 node : LayOutRing(kStage, 3, 1, options).nodes) CHECK(kStage.Contains(node));
+    const RingLayout wild =
+        Arranged(Arrangement::kCustom, 3, kStage, {{-3, 0.5F}, {9, 9}, {0.5F, -1}});
+    for (const Vec2 node : wild.nodes) CHECK(kStage.Contains(node));
     // A list with fewer positions than servers is accepted.
-    options.places = std::span(places).first(1);
-    CHECK(LayOutRing(kStage, 3, 1, options).nodes.size() == 3);
+    CHECK(Arranged(Arrangement::kCustom, 3, kStage, {{0.5F, 0.5F}}).nodes.size() == 3);
 }
 
 TEST_CASE("custom arrangement: a link curves around a server that lies on it") {
-    const RingLayout ring = Arranged(Arrangement::kRing, 3);
-    const std::vector<Vec2> places =
-        ManualPositions(ring, 2, Lerp(ring.nodes[0], ring.nodes[1], 0.5F));
-    RingOptions options;
-    options.arrangement = Arrangement::kCustom;
-    options.places = places;
-    const RingLayout moved = LayOutRing(kStage, 3, 1, options);
+    RingLayout ring = Arranged(Arrangement::kRing, 3);
+    MoveServer(ring, 2, Lerp(ring.nodes[0], ring.nodes[1], 0.5F));
+    const RingLayout moved = Arranged(Arrangement::kCustom, 3, kStage, ManualPositions(ring));
     CHECK(LinkOf(moved, 0, 1).bend != 0);
     CHECK(LinkOf(moved, 0, 2).bend == 0);
 }
@@ -162,7 +150,7 @@ TEST_CASE("ring: S1 is at the top, the others follow clockwise, and none overlap
             LayoutOptions options;
             options.servers = servers;
             const Rect area = LayOutScreen(window, options).stage;
-            const RingLayout ring = LayOutRing(area, servers, 1);
+            const RingLayout ring = Circle(area, servers);
             REQUIRE(ring.nodes.size() == servers);
             CHECK(ring.node_radius > 5);
             for (std::size_t i = 0; i < servers; ++i) {
@@ -183,7 +171,7 @@ TEST_CASE("ring: S1 is at the top, the others follow clockwise, and none overlap
 }
 
 TEST_CASE("lane: from rim to rim, and two that meet pass each other") {
-    const RingLayout ring = LayOutRing({{0, 0}, {600, 600}}, 5, 1);
+    const RingLayout ring = Circle({{0, 0}, {600, 600}}, 5);
     const Lane there = LaneOf(ring, 0, 2);
     const Lane back = LaneOf(ring, 2, 0);
     CHECK(Distance(there.from, ring.nodes[0]) >= ring.node_radius);
@@ -193,12 +181,12 @@ TEST_CASE("lane: from rim to rim, and two that meet pass each other") {
 }
 
 TEST_CASE("lane: progress moves a message steadily forwards") {
-    const RingLayout ring = LayOutRing({{0, 0}, {600, 600}}, 5, 1);
+    const RingLayout ring = Circle({{0, 0}, {600, 600}}, 5);
     const Lane lane = LaneOf(ring, 0, 2);
     float before = -1;
     for (int percent = 0; percent <= 100; ++percent) {
         const float progress = static_cast<float>(percent) / 100;
-        const float gone = Distance(lane.from, PositionOn(lane, progress));
+        const float gone = Distance(lane.from, PointOn(lane, EasedProgress(progress)));
         CHECK(gone > before);
         before = gone;
     }
@@ -207,7 +195,7 @@ TEST_CASE("lane: progress moves a message steadily forwards") {
 
 TEST_CASE("lane: an external sender is drawn beside the receiver, inside the area") {
     const Rect area = LayOutScreen({1280, 720}, {}).stage;
-    const RingLayout ring = LayOutRing(area, 5, 1);
+    const RingLayout ring = Circle(area, 5);
     for (Slot to = 0; to < 5; ++to) {
         const Lane lane = LaneOf(ring, kOutside, to);
         CHECK(Distance(lane.from, ring.nodes[to]) > 2 * ring.node_radius);
@@ -218,18 +206,26 @@ TEST_CASE("lane: an external sender is drawn beside the receiver, inside the are
 }
 
 TEST_CASE("lane: a lone server's clients are outside it, too") {
-    const RingLayout ring = LayOutRing({{0, 0}, {600, 600}}, 1, 1);
+    const RingLayout ring = Circle({{0, 0}, {600, 600}}, 1);
     CHECK(Distance(LaneOf(ring, kOutside, 0).from, ring.nodes[0]) > ring.node_radius);
 }
 
-TEST_CASE("partition: the number of dividing lines depends on the groups around the ring") {
-    const RingLayout ring = LayOutRing({{0, 0}, {600, 600}}, 5, 1);
+TEST_CASE("partition: each side has a box of its own, whichever servers it has") {
     using Parts = std::vector<std::size_t>;
-    CHECK(PartitionLines(ring, Parts{}).empty());
-    CHECK(PartitionLines(ring, Parts{0, 0, 0, 0, 0}).empty());
-    CHECK(PartitionLines(ring, Parts{0, 0, 1, 1, 1}).size() == 1);
-    CHECK(PartitionLines(ring, Parts{0, 0, 1, 1, 2}).size() == 2);
-    CHECK(PartitionLines(ring, Parts{1, 0, 1, 0, 0}).size() == 2);
+    for (const Parts& parts : {Parts{0, 1, 0, 1, 1}, Parts{0, 1, 2, 1, 0}, Parts{0, 1, 2, 3, 4},
+                               Parts{0, 1, 1, 0, 4, 1, 4, 1, 0}}) {
+        for (const Rect& area : {kStage, Rect{{0, 0}, {390, 700}}}) {
+            const RingLayout ring =
+                LayOutRing({.area = area, .servers = parts.size(), .parts = parts});
+            CHECK(ring.borders.size() == ring.groups.size() - 1);
+            for (Slot a = 0; a < parts.size(); ++a) {
+                const Rect box = ring.groups[GroupOf(ring, a)].box;
+                CHECK(box.Inset(ring.node_radius).Contains(ring.nodes[a]));
+                for (Slot b = 0; b < parts.size(); ++b)
+                    CHECK(box.Contains(ring.nodes[b]) == (parts[a] == parts[b]));
+            }
+        }
+    }
 }
 
 }  // namespace render::views::ring_layout_test

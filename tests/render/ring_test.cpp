@@ -3,11 +3,14 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <cmath>
+#include <map>
 #include <string>
 #include <vector>
 
 #include "app/session/frame.h"
 #include "raft/sim/script/script.h"
+#include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/views.h"
 #include "tests/render/find_item.h"
@@ -27,7 +30,44 @@ const Theme kTheme = MakeTheme(ThemeKind::kLight);
 void Show(HeadlessScreen& screen, std::string_view script) {
     screen.Play(script);
     screen.Frame();
-    screen.Frame();
+    static_cast<void>(screen.Ring());
+}
+
+// Symbols may cross text and tallies, so tests of those leave out the symbols of replication.
+const FigureSettings kWithoutAppends{.hidden_messages = {{raft::MessageType::kAppendEntries},
+                                                         {raft::MessageType::kAppendEntriesReply}}};
+
+constexpr Rect kPaper{{0, 0}, {700, 520}};
+
+// Returns the shapes of the cluster picture, and its layout in `ring`.
+void Record(HeadlessScreen& screen, RecordingCanvas& paper, RingLayout& ring) {
+    screen.ui.reduced_motion = true;
+    screen.DrawOn(paper, [&](const View& view) { DrawRing(view, kPaper); });
+    ring = LastRingLayout(screen.ui);
+}
+
+// Returns the marks of the tally beside server `slot`, from left to right and top to bottom: y for
+// yes, n for no, . for no answer and | for the majority line.
+std::string TallyBeside(HeadlessScreen& screen, Slot slot) {
+    screen.app_state.settings = &kWithoutAppends;
+    RecordingCanvas paper;
+    RingLayout ring;
+    Record(screen, paper, ring);
+    std::map<std::pair<long, float>, char> marks;
+    for (const Shape& shape : paper.shapes()) {
+        const Vec2 at = shape.bounds.center();
+        if (!ring.labels.at(slot) || !ring.labels[slot]->Contains(at)) continue;
+        const bool outline = shape.kind == ShapeKind::kStroke || shape.kind == ShapeKind::kDisc;
+        const char mark = shape.kind == ShapeKind::kLine && shape.color == kTheme.ink ? '|'
+                          : !outline || shape.color == kTheme.panel                   ? '\0'
+                          : shape.color == kTheme.ink                                 ? 'y'
+                          : shape.color == kTheme.alarm                               ? 'n'
+                                                                                      : '.';
+        if (mark != '\0') marks[{std::lround(at.y), at.x}] = mark;
+    }
+    std::string text;
+    for (const auto& [at, mark] : marks) text += mark;
+    return text;
 }
 
 std::vector<std::string> ToScriptCommands(const std::vector<Intent>& intents) {
@@ -40,8 +80,8 @@ std::vector<std::string> ToScriptCommands(const std::vector<Intent>& intents) {
     return texts;
 }
 
-Vec2 QuestionTo(const HeadlessScreen& screen, Slot other) {
-    return PositionOn(LaneOf(screen.Ring(), 0, other), 0.4F);
+Vec2 QuestionTo(HeadlessScreen& screen, Slot other) {
+    return PointOn(LaneOf(screen.Ring(), 0, other), EasedProgress(0.4F));
 }
 
 // Drags from `from` to `to` without releasing the button.
@@ -68,7 +108,8 @@ std::string WordsWhere(const app::FrameText& frame, const auto& within) {
 }
 
 // Checks the cluster and the logs of the last frame. REQUIRES: all entries are of term 1.
-void CheckReadable(const HeadlessScreen& screen) {
+void CheckReadable(HeadlessScreen& screen) {
+    const RingLayout ring = screen.Ring();
     ScreenLayout layout = screen.Layout();
     if (layout.compact) layout.logs = layout.dock;
     app::FrameText frame = app::ReadFrameText();
@@ -82,7 +123,6 @@ void CheckReadable(const HeadlessScreen& screen) {
 
     const Translator translator(screen.ui.language);
     const std::string term = screen.ui.language == kChinese ? "任期" : "term";
-    const RingLayout ring = screen.Ring();
     std::size_t entries = 0;
     for (const raft::sim::Server& server : screen.history.cluster().servers()) {
         const Vec2 center = ring.nodes[SlotOf(screen.history.cluster(), server.id())];
@@ -104,6 +144,7 @@ void CheckReadable(const HeadlessScreen& screen) {
 TEST_CASE("ring and logs: all text is readable in an election, a commit and a partition") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
+    screen.app_state.settings = &kWithoutAppends;
     for (const int servers : {3, 5, 7, 9}) {
         screen.Play("cluster " + std::to_string(servers) + "\nset latency 10ms\n");
         for (const char* scene :
@@ -164,16 +205,14 @@ TEST_CASE("ring: a line dragged across links cuts them, but not those already cu
 
 TEST_CASE("ring: dragging a server changes the layout, not the cluster, and can be reset") {
     HeadlessScreen screen;
-    Show(screen, "");
+    Show(screen, kLed);
     const RingLayout ring = screen.Ring();
-    const Vec2 to = ring.center;
+    const Vec2 to = ring.area.center();
     CHECK(ToScriptCommands(screen.Drag(ring.nodes[2], to)).empty());
     REQUIRE(screen.ui.arrangement == Arrangement::kCustom);
-    screen.Draw([&](const View& view) {
-        const RingLayout moved = RingOf(view, screen.Layout().stage);
-        CHECK(Distance(moved.nodes[2], to) < 2);
-        CHECK(Distance(moved.nodes[0], ring.nodes[0]) < 2);
-    });
+    const RingLayout moved = screen.Ring();
+    CHECK(Distance(moved.nodes[2], to) < 2);
+    CHECK(Distance(moved.nodes[0], ring.nodes[0]) < 2);
     const Rect stage = screen.Layout().stage;
     ClickItem(screen, {stage.center(), stage.max}, {"###as-ring"});
     CHECK(screen.ui.arrangement == Arrangement::kRing);
@@ -192,9 +231,9 @@ TEST_CASE("ring: a server dropped across a partition's line changes sides") {
     CHECK(screen.ui.arrangement == Arrangement::kRing);
     screen.Frame();
 
-    // On its own side it only moves.
+    // On its own side it returns to its place.
     CHECK(ToScriptCommands(screen.Drag(ring.nodes[2], ring.nodes[2] + Vec2{-40, -10})).empty());
-    CHECK(screen.ui.arrangement == Arrangement::kCustom);
+    CHECK(screen.Ring().nodes == ring.nodes);
 }
 
 TEST_CASE("ring: the last server to leave a part ends the partition") {
@@ -239,45 +278,159 @@ TEST_CASE("ring: links are labeled with their faults") {
     HeadlessScreen screen;
     Show(screen, "loss S3 S4 10%\nlatency S3 S4 20ms..40ms\n");
     CHECK(screen.ShowsText("10% loss, 20ms..40ms"));
-    CHECK_FALSE(screen.ShowsTextOnStage("Partition"));
-    Show(screen, kSplit);
-    CHECK(screen.ShowsTextOnStage("Partition"));
 }
 
-TEST_CASE("ring: a candidate lists its votes, and the winner its voters") {
+TEST_CASE("ring: a side is marked if its running voters are a majority of its configuration") {
     HeadlessScreen screen;
-    Show(screen, "cut S1 S2\ncut S1 S4\n" + std::string(kVoting));
-    CHECK(screen.ShowsTextOnStage("Votes: 1 (3 needed) granted: S1"));
-    Show(screen, "run 12ms\n");
-    CHECK(screen.ShowsTextOnStage("vote granted"));
-    Show(screen, "run 10ms\n");
-    CHECK(screen.ShowsTextOnStage("Elected by S1 S3 S5"));
+    Show(screen, "cut S1 S2\ncut S3 -> S4\n");
+    CHECK(screen.Ring().groups.size() == 1);
+    Show(screen, "heal\npartition {S1 S3} {S2 S4 S5}\n");
+    CHECK(screen.ShowsTextOnStage("No majority: 2 of 5"));
+    CHECK(screen.ShowsTextOnStage("Majority: 3 of 5"));
+    Show(screen, "crash S5\n");
+    CHECK_FALSE(screen.ShowsTextOnStage("Majority"));
+    // S5 is on that side, but cannot be heard.
+    Show(screen, "restart S5\ncut S5 -> S2\ncut S5 -> S4\n");
+    CHECK_FALSE(screen.ShowsTextOnStage("Majority"));
+    // The heading would answer a question.
+    screen.app_state.narration.state = Narration::State::kAsks;
+    Show(screen, "");
+    CHECK_FALSE(screen.ShowsTextOnStage("ajority"));
 }
 
-TEST_CASE("ring: a message is named, and shows its fields when hovered or in focus") {
+TEST_CASE("ring: servers glide to their sides, and then the window rests") {
+    HeadlessScreen screen;
+    Show(screen, kLed);
+    std::vector<Vec2> before = screen.Ring().nodes;
+    screen.Play("partition {S1 S3} {S2 S4 S5}\n");
+    int frames = 0;
+    do {
+        screen.Frame();
+        const std::vector<Vec2> nodes = LastRingLayout(screen.ui).nodes;
+        for (Slot slot = 0; slot < 5; ++slot)
+            CHECK(Distance(nodes[slot], before[slot]) < screen.Layout().stage.width() / 10);
+        before = nodes;
+    } while (screen.ui.wants_frame && ++frames < 100);
+    CHECK(frames > 8);
+    CHECK(frames < 30);
+    CHECK(before == screen.Ring().nodes);
+}
+
+TEST_CASE("ring: an election moves no server") {
+    HeadlessScreen screen;
+    Show(screen, "set latency 10ms\n");
+    const std::vector<Vec2> nodes = screen.Ring().nodes;
+    screen.Play("timeout S1\ntimeout S3\n");
+    for (int step = 0; step < 12; ++step) {
+        screen.Play("run 5ms\n");
+        CHECK(screen.Ring().nodes == nodes);
+    }
+}
+
+TEST_CASE("ring: a removed server stands outside the cluster once its removal is committed") {
+    HeadlessScreen screen;
+    Show(screen, std::string(kLed) + "remove S3\nrun 1ms\n");
+    CHECK(screen.Ring().groups.size() == 1);
+    Show(screen, "run 120ms\n");
+    const RingLayout ring = screen.Ring();
+    REQUIRE(ring.groups.size() == 2);
+    CHECK(ring.groups[1].slots == std::vector<Slot>{2});
+    CHECK(screen.ShowsTextOnStage("Not a member"));
+}
+
+TEST_CASE("ring: a candidate shows its votes as marks, and so does the winner") {
+    HeadlessScreen screen;
+    screen.Play("cut S1 S2\ngiven S4 term 1 vote S2\n" + std::string(kVoting));
+    CHECK(TallyBeside(screen, 0) == "y..|..");
+    screen.Play("latency S1 S5 20ms\ndrop RequestVote S1 -> S5\nrun 20ms\n");
+    CHECK(TallyBeside(screen, 0) == "yy.|.n");
+    Show(screen, "");
+    CHECK(screen.ShowsTextOnStage("voted for S1"));
+    screen.Play("cluster 3\nset latency 10ms\nisolate S3\ntimeout S1\nrun until leader S1\n");
+    CHECK(TallyBeside(screen, 0) == "yy|.");
+}
+
+TEST_CASE("ring: a joint configuration has two rows of votes") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\n" + std::string(kLed) +
+                "isolate S2\nisolate S3\nremove S3\nrun 20ms\n"
+                "crash S1\nrestart S1\ntimeout S1\nrun 5ms\n");
+    CHECK(TallyBeside(screen, 0) == "y.|.y.|");
+}
+
+TEST_CASE("ring: state machines and disks are drawn only on request") {
+    HeadlessScreen screen;
+    Show(screen, "cluster 3\n" + std::string(kLed) + "put x 7 no-session\nrun 100ms\n");
+    CHECK_FALSE(screen.ShowsTextOnStage("x=7"));
+    screen.Run("Show state machines");
+    Show(screen, "");
+    CHECK(screen.ShowsTextOnStage("State machine x=7"));
+    screen.app_state.narration.parts = {raft::sim::ScreenPart::kDisks};
+    Show(screen, "set fsync 50ms\ntimeout S2\nrun 1ms\ncrash S3\n");
+    CHECK(screen.ShowsTextOnStage("Memory"));
+    // The cells of a row are drawn from the right.
+    CHECK(screen.ShowsTextOnStage("Memory 2 2 S2 2 Disk"));
+    CHECK(screen.ShowsTextOnStage("2 S1 1"));
+}
+
+TEST_CASE("ring: a client stands beside its server, and none is omitted silently") {
+    HeadlessScreen screen;
+    Show(screen, std::string(kLed) + "get x from S4 mode local\nrun 1ms\n");
+    const RingLayout ring = screen.Ring();
+    const Rect client = ring.labels.back().value();
+    const auto distance = [&](Vec2 node) { return Distance(node, NearestIn(client, node)); };
+    CHECK(*std::ranges::min_element(ring.nodes, {}, distance) == ring.nodes[3]);
+    for (int i = 2; i <= 6; ++i)
+        screen.Play("get x from S" + std::to_string(i - 1) + " as C" + std::to_string(i) +
+                    " mode local\n");
+    Show(screen, "");
+    CHECK(screen.ShowsTextOnStage("2 more clients"));
+}
+
+TEST_CASE("ring: the legend is one click away") {
+    HeadlessScreen screen;
+    Show(screen, "");
+    const Rect stage = screen.Layout().stage;
+    ClickItem(screen, {stage.center(), stage.max}, {"###legend"});
+    Show(screen, "");
+    CHECK(screen.ShowsText("Vote granted, vote denied"));
+    screen.Press(ImGuiKey_Escape);
+    CHECK_FALSE(screen.ui.legend_open);
+}
+
+TEST_CASE("ring: only the message that is hovered or in focus is named, outside the cluster") {
     HeadlessScreen screen;
     Show(screen, kVoting);
-    CHECK(screen.ShowsTextOnStage("RequestVote"));
-    CHECK_FALSE(screen.ShowsTextOnStage("lastLogTerm"));
+    CHECK_FALSE(screen.ShowsTextOnStage("RequestVote"));
     screen.MoveTo(QuestionTo(screen, 2));
     Show(screen, "");
-    CHECK(screen.ShowsTextOnStage("lastLogTerm 0"));
+    CHECK(screen.ShowsTextOnStage("RequestVote: S1 to S3"));
+    CHECK(screen.ShowsTextOnStage("lastLogTerm=0"));
     screen.MoveTo({1, 1});
-    Show(screen, "run 6ms\n");
     // The request that caused the vote has been delivered.
-    CHECK(screen.ShowsTextOnStage("lastLogTerm 0"));
+    screen.Play("run 6ms\n");
+    RecordingCanvas paper;
+    RingLayout ring;
+    Record(screen, paper, ring);
+    const auto is_title = [](const Shape& shape) { return shape.text.starts_with("RequestVote"); };
+    REQUIRE(std::ranges::count_if(paper.shapes(), is_title) == 1);
+    CHECK_FALSE(std::ranges::find_if(paper.shapes(), is_title)->bounds.Overlaps(ring.area));
 }
 
-TEST_CASE("ring: a message stops before a cut, and nothing in the ring is dashed") {
-    HeadlessScreen screen;
-    screen.Play("cluster 3\nset latency 10ms\ncut S1 S2\ntimeout S1\nrun 9500us\n");
-    const Rect area{{0, 0}, {580, 460}};
-    RecordingCanvas paper;
-    screen.DrawOn(paper, [&](const View& view) { DrawRing(view, area); });
-    const RingLayout ring = LayOutRing(area, 3, 1);
-    const Vec2 marker = paper.First(ShapeKind::kPolygon, kTheme.Term(0).rim).bounds.center();
-    CHECK(Distance(marker, ring.nodes[0]) < Distance(marker, ring.nodes[1]));
-    CHECK(std::ranges::none_of(paper.shapes(), &Shape::dashed));
+TEST_CASE("ring: every message in flight is drawn, and stops before a cut or at its side's edge") {
+    for (const char* fault : {"cut S1 S2\n", "isolate S2\n"}) {
+        HeadlessScreen screen;
+        screen.Play("cluster 3\nset latency 10ms\n" + std::string(fault) +
+                    "timeout S1\nrun 9500us\n");
+        RecordingCanvas paper;
+        RingLayout ring;
+        Record(screen, paper, ring);
+        CHECK(paper.Count(ShapeKind::kFill, kTheme.Term(0).rim) == 2);
+        const Vec2 symbol = paper.First(ShapeKind::kFill, kTheme.Term(0).rim).bounds.center();
+        CHECK(ring.groups.front().box.Contains(symbol));
+        if (ring.groups.size() == 1)
+            CHECK(Distance(symbol, ring.nodes[0]) < Distance(symbol, ring.nodes[1]));
+    }
 }
 
 TEST_CASE("ring: a client shows its request, its retries, its result and a stale read") {
@@ -285,7 +438,7 @@ TEST_CASE("ring: a client shows its request, its retries, its result and a stale
     Show(screen, "cluster 3\n" + std::string(kLed) + "put x 1 no-session\nrun 1ms\n");
     CHECK(screen.ShowsTextOnStage("put x 1 waiting"));
     Show(screen, "run 200ms\nisolate S3\nget x from S3 as C2 mode local\nrun 40ms\n");
-    CHECK(screen.ShowsTextOnStage("put x 1 acknowledged"));
+    CHECK(screen.ShowsTextOnStage("C1: put x 1 acknowledged"));
     CHECK_FALSE(screen.ShowsTextOnStage("(stale)"));
     Show(screen, "put x 2\nrun 80ms\nget x from S3 as C2 mode local\nrun 40ms\n");
     CHECK(screen.ShowsTextOnStage("(stale)"));
@@ -298,7 +451,7 @@ TEST_CASE("ring: a lease counts down between inputs, and a clock rate other than
     Show(screen,
          "cluster 3\nset checkquorum on\nset latency 1ms\ngiven S1 term 1 vote S1 role leader\n"
          "heartbeat S1\nrun 20ms\n");
-    CHECK(screen.ShowsTextOnStage("Lease: 100 ms left"));
+    CHECK(screen.ShowsTextOnStage("Lease: 100 ms"));
     CHECK_FALSE(screen.ShowsTextOnStage("Clock rate"));
     Show(screen, "clock S2 1.5\n");
     CHECK(screen.ShowsTextOnStage("Clock rate: 1.5"));
@@ -400,8 +553,8 @@ TEST_CASE("ring: without controls, servers cannot be dragged") {
         screen.Draw([&](const View& view) {
             View plain = view;
             plain.controls = false;
-            server = RingOf(plain, area).nodes[0];
             DrawRing(plain, area);
+            server = LastRingLayout(screen.ui).nodes[0];
         });
         ImGui::End();
         ImGui::Render();
@@ -418,13 +571,15 @@ TEST_CASE("ring: without controls, servers cannot be dragged") {
     CHECK(screen.ui.arrangement == Arrangement::kRing);
 }
 
-TEST_CASE("ring: the leader's tally does not contradict the logs") {
+TEST_CASE("ring: without the logs, the leader shows the acknowledgements of its last entry") {
     HeadlessScreen screen;
-    Show(screen, "cluster 3 simple\ntimeout S1\nrun until leader S1\n");
-    CHECK(screen.ShowsTextOnStage("Entry 1: writing to disk"));
-    while (screen.history.cluster().servers()[0].node().commit_index() == 0) screen.Play("step\n");
-    Show(screen, "crash S1\nset noop off\ntimeout S2\nrun until leader S2\n");
-    CHECK(screen.ShowsTextOnStage("Entry 1: committed"));
+    screen.Play("cluster 5\n" + std::string(kLed) +
+                "partition {S1 S2} {S3 S4 S5}\n"
+                "put x 1 to S1 no-session\nrun 60ms\n");
+    screen.ui.dock_view = ViewById("rules");
+    CHECK(TallyBeside(screen, 0) == "yy.|..");
+    Show(screen, "");
+    CHECK_FALSE(screen.ShowsTextOnStage("entry 2"));
 }
 
 TEST_CASE("ring: a lesson does not keep a delivered message highlighted") {

@@ -7,9 +7,11 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <set>
 #include <string>
 
 #include "render/views/cluster_display.h"
+#include "render/views/symbols.h"
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"
 
@@ -50,9 +52,21 @@ struct DrawnMessage {
     RecordingCanvas canvas{};
 
     explicit DrawnMessage(raft::MessageBody body, MessagePlacement position = {}) {
-        position.at = {50, 50};
-        position.size = 10;
-        DrawMessage(canvas, kTheme, {.term = 4, .body = std::move(body)}, position);
+        HeadlessScreen screen;
+        screen.Draw([&](const View& view) {
+            DrawMessage(canvas, kTheme, SymbolOf(view, {.term = 4, .body = std::move(body)}),
+                        position);
+        });
+    }
+
+    // Describes the shapes without their colors.
+    [[nodiscard]] std::string Outline() const {
+        std::string text;
+        for (const Shape& shape : canvas.shapes()) {
+            text += std::to_string(static_cast<int>(shape.kind)) + (shape.dashed ? "d" : ":") +
+                    std::to_string(static_cast<int>(shape.bounds.width())) + shape.text + " ";
+        }
+        return text;
     }
 };
 
@@ -109,23 +123,49 @@ TEST_CASE("server: one that is down is grey under a red cross, without a timer")
 
 TEST_CASE("server: the election timer is an arc of the remaining time") {
     const DrawnServer server("cluster 3\nset clock manual\ntimer S1 20ms\ntick S1 5\n");
-    CHECK(server.canvas.First(ShapeKind::kArc, kTheme.ink_soft).share == doctest::Approx(0.75F));
+    CHECK(server.canvas.First(ShapeKind::kArc, Mix(kTheme.ink_soft, kTheme.stage, 0.35F)).share ==
+          doctest::Approx(0.75F));
 }
 
-TEST_CASE("message: a request is filled, a reply is hollow, and a heartbeat is small") {
-    const Shape request =
-        DrawnMessage(raft::RequestVote{}).canvas.First(ShapeKind::kPolygon, kHue.rim);
-    CHECK(DrawnMessage(raft::RequestVoteReply{}).canvas.Count(ShapeKind::kPolygon, kTheme.raised) ==
-          1);
-    const Shape heartbeat =
-        DrawnMessage(raft::AppendEntries{}).canvas.First(ShapeKind::kPolygon, kHue.rim);
-    CHECK(heartbeat.bounds.width() < request.bounds.width());
+TEST_CASE("message: every RPC and every answer has a shape of its own") {
+    using namespace raft;
+    const std::vector<MessageBody> bodies{
+        RequestVote{},
+        RequestVote{.pre = true},
+        RequestVoteReply{true},
+        RequestVoteReply{false},
+        RequestVoteReply{true, true},
+        RequestVoteReply{false, true},
+        AppendEntries{},
+        AppendEntries{.entries = Entries(std::vector<Entry>{{.term = 3}})},
+        AppendEntriesReply{true},
+        AppendEntriesReply{true, 1},
+        AppendEntriesReply{false},
+        InstallSnapshot{},
+        InstallSnapshotReply{true},
+        InstallSnapshotReply{false},
+        TimeoutNow{},
+        ReadIndex{},
+        ReadIndexReply{}};
+    std::set<std::string> outlines;
+    for (const MessageBody& body : bodies) outlines.insert(DrawnMessage(body).Outline());
+    CHECK(outlines.size() == bodies.size());
 }
 
-TEST_CASE("message: a lost one is a red cross, and a held one has a pause icon") {
-    const DrawnMessage dying(raft::RequestVote{}, {.lost = 0.1F});
-    CHECK(dying.canvas.Count(ShapeKind::kLine, kTheme.alarm) == 2);
-    CHECK(dying.canvas.Count(ShapeKind::kPolygon) == 0);
+TEST_CASE("message: entries travel as cells in the colors of their own terms") {
+    const DrawnMessage append(raft::AppendEntries{
+        .entries = raft::Entries(std::vector<raft::Entry>{{.term = 2}, {.term = 3}}),
+        .leader_commit = 1});
+    CHECK(append.canvas.HasText("2"));
+    CHECK(append.canvas.HasText("3"));
+    CHECK(append.canvas.CountDashed(ShapeKind::kStroke, kTheme.Term(HueOf(2)).rim) == 0);
+    CHECK(append.canvas.CountDashed(ShapeKind::kStroke, kTheme.Term(HueOf(3)).rim) == 1);
+}
+
+TEST_CASE("message: a lost one keeps its symbol, and a held one has a pause icon") {
+    const DrawnMessage lost(raft::RequestVote{}, {.lost = true});
+    CHECK(lost.Outline().starts_with(DrawnMessage(raft::RequestVote{}).Outline()));
+    CHECK(lost.canvas.Count(ShapeKind::kLine, kTheme.alarm) == 1);
     const DrawnMessage held(raft::AppendEntries{}, {.held = true});
     CHECK(held.canvas.Count(ShapeKind::kFill, kTheme.ink_soft) == 2);
 }

@@ -6,13 +6,18 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <filesystem>
+#include <random>
 #include <string>
 
 #include "app/export/offscreen.h"
 #include "app/session/scenarios.h"
+#include "app/session/time_spec.h"
 #include "imgui.h"
+#include "raft/sim/script/script.h"
+#include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 #include "tests/harness.h"
 #include "tests/screen/frame_text.h"
@@ -70,7 +75,88 @@ void DrawAll(exports::OffscreenRenderer& screen, const Look& look) {
     }
 }
 
+// Checks that every label of the cluster picture has a place, and that none covers a server or
+// another label.
+void CheckRingLabels(views::UiState& ui, const std::string& where) {
+    INFO(where);
+    CHECK_FALSE(FindFrameText(ui.language == kChinese ? "个标签" : "omitted"));
+    views::RingLayout ring = views::LastRingLayout(ui);
+    for (std::optional<render::Rect>& label : ring.labels) {
+        if (const auto box = std::exchange(label, std::nullopt)) CHECK(views::IsFree(ring, *box));
+    }
+}
+
+// Returns a run with a client's write, and random faults, timeouts and changes of membership.
+std::string RandomRun(std::uint64_t seed, std::uint64_t servers) {
+    std::mt19937_64 random(seed);
+    const auto server = [&] { return "S" + std::to_string(random() % servers + 1); };
+    // The digits on entries in flight belong to their symbols, which may cross anything.
+    std::string script = "cluster " + std::to_string(servers) + "\nseed " + std::to_string(seed) +
+                         "\nhide AppendEntries\ntimeout S1\nrun 120ms\nput x 1\nrun 90ms\n";
+    if (random() % 4 == 0) script += "remove S" + std::to_string(servers) + "\nrun 150ms\n";
+    std::array<std::string, 2> sides{"S1", "S2"};
+    for (std::uint64_t i = 3; i <= servers; ++i) sides.at(random() % 2) += " S" + std::to_string(i);
+    if (random() % 3 != 0) script += "partition {" + sides[0] + "} {" + sides[1] + "}\n";
+    script += "put y 2 to " + server() + " as C2\n";
+    return script + "run " + std::to_string(random() % 400 + 1) + "ms\n";
+}
+
 }  // namespace
+
+TEST_CASE("gallery: the cluster's text never overlaps, in any scenario and with 3 to 9 servers") {
+    const Look looks[] = {{{1280, 720}, render::ThemeKind::kLight, raft::Language::kEnglish},
+                          {{1280, 720}, render::ThemeKind::kProjector, kChinese},
+                          {{390, 844}, render::ThemeKind::kLight, raft::Language::kEnglish},
+                          {{390, 844}, render::ThemeKind::kDark, kChinese}};
+    std::vector<std::pair<std::string, session::LoadedScript>> scripts;
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        if (scenario.lesson.empty())
+            scripts.emplace_back(scenario.id, session::LoadScript(scenario.id).value());
+    }
+    for (std::uint64_t seed = 1; seed <= 42; ++seed) {
+        const std::string text = RandomRun(seed, 3 + seed % 7);
+        scripts.emplace_back(text, session::LoadedScript{.script = std::get<raft::sim::Script>(
+                                                             raft::sim::ParseScript(text))});
+    }
+    for (const Look& look : looks) {
+        exports::OffscreenRenderer screen(look.size);
+        for (const auto& [name, script] : scripts) {
+            session::Session session(script);
+            session.document().FinishScript();
+            views::UiState ui{
+                .theme = look.theme, .language = look.language, .reduced_motion = true};
+            for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+            const std::string where = name + " " + NameOf(look);
+            CheckRingLabels(ui, where);
+            FrameText picture = ReadFrameText();
+            std::erase_if(picture.words, [&](const DrawnWord& word) {
+                return !ui.layout.stage.Contains(word.box.center());
+            });
+            for (const std::string& word : ClippedWords(picture)) FAIL_CHECK(where << ": " << word);
+            for (const std::string& pair : OverlappingWords(picture))
+                FAIL_CHECK(where << ": " << pair);
+        }
+    }
+}
+
+TEST_CASE("window: it obeys name and hide, and shows a note at its bookmark only") {
+    exports::OffscreenRenderer screen({1280, 720});
+    const auto script = raft::sim::ParseScript(
+        "cluster 3\nname S1 \"Alpha\"\nhide S3\ntimeout S1\nrun 50ms\nnote S2 \"lagging\"\n"
+        "bookmark \"here\"\nrun 50ms\n");
+    session::Session session({.script = std::get<raft::sim::Script>(script)});
+    session.document().FinishScript();
+    views::UiState ui;
+    for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+    CHECK(FindFrameText("AlphaLeader"));
+    CHECK(FindFrameText("S2Follower"));
+    CHECK_FALSE(FindFrameText("S3Follower"));
+    CHECK_FALSE(FindFrameText("lagging"));
+    REQUIRE(session::GoToTime(session, {.kind = session::TimeSpec::Kind::kBookmark, .name = "here"})
+                .ok());
+    for (int i = 0; i < 3; ++i) screen.Frame(session, ui);
+    CHECK(ui.layout.stage.Contains(FindFrameText("lagging").value()));
+}
 
 TEST_CASE("gallery: no text is clipped or overlaps, in any page, theme, language or size") {
     for (const exports::PixelSize size :
@@ -108,12 +194,14 @@ TEST_CASE("golden: the display lists of the main screens") {
 TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone") {
     const Look looks[] = {{{1280, 720}, render::ThemeKind::kProjector, raft::Language::kEnglish},
                           {{1024, 768}, render::ThemeKind::kProjector, kChinese},
-                          {{390, 844}, render::ThemeKind::kDark, raft::Language::kEnglish}};
+                          {{390, 844}, render::ThemeKind::kDark, raft::Language::kEnglish},
+                          {{390, 844}, render::ThemeKind::kLight, kChinese}};
     for (const Look& look : looks) {
         exports::OffscreenRenderer screen(look.size);
         views::UiState ui;
         ui.theme = look.theme;
         ui.language = look.language;
+        ui.reduced_motion = true;
         for (const raft::course::Scenario& lesson : session::Scenarios()) {
             if (lesson.lesson.empty()) continue;
             auto script = session::LoadScript(lesson.id);
@@ -127,6 +215,7 @@ TEST_CASE("gallery: no text of any lesson is clipped, on a projector or a phone"
                 CHECK(picture.words.size() > 3);
                 const std::string where =
                     lesson.id + " page " + std::to_string(page) + " " + NameOf(look);
+                CheckRingLabels(ui, where);
                 for (const std::string& word : ClippedWords(picture))
                     FAIL_CHECK(where << ": " << word);
                 for (const std::string& pair : OverlappingWords(picture)) {

@@ -135,6 +135,8 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     std::erase_if(all, [&](const ShownMessage& one) {
         return IsHidden(view, raft::TypeOf(*one.message), one.message->from, one.message->to);
     });
+    std::stable_partition(all.begin(), all.end(),
+                          [](const ShownMessage& one) { return IsRoutine(*one.message); });
     return all;
 }
 
@@ -189,10 +191,14 @@ std::string InjectedBugs(const View& view) {
 // ---- The areas around the cluster ----
 
 // The smallest font size of the picture. A class must be able to read it from the back.
-float LeastFont(const View& view) {
-    if (view.panel != nullptr) return view.theme.type.tiny;
-    const bool projected = view.ui.presenting || view.ui.slide;
-    return projected && !view.InLesson() ? view.theme.type.large : view.theme.type.small;
+float LeastFont(const View& view, const Rect& area) {
+    const TypeScale& type = view.theme.type;
+    if (view.panel != nullptr) return type.tiny;
+    if ((view.ui.presenting || view.ui.slide) && !view.InLesson()) return type.large;
+    const float side = std::min(area.width(), area.height());
+    const bool projector = view.ui.theme == ThemeKind::kProjector;
+    return std::round(Clamp(side * (view.InLesson() ? 0.04F : 0.034F),
+                            projector ? type.tiny : type.small, type.clock));
 }
 
 // Names the modes in which the cluster does not run by itself; empty if there is none.
@@ -214,17 +220,19 @@ bool ShowsBugBanner(const View& view) {
 
 // The fixed parts of the stage. None of them depends on the messages in flight.
 struct StageAreas {
-    Rect header{};  // The bug banner and the modes; without height if there are none.
+    Rect whole{};
+    float font = 0;  // See `LeastFont`.
+    Rect header{};   // The bug banner and the modes; without height if there are none.
     Rect cluster{};
     Rect card{};   // The message in focus.
     Rect links{};  // Two rows of links, right-aligned.
 };
 
 StageAreas StageAreasOf(const View& view, const Rect& area) {
-    const float font = LeastFont(view);
+    const float font = LeastFont(view, area);
     const float margin = view.theme.space.small;
     const bool header = ShowsBugBanner(view) || !ModesText(view).empty();
-    StageAreas areas{{area.min, {area.max.x, area.min.y + (header ? 2 * font : 0)}}};
+    StageAreas areas{area, font, {area.min, {area.max.x, area.min.y + (header ? 2 * font : 0)}}};
     const Rect rest{{area.min.x, areas.header.max.y}, area.max};
     const float links = view.controls ? (view.InLesson() ? 4 : 7.2F) * view.theme.type.small : 0;
     areas.links = {rest.max - Vec2{margin + links, margin + 2.5F * font},
@@ -253,7 +261,8 @@ struct RingMotion {
     RingLayout shown{};
     RingLayout from{};   // Its labels correspond to those of `spec`.
     float progress = 1;  // From `from` to `target`.
-    int frame = -1;      // The ImGui frame in which it was last drawn.
+    Rect stage{};
+    int frame = -1;  // The ImGui frame in which it was last drawn.
 };
 
 // A comparison draws two pictures, so they are kept by the id of their panel.
@@ -267,11 +276,10 @@ RingLayout NextLayout(const RingMotion& motion, const RingSpec& spec) {
     RingSpec before = motion.spec;
     before.labels = spec.labels;
     if (before != spec || spec.labels.size() < motion.spec.labels.size()) return LayOutRing(spec);
-    const auto is_complete = [](const RingLayout& ring) {
-        return std::ranges::count(ring.labels, std::optional<Rect>()) == 0;
-    };
-    RingLayout ring = WithLabels(motion.target, spec);
-    return is_complete(ring) || !is_complete(motion.target) ? ring : LayOutRing(spec);
+    // If there was not room for all before, searching again in every frame would be in vain.
+    const bool crowded = !HasAllLabels(motion.target, motion.spec);
+    RingLayout ring = WithLabels(motion.target, spec, crowded);
+    return crowded || HasAllLabels(ring, spec) ? ring : LayOutRing(spec);
 }
 
 // Starts a motion from what is shown to the layout for `spec`.
@@ -306,12 +314,12 @@ RingLayout Between(const RingLayout& from, RingLayout to, float fraction) {
 }
 
 // Lays out the cluster in `area`, and advances the motion toward that layout by one frame.
-RingMotion& AdvanceLayout(const View& view, const Rect& area, std::vector<Slot> outsiders,
+RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector<Slot> outsiders,
                           const std::vector<RingLabel>& labels) {
     constexpr float kMotionSeconds = 0.5F;
     // A projector's larger scale would only cost detail, since the area stays the same.
     const bool projector = view.ui.theme == ThemeKind::kProjector;
-    RingSpec spec{.area = area,
+    RingSpec spec{.area = areas.cluster,
                   .servers = view.cluster.servers().size(),
                   .scale = projector ? view.ui.scale : view.theme.scale,
                   .arrangement = view.InLesson() ? Arrangement::kRing : view.ui.arrangement,
@@ -319,7 +327,7 @@ RingMotion& AdvanceLayout(const View& view, const Rect& area, std::vector<Slot> 
                   .parts = PartsOf(view.cluster),
                   .outsiders = std::move(outsiders),
                   .large = projector,
-                  .font = LeastFont(view)};
+                  .font = areas.font};
     for (const RingLabel& label : labels) spec.labels.push_back(label.spec);
 
     RingMotions& motions = view.SessionViewState<RingMotions>();
@@ -327,7 +335,10 @@ RingMotion& AdvanceLayout(const View& view, const Rect& area, std::vector<Slot> 
     const int frame = ImGui::GetFrameCount();
     const bool continues = std::exchange(motion.frame, frame) == frame - 1;
     if (spec != motion.spec) Retarget(motion, std::move(spec));
-    const bool animated = continues && !view.ui.reduced_motion && !view.ui.still;
+    // The picture follows a resized panel at once. In a lesson, it is the text that resizes it.
+    const bool resized =
+        std::exchange(motion.stage, areas.whole) != areas.whole && !view.InLesson();
+    const bool animated = continues && !resized && !view.ui.reduced_motion && !view.ui.still;
     const bool moves =
         motion.from.nodes != motion.target.nodes || motion.from.labels != motion.target.labels;
     // The first frame after a pause reports the whole pause as its duration.
@@ -355,7 +366,7 @@ class Ring {
           areas_(StageAreasOf(view, area)),
           outsiders_(OutsidersOf(view)),
           labels_(RingLabelsOf(view, canvas, outsiders_)),
-          motion_(AdvanceLayout(view, areas_.cluster, outsiders_, labels_)),
+          motion_(AdvanceLayout(view, areas_, outsiders_, labels_)),
           parts_(motion_.spec.parts),
           home_(motion_.shown),
           ring_(home_) {}
@@ -485,7 +496,10 @@ class Ring {
         // Moving messages are hard to hit, so their target is larger than their shape.
         const float reach = MessageSize() * 0.6F + 3;
         for (auto one = shown_messages_.rbegin(); one != shown_messages_.rend(); ++one) {
-            if (!one->gone && Distance(PlaceOf(*one).at, p) <= reach) {
+            const std::size_t cells = SymbolOf(view_, *one->message).cells.size();
+            const Vec2 half{MessageSize() * std::max(static_cast<float>(cells) - 1, 0.0F) / 2, 0};
+            const Vec2 at = PlaceOf(*one).at;
+            if (!one->gone && DistanceToSegment(p, at - half, at + half) <= reach) {
                 return {TargetKind::kMessage, one->id, 0};
             }
         }
@@ -576,7 +590,7 @@ class Ring {
 
     // Draws a link in the lower right corner, `row` rows up. Returns whether it was clicked.
     bool CornerLink(const char* id, const MsgId& words, int row) {
-        const TextStyle style{theme_.accent, ui_.presenting ? LeastFont(view_) : theme_.type.small,
+        const TextStyle style{theme_.accent, ui_.presenting ? areas_.font : theme_.type.small,
                               FontKind::kSemiBold};
         const char* const text = view_.Say(words);
         const Vec2 size = canvas_.MeasureText(text, style);
@@ -601,7 +615,7 @@ class Ring {
             const RingLabel& label = labels_[i];
             if (label.lines.empty()) continue;
             if (!ring_.labels[i]) {
-                omitted_ += 1;
+                omitted_ += label.spec.spare ? 0 : 1;
                 continue;
             }
             const Vec2 server = ring_.nodes[label.spec.server];
@@ -617,7 +631,7 @@ class Ring {
     }
 
     void DrawHeaderAndCard(const ShownMessage* focused) {
-        const float font = LeastFont(view_);
+        const float font = areas_.font;
         const Rect header = areas_.header.Inset(theme_.space.tight);
         if (ShowsBugBanner(view_)) {
             DrawBugBanner(view_, canvas_, header);
@@ -626,15 +640,18 @@ class Ring {
                            ModesText(view_), {theme_.ink_soft, font}, header.width());
         }
         if (view_.panel != nullptr) view_.panel->unlabelled += omitted_;
-        if (focused != nullptr) {
-            DrawMessageCard(view_, canvas_, *focused->message, focused->raw,
-                            focused->lost.has_value(), font, areas_.card);
-        } else if (omitted_ > 0 && ring_.detail != DetailLevel::kSmall) {
-            DrawEllipsized(canvas_, {areas_.card.min.x, areas_.card.max.y - font},
-                           view_.translator.Count(omitted_, _("No room for {n} label"),
-                                                  _("No room for {n} labels")),
-                           {theme_.ink_soft, font}, areas_.card.width());
+        Rect card = areas_.card;
+        if (omitted_ > 0 && ring_.detail != DetailLevel::kSmall && view_.panel == nullptr) {
+            const std::string text =
+                view_.translator.Count(omitted_, _("{n} label omitted"), _("{n} labels omitted"));
+            const TextStyle style{theme_.ink_soft, theme_.type.tiny, FontKind::kRegular,
+                                  Align::kRight};
+            canvas_.Text({card.max.x, card.max.y - style.size}, text, style);
+            card.max.x -= canvas_.MeasureText(text, style).x + theme_.space.tight;
         }
+        if (focused == nullptr) return;
+        DrawMessageCard(view_, canvas_, *focused->message, focused->raw, focused->lost.has_value(),
+                        font, card);
     }
 
     // ---- Groups and links ----
@@ -645,6 +662,14 @@ class Ring {
         const bool tells = view_.app_state.narration.state != Narration::State::kAsks &&
                            !view_.app_state.source.starts_with(kPracticePrefix);
         for (const ServerGroup& group : ring_.groups) {
+            if (group.kind == ServerGroup::Kind::kOutsiders) {
+                const float x = group.box.min.x - theme_.space.tight;
+                const bool beside = x > ring_.area.min.x + group.box.width() / 4;
+                const Vec2 from = beside ? Vec2{x, group.box.min.y} : group.box.min;
+                canvas_.Line(
+                    from, beside ? Vec2{x, group.box.max.y} : Vec2{group.box.max.x, from.y},
+                    {theme_.no_term.rim, theme_.line, theme_.space.hair, theme_.space.small});
+            }
             if (group.heading.height() <= 0) continue;
             SideHeading heading{false, {""}};
             if (group.kind == ServerGroup::Kind::kSite) {

@@ -173,11 +173,14 @@ void AddVoteLines(const View& view, const raft::Node& node, RingLabel& label) {
             [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
     }
     // A vote matters while the election of its term is undecided.
-    const auto campaigns = [&](const Server& other) {
-        return RoleOf(other) == DisplayRole::kCandidate &&
-               other.node().current_term() == node.current_term();
+    const auto term_has = [&](DisplayRole role) {
+        return std::ranges::any_of(view.cluster.servers(), [&](const Server& other) {
+            return RoleOf(other) == role && other.node().current_term() == node.current_term();
+        });
     };
-    if (!node.voted_for() || std::ranges::none_of(view.cluster.servers(), campaigns)) return;
+    if (!node.voted_for() || !term_has(DisplayRole::kCandidate) || term_has(DisplayRole::kLeader))
+        return;
+    label.spec.spare = true;
     label.lines.push_back(
         {view.translator.Say(_("voted for {server}"),
                              {{"server", view.translator.Server(*node.voted_for())}}),
@@ -451,6 +454,7 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
         // Rounding up keeps most changes of text from changing the layout.
         const Vec2 size = MeasureLabel(view, canvas, label, font).size * (2 / font);
         const Vec2 least = label.border.width > 0 ? Vec2{} : kCaptionPlace;
+        label.spec.spare = label.lines.empty() || (label.spec.spare && label.lines.size() == 1);
         label.spec.size = {std::max(std::ceil(size.x) / 2, least.x),
                            std::max(std::ceil(size.y) / 2, least.y)};
     }

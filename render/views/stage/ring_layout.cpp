@@ -50,7 +50,7 @@ std::vector<ServerGroup> GroupsOf(const RingSpec& spec) {
 float WeightOf(const ServerGroup& group) {
     const auto servers = static_cast<float>(group.slots.size());
     const float weight = servers <= 2 ? 1.3F : 1.1F * std::sqrt(std::max(servers, 4.0F));
-    return group.kind == ServerGroup::Kind::kOutsiders ? 0.6F * weight : weight;
+    return group.kind == ServerGroup::Kind::kOutsiders ? 0.8F * weight : weight;
 }
 
 // Gives each group a box, in `rows` rows, and draws up the borders between sides.
@@ -171,32 +171,41 @@ float ReadableRadius(const RingSpec& spec) {
     return std::max((spec.large ? 52.0F : 40.0F) * spec.scale, 2.3F * spec.font);
 }
 
-// Positions the group's servers. Returns false if they are too close, or do not fit.
-bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& spec) {
+// Positions the group's servers. They leave the fraction `squeeze` of the width and the height to
+// labels, and `shift`, from -1 to 1, moves them into that space. Returns false if they are too
+// close, or do not fit.
+bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& spec,
+                  Vec2 squeeze = {}, Vec2 shift = {}) {
     constexpr float kStretchMost = 4;
     const float r = ring.node_radius;
-    const float apart = r * (r > ReadableRadius(spec) * 1.01F ? 4 : 2.9F);
+    // Messages need room between the discs, but not at the cost of the text in them.
+    const float apart = r * (r > ReadableRadius(spec) * 1.01F      ? 4
+                             : r > 1.15F * kFullLeast * spec.scale ? 3.5F
+                                                                   : 2.9F);
     const Rect room = RoomOf(group);
     const float margin =
         r * kTimerReach + (ring.detail == DetailLevel::kSmall ? kNameAround : 6) * spec.scale;
     const Vec2 most{room.width() / 2 - margin, room.height() / 2 - margin};
-    const Vec2 half{std::max(most.x * (1 - group.squeeze.x), 0.1F),
-                    std::max(most.y * (1 - group.squeeze.y), 0.1F)};
+    const Vec2 half{std::max(most.x * (1 - squeeze.x), 0.1F),
+                    std::max(most.y * (1 - squeeze.y), 0.1F)};
     const std::size_t servers = group.slots.size();
     const bool line = spec.arrangement == Arrangement::kLine && spec.parts.empty();
     // A few servers stay close to a circle, unless the room is too low or too narrow for that.
     const float round = std::min(1.1F + 0.12F * static_cast<float>(servers), kStretchMost);
     std::vector<Vec2> points =
-        line ? LinePoints(servers, half, r, apart) : RingPoints(servers, half, r, round);
+        line ? LinePoints(servers, half, r, r > kFullLeast * 1.05F * spec.scale ? 0.01F : apart)
+             : RingPoints(servers, half, r, round);
     if (!line && !AreApart(points, apart)) points = RingPoints(servers, half, r, kStretchMost);
     Vec2 extent{0.1F, 0.1F};
     for (const Vec2 p : points) extent = {std::max(extent.x, p.x), std::max(extent.y, p.y)};
+    const Vec2 center = room.center() + Vec2{shift.x * std::max(most.x - extent.x, 0.0F),
+                                             shift.y * std::max(most.y - extent.y, 0.0F)};
     for (std::size_t i = 0; i < servers; ++i) {
         const Vec2 p = points[i];
         const Vec2 out = line           ? Vec2{0, 1}
                          : servers == 1 ? Vec2{0, -1}
                                         : Vec2{p.x / extent.x, p.y / extent.y};
-        ring.nodes[group.slots[i]] = room.center() + p;
+        ring.nodes[group.slots[i]] = center + p;
         ring.outward[group.slots[i]] = out * (1 / std::max(Distance({}, out), 1e-3F));
     }
     return most.x >= 0 && most.y >= 0 && AreApart(points, apart);
@@ -244,8 +253,9 @@ class LabelPlacer {
     LabelPlacer(RingLayout& ring, const ServerGroup& group, bool off_links)
         : ring_(ring), group_(group), room_(RoomOf(group).Inset(3)), off_links_(off_links) {}
 
-    // Returns whether all found a place. Unless `partial`, stops at the first that does not.
-    bool PlaceAll(const std::vector<LabelSpec>& labels, bool partial) {
+    // Returns whether all that are not spare found a place, and with `spares` those as well. Unless
+    // `partial`, stops at the first that does not.
+    bool PlaceAll(const std::vector<LabelSpec>& labels, bool spares, bool partial = false) {
         const auto is_own = [&](std::size_t i) {
             return std::ranges::count(group_.slots, labels[i].server) > 0;
         };
@@ -254,10 +264,14 @@ class LabelPlacer {
         }
         bool all = true;
         for (std::size_t i = 0; i < labels.size() && (all || partial); ++i) {
-            if (!is_own(i)) continue;
+            if (!is_own(i) || (labels[i].spare && !spares)) continue;
             ring_.labels[i] = Place(labels[i]);
             all = all && ring_.labels[i];
         }
+        for (std::size_t i = 0; i < labels.size() && all && !spares; ++i) {
+            if (is_own(i) && labels[i].spare) ring_.labels[i] = Place(labels[i]);
+        }
+
         return all;
     }
 
@@ -324,8 +338,28 @@ class LabelPlacer {
     std::vector<std::pair<Vec2, Vec2>> lines_{};  // From servers to their cards.
 };
 
+// Returns the direction in which the group's servers make the most room for its cards.
+Vec2 AwayFromCards(const RingLayout& ring, const ServerGroup& group, const RingSpec& spec) {
+    Vec2 sum{};
+    for (const LabelSpec& label : spec.labels) {
+        if (label.kind != LabelSpec::Kind::kCaption &&
+            std::ranges::count(group.slots, label.server) > 0)
+            sum = sum - ring.outward[label.server];
+    }
+    return {Clamp(2 * sum.x, -1.0F, 1.0F), Clamp(2 * sum.y, -1.0F, 1.0F)};
+}
+
+// What an attempt to place the labels insists on.
+struct Attempt {
+    bool spares = false;     // Spare labels get a place too.
+    bool off_links = false;  // No label lies on a link.
+    float radius = 1;        // The fraction of the largest radius.
+    float font = 1;          // The fraction of the usual font size.
+};
+
 // Moves the group's servers together until its labels fit. Returns false if they never do.
-bool SqueezeForLabels(RingLayout& ring, ServerGroup& group, const RingSpec& spec, bool off_links) {
+bool SqueezeForLabels(RingLayout& ring, const ServerGroup& group, const RingSpec& spec,
+                      const Attempt& attempt) {
     constexpr auto kSqueezes = std::to_array<Vec2>({{0, 0},
                                                     {0.12F, 0},
                                                     {0, 0.14F},
@@ -339,20 +373,32 @@ bool SqueezeForLabels(RingLayout& ring, ServerGroup& group, const RingSpec& spec
                                                     {0.55F, 0},
                                                     {0, 0.5F},
                                                     {0.55F, 0.25F}});
+    const auto fits = [&](Vec2 squeeze, Vec2 shift) {
+        return PlaceServers(ring, group, spec, squeeze, shift) &&
+               LabelPlacer(ring, group, attempt.off_links).PlaceAll(spec.labels, attempt.spares);
+    };
     return std::ranges::any_of(kSqueezes, [&](Vec2 squeeze) {
-        group.squeeze = squeeze;
-        return PlaceServers(ring, group, spec) &&
-               LabelPlacer(ring, group, off_links).PlaceAll(spec.labels, false);
+        if (fits(squeeze, {})) return true;
+        const Vec2 shift = AwayFromCards(ring, group, spec);
+        return shift != Vec2{} && fits(squeeze, shift);
     });
 }
 
 }  // namespace
 
 RingLayout LayOutRing(const RingSpec& spec) {
-    // While labels do not fit, the discs and then the font shrink, this many times.
-    constexpr int kShrinkSteps = 9;
-    constexpr int kStepsOffLinks = 3;
-    constexpr int kStepsAtFullFont = 4;
+    // In the order of preference.
+    constexpr auto kAttempts = std::to_array<Attempt>({{true, true},
+                                                       {true, true, 0.94F},
+                                                       {false, true},
+                                                       {false, true, 0.9F},
+                                                       {false, true, 0.8F},
+                                                       {false, true, 0.8F, 0.88F},
+                                                       {false, true, 0.7F, 0.88F},
+                                                       {false, false, 0.9F},
+                                                       {false, false, 0.8F, 0.88F},
+                                                       {false, false, 0.7F, 0.8F},
+                                                       {false, false, 0.58F, 0.72F}});
 
     RingLayout ring{.area = spec.area, .groups = GroupsOf(spec)};
     ring.nodes.resize(spec.servers);
@@ -368,33 +414,47 @@ RingLayout LayOutRing(const RingSpec& spec) {
     }
     if (arranged && spec.arrangement == Arrangement::kCustom) {
         PlaceByHand(largest, spec);
-        return WithLabels(std::move(largest), spec);
+        return WithLabels(std::move(largest), spec, true);
     }
     ring = largest;
-    for (int step = 0; step < kShrinkSteps; ++step) {
-        SetRadius(ring, largest.node_radius * std::pow(0.94F, static_cast<float>(step)), spec);
-        if (ring.detail == DetailLevel::kSmall) break;
-        const auto smaller = static_cast<float>(std::max(step - kStepsAtFullFont + 1, 0));
-        ring.font = std::round(ring.font * (1 - 0.055F * smaller));
+    for (const Attempt& attempt : kAttempts) {
+        if (largest.detail == DetailLevel::kSmall) break;
+        // Only the last attempt takes text out of the discs.
+        const bool full = largest.detail == DetailLevel::kFull && &attempt != &kAttempts.back();
+        const float least = (full ? kFullLeast : kCompactLeast) * spec.scale * 1.001F;
+        SetRadius(
+            ring,
+            std::min(std::max(largest.node_radius * attempt.radius, least), largest.node_radius),
+            spec);
+        ring.font = std::round(ring.font * attempt.font);
         std::ranges::fill(ring.labels, std::nullopt);
-        const auto fits = [&](ServerGroup& group) {
-            return SqueezeForLabels(ring, group, spec, true) ||
-                   (step >= kStepsOffLinks && SqueezeForLabels(ring, group, spec, false));
+        const auto fits = [&](const ServerGroup& group) {
+            return SqueezeForLabels(ring, group, spec, attempt);
         };
         if (std::ranges::all_of(ring.groups, fits)) return ring;
     }
-    largest.font = std::min(largest.font, ring.font);
-    return WithLabels(std::move(largest), spec);
+    largest.font = ring.font;
+    return WithLabels(std::move(largest), spec, true);
 }
 
-RingLayout WithLabels(RingLayout ring, const RingSpec& spec) {
+RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool on_links) {
     ring.labels.assign(spec.labels.size(), std::nullopt);
     for (const ServerGroup& group : ring.groups) {
         const bool few = group.slots.size() <= kBentMost;
-        if (!few || !LabelPlacer(ring, group, true).PlaceAll(spec.labels, false))
-            LabelPlacer(ring, group, false).PlaceAll(spec.labels, true);
+        const auto fit = [&](bool spares) {
+            return LabelPlacer(ring, group, few).PlaceAll(spec.labels, spares);
+        };
+        if (!fit(true) && !fit(false) && on_links)
+            LabelPlacer(ring, group, false).PlaceAll(spec.labels, false, true);
     }
     return ring;
+}
+
+bool HasAllLabels(const RingLayout& ring, const RingSpec& spec) {
+    for (std::size_t i = 0; i < spec.labels.size(); ++i) {
+        if (!ring.labels[i] && !spec.labels[i].spare) return false;
+    }
+    return true;
 }
 
 bool IsFree(const RingLayout& ring, const Rect& box) {

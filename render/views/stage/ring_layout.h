@@ -21,7 +21,8 @@ struct LabelSpec {
     Kind kind = Kind::kCaption;
     std::uint64_t number = 0;  // With `kind`, identifies the label from frame to frame.
     Slot server = 0;
-    Vec2 size{};  // In multiples of the font size.
+    Vec2 size{};         // In multiples of the font size.
+    bool spare = false;  // It is empty or repeats the logs, and is left out if there is no room.
 
     bool operator==(const LabelSpec&) const = default;
 };
@@ -50,7 +51,6 @@ struct ServerGroup {
     std::vector<Slot> slots{};
     Rect box{};
     Rect heading{};  // The top of `box`, for a side or a site; otherwise empty.
-    Vec2 squeeze{};  // The fraction of the width and height that its servers leave to labels.
 };
 
 // A layout, in screen coordinates. Nothing in it overlaps, unless the user has placed the servers.
@@ -69,8 +69,11 @@ struct RingLayout {
 
 // Makes the servers as large, and as far apart, as the labels allow.
 [[nodiscard]] RingLayout LayOutRing(const RingSpec& spec);
-// Places the labels of `spec` without moving the servers of `ring`.
-[[nodiscard]] RingLayout WithLabels(RingLayout ring, const RingSpec& spec);
+// Places the labels of `spec` without moving the servers of `ring`. With `on_links`, they may
+// lie on links if there is no other place.
+[[nodiscard]] RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool on_links);
+// Returns whether `ring` has a place for every label of `spec` that is not spare.
+[[nodiscard]] bool HasAllLabels(const RingLayout& ring, const RingSpec& spec);
 // Returns whether `box` is inside the area and covers no server or label.
 [[nodiscard]] bool IsFree(const RingLayout& ring, const Rect& box);
 // Returns the index of the group that contains server `slot`. REQUIRES: the slot exists.
