@@ -53,9 +53,7 @@ constexpr TextStyle Aligned(TextStyle style, Align align) {
 // Returns a pale color, on which black text stays legible in a photocopy.
 Color FillOfTerm(raft::Term term) {
     static const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
-    const Color fill = theme.Term(static_cast<std::size_t>(term - 1)).fill;
-    const auto pale = [](std::uint8_t value) { return static_cast<std::uint8_t>(128 + value / 2); };
-    return {pale(fill.r), pale(fill.g), pale(fill.b)};
+    return theme.Term(static_cast<std::size_t>(term - 1)).fill;
 }
 
 // Draws the table with its upper left corner at the origin.
@@ -107,10 +105,11 @@ std::shared_ptr<DisplayList> TableDrawing(Canvas& metrics, const ServerTable& ta
             const Rect box{corner, corner + cell};
             drawing->FillRect(box, 0, FillOfTerm(entry.term));
             drawing->StrokeRect(box.Inset(-0.5F), 0, kRule);
-            drawing->Text(box.center() - Vec2{0, entry.command.empty() ? 0.0F : 10.0F},
-                          std::to_string(entry.term), Aligned(kStrong, Align::kCenter));
+            drawing->Text(box.center() - Vec2{0, entry.command.empty() ? 0.0F : 9.0F},
+                          std::to_string(entry.term),
+                          {kInk, 30, FontKind::kSemiBold, Align::kCenter});
             if (entry.command.empty()) continue;
-            drawing->Text(box.center() + Vec2{0, 11}, entry.command,
+            drawing->Text(box.center() + Vec2{0, 13}, entry.command,
                           {kInk, kSmall.size, FontKind::kRegular, Align::kCenter});
         }
     }

@@ -218,6 +218,7 @@ class FigureLayout {
         }
         const auto below = [&](views::DrawView draw) {
             views::FigurePanel panel{.logs = logs_};
+            panel.logs.abridged = abridged_;
             Print(shots_.back(), panel, draw, {std::max(sketch->Bounds().max.x, width_ * 0.8F), 28})
                 ->DrawOn(*sketch, {0, sketch->Bounds().max.y + theme_.space.hair});
         };
@@ -228,9 +229,9 @@ class FigureLayout {
         return Finish(*sketch);
     }
 
-    [[nodiscard]] Result<FigureSteps> DrawSteps() {
+    [[nodiscard]] Result<FigureSteps> DrawSteps(Vec2 logs_size) {
         separate_ = true;
-        views::FigurePanel panel{.without = options_.without};
+        views::FigurePanel panel{.without = options_.without, .logs = {.slide = logs_size}};
         if (HasLogs()) {
             for (const Shot& shot : shots_)
                 Print(shot, panel, &views::DrawLogs, {width_, kTallest});
@@ -250,6 +251,7 @@ class FigureLayout {
             step.description = AltTextOfShots({shot}, HasLogs(), left_out_, ui_.language);
         }
         panel.logs = logs_;
+        panel.logs.abridged = abridged_;
         all.legend = Print(shots_.back(), panel, &views::DrawLogsLegend, {kTallest, 28});
         all.warnings = warnings_;
         return all;
@@ -357,6 +359,7 @@ class FigureLayout {
             if (!panel.fit_error.empty()) return Error{panel.fit_error};
             if (paper->overflows()) continue;
             logs_ = panel.logs;
+            abridged_ |= view == views::ViewById("logs") && panel.unlabelled > 0;
             unlabelled_ += panel.unlabelled;
             return paper;
         }
@@ -466,6 +469,7 @@ class FigureLayout {
     AnnotationLines left_out_{};
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t unlabelled_ = 0;
+    bool abridged_ = false;  // The logs shorten or omit a command.
     bool separate_ = false;  // Each shot is a figure of its own.
 };
 
@@ -520,7 +524,7 @@ Result<Figure> DrawFigure(session::Session& session, views::UiState& ui,
 }
 
 Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, views::UiState& ui,
-                                    const FigureOptions& options) {
+                                    const FigureOptions& options, Vec2 logs_size) {
     std::vector<Shot> shots;
     raft::sim::Micros last = 1;
     for (const FigureStep& step : steps) {
@@ -535,7 +539,7 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, views:
     session::ResolvedTimeRange range;
     if (std::ranges::count(options.views, views::ViewById("diagram")) == 0) range.to = last;
     ui.reduced_motion = true;
-    return FigureLayout(shots, ui, options, range).DrawSteps();
+    return FigureLayout(shots, ui, options, range).DrawSteps(logs_size);
 }
 
 // Draws the cluster on the lesson page that introduces the rule.

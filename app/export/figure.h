@@ -86,9 +86,11 @@ struct FigureSteps {
 };
 
 // Draws each view at each step, at most `options.width` wide. Ignores the times in `options`.
+// The logs fill `logs_size`, in drawing units, and become wider only if their terms need it.
 // Returns an error if part of the cluster would not fit. REQUIRES: `steps` is not empty.
 [[nodiscard]] Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps,
-                                                  views::UiState& ui, const FigureOptions& options);
+                                                  views::UiState& ui, const FigureOptions& options,
+                                                  render::Vec2 logs_size);
 
 // Draws the charts of an experiment, `width` millimetres wide.
 [[nodiscard]] Figure DrawFigure(const raft::verify::ExperimentRunner& study,

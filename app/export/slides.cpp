@@ -393,16 +393,31 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
     return options;
 }
 
+constexpr float kStripHeight = 30;  // For the legend and the banner.
+// At this scale, the smallest text of the logs is 2.5% of a slide's height.
+constexpr float kLogsScale = 1.5F;
+
+// Returns the size that the logs should fill, in drawing units.
+Vec2 LogsSize(const FigureOptions& options) {
+    constexpr float kMargins = 8;
+    const float share = options.views.size() == 1 ? 0.95F : 0.47F;
+    return Vec2{kSlideFigureBox.width() * share,
+                kSlideFigureBox.height() - kStripHeight - kMargins} *
+           (1 / kLogsScale);
+}
+
 // Where the drawings of one view go on all slides of a section.
 struct ViewPlacement {
     Rect bounds{};     // Of the view at all steps together, in its own coordinates.
     float height = 0;  // The height that it may take up on the slide.
+    bool logs = false;
     Vec2 origin{};
     float scale = 1;
 };
 
 // Sets the origins and scales, so that the views stand side by side within `width`. They have the
-// same scale, except that none exceeds its height.
+// same scale, except that none exceeds its height, and that the logs keep `kLogsScale` until the
+// other views are half as large.
 void PlaceViews(std::span<ViewPlacement> placements, float width) {
     constexpr float kGapMin = 32;
     constexpr float kMargin = 10;  // Above and below.
@@ -412,7 +427,9 @@ void PlaceViews(std::span<ViewPlacement> placements, float width) {
     for (float scale = count > 1 ? 2 : 2.6F; used == 0 || used > room; scale *= 0.98F) {
         used = 0;
         for (ViewPlacement& place : placements) {
-            place.scale = std::min(scale, (place.height - 2 * kMargin) / place.bounds.height());
+            const float tall = place.height - (place.logs ? 0 : 2 * kMargin);
+            place.scale = std::min(place.logs ? std::min(kLogsScale, 2 * scale) : scale,
+                                   tall / place.bounds.height());
             used += place.bounds.width() * place.scale;
         }
     }
@@ -443,8 +460,6 @@ Rect BoundsAtAllSteps(const FigureSteps& drawn, std::size_t view) {
 // while a lesson hides them.
 std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const FigureSteps& drawn,
                                    const FigureOptions& options, bool all_views, SlideText& type) {
-    constexpr float kStripScale = 1.6F;
-    constexpr float kStripHeight = 36;
     constexpr Vec2 kSize{kSlideFigureBox.width(), kSlideFigureBox.height()};
     const bool banner = std::ranges::any_of(
         drawn.steps, [](const FigureSteps::Step& step) { return !step.banner->boxes().empty(); });
@@ -454,14 +469,16 @@ std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const Figur
     std::vector<ViewPlacement> placements;
     for (std::size_t view = 0; view < options.views.size(); ++view) {
         placements.push_back({BoundsAtAllSteps(drawn, view),
-                              kSize.y - (banner || is_logs(view) ? kStripHeight : 0)});
+                              kSize.y - (banner || is_logs(view) ? kStripHeight : 0),
+                              is_logs(view)});
     }
     PlaceViews(placements, kSize.x);
     // Draws `item` centered on `x`, as far as the edges allow, and ending at `bottom`.
     const auto draw_small = [&](Figure& figure, const render::DisplayList& item, float x,
                                 float bottom) {
         const Rect bounds = item.Bounds();
-        const float scale = std::min(kStripScale, kSize.x * 0.45F / std::max(bounds.width(), 1.0F));
+        const float room = kSize.x * (banner ? 0.49F : 0.98F);
+        const float scale = std::min(kLogsScale, room / std::max(bounds.width(), 1.0F));
         const float width = bounds.width() * scale;
         const float left = std::clamp(x - width / 2, 2.0F, kSize.x - width - 2);
         item.DrawOn(*figure.drawing,
@@ -497,7 +514,7 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
     ui.language = options.language;
     ui.class_names = part.script.class_names;
     FigureOptions figure_options = FigureOptionsOf(steps, part, options);
-    auto drawn = DrawFigureSteps(wanted, ui, figure_options);
+    auto drawn = DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options));
     if (!drawn.ok() && part.views.empty() && figure_options.views.size() > 1) {
         const raft::LocalizedText warning = raft::FormatText(
             _("the {view} view does not fit beside the cluster and was left out; try "
@@ -505,7 +522,7 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
             {{"view", views::RowOf(figure_options.views.back()).id}, {"file", part.script.source}});
         deck.warnings.push_back(ErrorIn(part.script, warning).sentence);
         figure_options.views.pop_back();
-        drawn = DrawFigureSteps(wanted, ui, figure_options);
+        drawn = DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options));
     }
     if (!drawn.ok()) return ErrorIn(part.script, drawn.error());
     for (const raft::LocalizedText& warning : drawn.value().warnings)

@@ -83,11 +83,12 @@ struct VideoExport::Pass {
     VideoTimeline timeline;
     std::uint32_t fps;
     std::optional<OffscreenRenderer> screen{};
+    std::size_t frames_left = 0;  // Of the timeline's current image.
 
     // Draws the next image. Returns for how many frames it is shown, or 0 after the last image.
     std::size_t DrawNext(PixelSize size) {
-        const std::size_t frames = timeline.Next(ui);
-        if (frames == 0) return 0;
+        if (frames_left == 0) frames_left = timeline.Next(ui);
+        if (frames_left == 0) return 0;
         if (!screen) {
             screen.emplace(size);
             // The layout settles in the second frame.
@@ -95,6 +96,9 @@ struct VideoExport::Pass {
         }
         screen->Frame(session, ui, 1 / static_cast<float>(fps));
         screen->Picture();
+        // A view's own animation must finish before the image is held.
+        const std::size_t frames = ui.wants_frame ? 1 : frames_left;
+        frames_left -= frames;
         return frames;
     }
 };

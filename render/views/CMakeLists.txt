@@ -7,6 +7,7 @@ raftarium_library(render_views
     annotations.cpp
     intent.cpp
     layout.cpp
+    log_row.cpp
     presenter.cpp
     screen.cpp
     shapes.cpp
@@ -50,6 +51,7 @@ raftarium_library(render_views
     stage/clients_view.cpp
     stage/diagram.cpp
     stage/inside.cpp
+    stage/log_rules.cpp
     stage/logs.cpp
     stage/members.cpp
     stage/ring.cpp

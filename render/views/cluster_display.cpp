@@ -13,15 +13,32 @@ namespace render::views {
 
 namespace {
 
-// Formats server numbers as a set: "{1,2,3}".
+// Formats sorted server numbers as a set, with a range for three or more in a row: "{1–3,5}".
 std::string DigitsOf(const std::vector<raft::NodeId>& ids) {
     std::string text;
-    for (const raft::NodeId id : ids)
-        text += (text.empty() ? "" : ",") + std::to_string(raft::Number(id));
+    for (std::size_t i = 0; i < ids.size(); ++i) {
+        text += (text.empty() ? "" : ",") + std::to_string(raft::Number(ids[i]));
+        std::size_t last = i;
+        while (last + 1 < ids.size() && raft::Number(ids[last + 1]) == raft::Number(ids[last]) + 1)
+            ++last;
+        if (last < i + 2) continue;
+        text += "–" + std::to_string(raft::Number(ids[last]));
+        i = last;
+    }
     return "{" + text + "}";
 }
 
-// Returns a short label for a log cell: "x=1", "{1,2,3}", or if joint "{1,2,3} → {1,4,5}".
+std::string KindLabel(const raft::Entry& entry, const Translator& translator) {
+    if (entry.session() != nullptr)
+        return translator.Say(_("open", "a log entry that opens a session, in a narrow cell"));
+    const raft::Configuration* const members = entry.configuration();
+    if (members == nullptr) return "";
+    return translator.Say(members->joint()
+                              ? _("joint", "a configuration entry, in a narrow cell")
+                              : _("config", "a configuration entry, in a narrow cell"));
+}
+
+// Returns a short label for a log cell: "x=1", "{1–3}", or if joint "{1–3}→{1,4,5}".
 std::string Label(const raft::Entry& entry, const Translator& translator) {
     if (entry.noop()) return translator.Say(_("no-op"));
     if (const auto* session = entry.session()) {
@@ -29,7 +46,7 @@ std::string Label(const raft::Entry& entry, const Translator& translator) {
                               {{"client", raft::PrintClient(session->client)}});
     }
     if (const auto* members = entry.configuration()) {
-        const std::string old = members->joint() ? DigitsOf(members->outgoing) + " → " : "";
+        const std::string old = members->joint() ? DigitsOf(members->outgoing) + "→" : "";
         const std::string learners =
             members->learners.empty()
                 ? ""
@@ -236,6 +253,7 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     const raft::Entry& entry = node.log().At(index);
     return {.term = entry.term,
             .label = Label(entry, view.translator),
+            .kind = KindLabel(entry, view.translator),
             .committed = view.cluster.IsCommitted(node.log(), index),
             .saved = index <= node.saved_index(),
             .skipped = view.cluster.server(node.id()).WhySkipped(index).has_value()};

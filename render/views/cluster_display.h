@@ -17,7 +17,8 @@ using DisplayRole = raft::sim::StateBand::State;
 // What a log cell displays for one entry.
 struct EntryCell {
     raft::Term term = 0;
-    std::string label{};     // "x=1", or for a configuration its members: "{1,2,3}"
+    std::string label{};     // "x=1", or for a configuration its members: "{1–3,5}"
+    std::string kind{};      // One word for a cell too narrow for `label`; empty for a command.
     bool committed = false;  // In the cluster, even if this server does not know it yet.
     bool saved = true;       // False until the entry is durable on this server's disk.
     bool skipped = false;    // This server's state machine did not execute its command.

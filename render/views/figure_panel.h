@@ -24,13 +24,19 @@ struct FigureSettings;  // See annotations.h.
 struct LogColumns {
     raft::Index first = std::numeric_limits<raft::Index>::max();
     raft::Index last = 1;
-    float label_width = 0;    // Width of the longest command.
-    bool terms_only = false;  // The cells show no commands.
+    std::size_t rows = 1;
+    float head_width = 0;   // Of the widest server name with its term.
+    float label_width = 0;  // Of the longest command.
+    float note_width = 0;   // For a tally or a vote after a log; 0 if there is none.
+    // On a slide, the size that the logs should fill; zero in print.
+    Vec2 slide{};
     // Which marks the legend must explain.
+    bool entries = false;
     bool commit = false;
     bool progress = false;
     bool dashed = false;
     bool skipped = false;
+    bool abridged = false;  // A command is shortened or omitted for lack of space.
     // Space for annotations: right of the logs, and below each server's log (S1 first).
     float room_right = 0;
     std::vector<float> room_below{};

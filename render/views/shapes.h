@@ -1,4 +1,4 @@
-// Draws servers, messages and logs, so that they look the same in every view.
+// Draws servers and messages, so that they look the same in every view.
 //
 // Each symbol has one meaning: a hue is a term, a solid fill is a leader, a ring is a timer, a
 // dashed outline is an uncommitted entry, and corner brackets are a selection.
@@ -103,45 +103,6 @@ void DrawMessage(Canvas& canvas, const Theme& theme, const raft::Message& messag
 enum class LineKind : std::uint8_t { kHeartbeat, kEntries, kOther, kSnapshot, kPreVote, kVote };
 // `empty` means an AppendEntries without entries.
 [[nodiscard]] LineKind KindOf(raft::MessageType type, bool empty);
-
-// ---- Logs ----
-
-// The position, cell size and visible index range of one log row.
-struct LogRowLayout {
-    Vec2 corner{};          // Top left of the first column.
-    raft::Index first = 1;  // The log index of that column.
-    raft::Index columns = 1;
-    float pitch = 0;                            // Distance between columns.
-    float row = 0;                              // Distance between rows.
-    float height = 0;                           // Height of a cell.
-    float letters = 1;                          // Font scale factor.
-    bool terms_only = false;                    // Omit commands, as the Raft paper does.
-    raft::Index selected = 0;                   // The selected index, or 0.
-    std::function<bool(raft::Index)> points{};  // Whether the lesson highlights an index.
-    // While commitIndex is animated: its old value, and the progress in [0, 1].
-    raft::Index swept_from = 0;
-    std::optional<float> sweep{};
-    // Columns that are wider than `pitch`, and by how much; see `WideColumnWidth`.
-    std::vector<std::pair<raft::Index, float>> wide{};
-};
-
-// Draws `node`'s log. Every entry shows its term. It is dashed until it is committed in the
-// cluster, and pale until it is on this server's disk. A configuration entry has pointed ends, a
-// snapshot is one gray block, and a bar follows this server's commitIndex.
-void DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-             const LogRowLayout& position);
-
-// Returns whether entries are drawn without an outline, so that they do not say what is committed.
-// An exercise may ask exactly that, and a figure may omit it.
-[[nodiscard]] bool HidesCommitment(const View& view);
-// Returns the width that column `index` needs for the text of a configuration entry or a snapshot
-// in any server's log, at font scale `letters`; 0 if it holds neither.
-[[nodiscard]] float WideColumnWidth(const View& view, Canvas& canvas, raft::Index index,
-                                    float letters);
-// Sets the column pitch and font scale so that the columns fill the width `room`, up to a limit.
-void FitColumns(LogRowLayout& position, float room, float scale);
-// Returns the x of the left edge of the column for `index`, which may be outside the row.
-[[nodiscard]] float ColumnLeftX(const LogRowLayout& position, raft::Index index);
 
 // Returns the protocol event of the given type that `event` wraps, or null.
 template <class Told>

@@ -44,9 +44,9 @@ void DrawMarkShape(Canvas& canvas, MarkShape shape, Vec2 center, float size, Col
     }
 }
 
-TextStyle RowNameStyle(const Theme& theme, float mark) {
-    return {theme.ink_soft, std::max(std::round(mark * 1.15F), theme.type.tiny),
-            FontKind::kSemiBold};
+TextStyle RowNameStyle(const Theme& theme, const QuorumTally& tally, float mark) {
+    const float size = std::max(std::round(mark * 1.15F), theme.type.tiny);
+    return {theme.ink_soft, tally.name_size > 0 ? tally.name_size : size, FontKind::kSemiBold};
 }
 
 const char* RowName(const View& view, std::size_t row) {
@@ -55,7 +55,7 @@ const char* RowName(const View& view, std::size_t row) {
 
 float RowNameWidth(const View& view, Canvas& canvas, const QuorumTally& tally, float mark) {
     if (tally.rows.size() < 2) return 0;
-    const TextStyle style = RowNameStyle(view.theme, mark);
+    const TextStyle style = RowNameStyle(view.theme, tally, mark);
     return std::max(canvas.MeasureText(RowName(view, 0), style).x,
                     canvas.MeasureText(RowName(view, 1), style).x) +
            mark * kMajorityGap;
@@ -63,7 +63,7 @@ float RowNameWidth(const View& view, Canvas& canvas, const QuorumTally& tally, f
 
 float RowPitch(const Theme& theme, const QuorumTally& tally, float mark) {
     return std::max(mark * kTallyRowPitch,
-                    tally.rows.size() > 1 ? RowNameStyle(theme, mark).size : 0);
+                    tally.rows.size() > 1 ? RowNameStyle(theme, tally, mark).size : 0);
 }
 
 float RowWidth(const QuorumTally::Row& row, float mark) {
@@ -72,9 +72,9 @@ float RowWidth(const QuorumTally::Row& row, float mark) {
 }
 
 // `start` is the middle of the row's left edge.
-void DrawTallyRow(Canvas& canvas, const Theme& theme, MarkShape shape, const QuorumTally::Row& row,
-                  Vec2 start, float mark) {
-    const std::size_t majority = raft::MajorityOf(row.voters);
+void DrawTallyRow(Canvas& canvas, const Theme& theme, const QuorumTally& tally,
+                  const QuorumTally::Row& row, Vec2 start, float mark) {
+    const std::size_t majority = tally.majority_decides ? raft::MajorityOf(row.voters) : row.voters;
     float line = start.x + (static_cast<float>(majority) * kMarkPitch + kMajorityGap / 2) * mark;
     if (row.voters > kMarksMost) {
         const float each = RowWidth(row, mark) / static_cast<float>(row.voters);
@@ -94,8 +94,9 @@ void DrawTallyRow(Canvas& canvas, const Theme& theme, MarkShape shape, const Quo
                                                                      : raft::Answer::kNone;
         const float x =
             (static_cast<float>(i) + 0.5F) * kMarkPitch + (i >= majority ? kMajorityGap : 0);
-        DrawAnswer(canvas, theme, shape, answer, start + Vec2{x * mark, 0}, mark);
+        DrawAnswer(canvas, theme, tally.shape, answer, start + Vec2{x * mark, 0}, mark);
     }
+    if (!tally.majority_decides) return;
     canvas.Line({line, start.y - mark * 0.68F}, {line, start.y + mark * 0.68F},
                 {theme.ink, std::max(mark * 0.11F, theme.thin)});
 }
@@ -158,8 +159,8 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
     const float pitch = RowPitch(view.theme, tally, mark);
     for (std::size_t i = 0; i < tally.rows.size(); ++i) {
         const Vec2 start = corner + Vec2{0, (static_cast<float>(i) + 0.5F) * pitch};
-        if (indent > 0) canvas.Text(start, RowName(view, i), RowNameStyle(view.theme, mark));
-        DrawTallyRow(canvas, view.theme, tally.shape, tally.rows[i], start + Vec2{indent, 0}, mark);
+        if (indent > 0) canvas.Text(start, RowName(view, i), RowNameStyle(view.theme, tally, mark));
+        DrawTallyRow(canvas, view.theme, tally, tally.rows[i], start + Vec2{indent, 0}, mark);
     }
 }
 

@@ -37,7 +37,9 @@ struct QuorumTally {
     };
 
     MarkShape shape = MarkShape::kSquare;
-    std::vector<Row> rows{};  // One; in a joint configuration C_old, then C_new.
+    std::vector<Row> rows{};       // One; in a joint configuration C_old, then C_new.
+    bool majority_decides = true;  // If false, there is no majority line.
+    float name_size = 0;  // The font size of "old" and "new"; 0 to derive it from the marks.
 };
 
 // Counts `answer_of` over the voters of `configuration`.

@@ -107,7 +107,7 @@ struct Theme {
     Color link{};
     Color message{};
 
-    std::array<TermHue, 18> terms{};
+    std::array<TermHue, 8> terms{};
     TermHue no_term{};
 
     TypeScale type{};

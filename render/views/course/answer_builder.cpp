@@ -150,7 +150,7 @@ class TermGrid {
     void DrawTerm(const Rect& box, raft::Term term) {
         const TermHue& hue = theme_.Term(HueOf(term));
         FramedRect(canvas_, box, theme_.radius_small, hue.fill, {hue.rim, theme_.thin});
-        canvas_.Text(box.center(), "t" + std::to_string(term), Letters(theme_.ink_on_term, 0.42F));
+        canvas_.Text(box.center(), std::to_string(term), Letters(theme_.ink_on_term, 0.66F));
     }
 
     void DrawRow(const raft::Node& node) {

@@ -19,6 +19,7 @@
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/lesson.h"
+#include "render/views/log_row.h"
 #include "render/views/stage/ring_layout.h"
 #include "render/views/views.h"
 
@@ -805,7 +806,7 @@ void DrawYou(const View& view, const Rect& area) {
     LogRowLayout row{.corner = at, .columns = std::max<raft::Index>(node.log().last_index(), 3)};
     row.height = line * 1.9F;
     row.row = row.height * 1.2F;
-    FitColumns(row, cards.max.x - gap - at.x, theme.scale);
+    FitColumns(row, cards.max.x - gap - at.x, theme);
     DrawLog(view, canvas, node, row);
     EndPanel();
 }
@@ -884,7 +885,7 @@ void DrawPicture(const View& view, Rect area) {
         // Stack vertically on a phone or tablet in portrait orientation.
         servers.max.y = beside.min.y = area.min.y + area.height() * 0.5F;
     } else if (ring && logs) {
-        servers.max.x = beside.min.x = area.min.x + area.width() * 0.44F;
+        servers.max.x = beside.min.x = area.min.x + area.width() * 0.52F;
     }
     if (ring) DrawRing(view, servers);
     if (you) {

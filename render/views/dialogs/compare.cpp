@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "render/views/cluster_display.h"
+#include "render/views/log_row.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
@@ -59,7 +60,7 @@ void DrawFuture(const View& view, Canvas& canvas, const char* title, const Rect&
     row.row = std::min((area.max.y - top) / static_cast<float>(cluster.servers().size()),
                        88 * theme.scale);
     row.height = row.row * 0.8F;
-    FitColumns(row, area.width() - names, theme.scale);
+    FitColumns(row, area.width() - names, theme);
     const float left = area.center().x - (names + row.pitch * static_cast<float>(last)) / 2;
     row.corner = {left + names, top};
     for (const Server& server : cluster.servers()) {

@@ -8,6 +8,7 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
+#include "render/views/log_row.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
@@ -139,6 +140,7 @@ void DrawClashingLogs(TextColumn& column) {
     log.columns = kEvidenceColumns;
     log.pitch = (column.width - name) / static_cast<float>(kEvidenceColumns);
     log.height = kEvidenceCell * theme.scale;
+    log.text = theme.type.tiny;
     log.row = log.height + theme.space.small;
     column.at.y += theme.space.tight;
     const float top = column.at.y;

@@ -16,6 +16,7 @@
 #include "raft/sim/script/script.h"
 #include "render/views/actions.h"
 #include "render/views/cluster_display.h"
+#include "render/views/log_row.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
@@ -107,22 +108,6 @@ std::string OutcomeOf(const View& view, Micros since) {
            rest;
 }
 
-// Widens the columns of configuration entries and snapshots, and drops the oldest columns that
-// then no longer fit into `room`.
-void WidenColumns(const View& view, Canvas& canvas, LogRowLayout& row, float room) {
-    const raft::Index last = row.first + row.columns - 1;
-    raft::Index shown = 0;
-    for (float used = 0; shown < row.columns; ++shown) {
-        const float needed = WideColumnWidth(view, canvas, last - shown, row.letters);
-        const float width = std::max(row.pitch, std::min(needed, room));
-        used += width;
-        if (shown > 0 && used > room + 1) break;
-        if (width > row.pitch) row.wide.emplace_back(last - shown, width - row.pitch);
-    }
-    row.columns = shown;
-    row.first = last - shown + 1;
-}
-
 // Draws the last entries of every server.
 void DrawLogEnds(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
@@ -144,8 +129,7 @@ void DrawLogEnds(const View& view, const Rect& area) {
     if (area.width() < 2 * names) return;
     row.columns = std::min(last, newest);
     row.first = last - row.columns + 1;
-    FitColumns(row, area.width() - names, theme.scale);
-    WidenColumns(view, canvas, row, area.width() - names);
+    FitColumns(row, area.width() - names, theme);
     row.corner = {area.min.x + names, area.center().y - row.row * rows / 2};
     for (raft::Index index = row.first; index <= last; ++index) {
         canvas.Text({(ColumnLeftX(row, index) + ColumnLeftX(row, index + 1)) / 2,

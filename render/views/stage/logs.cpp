@@ -1,17 +1,22 @@
 // The logs view: a row per server and a column per index, with commit and replication progress.
+//
+// Figures and the screen size the rows and columns differently, and then share `DrawLogRows`.
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <limits>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
+#include "render/views/log_row.h"
 #include "render/views/panels/why_not_card.h"
 #include "render/views/shapes.h"
+#include "render/views/stage/log_rules.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -22,19 +27,182 @@ using raft::Index;
 using raft::sim::Server;
 using Part = raft::sim::ScreenPart;
 
-constexpr float kIndicesHeight = 22;  // The header row.
-constexpr float kLogsKeyHeight = 26;  // The key and the scroll buttons.
-constexpr float kLogsFirstRow = 3;    // Top margin for a selected entry's brackets.
-constexpr float kProgressHeight = 15;
-constexpr float kBandMargin = 4;  // Left of the names in a figure.
-constexpr float kRowMost = 64;
-constexpr float kRowMostInLesson = 84;
-constexpr float kRowLeast = 17;  // Minimum readable height; beyond that, rows scroll.
-constexpr AnimationSpec kCommitSweep{500, 0.6F};
+// Heights and widths as multiples of the smallest font size in the logs.
+constexpr float kIndexRowHeight = 1.5F;
+constexpr float kFarDigits = 3.4F;          // At this font size, a digit is over twice as high.
+constexpr float kFarCellHeight = 3.72F;     // Enough for such a digit above a command.
+constexpr float kNearCellHeight = 2.5F;     // Enough for a term above a command.
+constexpr float kLowCellHeight = 1.2F;      // The least at which a term is readable.
+constexpr float kCommandPitchLeast = 3.2F;  // Enough for "no-op".
+constexpr float kLeadIn = 0.8F;             // Between a server's name and its first entry.
+// As multiples of the height of a cell.
+constexpr float kRowGapLeast = 0.14F;
+constexpr float kRowGapMost = 0.32F;
+constexpr float kSidesGap = 0.14F;  // The extra space that the lines of a partition share.
 
-struct LogsState {
-    std::optional<Index> first{};  // Set by scrolling; otherwise the newest entries are shown.
+constexpr AnimationSpec kCommitSweep{300, 1};
+
+// Where the parts of the logs are drawn. Lengths are in pixels.
+struct LogsLayout {
+    LogRowLayout row{};  // The columns and the sizes of all rows; `corner` is that of the top one.
+    float text = 0;      // The smallest font size.
+    float left = 0;      // The left edge of the servers' names.
+    float right = 0;     // The right edge of the notes.
+    float strip = 0;     // Extra height below each row for matchIndex and nextIndex.
+    float sides_gap = 0;
+    bool progress = false;  // Whether those two are drawn.
+    bool bare = false;      // Only names and entries, as in the figures of the Raft paper.
+    Color background{};
+    std::vector<PlacedLog> logs{};  // From top to bottom.
+    std::vector<float> cuts{};      // The y of each line between two sides of a partition.
+
+    // The free height between two rows.
+    [[nodiscard]] float gap() const { return row.row - row.height - strip; }
 };
+
+// Returns whether the script asks for entries that show only their terms.
+bool HidesCommands(const View& view) {
+    return view.panel != nullptr && view.panel->settings->hides_commands;
+}
+
+std::size_t ShownLogCount(const View& view) {
+    return static_cast<std::size_t>(std::ranges::count_if(
+        view.cluster.servers(), [&](const Server& one) { return !IsHidden(view, one.id()); }));
+}
+
+// Divides `height` among `rows` rows, with cells from `least` to `most` high. The progress strip
+// takes only what cells of height `wanted` leave.
+void FitRows(LogsLayout& layout, float height, float rows, float least, float wanted, float most) {
+    const float cells = rows * (1 + kRowGapLeast) + kSidesGap;
+    if (layout.progress) {
+        const float marks = std::max(layout.text * 0.6F - wanted * kRowGapLeast, 0.0F);
+        layout.strip = Clamp((height - wanted * cells) / rows, marks, layout.text * 1.1F);
+    }
+    LogRowLayout& row = layout.row;
+    row.height = Clamp((height - layout.strip * rows) / cells, least, most);
+    layout.sides_gap = row.height * kSidesGap;
+    row.row =
+        Clamp((height - layout.sides_gap) / rows, row.height * (1 + kRowGapLeast) + layout.strip,
+              row.height * (1 + kRowGapMost) + layout.strip);
+}
+
+// Stacks the rows of the servers that are shown, grouped by their side of a partition.
+void PlaceLogs(const View& view, LogsLayout& layout) {
+    const std::vector<std::size_t> parts =
+        layout.bare ? std::vector<std::size_t>() : PartsOf(view.cluster);
+    const auto side = [&](const PlacedLog& log) {
+        return parts.empty() ? 0 : parts[SlotOf(view.cluster, log.server->id())];
+    };
+    std::vector<PlacedLog>& logs = layout.logs;
+    for (const Server& server : view.cluster.servers()) {
+        if (!IsHidden(view, server.id())) logs.push_back({&server, layout.row});
+    }
+    std::ranges::stable_sort(logs, {}, side);
+    const auto starts_side = [&](std::size_t i) {
+        return i > 0 && side(logs[i]) != side(logs[i - 1]);
+    };
+    float cuts = 0;
+    for (std::size_t i = 0; i < logs.size(); ++i) cuts += starts_side(i) ? 1.0F : 0.0F;
+    float y = layout.row.corner.y;
+    for (std::size_t i = 0; i < logs.size(); ++i) {
+        if (starts_side(i)) {
+            layout.cuts.push_back(y + (layout.sides_gap / cuts - layout.gap()) / 2);
+            y += layout.sides_gap / cuts;
+        }
+        logs[i].row.corner.y = y;
+        y += layout.row.row;
+    }
+}
+
+// ---- The head of a row: the server's name, role and currentTerm ----
+
+struct RowHeadStyle {
+    TextStyle name{};
+    TextStyle term{};
+    bool stacked = false;  // The term is below the name, not beside it.
+    float padding = 0;
+};
+
+RowHeadStyle HeadStyleOf(const View& view, const LogsLayout& layout) {
+    const float height = layout.row.height;
+    const bool stacked = !layout.bare && height >= layout.text * 2.2F;
+    const float small = std::max(layout.text, std::round(height * 0.22F));
+    const float name = stacked ? std::max(small * 1.2F, std::round(height * 0.36F))
+                               : Clamp(height, layout.text, layout.text * 1.24F);
+    return {{view.theme.ink, name, FontKind::kSemiBold},
+            {view.theme.ink_soft, small},
+            stacked,
+            layout.bare ? 0 : small * 0.3F};
+}
+
+// Returns "term 2", or "t2" beside the name. A lesson may not have introduced terms yet.
+std::string HeadTermText(const View& view, const LogsLayout& layout, bool stacked,
+                         const std::string& number) {
+    if (layout.bare || !view.Shows(Part::kTerms)) return "";
+    return stacked ? view.translator.Say(_("term {term}"), {{"term", number}}) : "t" + number;
+}
+
+float RowHeadWidth(const View& view, Canvas& canvas, const LogsLayout& layout) {
+    const RowHeadStyle style = HeadStyleOf(view, layout);
+    float name = 0;
+    for (const Server& server : view.cluster.servers()) {
+        if (IsHidden(view, server.id())) continue;
+        name =
+            std::max(name, canvas.MeasureText(view.translator.Server(server.id()), style.name).x);
+    }
+    name += style.name.size * 0.9F;  // The role icon.
+    const std::string widest(std::to_string(view.cluster.highest_term()).size(), '0');
+    const float term =
+        canvas.MeasureText(HeadTermText(view, layout, style.stacked, widest), style.term).x;
+    return (style.stacked ? std::max(name, term) : name + term) + 2 * style.padding;
+}
+
+// Marks `box` if the user has selected `target` or the lesson points at it.
+void MarkTarget(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
+    const Theme& theme = view.theme;
+    const bool picked = std::ranges::count(view.app_state.narration.clicked, target) > 0;
+    if (view.panel == nullptr && (picked || view.ui.selected == target))
+        DrawSelection(canvas, theme, box.Inset(-2 * theme.scale));
+    if (target.kind == TargetKind::kEntry && !picked && view.PointsAt(target)) {
+        DrawHighlight(canvas, theme, box.Inset(-theme.line),
+                      std::min(box.width(), box.height()) * 0.15F);
+    }
+}
+
+// A leader's head is solid, like its disc in the cluster.
+void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, const PlacedLog& log) {
+    const Theme& theme = view.theme;
+    const Server& server = *log.server;
+    RowHeadStyle style = HeadStyleOf(view, layout);
+    const raft::Term current_term = server.node().current_term();
+    const std::string term =
+        HeadTermText(view, layout, style.stacked, TermNumber(view, current_term));
+    const bool two_lines = style.stacked && !term.empty();
+    const float y = log.row.corner.y + log.row.height / 2;
+    const float half =
+        std::min(log.row.height, style.name.size + style.term.size + 2 * style.padding) / 2;
+    const Rect box{{layout.left, y - half},
+                   {layout.row.corner.x - layout.text * (layout.bare ? 0 : kLeadIn), y + half}};
+    Color icon = theme.Term(HueOf(current_term)).rim;
+    if (!layout.bare && RoleOf(server) == DisplayRole::kLeader) {
+        canvas.FillRect(box, style.padding * 1.4F, icon);
+        icon = style.name.color = style.term.color = theme.ink_on_accent;
+    }
+    if (!server.up()) style.name.color = theme.ink_soft;
+    const Vec2 at{box.min.x + style.padding, y - (two_lines ? style.term.size * 0.48F : 0)};
+    const std::string name = view.translator.Server(server.id());
+    canvas.Text(at, name, style.name);
+    DrawRoleIcon(canvas, theme, DisplayRoleOf(server),
+                 at + Vec2{canvas.MeasureText(name, style.name).x + style.name.size * 0.5F, 0},
+                 style.name.size * 0.68F, icon);
+    if (!two_lines) style.term.align = Align::kRight;
+    canvas.Text(
+        two_lines ? Vec2{at.x, y + style.name.size * 0.46F} : Vec2{box.max.x - style.padding, y},
+        term, style.term);
+    MarkTarget(view, canvas, {TargetKind::kServer, SlotOf(view.cluster, server.id()), 0}, box);
+}
+
+// ---- Rows ----
 
 // Draws the matchIndex marker, a dot.
 void DrawMatch(Canvas& canvas, const Theme& theme, Vec2 at) {
@@ -49,76 +217,160 @@ void DrawNext(Canvas& canvas, const Theme& theme, Vec2 at) {
     canvas.Polygon(triangle, theme.accent);
 }
 
-// Returns the width of the longest server name with its role icon, at font size `size`.
-float LogsNameWidth(const View& view, Canvas& canvas, float size) {
-    float width = 0;
-    for (const Server& server : view.cluster.servers()) {
-        if (IsHidden(view, server.id())) continue;
-        const std::string name = view.translator.Server(server.id());
-        width = std::max(width, canvas.MeasureText(name, {{}, size, FontKind::kSemiBold}).x);
-    }
-    return width + size * 1.35F;
-}
-
-void DrawLogsName(const View& view, Canvas& canvas, const Server& server, Vec2 at, float size) {
+// Draws the leader's matchIndex and nextIndex for a server below its log. A figure also outlines
+// the slot at nextIndex. Column `crossed` has no label, because the line of a comparison runs
+// there.
+void DrawProgress(const View& view, Canvas& canvas, const LogsLayout& layout, const PlacedLog& log,
+                  std::optional<Index> crossed) {
     const Theme& theme = view.theme;
-    const std::string name = view.translator.Server(server.id());
-    const TextStyle style{server.up() ? theme.ink : theme.ink_soft, size, FontKind::kSemiBold};
-    canvas.Text(at, name, style);
-    DrawRoleIcon(canvas, theme, DisplayRoleOf(server),
-                 at + Vec2{canvas.MeasureText(name, style).x + size * 0.65F, 0}, size * 0.9F,
-                 theme.Term(HueOf(server.node().current_term())).rim);
-}
-
-// Returns the cell at `index` in a row of a figure.
-Rect SlotRect(const LogRowLayout& row, Index index) {
-    const float gap = row.terms_only ? 1.2F : 2.5F;
-    return {{ColumnLeftX(row, index) + gap, row.corner.y},
-            {ColumnLeftX(row, index + 1) - gap, row.corner.y + row.height}};
-}
-
-// Draws the leader's matchIndex and nextIndex for server `id`, in a strip of `height` that is
-// attached to the bottom of its log. A figure also outlines the slot at nextIndex.
-void DrawProgress(const View& view, Canvas& canvas, raft::NodeId id, const LogRowLayout& row,
-                  float height) {
-    const Theme& theme = view.theme;
+    const LogRowLayout& row = log.row;
     const auto leader = view.cluster.leader();
     const auto* leading = leader ? view.cluster.server(*leader).node().leading() : nullptr;
-    const raft::Progress* const progress = leading != nullptr ? leading->Of(id) : nullptr;
+    const raft::Progress* const progress =
+        leading != nullptr ? leading->Of(log.server->id()) : nullptr;
     if (progress == nullptr) return;
-    const float y = row.corner.y + row.height + height / 2;
+    const float y = row.corner.y + row.height + std::max(layout.strip / 2, 4 * theme.scale);
     const auto mark = [&](Index index, const char* name, const char* brief, Color color,
                           auto draw) {
         if (index < row.first || index >= row.first + row.columns) return;
         const float left = ColumnLeftX(row, index);
-        const float right = ColumnLeftX(row, index + 1);
-        const TextStyle style{color, std::min(height, theme.type.body), FontKind::kSemiBold};
+        const TextStyle style{color, layout.text, FontKind::kSemiBold};
         const float icon = 12 * theme.scale;
+        if (index == crossed) return draw(canvas, theme, Vec2{left + icon / 2, y});
         for (const char* const text : {name, brief, ""}) {
             const float width = icon + canvas.MeasureText(text, style).x;
-            if (*text != 0 && (width > right - left || height < theme.type.tiny)) continue;
-            const float x = (left + right - width) / 2;
+            if (*text != 0 && (width > row.pitch || layout.strip < layout.text * 0.9F)) continue;
+            const float x = left + (row.pitch - width) / 2;
             draw(canvas, theme, Vec2{x + icon / 2, y});
             return canvas.Text({x + icon, y}, text, style);
         }
     };
     const Index next = progress->next_index;
     if (view.panel != nullptr && next >= row.first && next < row.first + row.columns) {
-        const Rect slot = SlotRect(row, next);
-        const bool vacant = next > view.cluster.server(id).node().log().last_index();
-        canvas.StrokeRect(slot.Inset(vacant ? 0.5F : -1), theme.radius_small,
+        const bool vacant = next > log.server->node().log().last_index();
+        canvas.StrokeRect(CellRect(theme, row, next).Inset(vacant ? 0.5F : -1), theme.radius_small,
                           {theme.accent, vacant ? theme.thin : theme.line});
     }
     mark(progress->match_index, "matchIndex", "match", theme.good, DrawMatch);
     mark(progress->next_index, "nextIndex", "next", theme.accent, DrawNext);
 }
 
-// Draws the key to the marks in `used`. Items beyond `right` wrap in a figure and are omitted on
-// screen.
-void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right,
+// Draws the numbers of the columns up to `last`, centered on `y`.
+void DrawIndexes(const View& view, Canvas& canvas, const LogsLayout& layout, Index last, float y) {
+    const LogRowLayout& row = layout.row;
+    const TextStyle style{view.theme.ink_soft, layout.text, FontKind::kRegular, Align::kCenter};
+    const Index end = std::min(row.first + row.columns, last + 1);
+    const bool each = canvas.MeasureText(std::to_string(end), style).x + 2 < row.pitch;
+    for (Index index = row.first; index < end; ++index) {
+        if (!each && index != 1 && index % 5 != 0) continue;
+        canvas.Text({ColumnLeftX(row, index) + row.pitch / 2, y}, std::to_string(index), style);
+    }
+}
+
+// Anchors a server at its row and, in a figure, the slots of that row that hold no entry.
+void AnchorRow(const View& view, const PlacedLog& placed, const Rect& line) {
+    const raft::Log& log = placed.server->node().log();
+    const LogRowLayout& row = placed.row;
+    view.AnchorAt(line, placed.server->id());
+    for (Index index = row.first; view.panel != nullptr && index < row.first + row.columns;
+         ++index) {
+        if (index >= log.first_index() && index <= log.last_index()) continue;
+        view.panel->anchors.push_back({{.entries = {{placed.server->id(), index}}},
+                                       CellRect(view.theme, row, index),
+                                       index > log.last_index()});
+    }
+}
+
+// Draws one row without its note. Returns the result of `DrawLog`.
+std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layout,
+                       const PlacedLog& placed, std::optional<Index> crossed) {
+    const Theme& theme = view.theme;
+    const LogRowLayout& row = placed.row;
+    const raft::Node& node = placed.server->node();
+    const Index end = row.first + row.columns;
+    const Index after_log = Clamp(node.log().last_index() + 1, row.first, end);
+    Rect line{{layout.left, row.corner.y},
+              {ColumnLeftX(row, after_log), row.corner.y + row.height}};
+    if (layout.progress && layout.strip > layout.text / 2) {
+        // One band behind the log and its marks shows which server they belong to.
+        line = {line.min - Vec2{theme.space.hair, theme.space.hair},
+                {std::min(ColumnLeftX(row, end) + theme.space.hair, layout.right),
+                 line.max.y + layout.strip}};
+        canvas.FillRect(line, theme.radius_small, theme.track.WithAlpha(0.6F));
+        if (view.panel != nullptr) view.panel->backgrounds.push_back(line);
+    }
+    DrawRowHead(view, canvas, layout, placed);
+    AnchorRow(view, placed, line);
+    // While the columns scroll, the first one is partly hidden.
+    const bool scrolling = row.corner.x < layout.row.corner.x;
+    if (scrolling) {
+        canvas.PushClip({{layout.row.corner.x, row.corner.y - row.row},
+                         {layout.right, row.corner.y + row.row}});
+    }
+    const std::size_t abridged = DrawLog(view, canvas, node, row);
+    if (layout.progress) DrawProgress(view, canvas, layout, placed, crossed);
+    for (Index index = std::max(row.first, node.log().first_index()); index < after_log; ++index) {
+        MarkTarget(view, canvas, {TargetKind::kEntry, SlotOf(view.cluster, node.id()), index},
+                   CellRect(theme, row, index));
+    }
+    if (scrolling) canvas.PopClip();
+    return abridged;
+}
+
+// Draws the note of a row. A tally follows the entry that it counts. Votes line up after column
+// `last`, where no line of a comparison crosses them.
+void DrawNoteOfRow(const View& view, Canvas& canvas, const LogsLayout& layout,
+                   const PlacedLog& placed, Index last) {
+    if (layout.bare || !HasLogNote(view, *placed.server)) return;
+    const LogRowLayout& row = placed.row;
+    const raft::Node& node = placed.server->node();
+    const Index end = row.first + row.columns;
+    if (node.leading() != nullptr) {
+        last = node.log().last_index();
+        if (last < row.first || last >= end) return;
+    }
+    const float left = ColumnLeftX(row, Clamp(last + 1, row.first, end)) + layout.text / 3;
+    DrawLogNote(view, canvas, *placed.server,
+                {{left, row.corner.y}, {layout.right, row.corner.y + row.height}}, layout.text);
+}
+
+// Draws all rows, the lines of a partition and `comparison`. `last` is the last column in use.
+// Returns how many commands were shortened or omitted.
+std::size_t DrawLogRows(const View& view, Canvas& canvas, const LogsLayout& layout, Index last,
+                        const std::optional<LogComparison>& comparison) {
+    for (const float y : layout.cuts) {
+        const float room = layout.gap() + layout.sides_gap / static_cast<float>(layout.cuts.size());
+        DrawPartitionLine(canvas, view.theme, {layout.left, y}, {layout.right, y},
+                          std::min(room, layout.text * 1.1F));
+    }
+    std::size_t abridged = 0;
+    for (std::size_t i = 0; i < layout.logs.size(); ++i) {
+        const PlacedLog& log = layout.logs[i];
+        const float top = log.row.corner.y;
+        const auto passes = [&](const PlacedLog& other) {
+            return std::abs(other.row.corner.y - top) < log.row.height;
+        };
+        // A row that glides to another side of a partition covers the rows that it passes.
+        if (std::ranges::any_of(std::span(layout.logs).first(i), passes))
+            canvas.FillRect({{layout.left, top}, {layout.right, top + log.row.height}}, 0,
+                            layout.background);
+        abridged += DrawLogRow(view, canvas, layout, log,
+                               comparison ? comparison->sender_index : std::nullopt);
+        DrawNoteOfRow(view, canvas, layout, log, last);
+    }
+    if (comparison) {
+        DrawComparison(view, canvas, *comparison, layout.logs, layout.gap(), layout.text * kLeadIn,
+                       layout.background);
+    }
+    return abridged;
+}
+
+// Draws the key to the marks in `used`, at font size `size`. Items beyond `right` wrap in a figure
+// and are omitted on screen.
+void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, float size,
                  const LogColumns& used) {
     const Theme& theme = view.theme;
-    const TextStyle style{theme.ink_soft, view.InLesson() ? theme.type.small : theme.type.tiny};
+    const TextStyle style{theme.ink_soft, size};
     Vec2 at = start;
     // Writes a label `apart` pixels after its mark and returns the mark's position.
     const auto write = [&](bool wanted, const char* text, float apart) -> std::optional<Vec2> {
@@ -131,8 +383,9 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right,
         canvas.Text(at + Vec2{apart, 0}, text, style);
         return std::exchange(at, at + Vec2{apart + wide + theme.space.large, 0});
     };
-    write(used.terms_only, view.Say(_("number in entry: term")), 0);
     write(used.skipped, view.Say(_("struck out: skipped, not executed")), 0);
+    write(used.entries, view.Say(_("number in entry: term")), 0);
+    write(used.abridged, view.Say(_("commands shortened or omitted")), 0);
     write(used.dashed, view.Say(_("dashed: not committed")), 0);
     if (const auto mark = write(used.commit, "commitIndex", theme.space.small)) {
         const Vec2 half{0, 7 * theme.scale};
@@ -150,7 +403,7 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right,
 void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
     constexpr float kMessageArrowWidth = 135;  // With its fields.
     constexpr Index kMeasuredMax = 1000;       // No figure has space for more.
-    const TextStyle label{{}, view.theme.type.small, FontKind::kSemiBold};
+    const TextStyle label{{}, view.theme.type.tiny};
     const bool commits = view.Shows(Part::kCommit);
     for (const Server& server : view.cluster.servers()) {
         const raft::Node& node = server.node();
@@ -163,15 +416,20 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
         if (log.last_index() > 0)
             all.first = std::min(all.first, std::max<Index>(log.base().index, 1));
         all.last = std::max(all.last, log.last_index());
+        if (HasLogNote(view, server))
+            all.note_width =
+                std::max(all.note_width, LogNoteWidth(view, canvas, label.size) + label.size / 3);
         all.commit |= commits && node.commit_index() > 0;
         const Index last = std::min(log.last_index(), log.first_index() + kMeasuredMax);
         for (Index index = log.first_index(); index <= last; ++index) {
             const EntryCell cell = CellOf(view, node, index);
             all.label_width = std::max(all.label_width, canvas.MeasureText(cell.label, label).x);
+            all.entries = true;
             all.dashed |= (commits || view.InLesson()) && !cell.committed;
             all.skipped |= cell.skipped;
         }
     }
+    all.rows = std::max(all.rows, ShownLogCount(view));
     // Annotations may refer to empty slots beyond all logs.
     for (const raft::sim::Annotation* annotation : view.panel->annotations) {
         if (annotation->kind == raft::sim::Annotation::Kind::kArrow && annotation->to.empty())
@@ -186,36 +444,68 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
     all.room_right = std::max(all.room_right, WidthOfSideBraces(view, canvas));
 }
 
-// Wide cells have room for the names of the marks.
-float ProgressStripHeight(const View& view, const LogRowLayout& row) {
-    return row.terms_only ? 9 : view.theme.type.tiny + 1;
-}
-
-// Lays out the first server's row in width `room`. Returns nullopt if not even the terms fit.
-std::optional<LogRowLayout> FigureRowLayout(const View& view, Canvas& canvas, float room) {
-    constexpr float kCommandLeast = 46;
-    constexpr float kCommandMost = 130;  // Longer commands are truncated.
+// Returns the distance between `count` columns of a figure in width `room`. Commands come first,
+// then the notes after the logs; annotations get their space unless that would crowd the terms.
+float FigurePitch(const View& view, const LogsLayout& layout, float room, float count) {
+    constexpr float kCommandMost = 130;  // Longer commands are shortened.
     constexpr float kTermRoomy = 17;
     constexpr float kTermMost = 20;
     FigurePanel& panel = *view.panel;
+    const LogColumns& all = panel.logs;
+    const float height = layout.row.height;
+    const float spare = room - kTermRoomy * count;
+    panel.crowded = spare < all.room_right;
+    const float beside = Clamp(spare, 0.0F, all.room_right);
+    if (layout.bare) return std::min((room - beside) / count, kTermMost);
+    const float whole = Clamp(all.label_width + 10, height * 1.1F, kCommandMost);
+    const float both = std::max(beside, Clamp(spare, 0.0F, all.note_width));
+    if (all.slide.x == 0) {
+        panel.crowded |= whole * count > room - both;
+        return whole * count <= room - beside ? whole : (room - both) / count;
+    }
+    // A slide leaves the rest of `room` to the cluster, unless the terms would have to shrink.
+    const float share = std::min(room, all.slide.x - (layout.row.corner.x - layout.left));
+    const float least = std::min(layout.text * 2.5F, (room - both) / count);
+    return Clamp((share - both) / count, least, std::max(whole, height * 1.3F));
+}
+
+// Lays out the columns and the sizes of the rows. Returns nullopt if not even the terms fit.
+std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, const Rect& area) {
+    const Theme& theme = view.theme;
+    FigurePanel& panel = *view.panel;
     LogColumns& all = panel.logs;
     WidenColumns(view, canvas, all);
-    LogRowLayout row{.first = std::min(all.first, all.last)};
+    const float text = theme.type.tiny;
+    LogsLayout layout{.text = text,
+                      .left = area.min.x + (all.progress ? theme.space.hair : 0),
+                      .progress = all.progress,
+                      .bare = HidesCommands(view) && all.slide.x == 0,
+                      .background = theme.panel};
+    LogRowLayout& row = layout.row;
+    row.first = std::min(all.first, all.last);
     row.columns = all.last - row.first + 1;
-    // Texts on the right get their space unless that would crowd the entries.
-    const float spare = room - kTermRoomy * static_cast<float>(row.columns);
-    room -= Clamp(spare, 0.0F, all.room_right);
-    const float each = room / static_cast<float>(row.columns);
-    const float whole = Clamp(all.label_width + 10, kCommandLeast, kCommandMost);
-    all.terms_only = row.terms_only = each < whole || panel.settings->hides_commands;
-    row.pitch = row.terms_only ? std::min(each, kTermMost) : whole;
-    row.height = row.terms_only ? 18 : 30;
-    row.row = row.height + (all.progress ? ProgressStripHeight(view, row) + 7 : 4);
-    panel.crowded = spare < all.room_right;
-    const TextStyle style{{}, view.theme.type.small, FontKind::kSemiBold};
+    row.text = HidesCommands(view) ? 0 : text;
+    if (all.slide.x > 0) {
+        row.digits = text * kFarDigits;
+        // The line below the rows describes a comparison.
+        FitRows(layout, all.slide.y - text * (kIndexRowHeight + 1.2F), static_cast<float>(all.rows),
+                text * kLowCellHeight, text * kFarCellHeight, text * 5);
+    } else {
+        layout.strip = !all.progress ? 0 : layout.bare ? 9 : text + 1;
+        row.height = layout.bare ? 18 : 34;
+        row.row = row.height + layout.strip + (layout.bare && !all.progress ? 4 : 7);
+        layout.sides_gap = theme.space.small;
+    }
+    all.head_width = std::max(all.head_width, RowHeadWidth(view, canvas, layout));
+    row.corner = {layout.left + all.head_width + (layout.bare ? 0 : text * kLeadIn),
+                  area.min.y + text * kIndexRowHeight};
+    const float room = area.max.x - row.corner.x - theme.space.hair;
+    row.pitch = FigurePitch(view, layout, room, static_cast<float>(row.columns));
+    layout.right = std::min(ColumnLeftX(row, all.last + 1) + all.note_width, area.max.x);
+    const TextStyle style{{}, theme.type.small, FontKind::kSemiBold};
     const float least =
         canvas.MeasureText(std::to_string(view.cluster.highest_term()), style).x + 4;
-    if (each >= least) return row;
+    if (row.pitch >= least) return layout;
     panel.fit_error = raft::FormatText(
         _("the logs need {needed} columns, but only {room} fit at this width; choose a wider "
           "figure or an earlier time"),
@@ -223,246 +513,296 @@ std::optional<LogRowLayout> FigureRowLayout(const View& view, Canvas& canvas, fl
     return std::nullopt;
 }
 
-// Draws one server's name and log, starting at x = `left`, and anchors the server and its slots.
-void DrawFigureRow(const View& view, Canvas& canvas, const Server& server, const LogRowLayout& row,
-                   float left) {
-    const Theme& theme = view.theme;
-    FigurePanel& panel = *view.panel;
-    const raft::Log& log = server.node().log();
-    const Index end = row.first + row.columns;
-    const float strip = ProgressStripHeight(view, row);
-    Rect line{
-        {left, row.corner.y},
-        {ColumnLeftX(row, std::max(log.last_index() + 1, row.first)), row.corner.y + row.height}};
-    const Vec2 name{left, line.center().y};
-    if (panel.logs.progress) {
-        // One band behind the log and its marks shows which server they belong to.
-        line = {line.min - Vec2{kBandMargin, 2.5F},
-                {ColumnLeftX(row, end) + 2, line.max.y + strip}};
-        canvas.FillRect(line, theme.radius_small, theme.track);
-        panel.backgrounds.push_back(line);
-    }
-    DrawLogsName(view, canvas, server, name, theme.type.body);
-    DrawLog(view, canvas, server.node(), row);
-    if (view.Shows(Part::kProgress)) DrawProgress(view, canvas, server.id(), row, strip);
-    view.AnchorAt(line, server.id());
-    for (Index index = row.first; index < end; ++index) {
-        if (index >= log.first_index() && index <= log.last_index()) continue;
-        panel.anchors.push_back(
-            {{.entries = {{server.id(), index}}}, SlotRect(row, index), index > log.last_index()});
+// Moves rows down to make room for the braces below the rows above them.
+void MakeRoomForBraces(const View& view, Canvas& canvas, LogsLayout& layout, float width) {
+    std::vector<float>& below = view.panel->logs.room_below;
+    below.resize(std::max(below.size(), view.cluster.servers().size()));
+    // A brace is placed at the anchors of its row, which only drawing that row records.
+    DisplayList unused(canvas);
+    float shift = 0;
+    for (PlacedLog& log : layout.logs) {
+        log.row.corner.y += shift;
+        if (!view.panel->annotations.empty()) DrawLogRow(view, unused, layout, log, {});
+        const float next = log.row.corner.y + log.row.row;
+        float& extra = below[SlotOf(view.cluster, log.server->id())];
+        for (const Rect& brace : AreasOfBracesBelow(view, canvas, width))
+            extra = std::max(extra, brace.max.y + view.theme.space.tight - next);
+        for (float& cut : layout.cuts) cut += cut > log.row.corner.y ? extra : 0;
+        shift += extra;
     }
 }
 
 void DrawLogsInFigure(const View& view, const Rect& area) {
-    const Theme& theme = view.theme;
+    FigurePanel& panel = *view.panel;
     ImguiCanvas canvas = WindowCanvas(view);
-    const float margin = view.Shows(Part::kProgress) ? kBandMargin : 0;
-    const float names = margin + LogsNameWidth(view, canvas, theme.type.body);
-    auto row = FigureRowLayout(view, canvas, area.width() - names - theme.space.hair);
-    if (!row) return;
-    const TextStyle style{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kCenter};
-    row->corner = area.min + Vec2{names, style.size + theme.space.tight};
-    const Index end = row->first + row->columns;
-    const bool each = canvas.MeasureText(std::to_string(end), style).x + 2 < row->pitch;
-    for (Index index = row->first; index < end; ++index) {
-        if (!each && index != 1 && index % 5 != 0) continue;
-        canvas.Text({ColumnLeftX(*row, index) + row->pitch / 2, area.min.y + style.size / 2},
-                    std::to_string(index), style);
-    }
+    // The script's own annotations say what the figure is about.
+    std::optional<LogComparison> comparison;
+    if (panel.annotations.empty() && (!HidesCommands(view) || panel.logs.slide.x > 0))
+        comparison = ComparisonInFocus(view);
+    if (comparison) panel.logs.last = std::max(panel.logs.last, comparison->LastIndex());
+    auto layout = FigureLogsLayout(view, canvas, area);
+    if (!layout) return;
+    PlaceLogs(view, *layout);
     // The same panel may have been used to measure the logs at another time.
-    view.panel->anchors.clear();
-    view.panel->backgrounds.clear();
-    std::vector<float>& below = view.panel->logs.room_below;
-    below.resize(std::max(below.size(), view.cluster.servers().size()));
-    for (const Server& server : view.cluster.servers()) {
-        if (IsHidden(view, server.id())) continue;
-        DrawFigureRow(view, canvas, server, *row, area.min.x + margin);
-        row->corner.y += row->row;
-        float& extra = below[SlotOf(view.cluster, server.id())];
-        for (const Rect& brace : AreasOfBracesBelow(view, canvas, area.width()))
-            extra = std::max(extra, brace.max.y + theme.space.tight - row->corner.y);
-        row->corner.y += extra;
-    }
+    const auto forget_anchors = [&] {
+        panel.anchors.clear();
+        panel.backgrounds.clear();
+    };
+    forget_anchors();
+    MakeRoomForBraces(view, canvas, *layout, area.width());
+    forget_anchors();
+    DrawIndexes(view, canvas, *layout, panel.logs.last, area.min.y + layout->text / 2);
+    const std::size_t abridged = DrawLogRows(view, canvas, *layout, panel.logs.last, comparison);
+    if (!HidesCommands(view)) panel.unlabelled = abridged;
+    if (!comparison || layout->logs.empty()) return;
+    const float y = layout->logs.back().row.corner.y + layout->row.row + layout->text * 0.6F;
+    const float right = panel.logs.slide.x > 0
+                            ? std::max(layout->right, area.min.x + panel.logs.slide.x)
+                            : area.max.x;
+    DrawComparisonText(view, canvas, *comparison, {layout->left, y}, right, layout->text);
 }
 
 // ---- On screen ----
+
+// What the logs on screen remember between frames.
+struct LogsState {
+    // One server's row.
+    struct Row {
+        std::optional<float> y{};  // In rows from the top.
+        raft::EntryId last{};      // The end of its log in the previous frame.
+        Index arrived_from = 0;
+        float arrival = 1;
+    };
+
+    std::optional<Index> first{};  // Set by scrolling; otherwise the newest entries are shown.
+    // The first column while a comparison lies before the newest entries, and the last index then.
+    std::optional<Index> followed{};
+    Index followed_last = 0;
+
+    // The values that glide to their targets, as of frame `drawn_in`.
+    int drawn_in = -1;
+    Rect area{};
+    std::uint64_t beginning = 0;
+    float height = 0;
+    float row = 0;
+    float pitch = 0;
+    float head_width = 0;
+    Index shown_first = 1;
+    float scroll = 0;  // Columns by which the view is still to the right of `shown_first`.
+    std::vector<Row> rows{};
+};
 
 // Draws a scrollable range of indices of all logs.
 class LogsWindow {
   public:
     LogsWindow(const View& view, const Rect& area)
-        : view_(view), theme_(view.theme), state_(view.SessionViewState<LogsState>()), area_(area) {
+        : view_(view),
+          theme_(view.theme),
+          state_(view.SessionViewState<LogsState>()),
+          area_(area),
+          comparison_(ComparisonInFocus(view)) {
         const auto& parts = view.app_state.narration.parts;
-        progress_ = view.Shows(Part::kProgress) &&
-                    ((view_.ui.logs_show_progress && !view.InLesson()) ||
-                     (parts && std::ranges::count(*parts, Part::kProgress) > 0));
+        layout_.progress = view.Shows(Part::kProgress) &&
+                           ((view_.ui.logs_show_progress && !view.InLesson()) ||
+                            (parts && std::ranges::count(*parts, Part::kProgress) > 0));
+        layout_.background = view.InLesson() ? theme_.stage : theme_.panel;
         for (const Server& server : view.cluster.servers()) {
+            if (IsHidden(view, server.id())) continue;
             last_ = std::max(last_, server.node().log().last_index());
-            base_ = std::min(base_, server.node().log().base().index);
+            oldest_ = std::min(oldest_, std::max<Index>(server.node().log().base().index, 1));
         }
+        if (comparison_) last_ = std::max(last_, comparison_->LastIndex());
+        oldest_ = std::min(oldest_, std::max<Index>(last_, 1));
+        const std::uint64_t beginning = view.app_state.history.beginnings();
+        animates_ = !view.ui.reduced_motion && !view.ui.still && state_.area == area &&
+                    state_.drawn_in == ImGui::GetFrameCount() - 1 && state_.beginning == beginning;
+        state_.drawn_in = ImGui::GetFrameCount();
+        state_.area = area;
+        state_.beginning = beginning;
         ImguiCanvas canvas = WindowCanvas(view);
-        LayOutRows(canvas);
+        LayOutRows();
         LayOutColumns(canvas);
+        Scroll();
     }
 
     void Draw() {
         ImguiCanvas canvas = WindowCanvas(view_);
-        const TextStyle style{theme_.ink_soft,
-                              std::min(theme_.type.small * row_.letters, theme_.type.title),
-                              FontKind::kSemiBold, Align::kCenter};
-        const Index end = row_.first + row_.columns;
-        const bool each = canvas.MeasureText(std::to_string(end), style).x + 4 < row_.pitch;
-        const float y = body_.min.y - kIndicesHeight / 2 * theme_.scale;
-        for (Index index = row_.first; index < end; ++index) {
-            if (!each && index % 5 != 0) continue;
-            canvas.Text({(ColumnLeftX(row_, index) + ColumnLeftX(row_, index + 1)) / 2, y},
-                        std::to_string(index), style);
-        }
+        LogsLayout header = layout_;
+        header.row = ScrolledRow(layout_.row);
+        canvas.PushClip({{layout_.row.corner.x, area_.min.y}, area_.max});
+        DrawIndexes(view_, canvas, header, LastColumn(), body_.min.y - layout_.text * 0.5F);
+        canvas.PopClip();
         DrawRows();
         if (foot_ == 0) return;
-        const float foot = body_.max.y + foot_ / 2;
-        const float right = DrawTools(canvas, {area_.max.x - theme_.space.medium, foot});
-        const bool commits = view_.Shows(Part::kCommit);
-        DrawLogsKey(view_, canvas, {area_.min.x + theme_.space.medium, foot}, right,
-                    {.commit = commits,
-                     .progress = progress_,
+        const Vec2 start{layout_.left, body_.max.y + foot_ / 2};
+        const float right = DrawTools(canvas, {layout_.right, start.y});
+        if (comparison_)
+            return DrawComparisonText(view_, canvas, *comparison_, start, right, layout_.text);
+        DrawLogsKey(view_, canvas, start, right, layout_.text,
+                    {.entries = last_ > 0,
+                     .commit = last_ > 0 && view_.Shows(Part::kCommit),
+                     .progress = layout_.progress,
                      .dashed = last_ > 0 && !HidesCommitment(view_),
                      .skipped = ShowsSkippedEntry()});
     }
 
   private:
     [[nodiscard]] bool ShowsSkippedEntry() const {
-        for (const Server& server : view_.cluster.servers()) {
-            for (Index index = row_.first; index < row_.first + row_.columns; ++index) {
-                if (index > server.node().log().base().index && server.WhySkipped(index))
+        const LogRowLayout& row = layout_.row;
+        for (const PlacedLog& log : layout_.logs) {
+            for (Index index = row.first; index < row.first + row.columns; ++index) {
+                if (index > log.server->node().log().base().index && log.server->WhySkipped(index))
                     return true;
             }
         }
         return false;
     }
 
-    void LayOutRows(Canvas& canvas) {
-        const float s = theme_.scale;
-        const auto servers = static_cast<float>(view_.cluster.servers().size());
-        const float strip = progress_ ? kProgressHeight * s : 0;
-        const float head = (kIndicesHeight + kLogsFirstRow) * s;
+    // Moves `value` toward `target`, and returns it. It has arrived once it is within `tolerance`.
+    float Glide(float& value, float target, float tolerance) const {
+        constexpr float kRate = 11;  // Per second; the distance shrinks to 5% in about 0.3 s.
+        value = target + (value - target) * std::exp(-kRate * ImGui::GetIO().DeltaTime);
+        if (!animates_ || std::abs(value - target) < tolerance) value = target;
+        if (value != target) view_.ui.wants_frame = true;
+        return value;
+    }
+
+    // The leader's nextIndex needs a column after its log.
+    [[nodiscard]] Index LastColumn() const { return last_ + (layout_.progress ? 1 : 0); }
+
+    void LayOutRows() {
+        const bool distant = view_.ui.presenting || view_.ui.slide;
+        const Vec2 page = FromImgui(ImGui::GetIO().DisplaySize);
+        const float text = layout_.text =
+            distant ? std::max(theme_.type.tiny, std::ceil(std::min(page.y, page.x * 0.75F) / 40))
+            : view_.InLesson() ? theme_.type.small
+                               : theme_.type.tiny;
+        const auto rows = static_cast<float>(std::max<std::size_t>(ShownLogCount(view_), 1));
+        const float head = text * (kIndexRowHeight + 0.25F);
         // Give up the foot if that saves the rows from scrolling.
-        const float spare = area_.height() - head - servers * (kRowLeast * s + strip);
-        foot_ = spare >= 0 && spare < kLogsKeyHeight * s && !view_.ui.logs_show_progress
-                    ? 0
-                    : kLogsKeyHeight * s;
+        const float foot = std::max(text * 1.5F, view_.controls ? 26 * theme_.scale : 0);
+        const float spare =
+            area_.height() - head - (rows * (1 + kRowGapLeast) + kSidesGap) * text * kLowCellHeight;
+        foot_ = spare >= 0 && spare < foot && !view_.ui.logs_show_progress ? 0 : foot;
         const float height = area_.height() - head - foot_;
-        const float most = (view_.InLesson() ? kRowMostInLesson : kRowMost) * s;
         // A video cannot scroll.
-        const float least = view_.controls ? kRowLeast * s + strip : kRowLeast * s * 0.7F;
-        row_.row = Clamp(std::floor(height / servers), least, most + strip);
-        strip_ = std::min(strip, row_.row * 0.45F);
-        row_.height = row_.row - strip_ - Clamp(row_.row * 0.13F, 3 * s, 14 * s);
-        row_.letters =
-            Clamp(row_.height / (38 * s), std::min(0.9F, row_.height / theme_.type.small), 1.5F);
-        row_.letters = std::min(row_.letters, std::max(area_.width() / (440 * s), 0.9F));
-        name_size_ =
-            std::min(std::max(theme_.type.body, theme_.type.small * row_.letters), row_.row);
-        names_ =
-            theme_.space.medium + LogsNameWidth(view_, canvas, name_size_) + theme_.space.tight;
-        body_ = {{area_.min.x, area_.min.y + kIndicesHeight * s},
-                 {area_.max.x - theme_.space.medium, area_.max.y - foot_}};
-        if (!view_.InLesson()) return;
-        const float unused = std::max(height - row_.row * servers, 0.0F) / 2;
-        body_ = {body_.min + Vec2{0, unused}, body_.max - Vec2{0, unused}};
+        const float least = text * kLowCellHeight * (view_.controls ? 1 : 0.7F);
+        const float most = Clamp(area_.width() / 6.5F, text * kFarCellHeight, text * 7);
+        FitRows(layout_, height, rows, least, text * (distant ? kFarCellHeight : kNearCellHeight),
+                most);
+        LogRowLayout& row = layout_.row;
+        row.digits = distant ? text * kFarDigits : 0;
+        row.height = Glide(state_.height, row.height, 0.3F);
+        row.row = Glide(state_.row, row.row, 0.1F);
+        tall_ = row.row * rows + layout_.sides_gap;
+        const float unused = distant || view_.InLesson() ? std::max(height - tall_, 0.0F) / 2 : 0;
+        body_ = {{area_.min.x, area_.min.y + unused + text * (kIndexRowHeight - 0.25F)},
+                 {area_.max.x - theme_.space.tight, area_.max.y - unused - foot_}};
+        layout_.left = area_.min.x + theme_.space.medium;
+        layout_.right = area_.max.x - theme_.space.medium;
     }
 
-    // Chooses the columns so that the newest entries and one free column fit. Lessons and videos
-    // refer to entries that nobody would scroll to, so they narrow the columns first.
+    // Widens the columns until they fill the width or are much wider than high. Lessons and videos
+    // refer to entries that nobody would scroll to, so they give up commands and notes instead.
     void LayOutColumns(Canvas& canvas) {
-        constexpr Index kColumnsMost = 64;
-        const float s = theme_.scale;
-        const float room = std::max(body_.width() - names_, 1.0F);
-        const auto wide = [&](Index index) {
-            return WideColumnWidth(view_, canvas, index, row_.letters);
-        };
-        // The entries that every server has compacted share one column.
-        const Index oldest = std::max<Index>(base_, 1);
-        const Index newest = last_ + (progress_ || !view_.InLesson() ? 1 : 0);
-        float narrow_room = room;
-        float narrow_count = 0;
-        for (Index index = std::max(oldest, newest - std::min(newest, kColumnsMost));
-             index <= newest; ++index) {
-            const float width = wide(index);
-            narrow_room -= width;
-            narrow_count += width == 0 ? 1 : 0;
-        }
-        const float usual = 66 * s * row_.letters;
-        const float least = view_.InLesson() || !view_.controls ? 22 * s : 54 * s * row_.letters;
-        row_.pitch =
-            std::min(Clamp(narrow_room / std::max(narrow_count, 1.0F), least, usual), room);
-        const auto width_of = [&](Index index) { return Clamp(wide(index), row_.pitch, room); };
-        row_.first = std::max(newest, oldest);
-        for (float used = width_of(row_.first); row_.first > oldest; --row_.first) {
-            used += width_of(row_.first - 1);
-            if (used > room + 0.5F) break;
-        }
-        row_.first = std::max(state_.first.value_or(row_.first), oldest);
-        row_.columns = 0;
-        for (float used = 0;; ++row_.columns) {
-            const Index index = row_.first + row_.columns;
-            const float width = width_of(index);
-            used += width;
-            if (used > room + 0.5F) break;
-            if (width > row_.pitch) row_.wide.emplace_back(index, width - row_.pitch);
-        }
-        row_.corner.x = body_.min.x + names_;
+        LogRowLayout& row = layout_.row;
+        const float text = layout_.text;
+        row.corner.x = layout_.left + text * kLeadIn +
+                       Glide(state_.head_width, RowHeadWidth(view_, canvas, layout_), 0.3F);
+        const auto count = static_cast<float>(std::max(LastColumn(), oldest_) - oldest_ + 1);
+        const bool shows_all = view_.InLesson() || !view_.controls;
+        const float least = shows_all ? 22 * theme_.scale : text * kCommandPitchLeast;
+        float room = std::max(layout_.right - row.corner.x, 1.0F);
+        const float needed = shows_all && count * least <= room ? count * least : 3 * least;
+        if (view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes))
+            room -= Clamp(room - needed, 0.0F, LogNoteWidth(view_, canvas, text) + text / 3);
+        const float columns = Clamp(std::floor(room / least + 0.01F), 1.0F, count);
+        const float most = std::max(row.height * 1.35F, text * 5.5F);
+        row.pitch = Glide(state_.pitch, std::min(room / columns, most), 0.1F);
+        row.columns = static_cast<Index>(columns);
+        const float roomy = std::round(std::min(row.height * 0.24F, row.pitch * 0.24F));
+        row.text = HidesCommands(view_) ? 0 : std::max(text, roomy);
     }
 
-    [[nodiscard]] bool MoreLeft() const { return row_.first > std::max<Index>(base_, 1); }
-    [[nodiscard]] bool MoreRight() const { return row_.first + row_.columns <= last_; }
+    // Shows the newest entries, unless the user has scrolled or a comparison lies before them.
+    void Scroll() {
+        LogRowLayout& row = layout_.row;
+        const Index newest = std::max(LastColumn(), oldest_) + 1 - row.columns;
+        // Staying there between the rounds of a log repair keeps the view from swinging.
+        if (view_.app_state.focus == nullptr || state_.followed_last != last_)
+            state_.followed.reset();
+        if (comparison_) {
+            const Index index = comparison_->receiver_index;
+            state_.followed = Clamp(state_.followed.value_or(newest),
+                                    index + 2 - std::min(index + 2, row.columns), index);
+            state_.followed_last = last_;
+        }
+        row.first = Clamp(state_.first.value_or(state_.followed.value_or(newest)), oldest_, newest);
+        const double moved =
+            static_cast<double>(state_.shown_first) - static_cast<double>(row.first);
+        state_.scroll += static_cast<float>(moved);
+        state_.shown_first = row.first;
+        if (std::abs(state_.scroll) > static_cast<float>(row.columns)) state_.scroll = 0;
+        Glide(state_.scroll, 0, 0.01F);
+    }
+
+    // Returns `row` as far as it has scrolled. It may then start left of the first column.
+    [[nodiscard]] LogRowLayout ScrolledRow(LogRowLayout row) const {
+        if (state_.scroll == 0) return row;
+        const double first =
+            std::max(static_cast<double>(row.first) + static_cast<double>(state_.scroll), 1.0);
+        row.first = static_cast<Index>(first);
+        row.corner.x -= static_cast<float>(first - std::floor(first)) * row.pitch;
+        row.columns += 1;
+        return row;
+    }
+
+    [[nodiscard]] bool MoreLeft() const { return layout_.row.first > oldest_; }
+    [[nodiscard]] bool MoreRight() const {
+        return layout_.row.first + layout_.row.columns <= last_;
+    }
 
     void DrawRows() {
-        BeginPanel("###log-rows", body_, view_.InLesson() ? theme_.stage : theme_.panel, true);
-        const auto& servers = view_.cluster.servers();
-        const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
-        const float head = kLogsFirstRow * theme_.scale;
+        BeginPanel("###log-rows", body_, layout_.background, true);
+        const float top = layout_.row.corner.y = ImGui::GetCursorScreenPos().y + layout_.text / 2;
         // Without the last gap, so that rounding does not add a scrollbar.
-        const float tall = head + row_.row * static_cast<float>(servers.size()) - 2;
+        const float tall = layout_.text / 2 + tall_ - 2;
         ImGui::InvisibleButton("###log-cells", {body_.width(), std::max(tall, 1.0F)});
-        row_.corner = start + Vec2{names_, head};
+        PlaceLogs(view_, layout_);
         if (ImGui::IsItemHovered()) HandlePointer(tall <= body_.height());
-
-        ImguiCanvas canvas = WindowCanvas(view_);
-        for (Slot slot = 0; slot < servers.size(); ++slot) {
-            LogRowLayout row = row_;
-            row.corner.y += static_cast<float>(slot) * row_.row;
-            if (row.corner.y + row_.row < body_.min.y || row.corner.y > body_.max.y) continue;
-            const Server& server = servers[slot];
-            if (progress_) {
-                // One frame around the log and its marks shows which server they belong to.
-                const Rect frame{{start.x + theme_.space.tight, row.corner.y - theme_.space.hair},
-                                 {body_.max.x, row.corner.y + row.height + strip_}};
-                canvas.FillRect(frame, theme_.radius,
-                                view_.InLesson() ? theme_.panel : theme_.track.WithAlpha(0.6F));
-                DrawProgress(view_, canvas, server.id(), row, strip_);
-            }
-            DrawLogsName(view_, canvas, server,
-                         {start.x + theme_.space.medium, row.corner.y + row.height / 2},
-                         name_size_);
-            const Target& selected = view_.ui.selected;
-            if (selected.kind == TargetKind::kEntry && selected.first == slot) {
-                row.selected = selected.second;
-            }
-            row.points = [&view = view_, slot](Index index) {
-                return view.PointsAt({TargetKind::kEntry, slot, index});
-            };
-            Sweep(server, row);
-            DrawLog(view_, canvas, server.node(), row);
+        state_.rows.resize(view_.cluster.servers().size());
+        for (PlacedLog& log : layout_.logs) {
+            LogsState::Row& state = state_.rows[SlotOf(view_.cluster, log.server->id())];
+            const float place = (log.row.corner.y - top) / log.row.row;
+            if (!state.y) state.y = place;
+            log.row.corner.y = top + Glide(*state.y, place, 0.005F) * log.row.row;
+            // The lines of a partition wait until the rows have made room for them.
+            if (std::abs(*state.y - place) > 0.2F) layout_.cuts.clear();
+            log.row = ScrolledRow(log.row);
+            Land(log, state);
         }
+        std::erase_if(layout_.logs, [&](const PlacedLog& log) {
+            return log.row.corner.y + log.row.row < body_.min.y || log.row.corner.y > body_.max.y;
+        });
+        for (PlacedLog& log : layout_.logs) Sweep(*log.server, log.row);
+        ImguiCanvas canvas = WindowCanvas(view_);
+        DrawLogRows(view_, canvas, layout_, last_, comparison_);
         EndPanel();
     }
 
-    // Returns the index of the column at `x`. REQUIRES: `x` is not left of the first column.
-    [[nodiscard]] Index IndexAt(float x) const {
-        Index index = row_.first;
-        while (ColumnLeftX(row_, index + 1) <= x) ++index;
-        return index;
+    // Animates the entries that a follower has just received.
+    void Land(PlacedLog& log, LogsState::Row& state) const {
+        const raft::Node& node = log.server->node();
+        const raft::EntryId before = std::exchange(state.last, node.log().last());
+        const bool in_focus = comparison_ && comparison_->receiver == node.id();
+        if (before != state.last && node.leading() == nullptr &&
+            (view_.app_state.playing || in_focus)) {
+            const bool replaced = in_focus && comparison_->deleted_first > 0;
+            state.arrived_from = replaced ? comparison_->deleted_first : before.index + 1;
+            state.arrival = 0;
+        }
+        log.row.arrived_from = state.arrived_from;
+        log.row.arrival = Glide(state.arrival, 1, 0.05F);
     }
 
     // Animates the commitIndex bar moving to a new commitIndex.
@@ -482,39 +822,31 @@ class LogsWindow {
         const ImGuiIO& io = ImGui::GetIO();
         float turn = io.MouseWheelH;
         if (rows_fit || io.KeyShift) turn += io.MouseWheel;
-        if (turn > 0 && MoreLeft()) state_.first = row_.first - 1;
-        if (turn < 0 && MoreRight()) state_.first = row_.first + 1;
+        if (turn > 0 && MoreLeft()) state_.first = layout_.row.first - 1;
+        if (turn < 0 && MoreRight()) state_.first = layout_.row.first + 1;
 
-        const Target target = TargetAt(FromImgui(ImGui::GetMousePos()));
-        if (target.kind == TargetKind::kEntry) view_.ui.hovered = target;
-        if (ImGui::IsItemClicked() && target.kind != TargetKind::kNone)
-            view_.PostIntent(Select{target});
-        if (ImGui::IsItemClicked()) AskAbout(FromImgui(ImGui::GetMousePos()) - row_.corner);
-    }
-
-    // Opens "why not?" for a click on an uncommitted entry or an empty cell.
-    void AskAbout(Vec2 p) const {
+        const Vec2 p = FromImgui(ImGui::GetMousePos());
+        const auto placed = std::ranges::find_if(layout_.logs, [&](const PlacedLog& log) {
+            return p.y >= log.row.corner.y && p.y < log.row.corner.y + log.row.row;
+        });
+        if (placed == layout_.logs.end()) return;
+        const raft::NodeId id = placed->server->id();
+        const Slot slot = SlotOf(view_.cluster, id);
+        const bool clicked = ImGui::IsItemClicked();
+        const float column = (p.x - layout_.row.corner.x) / layout_.row.pitch;
+        if (column < 0 && clicked) view_.PostIntent(Select{{TargetKind::kServer, slot, 0}});
+        if (column < 0 || column >= static_cast<float>(layout_.row.columns)) return;
+        const Index index = layout_.row.first + static_cast<Index>(column);
+        const raft::Log& log = placed->server->node().log();
+        if (index >= log.first_index() && index <= log.last_index()) {
+            view_.ui.hovered = {TargetKind::kEntry, slot, index};
+            if (clicked) view_.PostIntent(Select{view_.ui.hovered});
+        }
+        // A click on an uncommitted entry or an empty cell asks "why not?".
         using Kind = raft::sim::Goal::Kind;
-        if (p.x < 0 || p.y < 0) return;
-        const raft::NodeId id = NodeAt(static_cast<Slot>(p.y / row_.row));
-        const Index index = IndexAt(p.x + row_.corner.x);
-        if (!view_.cluster.Has(id) || index > last_) return;
-        const raft::Log& log = view_.cluster.server(id).node().log();
-        if (view_.cluster.IsCommitted(log, index)) return;
-        OpenWhyNot(view_, {index > log.last_index() ? Kind::kApplied : Kind::kCommit, id, index});
-    }
-
-    // Returns the entry at `p`, or the row's server if `p` is left of the entries.
-    [[nodiscard]] Target TargetAt(Vec2 p) const {
-        const auto& servers = view_.cluster.servers();
-        const float row = (p.y - row_.corner.y) / row_.row;
-        if (row < 0 || row >= static_cast<float>(servers.size())) return {};
-        const auto slot = static_cast<Slot>(row);
-        if (p.x < row_.corner.x) return {TargetKind::kServer, slot, 0};
-        const raft::Log& log = servers[slot].node().log();
-        const Index index = IndexAt(p.x);
-        const bool there = index >= log.first_index() && index <= log.last_index();
-        return there ? Target{TargetKind::kEntry, slot, index} : Target{};
+        if (clicked && index <= last_ && !view_.cluster.IsCommitted(log, index))
+            OpenWhyNot(view_,
+                       {index > log.last_index() ? Kind::kApplied : Kind::kCommit, id, index});
     }
 
     // Draws the scroll buttons and the links, ending at `right`. Returns their left x.
@@ -527,15 +859,16 @@ class LogsWindow {
             return IconButton(view_, id, icon, box, {.enabled = enabled});
         };
         const auto link = [&](const char* id, const MsgId& words) {
-            const TextStyle style{theme_.accent, theme_.type.tiny, FontKind::kSemiBold};
+            const TextStyle style{theme_.accent, layout_.text, FontKind::kSemiBold};
             right.x -= canvas.MeasureText(view_.Say(words), style).x + theme_.space.small;
             return TextLink(view_, id, view_.Say(words), right + Vec2{theme_.space.tight, 0}, style)
                 .clicked;
         };
         if (MoreLeft() || MoreRight() || state_.first) {
             if (button("###log-right", Icon::kCaretRight, MoreRight()))
-                state_.first = row_.first + 1;
-            if (button("###log-left", Icon::kCaretLeft, MoreLeft())) state_.first = row_.first - 1;
+                state_.first = layout_.row.first + 1;
+            if (button("###log-left", Icon::kCaretLeft, MoreLeft()))
+                state_.first = layout_.row.first - 1;
         }
         if (state_.first && link("###log-newest", _("Latest", "log entries"))) state_.first.reset();
         const bool offered =
@@ -550,15 +883,15 @@ class LogsWindow {
     const Theme& theme_;
     LogsState& state_;
     const Rect area_;
-    Rect body_{};
-    LogRowLayout row_{};     // The first server's row.
-    bool progress_ = false;  // Whether matchIndex and nextIndex are drawn,
-    float strip_ = 0;        // and the height of their strip.
-    float foot_ = 0;         // The height of the foot; 0 if there is none.
-    float name_size_ = 0;
-    float names_ = 0;                                 // The width of the name column.
-    Index last_ = 0;                                  // The highest index in any log.
-    Index base_ = std::numeric_limits<Index>::max();  // The lowest lastIncludedIndex.
+    const std::optional<LogComparison> comparison_;
+    bool animates_ = false;  // Whether this frame continues the previous one.
+    LogsLayout layout_{};
+    Rect body_{};     // The part of `area_` in which the rows scroll.
+    float tall_ = 0;  // The height of all rows.
+    float foot_ = 0;  // The height of the foot; 0 if there is none.
+    Index last_ = 0;  // The highest index in any log or in the comparison.
+    // The first column. The entries that every server has compacted share it.
+    Index oldest_ = std::numeric_limits<Index>::max();
 };
 
 }  // namespace
@@ -573,7 +906,7 @@ void DrawLogs(const View& view, const Rect& area) {
 
 void DrawLogsLegend(const View& view, const Rect& area) {
     const Vec2 start = area.min + Vec2{view.theme.space.small, view.theme.type.tiny};
-    DrawLogsKey(view, *view.paper, start, area.max.x, view.panel->logs);
+    DrawLogsKey(view, *view.paper, start, area.max.x, view.theme.type.tiny, view.panel->logs);
 }
 
 }  // namespace render::views

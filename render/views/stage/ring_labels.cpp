@@ -1,5 +1,6 @@
 // Words, draws and places the labels of the ring view.
 #include "render/views/stage/ring_labels.h"
+#include "render/views/log_row.h"
 
 #include <algorithm>
 #include <cmath>

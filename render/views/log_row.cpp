@@ -1,0 +1,206 @@
+// Draws the entries, the snapshot and the commitIndex of one log.
+#include "render/views/log_row.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <span>
+#include <string>
+
+#include "render/views/cluster_display.h"
+#include "render/views/shapes.h"
+#include "render/views/symbols.h"
+
+namespace render::views {
+
+namespace {
+
+using raft::Index;
+
+constexpr float kDigitHeight = 0.6F;  // Divided by the font size.
+
+// Draws the term above the command or, in a low and wide cell, before it. A command that does not
+// fit is replaced by its kind, cut or omitted. Returns whether it was drawn in full.
+bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
+                  const LogRowLayout& position) {
+    const float text = position.text;
+    const float height = box.height();
+    const bool stacked = text > 0 && height >= 2.3F * text && box.width() >= 2 * text;
+    const bool beside = !stacked && text > 0 && height >= text && box.width() >= height + 2 * text;
+    const std::string digits = std::to_string(cell.term);
+    const float size = Clamp(position.digits, height * (stacked ? 0.7F : 0.85F), height * 0.92F);
+    TextStyle large{theme.ink_on_term, size, FontKind::kSemiBold, Align::kCenter};
+    if (stacked) large.size = std::min(large.size, (height * 0.83F - text) / kDigitHeight);
+    const float most = (beside ? height : box.width()) * 0.84F;
+    large.size *= std::min(most / canvas.MeasureText(digits, large).x, 1.0F);
+    large.size = std::max(std::round(large.size), 1.0F);
+    const float digits_width = canvas.MeasureText(digits, large).x;
+
+    Vec2 term_at = box.center();
+    Vec2 label_at = box.center();
+    float room = box.width() - 2 * theme.thin;
+    if (stacked) {
+        const float letters = text * 0.75F;
+        const float spare = (height - large.size * kDigitHeight - letters) / 3;
+        term_at.y = box.min.y + spare * 1.15F + large.size * kDigitHeight / 2;
+        label_at.y = box.max.y - spare * 1.1F - letters / 2;
+    } else if (beside) {
+        const float taken = digits_width + height * 0.25F;
+        term_at.x = box.min.x + taken - digits_width / 2;
+        label_at.x += taken / 2;
+        room -= taken;
+    }
+    canvas.Text(term_at, digits, large);
+    const auto strike = [&](Vec2 at, float width) {
+        if (!cell.skipped) return;
+        const Vec2 half{std::min(width + theme.space.tight, room) / 2, 0};
+        canvas.Line(at - half, at + half, {theme.ink_on_term, theme.line});
+    };
+    if (!stacked && !beside) {
+        strike(term_at, digits_width);
+        return false;
+    }
+    const TextStyle small{theme.ink_on_term, text, FontKind::kRegular, Align::kCenter};
+    const bool fits = canvas.MeasureText(cell.label, small).x <= room;
+    const std::string label =
+        fits ? cell.label
+             : Ellipsize(canvas, cell.kind.empty() ? cell.label : cell.kind, small, room);
+    canvas.Text(label_at, label, small);
+    strike(label_at, canvas.MeasureText(label, small).x);
+    return fits;
+}
+
+// Draws the cell of an entry, in the proportions of `DrawTermCell`.
+void DrawCellShape(const View& view, Canvas& canvas, const EntryCell& cell, bool configuration,
+                   const Rect& box) {
+    const Theme& theme = view.theme;
+    const TermHue& hue = theme.Term(HueOf(cell.term));
+    const Color fill = cell.saved ? hue.fill : hue.fill.WithAlpha(0.45F);
+    const float side = std::min(box.width(), box.height());
+    const float width = Clamp(side * 0.05F, theme.thin, theme.line * 1.3F);
+    const float dash = cell.committed ? 0 : width * 2.6F;
+    const Stroke rim{hue.rim, width, dash, dash * 0.75F};
+    const bool outlined = !HidesCommitment(view);
+    if (!configuration) {
+        canvas.FillRect(box, side * 0.12F, fill);
+        if (outlined) canvas.StrokeRect(box, side * 0.12F, rim);
+        return;
+    }
+    // Cutting only the upper corners leaves the command its full width.
+    const float cut = side * 0.3F;
+    const Rect inner = box.Inset(0.5F);
+    const Vec2 start{inner.min.x, inner.min.y + cut};
+    const std::array<Vec2, 7> corners{{start,
+                                       {inner.min.x + cut, inner.min.y},
+                                       {inner.max.x - cut, inner.min.y},
+                                       {inner.max.x, start.y},
+                                       inner.max,
+                                       {inner.min.x, inner.max.y},
+                                       start}};
+    canvas.Polygon(std::span(corners).first(6), fill);
+    if (outlined) canvas.Polyline(corners, rim);
+}
+
+// Draws the entries that a snapshot replaced as one block. Its last column shows lastIncludedTerm.
+void DrawSnapshotBlock(const View& view, Canvas& canvas, raft::EntryId last,
+                       const LogRowLayout& position) {
+    const Theme& theme = view.theme;
+    const Index shown = std::min(last.index, position.first + position.columns - 1);
+    const Rect end = CellRect(theme, position, shown);
+    Rect rest = Union(CellRect(theme, position, position.first), end);
+    FramedRect(canvas, rest, 0, theme.down_fill, {theme.ink_soft, theme.thin});
+    const std::string name = view.Say(_("snapshot"));
+    const std::string brief = "≤" + std::to_string(last.index);
+    const TextStyle style{theme.ink,
+                          std::min(std::max(position.text, theme.type.tiny), position.height),
+                          FontKind::kRegular, Align::kCenter};
+    if (shown == last.index) rest.max.x = end.min.x;
+    const std::string text = shown == last.index ? name : name + " " + brief;
+    const bool named = canvas.MeasureText(text, style).x + theme.space.tight < rest.width();
+    if (named) canvas.Text(rest.center(), text, style);
+    if (shown != last.index) return;
+    DrawCellText(canvas, theme, {.term = last.term, .label = named ? brief : name, .kind = brief},
+                 end, position);
+}
+
+void DrawCommitIndex(Canvas& canvas, const Theme& theme, const raft::Node& node,
+                     const LogRowLayout& position) {
+    const Index commit = node.commit_index();
+    if (commit == 0 || commit + 1 < position.first || commit >= position.first + position.columns)
+        return;
+    float x = ColumnLeftX(position, commit + 1);
+    if (position.sweep) {
+        const float from = ColumnLeftX(position, position.swept_from + 1);
+        x = std::max(from + (x - from) * *position.sweep, position.corner.x);
+    }
+    const float half = Clamp(position.pitch * 0.04F, theme.thick * 0.4F, theme.thick * 0.7F);
+    canvas.FillRect({{x - half, position.corner.y - theme.line},
+                     {x + half, position.corner.y + position.height + theme.line}},
+                    half, theme.ink);
+}
+
+}  // namespace
+
+bool HidesCommitment(const View& view) {
+    if (view.app_state.narration.you) return true;
+    const bool exercise = view.app_state.source.starts_with(kPracticePrefix);
+    return !view.Shows(raft::sim::ScreenPart::kCommit) && (exercise || !view.InLesson());
+}
+
+void FitColumns(LogRowLayout& position, float room, const Theme& theme) {
+    position.pitch = std::min(room / static_cast<float>(position.columns), position.height * 1.5F);
+    position.text = std::max(std::round(std::min(position.height * 0.25F, position.pitch * 0.26F)),
+                             theme.type.tiny);
+}
+
+float ColumnLeftX(const LogRowLayout& position, Index index) {
+    const auto column = static_cast<double>(index) - static_cast<double>(position.first);
+    return position.corner.x + static_cast<float>(column) * position.pitch;
+}
+
+Rect CellRect(const Theme& theme, const LogRowLayout& position, Index index) {
+    const float gap = Clamp(position.pitch * 0.055F, 1.2F * theme.scale, 4 * theme.scale);
+    const float left = ColumnLeftX(position, index);
+    return {{left + gap, position.corner.y},
+            {left + position.pitch - gap, position.corner.y + position.height}};
+}
+
+std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+                    const LogRowLayout& position) {
+    const Theme& theme = view.theme;
+    const raft::Log& log = node.log();
+    const Index end = position.first + position.columns;
+    if (position.columns == 0) return 0;
+    if (log.base().index >= position.first) DrawSnapshotBlock(view, canvas, log.base(), position);
+    // Otherwise a log that has scrolled out of view would look empty.
+    if (log.last_index() > 0 && log.last_index() < position.first) {
+        const Vec2 at = position.corner + Vec2{theme.space.small, position.height / 2};
+        DrawEllipsized(
+            canvas, at,
+            view.translator.Say(_("ends at index {index}"),
+                                {{"index", std::to_string(log.last_index())}}),
+            {theme.ink_soft, std::min(std::max(position.text, theme.type.small), position.height)},
+            ColumnLeftX(position, end) - at.x);
+    }
+    std::size_t abridged = 0;
+    const Index last = std::min(end - 1, log.last_index());
+    for (Index index = std::max(position.first, log.first_index()); index <= last; ++index) {
+        const Rect box = CellRect(theme, position, index);
+        const EntryCell cell = CellOf(view, node, index);
+        view.AnchorAt(box, node.id(), index);
+        if (position.arrival < 1 && index >= position.arrived_from) {
+            // The small cell that traveled in the message grows into its slot.
+            const Vec2 small{std::min(box.width(), box.height()) / 5, box.height() / 5};
+            const Vec2 half = Lerp(small, (box.max - box.min) * 0.5F, position.arrival);
+            DrawTermCell(canvas, theme, cell.term, cell.committed && !HidesCommitment(view),
+                         {box.center() - half, box.center() + half});
+            continue;
+        }
+        DrawCellShape(view, canvas, cell, log.At(index).configuration() != nullptr, box);
+        if (!DrawCellText(canvas, theme, cell, box, position)) ++abridged;
+    }
+    if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(canvas, theme, node, position);
+    return abridged;
+}
+
+}  // namespace render::views

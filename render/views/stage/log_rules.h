@@ -1,0 +1,67 @@
+// Shows Raft's rules in the logs view: the consistency check and the deletion of a conflicting
+// suffix (§5.3), the up-to-date comparison (§5.4.1), votedFor and a leader's acknowledgements.
+//
+// Verdicts are copied from the event in focus. No rule is evaluated here.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "raft/protocol/log.h"
+#include "render/views/log_row.h"
+#include "render/views/symbols.h"
+
+namespace render::views {
+
+// One server's row in the logs view.
+struct PlacedLog {
+    const raft::sim::Server* server = nullptr;
+    LogRowLayout row{};
+};
+
+// A comparison between an entry that a request names and the receiver's log. Index 0 is the start
+// of a log.
+struct LogComparison {
+    MarkShape shape = MarkShape::kCircle;       // A circle for AppendEntries, a square for a vote.
+    raft::Answer answer = raft::Answer::kNone;  // `kNone` if a bug skipped the check.
+    raft::NodeId sender{};
+    std::optional<raft::Index> sender_index{};  // nullopt if its log does not have the entry now.
+    raft::NodeId receiver{};
+    raft::Index receiver_index = 0;  // Beyond the end of a log that is too short.
+    // The range that the receiver then deleted, or 0 and 0, and its log before that if known.
+    raft::Index deleted_first = 0;
+    raft::Index deleted_last = 0;
+    std::optional<raft::Log> log_before{};
+    std::string rule{};      // "Consistency check"
+    std::string compared{};  // "prevLogIndex 4, prevLogTerm 3"; may be empty.
+    std::string outcome{};   // "S2's entry 4 has term 2"
+
+    // The highest index that it draws in the receiver's row.
+    [[nodiscard]] raft::Index LastIndex() const { return std::max(receiver_index, deleted_last); }
+};
+
+// Returns the comparison that the input in focus caused. Returns nullopt if there is none, if the
+// receiver's log no longer shows it, or if it could give away an answer or a hidden bug.
+[[nodiscard]] std::optional<LogComparison> ComparisonInFocus(const View& view);
+
+// Outlines the two entries in `logs`, joins them with a line that carries the verdict, and draws
+// the deleted entries crossed out. Entries that the line crosses fade into `background`. `gap` is
+// the free height above a row, and `lead_in` the width of the slot for index 0.
+void DrawComparison(const View& view, Canvas& canvas, const LogComparison& comparison,
+                    std::span<const PlacedLog> logs, float gap, float lead_in, Color background);
+// Describes `comparison` on one line at font size `text`, from `start` to at most x = `right`.
+void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& comparison,
+                        Vec2 start, float right, float text);
+
+// Returns whether `server` has a note to draw after its log: as a leader the acknowledgements of
+// its last entry, until that is committed, or else votedFor while an election in its term is open.
+[[nodiscard]] bool HasLogNote(const View& view, const raft::sim::Server& server);
+// Returns the width that any note in this cluster needs at font size `text`.
+[[nodiscard]] float LogNoteWidth(const View& view, Canvas& canvas, float text);
+// Draws that note at the left of `box`, unless it does not fit. REQUIRES: `HasLogNote`.
+void DrawLogNote(const View& view, Canvas& canvas, const raft::sim::Server& server, const Rect& box,
+                 float text);
+
+}  // namespace render::views
