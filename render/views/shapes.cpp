@@ -1,4 +1,4 @@
-// Draws servers, messages and logs from the cluster's state.
+// Draws servers and messages from the cluster's state.
 #include "render/views/shapes.h"
 
 #include <algorithm>
@@ -16,7 +16,6 @@ namespace render::views {
 
 namespace {
 
-using raft::Index;
 using raft::sim::Server;
 
 constexpr float kTokenHeight = 22;
@@ -56,15 +55,6 @@ ServerColors ColorsOf(const Theme& theme, const Server& server) {
 
 TextStyle TokenStyle(const Theme& theme, const Server& server) {
     return {ColorsOf(theme, server).ink, theme.type.tiny, FontKind::kSemiBold, Align::kCenter};
-}
-
-Color Blend(Color a, Color b, float fraction) {
-    const auto mix = [fraction](std::uint8_t from, std::uint8_t to) {
-        const auto start = static_cast<float>(from);
-        return static_cast<std::uint8_t>(
-            std::lround(start + (static_cast<float>(to) - start) * fraction));
-    };
-    return {mix(a.r, b.r), mix(a.g, b.g), mix(a.b, b.b), mix(a.a, b.a)};
 }
 
 // Returns `style`, made smaller if `text` would be wider than `width`.
@@ -144,174 +134,6 @@ void DrawBadges(const View& view, Canvas& canvas, const Server& server,
         DrawIcon(canvas, Icon::kWarning, badge({-1, -1}), size * 1.4F, theme.alarm);
     if (server.disk().outstanding() && !view.InLesson() && position.detail == DetailLevel::kFull)
         DrawIcon(canvas, Icon::kDisk, badge({1, 1}), size * 0.85F, theme.ink_soft);
-}
-
-// Returns how many entries the commit animation has passed. Those glow and then fade.
-float SweepFront(const raft::Node& node, const LogRowLayout& position) {
-    constexpr float kFast = 1.7F;  // The sweep ends before the glow has faded.
-    const auto entries = static_cast<float>(node.commit_index() - position.swept_from);
-    return std::min(position.sweep.value_or(1) * kFast, 1.0F) * entries;
-}
-
-float LightOn(const raft::Node& node, const LogRowLayout& position, Index index) {
-    if (!position.sweep || index <= position.swept_from || index > node.commit_index()) return 0;
-    const auto at = static_cast<float>(index - position.swept_from) - 1;
-    return Clamp(SweepFront(node, position) - at, 0.0F, 1.0F) * (1 - *position.sweep);
-}
-
-// The text of a log cell. The first of `headings` that fits is drawn; the last one always is.
-struct CellText {
-    std::vector<std::string> headings{};
-    std::string detail{};
-    bool struck = false;  // Strikes out the detail or, if that is not drawn, the heading.
-};
-
-CellText EntryText(const View& view, const raft::Entry& entry, const std::string& label) {
-    const std::string number = std::to_string(entry.term);
-    CellText text{{TermText(view, entry.term), "t" + number, number}, label};
-    if (const raft::Configuration* members = entry.configuration()) {
-        text.headings.insert(text.headings.begin(),
-                             view.translator.Say(members->joint() ? _("term {term} · joint config")
-                                                                  : _("term {term} · config"),
-                                                 {{"term", number}}));
-    }
-    return text;
-}
-
-std::string SnapshotDetail(const View& view, raft::EntryId last) {
-    return view.translator.Say(
-        _("to index {index}, term {term}", "the last entry in a snapshot"),
-        {{"index", std::to_string(last.index)}, {"term", std::to_string(last.term)}});
-}
-
-std::string SnapshotBrief(raft::EntryId last) {
-    return "≤" + std::to_string(last.index) + " t" + std::to_string(last.term);
-}
-
-TextStyle CellStyle(const Theme& theme, float letters, FontKind font) {
-    return {theme.ink_on_term, std::round(theme.type.small * letters), font, Align::kCenter};
-}
-
-// Draws the heading above the detail or, in a low cell, before it. The detail is cut or omitted if
-// it does not fit.
-void DrawCellText(Canvas& canvas, const Theme& theme, const CellText& text, const Rect& box,
-                  float letters) {
-    TextStyle bold = CellStyle(theme, letters, FontKind::kSemiBold);
-    TextStyle plain = CellStyle(theme, letters, FontKind::kRegular);
-    const float room = box.width() - 4 * theme.scale;
-    const bool stacked = box.height() >= bold.size * 1.9F;
-    const auto width = [&](const std::string& line, const TextStyle& style) {
-        return canvas.MeasureText(line, style).x;
-    };
-    const auto draw_last = [&](Vec2 at, const std::string& line, const TextStyle& style) {
-        canvas.Text(at, line, style);
-        if (!text.struck) return;
-        const Vec2 half{std::min(width(line, style) + theme.space.tight, room) / 2, 0};
-        canvas.Line(at - half, at + half, {style.color, style.size / 10});
-    };
-    const float gap = theme.space.tight;
-    const auto heading_for = [&](float space, std::size_t skipped) {
-        return *std::find_if(text.headings.begin(),
-                             text.headings.end() - 1 - static_cast<std::ptrdiff_t>(skipped),
-                             [&](const std::string& one) { return width(one, bold) <= space; });
-    };
-    // Beside a detail, the bare number of a term would be ambiguous.
-    const bool beside = !stacked && !text.detail.empty() && text.headings.size() > 1;
-    std::string heading = beside ? heading_for(0, 1) : heading_for(room, 0);
-    const float detail_room = beside ? room - width(heading, bold) - gap : room;
-    plain.size = std::max(ShrunkToFit(canvas, text.detail, plain, detail_room).size,
-                          std::round(plain.size * 0.8F));
-    const bool fits = width(text.detail, plain) <= detail_room;
-    if (text.detail.empty() || (!stacked && !beside) ||
-        (!fits && detail_room < 2.6F * plain.size)) {
-        heading = heading_for(room, 0);
-        return draw_last(box.center(), heading, ShrunkToFit(canvas, heading, bold, room + 2));
-    }
-    const std::string detail = Ellipsize(canvas, text.detail, plain, detail_room);
-    if (stacked) {
-        const Vec2 apart{0, bold.size * 0.48F};
-        canvas.Text(box.center() - apart, heading, ShrunkToFit(canvas, heading, bold, room));
-        return draw_last(box.center() + apart, detail, plain);
-    }
-    canvas.Text(box.center() - Vec2{(width(detail, plain) + gap) / 2, 0}, heading, bold);
-    draw_last(box.center() + Vec2{(width(heading, bold) + gap) / 2, 0}, detail, plain);
-}
-
-// The width of the pointed ends of a configuration entry, at scale 1.
-constexpr float kConfigurationTip = 7;
-
-void DrawEntry(const View& view, Canvas& canvas, const raft::Node& node, Index index,
-               const Rect& box, const LogRowLayout& position) {
-    const Theme& theme = view.theme;
-    const EntryCell cell = CellOf(view, node, index);
-    const raft::Entry& entry = node.log().At(index);
-    const TermHue& hue = theme.Term(HueOf(cell.term));
-    const bool outlined = !HidesCommitment(view);
-    Color fill = cell.saved ? hue.fill : hue.fill.WithAlpha(0.4F);
-    if (outlined) fill = Blend(fill, theme.good, 0.4F * LightOn(node, position, index));
-    const Stroke rim = cell.committed
-                           ? Stroke{hue.rim, theme.line * 1.2F}
-                           : Stroke{theme.ink, theme.line, 4 * theme.scale, 3.5F * theme.scale};
-    if (entry.configuration() != nullptr) {
-        const float tip = std::min(kConfigurationTip * theme.scale, box.width() / 5);
-        const float y = box.center().y;
-        const std::array<Vec2, 7> corners{{{box.min.x, y},
-                                           {box.min.x + tip, box.min.y},
-                                           {box.max.x - tip, box.min.y},
-                                           {box.max.x, y},
-                                           {box.max.x - tip, box.max.y},
-                                           {box.min.x + tip, box.max.y},
-                                           {box.min.x, y}}};
-        canvas.Polygon(std::span(corners).first(6), fill);
-        if (outlined) canvas.Polyline(corners, rim);
-    } else {
-        canvas.FillRect(box, theme.radius_small, fill);
-        if (outlined) canvas.StrokeRect(box, theme.radius_small, rim);
-    }
-    CellText text = position.terms_only ? CellText{{std::to_string(cell.term)}}
-                                        : EntryText(view, entry, cell.label);
-    text.struck = cell.skipped;
-    DrawCellText(canvas, theme, text, box, position.letters);
-}
-
-// Draws the entries that a snapshot replaced as a stack of sheets, with the last included entry.
-void DrawSnapshot(const View& view, Canvas& canvas, raft::EntryId last, Rect box, float letters) {
-    const Theme& theme = view.theme;
-    const Vec2 sheet{std::min(3 * theme.scale, box.width() / 12), 0};
-    for (int i = 0; i < 3; ++i) {
-        if (i > 0) box.min = box.min + sheet;
-        FramedRect(canvas, box, 0, theme.down_fill, {theme.ink_soft, theme.thin});
-    }
-    const TextStyle bold = CellStyle(theme, letters, FontKind::kSemiBold);
-    const std::string name = view.Say(_("snapshot"));
-    const std::string detail = SnapshotDetail(view, last);
-    const std::string brief = SnapshotBrief(last);
-    const auto fits = [&](const std::string& text) {
-        return canvas.MeasureText(text, bold).x <= box.width() - theme.space.tight;
-    };
-    const bool stacked = box.height() >= bold.size * 1.9F && fits(name) && fits(brief);
-    DrawCellText(canvas, theme,
-                 stacked ? CellText{{name}, fits(detail) ? detail : brief}
-                         : CellText{{name + " " + detail, name + " " + brief, brief}},
-                 box, letters);
-}
-
-void DrawCommitIndex(Canvas& canvas, const Theme& theme, const raft::Node& node,
-                     const LogRowLayout& position) {
-    const Index commit = node.commit_index();
-    if (commit == 0 || commit + 1 < position.first || commit >= position.first + position.columns)
-        return;
-    float x = ColumnLeftX(position, commit + 1);
-    if (position.sweep) {
-        const float from = ColumnLeftX(position, position.swept_from + 1);
-        const float share =
-            SweepFront(node, position) / static_cast<float>(commit - position.swept_from);
-        x = std::max(from + (x - from) * share, position.corner.x);
-    }
-    const float half = theme.thick * (position.terms_only ? 0.5F : 0.65F);
-    canvas.FillRect({{x - half, position.corner.y - theme.thin},
-                     {x + half, position.corner.y + position.height + theme.thin}},
-                    0, theme.ink);
 }
 
 }  // namespace
@@ -451,8 +273,8 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
                 const auto* life = std::get_if<raft::sim::LifecycleEvent>(&event.body);
                 return life != nullptr && life->change == raft::sim::LifecycleChange::kCrashed;
             });
-        colors.fill = Blend(theme.Term(HueOf(server.node().current_term())).fill, colors.fill,
-                            crash.value_or(1));
+        colors.fill = Mix(theme.Term(HueOf(server.node().current_term())).fill, colors.fill,
+                          crash.value_or(1));
     }
     // The outline is a larger disc underneath, which is cheaper to draw than an arc.
     canvas.Disc(position.center, r, colors.rim);
@@ -496,89 +318,6 @@ LineKind KindOf(raft::MessageType type, bool empty) {
             return LineKind::kOther;
     }
     return LineKind::kOther;
-}
-
-bool HidesCommitment(const View& view) {
-    if (view.app_state.narration.you) return true;
-    const bool exercise = view.app_state.source.starts_with(kPracticePrefix);
-    return !view.Shows(raft::sim::ScreenPart::kCommit) && (exercise || !view.InLesson());
-}
-
-float WideColumnWidth(const View& view, Canvas& canvas, Index index, float letters) {
-    const Theme& theme = view.theme;
-    const auto width_of = [&](const std::string& text) {
-        return canvas.MeasureText(text, CellStyle(theme, letters, FontKind::kSemiBold)).x;
-    };
-    float width = 0;
-    const raft::Configuration* measured = nullptr;  // Most servers share the same entry.
-    for (const Server& server : view.cluster.servers()) {
-        const raft::Log& log = server.node().log();
-        if (index == log.base().index) {
-            const float text =
-                std::max(width_of(view.Say(_("snapshot"))), width_of(SnapshotBrief(log.base())));
-            width = std::max(width, text + theme.space.large + theme.space.hair);
-        }
-        if (index < log.first_index() || index > log.last_index()) continue;
-        const raft::Entry& entry = log.At(index);
-        if (entry.configuration() == nullptr || entry.configuration() == measured) continue;
-        measured = entry.configuration();
-        const CellText text = EntryText(view, entry, CellOf(view, server.node(), index).label);
-        const float line = width_of("t" + std::to_string(entry.term) + " " + text.detail);
-        width = std::max(width, std::max(line, width_of(text.headings.front())) +
-                                    2 * kConfigurationTip * theme.scale);
-    }
-    return width;
-}
-
-void FitColumns(LogRowLayout& position, float room, float scale) {
-    position.pitch = std::min(room / static_cast<float>(position.columns), position.height * 1.5F);
-    position.letters =
-        Clamp(std::min(position.height / 34, position.pitch / 46) / scale, 0.8F, 1.8F);
-}
-
-float ColumnLeftX(const LogRowLayout& position, Index index) {
-    const auto column = static_cast<double>(index) - static_cast<double>(position.first);
-    float x = position.corner.x + static_cast<float>(column) * position.pitch;
-    for (const auto& [wide_index, extra] : position.wide) x += wide_index < index ? extra : 0;
-    return x;
-}
-
-void DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-             const LogRowLayout& position) {
-    const Theme& theme = view.theme;
-    const raft::Log& log = node.log();
-    const float gap = (position.terms_only ? 1.2F : 2.5F) * theme.scale;
-    const Index end = position.first + position.columns;
-    const auto box_of = [&](Index from, Index to) {
-        return Rect{{ColumnLeftX(position, from) + gap, position.corner.y},
-                    {ColumnLeftX(position, to) - gap, position.corner.y + position.height}};
-    };
-    if (view.paper == nullptr) {
-        canvas.FillRect(box_of(position.first, end), theme.radius_small,
-                        theme.track.WithAlpha(0.55F));
-    }
-    if (log.base().index >= position.first) {
-        DrawSnapshot(view, canvas, log.base(),
-                     box_of(position.first, std::min(log.first_index(), end)), position.letters);
-    }
-    // Otherwise a log that has scrolled out of view would look empty.
-    if (log.last_index() > 0 && log.last_index() < position.first) {
-        const Rect row = box_of(position.first, end);
-        DrawEllipsized(canvas, {row.min.x + theme.space.small, row.center().y},
-                       view.translator.Say(_("ends at index {index}"),
-                                           {{"index", std::to_string(log.last_index())}}),
-                       {theme.ink_soft, std::min(theme.type.small, position.height)},
-                       row.width() - theme.space.small);
-    }
-    const Index last = std::min(end - 1, log.last_index());
-    for (Index index = std::max(position.first, log.first_index()); index <= last; ++index) {
-        const Rect box = box_of(index, index + 1);
-        DrawEntry(view, canvas, node, index, box, position);
-        if (index == position.selected || (position.points && position.points(index)))
-            DrawSelection(canvas, theme, box.Inset(-2 * theme.scale));
-        view.AnchorAt(box, node.id(), index);
-    }
-    if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(canvas, theme, node, position);
 }
 
 std::optional<float> AnimationProgress(const View& view, const Server& server,

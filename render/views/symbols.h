@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "raft/protocol/configuration.h"
@@ -27,15 +28,16 @@ enum class MarkShape : std::uint8_t {
 void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::Answer answer,
                 Vec2 center, float size);
 
-// Draws an entry that shows only its term, as one large digit. It is dashed unless `committed`.
-void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term, bool committed,
-                  const Rect& box);
+// Draws an entry that shows only its term, as one large digit. It is dashed unless `committed`,
+// and has no outline if that is nullopt.
+void DrawTermCell(Canvas& canvas, const Theme& theme, raft::Term term,
+                  std::optional<bool> committed, const Rect& box);
 
 // What the symbol of a message shows.
 struct MessageSymbol {
     struct Cell {
         raft::Term term = 0;
-        bool committed = false;
+        std::optional<bool> committed{};  // See `DrawTermCell`.
     };
 
     raft::MessageType type = raft::MessageType::kAppendEntries;
@@ -72,7 +74,9 @@ struct QuorumTally {
     };
 
     MarkShape shape = MarkShape::kSquare;
-    std::vector<Row> rows{};  // One; in a joint configuration C_old, then C_new.
+    std::vector<Row> rows{};       // One; in a joint configuration C_old, then C_new.
+    bool majority_decides = true;  // If false, there is no majority line.
+    float name_size = 0;  // The font size of "old" and "new"; 0 to derive it from the marks.
 };
 
 // Counts `answer_of` over the voters of `configuration`.

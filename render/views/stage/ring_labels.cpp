@@ -1,5 +1,6 @@
 // Words, measures and draws the text of the cluster picture.
 #include "render/views/stage/ring_labels.h"
+#include "render/views/log_row.h"
 
 #include <algorithm>
 #include <cmath>
