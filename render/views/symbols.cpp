@@ -105,14 +105,17 @@ Rect DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& s
 // Draws a request without entries, in the color of its term.
 void DrawRequest(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol, Vec2 center,
                  float size) {
-    const Color color = theme.Term(HueOf(symbol.term)).rim;
+    const TermHue& hue = theme.Term(HueOf(symbol.term));
     const MarkShape shape = ShapeOf(symbol.type);
-    DrawMarkShape(canvas, shape, center, size, color, {color, std::max(size * 0.085F, theme.thin)});
+    const bool tentative = shape == MarkShape::kDashedSquare;
+    DrawMarkShape(canvas, shape, center, size, tentative ? hue.fill : hue.rim,
+                  {hue.rim, std::max(size * 0.085F, theme.thin)});
     if (symbol.type == raft::MessageType::kAppendEntries) return;
     const Icon icon = shape == MarkShape::kCircle    ? Icon::kCrown
                       : shape == MarkShape::kHexagon ? Icon::kDisk
                                                      : Icon::kQuestion;
-    DrawIcon(canvas, icon, center, size * 0.62F, theme.panel);
+    DrawIcon(canvas, icon, center, size * (icon == Icon::kQuestion ? 0.8F : 0.62F),
+             tentative ? hue.rim : theme.panel);
 }
 
 TextStyle RowNameStyle(const Theme& theme, const QuorumTally& tally, float mark) {

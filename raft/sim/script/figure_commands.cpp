@@ -142,7 +142,7 @@ constexpr CommandSpec kNameCommand{
     .word = "name",
     .category = CommandCategory::kTeaching,
     .usage = "name SERVER TEXT [zh TEXT]",
-    .sentence = _("Sets the name under which figures show a server."),
+    .sentence = _("Sets the name under which a server is shown."),
     .example = "name S1 \"leader\"",
     .parts = _("Commands still refer to the server as S1, S2 and so on."),
     .parse = &ParseNameServer,
@@ -181,7 +181,7 @@ constexpr CommandSpec kHideCommand{
     .word = "hide",
     .category = CommandCategory::kTeaching,
     .usage = "hide SERVER ...|MESSAGES|commands|footnotes|none",
-    .sentence = _("Leaves servers, messages or details out of figures."),
+    .sentence = _("Leaves servers, messages or details out of the picture."),
     .example = "hide S4 S5",
     .parts = _("Hidden servers keep running. MESSAGES: a type, like AppendEntriesReply or "
                "AppendEntries S1 -> S3.\ncommands: log entries show only their terms. none: "
@@ -223,7 +223,7 @@ constexpr CommandSpec kFieldsCommand{
     .word = "fields",
     .category = CommandCategory::kTeaching,
     .usage = "fields FIELD ...|none",
-    .sentence = _("Selects the RPC fields that label messages in figures."),
+    .sentence = _("Selects the RPC fields that are shown for messages."),
     .example = "fields prevLogIndex prevLogTerm success",
     .parts = _("FIELD, shown by default: term, prevLogIndex, prevLogTerm, entries, leaderCommit, "
                "success,\nlastLogIndex, lastLogTerm, voteGranted, lastIncludedIndex, "

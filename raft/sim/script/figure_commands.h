@@ -1,4 +1,4 @@
-// Script commands that annotate and configure exported figures. None affects the cluster.
+// Script commands that annotate and configure figures and the window. None affects the cluster.
 #pragma once
 
 #include <cstdint>
@@ -47,7 +47,7 @@ struct Footnote {
     bool operator==(const Footnote&) const = default;
 };
 
-// `name S1 "TEXT"`: the name under which figures show a server.
+// `name S1 "TEXT"`: the name under which a server is shown.
 struct NameServer {
     NodeId server{};
     LocalizedText name{};  // One line, not empty.
@@ -57,7 +57,7 @@ struct NameServer {
     bool operator==(const NameServer&) const = default;
 };
 
-// `hide S4 S5`: leaves something out of figures, in addition to what is already hidden.
+// `hide S4 S5`: leaves something out of the picture, in addition to what is already hidden.
 struct Hide {
     enum class What : std::uint8_t {
         kCommands,   // The commands in log entries, leaving their terms.

@@ -237,8 +237,11 @@ StageAreas StageAreasOf(const View& view, const Rect& area) {
     const float links = view.controls ? (view.InLesson() ? 4 : 7.2F) * view.theme.type.small : 0;
     areas.links = {rest.max - Vec2{margin + links, margin + 2.5F * font},
                    rest.max - Vec2{margin, margin}};
-    // A wide stage has room to spare at its sides, and any other needs its whole width.
-    if (const float column = 17 * font; rest.width() - 2 * column > 1.4F * rest.height()) {
+    // A wide stage has room to spare at its sides, unless every server has a card.
+    const bool cards =
+        view.Shows(raft::sim::ScreenPart::kValues) || view.Shows(raft::sim::ScreenPart::kDisks);
+    if (const float column = 17 * font;
+        !cards && rest.width() - 2 * column > 1.4F * rest.height()) {
         areas.cluster = {rest.min + Vec2{column, 0}, rest.max - Vec2{column, 0}};
         areas.card = {{rest.min.x + margin, rest.max.y - margin - 7 * font},
                       {areas.cluster.min.x, rest.max.y - margin}};

@@ -289,9 +289,14 @@ RingLabel StateLabel(const View& view, const Server& server) {
     if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
     if (!view.Shows(ScreenPart::kValues) || view.cluster.recorded()) return label;
     const std::string values = StateMachineText(server);
-    label.lines.push_back({view.Say(_("State machine")), theme.ink_soft});
-    label.lines.push_back(values.empty() ? Line{view.Say(_("empty")), theme.ink_soft}
-                                         : Line{values, theme.ink, true});
+    const std::string shown = values.empty() ? view.Say(_("empty")) : values;
+    if (!label.lines.empty()) {
+        label.lines.push_back(
+            {view.translator.Say(_("State machine: {values}"), {{"values", shown}}), theme.ink});
+        return label;
+    }
+    label.lines = {{view.Say(_("State machine")), theme.ink_soft},
+                   {shown, values.empty() ? theme.ink_soft : theme.ink, !values.empty()}};
     return label;
 }
 

@@ -311,6 +311,10 @@ class LabelPlacer {
     [[nodiscard]] bool IsUnambiguous(Slot own, const Rect& box, bool caption) const {
         const Vec2 node = ring_.nodes[own];
         const Vec2 end = NearestIn(box, node);
+        const Vec2 away = box.center() - node;
+        const Vec2 out = ring_.outward[own];
+        const bool inside = away.x * out.x + away.y * out.y < -0.6F * Distance({}, away);
+        if (off_links_ && inside && group_.slots.size() > 2) return false;
         for (const Slot a : group_.slots) {
             const Vec2 other = ring_.nodes[a];
             const bool confusing =
