@@ -4,6 +4,7 @@
 
 #include <doctest/doctest.h>
 
+#include "raft/sim/script/client_commands.h"
 #include "tests/sim/helpers.h"
 
 namespace raft::sim::client_test {
@@ -124,6 +125,35 @@ TEST_CASE("client: a request to a specific server is not retried when it is reje
     Do(cluster, {"deliver all"});
     CHECK(cluster.requests().size() == 1);
     CHECK(cluster.server(kS1).node().log().last_index() == 1);
+}
+
+TEST_CASE("client: without retries, requests wait for a leader and are then sent once") {
+    for (const char* sessions : {"set client-sessions off", "set client-sessions on"}) {
+        Cluster cluster = ManualCluster(3);
+        Do(cluster,
+           {"set client-retry off", sessions, "put x 1", "get x as C2", "get x as C3 mode local"});
+        CHECK(First(cluster).awaits_leader);
+        CHECK(cluster.requests()[1].awaits_leader);
+        CHECK(Last(cluster).status == RequestStatus::kDone);  // It needs no leader.
+        CHECK(cluster.Do(Retry{ClientId{1}}).error().english().ends_with("waiting for a leader"));
+        Do(cluster, {"timeout S2", "deliver all"});
+        for (const Request& request : {First(cluster), cluster.requests()[1]}) {
+            CHECK(request.status == RequestStatus::kDone);
+            CHECK(request.server == kS2);
+            CHECK(request.attempt == 1);
+            CHECK_FALSE(request.awaits_leader);
+        }
+    }
+}
+
+TEST_CASE("client: with default-read lease, the leader answers without a round of heartbeats") {
+    Cluster cluster = ManualCluster(3);
+    Do(cluster,
+       {"set checkquorum on", "set default-read lease", "timeout S1", "deliver all", "get x"});
+    CHECK(Last(cluster).read == ReadMode::kLease);
+    CHECK(Last(cluster).status == RequestStatus::kDone);
+    Do(cluster, {"set default-read readindex", "get x"});
+    CHECK(Last(cluster).waiting());
 }
 
 TEST_CASE("client: a first request to a specific server also opens the session") {

@@ -603,6 +603,7 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
         {"duplicates", {"heartbeat S1", "duplicate"}},
         {"apply", {"set apply manual"}},
         {"compaction", {"set snapshot-every 1"}},
+        {"unsent", {"set client-retry off", "crash S1", "put x 1"}},
         {"autopilot", {"set auto-join on"}},
         {"stop", {"set hand-over on", "stop S1"}},
         {"timers", {"set checkquorum on"}},

@@ -171,6 +171,25 @@ std::optional<NodeId> Clients::OnlyServer(const Simulation& sim, const Client& c
     return named || sim.options.client_retry ? named : ChooseServer(sim, client);
 }
 
+bool Clients::MustAwaitLeader(const Simulation& sim, std::optional<NodeId> named) {
+    return !named && !sim.options.client_retry && !sim.servers.leader();
+}
+
+void Clients::SendOnce(Simulation& sim, RequestId id, NodeId server) {
+    Request& request = *RequestOf(id);
+    request.once = true;
+    if (request.serial != 0) ChooseSession(ClientOf(request.client), request);
+    SendRequest(sim, id, server, RequestStep::kAsked);
+}
+
+void Clients::OnLeaderElected(Simulation& sim, NodeId leader, EventId cause) {
+    for (const RequestId id : std::exchange(awaiting_leader_, {})) {
+        RequestOf(id)->awaits_leader = false;
+        RequestOf(id)->cause = cause;
+        SendOnce(sim, id, leader);
+    }
+}
+
 NodeId Clients::NextRoundRobin(const Simulation& sim, NodeId server) const {
     return NodeId{Number(server) % static_cast<std::uint32_t>(sim.servers.size()) + 1};
 }
@@ -350,6 +369,7 @@ Status Clients::Submit(Simulation& sim, const Operation& operation, std::optiona
                        ClientId as, bool no_session) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(to));
     Client& client = ClientOf(as);
+    const bool awaits_leader = MustAwaitLeader(sim, to);
     to = OnlyServer(sim, client, to);
     no_session = no_session || !sim.options.client_sessions;
     ReleaseOperation(client, std::exchange(client.open, 0));
@@ -358,11 +378,11 @@ Status Clients::Submit(Simulation& sim, const Operation& operation, std::optiona
     const RequestId id = NewCommand(sim, client, operation, session);
     Request& request = *RequestOf(id);
     request.exactly_once = !no_session;
-    if (to.has_value()) {
-        request.once = true;
-        // It is sent only once, so it must open the session itself if necessary.
-        if (session) ChooseSession(client, request);
-        SendRequest(sim, id, *to, RequestStep::kAsked);
+    request.awaits_leader = awaits_leader;
+    if (awaits_leader) {
+        awaiting_leader_.push_back(id);
+    } else if (to.has_value()) {
+        SendOnce(sim, id, *to);
     } else if (!session) {
         SendRequest(sim, id, ChooseServer(sim, client), RequestStep::kAsked);
     } else {
@@ -402,6 +422,11 @@ Status Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
         RequestOf(client.last)->cause = sim.root;
         OnRetry(sim, client.last);
         return Status::Ok();
+    }
+    if (last->awaits_leader) {
+        return Refused(
+            FormatText(_("{client} has not sent its last command yet: it is waiting for a leader"),
+                       {{"client", PrintClient(as)}}));
     }
     if (last->waiting() && !last->asked) {
         return Refused(FormatText(
@@ -800,22 +825,33 @@ void Clients::OnStaleRead(Simulation& sim, Request& request, const Reply& reply)
     SendRequest(sim, request.id, next, RequestStep::kAsked);
 }
 
+static ReadMode ModeOf(DefaultRead usual) {
+    if (usual == DefaultRead::kReadIndex) return ReadMode::kReadIndex;
+    return usual == DefaultRead::kLease ? ReadMode::kLease : ReadMode::kLocal;
+}
+
 Status Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadMode> mode,
                     std::optional<NodeId> from, ClientId as) {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(from));
     Client& client = ClientOf(as);
-    from = OnlyServer(sim, client, from);
     Request request;
     request.client = client.id;
     const DefaultRead usual = sim.options.default_read;
-    request.read =
-        mode.value_or(usual == DefaultRead::kReadIndex ? ReadMode::kReadIndex : ReadMode::kLocal);
+    request.read = mode.value_or(ModeOf(usual));
     request.at_leader = !mode.has_value() && usual == DefaultRead::kLeader;
     request.key = key;
-    request.once = from.has_value();
+    const bool needs_leader = request.at_leader || request.read == ReadMode::kReadIndex ||
+                              request.read == ReadMode::kLease;
+    request.awaits_leader = needs_leader && MustAwaitLeader(sim, from);
     RecordCommittedValue(sim, request);
     const RequestId id = NewRequest(sim, std::move(request));
-    SendRequest(sim, id, from.value_or(ChooseServer(sim, client)), RequestStep::kAsked);
+    if (RequestOf(id)->awaits_leader) {
+        awaiting_leader_.push_back(id);
+    } else if (const auto only = OnlyServer(sim, client, from)) {
+        SendOnce(sim, id, *only);
+    } else {
+        SendRequest(sim, id, ChooseServer(sim, client), RequestStep::kAsked);
+    }
     return Status::Ok();
 }
 

@@ -40,7 +40,8 @@ struct Request {
     bool stale = false;      // The read returned a different value, from a state before that index.
     bool duplicate = false;  // The reply came from the session: `entry` was not executed.
 
-    bool asked = false;          // Has been sent; false while it waits in `Client::queue`.
+    bool asked = false;          // Has been sent; false in `Client::queue` or if `awaits_leader`.
+    bool awaits_leader = false;  // Will be sent `once`, to the next server that wins an election.
     bool once = false;           // Sent to one server only: no redirect, no retry.
     bool at_leader = false;      // A local read that only a leader answers.
     bool opens_session = false;  // The leader appends an `OpenSession` entry just before it.
@@ -160,6 +161,7 @@ class Clients {
     // Submits `operation` as client `as`, in its session unless `no_session`. Here and below,
     // naming a server sends the request only there, without redirect or retry; an unknown server is
     // an error. The options client-sessions and client-retry turn both off for every request.
+    // Without retries, a request that names no server and needs a leader waits until there is one.
     Status Submit(Simulation& sim, const Operation& operation, std::optional<NodeId> to,
                   ClientId as, bool no_session);
     // Reads `key`. Without `mode`, uses the default-read option.
@@ -188,6 +190,8 @@ class Clients {
     // Resends a request to the next server in round-robin order.
     void OnRetry(Simulation& sim, RequestId id);
     void OnLoad(Simulation& sim);
+    // Sends the requests that wait for a leader to `leader`. `cause` is its election.
+    void OnLeaderElected(Simulation& sim, NodeId leader, EventId cause);
 
     // ---- Server side ----
     // Proposes the request to the server's node. Call `AfterRequest` with the result once the
@@ -235,6 +239,10 @@ class Clients {
     // Returns the server that gets a request's only attempt, or nullopt if the client may retry.
     [[nodiscard]] std::optional<NodeId> OnlyServer(const Simulation& sim, const Client& client,
                                                    std::optional<NodeId> named) const;
+    // Whether a request for the leader must wait, because its only attempt would be rejected.
+    [[nodiscard]] static bool MustAwaitLeader(const Simulation& sim, std::optional<NodeId> named);
+    // Makes the only attempt of a request. A write opens its session itself if necessary.
+    void SendOnce(Simulation& sim, RequestId id, NodeId server);
     [[nodiscard]] NodeId NextRoundRobin(const Simulation& sim, NodeId server) const;
     // Sends the first queued command, opening the session first if needed. A nonzero `cause`
     // replaces the request's cause.
@@ -280,6 +288,7 @@ class Clients {
     bool used_sessions_ = false;
     Slab<Reply> replies_{};
     std::vector<HeldRequest> held_{};
+    std::vector<RequestId> awaiting_leader_{};  // Oldest first.
     std::uint32_t in_transit_ = 0;
     std::uint32_t load_waiting_ = 0;  // Unanswered requests of the load generator.
     LoadState load_{};

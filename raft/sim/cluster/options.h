@@ -20,6 +20,7 @@ enum class DefaultRead : std::uint8_t {
     kReadIndex,
     kLeader,  // The local state of any server that believes it is the leader.
     kLocal,   // The local state of any server.
+    kLease,   // The leader's state while its lease is valid, and otherwise as `kReadIndex`.
 };
 
 // Each option is described for users in `kOptions` below.
@@ -170,7 +171,7 @@ enum class OptionKind : std::uint8_t {
     kQuorumCheck,    // always|periodic
     kVote,           // last-term|both
     kLeaderDisk,     // with|first|blocks
-    kDefaultRead,    // readindex|leader|local
+    kDefaultRead,    // readindex|leader|local|lease
 };
 
 // A range stored in two separate fields, as the election timeout is.
@@ -277,7 +278,8 @@ inline constexpr OptionSpec kOptions[] = {
        "applied only once.")},
     {"client-retry", OptionName::kClientRetry, &ClusterField<&ClusterOptions::client_retry>,
      OptionKind::kOnOff, "on|off",
-     _("Whether a client follows redirects and resends a request after a timeout.")},
+     _("Whether a client follows redirects and resends a request after a timeout. If not, it sends "
+       "each request once, and first waits until there is a leader.")},
     {"hidden-rule", OptionName::kHiddenRule, &ClusterField<&ClusterOptions::hidden_bug>,
      OptionKind::kCount, "7",
      _("Injects one bug, selected by this number, without revealing which one (0: none).")},
@@ -364,9 +366,10 @@ inline constexpr OptionSpec kOptions[] = {
      _("Whether a follower forwards client requests to the leader instead of rejecting them."), 0,
      "§6.2"},
     {"default-read", OptionName::kDefaultRead, &ClusterField<&ClusterOptions::default_read>,
-     OptionKind::kDefaultRead, "readindex|leader|local",
-     _("The default mode of get: ReadIndex, the local state of a server that believes it is "
-       "leader, or the local state of any server. The last two can return stale data."),
+     OptionKind::kDefaultRead, "readindex|leader|local|lease",
+     _("The default mode of get. leader reads the local state of a server that believes it is "
+       "leader, and local that of any server; both can return stale data. lease needs checkquorum, "
+       "and uses ReadIndex while the leader has no lease."),
      0, "§6.4"},
     {"dirty-reads", OptionName::kDirtyReads, &ClusterField<&ClusterOptions::dirty_reads>,
      OptionKind::kOnOff, "on|off",

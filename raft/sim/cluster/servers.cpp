@@ -443,6 +443,7 @@ void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEv
         server.timer_moved_ = true;
         if (role->to == Role::kLeader) server.causes.role = id;
         if (role->to == Role::kLeader) server.autopilot_ = {};
+        if (role->to == Role::kLeader) sim.clients.OnLeaderElected(sim, server.id(), id);
         if (role->from == Role::kLeader && sim.options.error_at_step_down) {
             sim.clients.FailPending(sim, server, id);
         }

@@ -1354,6 +1354,7 @@ class WhyNotAnalyzer {
             if (const auto leader = RequireLeader()) RequireQuorumContact(*leader, kNeedsCopies);
             return;
         }
+        if (request->awaits_leader) return static_cast<void>(RequireLeader());
         for (const Request& earlier : cluster_.requests()) {
             if (request->asked || earlier.client != client || !earlier.waiting() ||
                 !earlier.asked || earlier.read)

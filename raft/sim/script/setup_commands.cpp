@@ -242,7 +242,7 @@ std::span<const char* const> ValueWords(OptionKind kind) {
     static constexpr std::array kQuorumChecks = {"always", "periodic"};
     static constexpr std::array kVotes = {"last-term", "both"};
     static constexpr std::array kLeaderDisks = {"with", "first", "blocks"};
-    static constexpr std::array kDefaultReads = {"readindex", "leader", "local"};
+    static constexpr std::array kDefaultReads = {"readindex", "leader", "local", "lease"};
     using enum OptionKind;
     if (kind == kOnOff) return kSwitch;
     if (kind == kBackoff) return kBackoffs;

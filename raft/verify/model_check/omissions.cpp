@@ -102,6 +102,8 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
         {HasScheduledAction(cluster), {"scheduled", _("the commands scheduled with \"at\"")}},
         {HasRunningLoad(cluster), {"load", _("the commands of the running workload")}},
         {space.workload().truncated(), {"requests", _("all but eight of the waiting requests")}},
+        {std::ranges::any_of(start.requests(), &sim::Request::awaits_leader),
+         {"unsent", _("the requests that are waiting for a leader")}},
         {MayForwardRequest(start, space.workload()),
          {"forwarding", _("the forwarding of a request that was sent to one server")}},
         {observed.expired || MayChangeSession(start),
