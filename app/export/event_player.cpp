@@ -71,7 +71,8 @@ void EventPlayer::Tick(session::Document& document) {
         const raft::sim::EventId before = history.cluster().last_event();
         CarryOut(document, *stride);
         const raft::sim::Cluster& cluster = history.cluster();
-        if (LastMoment(find, before, cluster.last_event(), 0, IsUnderLoad(cluster)) == 0) continue;
+        if (LastMoment(find, before, cluster.last_event(), 0, PlaybackDetail(cluster)) == 0)
+            continue;
         // What is left of a fast-forward budget must not shorten this moment.
         if (idle_ > kPatience) pacer_ = {};
         idle_ = 0;

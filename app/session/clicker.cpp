@@ -46,7 +46,7 @@ bool ClickToNextEvent(Session& session, const Link& link, const ClickerStop& sta
         kTimeoutsMax * session.cluster().options().node.election_timeout_max;
     if (link.until ? from.at >= *link.until : !scripted && from.at >= limit) return false;
 
-    session.Apply(views::StepForward{});
+    session.Apply(views::StepForward{.coarse = true});
     if (history.position() == from) return document.runner().next_line(history) != line;
     if (link.until && history.now() > *link.until) {
         history.GoUntil(*link.until);
@@ -93,7 +93,7 @@ bool ClickBack(Session& session, const ClickerStop& start) {
     raft::sim::History& history = session.history();
     const raft::sim::Position from = history.position();
     if (from.at <= start.at) return false;
-    session.Apply(views::StepBack{});
+    session.Apply(views::StepBack{.coarse = true});
     if (history.now() < start.at) {
         history.GoUntil(start.at);
         session.document().Sync();

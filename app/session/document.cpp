@@ -175,7 +175,7 @@ bool Document::StepOne() {
     return stepped;
 }
 
-void Document::StepForward(const std::function<bool()>& step) {
+void Document::StepForward(bool coarse, const std::function<bool()>& step) {
     // Far more events than lie between two stops.
     constexpr int kEventsMax = 5000;
     constexpr std::size_t kStepsKept = 1000;
@@ -189,7 +189,7 @@ void Document::StepForward(const std::function<bool()>& step) {
         // A jump by the script cannot be reversed.
         if (history_.jumps() + history_.beginnings() != jumps) return steps_.clear();
         if (!stepped || !notice_.outdated) break;
-        if (LastStop(Finder(), cluster(), before, cluster().last_event()) != 0) break;
+        if (LastStop(Finder(), cluster(), before, cluster().last_event(), coarse) != 0) break;
     }
     ReportHistoryFailure();
     if (history_.position() == from.position) {
@@ -205,7 +205,7 @@ void Document::StepForward(const std::function<bool()>& step) {
     last_command_.clear();
 }
 
-std::optional<raft::sim::HistoryCursor> Document::PreviousStop() {
+std::optional<raft::sim::HistoryCursor> Document::PreviousStop(bool coarse) {
     const raft::sim::BranchId branch = history_.branch();
     if (!steps_.empty()) {
         const Step& last = steps_.back();
@@ -222,8 +222,8 @@ std::optional<raft::sim::HistoryCursor> Document::PreviousStop() {
     const EventId focus = FocusOf(find, cluster(), true);
     const raft::sim::Position bound =
         history_.CursorOf(branch, focus).value_or(history_.cursor()).position;
-    for (EventId id = LastStop(find, cluster(), 0, cluster().last_event()); id != 0;
-         id = LastStop(find, cluster(), 0, id - 1)) {
+    for (EventId id = LastStop(find, cluster(), 0, cluster().last_event(), coarse); id != 0;
+         id = LastStop(find, cluster(), 0, id - 1, coarse)) {
         const auto cursor = history_.CursorOf(branch, id);
         if (!cursor || cursor->position <= start) break;
         if (cursor->position < bound) return cursor;
@@ -231,9 +231,9 @@ std::optional<raft::sim::HistoryCursor> Document::PreviousStop() {
     return raft::sim::HistoryCursor{branch, start};
 }
 
-void Document::StepBack() {
+void Document::StepBack(bool coarse) {
     playback_.Pause();
-    const auto cursor = PreviousStop();
+    const auto cursor = PreviousStop(coarse);
     if (!cursor) return SetNotice({_("This is the start of the run.")});
     if (!steps_.empty()) steps_.pop_back();
     history_.Go(*cursor);

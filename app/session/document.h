@@ -64,12 +64,12 @@ class Document {
     bool StepOne();
     // Pauses, and advances to the next stop (see `raft::sim::LastStop`). `step` advances by one
     // event and returns false if it cannot.
-    void StepForward(const std::function<bool()>& step);
+    void StepForward(bool coarse, const std::function<bool()>& step);
     // Where Back leads: to where the last `StepForward` began if it ended here, or else to the last
     // stop before the one in focus, or to the start. Nullopt at the start.
-    [[nodiscard]] std::optional<raft::sim::HistoryCursor> PreviousStop();
-    // Pauses and seeks to `PreviousStop()`.
-    void StepBack();
+    [[nodiscard]] std::optional<raft::sim::HistoryCursor> PreviousStop(bool coarse);
+    // Pauses and seeks to `PreviousStop(coarse)`.
+    void StepBack(bool coarse);
     // Simulates up to time `at`, whether playing or not, through the script's pauses.
     void SkipTo(raft::sim::Micros at);
     bool SkipSlice(raft::sim::Micros at);

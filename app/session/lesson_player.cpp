@@ -96,9 +96,9 @@ bool LessonPlayer::ApplyToPage(const views::Intent& intent) {
         // Step without running script lines, which belong to the transition to the next page.
         WithNarrator([&] { narrator_.Step(run()); });
     } else if (narrator_.on() && std::holds_alternative<views::StepForward>(intent)) {
-        StepForward();
+        StepForward(std::get<views::StepForward>(intent).coarse);
     } else if (narrator_.on() && std::holds_alternative<views::StepBack>(intent)) {
-        StepBack();
+        StepBack(std::get<views::StepBack>(intent).coarse);
     } else if (narrator_.on() && (plays || std::holds_alternative<views::Pause>(intent))) {
         narrator_.SetRunning(plays);
     } else {
@@ -107,21 +107,21 @@ bool LessonPlayer::ApplyToPage(const views::Intent& intent) {
     return true;
 }
 
-void LessonPlayer::StepForward() {
+void LessonPlayer::StepForward(bool coarse) {
     // Outside a task, time passes only between pages.
     if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kOn});
-    document_.StepForward([this] {
+    document_.StepForward(coarse, [this] {
         const raft::sim::Position before = document_.history().position();
         WithNarrator([&] { narrator_.Step(run()); });
         return document_.history().position() != before;
     });
 }
 
-void LessonPlayer::StepBack() {
+void LessonPlayer::StepBack(bool coarse) {
     if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kBack});
     WithNarrator([&] {
         narrator_.BeforeAct(run());
-        document_.StepBack();
+        document_.StepBack(coarse);
         narrator_.AfterAct(run());
         narrator_.SetRunning(false);
     });

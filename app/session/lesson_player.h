@@ -85,8 +85,8 @@ class LessonPlayer {
 
   private:
     // Step and Back while narrating: between moments during a task, and otherwise between pages.
-    void StepForward();
-    void StepBack();
+    void StepForward(bool coarse);
+    void StepBack(bool coarse);
     // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
     void WithNarrator(const std::function<void()>& action);
     // Starts `scene` on a copy of the current cluster, as the response to the judged answer.

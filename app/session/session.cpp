@@ -159,10 +159,10 @@ void Session::ApplyNow(const views::Intent& intent) {
         document_->Play();
     } else if (std::holds_alternative<views::Pause>(intent)) {
         document_->Pause();
-    } else if (std::holds_alternative<views::StepForward>(intent)) {
-        document_->StepForward([this] { return document_->StepOne(); });
-    } else if (std::holds_alternative<views::StepBack>(intent)) {
-        document_->StepBack();
+    } else if (const auto* forward = std::get_if<views::StepForward>(&intent)) {
+        document_->StepForward(forward->coarse, [this] { return document_->StepOne(); });
+    } else if (const auto* back = std::get_if<views::StepBack>(&intent)) {
+        document_->StepBack(back->coarse);
     } else if (std::holds_alternative<views::SetAutoSpeed>(intent)) {
         document_->SetAutoSpeed();
     } else if (const auto* steps = std::get_if<views::StepEvents>(&intent)) {

@@ -147,15 +147,26 @@ std::vector<ActionSpec> PlaybackActions() {
         view.PostIntent(view.app_state.playing ? Intent{Pause{}} : Play{});
     };
     // Presentation clickers send either the page keys or the arrow keys.
+    const auto coarse = [](const View& view) {
+        return (view.ui.presenting || IsBare(view.ui)) && !ImGui::GetIO().KeyShift;
+    };
     std::vector<ActionSpec> rows{
         Named(Action::kPlay,
               Row(_("Play or pause"), _("Start or pause the simulation."), {ImGuiKey_Space}, play)),
-        Named(Action::kStep, Row(_("Step forward"), _("Go to the next event."),
-                                 {Held(ImGuiKey_RightArrow), Held(ImGuiKey_PageDown)},
-                                 PostsIntent(StepForward{}))),
+        Named(Action::kStep,
+              Row(_("Step forward"), _("Go to the next event."),
+                  {Held(ImGuiKey_RightArrow), Held(kShift | ImGuiKey_RightArrow)},
+                  [=](const View& view) { view.PostIntent(StepForward{coarse(view)}); })),
         Named(Action::kBack,
               Row(_("Step back"), _("Go to the previous event."),
-                  {Held(ImGuiKey_LeftArrow), Held(ImGuiKey_PageUp)}, PostsIntent(StepBack{}))),
+                  {Held(ImGuiKey_LeftArrow), Held(kShift | ImGuiKey_LeftArrow)},
+                  [=](const View& view) { view.PostIntent(StepBack{coarse(view)}); })),
+        Row(_("Next milestone"),
+            _("A larger step: an election takes three. In Present mode, the arrow keys also do "
+              "this, unless you hold Shift."),
+            {Held(ImGuiKey_PageDown)}, PostsIntent(StepForward{.coarse = true})),
+        Row(_("Previous milestone"), _("Go back by one larger step."), {Held(ImGuiKey_PageUp)},
+            PostsIntent(StepBack{.coarse = true})),
     };
     const auto add_steps = [&](StepUnit unit, MsgId next, MsgId about, MsgId previous) {
         rows.push_back(Row(next, about, {}, PostsIntent(StepToNext{unit})));

@@ -62,8 +62,16 @@ struct Pause {};
 
 // The Step and Back buttons: pause, and go to the next or previous event that matters (see
 // raft/sim/history/moments.h). `StepBack` exactly reverses `StepForward`.
-struct StepForward {};
-struct StepBack {};
+struct StepForward {
+    bool coarse = false;  // Stop only at milestones.
+
+    bool operator==(const StepForward&) const = default;
+};
+struct StepBack {
+    bool coarse = false;
+
+    bool operator==(const StepBack&) const = default;
+};
 
 // Advances the simulation by `count` events.
 struct StepEvents {

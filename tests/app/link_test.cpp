@@ -172,7 +172,7 @@ TEST_CASE("links: without narration, a clicker stops whether or not the cluster 
     CHECK(ClickThrough("#first-election&at=2s").at == 2000 * kMillisecond);
     const Micros elected = ClickThrough("#do=timeout+S1").at;
     CHECK(elected > 0);
-    CHECK(elected < 300 * kMillisecond);
+    CHECK(elected < 500 * kMillisecond);  // The first heartbeats of the settled cluster.
     CHECK(ClickThrough("#do=crash+S1;crash+S2;crash+S3").at > 1000 * kMillisecond);
 }
 

@@ -66,7 +66,77 @@ Session Idle(const std::string& setup = "") {
     return PlayedToEnd(setup + "timeout S1\nrun until leader\nrun 700ms\n");
 }
 
+// Presses a clicker's forward key `presses` times. Returns the kinds of the events that it shows.
+std::string Milestones(Session& session, int presses) {
+    std::string kinds;
+    for (int i = 0; i < presses; ++i) {
+        session.Apply(views::StepForward{.coarse = true});
+        kinds += FocusKind(session) + " ";
+    }
+    return kinds;
+}
+
 }  // namespace
+
+TEST_CASE("automatic speed: a write is short, and shows its append, acknowledgement and commit") {
+    for (const std::string servers : {"3", "5", "9"}) {
+        for (const std::string seed : {"1", "2", "3"}) {
+            INFO(servers, " servers, seed ", seed);
+            Session session = Idle("seed " + seed + "\ncluster " + servers + " simple\n");
+            Type(session, "put x 1");
+            std::string shown;
+            EventId last = 0;
+            const auto watch = [&] {
+                const EventId focus = FocusId(session);
+                if (focus != 0 && focus != last) shown += FocusKind(session) + " ";
+                return last = focus;
+            };
+            const Micros answered = PlayUntil(session, [&] {
+                watch();
+                return !session.cluster().requests().back().waiting();
+            });
+            PlayUntil(session, [&] { return watch() == 0; });
+            CHECK(answered < (servers == "9" ? 8 : 7) * kSecond);
+            // With three servers, the first acknowledgement commits the entry.
+            const std::string acks = servers == "3"   ? ""
+                                     : servers == "5" ? "progress "
+                                                      : "progress progress progress ";
+            CHECK(shown == "request proposal append " + acks + "commit request ");
+        }
+    }
+}
+
+TEST_CASE("automatic speed: a follower that catches up is not skipped") {
+    Session session = Idle("cluster 5 simple\n");
+    for (const char* line : {"crash S2", "put x 1", "run 30ms", "restart S2"}) Type(session, line);
+    PlayUntil(session,
+              [&] { return session.cluster().servers()[1].node().log().last_index() == 2; });
+    CHECK(FocusKind(session) == "append");
+    CHECK(session.document().Focus(false)->server == raft::NodeId{2});
+}
+
+TEST_CASE("coarse step: an election takes three presses and a write four, forward and back") {
+    Session session(ScriptOf("seed 3\ncluster 5 simple\n"));
+    CHECK(Milestones(session, 3) == "role vote role ");
+    CHECK(session.cluster().leader());
+    Type(session, "run 500ms");
+    Type(session, "put x 1");
+    CHECK(Milestones(session, 4) == "proposal append commit request ");
+    Type(session, "goto start");
+    Milestones(session, 3);
+    // A seek forgets the steps, so that Back must find the milestones itself.
+    Type(session, "goto " + std::to_string(session.history().now() + 1) + "us");
+    for (const char* kind : {"vote", "role"}) {
+        session.Apply(views::StepBack{.coarse = true});
+        CHECK(FocusKind(session) == kind);
+    }
+}
+
+TEST_CASE("coarse step: stops at a script's partition") {
+    Session session(ScriptOf("timeout S1\nrun 100ms\nisolate S2\nrun 1s\n"));
+    session.document().SkipTo(90 * kMillisecond);
+    CHECK(Milestones(session, 1) == "command ");
+}
 
 TEST_CASE("automatic speed: the first election starts soon and is slow, at any latency") {
     for (const char* setup : {"seed 2\n", "seed 3\n", "seed 3\nset latency 100us..200us\n",
@@ -89,7 +159,7 @@ TEST_CASE("automatic speed: the schedule is the same at any frame rate, and skip
         const auto committed = [&] {
             const EventId focus = FocusId(session);
             if (focus != 0 && (shown.empty() || shown.back() != focus)) shown.push_back(focus);
-            return FocusKind(session) == "commit";
+            return session.cluster().leader().has_value();
         };
         const Micros real = PlayUntil(session, committed, frame);
         return std::pair(shown, real);

@@ -117,7 +117,7 @@ TEST_CASE("video: the election takes longer than the wait for it, and --length i
     const Micros won = TimeOf(script, "election:2", session::Edge::kEnd);
     const std::vector<Shot> shots = Play(script, Failover());
     CHECK(FramesBetween(shots, 0) == 20 * 30);
-    CHECK(FramesBetween(shots, 0, begins - 1) < 3 * 30);
+    CHECK(2 * FramesBetween(shots, 0, begins - 1) < FramesBetween(shots, begins, won));
     CHECK(FramesBetween(shots, begins, won) > 5 * 30);
     CHECK(shots.back().at == won + 50 * kMillisecond);
 }

@@ -110,11 +110,10 @@ TEST_CASE("a bare view scales like present mode, its keys work, and Escape leave
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");
     screen.Frame();
-    const auto forward = screen.Press(ImGuiKey_RightArrow);
     screen.ui.slide = Slide{.bare = true};
     Frames(screen, 2);
     CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
-    CHECK(screen.Press(ImGuiKey_RightArrow) == forward);
+    CHECK(screen.Press(ImGuiKey_RightArrow) == std::vector<Intent>{StepForward{.coarse = true}});
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);
@@ -127,8 +126,8 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     screen.Frame();
     const auto forward = screen.Press(ImGuiKey_RightArrow);
     const auto back = screen.Press(ImGuiKey_LeftArrow);
-    REQUIRE_FALSE(forward.empty());
-    REQUIRE(forward != back);
+    CHECK(forward == std::vector<Intent>{StepForward{.coarse = false}});
+    CHECK(back == std::vector<Intent>{StepBack{.coarse = false}});
     ClickItem(screen, screen.Layout().top, {"###present"});
     Frames(screen, 2);
     REQUIRE(screen.ui.presenting);
@@ -140,9 +139,11 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
     CHECK_FALSE(screen.ui.wants_frame);
 
-    CHECK(screen.Press(ImGuiKey_PageDown) == forward);
-    CHECK(screen.Press(ImGuiKey_PageUp) == back);
-    CHECK(screen.Press(ImGuiKey_DownArrow) == forward);
+    for (const ImGuiKey key : {ImGuiKey_PageDown, ImGuiKey_DownArrow, ImGuiKey_RightArrow})
+        CHECK(screen.Press(key) == std::vector<Intent>{StepForward{.coarse = true}});
+    for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_UpArrow, ImGuiKey_LeftArrow})
+        CHECK(screen.Press(key) == std::vector<Intent>{StepBack{.coarse = true}});
+    CHECK(screen.Press(ImGuiKey_RightArrow, true) == forward);
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);

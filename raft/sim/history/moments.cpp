@@ -150,8 +150,78 @@ EventId FindLast(const FindEvent& find, EventId after, EventId last, Micros sinc
     return 0;
 }
 
+// Returns the protocol event in `event` if it is a `Body`, or else null.
+template <class Body>
+const Body* BodyOf(const Event& event) {
+    return std::get_if<Body>(std::get_if<NodeEvent>(&event.body));
+}
+
+// Whether a `Body` that satisfies `wanted` came shortly before the event `id`. The search ends at a
+// command or a fault, because what follows one is news again.
+template <class Body, class Wanted>
+bool FollowsClosely(const FindEvent& find, EventId id, Wanted wanted) {
+    // One round of replication or voting among nine servers has about 120 events.
+    constexpr EventId kWindow = 160;
+    for (EventId earlier = id - 1; earlier > 0 && id - earlier <= kWindow; --earlier) {
+        const Event* const event = find(earlier);
+        if (event == nullptr || std::holds_alternative<CommandEvent>(event->body) ||
+            std::holds_alternative<LifecycleEvent>(event->body))
+            return false;
+        const Body* const body = BodyOf<Body>(*event);
+        if (body != nullptr && wanted(*body)) return true;
+    }
+    return false;
+}
+
+// See `Detail::kPlayback`. The lambdas copy their values, because `find` may invalidate `event`.
+bool IsRoutineReplication(const FindEvent& find, const Event& event) {
+    if (const auto* const commit = BodyOf<CommitAdvanced>(event))
+        return commit->reason == CommitReason::kLeaderCommit;
+    if (const auto* const progress = BodyOf<ProgressJudged>(event)) {
+        const auto covers = [index = progress->match_index](const CommitAdvanced& commit) {
+            return commit.to == index;
+        };
+        return progress->reason == ProgressReason::kAccepted &&
+               FollowsClosely<CommitAdvanced>(find, event.id, covers);
+    }
+    const auto* const append = BodyOf<AppendJudged>(event);
+    if (append == nullptr || append->verdict != AppendVerdict::kAccepted) return false;
+    // An entry that is sent again while its acknowledgement is under way changes nothing.
+    if (append->appended == 0) return true;
+    return FollowsClosely<AppendJudged>(find, event.id, [one = *append](const AppendJudged& other) {
+        return other.term == one.term && other.own_last == one.own_last &&
+               other.appended == one.appended;
+    });
+}
+
+// Returns the rank of `event`, or 0 if `detail` leaves it out. May invalidate `event`.
+int RankIn(Detail detail, const FindEvent& find, const Event& event) {
+    const int rank = IsNotable(event, detail == Detail::kUnderLoad) ? MomentRank(event) : 0;
+    return rank > 0 && detail == Detail::kPlayback && IsRoutineReplication(find, event) ? 0 : rank;
+}
+
+// Whether a coarse step stops at `moment`. May invalidate `moment`.
+bool IsMilestone(const FindEvent& find, const Event& moment) {
+    constexpr int kMilestoneRank = 5;
+    if (const auto* const vote = BodyOf<VoteJudged>(moment)) {
+        return !FollowsClosely<VoteJudged>(find, moment.id, [one = *vote](const VoteJudged& other) {
+            return other.candidacy.candidate_id == one.candidacy.candidate_id &&
+                   other.candidacy.term == one.candidacy.term && other.pre == one.pre &&
+                   other.verdict == one.verdict;
+        });
+    }
+    if (const auto* const change = BodyOf<ConfigurationChanged>(moment)) {
+        return !FollowsClosely<ConfigurationChanged>(
+            find, moment.id,
+            [index = change->index](const auto& other) { return other.index == index; });
+    }
+    // A partition has no other event than its command.
+    return std::holds_alternative<CommandEvent>(moment.body) ||
+           RankIn(Detail::kPlayback, find, moment) >= kMilestoneRank;
+}
+
 // Returns the event with the highest rank among `last` and the earlier events of the same input.
-EventId HighestOfInput(const FindEvent& find, EventId last, bool under_load = false) {
+EventId HighestOfInput(const FindEvent& find, EventId last, Detail detail = Detail::kAll) {
     const Micros at = find(last)->at;
     const std::optional<NodeId> server = find(last)->server;
     EventId best = last;
@@ -159,13 +229,15 @@ EventId HighestOfInput(const FindEvent& find, EventId last, bool under_load = fa
     for (EventId id = last; id > 0; --id) {
         const Event* event = find(id);
         if (event == nullptr || event->at != at) break;
-        const int rank = IsNotable(*event, under_load) ? MomentRank(*event) : 0;
-        if (rank > 0 && server && event->server && event->server != server) break;
+        const bool elsewhere = server && event->server && event->server != server;
+        const bool first = IsInput(*event);
+        const int rank = RankIn(detail, find, *event);
+        if (rank > 0 && elsewhere) break;
         if (rank > best_rank) {
             best = id;
             best_rank = rank;
         }
-        if (IsInput(*event)) break;
+        if (first) break;
     }
     return best;
 }
@@ -191,12 +263,18 @@ bool IsNotable(const Event& event, bool under_load) {
     return MomentRank(event) > 0 && !(under_load && ServesRequests(event));
 }
 
+Detail PlaybackDetail(const Cluster& cluster) {
+    return IsUnderLoad(cluster) ? Detail::kUnderLoad : Detail::kPlayback;
+}
+
 EventId LastMoment(const FindEvent& find, EventId after, EventId last, Micros since,
-                   bool under_load) {
-    if (under_load) after = std::max(after, last - std::min(last, kSearchMaxUnderLoad));
-    const EventId found = FindLast(
-        find, after, last, since, [=](const Event& event) { return IsNotable(event, under_load); });
-    const EventId moment = found == 0 ? 0 : HighestOfInput(find, found, under_load);
+                   Detail detail) {
+    if (detail == Detail::kUnderLoad)
+        after = std::max(after, last - std::min(last, kSearchMaxUnderLoad));
+    const EventId found = FindLast(find, after, last, since, [&](const Event& event) {
+        return RankIn(detail, find, event) > 0;
+    });
+    const EventId moment = found == 0 ? 0 : HighestOfInput(find, found, detail);
     return moment > after ? moment : 0;
 }
 
@@ -212,7 +290,7 @@ Micros FocusDuration(const Cluster& cluster) {
 EventId FocusOf(const FindEvent& find, const Cluster& cluster, bool paused) {
     const EventId moment =
         LastMoment(find, 0, cluster.last_event(), cluster.now() - FocusDuration(cluster),
-                   !paused && IsUnderLoad(cluster));
+                   paused ? Detail::kAll : PlaybackDetail(cluster));
     if (!paused) return moment;
     const EventId round =
         FindLast(find, moment, cluster.last_event(), cluster.now(), IsHeartbeatRound);
@@ -220,7 +298,8 @@ EventId FocusOf(const FindEvent& find, const Cluster& cluster, bool paused) {
                                                                                          : moment;
 }
 
-EventId LastStop(const FindEvent& find, const Cluster& cluster, EventId after, EventId last) {
+EventId LastStop(const FindEvent& find, const Cluster& cluster, EventId after, EventId last,
+                 bool coarse) {
     const auto may_stop = [](const Event& event) {
         return MomentRank(event) > 0 || IsHeartbeatRound(event);
     };
@@ -228,7 +307,10 @@ EventId LastStop(const FindEvent& find, const Cluster& cluster, EventId after, E
          id = FindLast(find, after, id - 1, 0, may_stop)) {
         if (!IsHeartbeatRound(*find(id))) {
             const EventId moment = HighestOfInput(find, id);
-            return moment > after ? moment : 0;
+            if (moment <= after) return 0;
+            if (!coarse || IsMilestone(find, *find(moment))) return moment;
+            id = moment;
+            continue;
         }
         // By then, every timeout that the last moment leads to has happened.
         const Micros since = find(id)->at - cluster.options().node.election_timeout_max -

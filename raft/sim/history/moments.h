@@ -2,8 +2,12 @@
 // commit. Captions describe them, Step and Back stop at them, and automatic speed slows down for
 // them. They are computed from the events alone, so they do not depend on how a position was
 // reached.
+//
+// There are three levels of detail. Step stops at every moment, playback passes over the routine
+// ones, and a coarse step stops only at milestones.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 
 #include "raft/protocol/message.h"
@@ -29,11 +33,23 @@ using FindEvent = std::function<const Event*(EventId)>;
 // Whether `event` has a rank above 0 and, if `under_load`, is not part of serving requests.
 [[nodiscard]] bool IsNotable(const Event& event, bool under_load);
 
+// Which events can be moments.
+enum class Detail : std::uint8_t {
+    kAll,
+    // All but routine replication: a further follower appends the same entry or gets it twice, a
+    // follower acknowledges an entry that was just committed, or a follower learns of a commit.
+    kPlayback,
+    kUnderLoad,  // None that serve requests.
+};
+
+// The detail in which `cluster` is shown while it plays.
+[[nodiscard]] Detail PlaybackDetail(const Cluster& cluster);
+
 // Returns the latest moment among the events (`after`, `last`] that happened at `since` or later,
 // or 0. Of the notable events that one input (a message, a timer or a command) causes, only the one
 // with the highest rank is a moment.
 [[nodiscard]] EventId LastMoment(const FindEvent& find, EventId after, EventId last, Micros since,
-                                 bool under_load = false);
+                                 Detail detail = Detail::kAll);
 
 // For how long a moment stays in focus: about two heartbeat intervals, or an election timeout while
 // there is no leader.
@@ -45,8 +61,11 @@ using FindEvent = std::function<const Event*(EventId)>;
 [[nodiscard]] EventId FocusOf(const FindEvent& find, const Cluster& cluster, bool paused);
 
 // Returns the last event in (`after`, `last`] at which Step and Back stop, or 0. They stop at
-// moments and, once there has been none for an election timeout, at each round of heartbeats.
+// moments and, once there has been none for an election timeout, at each round of heartbeats. A
+// `coarse` step stops only at the moments that are milestones: an election has three (the timeout,
+// the first vote and the win), and a write four (the leader's append, the first follower's append,
+// the commit and the reply).
 [[nodiscard]] EventId LastStop(const FindEvent& find, const Cluster& cluster, EventId after,
-                               EventId last);
+                               EventId last, bool coarse = false);
 
 }  // namespace raft::sim

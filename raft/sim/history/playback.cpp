@@ -126,19 +126,47 @@ Micros IdleTime(const Cluster& cluster, const Traffic& traffic, Micros length) {
                     IsUnderLoad(cluster) ? std::min(flying, slowest) : flying);
 }
 
-// Simulates a copy of `cluster`. Returns the time of its next notable event, or at most `limit`.
-Micros NextMomentAt(Cluster cluster, Micros limit) {
+// Simulates a copy of `cluster`. Returns the time of its next moment, or at most `limit`. `find`
+// has the events up to now.
+Micros NextMomentAt(Cluster cluster, const FindEvent& find, Micros limit) {
     constexpr int kStepsAhead = 500;
-    const bool under_load = IsUnderLoad(cluster);
+    const Detail detail = PlaybackDetail(cluster);
+    const EventId known = cluster.last_event();
+    cluster.ClearEvents();
+    const FindEvent find_ahead = [&](EventId id) -> const Event* {
+        if (id <= known) return find(id);
+        const auto offset = static_cast<std::size_t>(id - known - 1);
+        return offset < cluster.events().size() ? &cluster.events()[offset] : nullptr;
+    };
     for (int i = 0; i < kStepsAhead; ++i) {
         const auto due = cluster.NextDue();
         if (!due || *due > limit) return limit;
-        cluster.ClearEvents();
+        const EventId before = cluster.last_event();
         cluster.StepEvent();
-        const auto notable = [=](const Event& event) { return IsNotable(event, under_load); };
-        if (std::ranges::any_of(cluster.events(), notable)) break;
+        if (LastMoment(find_ahead, before, cluster.last_event(), 0, detail) != 0) break;
     }
     return cluster.now();
+}
+
+// The real time for which `moment` is shown if it is a step of a write that goes well, or else 0.
+// A write is the most frequent action, and its captions hardly differ from one to the next.
+Micros WriteStepTime(const Event& moment) {
+    constexpr Micros kStep = 800 * kMillisecond;
+    constexpr Micros kCommit = 1500 * kMillisecond;
+    if (const auto* const request = std::get_if<RequestEvent>(&moment.body)) {
+        const bool usual =
+            request->step == RequestStep::kAsked || request->status == RequestStatus::kDone;
+        return usual && !request->read && !request->duplicate ? kStep : 0;
+    }
+    const auto* const inner = std::get_if<NodeEvent>(&moment.body);
+    if (const auto* const proposal = std::get_if<ProposalJudged>(inner))
+        return proposal->accepted ? kStep : 0;
+    if (const auto* const append = std::get_if<AppendJudged>(inner))
+        return append->appended == 1 ? kStep : 0;
+    if (const auto* const progress = std::get_if<ProgressJudged>(inner))
+        return progress->reason == ProgressReason::kAccepted ? kStep : 0;
+    const auto* const commit = std::get_if<CommitAdvanced>(inner);
+    return commit != nullptr && commit->reason == CommitReason::kMajority ? kCommit : 0;
 }
 
 // A number that is equal for moments whose captions look alike.
@@ -216,14 +244,14 @@ bool Pacer::TakeNewEvents(const History& history, const FindEvent& find) {
             dwell = std::max(dwell, ReadingTime(said->text));
     }
     if (const EventId moment =
-            LastMoment(find, before, last, cluster.now(), IsUnderLoad(cluster))) {
+            LastMoment(find, before, last, cluster.now(), PlaybackDetail(cluster))) {
         if (moment_at_ && cluster.now() - *moment_at_ > FocusDuration(cluster)) repeats_.clear();
         moment_at_ = cluster.now();
         dwell = std::max(dwell, Dwell(*find(moment)));
     }
     if (dwell == 0) return false;
     owed_ = dwell;
-    next_at_ = NextMomentAt(cluster, cluster.now() + FocusDuration(cluster));
+    next_at_ = NextMomentAt(cluster, find, cluster.now() + FocusDuration(cluster));
     return true;
 }
 
@@ -236,10 +264,12 @@ Micros Pacer::Dwell(const Event& moment) {
     if (rank > kMajorRank) repeats_.clear();
     const int repeats = repeats_[LikenessOf(moment)]++;
     tedious_ = repeats >= kTediousAfter;
-    const Micros first = rank >= kMajorRank ? 2400 : rank > kMinorRank ? 1800 : 1200;
+    const Micros by_rank = rank >= kMajorRank ? 2400 : rank > kMinorRank ? 1800 : 1200;
+    const Micros in_write = WriteStepTime(moment);
+    const Micros first = in_write > 0 ? in_write : by_rank * kMillisecond;
     // A caption that differs from an earlier one only in a name or number is read at a glance.
     const Micros share = repeats == 0 ? 100 : !tedious_ ? 40 : repeats < 3 * kTediousAfter ? 15 : 5;
-    return first * kMillisecond * share / 100;
+    return first * share / 100;
 }
 
 Pacer::Leg Pacer::Plan(const Cluster& cluster, std::optional<Micros> due, Micros next) const {
