@@ -60,6 +60,22 @@ TEST_CASE("bars: the title, an injected bug and a failed save are shown at any w
     }
 }
 
+TEST_CASE("bars: the slim timeline shows that an action in the past has started a branch") {
+    HeadlessScreen screen;
+    screen.Play("timeout S1\nrun 1s\ngoto 400ms\n");
+    screen.Frame();
+    CHECK_FALSE(screen.ShowsText("old future"));
+    const Rect bar = screen.Layout().transport;
+    const auto seek = [&] { return screen.Click({520, bar.center().y}); };
+    const auto before = seek();
+    REQUIRE(before.size() == 1);
+    screen.Play("crash S2\n");
+    screen.Frame();
+    CHECK(screen.ShowsText("branch-2: crash S2"));
+    CHECK(screen.ShowsText("The old future is kept as main"));
+    CHECK(seek() == before);  // The scale has not changed.
+}
+
 TEST_CASE("bars: an injected bug is named on a phone and in present mode") {
     for (const bool presenting : {false, true}) {
         HeadlessScreen screen(presenting ? Vec2{1280, 720} : Vec2{390, 844});

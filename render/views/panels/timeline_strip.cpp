@@ -1,4 +1,5 @@
-// The slim timeline in the playback bar: each term's leader, the user's actions and the playhead.
+// The slim timeline in the playback bar: each term's leader, the user's actions, where its
+// branch began, and the playhead.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -86,6 +87,29 @@ std::string BriefText(const raft::sim::Command& command) {
     return raft::sim::Print(command);
 }
 
+// A point at which the path to the current branch leaves an older branch.
+struct StripFork {
+    raft::sim::Position position{};
+    Micros old_end = 0;  // How far the older branch goes on.
+    std::string name{};
+    std::string old_name{};
+};
+
+// Returns the forks, oldest first.
+std::vector<StripFork> StripForks(const View& view) {
+    const raft::sim::History& history = view.app_state.history;
+    std::vector<StripFork> forks;
+    for (const raft::sim::BranchId id : history.PathTo(history.branch())) {
+        const raft::sim::Branch& branch = history.branches()[id];
+        if (!branch.parent) continue;
+        const raft::sim::Branch& old = history.branches()[*branch.parent];
+        // A narrator that has run ahead must not give the future away.
+        const Micros old_end = view.app_state.narration.ran_ahead ? branch.fork.at : old.end.at;
+        forks.push_back({branch.fork, old_end, branch.name, old.name});
+    }
+    return forks;
+}
+
 class TimelineStrip {
   public:
     TimelineStrip(const View& view, const Rect& area)
@@ -93,6 +117,10 @@ class TimelineStrip {
         const float middle = area.center().y;
         track_ = {{area.min.x, middle - 3 * theme_.scale},
                   {area.max.x, middle + 19 * theme_.scale}};
+        if (!forks_.empty()) track_.max.y -= kOldFutureLane * theme_.scale;
+        // The old future keeps its room, so that the playhead does not jump when a branch starts.
+        for (const StripFork& fork : forks_)
+            length_ = std::max(length_, static_cast<double>(fork.old_end));
     }
 
     void Draw() {
@@ -105,6 +133,7 @@ class TimelineStrip {
         // Dim the future.
         canvas_.FillRect({{x, track_.min.y - theme_.thin}, area_.max + Vec2{theme_.line, 0}}, 0,
                          theme_.panel.WithAlpha(0.55F));
+        for (const StripFork& fork : forks_) DrawFork(fork);
         const float top = track_.min.y - 3 * theme_.scale;
         canvas_.Line({x, top}, {x, track_.max.y + 3 * theme_.scale},
                      {theme_.accent, 2 * theme_.scale});
@@ -112,21 +141,48 @@ class TimelineStrip {
     }
 
   private:
-    [[nodiscard]] float XAt(Micros at) const {
-        const double fraction = static_cast<double>(std::min(at, end_)) / length_;
-        return area_.min.x + static_cast<float>(fraction) * area_.width();
+    [[nodiscard]] float UnclampedXAt(Micros at) const {
+        return area_.min.x + static_cast<float>(static_cast<double>(at) / length_) * area_.width();
     }
+    [[nodiscard]] float XAt(Micros at) const { return UnclampedXAt(std::min(at, end_)); }
     [[nodiscard]] Micros TimeAt(float x) const {
         return std::llround(static_cast<double>((x - area_.min.x) / area_.width()) * length_);
+    }
+
+    [[nodiscard]] std::string Tooltip() const {
+        if (forks_.empty()) return view_.Say(_("Click or drag to move through time"));
+        return view_.translator.Say(
+            _("Click or drag to move through time. You are on the branch {name}; the lower line is "
+              "{old}. Open Details to switch branches."),
+            {{"name", forks_.back().name}, {"old", forks_.back().old_name}});
+    }
+
+    // Draws the older branch as a line that leaves the track. The latest one is also named, in the
+    // part of the track that the current branch has not reached.
+    void DrawFork(const StripFork& fork) {
+        const float s = theme_.scale;
+        const float x = XAt(fork.position.at);
+        const float y = track_.max.y + (kOldFutureLane - 1) * s;
+        const float end = std::max(UnclampedXAt(fork.old_end), x + 8 * s);
+        const std::array points{Vec2{x, track_.min.y}, Vec2{x, track_.max.y}, Vec2{x + 5 * s, y},
+                                Vec2{end, y}};
+        canvas_.Polyline(points, {theme_.ink_soft, 2 * s});
+        canvas_.Disc(points[1], 3.5F * s, theme_.ink_soft);
+        if (&fork != &forks_.back()) return;
+        const TextStyle style{theme_.ink_soft, theme_.type.tiny, FontKind::kRegular, Align::kRight};
+        const Placeholders old{{"old", fork.old_name}};
+        for (const std::string& text :
+             {view_.translator.Say(_("The old future is kept as {old}"), old), fork.old_name}) {
+            if (end - canvas_.MeasureText(text, style).x < XAt(end_) + theme_.space.small) continue;
+            return canvas_.Text({end, track_.center().y + s}, text, style);
+        }
     }
 
     void HandlePointer() {
         const Vec2 reach{theme_.space.small, 0};
         InvisibleButtonAt("###strip", {area_.min - reach, area_.max + reach});
         if (ImGui::IsItemHovered()) ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
-        if (!ImGui::IsItemActive()) {
-            return TooltipForLastItem(view_, view_.Say(_("Click or drag to move through time")));
-        }
+        if (!ImGui::IsItemActive()) return TooltipForLastItem(view_, Tooltip().c_str());
         if (!ImGui::IsItemActivated() && ImGui::GetIO().MouseDelta.x == 0) return;
         view_.PostIntent(GoToTime{Clamp<Micros>(TimeAt(ImGui::GetMousePos().x), 0, end_)});
     }
@@ -180,15 +236,20 @@ class TimelineStrip {
                 if (action.position < start) return;
                 if (KindOf(action.command) != raft::sim::CommandKind::kAction) continue;
                 const float x = XAt(action.position.at);
-                free = DrawAction(action.command, x, free);
+                const auto begun = std::ranges::find(forks_, action.position, &StripFork::position);
+                free =
+                    DrawAction(action.command, begun == forks_.end() ? "" : begun->name, x, free);
                 until = TimeAt(x - 4 * theme_.scale);
             }
         }
     }
 
     // Draws a tick at `x`, and its label if that can end left of `free`. Returns the new `free`.
-    float DrawAction(const raft::sim::Command& command, float x, float free) {
-        const TextStyle style{theme_.ink_soft, theme_.type.tiny};
+    // `branch` names the branch that the action started, or is empty.
+    float DrawAction(const raft::sim::Command& command, const std::string& branch, float x,
+                     float free) {
+        const TextStyle style{branch.empty() ? theme_.ink_soft : theme_.accent, theme_.type.tiny,
+                              branch.empty() ? FontKind::kRegular : FontKind::kSemiBold};
         const float y = track_.min.y - 13 * theme_.scale;
         canvas_.Line({x, y + style.size / 2}, {x, track_.min.y}, {theme_.ink_soft, theme_.thin});
         if (x > free) return free;
@@ -197,6 +258,7 @@ class TimelineStrip {
                text.rfind(' ') != text.npos) {
             text.replace(text.rfind(' '), text.npos, "…");
         }
+        if (!branch.empty()) text = branch + ": " + text;
         const float width = canvas_.MeasureText(text, style).x;
         const float left = std::max(std::min(x - theme_.space.tight, free - width), area_.min.x);
         if (left + width > free + 1) return free;
@@ -206,13 +268,15 @@ class TimelineStrip {
 
     // A shorter run fills only part of the strip.
     static constexpr double kShortestLength = 100'000;
+    static constexpr float kOldFutureLane = 6;  // Below the track, in unscaled pixels.
 
     const View& view_;
     const Theme& theme_ = view_.theme;
     ImguiCanvas canvas_;
     const Rect area_;
     const Micros end_ = static_cast<Micros>(EndOfRun(view_));
-    const double length_ = std::max(static_cast<double>(end_), kShortestLength);
+    const std::vector<StripFork> forks_ = StripForks(view_);
+    double length_ = std::max(static_cast<double>(end_), kShortestLength);
     Rect track_{};
 };
 
