@@ -47,6 +47,7 @@ enum class Action : std::uint8_t {
     kPropose,
     kRead,
     kCrash,
+    kRestartServer,
     kPartition,
     kHeal,
     kSnapshot,

@@ -46,7 +46,9 @@ std::optional<NodeId> LeaderOrFirstUp(const sim::Cluster& cluster) {
 // one.
 std::optional<NodeId> DefaultRecipient(const sim::Cluster& cluster, bool read) {
     const auto leader = cluster.leader();
-    const bool never_waits = read && cluster.options().default_read != sim::DefaultRead::kReadIndex;
+    const sim::DefaultRead mode = cluster.options().default_read;
+    const bool never_waits =
+        read && (mode == sim::DefaultRead::kLeader || mode == sim::DefaultRead::kLocal);
     for (const sim::Server& server : cluster.servers()) {
         if (!BelievesItLeads(server) || server.id() == leader) continue;
         const auto waits_here = [&](const sim::Request& request) {
@@ -55,7 +57,7 @@ std::optional<NodeId> DefaultRecipient(const sim::Cluster& cluster, bool read) {
         };
         if (never_waits || std::ranges::none_of(cluster.requests(), waits_here)) return server.id();
     }
-    return never_waits ? LeaderOrFirstUp(cluster) : leader;
+    return read && mode == sim::DefaultRead::kLocal ? LeaderOrFirstUp(cluster) : leader;
 }
 
 std::optional<NodeId> RequestTarget(const View& view, bool read) {
@@ -67,12 +69,32 @@ std::optional<NodeId> RequestTarget(const View& view, bool read) {
     return DefaultRecipient(view.cluster, read);
 }
 
-// Without a selection, the button alternates between crashing the leader and restarting it.
-std::optional<NodeId> CrashTarget(const View& view) {
-    if (const sim::Server* const selected = SelectedServer(view)) return selected->id();
-    const auto& servers = view.cluster.servers();
-    const auto crashed = std::ranges::find_if_not(servers, &sim::Server::up);
-    return crashed != servers.end() ? crashed->id() : LeaderOrFirstUp(view.cluster);
+std::optional<NodeId> SelectedOrLeader(const View& view) {
+    const sim::Server* const selected = SelectedServer(view);
+    return selected != nullptr && selected->up() ? selected->id() : LeaderOrFirstUp(view.cluster);
+}
+
+// Whether a committed configuration has left `server` out, and no later one has it.
+bool WasRemoved(const sim::Cluster& cluster, const sim::Server& server) {
+    const auto commit_index = [](const sim::Server& one) { return one.node().commit_index(); };
+    const raft::Node& informed =
+        std::ranges::max_element(cluster.servers(), {}, commit_index)->node();
+    return informed.commit_index() > server.node().configuration_index() &&
+           !informed.committed_configuration().IsMember(server.id()) &&
+           !informed.configuration().IsMember(server.id());
+}
+
+// A removed server was probably shut down on purpose, so it comes last.
+std::optional<NodeId> RestartTarget(const View& view) {
+    const sim::Server* const selected = SelectedServer(view);
+    if (selected != nullptr && !selected->up()) return selected->id();
+    std::optional<NodeId> removed;
+    for (const sim::Server& server : view.cluster.servers()) {
+        if (server.up()) continue;
+        if (!WasRemoved(view.cluster, server)) return server.id();
+        if (!removed) removed = server.id();
+    }
+    return removed;
 }
 
 // Prefers a running server that is not a member to creating a new one.
@@ -138,8 +160,8 @@ MsgId WhyNoRunningLeader(const sim::Cluster& cluster) {
     return _("An election is under way. Wait until there is a leader.");
 }
 
-MsgId WhyNoRequest(const View& view, bool read) {
-    return Unless(view.cluster.options().client_retry || RequestTarget(view, read), kNoLeader);
+MsgId WhyNoCrash(const View& view) {
+    return Unless(SelectedOrLeader(view).has_value(), kAllCrashed);
 }
 
 // ---- Rows of the action table ----
@@ -152,9 +174,36 @@ void OpenClusterMenu(const View& view, MenuPage page) {
     view.ui.menu_shown = false;
 }
 
-void CrashOrRestart(const View& view) {
-    const NodeId id = *CrashTarget(view);
-    view.Do(view.cluster.server(id).up() ? sim::Command(sim::Crash{id}) : sim::Restart{id});
+std::vector<ActionSpec> CrashRows() {
+    const auto crash = [](const View& view) { view.Do(sim::Crash{*SelectedOrLeader(view)}); };
+    const auto restart = [](const View& view) { view.Do(sim::Restart{*RestartTarget(view)}); };
+    const auto selected_is_down = [](const View& view) {
+        return SelectedServer(view) != nullptr && !SelectedServer(view)->up();
+    };
+    return {
+        {.title = _("Crash a server"),
+         .about =
+             _("A crashed server keeps only its persistent state. Click a server to choose it."),
+         .does = crash,
+         .why_not = WhyNoCrash,
+         .name = Action::kCrash},
+        {.title = _("Restart a server"),
+         .about = _("A crashed server starts again from its persistent state, as a follower."),
+         .chords = {ImGuiMod_Shift | ImGuiKey_C},
+         .does = restart,
+         .why_not =
+             [](const View& view) {
+                 return Unless(RestartTarget(view).has_value(), _("No server has crashed."));
+             },
+         .name = Action::kRestartServer},
+        // Unlike a button, a key does not show its target, so it must stay with the selection.
+        {.title = _("Crash or restart the selected server"),
+         .about = _("Without a selection, crash the leader."),
+         .chords = {ImGuiKey_C},
+         .does = [=](const View& view) { selected_is_down(view) ? restart(view) : crash(view); },
+         .why_not =
+             [=](const View& view) { return selected_is_down(view) ? MsgId() : WhyNoCrash(view); }},
+    };
 }
 
 raft::MembershipChange AddChange(const View& view) {
@@ -186,7 +235,6 @@ std::vector<ActionSpec> ActionBarRows() {
              [](const View& view) {
                  DoClusterCommand(view, NextPut(view.cluster, RequestTarget(view, false)));
              },
-         .why_not = [](const View& view) { return WhyNoRequest(view, false); },
          .name = Action::kPropose},
         {.title = _("Read a value"),
          .about = _("A client reads x. Set the read mode in More > Protocol and client options."),
@@ -195,14 +243,7 @@ std::vector<ActionSpec> ActionBarRows() {
              [](const View& view) {
                  DoClusterCommand(view, NextGet(view.cluster, RequestTarget(view, true)));
              },
-         .why_not = [](const View& view) { return WhyNoRequest(view, true); },
          .name = Action::kRead},
-        {.title = _("Crash or restart a server"),
-         .about =
-             _("A crashed server keeps only its persistent state. Click a server to choose it."),
-         .chords = {ImGuiKey_C},
-         .does = CrashOrRestart,
-         .name = Action::kCrash},
         {.title = _("Partition the network…"),
          .about = _("Isolate the leader, or split the servers into two groups."),
          .chords = {ImGuiKey_X},
@@ -319,6 +360,7 @@ std::span<const MorePage> MorePages() {
 
 std::vector<ActionSpec> ClusterActions() {
     std::vector<ActionSpec> rows = ActionBarRows();
+    std::ranges::move(CrashRows(), std::back_inserter(rows));
     for (const MorePage& more : MorePages()) {
         rows.push_back(
             {.title = more.title,
@@ -333,11 +375,33 @@ std::vector<ActionSpec> ClusterActions() {
 std::optional<NodeId> TargetOf(const View& view, Action action) {
     if (action == Action::kPropose || action == Action::kRead)
         return RequestTarget(view, action == Action::kRead);
-    if (action == Action::kCrash) return CrashTarget(view);
+    if (action == Action::kRestartServer) return RestartTarget(view);
     if (action == Action::kAddServer) return AddOrPromoteChange(view).server;
-    if (action != Action::kSnapshot) return std::nullopt;
-    const sim::Server* const selected = SelectedServer(view);
-    return selected != nullptr && selected->up() ? selected->id() : LeaderOrFirstUp(view.cluster);
+    if (action != Action::kCrash && action != Action::kSnapshot) return std::nullopt;
+    return SelectedOrLeader(view);
+}
+
+std::optional<NodeId> DisruptiveServer(const sim::Cluster& cluster) {
+    const raft::NodeOptions& options = cluster.options().node;
+    // With pre-vote its outdated log keeps it from raising its term, and with CheckQuorum servers
+    // that hear from a leader disregard it.
+    if (cluster.recorded() || options.prevote != raft::PreVote::kOff ||
+        (options.check_quorum && cluster.leader()))
+        return std::nullopt;
+    for (const sim::Server& server : cluster.servers()) {
+        const raft::Node& node = server.node();
+        // A candidate that meets a higher term is a follower until its next timeout.
+        const bool campaigns = server.up() && !server.paused() && node.election_timer_runs() &&
+                               node.current_term() > node.log().last().term;
+        const auto hears_it = [&](const sim::Server& other) {
+            return &other != &server && other.up() && node.configuration().IsVoter(other.id()) &&
+                   !cluster.network().IsCut(server.id(), other.id());
+        };
+        if (campaigns && WasRemoved(cluster, server) &&
+            std::ranges::any_of(cluster.servers(), hears_it))
+            return server.id();
+    }
+    return std::nullopt;
 }
 
 std::optional<NodeId> LearnerToPromote(const View& view) {
@@ -364,8 +428,9 @@ void DoClusterCommand(const View& view, const sim::Command& command) {
     const bool needs_time = command.Is<sim::ClientCommand, sim::GetValue, sim::ChangeMembers,
                                        sim::TransferLeadershipCommand, sim::Load>();
     // Lessons and the what-if page resume by themselves.
-    if (needs_time && !view.app_state.playing && !view.InLesson() && !view.ui.what_if_open)
-        view.ui.told = view.Say(_("Sent. Press Play or Step to continue."));
+    if (!needs_time || view.app_state.playing || view.InLesson() || view.ui.what_if_open) return;
+    view.ui.told = view.Say(view.cluster.leader() ? _("Sent. Press Play or Step to continue.")
+                                                  : _("Press Play or Step to continue."));
 }
 
 sim::ClientCommand NextPut(const sim::Cluster& cluster, std::optional<NodeId> to) {

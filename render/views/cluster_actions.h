@@ -18,12 +18,16 @@ namespace render::views {
 
 // Returns the server that `action` would apply to now: the selected one if it is suitable, else a
 // default. For `kAddServer` it may not exist yet. Returns nullopt if the action has no single
-// target, as when a client that retries finds the leader by itself.
+// target, as when a client finds the leader by retrying, or waits until there is one.
 [[nodiscard]] std::optional<raft::NodeId> TargetOf(const View& view, Action action);
 
 // Returns a running learner that the leader is not already promoting, preferably the selected one.
 // Action `kAddServer` then promotes it instead of adding a server.
 [[nodiscard]] std::optional<raft::NodeId> LearnerToPromote(const View& view);
+
+// Returns a server that was removed without learning of it, and whose elections now reach the
+// cluster and depose its leaders (dissertation §4.2.3).
+[[nodiscard]] std::optional<raft::NodeId> DisruptiveServer(const raft::sim::Cluster& cluster);
 
 // Posts `command`. If it has no effect until time passes, and playback is paused, says so.
 void DoClusterCommand(const View& view, const raft::sim::Command& command);

@@ -214,7 +214,7 @@ struct TextColumn {
 // Draws `UiState::told` at the bottom of `stage` until the next click or action.
 void DrawToast(const View& view, const Rect& stage);
 // Draws the caption, as large as fits `area` without being cut off.
-void DrawCaption(const View& view, const Rect& area);
+void DrawCaption(const View& view, const Rect& panel);
 // Returns its text: a recent notice, the event in focus, or else a summary of the cluster's state.
 [[nodiscard]] std::string CaptionText(const View& view);
 // Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.

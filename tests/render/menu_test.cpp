@@ -83,7 +83,7 @@ TEST_CASE("sandbox: a write to an isolated leader waits, and the next goes to th
     box.Play("run 1s\n");
     CHECK(box.Request(2).waiting());
     Open(box, kCluster, MenuPage::kOptions);
-    for (int row = 0; row < 4; ++row) box.Press(ImGuiKey_DownArrow);
+    for (int row = 0; row < 5; ++row) box.Press(ImGuiKey_DownArrow);
     CHECK(box.Key(ImGuiKey_Enter) == "set default-read leader");
     CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C3");
     box.Play("run 100ms\n");
@@ -116,10 +116,121 @@ TEST_CASE("action bar: the main actions need no selection, on a desktop and on a
         CHECK(box.ui.told == "No link is cut.");
         CHECK(box.Button("###snapshot") == "snapshot S1");
         CHECK(box.Button("###add-server") == "add S6");
+        CHECK(box.Button("###restart-server").empty());
         CHECK(box.Button("###crash") == "crash S1");
-        CHECK(box.Button("###propose").empty());
-        CHECK(box.ui.told == "There is no leader.");
-        CHECK(box.Button("###crash") == "restart S1");
+        CHECK(box.Button("###crash") == "crash S2");
+        CHECK(box.Button("###restart-server") == "restart S1");
+    }
+}
+
+TEST_CASE("action bar: Crash remains available while the selected server is down") {
+    Sandbox box;
+    box.ui.selected = Server(3);
+    CHECK(box.Button("###crash") == "crash S4");
+    CHECK(box.Button("###crash") == "crash S1");
+    CHECK(box.Button("###restart-server") == "restart S4");
+    box.Play("crash S2\ncrash S3\ncrash S4\ncrash S5\n");
+    CHECK(box.Button("###crash").empty());
+    CHECK(box.ui.told == "All servers have crashed.");
+}
+
+TEST_CASE("action bar: Propose works before the first election, and waits for the leader") {
+    Sandbox box;
+    box.Play("cluster 5 simple\n");
+    CHECK(box.Button("###propose") == "put x 1");
+    box.Play("run 1ms\n");
+    box.Frame();
+    CHECK(box.ShowsText("C1 will send \"put x 1\" as soon as one is elected."));
+    box.Play("run 1s\n");
+    CHECK(box.Request(0).status == raft::sim::RequestStatus::kDone);
+}
+
+TEST_CASE("partition menu: leaves the cluster visible, and no row moves while it is open") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{1024, 768}, Vec2{390, 844}, Vec2{844, 390}}) {
+        INFO(size.x, "x", size.y);
+        Sandbox box(size);
+        box.Key(ImGuiKey_X);
+        const auto menu = [&] {
+            for (int i = 0; i < 2; ++i) box.Frame();
+            REQUIRE(box.ui.menu_shown);
+            const ImGuiWindow& window = *ImGui::GetCurrentContext()->OpenPopupStack[0].Window;
+            return std::pair{window.Rect(), window.ContentSize.y};
+        };
+        const auto [place, height] = menu();
+        const Rect stage = box.Layout().stage;
+        CHECK((place.Min.x >= stage.max.x || place.Min.y >= stage.max.y));
+        CHECK((place.Max.x <= size.x && place.Max.y <= size.y));
+        if (size.y > 700) CHECK(box.ShowsText("drag a line"));
+        for (const char* change : {"crash S1\n", "run until leader\n", "run 100ms\nremove S1\n"}) {
+            box.Play(change);
+            CHECK(menu().first.Min.x == place.Min.x);
+            CHECK(menu().first.Max.x == place.Max.x);
+            CHECK(menu().second == height);
+        }
+    }
+}
+
+TEST_CASE("partition menu: Enter isolates the selected server, and a drag cuts at once") {
+    Sandbox box;
+    box.ui.selected = Server(2);
+    box.Key(ImGuiKey_X);
+    CHECK(box.Key(ImGuiKey_Enter) == "isolate S3");
+    box.Play("heal\n");
+    box.Key(ImGuiKey_X);
+    box.Frame();
+    const Vec2 middle = Lerp(box.Ring().nodes[0], box.Ring().nodes[1], 0.5F);
+    REQUIRE(box.ui.menu_shown);
+    const Vec2 outward = (middle - Lerp(box.Ring().nodes[4], box.Ring().nodes[2], 0.5F)) * 0.1F;
+    CHECK(box.Run(box.Drag(middle + outward, middle - outward)) == "cut S1 S2");
+}
+
+TEST_CASE("menu: read modes are radio buttons, and choosing leases makes them work") {
+    Sandbox box;
+    Open(box, kCluster, MenuPage::kOptions);
+    CHECK(box.Row("Read mode: lease") == "set checkquorum onset default-read lease");
+    box.Draw([&](const View& view) {
+        const auto rows = MenuOf(view, kCluster, {.page = MenuPage::kOptions}).rows;
+        CHECK(std::ranges::count_if(rows, &MenuRow::radio) == 4);
+        for (const MenuRow& row : rows) {
+            if (row.radio) CHECK(row.checked == (row.label == "Read mode: lease"));
+        }
+    });
+    box.Play("run 100ms\n");
+    CHECK(box.Key(ImGuiKey_R) == "get x from S1");
+    box.Play("run 100ms\n");
+    CHECK(box.Request(0).read == raft::ReadMode::kLease);
+    CHECK(box.Request(0).status == raft::sim::RequestStatus::kDone);
+}
+
+TEST_CASE("caption: names a removed server from its first election until it is shut down") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        Sandbox box(size);
+        box.Play("remove S3\nrun 100ms\n");
+        CHECK_FALSE(DisruptiveServer(box.history.cluster()));
+        box.Play("run until S3 candidate\n");
+        box.Frame();
+        CHECK(box.ShowsText("S3 is a disruptive server"));
+        for (int i = 0; i < 50; ++i) {
+            box.Play("run 20ms\n");
+            CHECK(DisruptiveServer(box.history.cluster()) == NodeAt(2));
+        }
+        CHECK(box.Run(ClickItem(box, box.Layout().caption, {"###shut-down"})) == "stop S3");
+        box.Play("run 1s\ncrash S5\n");
+        box.Frame();
+        CHECK(box.history.cluster().leader());
+        CHECK_FALSE(box.ShowsText("disrupt"));
+        CHECK(box.Button("###restart-server") == "restart S5");
+    }
+}
+
+TEST_CASE("caption: does not blame a candidate that is a member, or that disrupts nothing") {
+    for (const char* script :
+         {"timeout S3\n", "set prevote on\nremove S3\nrun 1s\n", "remove S1\nrun 1s\n",
+          "set checkquorum on\nremove S3\nrun 1s\n", "isolate S3\nremove S3\nrun 1s\n"}) {
+        CAPTURE(std::string(script));
+        Sandbox box;
+        box.Play(script);
+        CHECK_FALSE(DisruptiveServer(box.history.cluster()));
     }
 }
 

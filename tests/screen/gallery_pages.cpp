@@ -142,6 +142,16 @@ void AddStage(std::vector<GalleryPage>& pages) {
                                        "无法写入 /home/me/last.raft：No space left on device"));
     });
     add("partition", "minority-partition", 0, nothing);
+    add("disruption", "first-election", 0, [](session::Session& session, UiState&) {
+        for (const char* line :
+             {"cluster 5 simple", "timeout S1", "run 200ms", "remove S3", "run until S3 candidate"})
+            Do(session, line);
+    });
+    add("fork", "first-election", 0, [](session::Session& session, UiState&) {
+        for (const char* line : {"cluster 5 simple", "timeout S1", "run 2s", "goto 600ms",
+                                 "crash S1", "run 20ms", "put x 1"})
+            Do(session, line);
+    });
     add("joint", "joint-consensus", 0, nothing);
     add("election", "first-election", 216 * kMillisecond, nothing);
     add("why", "split-vote", 0, [](session::Session& session, UiState& ui) {

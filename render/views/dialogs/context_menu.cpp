@@ -73,8 +73,16 @@ float MenuTitleHeight(const Theme& theme) {
     return theme.type.small + theme.space.small;
 }
 
-// Returns the size of the content. The width is limited to the screen.
-Vec2 MenuSize(const View& view, const Menu& menu) {
+float MenuHintHeight(const View& view, const Menu& menu, float width) {
+    if (menu.hint.empty()) return 0;
+    const Theme& theme = view.theme;
+    return theme.space.small + WrappedHeight(view, view.Say(menu.hint), FontKind::kRegular,
+                                             theme.type.small, width - 2 * theme.space.small);
+}
+
+// Returns the size of the content. The width is `fixed_width`, or else what the rows need within
+// the screen.
+Vec2 MenuSize(const View& view, const Menu& menu, std::optional<float> fixed_width = {}) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const bool wide = menu.choices > 0 || menu.sliders ||
@@ -85,8 +93,10 @@ Vec2 MenuSize(const View& view, const Menu& menu) {
         const float reason = canvas.MeasureText(view.Say(row.why_not), {{}, theme.type.tiny}).x;
         width = std::max(width, MenuIndent(theme, row) + label + theme.space.huge + reason);
     }
-    width = std::min(width, ImGui::GetIO().DisplaySize.x - 3 * theme.space.large);
-    float height = MenuTitleHeight(theme) + PickerHeight(theme, menu, width);
+    width =
+        fixed_width.value_or(std::min(width, ImGui::GetIO().DisplaySize.x - 3 * theme.space.large));
+    float height = MenuTitleHeight(theme) + PickerHeight(theme, menu, width) +
+                   MenuHintHeight(view, menu, width);
     if (menu.sliders) height += 2 * kMenuRow * theme.scale;
     for (const MenuRow& row : menu.rows) {
         height += MenuRowHeight(view, row, width) + (row.separated ? theme.space.small : 0);
@@ -106,6 +116,44 @@ Rect MenuBox(const View& view, Vec2 size, Vec2 at) {
     at = {std::max(std::min(at.x, limit.x - size.x), margin),
           std::max(std::min(at.y, limit.y - size.y), margin)};
     return {at, at + size};
+}
+
+// Returns the part of the screen to the right of the cluster or, on a phone, below it. Returns
+// nullopt if neither has room for a menu, or if a page has replaced the usual layout.
+std::optional<Rect> RoomBesideCluster(const View& view) {
+    constexpr Vec2 kLeast{230, 150};
+    if (view.InLesson() || view.ui.what_if_open) return std::nullopt;
+    const Rect& stage = view.ui.layout.stage;
+    const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
+    for (const Vec2 corner : {Vec2{stage.max.x, view.ui.layout.top.max.y}, Vec2{0, stage.max.y}}) {
+        const Rect room = Rect{corner, screen}.Inset(view.theme.space.tight);
+        if (room.width() >= kLeast.x * view.theme.scale &&
+            room.height() >= kLeast.y * view.theme.scale)
+            return room;
+    }
+    return std::nullopt;
+}
+
+// The window of a menu, and the width of its content.
+struct MenuFrame {
+    Rect box{};
+    float width = 0;
+};
+
+MenuFrame PlaceMenu(const View& view, const Menu& menu, MenuPage page) {
+    constexpr float kWidest = 520;
+    // The user chooses a partition by looking at the cluster.
+    const auto room = page == MenuPage::kPartition ? RoomBesideCluster(view) : std::nullopt;
+    if (!room) {
+        const Vec2 size = MenuSize(view, menu);
+        return {MenuBox(view, size, view.ui.menu_at), size.x};
+    }
+    const Vec2 padding = FromImgui(ImGui::GetStyle().WindowPadding) * 2 + Vec2{1, 2};
+    const float outer = std::min(room->width(), kWidest * view.theme.scale);
+    const Vec2 size = MenuSize(view, menu, outer - padding.x);
+    const bool scrolls = size.y + padding.y > room->height();
+    return {{room->min, room->min + Vec2{outer, scrolls ? room->height() : size.y + padding.y}},
+            size.x - (scrolls ? ImGui::GetStyle().ScrollbarSize : 0)};
 }
 
 // Returns the next `height` pixels of the menu, and moves ImGui's cursor below them.
@@ -132,6 +180,11 @@ void DrawCheckBox(Canvas& canvas, const Theme& theme, Vec2 center, bool checked)
     DrawIcon(canvas, Icon::kCheck, center, 10 * theme.scale, theme.ink_on_accent);
 }
 
+void DrawRadioButton(Canvas& canvas, const Theme& theme, Vec2 center, bool chosen) {
+    canvas.Arc(center, 8 * theme.scale, {}, {chosen ? theme.accent : theme.ink_soft, theme.thin});
+    if (chosen) canvas.Disc(center, 5 * theme.scale, theme.accent);
+}
+
 // Returns true if the row was clicked, even if it is disabled.
 bool DrawMenuRow(const View& view, const MenuRow& row, bool chosen, float width) {
     const Theme& theme = view.theme;
@@ -150,7 +203,10 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool chosen, float width)
     }
     const Vec2 at = corner + Vec2{MenuIndent(theme, row), kMenuRow * theme.scale / 2};
     const float right = box.max.x - theme.space.small;
-    if (row.checked) DrawCheckBox(canvas, theme, at - Vec2{16 * theme.scale, 0}, *row.checked);
+    if (row.checked) {
+        (row.radio ? DrawRadioButton : DrawCheckBox)(canvas, theme, at - Vec2{16 * theme.scale, 0},
+                                                     *row.checked);
+    }
     const TextStyle label = MenuLabelStyle(theme, row);
     DrawEllipsized(canvas, at, row.label, label, right - at.x);
     const float room = right - at.x - canvas.MeasureText(row.label, label).x - theme.space.small;
@@ -275,8 +331,9 @@ void DrawNetworkSliders(const View& view, float width) {
 
 void GoToMenuPage(const View& view, MenuState& state, MenuPage page, sim::BugTopic topic = {}) {
     state.place = {page, topic, InitialPicks(view.cluster, page)};
-    // The shortcut followed by Enter applies the first preset.
-    state.row = page == MenuPage::kPartition ? 0 : kNoRow;
+    // The shortcut followed by Enter isolates the selected server, or else the leader.
+    const std::size_t preset = ServerAt(view.cluster, view.ui.selected) != nullptr ? 1 : 0;
+    state.row = page == MenuPage::kPartition ? preset : kNoRow;
 }
 
 void ActivateMenuRow(const View& view, MenuState& state, const MenuRow& row) {
@@ -284,6 +341,7 @@ void ActivateMenuRow(const View& view, MenuState& state, const MenuRow& row) {
     view.ui.told = view.Say(row.why_not);
     if (!row.why_not.empty()) return;
     if (row.opens) return GoToMenuPage(view, state, *row.opens, row.topic);
+    if (row.first) view.Do(*row.first);
     const auto* const command = std::get_if<sim::Command>(&row.does);
     command != nullptr ? DoClusterCommand(view, *command) : view.PostIntent(row.does);
     if (command != nullptr && command->Is<sim::MakeCluster>()) view.PostIntent(Play{});
@@ -319,6 +377,13 @@ void DrawMenuContent(const View& view, const Menu& menu, MenuState& state, float
         const bool chosen = state.row == i;
         if (DrawMenuRow(view, menu.rows[i], chosen, width) || (chosen && enter))
             activated = &menu.rows[i];
+    }
+    if (!menu.hint.empty()) {
+        const Theme& theme = view.theme;
+        const Rect box = TakeMenuSpace(width, MenuHintHeight(view, menu, width));
+        DrawWrappedText(view, box.min + Vec2{theme.space.small, theme.space.small},
+                        view.Say(menu.hint), FontKind::kRegular, theme.type.small, theme.ink_soft,
+                        width - 2 * theme.space.small);
     }
     if (activated != nullptr) ActivateMenuRow(view, state, *activated);
 }
@@ -427,8 +492,7 @@ void DrawMenu(const View& view) {
     const bool filtered = view.InLesson() && state.place.page == MenuPage::kMain;
     const Menu menu =
         filtered ? LessonMenuOf(view, ui.menu_target) : MenuOf(view, ui.menu_target, state.place);
-    const Vec2 size = MenuSize(view, menu);
-    const Rect box = MenuBox(view, size, ui.menu_at);
+    const auto [box, width] = PlaceMenu(view, menu, state.place.page);
     ImGui::SetNextWindowPos(ToImgui(box.min));
     ImGui::SetNextWindowSize({box.width(), box.height()});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
@@ -436,7 +500,7 @@ void DrawMenu(const View& view) {
         const bool leaves =
             !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, box);
         if (leaves && ui.menu_target.kind == TargetKind::kRing) request.dismissed = state.opened_on;
-        if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
+        if (!menu.rows.empty()) DrawMenuContent(view, menu, state, width);
         // The target can vanish, and a lesson's task can end, while the menu is open.
         const bool over = menu.rows.empty() || (view.InLesson() && !view.ReaderActs());
         if (leaves || over || EscapePressed()) ImGui::CloseCurrentPopup();

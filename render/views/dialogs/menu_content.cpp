@@ -41,11 +41,12 @@ class MenuBuilder {
         row.opens = page;
         return row;
     }
-    void AddOption(const MsgId& label, const MsgId& note, bool checked,
-                   const sim::Command& command) {
+    MenuRow& AddOption(const MsgId& label, const MsgId& note, bool checked,
+                       const sim::Command& command) {
         MenuRow& row = Add(label, command);
         row.note = note;
         row.checked = checked;
+        return row;
     }
     void AddSwitch(const MsgId& label, const MsgId& note, sim::OptionName name) {
         const bool on = sim::ValueOf(view_.cluster.options(), name).on;
@@ -262,6 +263,16 @@ std::vector<NodeId> LeaderGroup(std::vector<NodeId> voters, NodeId leader, std::
     return voters;
 }
 
+// Returns why the voters cannot be split into a majority and a minority around the leader.
+MsgId WhyNoSplit(const sim::Cluster& cluster) {
+    const auto leader = cluster.leader();
+    if (!leader) return kNoLeader;
+    const raft::Configuration& members = cluster.server(*leader).node().configuration();
+    if (members.joint() || !members.IsVoter(*leader)) return _("The voters are changing.");
+    return Unless(members.voters.size() > 2, _("This needs three voters."));
+}
+
+// The rows are the same in every state, so that none moves while the cluster runs.
 void AddPartitionRows(const View& view, const std::vector<NodeId>& picked, MenuBuilder& menu) {
     const sim::Cluster& cluster = view.cluster;
     const auto add_split = [&](const MsgId& label, const std::vector<NodeId>& group) {
@@ -275,23 +286,26 @@ void AddPartitionRows(const View& view, const std::vector<NodeId>& picked, MenuB
                  WhyNoIsolation(cluster, id));
     };
     const auto leader = cluster.leader();
-    const sim::Server* const selected = ServerAt(cluster, view.ui.selected);
-    if (selected != nullptr && selected->id() != leader)
-        add_isolation(_("Isolate {server}"), selected->id());
     if (leader) {
         add_isolation(_("Isolate the leader, {server}"), *leader);
-        const raft::Configuration& members = cluster.server(*leader).node().configuration();
-        const std::size_t voters = members.voters.size();
-        const std::size_t majority = raft::MajorityOf(voters);
-        if (!members.joint() && members.IsVoter(*leader) && voters > 2) {
-            if (voters - majority > 1)
-                add_split(_("Leader in the minority: {group} | {rest}"),
-                          LeaderGroup(members.voters, *leader, voters - majority));
-            add_split(_("Leader in the majority: {group} | {rest}"),
-                      LeaderGroup(members.voters, *leader, majority));
-        }
     } else {
         menu.Add(_("Isolate the leader"), sim::Isolate{}, kNoLeader);
+    }
+    if (const sim::Server* const selected = ServerAt(cluster, view.ui.selected)) {
+        add_isolation(_("Isolate the selected server, {server}"), selected->id());
+    } else {
+        menu.Add(_("Isolate the selected server"), sim::Isolate{}, _("Select a server first."));
+    }
+    if (const MsgId why_not = WhyNoSplit(cluster); why_not.empty()) {
+        const auto& voters = cluster.server(*leader).node().configuration().voters;
+        const std::size_t majority = raft::MajorityOf(voters.size());
+        add_split(_("Leader in the minority: {group} | {rest}"),
+                  LeaderGroup(voters, *leader, voters.size() - majority));
+        add_split(_("Leader in the majority: {group} | {rest}"),
+                  LeaderGroup(voters, *leader, majority));
+    } else {
+        menu.Add(_("Leader in the minority"), sim::Partition{}, why_not);
+        menu.Add(_("Leader in the majority"), sim::Partition{}, why_not);
     }
     menu.AddPicker(_("Or choose the servers on one side:"), cluster.servers().size());
     if (!picked.empty() && picked.size() < cluster.servers().size())
@@ -334,6 +348,30 @@ void AddSizeRows(MenuBuilder& menu) {
     }
 }
 
+void AddReadModeRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
+    const auto add = [&](const MsgId& label, const MsgId& note, sim::DefaultRead mode) -> MenuRow& {
+        MenuRow& row = menu.AddOption(label, note, options.default_read == mode,
+                                      sim::SetOption{.name = sim::OptionName::kDefaultRead,
+                                                     .count = static_cast<std::uint32_t>(mode)});
+        row.radio = true;
+        return row;
+    };
+    add(_("Read mode: ReadIndex"), _("The leader first confirms its leadership with a majority."),
+        sim::DefaultRead::kReadIndex);
+    MenuRow& lease = add(_("Read mode: lease"),
+                         _("With a valid lease, the leader answers at once. Uses CheckQuorum."),
+                         sim::DefaultRead::kLease);
+    if (options.node.trust == raft::Trust::kNever) {
+        lease.why_not = _("The option trust is never.");
+    } else if (!options.node.check_quorum) {
+        lease.first = sim::SetOption{.name = sim::OptionName::kCheckQuorum, .on = true};
+    }
+    add(_("Read mode: leader's local state"), _("A deposed leader can return a stale value."),
+        sim::DefaultRead::kLeader);
+    add(_("Read mode: any server's local state"),
+        _("Any server that lags behind can return a stale value."), sim::DefaultRead::kLocal);
+}
+
 void AddOptionRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
     using enum sim::OptionName;
     menu.AddSwitch(_("Client retries"), _("Clients follow redirects and resend after a timeout."),
@@ -341,19 +379,7 @@ void AddOptionRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
     menu.AddSwitch(_("Client sessions"),
                    _("Clients register first, so a retried write is applied only once."),
                    kClientSessions);
-    const auto add_read = [&](const MsgId& label, const MsgId& note, sim::DefaultRead mode) {
-        menu.AddOption(
-            label, note, options.default_read == mode,
-            sim::SetOption{.name = kDefaultRead, .count = static_cast<std::uint32_t>(mode)});
-    };
-    menu.Separate();
-    add_read(_("Read mode: ReadIndex"),
-             _("The leader first confirms its leadership with a majority."),
-             sim::DefaultRead::kReadIndex);
-    add_read(_("Read mode: leader's local state"), _("A deposed leader can return a stale value."),
-             sim::DefaultRead::kLeader);
-    add_read(_("Read mode: any server's local state"),
-             _("Any server that lags behind can return a stale value."), sim::DefaultRead::kLocal);
+    AddReadModeRows(options, menu.Separate());
     const bool pipelining = options.node.Pipelines();
     menu.Separate().AddOption(
         _("Pipelining"), _("The leader sends new entries without waiting for replies."), pipelining,
@@ -456,6 +482,8 @@ Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
     if (target.kind == TargetKind::kRing) {
         menu.title = ClusterPageTitle(view, place.page);
         menu.sliders = place.page == MenuPage::kNetwork;
+        if (place.page == MenuPage::kPartition)
+            menu.hint = _("To cut single links, drag a line across them in the cluster.");
         AddClusterPage(view, place, builder);
         return menu;
     }

@@ -14,14 +14,16 @@ namespace render::views {
 
 struct MenuRow {
     std::string label{};
-    Intent does{};                    // Unused if `opens` is set.
-    MsgId why_not{};                  // Why the row is disabled; empty if it is enabled.
-    raft::LocalizedText note{};       // An explanation below the label.
-    std::optional<bool> checked{};    // Set for an option. Choosing one leaves the menu open.
-    std::optional<MenuPage> opens{};  // Set if the row leads to another page.
-    raft::sim::BugTopic topic{};      // If it opens `MenuPage::kBugs`.
-    bool main = false;                // Also listed on `MenuPage::kMain`.
-    bool separated = false;           // Has a line above it.
+    Intent does{};                  // Unused if `opens` is set.
+    MsgId why_not{};                // Why the row is disabled; empty if it is enabled.
+    raft::LocalizedText note{};     // An explanation below the label.
+    std::optional<bool> checked{};  // Set for an option. Choosing one leaves the menu open.
+    bool radio = false;             // The option excludes its neighbors.
+    std::optional<raft::sim::Command> first{};  // Executed before `does`, which depends on it.
+    std::optional<MenuPage> opens{};            // Set if the row leads to another page.
+    raft::sim::BugTopic topic{};                // If it opens `MenuPage::kBugs`.
+    bool main = false;                          // Also listed on `MenuPage::kMain`.
+    bool separated = false;                     // Has a line above it.
 };
 
 struct Menu {
@@ -33,6 +35,7 @@ struct Menu {
     std::size_t picker_row = 0;
     MsgId prompt{};
     bool sliders = false;  // Message loss and latency.
+    MsgId hint{};          // A sentence below the rows.
 };
 
 // Where the user is within a menu.

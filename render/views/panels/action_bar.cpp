@@ -24,19 +24,21 @@ struct ActionButton {
     Action action{};
     const char* id = "";
     MsgId label{};
-    float weight = 1;  // Its share of a single row. It is fixed, so that buttons never move.
+    float weight = 1;  // Its share of its row. It is fixed, so that buttons never move.
 };
 
-constexpr std::array<ActionButton, 8> kActionButtons{{
-    {Action::kPropose, "###propose", _("Propose", "action bar"), 1.05F},
+constexpr std::array<ActionButton, 9> kActionButtons{{
+    {Action::kPropose, "###propose", _("Propose", "action bar"), 1.1F},
     {Action::kRead, "###read", _("Read", "action bar"), 0.95F},
-    {Action::kCrash, "###crash", _("Crash", "action bar"), 0.9F},
+    {Action::kCrash, "###crash", _("Crash", "action bar"), 0.85F},
+    {Action::kRestartServer, "###restart-server", _("Restart", "action bar"), 0.95F},
     {Action::kPartition, "###partition", _("Partition…", "action bar"), 1.15F},
     {Action::kHeal, "###heal", _("Heal", "action bar"), 0.75F},
     {Action::kSnapshot, "###snapshot", _("Snapshot", "action bar"), 1.1F},
     {Action::kAddServer, "###add-server", _("Add server", "action bar"), 1.25F},
     {Action::kMore, "###more-actions", _("More…", "action bar"), 0.85F},
 }};
+constexpr std::size_t kUpperRowButtons = 4;  // If there are two rows.
 
 std::size_t ActionBarRowCount(const Theme& theme, float width) {
     return width < kOneRowWidth * theme.scale ? 2 : 1;
@@ -47,7 +49,7 @@ std::string TargetText(const View& view, Action action, std::optional<raft::Node
     const bool request = action == Action::kPropose || action == Action::kRead;
     if (!target) {
         if (!request) return {};
-        return view.Say(view.cluster.options().client_retry ? _("with retries") : _("no leader"));
+        return view.Say(view.cluster.options().client_retry ? _("with retries") : _("next leader"));
     }
     std::string server = view.translator.Server(*target);
     if (!request) return server;
@@ -74,10 +76,7 @@ std::optional<MenuPage> AnchorMenu(const View& view, Action action, const Rect& 
     return more ? MenuPage::kMain : MenuPage::kPartition;
 }
 
-MsgId ButtonLabel(const View& view, const ActionButton& button,
-                  std::optional<raft::NodeId> target) {
-    if (button.action == Action::kCrash && !view.cluster.server(*target).up())
-        return _("Restart", "action bar");
+MsgId ButtonLabel(const View& view, const ActionButton& button) {
     if (button.action == Action::kAddServer && LearnerToPromote(view))
         return _("Promote", "action bar");
     return button.label;
@@ -115,7 +114,7 @@ void DrawActionButton(const View& view, Canvas& canvas, const ActionButton& butt
     const Color soft = primary ? theme.ink_on_accent : theme.ink_soft.WithAlpha(enabled ? 1 : 0.7F);
     const float width = box.width() - theme.space.small;
     const Vec2 half_line{0, second.empty() ? 0 : 8 * theme.scale};
-    DrawFitted(canvas, box.center() - half_line, view.Say(ButtonLabel(view, button, target)),
+    DrawFitted(canvas, box.center() - half_line, view.Say(ButtonLabel(view, button)),
                {enabled && !primary ? theme.ink : soft, theme.type.large, FontKind::kSemiBold,
                 Align::kCenter},
                width);
@@ -142,15 +141,18 @@ void DrawActionBar(const View& view, const Rect& rect) {
     const float gap = kActionGap * theme.scale;
     const float width = std::min(rect.width() - gap, kActionBarWidest * theme.scale);
     const std::size_t rows = ActionBarRowCount(theme, rect.width());
-    const std::size_t columns = kActionButtons.size() / rows;
     for (std::size_t row = 0; row < rows && view.controls; ++row) {
         const float height = kActionButtonHeight * theme.scale;
         Vec2 at{rect.center().x - (width - gap) / 2,
                 rect.min.y + gap + static_cast<float>(row) * (height + gap)};
-        for (const ActionButton& button :
-             std::span(kActionButtons).subspan(row * columns, columns)) {
-            const float pitch =
-                width * (rows == 1 ? button.weight : 1) / static_cast<float>(columns);
+        std::span<const ActionButton> buttons = kActionButtons;
+        if (rows > 1)
+            buttons =
+                row == 0 ? buttons.first(kUpperRowButtons) : buttons.subspan(kUpperRowButtons);
+        float weights = 0;
+        for (const ActionButton& button : buttons) weights += button.weight;
+        for (const ActionButton& button : buttons) {
+            const float pitch = width * button.weight / weights;
             DrawActionButton(view, canvas, button, {at, at + Vec2{pitch - gap, height}},
                              rect.max.y);
             at.x += pitch;

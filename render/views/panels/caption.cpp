@@ -12,6 +12,7 @@
 #include "raft/sim/history/moments.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
@@ -63,6 +64,12 @@ std::string StalledPromotion(const View& view, const raft::Node& leader) {
                                {{"server", view.translator.Server(*learner)}});
 }
 
+std::string AwaitsLeaderSentence(const View& view, const raft::sim::Request& request) {
+    return view.translator.Say(
+        _("There is no leader. {client} will send \"{command}\" as soon as one is elected."),
+        {{"client", raft::PrintClient(request.client)}, {"command", request.command()}});
+}
+
 // Describes a command that has no more notable event than itself.
 std::string CommandSentence(const View& view, const std::string& text) {
     namespace sim = raft::sim;
@@ -73,6 +80,9 @@ std::string CommandSentence(const View& view, const std::string& text) {
         return translator.Say(_("The command \"{text}\" was executed."), {{"text", text}});
     };
     if (known == nullptr) return other();
+    if (known->Is<sim::ClientCommand, sim::GetValue>() && !view.cluster.requests().empty() &&
+        view.cluster.requests().back().awaits_leader)
+        return AwaitsLeaderSentence(view, view.cluster.requests().back());
     if (const auto* const set = known->As<sim::SetBug>()) {
         return translator.Say(set->enabled ? _("The bug {name} was injected. {description}")
                                            : _("The bug {name} was fixed."),
@@ -111,6 +121,9 @@ std::string LeaderlessSummary(const View& view) {
     const auto up = [](const raft::sim::Server& server) { return server.up(); };
     if (view.cluster.recorded()) return view.translator.Say(_("No leader is known."));
     if (std::ranges::none_of(servers, up)) return view.translator.Say(_("All servers are down."));
+    const auto& requests = view.cluster.requests();
+    if (!requests.empty() && requests.back().awaits_leader)
+        return AwaitsLeaderSentence(view, requests.back());
     const auto counts_down = [](const raft::sim::Server& server) {
         return server.up() && !server.paused() &&
                server.node().configuration().IsVoter(server.id());
@@ -153,6 +166,34 @@ std::string StateSummary(const View& view) {
     return say(_("{leader} is the leader of term {term}."));
 }
 
+// Describes the event in focus or, without one, the state.
+std::string FocusSentence(const View& view) {
+    const AppState& app_state = view.app_state;
+    const raft::sim::Event* focus = app_state.focus;
+    if (focus == nullptr) return StateSummary(view);
+    // A command that must first open a session has no notable event, but it does send a request.
+    if (std::holds_alternative<raft::sim::CommandEvent>(focus->body) && app_state.find &&
+        focus->id < view.cluster.last_event()) {
+        const raft::sim::Event* const next = app_state.find(focus->id + 1);
+        if (next != nullptr && next->at == focus->at &&
+            std::holds_alternative<raft::sim::RequestEvent>(next->body))
+            return view.translator.Tell(*next).text;
+    }
+    if (const auto* const command = std::get_if<raft::sim::CommandEvent>(&focus->body))
+        return CommandSentence(view, command->text);
+    const auto* const request = std::get_if<raft::sim::RequestEvent>(&focus->body);
+    if (request != nullptr && request->stale && request->read == raft::ReadMode::kLocal) {
+        return view.translator.Say(_("{event} A local read is not guaranteed to be linearizable."),
+                                   {{"event", view.translator.Tell(*focus).text}});
+    }
+    if (!std::holds_alternative<raft::sim::TimerFired>(focus->body))
+        return view.translator.Tell(*focus).text;
+    // One round of heartbeats differs from the next only in its time.
+    return view.translator.Say(
+        _("{time}: {event}"),
+        {{"time", TimeText(focus->at)}, {"event", view.translator.Tell(*focus).text}});
+}
+
 // Returns the notice if the caption shows it, or else null.
 const Notice* NoticeInCaption(const View& view) {
     const Notice& notice = view.app_state.notice;
@@ -191,6 +232,25 @@ void FitCaption(const View& view, CaptionLayout& layout) {
     layout.lines.assign(lines.begin(), lines.end());
 }
 
+// Offers to shut `server` down, at the right end of `area`. Returns the rest of `area`.
+Rect DrawShutDownButton(const View& view, raft::NodeId server, Rect area) {
+    const Theme& theme = view.theme;
+    const std::string label =
+        view.translator.Say(_("Shut down {server}"), {{"server", view.translator.Server(server)}});
+    const TextStyle style{theme.ink, theme.type.small, FontKind::kSemiBold};
+    const float width = WindowCanvas(view).MeasureText(label, style).x + 2 * theme.space.medium;
+    const float half = std::min(18 * theme.scale, area.height() / 2);
+    const float right = area.max.x - theme.space.small;
+    const Rect box{{right - width, area.center().y - half}, {right, area.center().y + half}};
+    if (TextButton(view, "###shut-down", label, box, {.primary = true}))
+        view.Do(raft::sim::StopServer{server});
+    TooltipForLastItem(
+        view, view.Say(_("An operator shuts a removed server down. Pre-vote also stops the "
+                         "disruption: see More > Protocol and client options.")));
+    area.max.x = box.min.x;
+    return area;
+}
+
 }  // namespace
 
 std::string CaptionText(const View& view) {
@@ -205,36 +265,26 @@ std::string CaptionText(const View& view) {
         }
     }
     if (const Notice* notice = NoticeInCaption(view)) return view.translator.Say(notice->text);
-    const raft::sim::Event* focus = app_state.focus;
-    if (focus == nullptr) return StateSummary(view);
-    // A command that must first open a session has no notable event, but it does send a request.
-    if (std::holds_alternative<raft::sim::CommandEvent>(focus->body) && app_state.find &&
-        focus->id < view.cluster.last_event()) {
-        const raft::sim::Event* const next = app_state.find(focus->id + 1);
-        if (next != nullptr && next->at == focus->at &&
-            std::holds_alternative<raft::sim::RequestEvent>(next->body))
-            return view.translator.Tell(*next).text;
-    }
-    if (const auto* const command = std::get_if<raft::sim::CommandEvent>(&focus->body))
-        return CommandSentence(view, command->text);
-    const auto* const request = std::get_if<raft::sim::RequestEvent>(&focus->body);
-    if (request != nullptr && request->stale && request->read == raft::ReadMode::kLocal) {
-        return view.translator.Say(_("{event} A local read is not guaranteed to be linearizable."),
-                                   {{"event", view.translator.Tell(*focus).text}});
-    }
-    if (!std::holds_alternative<raft::sim::TimerFired>(focus->body))
-        return view.translator.Tell(*focus).text;
-    // One round of heartbeats differs from the next only in its time.
+    const raft::sim::Event* const focus = app_state.focus;
+    const auto disruptive = DisruptiveServer(view.cluster);
+    if (!disruptive) return FocusSentence(view);
+    const Placeholders values{{"server", view.translator.Server(*disruptive)},
+                              {"event", FocusSentence(view)}};
     return view.translator.Say(
-        _("{time}: {event}"),
-        {{"time", TimeText(focus->at)}, {"event", view.translator.Tell(*focus).text}});
+        focus == nullptr || focus->server == disruptive
+            ? _("{server} is a disruptive server: it was removed but does not know it, and its "
+                "elections depose the leader (dissertation §4.2.3).")
+            : _("The removed server {server} is disrupting elections. {event}"),
+        values);
 }
 
-void DrawCaption(const View& view, const Rect& area) {
+void DrawCaption(const View& view, const Rect& panel) {
     const Theme& theme = view.theme;
     const Notice* notice = view.ui.slide ? nullptr : NoticeInCaption(view);
     const bool bad = notice != nullptr && notice->tone == Tone::kBad;
-    BeginPanel("###caption", area, bad ? theme.alarm_soft : theme.panel);
+    const auto disruptive = view.controls ? DisruptiveServer(view.cluster) : std::nullopt;
+    BeginPanel("###caption", panel, bad || disruptive ? theme.alarm_soft : theme.panel);
+    const Rect area = disruptive ? DrawShutDownButton(view, *disruptive, panel) : panel;
     std::string text = CaptionText(view);
     const Vec2 room{area.width() - 2 * theme.space.medium, area.height() - theme.space.tight};
     // Two lines fit at the largest size, so that the size rarely changes from caption to caption.

@@ -713,9 +713,10 @@ std::vector<std::string> LinkTooltip(const View& view, NodeId a, NodeId b) {
     const bool ab = view.cluster.network().IsCut(a, b);
     const bool ba = view.cluster.network().IsCut(b, a);
     return {translator.Say(_("Link {a} – {b}"), there),
-            ab && ba   ? translator.Say(_("cut in both directions"))
-            : ab || ba ? translator.Say(_("cut from {a} to {b}"), ab ? there : back)
-                       : translator.Say(_("connected; click for actions"))};
+            ab && ba ? translator.Say(_("cut in both directions"))
+            : ab || ba
+                ? translator.Say(_("cut from {a} to {b}"), ab ? there : back)
+                : translator.Say(_("connected; click for actions, or drag across it to cut it"))};
 }
 
 std::vector<std::string> EntryTooltip(const View& view, const Node& node, raft::Index index) {
