@@ -625,7 +625,9 @@ class Ring {
             const Vec2 dragged = server - home_.nodes[label.spec.server];
             const Rect place{ring_.labels[i]->min + dragged, ring_.labels[i]->max + dragged};
             const Rect box = DrawRingLabel(view_, canvas_, label, ring_.font, place, server);
-            if (label.border.width > 0) canvas_.Line(server, NearestIn(box, server), label.border);
+            const bool sent = label.request == nullptr || view_.cluster.Has(label.request->server);
+            if (label.border.width > 0 && sent)
+                canvas_.Line(server, NearestIn(box, server), label.border);
             if (view_.tooltips && ImGui::IsItemHovered() && box.Contains(pointer)) {
                 ui_.hovered = {};
                 DrawTooltip(view_, label.tooltip);

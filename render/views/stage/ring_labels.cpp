@@ -305,6 +305,8 @@ RingLabel StateLabel(const View& view, const Server& server) {
 Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
     const Theme& theme = view.theme;
     if (request.waiting()) {
+        if (request.awaits_leader)
+            return {view.Say(_("waiting for a leader")), theme.ink_soft, true};
         if (!request.asked) return {view.Say(_("queued", "a request")), theme.ink_soft, true};
         if (request.attempt <= 1) return {view.Say(_("waiting", "a request")), theme.accent, true};
         return {view.translator.Say(_("retry {n}"), {{"n", std::to_string(request.attempt - 1)}}),
