@@ -303,20 +303,33 @@ void Retarget(RingMotion& motion, RingSpec spec) {
     motion.progress = 0;
 }
 
-RingLayout Between(const RingLayout& from, RingLayout to, float fraction) {
-    const auto mix = [&](const Rect& a, const Rect& b) {
-        return Rect{Lerp(a.min, b.min, fraction), Lerp(a.max, b.max, fraction)};
-    };
-    to.node_radius = std::lerp(from.node_radius, to.node_radius, fraction);
-    for (Slot slot = 0; slot < std::min(from.nodes.size(), to.nodes.size()); ++slot)
-        to.nodes[slot] = Lerp(from.nodes[slot], to.nodes[slot], fraction);
-    for (std::size_t i = 0; i < to.labels.size(); ++i) {
-        if (from.labels[i] && to.labels[i]) to.labels[i] = mix(*from.labels[i], *to.labels[i]);
+// Returns the layout at `fraction`, in [0, 1], of the way to the target.
+RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
+    const RingLayout& from = motion.from;
+    RingLayout ring = motion.target;
+    ring.node_radius = std::lerp(from.node_radius, ring.node_radius, fraction);
+    ring.bent = ring.bent && from.bent;
+    for (Slot slot = 0; slot < std::min(from.nodes.size(), ring.nodes.size()); ++slot)
+        ring.nodes[slot] = Lerp(from.nodes[slot], ring.nodes[slot], fraction);
+    for (std::size_t i = 0; i < ring.labels.size(); ++i) {
+        if (!ring.labels[i]) continue;
+        // A new label moves with its server.
+        const Slot server = motion.spec.labels[i].server;
+        const Vec2 left = ring.nodes[server] - motion.target.nodes[server];
+        const Rect to = *ring.labels[i];
+        ring.labels[i] = from.labels[i] ? Rect{Lerp(from.labels[i]->min, to.min, fraction),
+                                               Lerp(from.labels[i]->max, to.max, fraction)}
+                                        : Rect{to.min + left, to.max + left};
     }
-    return to;
+    // A side must not appear around the wrong servers.
+    const bool same =
+        std::ranges::equal(from.groups, ring.groups, {}, &ServerGroup::slots, &ServerGroup::slots);
+    ring.group_opacity =
+        same ? std::lerp(from.group_opacity, 1.0F, fraction) : std::max(4 * fraction - 3, 0.0F);
+    return ring;
 }
 
-// Lays out the cluster in `area`, and advances the motion toward that layout by one frame.
+// Lays out the cluster, and advances the motion toward that layout by one frame.
 RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector<Slot> outsiders,
                           const std::vector<RingLabel>& labels) {
     constexpr float kMotionSeconds = 0.5F;
@@ -345,11 +358,11 @@ RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector
     const bool moves =
         motion.from.nodes != motion.target.nodes || motion.from.labels != motion.target.labels;
     // The first frame after a pause reports the whole pause as its duration.
-    const float seconds = std::min(ImGui::GetIO().DeltaTime, 0.06F);
+    const float seconds = std::min(ImGui::GetIO().DeltaTime, 0.1F);
     motion.progress =
         animated && moves ? std::min(motion.progress + seconds / kMotionSeconds, 1.0F) : 1;
     const float t = motion.progress;
-    motion.shown = t < 1 ? Between(motion.from, motion.target, t * t * (3 - 2 * t)) : motion.target;
+    motion.shown = t < 1 ? LayoutOnTheWay(motion, t * t * (3 - 2 * t)) : motion.target;
     if (t < 1) view.ui.wants_frame = true;
     return motion;
 }
@@ -661,47 +674,48 @@ class Ring {
 
     // ---- Groups and links ----
 
-    // Draws the backgrounds and headings of sides and sites, and the borders between sides.
+    // Draws the backgrounds of sides and sites, and the borders between groups.
     void DrawGroups() {
-        // A question may ask which side can commit.
-        const bool tells = view_.app_state.narration.state != Narration::State::kAsks &&
-                           !view_.app_state.source.starts_with(kPracticePrefix);
+        Theme theme = theme_;
+        for (Color* color :
+             {&theme.ink, &theme.ink_soft, &theme.panel, &theme.border, &theme.alarm})
+            *color = color->WithAlpha(ring_.group_opacity);
         for (const ServerGroup& group : ring_.groups) {
-            if (group.kind == ServerGroup::Kind::kOutsiders) {
-                const float x = group.box.min.x - theme_.space.tight;
-                const bool beside = x > ring_.area.min.x + group.box.width() / 4;
-                const Vec2 from = beside ? Vec2{x, group.box.min.y} : group.box.min;
-                canvas_.Line(
-                    from, beside ? Vec2{x, group.box.max.y} : Vec2{group.box.max.x, from.y},
-                    {theme_.no_term.rim, theme_.line, theme_.space.hair, theme_.space.small});
-            }
-            if (group.heading.height() <= 0) continue;
-            SideHeading heading{false, {""}};
-            if (group.kind == ServerGroup::Kind::kSite) {
-                heading.texts = {
-                    view_.Say(&group == ring_.groups.data() ? _("Site A") : _("Site B"))};
-            } else if (tells) {
-                heading = HeadingOf(view_, group);
-            }
-            FramedRect(canvas_, group.box, theme_.radius_large, theme_.panel,
-                       heading.majority ? Stroke{theme_.ink, theme_.line}
-                                        : Stroke{theme_.border, theme_.thin});
-            if (view_.panel != nullptr) view_.panel->backgrounds.push_back(group.box);
-            TextStyle style{heading.majority ? theme_.ink : theme_.ink_soft, motion_.spec.font,
-                            FontKind::kSemiBold, Align::kCenter};
-            const float room = group.heading.width() - theme_.space.small;
-            const auto width = [&](const std::string& text) {
-                return canvas_.MeasureText(text, style).x;
-            };
-            const std::string& text =
-                width(heading.texts.front()) <= room ? heading.texts.front() : heading.texts.back();
-            style.size =
-                std::floor(style.size * Clamp(room / std::max(width(text), 1.0F), 0.6F, 1.0F));
-            DrawEllipsized(canvas_, group.heading.center() + Vec2{0, theme_.space.hair}, text,
-                           style, room + 1);
+            if (group.heading.height() > 0) DrawSide(theme, group);
+            if (group.kind != ServerGroup::Kind::kOutsiders) continue;
+            const Rect box = group.box.Inset(-theme.space.tight);
+            const bool beside = group.box.min.y == ring_.groups.front().box.min.y;
+            canvas_.Line(box.min, beside ? Vec2{box.min.x, box.max.y} : Vec2{box.max.x, box.min.y},
+                         {theme.ink_soft, theme.line, theme.space.hair, theme.space.small});
         }
         for (const auto& [from, to] : ring_.borders)
-            DrawPartitionLine(canvas_, theme_, from, to, 16 * motion_.spec.scale);
+            DrawPartitionLine(canvas_, theme, from, to, 16 * motion_.spec.scale);
+    }
+
+    void DrawSide(const Theme& theme, const ServerGroup& group) {
+        SideHeading heading{false, {""}};
+        if (group.kind == ServerGroup::Kind::kSite) {
+            heading.texts = {view_.Say(&group == ring_.groups.data() ? _("Site A") : _("Site B"))};
+        } else if (view_.app_state.narration.state != Narration::State::kAsks &&
+                   !view_.app_state.source.starts_with(kPracticePrefix)) {
+            // A question may ask which side can commit.
+            heading = HeadingOf(view_, group);
+        }
+        FramedRect(
+            canvas_, group.box, theme.radius_large, theme.panel,
+            heading.majority ? Stroke{theme.ink, theme.line} : Stroke{theme.border, theme.thin});
+        if (view_.panel != nullptr) view_.panel->backgrounds.push_back(group.box);
+        TextStyle style{heading.majority ? theme.ink : theme.ink_soft, motion_.spec.font,
+                        FontKind::kSemiBold, Align::kCenter};
+        const float room = group.heading.width() - theme.space.small;
+        const auto width = [&](const std::string& text) {
+            return canvas_.MeasureText(text, style).x;
+        };
+        const std::string& text =
+            width(heading.texts.front()) <= room ? heading.texts.front() : heading.texts.back();
+        style.size = std::floor(style.size * Clamp(room / std::max(width(text), 1.0F), 0.6F, 1.0F));
+        DrawEllipsized(canvas_, group.heading.center() + Vec2{0, theme.space.hair}, text, style,
+                       room + 1);
     }
 
     // The border between two sides stands for all links across it.

@@ -63,6 +63,7 @@ struct RingLayout {
     std::vector<Vec2> outward{};  // By slot: a unit vector pointing away from its group.
     bool bent = false;            // Links curve around servers in their way.
     std::vector<ServerGroup> groups{};
+    float group_opacity = 1;  // Less than 1 while the servers are on their way to their groups.
     std::vector<std::pair<Vec2, Vec2>> borders{};  // The lines between the sides of a partition.
     std::vector<std::optional<Rect>> labels{};     // As in the spec; nullopt if there is no room.
 };
