@@ -69,6 +69,7 @@ nav:
       - Architecture: ARCHITECTURE.md
       - The protocol code: raft/protocol/README.md
       - Internals: docs/internals/index.md
+      - Drawing in the browser: docs/internals/web-drawing.md
       - Releases and the site: docs/internals/releases.md
       - Contributing: CONTRIBUTING.md
       - Dependencies: third_party/README.md

@@ -1,9 +1,13 @@
-# Screenshots, figures and videos. The web app needs only the layout of figures.
+# Screenshots, figures and videos. The web app needs only the layout of figures and the rasterizer.
 raftarium_library(app_export
     figure.cpp
-    headless_imgui.cpp)
+    headless_imgui.cpp
+    rasterizer.cpp)
 target_link_libraries(app_export PUBLIC app_session)
-if(NOT EMSCRIPTEN)
+if(EMSCRIPTEN)
+    # The rest of the web app is optimized for size.
+    set_source_files_properties(rasterizer.cpp PROPERTIES COMPILE_OPTIONS -O2)
+else()
     target_sources(app_export PRIVATE
         cairo_canvas.cpp
         event_player.cpp
@@ -15,7 +19,6 @@ if(NOT EMSCRIPTEN)
         image.cpp
         offscreen.cpp
         output_files.cpp
-        rasterizer.cpp
         slide_files.cpp
         slides.cpp
         video.cpp

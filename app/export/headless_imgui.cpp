@@ -16,6 +16,17 @@ void MarkDestroyed(ImTextureData& texture) {
 
 }  // namespace
 
+void AcknowledgeTextures() {
+    for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
+        if (texture->Status == ImTextureStatus_WantDestroy) {
+            MarkDestroyed(*texture);
+        } else if (texture->Status != ImTextureStatus_OK) {
+            texture->SetTexID(static_cast<ImTextureID>(texture->UniqueID));
+            texture->SetStatus(ImTextureStatus_OK);
+        }
+    }
+}
+
 HeadlessImgui::HeadlessImgui(render::Vec2 size, bool serif, float scale)
     : previous_(ImGui::GetCurrentContext()), context_(ImGui::CreateContext()) {
     ImGui::SetCurrentContext(context_);
@@ -42,14 +53,7 @@ void HeadlessImgui::Frame(const std::function<void()>& draw, float seconds) {
     ImGui::NewFrame();
     draw();
     ImGui::Render();
-    for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-        if (texture->Status == ImTextureStatus_WantDestroy) {
-            MarkDestroyed(*texture);
-        } else if (texture->Status != ImTextureStatus_OK) {
-            texture->SetTexID(++last_texture_id_);
-            texture->SetStatus(ImTextureStatus_OK);
-        }
-    }
+    AcknowledgeTextures();
 }
 
 }  // namespace app::exports

@@ -9,6 +9,11 @@
 
 namespace app::exports {
 
+// Answers the texture requests of the current ImGui context, for a renderer that reads the pixels
+// from ImGui's memory. Call it after `ImGui::Render`. A texture keeps its id when glyphs are added
+// to it, because ImGui writes only to regions that no triangle has used.
+void AcknowledgeTextures();
+
 // Owns an ImGui context, which the constructor and `Frame` make current. If it is still current in
 // the destructor, the previous one is restored.
 class HeadlessImgui {
@@ -22,14 +27,13 @@ class HeadlessImgui {
     [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
 
     // Calls `draw` inside one frame that lasts `seconds` > 0. `ImGui::GetDrawData` then holds the
-    // result. Its textures have one alpha byte per pixel, and get a new id whenever they change.
+    // result. Its textures have one alpha byte per pixel, and are acknowledged.
     void Frame(const std::function<void()>& draw, float seconds = 1.0F / 60);
 
   private:
     ImGuiContext* previous_;  // Possibly in the middle of a frame; may be null.
     ImGuiContext* context_;
     render::UiFonts fonts_{};
-    ImTextureID last_texture_id_ = 0;
 };
 
 }  // namespace app::exports

@@ -33,6 +33,12 @@ int FirstRowFrom(double position, int low, int high) {
     return FirstPixelFrom(position + 1e-9, low, high);
 }
 
+// Converts `point` from the coordinates of `data` to pixels.
+ImVec2 ToPixels(const ImDrawData& data, ImVec2 point) {
+    return {(point.x - data.DisplayPos.x) * data.FramebufferScale.x,
+            (point.y - data.DisplayPos.y) * data.FramebufferScale.y};
+}
+
 // Returns `source` over `target`, rounded to nearest. `alpha` is in [0, 255].
 Rgb BlendOver(Rgb source, Rgb target, std::uint32_t alpha) {
     // Each channel gets 16 bits of one word.
@@ -239,9 +245,17 @@ void Rasterizer::Draw(const ImDrawData& data) {
     image_.pixels.resize(image_.IndexOf(0, image_.size.height));
     triangles_.clear();
     hashes_.assign(static_cast<std::size_t>(columns_) * static_cast<std::size_t>(rows_), 0);
+    vertices_.resize(static_cast<std::size_t>(data.TotalVtxCount));
+    Vertex* next = vertices_.data();
     for (const ImDrawList* list : data.CmdLists) {
+        const Vertex* const first = next;
+        for (ImDrawVert vertex : list->VtxBuffer) {
+            vertex.pos = ToPixels(data, vertex.pos);
+            *next++ = {vertex, FirstPixelFrom(vertex.pos.x, 0, image_.size.width),
+                       FirstRowFrom(vertex.pos.y, 0, image_.size.height), HashVertex(vertex)};
+        }
         for (const ImDrawCmd& command : list->CmdBuffer) {
-            if (command.UserCallback == nullptr) Collect(*list, command);
+            if (command.UserCallback == nullptr) Collect(data, *list, command, first);
         }
     }
     FindDamage();
@@ -260,12 +274,14 @@ void Rasterizer::Draw(const ImDrawData& data) {
     }
 }
 
-void Rasterizer::Collect(const ImDrawList& list, const ImDrawCmd& command) {
+void Rasterizer::Collect(const ImDrawData& data, const ImDrawList& list, const ImDrawCmd& command,
+                         const Vertex* vertices) {
     const auto pixel = [](float position, int size) { return FirstPixelFrom(position, 0, size); };
     const PixelSize size = image_.size;
-    const PixelRect clip{
-        pixel(command.ClipRect.x, size.width), pixel(command.ClipRect.y, size.height),
-        pixel(command.ClipRect.z, size.width), pixel(command.ClipRect.w, size.height)};
+    const ImVec2 from = ToPixels(data, {command.ClipRect.x, command.ClipRect.y});
+    const ImVec2 to = ToPixels(data, {command.ClipRect.z, command.ClipRect.w});
+    const PixelRect clip{pixel(from.x, size.width), pixel(from.y, size.height),
+                         pixel(to.x, size.width), pixel(to.y, size.height)};
     if (clip.empty() || command.ElemCount == 0) return;
     const ImTextureData* const texture = command.TexRef._TexData;
     RAFT_CHECK(texture != nullptr && texture->Format == ImTextureFormat_Alpha8);
@@ -273,21 +289,20 @@ void Rasterizer::Collect(const ImDrawList& list, const ImDrawCmd& command) {
     for (const int edge : {clip.left, clip.top, clip.right, clip.bottom})
         seed = MixHash(seed, static_cast<std::uint64_t>(edge));
 
-    const ImDrawVert* const vertices = list.VtxBuffer.Data + command.VtxOffset;
+    vertices += command.VtxOffset;
     const ImDrawIdx* const indices = list.IdxBuffer.Data + command.IdxOffset;
     for (unsigned i = 0; i + 2 < command.ElemCount; i += 3) {
-        const ImDrawVert& a = vertices[indices[i]];
-        const ImDrawVert& b = vertices[indices[i + 1]];
-        const ImDrawVert& c = vertices[indices[i + 2]];
+        const Vertex& a = vertices[indices[i]];
+        const Vertex& b = vertices[indices[i + 1]];
+        const Vertex& c = vertices[indices[i + 2]];
         const PixelRect bounds{
-            FirstPixelFrom(std::min({a.pos.x, b.pos.x, c.pos.x}), clip.left, clip.right),
-            FirstRowFrom(std::min({a.pos.y, b.pos.y, c.pos.y}), clip.top, clip.bottom),
-            FirstPixelFrom(std::max({a.pos.x, b.pos.x, c.pos.x}), clip.left, clip.right),
-            FirstRowFrom(std::max({a.pos.y, b.pos.y, c.pos.y}), clip.top, clip.bottom)};
+            std::max(std::min(std::min(a.column, b.column), c.column), clip.left),
+            std::max(std::min(std::min(a.row, b.row), c.row), clip.top),
+            std::min(std::max(std::max(a.column, b.column), c.column), clip.right),
+            std::min(std::max(std::max(a.row, b.row), c.row), clip.bottom)};
         if (bounds.empty()) continue;
-        triangles_.push_back({{&a, &b, &c}, texture, bounds});
-        const std::uint64_t hash =
-            MixHash(MixHash(MixHash(seed, HashVertex(a)), HashVertex(b)), HashVertex(c));
+        triangles_.push_back({{&a.scaled, &b.scaled, &c.scaled}, texture, bounds});
+        const std::uint64_t hash = MixHash(MixHash(MixHash(seed, a.hash), b.hash), c.hash);
         for (int row = bounds.top / kTileSize; row * kTileSize < bounds.bottom; ++row) {
             std::uint64_t* const tiles = hashes_.data() + std::ptrdiff_t{row} * columns_;
             for (int column = bounds.left / kTileSize; column * kTileSize < bounds.right; ++column)

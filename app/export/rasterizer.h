@@ -29,8 +29,9 @@ class Rasterizer {
     // REQUIRES: `size` is positive.
     explicit Rasterizer(PixelSize size);
 
-    // Updates the image to show `data`, whose coordinates are pixels.
-    // REQUIRES: the textures are as `HeadlessImgui::Frame` leaves them.
+    // Updates the image to show `data`. Its `DisplayPos` is the top left corner of the image, and
+    // its `FramebufferScale` is the number of pixels per unit.
+    // REQUIRES: the textures are as `AcknowledgeTextures` leaves them.
     void Draw(const ImDrawData& data);
 
     [[nodiscard]] const Image& image() const { return image_; }
@@ -39,14 +40,25 @@ class Rasterizer {
     [[nodiscard]] std::span<const PixelRect> damage() const { return damage_; }
 
   private:
+    // A vertex of the draw data, with the values that all its triangles need.
+    struct Vertex {
+        ImDrawVert scaled{};  // Its position is in pixels.
+        int column = 0;       // Of the first pixel center at or after it, within the image.
+        int row = 0;
+        std::uint64_t hash = 0;
+    };
+
     // Appends the visible triangles of `command` to `triangles_`, and adds them to `hashes_`.
-    void Collect(const ImDrawList& list, const ImDrawCmd& command);
+    // `command` is part of `list`, which is part of `data` and whose vertices start at `vertices`.
+    void Collect(const ImDrawData& data, const ImDrawList& list, const ImDrawCmd& command,
+                 const Vertex* vertices);
     // Compares `hashes_` with `drawn_hashes_`, and sets `damage_` and `first_damage_`.
     void FindDamage();
 
     Image image_;
     int columns_;  // Of tiles.
     int rows_;
+    std::vector<Vertex> vertices_{};  // Of all draw lists.
     std::vector<Triangle> triangles_{};
     std::vector<std::uint64_t> hashes_{};        // By tile, row by row.
     std::vector<std::uint64_t> drawn_hashes_{};  // Those that `image_` shows; empty at first.

@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/os/terminal.h"
@@ -325,27 +326,32 @@ render::UiFonts LoadFonts(float scale, bool serif) {
     return fonts;
 }
 
-Gui::Gui(float scale) {
+Gui::Gui(float scale, SoftwareRenderer software) : software_(std::move(software)) {
     IMGUI_CHECKVERSION();
     ImGui::CreateContext();
     ImGuiIO& io = ImGui::GetIO();
     io.IniFilename = nullptr;  // Do not write imgui.ini into the user's directory.
     io.LogFilename = nullptr;
+    if (software_) {
+        io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
+        io.Fonts->TexDesiredFormat = ImTextureFormat_Alpha8;
+    }
     fonts_ = LoadFonts(scale);
-    ok_ = ImGui_ImplOpenGL3_Init(kShaders);
+    ok_ = software_ || ImGui_ImplOpenGL3_Init(kShaders);
 }
 
 Gui::~Gui() {
-    if (ok_) ImGui_ImplOpenGL3_Shutdown();
+    if (ok_ && !software_) ImGui_ImplOpenGL3_Shutdown();
     ImGui::DestroyContext();
 }
 
 void Gui::NewFrame() {
-    ImGui_ImplOpenGL3_NewFrame();
+    if (!software_) ImGui_ImplOpenGL3_NewFrame();
     ImGui::NewFrame();
 }
 
 void Gui::Draw(int width, int height) {
+    if (software_) return software_(width, height);
     glViewport(0, 0, width, height);
     glClearColor(0, 0, 0, 1);
     glClear(GL_COLOR_BUFFER_BIT);

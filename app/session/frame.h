@@ -1,6 +1,7 @@
-// Renders one frame of a session with Dear ImGui, on any OpenGL context.
+// Renders one frame of a session with Dear ImGui, on any OpenGL context or in software.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "app/session/platform.h"
@@ -23,11 +24,16 @@ void SetFallbackGlyphs(MergeGlyphs merge);
 // serif fonts, for figures. REQUIRES: a current ImGui context.
 [[nodiscard]] render::UiFonts LoadFonts(float scale, bool serif = false);
 
-// Owns an ImGui context, its fonts and its OpenGL renderer.
+// Draws ImGui's current draw data without OpenGL, as an image of `width` by `height` pixels, and
+// answers ImGui's texture requests. The textures have one alpha byte per pixel.
+using SoftwareRenderer = std::function<void(int width, int height)>;
+
+// Owns an ImGui context, its fonts and its renderer.
 class Gui {
   public:
-    // REQUIRES: an OpenGL 3.3 core context is current, and its functions are loaded.
-    explicit Gui(float scale);
+    // Draws with `software`, or with OpenGL if that is empty.
+    // REQUIRES: for OpenGL, a 3.3 core context is current, and its functions are loaded.
+    explicit Gui(float scale, SoftwareRenderer software = {});
     ~Gui();
     Gui(const Gui&) = delete;
     Gui& operator=(const Gui&) = delete;
@@ -37,11 +43,12 @@ class Gui {
     [[nodiscard]] const render::UiFonts& fonts() const { return fonts_; }
 
     void NewFrame();
-    // Clears the current framebuffer and draws the frame into it. `width` and `height` are in
+    // Replaces the contents of the current framebuffer with the frame. `width` and `height` are in
     // pixels. REQUIRES: `ImGui::Render` has been called.
     void Draw(int width, int height);
 
   private:
+    SoftwareRenderer software_;
     render::UiFonts fonts_{};
     bool ok_ = false;
 };

@@ -1,7 +1,8 @@
 // Downloads and decompresses the program as a stream. Shows a one-line error if that fails.
 'use strict';
 
-const canvas = document.querySelector('canvas');
+let canvas = document.querySelector('canvas');
+let webgl = null;  // The canvas's context, if a GPU draws it.
 const splash = document.querySelector('main');
 const progressBar = document.querySelector('progress');
 const urlOptions = new URLSearchParams(location.hash.slice(1));
@@ -86,7 +87,7 @@ async function* programParts() {
 }
 
 // Returns a truthy value if the browser and the site's policy allow the program to run; otherwise
-// shows an error. Also creates the WebGL context while the program downloads.
+// shows an error.
 async function canRun() {
   if (!window.WebAssembly || !window.DecompressionStream) {
     return fatal('This browser is too old for Raftarium, or WebAssembly is disabled. ' +
@@ -99,11 +100,25 @@ async function canRun() {
   } catch {
     return reportBlockedByPolicy();
   }
-  if (getComputedStyle(canvas).position !== 'fixed') return reportBlockedByPolicy();
-  return canvas.getContext('webgl2', {alpha: false, depth: false, antialias: false}) ??
-      fatal('Raftarium needs WebGL 2, which is disabled in this browser. Turn on graphics ' +
-                'acceleration in the browser settings, or try another browser.',
-            'Raftarium 需要 WebGL 2，但此浏览器未启用该功能。请在浏览器设置中开启图形加速（硬件加速），或换用其他浏览器。');
+  return getComputedStyle(canvas).position === 'fixed' || reportBlockedByPolicy();
+}
+
+// Returns a WebGL 2 context for the canvas, or null if no GPU would draw it. The program's own
+// rasterizer is much faster than an emulated GPU.
+function requestGpu() {
+  const context = canvas.getContext(
+      'webgl2', {alpha: false, depth: false, antialias: false, failIfMajorPerformanceCaveat: true});
+  if (!context) return null;
+  // Browsers do not report every emulated GPU as a performance caveat.
+  const names = context.getExtension('WEBGL_debug_renderer_info');
+  const renderer = context.getParameter(names?.UNMASKED_RENDERER_WEBGL ?? context.RENDERER);
+  if (!/SwiftShader|llvmpipe|softpipe|Software|Basic Render/i.test(renderer)) return context;
+  context.getExtension('WEBGL_lose_context')?.loseContext();
+  // A canvas cannot change the kind of its context.
+  const unused = canvas.cloneNode();
+  canvas.replaceWith(unused);
+  canvas = unused;
+  return null;
 }
 
 async function load() {
@@ -111,6 +126,7 @@ async function load() {
   progressBar.hidden = false;
   const translations = chinese ? fetchTranslations() : null;
   if (!await canRun()) return;
+  webgl = requestGpu();  // While the program downloads.
   const parts = programParts();
   const nextPart = async () => (await parts.next()).value;
   await runScript(URL.createObjectURL(new Blob([await nextPart()], {type: 'text/javascript'})));

@@ -8,10 +8,13 @@
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <system_error>
 #include <utility>
 
+#include "app/export/headless_imgui.h"
+#include "app/export/rasterizer.h"
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/locale.h"
@@ -117,6 +120,7 @@ struct WebApp {
     app::session::Session session;
     std::unique_ptr<app::session::Gui> gui{};
     std::unique_ptr<app::session::MainLoop> loop{};
+    std::optional<app::exports::Rasterizer> rasterizer{};  // Without a GPU: what the canvas shows.
     app::session::Surface surface{{1280, 720}, {1280, 720}, 1};
     app::session::Stopwatch clock{};
     std::string clipboard{};
@@ -198,6 +202,32 @@ EM_JS(void, TellCursor, (const char* name), { Module.page.cursor(UTF8ToString(na
 EM_JS(void, FillScreen, (int wished), { Module.page.fillScreen(wished); });
 EM_JS(void, TellEnd, (), { Module.page.end(); });
 EM_JS(void, TellCopied, (const char* text), { Module.page.copied(UTF8ToString(text)); });
+EM_JS(bool, HasGpu, (), { return Module.page.hasGpu; });
+// clang-format off
+EM_JS(void, ShowPixels, (const app::exports::Rgb* pixels, int width, int height,
+                         const app::exports::PixelRect* damage, std::size_t count), {
+    Module.page.showPixels(HEAP32.subarray(pixels / 4), width, height,
+                           HEAP32.subarray(damage / 4, damage / 4 + 4 * count));
+});
+// clang-format on
+
+// Redraws the parts of the frame that have changed, and copies them to the canvas.
+void DrawInSoftware(int width, int height) {
+    std::optional<app::exports::Rasterizer>& rasterizer = page->rasterizer;
+    if (!rasterizer) rasterizer.emplace(app::exports::PixelSize{width, height});
+    app::exports::AcknowledgeTextures();
+    rasterizer->Draw(*ImGui::GetDrawData());
+    ShowPixels(rasterizer->image().pixels.data(), width, height, rasterizer->damage().data(),
+               rasterizer->damage().size());
+}
+
+// Uses the WebGL 2 context that app/web/load.js has already requested.
+void UseWebGl() {
+    EmscriptenWebGLContextAttributes wishes;
+    emscripten_webgl_init_context_attributes(&wishes);
+    wishes.majorVersion = 2;
+    emscripten_webgl_make_context_current(emscripten_webgl_create_context("#canvas", &wishes));
+}
 
 void ShowCursor() {
     static int shown = ImGuiMouseCursor_Arrow;
@@ -232,7 +262,8 @@ render::views::UiState WebApp::Remembered(const std::string& looks) {
 
 void WebApp::Begin() {
     app::session::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
-    gui = std::make_unique<app::session::Gui>(1.0F);
+    if (HasGpu()) UseWebGl();
+    gui = std::make_unique<app::session::Gui>(1.0F, HasGpu() ? nullptr : DrawInSoftware);
     UseBrowsersClipboard();
     loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, session, ui, file, settings,
                                                     app::web::WebPlatform());
@@ -291,23 +322,17 @@ std::string WebApp::SuspendView() {
     return app::Line(state);
 }
 
-// Uses the WebGL 2 context that app/web/load.js has already requested.
-void UseCanvas() {
-    EmscriptenWebGLContextAttributes wishes;
-    emscripten_webgl_init_context_attributes(&wishes);
-    wishes.majorVersion = 2;
-    emscripten_webgl_make_context_current(emscripten_webgl_create_context("#canvas", &wishes));
-}
-
 }  // namespace
 
 // ---- Functions called from JavaScript ----
 
 extern "C" {
 
+// The canvas has been resized and cleared. REQUIRES: all lengths are positive.
 EMSCRIPTEN_KEEPALIVE void resize_surface(float width, float height, float pixels_wide,
                                          float pixels_tall) {
     page->surface = {{width, height}, {pixels_wide, pixels_tall}, 1};
+    page->rasterizer.reset();
     page->loop->Wake();
 }
 
@@ -540,7 +565,6 @@ EMSCRIPTEN_KEEPALIVE void dropped(const char* path) {
 
 int main(int argc, char** argv) {
     const auto argument = [&](int i) { return std::string(i < argc ? argv[i] : ""); };
-    UseCanvas();
     page = new WebApp({argument(1), argument(2), argument(3), argument(4)});
     page->Begin();
     return 0;

@@ -64,10 +64,64 @@ function fit(module) {
   const wide = canvas.clientWidth, tall = canvas.clientHeight;
   if (!wide || !tall) return;
   shownSize = [wide, tall];
-  canvas.width = Math.round(wide * pixelRatio);
-  canvas.height = Math.round(tall * pixelRatio);
+  canvas.width = Math.max(Math.round(wide * pixelRatio), 1);
+  canvas.height = Math.max(Math.round(tall * pixelRatio), 1);
   module._resize_surface(wide, tall, canvas.width, canvas.height);
 }
+
+// ---- Drawing with a GPU ----
+
+// In each frame, ImGui's renderer queries the state of the context in order to restore it, and some
+// queries wait for the GPU. Since the state is always restored, the first answers remain valid.
+for (const query of webgl ? ['getParameter', 'isEnabled'] : []) {
+  const ask = webgl[query].bind(webgl);
+  const answers = new Map();
+  webgl[query] = name => (answers.has(name) ? answers : answers.set(name, ask(name))).get(name);
+}
+
+canvas.addEventListener('webglcontextlost', () => {
+  fatal('The browser lost its graphics context. Your work is saved; please reload the page.',
+        '浏览器的图形上下文已丢失。进度已保存，请刷新页面。');
+});
+
+// ---- Drawing without a GPU ----
+
+// `willReadFrequently` keeps the canvas in main memory, and away from an emulated GPU.
+const context2d = webgl ? null : canvas.getContext('2d', {alpha: false, willReadFrequently: true});
+let frameImage = null;  // A copy of the program's image, in the canvas's pixel format.
+
+// Updates the canvas from `pixels`, an image of 0xRRGGBB values. `damage` has the left, top, right
+// and bottom of each rectangle that has changed, from top to bottom.
+function showPixels(pixels, width, height, damage) {
+  if (frameImage?.width !== width || frameImage.height !== height) {
+    frameImage = new ImageData(width, height);
+  }
+  const converted = new Int32Array(frameImage.data.buffer);
+  let minX = width, maxX = 0;
+  for (let i = 0; i < damage.length; i += 4) {
+    const left = damage[i], right = damage[i + 2];
+    for (let y = damage[i + 1]; y < damage[i + 3]; ++y) {
+      for (let at = y * width + left, end = y * width + right; at < end; ++at) {
+        const rgb = pixels[at];
+        converted[at] = 0xFF000000 | (rgb & 0xFF) << 16 | rgb & 0xFF00 | rgb >> 16;
+      }
+    }
+    minX = Math.min(minX, left);
+    maxX = Math.max(maxX, right);
+  }
+  if (damage.length) {
+    const minY = damage[1], maxY = damage.at(-1);
+    context2d.putImageData(frameImage, 0, 0, minX, minY, maxX - minX, maxY - minY);
+  } else if (recorder?.state === 'recording') {
+    // A recording gets a frame only when the canvas is drawn on.
+    context2d.putImageData(frameImage, 0, 0, 0, 0, 1, 1);
+  }
+}
+
+// A restored canvas is blank.
+canvas.addEventListener('contextrestored', () => {
+  if (frameImage) context2d.putImageData(frameImage, 0, 0);
+});
 
 // ---- Glyphs that the embedded fonts lack (browser_glyphs.cpp) ----
 
@@ -490,7 +544,7 @@ async function openView({link, script, suspended}) {
   await updateLanguage();
 }
 
-// The canvas can be read only in the task that has drawn it.
+// A WebGL canvas can be read only in the task that has drawn it.
 function takePicture() {
   program._draw_only();
   return canvas.toDataURL();
@@ -572,6 +626,8 @@ document.addEventListener('fullscreenchange', () => {
 });
 
 const page = {
+  hasGpu: webgl !== null,
+  showPixels,
   measureLetter,
   paintLetter,
   fillScreen(number) {
@@ -770,10 +826,6 @@ async function start(nextPart, requestedTranslations) {
 }
 window.addEventListener('error', ({error}) => {
   if (error instanceof WebAssembly.RuntimeError) reportCrash(error);
-});
-canvas.addEventListener('webglcontextlost', () => {
-  fatal('The browser lost its graphics context. Your work is saved; please reload the page.',
-        '浏览器的图形上下文已丢失。进度已保存，请刷新页面。');
 });
 window.addEventListener('hashchange', () => {
   if (/[#&]src=/.test(location.hash)) return location.reload();

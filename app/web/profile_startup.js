@@ -28,10 +28,11 @@ Object.assign(globalThis, {
 });
 
 // `tick` is the number of milliseconds that pass between two reads of the clock.
-async function visit(language, [wide, tall, pixelRatio, appearance, tick]) {
+async function visit(language, hasGpu, [wide, tall, pixelRatio, appearance, tick]) {
   let exported;
   let now = 0;
   performance.now = () => now += tick;
+  page.hasGpu = hasGpu;
   const program = await Raftarium({
     page,
     preRun: [({ENV}) => Object.assign(ENV, {HOME: '/home/1', LANG: `${language}.UTF-8`})],
@@ -59,7 +60,9 @@ async function profileAll() {
   let count = 0;
   for (const language of ['en_US', 'zh_CN']) {
     for (const screen of screens) {
-      writeFileSync(`${build}/${count++}.profile`, await visit(language, screen));
+      for (const hasGpu of [true, false]) {
+        writeFileSync(`${build}/${count++}.profile`, await visit(language, hasGpu, screen));
+      }
     }
   }
 }

@@ -10,8 +10,11 @@
 
 #include "app/export/headless_imgui.h"
 #include "app/export/offscreen.h"
+#include "app/session/frame.h"
+#include "app/session/main_loop.h"
 #include "app/session/scenarios.h"
 #include "imgui.h"
+#include "tests/translation_checks.h"
 
 namespace app::rasterizer_test {
 
@@ -96,6 +99,34 @@ TEST_CASE("rasterizer: only changed tiles are redrawn, and drawing order counts 
     CHECK(drawing.At(5, 5) == 0);
 }
 
+TEST_CASE("rasterizer: shapes and clip rectangles follow the origin and scale of the draw data") {
+    exports::HeadlessImgui imgui({100, 70}, false);
+    imgui.Frame([] {
+        ImDrawList& list = *ImGui::GetForegroundDrawList();
+        list.PushClipRect({0, 0}, {30, 25});
+        list.AddRectFilled({20, 20}, {90, 60}, IM_COL32_WHITE);
+        list.PopClipRect();
+    });
+    session::ApplyZoom(*ImGui::GetDrawData(), {{10, 15}, {60, 50}}, {100, 105});
+    exports::Rasterizer rasterizer({100, 105});
+    rasterizer.Draw(*ImGui::GetDrawData());
+    const exports::Image& image = rasterizer.image();
+    CHECK(std::ranges::count(image.pixels, 0xFFFFFFU) == 20 * 15);
+    CHECK(image.pixels[image.IndexOf(20, 15)] == 0xFFFFFF);
+    CHECK(image.pixels[image.IndexOf(39, 29)] == 0xFFFFFF);
+}
+
+TEST_CASE("rasterizer: a new glyph in the font atlas redraws only its own tiles") {
+    Drawing drawing;
+    for (const char* const text : {"a", "a", "b"}) {
+        drawing.Draw([=](ImDrawList& list) {
+            list.AddRectFilled({0, 0}, {100, 70}, IM_COL32(0, 0, 99, 255));
+            list.AddText({2, 0}, IM_COL32_WHITE, text);
+        });
+    }
+    CHECK(AreaOf(drawing.rasterizer().damage()) == 16 * 16);
+}
+
 TEST_CASE("rasterizer: vertices that are not finite stay within their clip rectangle") {
     Drawing drawing;
     drawing.Draw([](ImDrawList& list) {
@@ -132,6 +163,39 @@ TEST_CASE("rasterizer: while an election plays, each partial redraw equals a com
     }
     CHECK(session.cluster().leader().has_value());
     CHECK(redrawn < kFrames * kSize.width * kSize.height * 3 / 4);
+}
+
+TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equal complete ones") {
+    constexpr exports::PixelSize kSize{540, 840};
+    constexpr int kFrames = 40;
+    exports::Rasterizer partial(kSize);
+    int changed_frames = 0;
+    int redrawn = 0;
+    session::Gui gui(1, [&](int width, int height) {
+        exports::AcknowledgeTextures();
+        partial.Draw(*ImGui::GetDrawData());
+        exports::Rasterizer complete({width, height});
+        complete.Draw(*ImGui::GetDrawData());
+        const bool same = partial.image().pixels == complete.image().pixels;
+        REQUIRE(same);
+        changed_frames += partial.damage().empty() ? 0 : 1;
+        redrawn += AreaOf(partial.damage());
+    });
+    ImGui::GetIO().DisplaySize = {360, 560};
+    ImGui::GetIO().DisplayFramebufferScale = {1.5F, 1.5F};
+    session::Session session{session::LoadScript("first-election").value()};
+    render::views::UiState ui;
+    ui.start_open = true;
+    for (int i = 0; i < kFrames; ++i) {
+        // Adds many glyphs to the atlas.
+        if (i == kFrames / 2) ui.language = kChinese;
+        gui.NewFrame();
+        session::RunFrame(session, ui, gui.fonts(), {}, 200 * raft::sim::kMillisecond);
+        ImGui::Render();
+        gui.Draw(kSize.width, kSize.height);
+    }
+    CHECK(changed_frames > kFrames / 2);
+    CHECK(redrawn < kFrames * kSize.width * kSize.height / 2);
 }
 
 }  // namespace app::rasterizer_test

@@ -8,7 +8,7 @@
 // deck without views shows how much of each is Chromium's and reveal.js's own.
 'use strict';
 const {execFileSync} = require('child_process');
-const {existsSync, readdirSync, readFileSync} = require('fs');
+const {existsSync, readFileSync} = require('fs');
 const {setTimeout: sleep} = require('timers/promises');
 // The baseline can take minutes to open on a busy machine.
 process.env.RAFTARIUM_PATIENCE ??= 600;
@@ -17,7 +17,6 @@ const {Browser, serve} = require('../web/browser.js');
 const kRounds = process.env.RAFTARIUM_ROUNDS ?? 3;
 const kPrefix = 'build/third_party/reveal';
 const kReveal = `${kPrefix}/node_modules/reveal.js/dist`;
-const kTicksPerSecond = Number(execFileSync('getconf', ['CLK_TCK']));
 const kLinks = ['first-election', 'leader-crash', 'replication', 'figure-8', 'minority-partition']
     .flatMap(scenario => [1, 2, 3, 4].map(page => `#${scenario}&page=${page}`));
 
@@ -31,30 +30,14 @@ function deck(withViews) {
       <script src="reveal.js"></script><script>Reveal.initialize()</script>`;
 }
 
-// Returns the CPU seconds and megabytes of a process group, including its ended children.
-function usage(group) {
-  const total = {seconds: 0, megabytes: 0};
-  for (const pid of readdirSync('/proc').filter(name => /^\d+$/.test(name))) {
-    try {
-      const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/.*\) /, '').split(' ');
-      if (Number(fields[2]) !== group) continue;
-      for (const ticks of fields.slice(11, 15)) total.seconds += ticks / kTicksPerSecond;
-      total.megabytes += /^Pss: +(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`))[1] / 1024;
-    } catch {
-      // The process has just ended.
-    }
-  }
-  return total;
-}
-
 // Samples until `loading` has settled and five seconds have passed with almost no CPU time.
-async function untilIdle(group, loading) {
+async function untilIdle(browser, loading) {
   let isLoaded = false;
   loading.finally(() => { isLoaded = true; });
   const samples = [];
   do {
     await sleep(500);
-    samples.push(usage(group));
+    samples.push(browser.usage());
   } while (!isLoaded || samples.length <= 10 ||
            samples.at(-1).seconds - samples.at(-11).seconds > 0.1);
   return {...samples.at(-1), peak: Math.max(...samples.map(one => one.megabytes))};
@@ -65,8 +48,8 @@ async function open(folder, withViews) {
   const site = await serve(folder, {files});
   const browser = await Browser.open('chromium');
   await browser.send('/window/rect', {width: 1280, height: 860});
-  const before = await untilIdle(browser.processGroup, browser.go('about:blank'));
-  const after = await untilIdle(browser.processGroup, browser.go(`${site.url}deck.html`));
+  const before = await untilIdle(browser, browser.go('about:blank'));
+  const after = await untilIdle(browser, browser.go(`${site.url}deck.html`));
   await browser.close();
   site.close();
   return {...after, seconds: after.seconds - before.seconds};

@@ -1,7 +1,7 @@
 // Serves the web app and controls Chromium, Firefox or WebKit through WebDriver.
 'use strict';
 const {execSync, spawn} = require('child_process');
-const {readFileSync} = require('fs');
+const {readdirSync, readFileSync} = require('fs');
 const http = require('http');
 const path = require('path');
 
@@ -63,8 +63,8 @@ const where = names => execSync(`which ${names} | head -n 1`).toString().trim();
 
 // Each browser's driver and capabilities. The host plain.test gives an insecure context.
 const kBrowsers = {
-  chromium: () => ['chromedriver', {'goog:chromeOptions': {binary: where('chromium'), args: [
-    '--headless', '--use-angle=swiftshader', '--enable-unsafe-swiftshader',
+  chromium: (gpu = '--use-angle=swiftshader') => ['chromedriver', {'goog:chromeOptions': {
+    binary: where('chromium'), args: ['--headless', gpu, '--enable-unsafe-swiftshader',
     '--disable-gpu-compositing', '--disable-dev-shm-usage', '--disable-component-update',
     '--no-proxy-server', '--host-resolver-rules=MAP plain.test 127.0.0.1',
     ...process.getuid() === 0 ? ['--no-sandbox'] : []]}}],
@@ -84,8 +84,9 @@ const kKeys = {
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 
 class Browser {
-  static async open(name) {
-    const [command, options] = kBrowsers[name]();
+  // `gpu` is the flag that selects Chromium's GPU; by default, an emulated one.
+  static async open(name, gpu) {
+    const [command, options] = kBrowsers[name](gpu);
     const probe = http.createServer();
     const port = await listen(probe);
     await new Promise(resolve => probe.close(resolve));
@@ -121,6 +122,24 @@ class Browser {
   script(script, ...args) { return this.send('/execute/sync', {script, args}); }
   devtools(cmd, params = {}) { return this.send('/goog/cdp/execute', {cmd, params}); }
   async picture() { return Buffer.from(await this.send('/screenshot'), 'base64'); }
+
+  // Returns the CPU seconds and megabytes (proportional set size) of the driver and all processes
+  // of the browser, including the time of those that have ended. Linux only.
+  usage() {
+    const ticksPerSecond = Number(execSync('getconf CLK_TCK'));
+    const total = {seconds: 0, megabytes: 0};
+    for (const pid of readdirSync('/proc').filter(name => /^\d+$/.test(name))) {
+      try {
+        const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/.*\) /, '').split(' ');
+        if (Number(fields[2]) !== this.processGroup) continue;
+        for (const ticks of fields.slice(11, 15)) total.seconds += ticks / ticksPerSecond;
+        total.megabytes += /^Pss: +(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`))[1] / 1024;
+      } catch {
+        // The process has just ended.
+      }
+    }
+    return total;
+  }
 
   // Navigates to `url`, or reloads without one. Drivers do not always wait for it.
   async go(url) {

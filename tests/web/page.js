@@ -19,13 +19,27 @@ after(() => browser?.close());
 // ---- Helpers ----
 
 // Injected before the page's scripts. Sets a phone-sized canvas, and records errors and screen
-// reader announcements. `still` prefers reduced motion, which stops the start page's cluster.
-function prelude({size = [360, 560], language = 'en-US', offline = false, still = false}) {
+// reader announcements. `still` prefers reduced motion, which stops the start page's cluster. `gpu`
+// passes off the browser's emulated GPU as a real one, so that the app draws with WebGL.
+function prelude(
+    {size = [360, 560], language = 'en-US', offline = false, still = false, gpu = false}) {
   document.write(`<style>#canvas { width: ${size[0]}px; height: ${size[1]}px }</style>`);
   Object.defineProperty(navigator, 'language', {value: language});
   if (!offline) delete Navigator.prototype.serviceWorker;
   if (still) window.matchMedia = query => ({matches: query.includes('reduced-motion')});
-  Object.assign(window, {faults: [], heard: []});
+  Object.assign(window, {faults: [], heard: [], queries: 0});
+  if (gpu) {
+    const {getContext} = HTMLCanvasElement.prototype;
+    HTMLCanvasElement.prototype.getContext = function(kind, options) {
+      return getContext.call(this, kind, {...options, failIfMajorPerformanceCaveat: false});
+    };
+    const {getParameter} = WebGL2RenderingContext.prototype;
+    WebGL2RenderingContext.prototype.getParameter = function(what) {
+      const kUnmaskedRenderer = 0x9246;
+      queries += 1;
+      return [kUnmaskedRenderer, this.RENDERER].includes(what) ? 'GPU' : getParameter.call(this, what);
+    };
+  }
   addEventListener('error', event => faults.push(event.message));
   addEventListener('DOMContentLoaded', () => new MutationObserver(changes => {
     const added = changes.flatMap(change => [...change.addedNodes]);
@@ -154,6 +168,11 @@ const testAll = (title, body) => test(title, context => attempt(title, body).cat
 // To save time, the other cases run only with RAFTARIUM_FULL=1, in Chromium and Firefox.
 const runsExtended = name !== 'webkit' && Boolean(process.env.RAFTARIUM_FULL);
 const testExtended = runsExtended ? testAll : () => {};
+// Registers a case once for each renderer. `body` passes its argument on to `site`.
+function withEachRenderer(register, title, body) {
+  register(`${title}, in software`, () => body({gpu: false}));
+  register(`${title}, with WebGL`, () => body({gpu: true}));
+}
 
 // ---- The first lesson ----
 
@@ -180,7 +199,7 @@ const kSteps = [
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
 
-// With software rendering, the animations between lesson steps dominate the run time.
+// The animations between lesson steps would dominate the run time.
 function speedUpClock() {
   const now = performance.now.bind(performance);
   performance.now = () => 8 * now();
@@ -505,10 +524,15 @@ testExtended('a missing file is named', async () => {
   }
 });
 
-testExtended('without WebGL, the error says what to enable', async () => {
-  await browser.go(
-      (await site({also: () => HTMLCanvasElement.prototype.getContext = () => null})).url);
-  await waitForText('Turn on graphics acceleration');
+testAll('the app runs without WebGL', async () => {
+  await visit(kLesson, {also: () => {
+    const {getContext} = HTMLCanvasElement.prototype;
+    HTMLCanvasElement.prototype.getContext = function(kind, options) {
+      return kind === '2d' ? getContext.call(this, kind, options) : null;
+    };
+  }});
+  await waitForAnnouncement('A single server');
+  assert.ok(new Set(await pixels(0, 0, 360, 560)).size > 100, 'the canvas is blank');
 });
 
 // ---- Download size ----
@@ -524,12 +548,12 @@ testExtended('the splash screen covers the canvas during the download', async ()
   assert.deepEqual(seen, ['Raftarium', 'rgb(244, 245, 247)']);
 });
 
-testExtended('the first frame needs under 0.7 MB, and a click on it is queued', async () => {
+withEachRenderer(testExtended, 'the first frame needs under 0.7 MB, and a click on it is queued', async renderer => {
   const kFirstMost = 500_000;
   for (const [language, text] of [['en-US', 'A single server'], ['zh-CN', '一台服务器']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
     let sendRest;
-    const there = await site({language, files: {'program.bin'(response) {
+    const there = await site({...renderer, language, files: {'program.bin'(response) {
       response.writeHead(200, {'Content-Type': 'application/octet-stream'});
       response.write(bytes.subarray(0, kFirstMost));
       sendRest = () => response.end(bytes.subarray(kFirstMost));
@@ -542,14 +566,105 @@ testExtended('the first frame needs under 0.7 MB, and a click on it is queued', 
     await waitForAnnouncement(text);
     const others = [...there.sent.values()].reduce((sum, length) => sum + length);
     assert.ok(
-        others < (language === 'en-US' ? 40_000 : 185_000), `${others} bytes beside the program`);
+        others < (language === 'en-US' ? 40_000 : 200_000), `${others} bytes beside the program`);
   }
 });
 
 // ---- Rendering ----
 
-testExtended('loading Chinese leaves glyphs intact, and drawing then stops', async () => {
-  await visit('', {still: true, also: () => {
+// Returns the canvas as a PNG data URL, without drawing a frame. REQUIRES: it is drawn in software.
+const canvasImage = () => run(() => canvas.toDataURL());
+
+testAll('both renderers draw the same picture, also when zoomed on a dense screen', async () => {
+  const pictures = [];
+  for (const gpu of [false, true]) {
+    await visit('', {gpu, still: true, also: () => { window.devicePixelRatio = 1.5; }});
+    // WebKit hides the name of the renderer, so it may use an emulated GPU.
+    if (name !== 'webkit') assert.equal(await run(() => page.hasGpu), gpu);
+    await waitForIdle();
+    const plain = await pixels(0, 0, 540, 840);
+    await run(() => { program._pointer(350, 400, 0); program._zoom_by(1.3); wake(); });
+    await waitForIdle();
+    pictures.push([plain, await pixels(0, 0, 540, 840)]);
+  }
+  const differing = (one, other) => one.filter((red, i) => Math.abs(red - other[i]) > 16).length;
+  const [software, webgl] = pictures;
+  assert.ok(differing(...software) > 10_000, 'the zoom has no effect');
+  for (const i of [0, 1]) {
+    const count = differing(software[i], webgl[i]);
+    assert.ok(count < 200, `${count} pixels differ in picture ${i}`);
+  }
+});
+
+if (name !== 'webkit') {
+  testAll('in software, partial updates add up to the frame, and a pause stops them', async () => {
+    await visit(kMoment);
+    const start = await canvasImage();
+    await press('Space');
+    await until('the picture to change', async () => await canvasImage() !== start);
+    for (let i = 0; i < 10; ++i) await waitForFrames();
+    await press('Space');
+    await waitForIdle();
+    const [calls, updated, redrawn] = await run(() => {
+      let count = 0;
+      const put = context2d.putImageData.bind(context2d);
+      draw();
+      context2d.putImageData = (...all) => { count += 1; put(...all); };
+      program._draw_only();
+      const seen = [count, canvas.toDataURL()];
+      fit(program);
+      program._draw_only();
+      return [...seen, canvas.toDataURL()];
+    });
+    assert.equal(calls, 0);
+    assert.ok(updated === redrawn);
+  });
+}
+
+testAll('a WebGL frame does not query the context', async () => {
+  await visit(kMoment, {gpu: true});
+  const [before, later] = await run(() => [queries, (draw(), queries)]);
+  assert.ok(before > 0);
+  assert.equal(later, before);
+});
+
+testExtended('a lost WebGL context is reported, and a restored 2D context is redrawn', async () => {
+  await visit(kMoment, {gpu: true});
+  await run(() => webgl.getExtension('WEBGL_lose_context').loseContext());
+  await waitForText('lost its graphics context');
+  await visit(kMoment);
+  await waitForIdle();
+  const before = await canvasImage();
+  await run(() => { context2d.reset(); canvas.dispatchEvent(new Event('contextrestored')); });
+  assert.ok(await canvasImage() === before);
+});
+
+withEachRenderer(testExtended, 'a recording shows the canvas', async renderer => {
+  await visit(kMoment, renderer);
+  await run(() => { window.download = (_, blob) => { window.recording = blob; }; });
+  await palette('start or stop recording');
+  await waitInPage('data', () => {
+    recorder.addEventListener('dataavailable', ({data}) => { window.hasData ||= data.size > 1000; });
+    wake();
+    return window.hasData;
+  });
+  await palette('start or stop recording');
+  await waitInPage('the file', () => Boolean(window.recording));
+  const [wide, red] = await run(async () => {
+    const video = Object.assign(document.createElement('video'), {muted: true});
+    video.src = URL.createObjectURL(recording);
+    await video.play();
+    await new Promise(resolve => { video.ontimeupdate = resolve; });
+    const copy = document.createElement('canvas').getContext('2d');
+    copy.drawImage(video, 0, 0);
+    return [video.videoWidth, copy.getImageData(2, 2, 1, 1).data[0]];
+  });
+  assert.equal(wide, 360);
+  assert.ok(red > 100, 'the video is black');
+});
+
+withEachRenderer(testExtended, 'loading Chinese leaves glyphs intact, and drawing then stops', async renderer => {
+  await visit('', {...renderer, still: true, also: () => {
     const {fetch} = window;
     const allowed = new Promise(resolve => { window.allow = resolve; });
     window.fetch = async file => (/chinese/.test(file) && await allowed, fetch(file));
@@ -592,8 +707,8 @@ testExtended('on a high-density screen, glyphs are rasterized at full size', asy
   assert.ok(sizes.length > 20 && Math.min(...sizes) >= 16, `${[...new Set(sizes)]}`);
 });
 
-testExtended('a resize redraws before the browser paints', async () => {
-  await visit();
+withEachRenderer(testExtended, 'a resize redraws before the browser paints', async renderer => {
+  await visit('', renderer);
   const corner = await run(() => new Promise(resolve => {
     canvas.style.width = '400px';
     // This observer runs after the page's own, just before the browser paints.
