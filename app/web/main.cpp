@@ -141,7 +141,8 @@ app::session::Surface BeginFrame() {
     io.DisplaySize = render::ToImgui(surface.size);
     io.DisplayFramebufferScale = {surface.pixels.x / surface.size.x,
                                   surface.pixels.y / surface.size.y};
-    io.DeltaTime = std::clamp(static_cast<float>(page->clock.Lap()) / 1e6F, 1e-5F, 0.5F);
+    // Not capped, so that the one frame after a long wait ends the timer that it waited for.
+    io.DeltaTime = std::max(static_cast<float>(page->clock.Lap()) / 1e6F, 1e-5F);
     return surface;
 }
 

@@ -166,7 +166,7 @@ TEST_CASE("rasterizer: while an election plays, each partial redraw equals a com
 }
 
 TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equal complete ones") {
-    constexpr exports::PixelSize kSize{540, 840};
+    constexpr exports::PixelSize kSize{1200, 675};
     constexpr int kFrames = 40;
     exports::Rasterizer partial(kSize);
     int changed_frames = 0;
@@ -181,8 +181,8 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
         changed_frames += partial.damage().empty() ? 0 : 1;
         redrawn += AreaOf(partial.damage());
     });
-    ImGui::GetIO().DisplaySize = {360, 560};
-    ImGui::GetIO().DisplayFramebufferScale = {1.5F, 1.5F};
+    ImGui::GetIO().DisplaySize = {960, 540};
+    ImGui::GetIO().DisplayFramebufferScale = {1.25F, 1.25F};
     session::Session session{session::LoadScript("first-election").value()};
     render::views::UiState ui;
     ui.start_open = true;

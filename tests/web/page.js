@@ -621,6 +621,18 @@ if (name !== 'webkit') {
   });
 }
 
+testAll('a paused run requests no frame after its timers have expired', async () => {
+  await visit(kMoment);
+  await waitForIdle();
+  const due = await run(() => {
+    program._save_now();
+    const now = performance.now.bind(performance);
+    performance.now = () => now() + 60_000;
+    return program._draw_frame();
+  });
+  assert.equal(due, -1);
+});
+
 testAll('a WebGL frame does not query the context', async () => {
   await visit(kMoment, {gpu: true});
   const [before, later] = await run(() => [queries, (draw(), queries)]);
