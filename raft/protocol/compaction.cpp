@@ -125,11 +125,10 @@ void Node::ReplyToChunk(const Message& message, const InstallSnapshot& request,
 
 // Turns incoming_ into a Snapshot. `request` is its last chunk.
 std::shared_ptr<const Snapshot> Node::CompleteSnapshot(const InstallSnapshot& request) {
-    const IndexedConfiguration config{request.last_included.index, request.config};
     auto data = std::make_shared<const std::string>(std::move(incoming_->data));
     incoming_.reset();
-    return std::make_shared<const Snapshot>(
-        Snapshot{request.last_included, config.configuration, config.index, std::move(data)});
+    return std::make_shared<const Snapshot>(Snapshot{request.last_included, request.config,
+                                                     request.last_included.index, std::move(data)});
 }
 
 // Asks the caller to load snapshot_, all of whose entries are committed.
