@@ -133,4 +133,18 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     }
 }
 
+TEST_CASE("fuzzer: narrow election timeouts are a fault, so a shrunk script must widen them") {
+    const auto checks_recovery = [](const std::string& timeouts) {
+        sim::Cluster cluster;
+        const auto setup = sim::ParseScript("set latency 5ms\nset election-timeout " + timeouts);
+        for (const auto& line : std::get<sim::Script>(setup).lines)
+            REQUIRE(cluster.Do(line.command).ok());
+        FuzzScript script;
+        CHECK_FALSE(CheckRecovery(cluster, script).has_value());
+        return script.ends_at > 0;
+    };
+    CHECK(checks_recovery("150ms..300ms"));
+    CHECK_FALSE(checks_recovery("150ms..180ms"));
+}
+
 }  // namespace raft::verify::fuzzer_test

@@ -119,8 +119,6 @@ struct RunFeatures {
 
 constexpr int kStepsMax = 150;
 constexpr std::int64_t kClients = 3;
-// Election timeouts that cause many split votes.
-constexpr sim::Range kNarrowTimeouts{150 * kMillisecond, 180 * kMillisecond};
 
 bool IsLeader(const sim::Server& server) {
     return server.node().leading() != nullptr;
@@ -161,7 +159,8 @@ class FuzzRun {
         if (cluster_.violations().empty()) {
             RepairAll();
             result_.failure = CheckRecovery(cluster_, result_.script);
-            if (result_.failure && IsKnownStall(*result_.failure)) {
+            // The known stall is a failure only if the user asked for the option.
+            if (result_.failure && drew_when_applied_ && IsKnownStall(cluster_, *result_.failure)) {
                 result_.failure.reset();
                 result_.script.recovery_start.reset();
             }
@@ -267,15 +266,6 @@ class FuzzRun {
             if (rng_.OneIn(3)) SetSwitch(name, true);
         }
         drew_when_applied_ = node_options().config_when_applied;
-    }
-
-    // Like etcd's library, config-when-applied can leave a cluster without a leader during a
-    // change. That is a failure only if the user asked for the option.
-    [[nodiscard]] bool IsKnownStall(const FuzzFailure& failure) const {
-        return drew_when_applied_ && failure.name == "No Leader" &&
-               std::ranges::any_of(cluster_.servers(), [](const sim::Server& server) {
-                   return server.node().config_when_applied();
-               });
     }
 
     // Chooses the options that also vary under a system profile.
@@ -554,7 +544,7 @@ class FuzzRun {
         const sim::ClusterOptions& now = cluster_.options();
         if (now.loss != 0) SetShare(kLoss, 0);
         if (now.duplicate != 0) SetShare(kDuplicate, 0);
-        if (now.node.election_timeout_max == kNarrowTimeouts.high)
+        if (HasNarrowTimeouts(cluster_))
             SetLengths(kElectionTimeout, {kNarrowTimeouts.low, 2 * kNarrowTimeouts.low});
         const sim::Range fast{rng_.OneIn(2) ? kMillisecond : 5 * kMillisecond, 5 * kMillisecond};
         if (now.latency.high > kRecoveryLatencyMax) SetLengths(kLatency, fast);

@@ -84,6 +84,9 @@ struct FuzzResult {
 // A cluster counts as free of faults only up to this latency and this duration of a disk write.
 constexpr Micros kRecoveryLatencyMax = 10 * kMillisecond;
 constexpr Micros kRecoveryFsyncMax = 5 * kMillisecond;
+// The fuzzer draws these election timeouts to provoke split votes. They count as a fault.
+constexpr sim::Range kNarrowTimeouts{150 * kMillisecond, 180 * kMillisecond};
+[[nodiscard]] bool HasNarrowTimeouts(const sim::Cluster& cluster);
 // Whether the server's clock is exact, or fast in a way that cannot keep the cluster from making
 // progress.
 [[nodiscard]] bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server);
@@ -97,6 +100,10 @@ constexpr Micros kRecoveryFsyncMax = 5 * kMillisecond;
 // that are now rejected are removed, a violation in the fault phase truncates it, and the recovery
 // phase is recorded again.
 [[nodiscard]] std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script);
+
+// Whether `failure`, which `cluster` shows, is the stall that config-when-applied is known for:
+// like etcd's library, it can leave a cluster without a leader during a membership change.
+[[nodiscard]] bool IsKnownStall(const sim::Cluster& cluster, const FuzzFailure& failure);
 
 // If the failing `script` uses the profile of a real system, and passes once that system's known
 // deviation from Raft is disabled, returns a sentence that names the deviation. Otherwise returns

@@ -70,6 +70,7 @@ bool IsFaultFree(const sim::Cluster& cluster) {
     if (options.loss != 0 || options.duplicate != 0) return false;
     if (options.latency.high > kRecoveryLatencyMax || options.fsync.high > kRecoveryFsyncMax)
         return false;
+    if (HasNarrowTimeouts(cluster)) return false;
     const sim::Network& network = cluster.network();
     if (!network.cuts().empty() || !network.holds().empty()) return false;
     for (const sim::LinkSettings& link : network.settings()) {
@@ -277,6 +278,12 @@ class Recovery {
 
 }  // namespace
 
+bool HasNarrowTimeouts(const sim::Cluster& cluster) {
+    const NodeOptions& options = cluster.options().node;
+    return sim::Range{options.election_timeout_min, options.election_timeout_max} ==
+           kNarrowTimeouts;
+}
+
 bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server) {
     const NodeOptions& options = cluster.options().node;
     const PartsPerMillion rate = server.clock().rate();
@@ -331,6 +338,13 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
         script.ends_at = cluster.now();
     }
     return script.recovery_start ? CheckRecovery(cluster, script) : SafetyFailureOf(cluster);
+}
+
+bool IsKnownStall(const sim::Cluster& cluster, const FuzzFailure& failure) {
+    return failure.name == "No Leader" &&
+           std::ranges::any_of(cluster.servers(), [](const sim::Server& server) {
+               return server.node().config_when_applied();
+           });
 }
 
 std::string KnownDeviationBehind(const FuzzScript& script) {
