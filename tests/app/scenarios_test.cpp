@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/script/bug_table.h"
+#include "raft/sim/events/rules.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "tests/app/helpers.h"
@@ -272,6 +272,33 @@ TEST_CASE("scenarios: a seed override applies wherever the script sets its seed 
     CHECK(seed_after("cluster 3\nseed 7\n") == 42);
     CHECK(seed_after("cluster 3\nrun 1ms\n") == 42);
     CHECK(seed_after("run 1ms\n") == 42);
+}
+
+TEST_CASE("scenarios: the Rules panel blames the failure in each bug's scenario on that bug") {
+    for (std::size_t number = 0; number < raft::kBugCount; ++number) {
+        const std::string name = raft::sim::BugName(static_cast<raft::Bug>(number));
+        CAPTURE(name);
+        const auto script = session::LoadBuiltin("bug-" + name);
+        raft::sim::History history;
+        std::vector<raft::sim::Event> events;
+        const auto failed = [](const raft::sim::Event& event) {
+            return std::holds_alternative<raft::sim::ViolationEvent>(event.body) ||
+                   std::holds_alternative<raft::sim::StallEvent>(event.body);
+        };
+        for (const auto& line : script.value().script.lines) {
+            REQUIRE(history.Do(line.command).ok());
+            events = history.Events(history.branch(), 1, history.cluster().last_event());
+            if (std::ranges::any_of(events, failed)) break;
+        }
+        const auto failure = std::ranges::find_if(events, failed);
+        REQUIRE(failure != events.end());
+        const auto find = [&](raft::sim::EventId id) {
+            return id < events.front().id ? nullptr : &events.at(id - events.front().id);
+        };
+        const std::string note =
+            TraceRules(&*failure, find, history.cluster(), raft::Language::kEnglish).note;
+        CHECK_MESSAGE(note.starts_with("The injected bug " + name + " "), note);
+    }
 }
 
 }  // namespace app::scenarios_test

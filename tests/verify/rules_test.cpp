@@ -630,6 +630,12 @@ Cluster Play(const std::string& script) {
     return cluster;
 }
 
+EventLookup LookupIn(const Cluster& cluster) {
+    return [&events = cluster.events()](EventId id) -> const Event* {
+        return id < events.front().id ? nullptr : &events.at(id - events.front().id);
+    };
+}
+
 }  // namespace
 
 TEST_CASE("rules: in random runs, the highlighted steps and their values agree with the servers") {
@@ -718,7 +724,7 @@ TEST_CASE("rules: nextIndex is attributed to Figure 2 only without pipelining, e
     CHECK(TraceRules(nullptr, find, Play("cluster 3\n"), Language::kEnglish).pipelining);
 }
 
-TEST_CASE("rules: a violation or a stall is attributed only to bugs that can cause it") {
+TEST_CASE("rules: a violation or a stall is attributed only to bugs that have acted") {
     const auto trace_of = [](const std::string& script) {
         const Cluster cluster = Play("cluster 3\n" + script);
         const auto event = std::ranges::find_if(cluster.events(), [](const Event& one) {
@@ -726,19 +732,20 @@ TEST_CASE("rules: a violation or a stall is attributed only to bugs that can cau
                    std::holds_alternative<StallEvent>(one.body);
         });
         REQUIRE(event != cluster.events().end());
-        return TraceRules(
-            &*event, [](EventId) { return nullptr; }, cluster, Language::kEnglish);
+        return TraceRules(&*event, LookupIn(cluster), cluster, Language::kEnglish);
     };
     // Only S3 has the bug, and the violation shows on another server.
     const std::string two_leaders =
         "break vote-for-all on S3\ncut S1 S2\ntimeout S1\ntimeout S2\nrun 50ms\n";
-    for (const std::string other : {"count-old-terms", "always-truncate", "read-own-state",
-                                    "vote-without-log-check", "noop-as-heartbeat"}) {
+    for (const std::string other :
+         {"count-old-terms", "always-truncate", "read-own-state", "vote-without-log-check",
+          "noop-as-heartbeat", "forget-vote", "switch-at-once"}) {
         const RuleTrace trace = trace_of("break " + other + "\n" + two_leaders);
         CHECK(trace.handler == &HandlerOf(kVotedFor));
         CHECK(trace.note.starts_with("The injected bug vote-for-all "));
     }
-    const RuleTrace unsure = trace_of("break forget-vote\n" + two_leaders);
+    const RuleTrace unsure =
+        trace_of("break forget-vote\ntimeout S3\nrun 50ms\ncrash S3\nrestart S3\n" + two_leaders);
     CHECK(unsure.handler != &HandlerOf(kPersist));
     CHECK(unsure.note.ends_with(": forget-vote, vote-for-all."));
     CHECK(trace_of("break equal-timeouts\ncrash S1\ncrash S2\nrun 5s\n").note ==

@@ -1,6 +1,7 @@
 // Maps the protocol's verdicts to the rules of rule_table.cpp.
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -1079,13 +1080,132 @@ bool CanCause(Bug bug, Property property) {
            bug == Bug::kCountOldAnswers;
 }
 
-// Returns the injected bugs that can have caused `event`, if it is a violation or a stall.
-std::vector<Bug> SuspectsOf(const Event& event, const Cluster& cluster) {
+// Collects the injected bugs that have made a server deviate from Raft, from events in order.
+class BugWitness {
+  public:
+    explicit BugWitness(const NodeOptions& options) : options_(options) {}
+
+    void Take(const Event& event);
+    [[nodiscard]] const BugSet& acted() const { return acted_; }
+
+  private:
+    using enum Bug;
+    // What a server would forget in a crash.
+    struct Known {
+        Term term = 0;
+        Term voted_in = 0;
+        std::uint64_t issued = 0;  // The number of its last disk write, until that is durable.
+    };
+
+    void Blame(Bug bug, bool deviated = true) {
+        if (deviated && injected_.Has(bug)) acted_.Set(bug, true);
+    }
+    template <class Body>
+    void See(const Body& /*event*/) {}
+    void See(const VoteJudged& event) {
+        const bool granted = event.verdict == VoteVerdict::kGranted;
+        if (granted && !event.pre) server_->voted_in = event.candidacy.term;
+        const auto grants = [&](const BugSet& bugs) {
+            return JudgePreVote(event.ballot, event.candidacy, bugs) == VoteVerdict::kGranted;
+        };
+        // A bug has decided if the verdict needs it, or if it would have sufficed alone.
+        for (const Bug bug : {kVoteForAll, kVoteWithoutLogCheck, kLongerLogWins}) {
+            BugSet others = injected_;
+            BugSet alone;
+            others.Set(bug, false);
+            alone.Set(bug, true);
+            Blame(bug, granted && (!grants(others) || (grants(alone) && !grants({}))));
+        }
+    }
+    void See(const VotedForSelf& event) { server_->voted_in = event.term; }
+    void See(const TermChanged& event) { server_->term = event.to; }
+    void See(const PersistEvent& event) {
+        if (!event.durable) server_->issued = event.write_number;
+        if (event.durable && server_->issued == event.write_number) server_->issued = 0;
+    }
+    void See(const LifecycleEvent& event) {
+        if (event.change == LifecycleChange::kCrashed)
+            Blame(kAnswerBeforeDisk, std::exchange(server_->issued, 0) != 0);
+        if (event.change != LifecycleChange::kRestarted) return;
+        const bool voted = server_->voted_in != 0 && server_->voted_in == event.hard.term;
+        Blame(kForgetVote, voted && !event.hard.vote);
+        Blame(kForgetTerm, event.hard.term == 0 && (server_->term > 0 || event.last_index > 0));
+    }
+    void See(const RoleChanged& event) {
+        server_->term = event.term;
+        Blame(kNoopAsHeartbeat, event.reason == RoleReason::kWonElection && options_.noop);
+        Blame(kLeaveAtOnce, event.reason == RoleReason::kLeftEarly);
+    }
+    void See(const TimerRestarted& event) {
+        Blame(kEqualTimeouts);
+        Blame(kRefusalRestartsTimer, event.reason == TimerReason::kVoteRejected);
+    }
+    void See(const AppendJudged& event) {
+        const bool obeyed = event.verdict != AppendVerdict::kStaleTerm;
+        Blame(kIgnoreHeartbeats, obeyed);
+        Blame(kObeyOldLeader, obeyed && event.outdated);
+        Blame(kHeartbeatWithoutCheck, event.verdict == AppendVerdict::kUnchecked);
+    }
+    void See(const LogChanged& event) {
+        Blame(kAlwaysTruncate, event.reason == LogReason::kDropped);
+        Blame(kKeepAfterConflict, event.reason == LogReason::kKept);
+    }
+    void See(const CommitAdvanced& event) {
+        Blame(kCountOldTerms, event.reason == CommitReason::kAnyTerm);
+        Blame(kCommitOwnLog, event.reason == CommitReason::kOwnLog);
+    }
+    void See(const MessageIgnored& event) {
+        Blame(kCountOldAnswers, event.reason == IgnoreReason::kNotIgnored);
+    }
+    void See(const ChangeJudged& event) {
+        const bool joint =
+            event.kind == ChangeKind::kReplace ||
+            (event.kind != ChangeKind::kAddLearner && options_.membership == Membership::kJoint);
+        Blame(kSwitchAtOnce, event.verdict == ChangeVerdict::kAccepted && joint);
+        Blame(kChangeBeforeCommit, event.early);
+        Blame(kOverlappingChanges, event.overlapping);
+    }
+    void See(const ReadJudged& event) {
+        Blame(kReadOwnState, event.reason == ReadReason::kOwnState);
+        Blame(kReadBeforeCommit, event.reason == ReadReason::kTooEarly);
+        Blame(kLeaseWithoutDriftBound, event.reason == ReadReason::kLeaderLeaseValid ||
+                                           event.reason == ReadReason::kFollowerLeaseValid);
+    }
+    void See(const AppliedEvent& event) {
+        Blame(kApplyWhenAppended, !event.restored && event.index > event.commit_index);
+    }
+    void See(const RequestEvent& event) {
+        Blame(kRetryWithoutSession, event.step == RequestStep::kRetried && !event.read);
+    }
+
+    const NodeOptions& options_;
+    std::map<NodeId, Known> servers_{};
+    Known* server_ = nullptr;  // That of the current event.
+    BugSet injected_{};        // Likewise.
+    BugSet acted_{};
+};
+
+void BugWitness::Take(const Event& event) {
+    injected_ = event.bugs;
+    server_ = &servers_[event.server.value_or(NodeId{})];
+    VisitBody(event, [this](const auto& body) { this->See(body); });
+}
+
+// If `event` is a violation or a stall, returns the injected bugs that have acted before it and can
+// cause it.
+std::vector<Bug> SuspectsOf(const Event& event, const EventLookup& find, const Cluster& cluster) {
+    // Earlier events would have to be recomputed by a long replay.
+    constexpr EventId kLookBack = 20'000;
     const auto* const stall = std::get_if<StallEvent>(&event.body);
     const auto* const violation = std::get_if<ViolationEvent>(&event.body);
-    std::vector<Bug> bugs = event.bugs.List();
+    if (stall == nullptr && violation == nullptr) return {};
+    BugWitness witness(cluster.options().node);
+    for (EventId id = event.id - std::min(event.id, kLookBack); id < event.id; ++id) {
+        if (const Event* const earlier = find(id)) witness.Take(*earlier);
+    }
+    std::vector<Bug> bugs = witness.acted().List();
     std::erase_if(bugs, [&](Bug bug) {
-        if (violation == nullptr) return stall == nullptr || !CanCause(bug, *stall);
+        if (violation == nullptr) return !CanCause(bug, *stall);
         // A violation may be the consequence of an earlier one.
         for (const Violation& earlier : cluster.violations()) {
             if (CanCause(bug, earlier.property)) return false;
@@ -1151,8 +1271,9 @@ RuleTrace TraceRules(const Event* event, const EventLookup& find, const Cluster&
         const EventLookup past = [&, last = std::max(cluster.last_event(), event->id)](EventId id) {
             return id == 0 || id > last ? nullptr : find(id);
         };
-        trace = RuleTracer(*event, past, language).Trace();
-        NoteSuspects(SuspectsOf(*event, cluster), language, trace);
+        const Event traced = *event;  // A lookup may invalidate `event`.
+        trace = RuleTracer(traced, past, language).Trace();
+        NoteSuspects(SuspectsOf(traced, past, cluster), language, trace);
     }
     if (trace.deciding.has_value()) return trace;
     RuleTrace rules = RulesInEffect(*trace.handler, cluster, language);
