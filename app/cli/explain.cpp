@@ -45,8 +45,8 @@ properties are then checked:
 The roles are follower, precandidate, candidate, leader and down. An omitted field keeps its value.
 Other keys describe messages, faults and applied entries; see "JSON traces" in the documentation.
 
-Exit status: 0 success, 1 a safety property is violated or a piped test failed, 2 usage error or
-nothing could be read.
+Exit status: 0 success, 1 a safety property is violated or a piped test failed, 2 usage error,
+nothing could be read, or a part of a JSON trace could not be checked.
 
 Examples:
   $ raftarium explain s1.log s2.log s3.log -o night.raft
@@ -399,7 +399,8 @@ Result<int> RunExplain(const ExplainOptions& options) {
             _("no leader was elected in these terms; omit --terms to list all elections"),
             language);
     const auto has_violation = [](const Explained& one) { return !one.trace_violations.empty(); };
-    const int status = !failures.empty() || std::ranges::any_of(groups, has_violation) ? 1 : 0;
+    const bool failed = !failures.empty() || std::ranges::any_of(groups, has_violation);
+    const int status = failed ? 1 : reading.value().unchecked ? 2 : 0;
     const Explained& first = groups[0];
     if (options.as_script || !options.out.empty()) {
         const std::string script =

@@ -268,6 +268,10 @@ void JsonlReader::EndRun() {
             if (result_.caveats.size() < kCaveatsMax) result_.caveats.push_back(caveat);
         }
     };
+    const auto note_unchecked = [&](const JsonlRun& one) {
+        result_.unchecked |= !one.complete || one.ignored_lines > 0 || one.unfinished;
+    };
+    if (run.builder.empty()) note_unchecked(run.builder.run());
     if (run.builder.empty()) keep_caveats(run.builder.IgnoredLines(files_));
     if (run.builder.empty()) return KeepFailures(run.builder.run().failures);
     run.builder.run().unfinished = run.began && !run.ended;
@@ -275,6 +279,7 @@ void JsonlReader::EndRun() {
     runs_ += 1;
     trace.group = run.name.empty() && runs_ > 1 ? "#" + std::to_string(runs_) : run.name;
     keep_caveats(trace.run->caveats);
+    note_unchecked(*trace.run);
     std::size_t& kept = trace.run->failures.empty() ? passed_size_ : failed_size_;
     if (kept > kRunSizeKept) {
         runs_dropped_ += 1;
@@ -293,6 +298,7 @@ void JsonlReader::Finish(LogImport& result) {
     std::ranges::move(traces, std::back_inserter(result.traces));
     std::ranges::move(result_.caveats, std::back_inserter(result.caveats));
     result.failures = std::move(result_.failures);
+    result.unchecked = runs_ > 0 && result_.unchecked;
     if (runs_dropped_ > 0) {
         result.caveats.push_back(FormatText(
             _("{n} more runs were checked, but not kept; to see one, run that test alone"),

@@ -21,6 +21,9 @@ struct LogImport {
     LocalizedText refusal{};
     // Failures in a test's output that belong to none of `traces`. Each has several lines.
     std::vector<LocalizedText> failures{};
+    // Whether a part of a JSON trace was invalid, ignored, beyond a limit or cut off, so that the
+    // absence of violations proves nothing. This covers the runs that are not in `traces` too.
+    bool unchecked = false;
 };
 
 // Appends the traces, and caveats about omitted groups, to `result`. `files` holds the file names.

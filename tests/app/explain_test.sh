@@ -42,6 +42,17 @@ for truth in "$logs"/*/truth.json; do
         fail "$run: its faults do not play"
 done
 
+# So do the scripts of an excerpt, and of a range of terms.
+replays() {
+    for flag in "" --as-script; do
+        "$program" explain "$@" $flag -o - >part.raft 2>/dev/null
+        [ ! -s part.raft ] || "$program" run part.raft >/dev/null 2>said ||
+            fail "the script of explain $* $flag: $(cat said)"
+    done
+}
+for excerpt in "$excerpts"/*.log "$excerpts"/*/; do replays "$excerpt"; done
+for run in "$logs"/*/truth.json; do replays "${run%/*}"/*.gz --terms 3..5; done
+
 # Each line of expected.txt has an input and a text that its report has or, after !, does not have.
 while read -r input text; do
     "$program" explain "$excerpts/$input" >said 2>&1
@@ -130,6 +141,22 @@ done
 printf 'FAIL\tlab/raft [build failed]\n' | "$program" explain >said 2>&1
 [ $? = 2 ] && grep -q "build failed" said || fail "a failed build: $(cat said)"
 
+# A trace that was not checked completely is no pass, even if another run is selected.
+leads='{"at":1,"server":0,"instance":1,"term":1,"role":"leader"}'
+unchecked() {
+    for flags in "" --json "-o -" "--group TestA"; do
+        read -ra words <<<"$flags"
+        printf '%s\n' '=== RUN   TestA' '{"at":0,"server":1,"term":1,"role":"leader"}' '--- PASS: TestA' \
+            '=== RUN   TestB' "$leads" "${@:2}" | "$program" explain "${words[@]}" >said 2>&1
+        [ $? = "$1" ] || fail "explain $flags does not exit with status $1 after ${*:2}: $(cat said)"
+    done
+}
+unchecked 0 '--- PASS: TestB'
+unchecked 2
+unchecked 2 '{"at":2,"server":0,"term":"x"}' '--- PASS: TestB'
+unchecked 2 '{"at":2,"server":0,"fault":"crash"}' '{"at":3,"server":0,"term":2}' '--- PASS: TestB'
+unchecked 1 '{"at":2,"server":0,"term":"x"}' '--- FAIL: TestB'
+
 # The Go example from the guide, in a module as old as the lab's. A server compacts its log and is
 # replaced, and its old instance goes on.
 mkdir lab
@@ -147,6 +174,8 @@ type Raft struct {
 
 	me, state, currentTerm, votedFor, commitIndex, lastIncludedIndex int
 }
+
+func (rf *Raft) killed() bool { return false }
 
 func start(rf *Raft) *Raft { rf.mu.startTrace(rf); return rf }
 

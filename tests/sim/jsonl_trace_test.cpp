@@ -15,6 +15,7 @@
 #include "raft/logs/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/events/translator.h"
+#include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
@@ -353,7 +354,11 @@ TEST_CASE("JSON trace: random lines give a report and a script that runs") {
         CHECK_FALSE(TextReport(trace, analysis, FindOutcome(trace, analysis))
                         .Text(Language::kEnglish)
                         .empty());
-        CHECK_FALSE(SimulationScript(trace, analysis, Language::kEnglish).empty());
+        const std::string similar = SimulationScript(trace, analysis, Language::kEnglish);
+        const auto parsed = sim::ParseScript(similar);
+        REQUIRE_MESSAGE(std::holds_alternative<sim::Script>(parsed), similar);
+        const auto problem = sim::CheckScript(std::get<sim::Script>(parsed));
+        CHECK_MESSAGE(!problem, (problem ? problem->sentence.english() : ""), similar);
         CHECK(Played(text).violations().empty() == FindTraceViolations(trace).empty());
     }
 }
