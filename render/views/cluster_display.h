@@ -59,7 +59,7 @@ struct EntryCell {
 // The statement of a safety property that is checked in every run, and its place in the Raft paper.
 struct PropertyStatement {
     MsgId text;
-    const char* source = "";  // "Fig. 3, §5.2"
+    const char* source = "";  // Sections of the paper: "§5.2".
 };
 [[nodiscard]] PropertyStatement PropertyStatementOf(raft::Property property);
 // Whether a violation of `property` in this run would have been recorded.

@@ -33,7 +33,7 @@ TEST_CASE("evidence: a property that holds shows its statement and how often it 
     HeadlessScreen screen;
     Open(screen, "run until leader\n", "Election Safety");
     CHECK(screen.ShowsText("No term has more than one elected leader."));
-    CHECK(screen.ShowsText("Raft paper, Fig. 3, §5.2"));
+    CHECK(screen.ShowsText("Raft paper, Figure 3, §5.2"));
     CHECK(screen.ShowsText("Holds. Checked after every event ("));
     ClickItem(screen, kScreen, {"###sheet-cross"});
     CHECK(screen.ui.evidence_of.empty());

@@ -53,9 +53,11 @@ void Draw(exports::OffscreenRenderer& screen, const GalleryPage& page, const Loo
     for (int i = 0; i < kFrames; ++i) screen.Frame(session, ui);
 }
 
-void DrawAll(exports::OffscreenRenderer& screen, const Look& look) {
+// Checks the pages whose names start with `prefix`.
+void DrawAll(exports::OffscreenRenderer& screen, const Look& look, const std::string& prefix = "") {
     const char* folder = std::getenv("RAFTARIUM_PICTURES");
     for (const GalleryPage& page : Gallery()) {
+        if (!page.name.starts_with(prefix)) continue;
         const std::string name = page.name + "-" + NameOf(look);
         Draw(screen, page, look);
         const FrameText picture = ReadFrameText();
@@ -83,6 +85,13 @@ TEST_CASE("gallery: no text is clipped or overlaps, in any page, theme, language
             }
         }
     }
+}
+
+TEST_CASE("gallery: the dialog of the safety properties fits a phone") {
+    const exports::PixelSize phone{390, 844};
+    exports::OffscreenRenderer screen(phone);
+    for (const raft::Language language : {raft::Language::kEnglish, kChinese})
+        DrawAll(screen, {phone, render::ThemeKind::kLight, language}, "evidence");
 }
 
 TEST_CASE("golden: the display lists of the main screens") {

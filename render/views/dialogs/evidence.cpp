@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
@@ -21,6 +22,7 @@ using raft::sim::Cluster;
 using raft::sim::Event;
 
 constexpr float kEvidenceWide = 620;
+constexpr float kEvidenceNarrow = 540;  // Content below this width has fewer columns.
 constexpr float kEvidenceName = 78;
 constexpr float kEvidenceCell = 26;
 constexpr Index kEvidenceColumns = 8;
@@ -131,19 +133,22 @@ void DrawClashingLogs(TextColumn& column) {
             middle = std::max(middle, server.node().log().last_index());
         }
     }
-    const Index first = middle > kEvidenceColumns / 2 ? middle - kEvidenceColumns / 2 : 1;
+    // An entry must be wide enough for its command, which may be all that differs.
+    const bool narrow = column.width < kEvidenceNarrow * theme.scale;
+    const Index columns = narrow ? kEvidenceColumns / 2 : kEvidenceColumns;
+    const Index first = middle > columns / 2 ? middle - columns / 2 : 1;
     ImguiCanvas canvas = WindowCanvas(view);
     const float name = kEvidenceName * theme.scale;
     LogRowLayout log;
     log.first = first;
-    log.columns = kEvidenceColumns;
-    log.pitch = (column.width - name) / static_cast<float>(kEvidenceColumns);
+    log.columns = columns;
+    log.pitch = (column.width - name) / static_cast<float>(columns);
     log.height = kEvidenceCell * theme.scale;
     log.row = log.height + theme.space.small;
     column.at.y += theme.space.tight;
     const float top = column.at.y;
     log.corner = {column.at.x + name, top + theme.type.small * 1.5F};
-    for (Index i = first; i < first + kEvidenceColumns; ++i) {
+    for (Index i = first; i < first + columns; ++i) {
         canvas.Text({ColumnLeftX(log, i) + log.pitch / 2, top + theme.type.small / 2},
                     std::to_string(i),
                     {theme.ink_soft, theme.type.small, FontKind::kSemiBold, Align::kCenter});
@@ -157,7 +162,7 @@ void DrawClashingLogs(TextColumn& column) {
         log.corner.y += log.row;
     }
     column.at.y = log.corner.y;
-    if (differs >= first && differs < first + kEvidenceColumns) {
+    if (differs >= first && differs < first + columns) {
         const float x = ColumnLeftX(log, differs);
         canvas.StrokeRect({{x - theme.scale, top}, {x + log.pitch + theme.scale, column.at.y}},
                           theme.radius, {theme.alarm, theme.line * 1.4F});
@@ -209,7 +214,7 @@ void DrawPropertyList(TextColumn& column, Property chosen) {
     const View& view = column.view;
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
-    const std::size_t columns = column.width >= 540 * theme.scale ? 2 : 1;
+    const std::size_t columns = column.width >= kEvidenceNarrow * theme.scale ? 2 : 1;
     const std::size_t rows = (raft::kProperties + columns - 1) / columns;
     const Vec2 cell{column.width / static_cast<float>(columns), 30 * theme.scale};
     for (std::size_t i = 0; i < raft::kProperties; ++i) {
@@ -291,8 +296,10 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     DrawPropertyList(column, property);
     column.Say(view.Say(raft::NamesOf(property)), FontKind::kSemiBold, theme.type.large, theme.ink);
     column.Say(view.translator.Say(statement.text), FontKind::kRegular, theme.type.body, theme.ink);
-    column.SaySoftly(
-        view.translator.Say(_("Raft paper, {section}"), {{"section", statement.source}}));
+    const raft::sim::RuleSource source{property <= Property::kStateMachineSafety ? 3 : 0,
+                                       statement.source};
+    column.SaySoftly(view.translator.Say(_("Raft paper, {section}"),
+                                         {{"section", Cite(source, view.translator.language())}}));
     if (property == Property::kLinearizability) {
         column.SaySoftly(
             view.Say(_("The check covers commands and linearizable reads. It excludes local, "
@@ -323,21 +330,20 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
 PropertyStatement PropertyStatementOf(Property property) {
     switch (property) {
         case Property::kElectionSafety:
-            return {_("No term has more than one elected leader."), "Fig. 3, §5.2"};
+            return {_("No term has more than one elected leader."), "§5.2"};
         case Property::kLeaderAppendOnly:
             return {_("A leader only adds entries to its log; it never removes or replaces any."),
-                    "Fig. 3, §5.3"};
+                    "§5.3"};
         case Property::kLogMatching:
             return {_("If two logs have an entry with the same index and term, they are identical "
                       "up to that entry."),
-                    "Fig. 3, §5.3"};
+                    "§5.3"};
         case Property::kLeaderCompleteness:
             return {_("An entry that is committed in one term is in the log of every leader of a "
                       "later term."),
-                    "Fig. 3, §5.4"};
+                    "§5.4"};
         case Property::kStateMachineSafety:
-            return {_("No two servers apply different entries at the same index."),
-                    "Fig. 3, §5.4.3"};
+            return {_("No two servers apply different entries at the same index."), "§5.4.3"};
         case Property::kLinearizability:
             return {_("To its clients, the cluster behaves like a single machine: each operation "
                       "takes effect once, at some point between its request and its response."),
@@ -381,7 +387,7 @@ void DrawEvidence(const View& view, Vec2 screen) {
     if (number == raft::kProperties) return;
     const auto property = static_cast<Property>(number);
     float& height = view.ViewState<EvidenceState>().height;
-    const float wide = std::min(kEvidenceWide * theme.scale, screen.x - 2 * theme.space.huge);
+    const float wide = std::min(kEvidenceWide * theme.scale, screen.x - 2 * theme.space.small);
     // The top is fixed, so that the list does not move when another property is chosen.
     const Vec2 anchor{screen.x / 2, std::min(56 * theme.scale, screen.y * 0.08F)};
     // Size the dialog by the content's height in the previous frame.
