@@ -243,9 +243,11 @@ void Narrator::RunAhead(Run run) {
             .from = history.cursor(), .pace = PaceRecorder(history), .jumped = pages_.empty()});
     }
     std::optional<std::size_t> to;
+    const std::uint64_t work_until = history.work() + sim::kWorkPerFrameMax;
     while (!to) {
         to = ahead_->behind ? AskAsServer(run) : LookAhead(run);
         ahead_->pieces += 1;
+        if (history.work() > work_until) ahead_->pieces = std::max(ahead_->pieces, kPiecesAtOnce);
         if (!to && ahead_->pieces >= kPiecesAtOnce) return;
     }
     const auto ahead = std::exchange(ahead_, nullptr);
@@ -446,7 +448,7 @@ void Narrator::Advance(Run run, Micros real) {
         const Micros until = history.now() + rest_ / slow;
         rest_ %= slow;
         while (running_ && history.NextDue() && *history.NextDue() <= until) {
-            history.StepEvent();
+            running_ = history.StepEvent();  // It fails at a limit.
             CheckTaskDone(history);
         }
         if (running_) history.RunUntil(until);
@@ -463,13 +465,13 @@ void Narrator::Finish(Run run) {
     const sim::HistoryCursor to = pages_[moving_->to].cursor;
     while (history.position() < to.position) {
         const auto due = history.NextDue();
-        if (due && *due <= to.position.at) {
+        const sim::Position before = history.position();
+        if ((due && *due <= to.position.at) || history.now() >= to.position.at) {
             history.StepEvent();
-        } else if (history.now() < to.position.at) {
+        } else {
             history.RunUntil(to.position.at);
-        } else if (!history.StepEvent()) {
-            break;
         }
+        if (history.position() == before) break;  // A limit was hit.
     }
     if (history.position() != to.position) history.Go(to);
     at_ = moving_->to;

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests the 2 GB memory limit through `drive`, using the memory usage that the system reports.
+# Tests the 500 MB memory limit through `drive`, using the memory usage that the system reports.
 #
 # A command that would exceed it must fail with one message and no effect. Hundreds of branches,
 # created or undone, must fit.
@@ -45,10 +45,10 @@ ask "load 100000/s"
 ask "run 3600s"
 peak=$(awk '/^VmHWM/ { print int($2 / 1024) }' "/proc/$pid/status")
 case $answer in
-    *'"ok":false'*'2 GB'*) ;;
+    *'"ok":false'*'500 MB'*) ;;
     *) fail "run 3600s under a heavy load was answered with: ${answer:0:300}" ;;
 esac
-[ "${peak:-9999}" -lt 2048 ] || fail "it took ${peak:-all} MB"
+[ "${peak:-9999}" -lt 500 ] || fail "it took ${peak:-all} MB"
 ask "undo"
 ask "state"
 [ "$answer" = "$before" ] || fail "what was there before is not there any more"

@@ -59,7 +59,7 @@ TEST_CASE("history limits: a command that exceeds the memory limit is rolled bac
     const Status status = history.Do(RunFor{3600 * kSecond});
 
     REQUIRE(!status.ok());
-    CHECK(status.error().english().find("more than 2 GB") != std::string::npos);
+    CHECK(status.error().english().find("more than 500 MB") != std::string::npos);
     CHECK(StateText(history.cluster()) == before);
     CHECK(history.cluster().events().size() == events);
     CHECK(history.at_end());

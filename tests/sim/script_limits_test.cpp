@@ -109,4 +109,44 @@ TEST_CASE("script limits: run until ends with an error when the history is full"
     CHECK(Has(runner.problem()->sentence.english(), "memory"));
 }
 
+TEST_CASE("script limits: expensive commands that take no time share a budget") {
+    const auto error_of = [](const std::string& setup, const std::string& repeated) {
+        std::string text = setup;
+        for (int i = 0; i < 40; ++i) text += repeated;
+        History history(Cluster(), {.command_work = 5000});
+        ScriptRunner runner(std::get<Script>(ParseScript(text + "run 2ms\n")));
+        runner.GoOn(history, kSecond);
+        return runner.problem() ? runner.problem()->sentence.english() : "";
+    };
+    const std::string manual = "set clock manual\nset tick 1us\n";
+    CHECK(error_of(manual, "tick S1 100\ncrash S2\nrestart S2\n") == "");
+    CHECK(Has(error_of(manual, "tick S1 1000\n"), "too much computation"));
+    CHECK(Has(error_of(manual, "at 1ms tick S1 1000\n"), "too much computation"));
+    CHECK(Has(error_of("", "cluster 1\n" + manual + "tick S1 1000\n"), "too much computation"));
+    CHECK(Has(error_of("", "cluster 25\n"), "too much computation"));
+}
+
+TEST_CASE("script limits: back gives up and stays, and no seek replays more than its limit") {
+    History history(
+        Cluster(),
+        {.checkpoint_every = 256, .checkpoints = 2, .replay_work = 2048, .back_work = 20'000});
+    Do(history, {"run 20s"});
+    REQUIRE(history.cluster().last_event() > 8000);
+    CHECK(history.checkpoints() > 4);
+    CHECK(Has(Repeat(history, "back message 1000", 1), "takes too long"));
+    CHECK(Try(history, "back message 2").ok());
+}
+
+TEST_CASE("script limits: long keys and values count in the log and in every checkpoint") {
+    const auto bytes_with = [](const std::string& value) {
+        History history(Cluster(), {.checkpoint_every = 512});
+        Do(history, {"run until leader"});
+        for (int i = 0; i < 20; ++i) Do(history, {"put k" + std::to_string(i) + " " + value});
+        Do(history, {"run 5s"});
+        return history.retained_bytes();
+    };
+    // Five servers have 20 kB each, in at least four checkpoints.
+    CHECK(bytes_with(std::string(1000, 'v')) > bytes_with("v") + 400'000);
+}
+
 }  // namespace raft::sim::script_limits_test

@@ -55,11 +55,14 @@ Status BacklogTooLarge() {
                    {{"most", kBacklogBytesMax >> 20U}}));
 }
 
+Status TooManyEventsAtOnce() {
+    return Refused(_("this command would cause too many events at once; take smaller steps"));
+}
+
 Status EventBudget::Check(const Simulation& sim) {
     constexpr std::size_t kBytesMax = std::size_t{128} << 20U;
     for (; counted_ < sim.events.size(); ++counted_) bytes_ += BytesOf(sim.events[counted_]);
-    if (bytes_ <= kBytesMax) return Status::Ok();
-    return Refused(_("this command would cause too many events at once; take smaller steps"));
+    return bytes_ <= kBytesMax ? Status::Ok() : TooManyEventsAtOnce();
 }
 
 }  // namespace raft::sim

@@ -20,6 +20,14 @@ namespace raft::sim {
 constexpr std::size_t kBacklogBytesMax = std::size_t{64} << 20U;
 [[nodiscard]] Status BacklogTooLarge();
 
+// The work of copying or serializing this much memory, in the unit of `History::work`.
+[[nodiscard]] constexpr std::uint64_t WorkOfCopying(std::size_t bytes) {
+    return bytes / 2048;
+}
+
+// The error of a command that would do too much in one step.
+[[nodiscard]] Status TooManyEventsAtOnce();
+
 // Limits the events that are recorded during one command that repeats a step, such as `tick`.
 class EventBudget {
   public:

@@ -99,12 +99,14 @@ BranchId History::Fork(std::string name) {
     branch.parent = OwnerOf(cursor());
     branch.fork = branch.end = branch.visited = position();
     branch.fork_event = branch.end_event = last;
+    branch.work = ReplayWork(branches_[*branch.parent], branch.fork);
     branch.event_index.Begin(here_.cluster.servers(), last, now(),
                              SendEventsOf(here_.cluster.network()));
     branches_[here_.branch].visited = position();
     branches_.push_back(std::move(branch));
     here_.branch = branches_.size() - 1;
     AddCheckpoint();
+    CountCommandWork(copy_work_);
     changes_ += 1;
     return here_.branch;
 }
@@ -249,6 +251,13 @@ bool ChangesBands(SummaryKind kind) {
     }
 }
 
+// Most events cost about the same, but some copy many entries or the whole state machine.
+std::uint64_t WorkOf(const Event& event) {
+    const auto* const inside = std::get_if<NodeEvent>(&event.body);
+    const auto* const taken = inside == nullptr ? nullptr : std::get_if<SnapshotTaken>(inside);
+    return 1 + WorkOfCopying(taken == nullptr ? BytesOf(event) : taken->size);
+}
+
 }  // namespace
 
 History::History(Cluster start, HistoryLimits limits) : limits_(std::move(limits)) {
@@ -289,6 +298,7 @@ void History::Restart(EventId last) {
     IndexNewEvents();
     MarkEnd();
     AddCheckpoint();
+    command_work_ = 0;
     jumps_ += 1;
     changes_ += 1;
     beginnings_ += 1;
@@ -299,16 +309,21 @@ void History::IndexNewEvents() {
     const std::vector<Event>& events = here_.cluster.events();
     const EventId fresh = here_.cluster.last_event() - event_index.last();
     bool bands = false;
+    std::uint64_t work = 0;
     for (std::size_t i = events.size() - fresh; i < events.size(); ++i) {
         event_index.Add(events[i]);
+        work += WorkOf(events[i]);
         bands = bands || ChangesBands(event_index.pages().back().notes.back().kind);
     }
     if (bands) event_index.MarkBands(here_.cluster.servers(), event_index.last(), now());
-    const Branch& branch = branches_[here_.branch];
+    Branch& branch = branches_[here_.branch];
+    branch.work += work;
+    work_ += work;
     const EventId copied = branch.checkpoints.empty()
                                ? branch.fork_event
                                : branch.checkpoints.back().cluster->last_event();
-    const bool due = here_.cluster.last_event() >= copied + limits_.checkpoint_every;
+    const bool due = here_.cluster.last_event() >= copied + limits_.checkpoint_every ||
+                     branch.work >= limits_.replay_work / 8;
     if (due && here_.cluster.position().quiescent) {
         MarkEnd();
         AddCheckpoint();
@@ -338,9 +353,14 @@ void History::SimulateUntil(Micros t) {
 bool History::CancelNextIfFailing() {
     const auto number = here_.cluster.next_command();
     if (!number.has_value()) return false;
-    Cluster trial = here_.cluster.SaveState();
-    trial.StepEvent();
-    Status status = trial.TakeFailure();
+    Status status = CheckCommandWork();
+    if (status.ok()) {
+        Cluster trial = here_.cluster.SaveState();
+        trial.StepEvent();
+        status = trial.TakeFailure();
+        branches_[here_.branch].work +=
+            CountCommand(trial, here_.cluster.last_event(), position(), status);
+    }
     if (status.ok()) return false;
     failure_ = std::move(status);
     failed_ = *number;
@@ -362,19 +382,27 @@ bool History::SimulateStep(StepUnit unit) {
 // ---- Actions ----
 
 Status History::Perform(const Command& command) {
+    const Position before = position();
+    const EventId last = here_.cluster.last_event();
+    std::uint64_t work = 0;
+    const auto execute = [&](Cluster& cluster) {
+        Status status = cluster.Do(command);
+        work = CountCommand(cluster, last, before, status);
+        return status;
+    };
     if (!at_end()) {
         Cluster trial = here_.cluster.SaveState();
-        RAFT_RETURN_IF_ERROR(trial.Do(command));
+        RAFT_RETURN_IF_ERROR(execute(trial));
         LeaveRecordedFuture();
     }
-    const Position before = position();
     CountNewEvents();
-    RAFT_RETURN_IF_ERROR(here_.cluster.Do(command));
+    RAFT_RETURN_IF_ERROR(execute(here_.cluster));
     action_bytes_ += CountNewEvents();
     retained_bytes_ += sizeof(HistoryAction);
     congested_ = false;
     Branch& branch = branches_[here_.branch];
     here_.actions += 1;
+    branch.work += work;
     branch.actions.push_back({before, command, position()});
     IndexNewEvents();
     branch.event_index.MarkBands(here_.cluster.servers(), branch.event_index.last(), now());
@@ -416,6 +444,7 @@ void History::TruncateBranch(const Replay& end, EventId last) {
     if (last >= event_index.first()) LoadSummaries(end.branch, event_index.PageOf(last));
     branch.end = end.position();
     branch.end_event = last;
+    branch.work = ReplayWork(branch, branch.end);
     std::erase_if(branch.checkpoints,
                   [&](const Checkpoint& one) { return one.position > branch.end; });
     std::erase_if(branch.actions, [&](const struct HistoryAction& act) {
@@ -469,24 +498,60 @@ Status History::RollBackOnFailure(const Mark& mark) {
 
 namespace {
 
-// An entry with its payload, in the log storage that all copies share.
-constexpr std::size_t kBytesOfEntry = 200;
+// An entry with a short command, in the log storage that all copies share, and the event with
+// which a restarted server applies it: that server applies its whole log in one step.
+constexpr std::size_t kBytesOfEntry = 200 + 2 * sizeof(Event);
 
-// The memory that a copy does not share with others.
-std::size_t UnsharedBytes(const Cluster& cluster) {
+std::size_t CommandBytes(const Entry& entry) {
+    const LogCommand* const command = entry.command();
+    return command == nullptr ? 0 : command->operation.key.size() + command->operation.value.size();
+}
+
+// The server's memory beyond its queues. Only entries that equal those in `committed` are shared.
+std::size_t UnsharedBytes(const Server& server, const Log& committed) {
     // Heap memory of a typical idle server, and of one key or session in its state machine.
     constexpr std::size_t kAround = 4096;
     constexpr std::size_t kInMachine = 128;
+    constexpr Index kEntriesPerByte = 32;  // For the page pointers of its log and its disk's.
+    const Node& node = server.node();
+    const Log& log = node.log();
+    std::size_t bytes = sizeof(Server) + kAround + node.stored_chunks().value_or(0) +
+                        (log.last_index() - log.base().index) / kEntriesPerByte;
+    for (const auto& [key, value] : server.machine().values())
+        bytes += kInMachine + key.size() + value.size();
+    for (const auto& [client, session] : server.machine().sessions())
+        bytes += kInMachine + (session.last_value ? session.last_value->size() : 0);
+    if (node.snapshot() != nullptr && node.snapshot()->data != nullptr)
+        bytes += node.snapshot()->data->size();
+    if (log.empty() || committed.Matches(log.last())) return bytes;
+    const Index shared =
+        committed.Matches({log.TermAt(committed.last_index()).value_or(0), committed.last_index()})
+            ? committed.last_index()
+            : node.commit_index();
+    const Index own = log.last_index() - std::clamp(shared, log.base().index, log.last_index());
+    return bytes + own * (2 * sizeof(Entry) + CommandBytes(log.At(log.last_index())));
+}
+
+// The memory that a copy does not share with others.
+std::size_t UnsharedBytes(const Cluster& cluster) {
     const Network& network = cluster.network();
     std::size_t bytes = sizeof(Cluster) + BacklogBytes(cluster.simulation()) +
                         cluster.clients().size() * sizeof(Client) +
                         cluster.simulation().scheduled.size() * sizeof(ScheduledCommand) +
                         (network.room() - network.size()) * sizeof(InFlightMessage);
-    for (const Server& server : cluster.servers()) {
-        const StateMachine& machine = server.machine();
-        bytes += sizeof(Server) + kAround +
-                 (machine.values().size() + machine.sessions().size()) * kInMachine;
-    }
+    for (const Server& server : cluster.servers())
+        bytes += UnsharedBytes(server, cluster.simulation().safety.committed());
+    return bytes;
+}
+
+// Returns `Checkpoint::command_bytes` for `cluster`. `previous` is null for the first checkpoint.
+std::size_t CommandBytes(const Cluster& cluster, const Checkpoint* previous) {
+    const Log& log = cluster.simulation().safety.committed();
+    std::size_t bytes = previous == nullptr ? 0 : previous->command_bytes;
+    const Index counted =
+        previous == nullptr ? 0 : previous->cluster->simulation().safety.committed().last_index();
+    for (Index index = std::max(counted + 1, log.first_index()); index <= log.last_index(); ++index)
+        bytes += CommandBytes(log.At(index));
     return bytes;
 }
 
@@ -495,13 +560,14 @@ Index LongestLog(const Cluster& cluster) {
     for (const Server& server : cluster.servers()) {
         longest = std::max(longest, server.node().log().last_index());
     }
-    return longest;
+    // The safety monitor keeps the committed entries, even if every disk is wiped.
+    return std::max(longest, cluster.simulation().safety.committed().last_index());
 }
 
 Status TooMuchToHold() {
     return Refused(
-        _("this would need more than 2 GB of memory; run for a shorter time, reduce the load, or "
-          "start over with a command such as \"cluster 5\""));
+        _("this would need more than 500 MB of memory; run for a shorter time, reduce the load, "
+          "or start over with a command such as \"cluster 5\""));
 }
 
 }  // namespace
@@ -514,8 +580,14 @@ void History::AddCheckpoint() {
     Replay copy{here_.cluster.SaveState(), here_.actions, here_.branch};
     (void)copy.cluster.TakeFailure();
     const std::size_t bytes = UnsharedBytes(copy.cluster);
-    branches_[here_.branch].checkpoints.push_back(
-        {position(), std::make_shared<const Cluster>(std::move(copy.cluster)), bytes});
+    Branch& own = branches_[here_.branch];
+    const Checkpoint* previous = own.checkpoints.empty() ? nullptr : &own.checkpoints.back();
+    if (previous == nullptr && own.parent.has_value()) previous = &BeforeFork(own);
+    const std::size_t command_bytes = CommandBytes(copy.cluster, previous);
+    own.checkpoints.push_back({position(), std::make_shared<const Cluster>(std::move(copy.cluster)),
+                               bytes, command_bytes, std::exchange(own.work, 0)});
+    copy_work_ = WorkOfCopying(bytes);
+    work_ += copy_work_;
     const auto too_many = [this] {
         std::size_t taken = 0;
         for (const Branch& branch : branches_) {
@@ -538,7 +610,8 @@ const Checkpoint& History::BeforeFork(const Branch& branch) const {
 }
 
 // Evicts the checkpoint whose removal leaves the smallest gap, tolerating longer gaps further in
-// the past. The very first checkpoint and the one just added are never evicted.
+// the past, but none above `replay_work`. The very first checkpoint and the one just added are
+// never evicted.
 bool History::EvictCheckpoint() {
     Branch* thinned = nullptr;
     std::size_t least = 0;
@@ -549,6 +622,8 @@ bool History::EvictCheckpoint() {
         const auto& all = branch.checkpoints;
         const std::size_t end = id == here_.branch ? all.size() - 1 : all.size();
         for (std::size_t i = id == 0 ? 1 : 0; i < end; ++i) {
+            const std::uint64_t following = i + 1 < all.size() ? all[i + 1].work : branch.work;
+            if (all[i].work + following > limits_.replay_work) continue;
             const Checkpoint& before = i == 0 ? BeforeFork(branch) : all[i - 1];
             const EventId after =
                 i + 1 < all.size() ? all[i + 1].cluster->last_event() : branch.end_event;
@@ -562,7 +637,9 @@ bool History::EvictCheckpoint() {
         }
     }
     if (thinned == nullptr) return false;
-    thinned->checkpoints.erase(thinned->checkpoints.begin() + static_cast<std::ptrdiff_t>(least));
+    auto& all = thinned->checkpoints;
+    (least + 1 < all.size() ? all[least + 1].work : thinned->work) += all[least].work;
+    all.erase(all.begin() + static_cast<std::ptrdiff_t>(least));
     return true;
 }
 
@@ -610,17 +687,55 @@ std::size_t History::noted() const {
 // ---- Memory accounting ----
 
 void History::RecountRetainedBytes() {
+    const auto shared = [](const Checkpoint& one) {
+        // Each server has its own pointers to the shared entries, of about a byte per entry.
+        return one.command_bytes +
+               LongestLog(*one.cluster) * (kBytesOfEntry + one.cluster->servers().size());
+    };
     retained_bytes_ = noted() * sizeof(EventSummary);
     for (const Branch& branch : branches_) {
         retained_bytes_ +=
             branch.event_index.fixed_bytes() + branch.actions.size() * sizeof(HistoryAction);
         if (branch.checkpoints.empty()) continue;
         for (const Checkpoint& one : branch.checkpoints) retained_bytes_ += one.bytes;
-        const Index before =
-            branch.parent.has_value() ? LongestLog(*BeforeFork(branch).cluster) : 0;
-        const Index entries = LongestLog(*branch.checkpoints.back().cluster);
-        retained_bytes_ += (entries - std::min(before, entries)) * kBytesOfEntry;
+        const std::size_t before = branch.parent.has_value() ? shared(BeforeFork(branch)) : 0;
+        const std::size_t after = shared(branch.checkpoints.back());
+        retained_bytes_ += after - std::min(before, after);
     }
+}
+
+std::uint64_t History::ReplayWork(const Branch& branch, const Position& position) {
+    const auto next = std::ranges::partition_point(
+        branch.checkpoints, [&](const Checkpoint& one) { return one.position <= position; });
+    return next == branch.checkpoints.end() ? branch.work : next->work;
+}
+
+std::uint64_t History::CountCommand(const Cluster& cluster, EventId last, const Position& before,
+                                    const Status& status) {
+    // A tick emits no event unless a timer fires. A command may copy the cluster, and may search
+    // all messages for each event.
+    constexpr std::uint64_t kSearchedPerUnit = 512;
+    const std::uint64_t events = cluster.last_event() - last;
+    std::uint64_t work = copy_work_ + (cluster.position().stages - before.stages) / kStages +
+                         events * (1 + cluster.network().room() / kSearchedPerUnit);
+    // Such a command was rolled back, so its work can no longer be read from the cluster.
+    if (!status.ok() && status.error().english().ends_with(TooManyEventsAtOnce().error().english()))
+        work += kWorkPerFrameMax;
+    CountCommandWork(work);
+    return work;
+}
+
+void History::CountCommandWork(std::uint64_t work) {
+    constexpr std::uint64_t kOrdinaryWork = 250;
+    work_ += work;
+    command_work_ += work - std::min(work, kOrdinaryWork);
+}
+
+Status History::CheckCommandWork(std::uint64_t earlier) const {
+    if (earlier + command_work_ <= limits_.command_work) return Status::Ok();
+    return Refused(
+        _("the commands that take no simulated time have needed too much computation; use fewer "
+          "or smaller ones, or start over with a command such as \"cluster 5\""));
 }
 
 void History::CountSteps(std::uint64_t steps) const {
@@ -648,8 +763,9 @@ bool History::BacklogExceeds(std::size_t most) {
 
 // The limits are above those for time, so that the user can still act when time has stopped.
 Status History::CheckRoomForAction() {
+    RAFT_RETURN_IF_ERROR(CheckCommandWork());
     CountNewEvents();
-    if (action_bytes_ > limits_.bytes / 4) {
+    if (action_bytes_ > limits_.bytes / 4 * 3) {
         return Refused(
             _("the preceding commands have caused too many events; use fewer commands in a row"));
     }
@@ -659,6 +775,7 @@ Status History::CheckRoomForAction() {
 }
 
 Status History::CheckRoomForBranch() const {
+    RAFT_RETURN_IF_ERROR(CheckCommandWork());
     std::size_t count = 0;
     std::size_t bytes = 0;
     for (const Branch& branch : branches_) {

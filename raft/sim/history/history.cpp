@@ -9,6 +9,7 @@
 
 #include "raft/base/check.h"
 #include "raft/sim/cluster/conditions.h"
+#include "raft/sim/cluster/memory.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
@@ -112,12 +113,15 @@ void History::RunUntil(Micros t) {
     while (!at_end()) {
         if (!CheckMemoryBudget(false)) return;
         const Micros until = std::min(t, now() + kPiece);
+        const EventId last = here_.cluster.last_event();
         // Any number of actions can lie in one slice.
         if (const HistoryAction* act = NextAction(here_); act && act->position.at <= until) {
             ReplayAction(here_, *act);
+            work_ += here_.cluster.last_event() - last;
             continue;
         }
         ReplayUntil(here_, until);
+        work_ += here_.cluster.last_event() - last;
         // Replayed entries share storage with the checkpoints.
         const auto& copies = branches_[OwnerOf(cursor())].checkpoints;
         if (!copies.empty()) here_.cluster.ShareLogsWith(*copies.back().cluster);
@@ -128,8 +132,10 @@ void History::RunUntil(Micros t) {
 
 bool History::StepEvent() {
     if (!at_end() && !CheckMemoryBudget(false)) return false;
-    if (!at_end() && ReplayOneMove(here_)) return true;
-    return SimulateStep(StepUnit::kEvent);
+    const EventId last = here_.cluster.last_event();
+    const bool replayed = !at_end() && ReplayOneMove(here_);
+    work_ += here_.cluster.last_event() - last;
+    return replayed || SimulateStep(StepUnit::kEvent);
 }
 
 bool History::StepStage() {
@@ -317,6 +323,7 @@ std::optional<EventId> History::LastOf(StepUnit unit, EventId until) {
         EventIndex& event_index = branches_[on].event_index;
         EventId id = std::min(until, LastEventOn(on, here_.branch));
         while (id >= event_index.first()) {
+            if (work_ > back_until_) return std::nullopt;
             const std::size_t number = event_index.PageOf(id);
             const EventIndex::Page& page = event_index.pages()[number];
             const bool none = (unit == StepUnit::kCommit && page.commits == 0) ||
@@ -378,15 +385,16 @@ std::optional<HistoryCursor> History::Before(StepUnit unit, std::uint32_t count)
 Status History::DoOne(const GoBack& command) {
     const bool at_once = command.unit == StepUnit::kEvent;
     const std::uint32_t times = at_once ? 1 : command.count;
+    const HistoryCursor from = cursor();
+    back_until_ = work_ + limits_.back_work;
     for (std::uint32_t i = 0; i < times; ++i) {
-        const auto cursor = Before(command.unit, command.count);
-        if (cursor.has_value()) {
-            Go(*cursor);
-        } else if (i == 0) {
-            return Refused(NoneBefore(command.unit));
-        } else {
-            break;
+        const auto earlier = Before(command.unit, command.count);
+        if (work_ > back_until_) {
+            if (i > 0) Go(from);
+            return Refused(_("going back that far takes too long; use \"goto\" with a time"));
         }
+        if (!earlier.has_value()) return i == 0 ? Refused(NoneBefore(command.unit)) : Status::Ok();
+        Go(*earlier);
     }
     return Status::Ok();
 }
@@ -454,10 +462,14 @@ History::Replay History::StartReplay(BranchId branch, const IsBefore& is_before)
                 return one.position <= EndOn(on, branch) && is_before(one.position, *one.cluster);
             });
         if (first_after != own.checkpoints.begin()) nearest = &*(first_after - 1);
+        // The work of a child's first checkpoint includes that on its ancestors.
+        if (on == branch)
+            work_ += first_after == own.checkpoints.end() ? own.work : first_after->work;
         if (!own.parent.has_value()) break;
         on = *own.parent;
     }
     if (nearest == nullptr) nearest = &branches_.front().checkpoints.front();
+    work_ += WorkOfCopying(nearest->bytes);
     CountSteps(std::min(limits_.checkpoint_every, branches_[branch].end_event));
     // The cursor may be nearer.
     const BranchId owner = OwnerOf(cursor());

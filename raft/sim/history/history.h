@@ -58,6 +58,9 @@ struct Checkpoint {
     Position position{};
     std::shared_ptr<const Cluster> cluster{};
     std::size_t bytes = 0;  // Estimated memory that it does not share.
+    // The bytes of the keys and values in its committed entries, which all copies share.
+    std::size_t command_bytes = 0;
+    std::uint64_t work = 0;  // Of replaying from the previous checkpoint; see `History::work`.
 };
 
 // One branch of the tree. Its "own part" runs from `fork` to `end`; the path to it also includes
@@ -74,6 +77,7 @@ struct Branch {
     std::vector<Checkpoint> checkpoints{};  // Own part only, sorted; may be empty.
     EventIndex event_index{};               // Own part only.
     Position visited{};                     // The cursor's position when it last left this branch.
+    std::uint64_t work = 0;                 // Of replaying from its last checkpoint to its end.
     bool pruned = false;
     // How often an undone future was overwritten, and the position where that last happened.
     std::uint32_t cuts = 0;
@@ -95,13 +99,22 @@ struct HistoryLimits {
     // The current branch's last pages always keep their summaries.
     std::size_t fresh_pages = 64;
     // Total memory, including logs and uncleared events. Beyond it, time does not advance.
-    std::size_t bytes = std::size_t{3} << 29;  // Keeps the process below 2 GB.
+    std::size_t bytes = std::size_t{3} << 27;  // Keeps the process below 500 MB.
     std::size_t branches = 1000;               // Pruned ones do not count.
     std::size_t bookmarks = 10'000;
+    // The following are in the unit of `History::work`. Neither a seek nor a command that takes no
+    // simulated time can be interrupted, so these bound how long a window stops responding.
+    // Checkpoints are never thinned out beyond `replay_work`; they then count against `bytes`.
+    std::uint64_t replay_work = 500'000;
+    std::uint64_t back_work = 4'000'000;     // Of one `back` command.
+    std::uint64_t command_work = 4'000'000;  // See `History::command_work`.
     // Remaining simulation steps, shared by all histories that hold this pointer. A seek costs up
     // to `checkpoint_every` steps. Null means unlimited.
     std::shared_ptr<std::uint64_t> steps{};
 };
+
+// The work after which a loop of seeks or script lines returns, so that a frame can be drawn.
+constexpr std::uint64_t kWorkPerFrameMax = 500'000;
 
 // Whether `command` can be long-running: `run`, `step`, or `goto` with a time.
 [[nodiscard]] bool TakesTime(const Command& command);
@@ -231,6 +244,14 @@ class History {
     [[nodiscard]] std::size_t noted() const;
     // The estimated memory in bytes, without the cluster at the cursor and its events.
     [[nodiscard]] std::size_t retained_bytes() const { return retained_bytes_; }
+    // An estimate of the computation so far, including replays. The unit is the cost of one simple
+    // event, which is about a microsecond.
+    [[nodiscard]] std::uint64_t work() const { return work_; }
+    // The work of the expensive commands that took no simulated time, such as `tick S1 100000`,
+    // since the cluster was created. Ordinary commands add nothing.
+    [[nodiscard]] std::uint64_t command_work() const { return command_work_; }
+    // Returns an error if `command_work()` plus `earlier` exceeds its limit.
+    [[nodiscard]] Status CheckCommandWork(std::uint64_t earlier = 0) const;
     // Whether the memory or step budget is exhausted, or the cluster's backlog has been found to
     // exceed `kBacklogBytesMax`. Simulating further then fails; see `TakeFailure`.
     [[nodiscard]] bool full() const {
@@ -309,6 +330,14 @@ class History {
     // The branch's first page whose summaries may be dropped.
     [[nodiscard]] std::optional<std::size_t> PageToEvict(BranchId branch) const;
     void RecountRetainedBytes();
+    // The work of replaying from the last checkpoint before `position` to the next one, or to the
+    // end of `branch`.
+    [[nodiscard]] static std::uint64_t ReplayWork(const Branch& branch, const Position& position);
+    // Accounts for a command that has taken `cluster` from event `last` and position `before` to
+    // its present state, or has failed with `status`. Returns its work.
+    std::uint64_t CountCommand(const Cluster& cluster, EventId last, const Position& before,
+                               const Status& status);
+    void CountCommandWork(std::uint64_t work);
     void CountSteps(std::uint64_t steps) const;  // Deducts from the shared step budget.
     // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
     // the budget or if `living` (about to simulate new events) and the history is full.
@@ -326,6 +355,7 @@ class History {
     // Returns the target of `back`. `count` applies only to `StepUnit::kEvent`.
     [[nodiscard]] std::optional<HistoryCursor> Before(StepUnit unit, std::uint32_t count);
     [[nodiscard]] std::optional<HistoryCursor> BeforeMoves(std::uint32_t count, bool stage);
+    // Returns nullopt if there is no such event, or once `work()` exceeds `back_until_`.
     [[nodiscard]] std::optional<EventId> LastOf(StepUnit unit, EventId until);
     // The remainder of a command such as `step 5 commit`.
     struct Steps {
@@ -375,6 +405,10 @@ class History {
     std::size_t action_bytes_ = 0;      // The part of `event_bytes_` that actions have caused.
     std::size_t unmeasured_bytes_ = 0;  // Of the events and steps since the backlog was measured.
     bool congested_ = false;            // The backlog has stopped the simulation at the cursor.
+    std::uint64_t work_ = 0;
+    std::uint64_t command_work_ = 0;
+    std::uint64_t copy_work_ = 0;   // Of copying the cluster, as of the latest checkpoint.
+    std::uint64_t back_until_ = 0;  // The value of `work_` at which the current `back` gives up.
     std::uint64_t jumps_ = 0;
     std::uint64_t changes_ = 0;
     std::uint64_t beginnings_ = 0;

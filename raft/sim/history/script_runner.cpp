@@ -88,8 +88,8 @@ ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool tells
 ScriptRunner::Stop ScriptRunner::RunSlice(History& history, bool tells) {
     constexpr Micros kPiece = 100;
     auto stop = Stop::kWaits;
-    const EventId last = history.cluster().last_event() + kEventsPerSlice;
-    while (stop == Stop::kWaits && history.cluster().last_event() < last) {
+    const std::uint64_t last = history.work() + kEventsPerSlice;
+    while (stop == Stop::kWaits && history.work() < last) {
         const Micros next = history.now() + kPiece;
         stop = GoOn(history, std::max(next, history.NextDue().value_or(next + kSecond)), tells);
     }
@@ -131,6 +131,16 @@ void ScriptRunner::DoLine(History& history, const Script::Line& line) {
     if (const auto* task = TaskThatEnds(Here(history).state)) {
         const auto status = history.Do(ExpectCondition{task->until});
         if (!status.ok()) return Fail(history, line, status.error());
+    }
+    if (line.command.Is<MakeCluster>()) {
+        // A new cluster has a new budget, but the script does not.
+        constexpr std::uint64_t kWorkPerServer = 50;
+        earlier_work_ +=
+            history.command_work() + kWorkPerServer * history.cluster().servers().size();
+        if (const auto status = history.CheckCommandWork(earlier_work_ - history.command_work());
+            !status.ok()) {
+            return Fail(history, line, status.error());
+        }
     }
     if (const auto status = history.Do(line.command); !status.ok()) {
         return Fail(history, line, status.error());
@@ -282,6 +292,7 @@ bool ScriptRunner::PassSteps(History& history, Micros limit) {
         }
         if (due && limit <= history.now()) return false;
         if (PassStep(history, steps)) continue;
+        if (due) return true;  // `GoOn` reports the history's failure.
         Fail(history, state.current_line(), _("no more events are scheduled"));
         return true;
     }
@@ -499,7 +510,7 @@ std::optional<ScriptProblem> CheckScript(const Script& script, EventId events_ma
     while (stop != ScriptRunner::Stop::kFinished && stop != ScriptRunner::Stop::kProblem) {
         stop = runner.RunSlice(history);
         history.ClearEvents();
-        if (events_max > 0 && history.cluster().last_event() > events_max) break;
+        if (events_max > 0 && history.work() > events_max) break;
     }
     return runner.TakeProblem();
 }

@@ -190,6 +190,8 @@ class ScriptRunner {
 
     std::vector<Track> tracks_{};  // Indexed by branch; branches beyond its size have no script.
     std::optional<ScriptProblem> problem_{};
+    // The `History::command_work` of the script's earlier clusters, and the work of creating them.
+    std::uint64_t earlier_work_ = 0;
 };
 
 // An event limit for checks that the user waits for.

@@ -63,6 +63,9 @@ Status SelectMessages(const Simulation& sim, const MessageSelector& which,
 static Status DeliverAll(Simulation& sim, const MessageFilter& filter) {
     // Deliveries cause replies, so a network that never goes idle would loop forever.
     constexpr int kDeliveriesMax = 100'000;
+    // Each delivery searches all messages for the oldest.
+    constexpr std::uint64_t kSearchedMax = 200'000'000;
+    std::uint64_t searched = 0;
     const bool held_too = filter != MessageFilter{};
     Simulation before = sim.SaveState();
     EventBudget budget(sim);
@@ -71,15 +74,11 @@ static Status DeliverAll(Simulation& sim, const MessageFilter& filter) {
         if (!slot.has_value()) return Status::Ok();
         DeliverNow(sim, *slot);
         sim.servers.Drain(sim);
-        if (Status status = budget.Check(sim); !status.ok()) {
-            sim.RollBackTo(std::move(before));
-            return status;
-        }
+        searched += sim.network.room();
+        if (searched > kSearchedMax || !budget.Check(sim).ok()) break;
     }
     sim.RollBackTo(std::move(before));
-    return Refused(FormatText(
-        _("messages are still in flight after {count} deliveries; use a narrower filter"),
-        {{"count", kDeliveriesMax}}));
+    return TooManyEventsAtOnce();
 }
 
 static Command ParseDeliver(TokenReader& reader) {

@@ -337,6 +337,20 @@ static bool HasSessions(const Simulation& sim) {
     return false;
 }
 
+// Returns an error if the servers cannot all apply their waiting entries in one step.
+static Status CheckUnapplied(const Simulation& sim) {
+    constexpr Index kUnappliedMax = 300'000;
+    Index unapplied = 0;
+    for (const Server& server : sim.servers) {
+        const Index applied = server.machine().last_applied();
+        if (server.up()) unapplied += std::max(server.apply_until(), applied) - applied;
+    }
+    if (unapplied <= kUnappliedMax) return Status::Ok();
+    return Refused(FormatText(
+        _("more than {most} entries would be applied at once; use \"apply\" on some servers first"),
+        {{"most", kUnappliedMax}}));
+}
+
 Status SetOption::Do(Simulation& sim) const {
     const OptionSpec& row = RowOf(name);
     RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, row));
@@ -345,6 +359,11 @@ Status SetOption::Do(Simulation& sim) const {
         return Refused(
             _("the session limit cannot change once sessions are in use, because all "
               "servers must expire the same ones; set it before the first session"));
+    }
+    if (name == OptionName::kApply && sim.options.apply == DriveMode::kManual) {
+        ClusterOptions after = sim.options;
+        StoreOptionValue(after, *this);
+        if (after.apply == DriveMode::kAuto) RAFT_RETURN_IF_ERROR(CheckUnapplied(sim));
     }
     StoreOptionValue(sim.options, *this);
     if (row.kind == OptionKind::kAutoManual) sim.servers.OnDriveModeChanged(sim, name);
