@@ -38,6 +38,17 @@ void Document::Reset(LoadedScript script, bool same_id) {
     last_command_ = saved_as_ = may_replace_ = "";
 }
 
+void Document::DetachScene() {
+    script_ = {.source = script_.source, .title = script_.title, .script = script_.script};
+    runner_.Abandon(history_.branch());
+    notice_ = {};
+}
+
+raft::LocalizedText Document::script_error() const {
+    if (problem_) return problem_->sentence;
+    return script_.saved ? script_.saved->error : raft::LocalizedText();
+}
+
 void Document::ClearEventsAndUndo() {
     undo_stack_.Clear();
     steps_.clear();
@@ -62,9 +73,9 @@ void Document::Advance(Micros real) {
     if (paced()) return AdvancePaced(real);
     Micros length = playback_.Take(real);
     // Video frames are not drawn in real time, so they need no limit.
-    if (!pauses_ && length > 0) return Run(length);
-    const EventId last = cluster().last_event() + kEventsMax;
-    while (length > 0 && playback_.playing() && cluster().last_event() < last &&
+    if (!pauses_ && length > 0) return static_cast<void>(Run(length));
+    const std::uint64_t last = history_.work() + kEventsMax;
+    while (length > 0 && playback_.playing() && history_.work() < last &&
            !runner_.is_seeking(history_)) {
         const Micros piece = std::min(length, raft::sim::kMillisecond);
         Run(piece);
@@ -78,7 +89,9 @@ void Document::AdvancePaced(Micros real) {
     if (!playback_.playing() || real == 0) return;
     pacer_.BeginFrame(real);
     const raft::sim::FindEvent find = Finder();
+    const std::uint64_t last = history_.work() + raft::sim::kWorkPerFrameMax;
     for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
+        if (history_.work() > last) return;
         const auto stride = pacer_.Next(history_, find, runner_.NextLineDue(history_));
         if (!stride) return;
         if (stride->until > history_.now()) Run(stride->until - history_.now());
@@ -121,7 +134,7 @@ void Document::CopySpeedFrom(const Document& other) {
 
 // ---- Running the script ----
 
-void Document::Run(Micros length) {
+bool Document::Run(Micros length) {
     using Stop = raft::sim::ScriptRunner::Stop;
     // Without pauses, the runner also stops after each text; only then can the script go on to a
     // new cluster unattended.
@@ -130,7 +143,9 @@ void Document::Run(Micros length) {
                (!pauses_ && (stop == Stop::kPauseHere || stop == Stop::kNarrated));
     };
     auto stop = Stop::kAboutToJump;
+    const std::uint64_t last = history_.work() + raft::sim::kWorkPerFrameMax;
     while (goes_on(stop)) {
+        if (history_.work() > last) return false;
         const Micros before = history_.now();
         stop = runner_.GoOn(history_, before + length, !pauses_);
         if (stop == Stop::kFinished) history_.RunUntil(before + length);
@@ -140,6 +155,7 @@ void Document::Run(Micros length) {
         OnStop(stop);
         Sync();
     }
+    return true;
 }
 
 void Document::ReportHistoryFailure() {
@@ -243,20 +259,21 @@ void Document::StepBack() {
 
 void Document::SkipTo(Micros at) {
     // One second at a time, to bound the number of buffered events.
-    while (history_.now() < at && !history_.full())
-        Run(std::min(at - history_.now(), raft::sim::kSecond));
+    for (bool done = true; (!done || history_.now() < at) && !history_.full();)
+        done = Run(std::min(at - history_.now(), raft::sim::kSecond));
 }
 
 bool Document::SkipSlice(Micros at) {
-    const EventId last = cluster().last_event() + raft::sim::kEventsPerSlice;
+    const std::uint64_t last = history_.work() + raft::sim::kEventsPerSlice;
     const bool pauses = std::exchange(pauses_, false);
+    bool done = true;
     do {
         // Step at least 100 µs, which is too short to hold many events.
         const Micros soon = history_.now() + 100;
-        Run(std::min(at, std::max(soon, history_.NextDue().value_or(at))) - history_.now());
-    } while (history_.now() < at && cluster().last_event() < last && !history_.full());
+        done = Run(std::min(at, std::max(soon, history_.NextDue().value_or(at))) - history_.now());
+    } while (history_.now() < at && history_.work() < last && !history_.full());
     pauses_ = pauses;
-    return history_.now() >= at || history_.full();
+    return (done && history_.now() >= at) || history_.full();
 }
 
 bool Document::FinishScriptSlice() {
@@ -344,6 +361,7 @@ void Document::OnCommand(const Command& command) {
 
 void Document::OnNewCluster(const Command& command) {
     id_ = NextDocumentId();
+    from_.reset();
     script_ = {.title = _("Sandbox"), .view = "logs"};
     for (const Command& line : {Command{raft::sim::SetSeed{cluster().seed()}}, command}) {
         script_.script.lines.push_back({0, raft::sim::Print(line), line});

@@ -28,6 +28,10 @@ class Document {
     // Replaces the run by that of `script`, without executing a line. Keeps the playback state, and
     // the id if `same_id` is set.
     void Reset(LoadedScript script, bool same_id = false);
+    // Turns the document of a scene into a run of its own, which is no lesson.
+    void DetachScene();
+    // Whether the run begins with a copy of another cluster, so that no script can reproduce it.
+    [[nodiscard]] bool starts_midway() const { return from_ != nullptr; }
 
     // ---- Playback ----
 
@@ -147,12 +151,15 @@ class Document {
     void SetContinued(bool continued) { continued_ = continued; }
     // Whether the script has finished and no simulation event is scheduled.
     [[nodiscard]] bool at_end() const;
-    // Whether there is anything to save: the user has acted, or time has passed.
+    // Whether there is anything to keep: the user has acted, or time has passed.
     [[nodiscard]] bool worth_saving() const;
     // The script line that was rejected or whose expectation failed, if any.
     [[nodiscard]] const std::optional<raft::sim::ScriptProblem>& problem() const {
         return problem_;
     }
+    // Why the script stopped early, also if that was before the session was saved; empty if it did
+    // not.
+    [[nodiscard]] raft::LocalizedText script_error() const;
 
   private:
     // One `StepForward`. It is valid while `History::changes()` equals `changes`.
@@ -168,8 +175,9 @@ class Document {
     void AdvancePaced(raft::sim::Micros real);
     // Pauses and shows the error of a scheduled command or a memory limit, if there is one.
     void ReportHistoryFailure();
-    // Runs the cluster and the script for `length` of simulated time, or up to a pause.
-    void Run(raft::sim::Micros length);
+    // Runs the cluster and the script for `length` of simulated time, or up to a pause. Returns
+    // false if it has stopped earlier, because the script's seeks have used up the frame.
+    bool Run(raft::sim::Micros length);
     // Pauses at `pause-here` unless `plays_through()`, or reports the script's problem.
     void OnStop(raft::sim::ScriptRunner::Stop stop);
     void ClearEventsAndUndo();

@@ -193,56 +193,56 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
     const FuzzJob* const fuzz_job = session.fuzz_job();
     const auto& damage = session.damaged();
     const bool paced = document.paced() && !session.lesson().narrator().on();
-    return {
-        .history = session.history(),
-        .story = document.story(),
-        .find = [&](raft::sim::EventId id) { return document.Find(id); },
-        .choose_file = platform.choose_file,
-        .open_documentation = platform.open_documentation,
-        .json =
-            [&session](const raft::course::Target& target) {
-                const Json json = JsonOf(session, target);
-                return json.is_null() ? std::string()
-                                      : json.dump(2, ' ', false, Json::error_handler_t::replace);
+    return {.history = session.history(),
+            .story = document.story(),
+            .find = [&](raft::sim::EventId id) { return document.Find(id); },
+            .choose_file = platform.choose_file,
+            .open_documentation = platform.open_documentation,
+            .json =
+                [&session](const raft::course::Target& target) {
+                    const Json json = JsonOf(session, target);
+                    return json.is_null()
+                               ? std::string()
+                               : json.dump(2, ' ', false, Json::error_handler_t::replace);
+                },
+            .fields =
+                [&session](const raft::course::Target& target) {
+                    return FieldsOf(JsonOf(session, target));
+                },
+            .save_as = [&](const std::string& ending) { return document.SuggestedPath(ending); },
+            .figure = [&](const views::FigureRequest& wish) -> views::FigurePreview {
+                if (!platform.preview_figure) return {};
+                return platform.preview_figure(session, ui, wish);
             },
-        .fields =
-            [&session](const raft::course::Target& target) {
-                return FieldsOf(JsonOf(session, target));
-            },
-        .save_as = [&](const std::string& ending) { return document.SuggestedPath(ending); },
-        .figure = [&](const views::FigureRequest& wish) -> views::FigurePreview {
-            if (!platform.preview_figure) return {};
-            return platform.preview_figure(session, ui, wish);
-        },
-        .writes_pdf = platform.writes_pdf,
-        .shows_folders = platform.show_folder_of != nullptr,
-        .title = session.script().title,
-        .source = session.script().source,
-        .modified = document.modified(),
-        .continued = document.continued(),
-        .unsaved = session.unsaved(),
-        .script_error = document.problem() ? document.problem()->sentence : raft::LocalizedText(),
-        .playing = session.playing(),
-        .auto_speed = document.auto_speed(),
-        .speed = paced ? TypicalAutoSpeed(session.cluster()) : session.speed(),
-        .at_end = document.at_end(),
-        .focus = document.Focus(!session.playing()),
-        .notice = document.notice(),
-        .narration = session.narration(),
-        .undo = session.undo_text(),
-        .redo = session.redo_text(),
-        .damage = damage ? &damage->sentence : nullptr,
-        .good_part = damage ? &damage->good : nullptr,
-        .at_work = at_work != nullptr ? &at_work->cluster() : nullptr,
-        .work = at_work != nullptr ? at_work->jobs().status() : views::JobStatus(),
-        .fuzz_progress = fuzz_job != nullptr ? &fuzz_job->runs() : nullptr,
-        .job_progress = at_work != nullptr    ? at_work->jobs().progress()
-                        : fuzz_job != nullptr ? fuzz_job->progress()
-                                              : std::nullopt,
-        .game = session.lesson().referee().told(),
-        .scenarios = Scenarios(),
-        .course = Course(),
-        .field_guide = &FieldGuide};
+            .writes_pdf = platform.writes_pdf,
+            .shows_folders = platform.show_folder_of != nullptr,
+            .title = session.script().title,
+            .source = session.script().source,
+            .modified = document.modified(),
+            .continued = document.continued(),
+            .unsaved = session.unsaved(),
+            .script_error = document.script_error(),
+            .playing = session.playing(),
+            .auto_speed = document.auto_speed(),
+            .speed = paced ? TypicalAutoSpeed(session.cluster()) : session.speed(),
+            .at_end = document.at_end(),
+            .focus = document.Focus(!session.playing()),
+            .notice = document.notice(),
+            .narration = session.narration(),
+            .undo = session.undo_text(),
+            .redo = session.redo_text(),
+            .damage = damage ? &damage->sentence : nullptr,
+            .good_part = damage ? &damage->good : nullptr,
+            .at_work = at_work != nullptr ? &at_work->cluster() : nullptr,
+            .work = at_work != nullptr ? at_work->jobs().status() : views::JobStatus(),
+            .fuzz_progress = fuzz_job != nullptr ? &fuzz_job->runs() : nullptr,
+            .job_progress = at_work != nullptr    ? at_work->jobs().progress()
+                            : fuzz_job != nullptr ? fuzz_job->progress()
+                                                  : std::nullopt,
+            .game = session.lesson().referee().told(),
+            .scenarios = Scenarios(),
+            .course = Course(),
+            .field_guide = &FieldGuide};
 }
 
 // Returns the start page's live cluster, which is null while that page is not visible.

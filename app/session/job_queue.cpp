@@ -232,7 +232,8 @@ void JobQueue::StepTo(StepUnit unit) {
     tasks_.push_front([this, command, unit, marked = BookmarkCount(history_),
                        end = history_.now() + kLengthMax, left = kStepsMax]() mutable {
         constexpr int kEachTime = 200;
-        for (int i = 0; i < kEachTime; ++i, --left) {
+        const std::uint64_t last = history_.work() + raft::sim::kWorkPerFrameMax;
+        for (int i = 0; i < kEachTime && history_.work() < last; ++i, --left) {
             const EventId before = document_.cluster().last_event();
             if (left == 0 || history_.now() >= end || !document_.StepOne()) {
                 document_.SetNotice({NoFurther(unit), raft::sim::Tone::kNotable});

@@ -25,7 +25,7 @@ void LessonPlayer::Reset() {
     referee_ = is_scene_
                    ? raft::course::Referee()
                    : raft::course::Referee(script.saved ? script.saved->scenario : script.source);
-    scene_.reset();
+    CloseScene();
 }
 
 // ---- Pages ----
@@ -56,13 +56,14 @@ void LessonPlayer::Follow(const views::NarratorRequest& request) {
     if (scene_) {
         LessonPlayer& scene = scene_->lesson();
         if (request.wish == Wish::kAgain && !scene.scene_) {
+            KeepScene();
             return scene_->Begin(scene_->script());
         }
         const bool over =
             scene.narrator_.ended() || !scene.narrator_.on() || request.wish == Wish::kLeave;
         if (!over || scene.scene_) scene.Follow(request);
         // Close the scene after its last page.
-        if (over || (request.wish == Wish::kOn && scene.narrator_.ended())) scene_.reset();
+        if (over || (request.wish == Wish::kOn && scene.narrator_.ended())) CloseScene();
         return;
     }
     WithNarrator([&] {
@@ -304,7 +305,26 @@ void LessonPlayer::PlayScene(raft::sim::Script scene) {
     scene_->lesson().judges_last_ = narrator_.Present().build.has_value();
 }
 
+void LessonPlayer::KeepScene() {
+    scene_->LeaveScenes();
+    const auto keep = [this](Document run) {
+        if (!run.modified()) return;
+        run.DetachScene();
+        closed_scenes_.push_back(std::move(run));
+    };
+    for (auto* const runs : {&scene_->earlier_runs_, &scene_->later_runs_}) {
+        for (Session::OtherRun& run : std::exchange(*runs, {})) keep(std::move(run.document));
+    }
+    keep(scene_->document());
+}
+
+void LessonPlayer::CloseScene() {
+    if (scene_) KeepScene();
+    scene_.reset();
+}
+
 void LessonPlayer::BeginScene(LoadedScript script, std::shared_ptr<const raft::sim::Cluster> from) {
+    CloseScene();
     scene_.reset(new Session(document_.limits(), std::move(from)));
     scene_->lesson().is_scene_ = scene_->lesson().narrates_ = true;
     scene_->Begin(std::move(script));

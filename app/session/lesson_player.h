@@ -4,6 +4,8 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <utility>
+#include <vector>
 
 #include "app/session/document.h"
 #include "raft/course/narrator.h"
@@ -78,6 +80,12 @@ class LessonPlayer {
     bool ApplyToGame(const views::Intent& intent);
     // Starts a scene that runs `script` on the cluster `from`, or on a new one if that is null.
     void BeginScene(LoadedScript script, std::shared_ptr<const raft::sim::Cluster> from);
+    // Ends the scene, if there is one, with any scenes inside it.
+    void CloseScene();
+    // Returns and forgets the runs in which the user acted during scenes that have ended.
+    [[nodiscard]] std::vector<Document> TakeClosedScenes() {
+        return std::exchange(closed_scenes_, {});
+    }
     // The scene that is playing, or null.
     [[nodiscard]] Session* scene() const { return scene_.get(); }
     // Whether this player's own document is a scene.
@@ -89,6 +97,8 @@ class LessonPlayer {
     void StepBack();
     // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
     void WithNarrator(const std::function<void()>& action);
+    // Adds the user's runs in the scene to `closed_scenes_`. REQUIRES: there is a scene.
+    void KeepScene();
     // Starts `scene` on a copy of the current cluster, as the response to the judged answer.
     void PlayScene(raft::sim::Script scene);
 
@@ -97,6 +107,7 @@ class LessonPlayer {
     raft::course::Referee referee_{};
     bool narrates_ = false;
     std::unique_ptr<Session> scene_;
+    std::vector<Document> closed_scenes_{};
     bool is_scene_ = false;
     raft::course::Narration::Judged answers_{};  // The answer that this scene responds to.
     bool judges_last_ = false;                   // Show that verdict only on the last page.

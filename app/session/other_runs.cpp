@@ -39,6 +39,18 @@ void Session::KeepRun(OtherRun replaced, const std::string& step) {
     TrimEarlierRuns();
 }
 
+void Session::KeepClosedScenes() {
+    for (Document& scene : lesson_->TakeClosedScenes()) {
+        KeepRun({.document = std::move(scene), .work = OtherRun::Work::kOwnRun},
+                OpenStep(script()));
+    }
+}
+
+void Session::LeaveScenes() {
+    lesson_->CloseScene();
+    KeepClosedScenes();
+}
+
 void Session::RetireLaterRuns(const std::string& step) {
     for (OtherRun& run : std::exchange(later_runs_, {})) {
         run.step = step;
@@ -130,7 +142,8 @@ void Session::SwapWith(OtherRun& other) {
 
 // A saved session that has not been replayed is from an earlier visit.
 bool Session::IsKeptSandbox(const OtherRun& run) {
-    return IsSandbox(run.document.script()) && run.document.modified();
+    return IsSandbox(run.document.script()) && run.document.modified() &&
+           !run.document.starts_midway();
 }
 
 bool Session::sandbox_kept() const {
@@ -140,7 +153,7 @@ bool Session::sandbox_kept() const {
 
 void Session::ReturnToSandbox() {
     if (!sandbox_kept()) return;
-    while (lesson_->scene() != nullptr) lesson_->Follow({views::NarratorRequest::Wish::kLeave});
+    LeaveScenes();
     next_.reset();
     std::vector<OtherRun>& runs =
         std::ranges::any_of(later_runs_, IsKeptSandbox) ? later_runs_ : earlier_runs_;

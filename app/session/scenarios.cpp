@@ -60,6 +60,22 @@ std::string OneLine(std::string text) {
     return text;
 }
 
+// Returns how the comment line of a translated field begins: "# title: ", "# title-zh: ".
+std::string MarkOf(const char* field, std::size_t language) {
+    const std::string code = language == 0 ? "" : "-" + std::string(raft::Languages()[language]);
+    return "# " + (field + code) + ": ";
+}
+
+// Returns the comment lines for `value` in English, and in each language in which it differs.
+std::string FieldLines(const char* field, const raft::LocalizedText& value) {
+    std::string lines;
+    for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
+        const std::string own = value.In(static_cast<raft::Language>(i));
+        if (i == 0 || own != value.english()) lines += MarkOf(field, i) + OneLine(own) + "\n";
+    }
+    return lines;
+}
+
 // Returns a source that reopens the session's original script from any working directory.
 std::string ScenarioOf(const LoadedScript& script) {
     if (script.saved) return script.saved->scenario;
@@ -81,6 +97,11 @@ struct SessionParser {
             ended = true;
         } else if (line == kActed) {
             saved.acted = true;
+        } else if (line.starts_with("# error")) {
+            for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
+                if (Takes(line, MarkOf("error", i), rest))
+                    saved.error.Write(static_cast<raft::Language>(i), std::string(rest));
+            }
         } else if (Takes(line, kScenario, rest)) {
             saved.scenario = raft::course::CurrentScenarioId(rest);
         } else if (Takes(line, kBranch, rest)) {
@@ -171,24 +192,20 @@ std::optional<SavedSession> ParsePartialSession(std::string_view text) {
 
 std::string WriteSession(const LoadedScript& script, bool acted,
                          const std::vector<std::string>& lines,
-                         const std::vector<PendingLines>& rests, const Homework& homework) {
+                         const std::vector<PendingLines>& rests, const Homework& homework,
+                         const raft::LocalizedText& error) {
     std::size_t size = 1000;
     for (const std::string& line : lines) size += line.size() + 1;
     std::string text;
     text.reserve(size);
     text.append(raft::course::kSessionFileHeader).append("\n");
-    const std::string title = OneLine(script.title.english());
-    text.append("# title: ").append(title).append("\n");
-    for (std::size_t i = 1; i < raft::Languages().size(); ++i) {
-        const std::string own = OneLine(script.title.In(static_cast<raft::Language>(i)));
-        if (own == title) continue;
-        text.append("# title-").append(raft::Languages()[i]).append(": " + own + "\n");
-    }
+    text.append(FieldLines("title", script.title));
     if (script.class_names) text.append(kNames).append("\n");
     if (const std::string scenario = ScenarioOf(script); !scenario.empty()) {
         text.append(kScenario).append(scenario).append("\n");
     }
     if (acted) text.append(kActed).append("\n");
+    if (!error.empty()) text.append(FieldLines("error", error));
     for (const std::string& line : lines) text.append(line).append("\n");
     for (const PendingLines& rest : rests) {
         if (rest.lines.empty()) continue;

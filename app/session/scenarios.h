@@ -30,6 +30,7 @@ using raft::course::Homework;
 //     # names: class
 //     # scenario: leader-crash
 //     # acted: yes
+//     # error: line 9: ...     why the script stopped early; translated like the title
 //     seed 7
 //     ...                      all branches, then the commands that restore the position
 //
@@ -45,8 +46,9 @@ struct PendingScript {
 
 // The metadata of a saved session, which is stored in its comment lines.
 struct SavedSession {
-    std::string scenario{};  // The scenario or file that it started from; empty: unknown.
-    bool acted = false;      // The user did something that was not in the scenario.
+    std::string scenario{};       // The scenario or file that it started from; empty: unknown.
+    bool acted = false;           // The user did something that was not in the scenario.
+    raft::LocalizedText error{};  // Why the script stopped early; empty if it did not.
     std::vector<PendingScript> rests{};
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
 };
@@ -106,7 +108,8 @@ struct PendingLines {
 [[nodiscard]] std::string WriteSession(const LoadedScript& script, bool acted,
                                        const std::vector<std::string>& lines,
                                        const std::vector<PendingLines>& rests,
-                                       const Homework& homework = {});
+                                       const Homework& homework = {},
+                                       const raft::LocalizedText& error = {});
 
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
 [[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);

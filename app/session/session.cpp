@@ -124,7 +124,8 @@ std::size_t Session::GoToPage(std::size_t page) {
 void Session::Apply(const views::Intent& intent) {
     KeepWhatIfRun();
     if (const auto* request = std::get_if<views::NarratorRequest>(&intent)) {
-        return lesson_->Follow(*request);
+        lesson_->Follow(*request);
+        return KeepClosedScenes();
     }
     if (std::holds_alternative<views::ReturnToSandbox>(intent)) return ReturnToSandbox();
     const bool ends_session = std::holds_alternative<views::OpenScenario>(intent) ||
@@ -132,8 +133,7 @@ void Session::Apply(const views::Intent& intent) {
                               std::holds_alternative<views::Quit>(intent);
     if (ends_session) return ApplyNow(intent);
     const auto* const command = std::get_if<Command>(&intent);
-    while (command != nullptr && OpensSandbox(*command) && lesson_->scene() != nullptr)
-        lesson_->Follow({views::NarratorRequest::Wish::kLeave});
+    if (command != nullptr && OpensSandbox(*command)) LeaveScenes();
     if (Session* const scene = lesson_->scene()) return scene->Apply(intent);
     if (lesson_->ApplyToGame(intent) || ApplyToJobs(intent)) return;
     if (jobs_->done()) return ApplyNow(intent);
@@ -200,6 +200,7 @@ void Session::ApplyNow(const views::Intent& intent) {
         } else if (answer->open && good) {
             OtherRun replaced = CopyRun();
             const bool keeps = document_->worth_saving();
+            if (document_->starts_midway()) *document_ = Document(document_->limits(), nullptr);
             Begin(std::move(*good));
             if (keeps) KeepRun(std::move(replaced), OpenStep(script()));
             RunInitialSlices();
@@ -318,7 +319,10 @@ void Session::RunInitialSlices() {
     if ((next_ ? next_->lesson_ : lesson_)->narrator().runs_ahead()) return;
     // A count rather than a time, to be deterministic.
     constexpr int kPiecesAtOnce = 25;
-    StepJobs([pieces = 0]() mutable { return ++pieces == kPiecesAtOnce; });
+    const raft::sim::History& working = next_ ? next_->history() : history();
+    StepJobs([&working, last = working.work() + raft::sim::kWorkPerFrameMax, pieces = 0]() mutable {
+        return ++pieces == kPiecesAtOnce || working.work() > last;
+    });
 }
 
 void Session::FinishWork() {
@@ -348,11 +352,13 @@ Revision Session::revision() const {
             .end = history().branches()[history().branch()].end,
             .changes = history().changes(),
             .page = narration().page,
-            .answered = lesson_->narrator().answered().size()};
+            .answered = lesson_->narrator().answered().size(),
+            .stopped = document_->problem().has_value()};
 }
 
 void Session::ReplaceWith(Session other) {
     KeepWhatIfRun();
+    LeaveScenes();
     Save();
     other.save_ = std::move(save_);
     other.analyses_ = std::move(analyses_);
@@ -408,13 +414,14 @@ void Session::Restart() {
         return LoadInBackground(LoadedScript(*files_.renewed), lesson_->narrator().Present().page);
     }
     if (script().outdated) return OpenChosen(script().source);
-    if (!script().saved) {
+    if (!script().saved && !document_->starts_midway()) {
         LoadedScript again = script();
         again.homework.number = 0;
         return LoadInBackground(std::move(again));
     }
     // Reopen the original scenario if it is known; otherwise rewind.
-    if (!script().saved->scenario.empty()) return OpenChosen(script().saved->scenario);
+    if (script().saved && !script().saved->scenario.empty())
+        return OpenChosen(script().saved->scenario);
     if (const auto rewind = jobs_->Parse("goto start")) jobs_->Do(*rewind);
 }
 

@@ -39,6 +39,7 @@ struct Revision {
     std::uint64_t changes = 0;
     std::size_t page = 0;
     std::size_t answered = 0;
+    bool stopped = false;  // The script has stopped early.
 
     bool operator==(const Revision&) const = default;
 };
@@ -225,6 +226,9 @@ class Session {
     // Call after `step`, which cannot be followed by a redo. Later runs with work become earlier
     // ones.
     void RetireLaterRuns(const std::string& step);
+    // Makes earlier runs of the scenes in which the user has acted and which have since ended.
+    void KeepClosedScenes();
+    void LeaveScenes();
     // Drops the least valuable earlier runs until the rest fit the limits.
     void TrimEarlierRuns();
     // Whether the next undo (or redo, if `redo` is set) goes to another run.

@@ -94,6 +94,7 @@ bool SessionFile::Holds(std::size_t session_id) {
 bool SessionFile::has_unsaved_changes(const Session& session) const {
     if (path_.empty()) return false;
     if (!saving_.done()) return true;
+    if (session.document().starts_midway()) return false;
     if (session.as_linked() && saved_.session_id != session.document().id()) return false;
     return session.document().worth_saving() && session.revision() != saved_;
 }
@@ -107,7 +108,8 @@ void SessionFile::Save(const Session& session) {
     if (has_unsaved_changes(session)) Begin(session);
 }
 
-void SessionFile::Flush(const Session& session) {
+void SessionFile::Flush(Session& session) {
+    session.KeepWhatIfRun();
     Save(session);
     // The first call may only have retried the previous session's save.
     if (saved_.session_id != session.document().id()) Save(session);
@@ -274,7 +276,8 @@ std::string SessionText(const Session& session, const std::string& name,
             rests.push_back({branch.name, session.document().runner().RemainingLines(history, id)});
     }
     return WriteSession(session.script(), session.document().modified(),
-                        raft::sim::ScriptForTree(history), rests, work);
+                        raft::sim::ScriptForTree(history), rests, work,
+                        session.document().script_error());
 }
 
 namespace {

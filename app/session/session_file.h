@@ -48,8 +48,8 @@ class SessionFile {
     void Save(const Session& session);
     // Waits for the save in progress.
     void Finish() { saving_.Finish(); }
-    // Saves changes and waits for the write.
-    void Flush(const Session& session);
+    // Saves changes, including the run of an open what-if page, and waits for the write.
+    void Flush(Session& session);
     // Whether some change is not yet known to be on disk.
     [[nodiscard]] bool has_unsaved_changes(const Session& session) const;
     // Why saving currently fails; empty if it works.

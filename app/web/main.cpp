@@ -275,6 +275,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended) 
 
 std::string WebApp::SuspendView() {
     session.FinishWork();
+    session.KeepWhatIfRun();
     app::Json state{{"start-page", view_start.page},
                     {"start-us", view_start.at},
                     {"start-open", ui.start_open},

@@ -8,6 +8,7 @@
 #include "app/session/link.h"
 #include "app/session/session_file.h"
 #include "tests/app/session_fixtures.h"
+#include "tests/translation_checks.h"
 
 namespace app::other_runs_test {
 
@@ -125,6 +126,56 @@ TEST_CASE("other runs: links do not displace the saved run, and undo reaches it 
     Type(second.value(), "undo");
     CHECK(StateOf(second.value().cluster()) == before);
     again.Finish();
+}
+
+TEST_CASE("other runs: undo returns to the actions in a scene, however the scene ends") {
+    using session::Session;
+    using Wish = views::NarratorRequest::Wish;
+    const std::vector<std::function<void(Session&)>> ways{
+        [](Session& one) { one.Apply(views::NarratorRequest{Wish::kLeave}); },
+        [](Session& one) {
+            for (const Wish wish : {Wish::kAgain, Wish::kLeave})
+                one.Apply(views::NarratorRequest{wish});
+        },
+        [](Session& one) { Open(one, "figure-8"); },
+        [](Session& one) { one.Apply(ScriptOf("cluster 3 simple").script.lines[0].command); }};
+    for (std::size_t way = 0; way < ways.size(); ++way) {
+        INFO(way);
+        const TempDir folder;
+        Session session(
+            ScriptOf("# lesson: 1\ncluster 3\nrun 400ms\nask \"Who?\"\n"
+                     "choice \"A\" wrong shows \"a\"\nchoice \"B\" right\n"
+                     "scene \"a\"\nrun 10ms\nsay \"One.\"\nsay \"Two.\"\n"));
+        session.GoToPage(1);
+        session.Apply(views::GiveAnswer{0});
+        REQUIRE(&session.front() != &session);
+        session.Apply(views::NarratorRequest{Wish::kFreely});
+        Type(session, "crash S2");
+        REQUIRE_FALSE(session.front().cluster().servers()[1].up());
+        const std::string acted = StateOf(session.front().cluster());
+        ways[way](session);
+        session.FinishWork();
+        REQUIRE(&session.front() == &session);
+        for (int i = 0; i < 2 && StateOf(session.cluster()) != acted; ++i) Type(session, "undo");
+        CHECK(StateOf(session.cluster()) == acted);
+        // No script reproduces this run, so it must not replace the saved session.
+        session::SessionFile file(folder.last());
+        file.Flush(session);
+        CHECK(folder.Read("last.raft").empty());
+        session.Apply(views::Restart{});
+        CHECK(session.cluster().now() == 400 * raft::sim::kMillisecond);
+    }
+}
+
+TEST_CASE("other runs: a saved session remembers why its script stopped early") {
+    session::Session session(ScriptOf("run 20ms\nexpect leader S3\nrun 1s\n"));
+    session.document().FinishScript();
+    const raft::LocalizedText error = session.document().script_error();
+    REQUIRE_FALSE(error.empty());
+    const session::Session again(ScriptOf(session::SessionText(session)));
+    for (const auto language : {raft::Language::kEnglish, kChinese})
+        CHECK(again.document().script_error().In(language) == error.In(language));
+    CHECK(session::SessionText(again) == session::SessionText(session));
 }
 
 }  // namespace app::other_runs_test

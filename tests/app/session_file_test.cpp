@@ -320,4 +320,36 @@ TEST_CASE("session file: what was prepared is saved with its bookmarks, its paus
     CHECK(StateOf(one.cluster()) == StateOf(session.cluster()));
 }
 
+// Save, export, the video recorder and slides all use `ReplayScriptText`.
+TEST_CASE("session file: the scripts written for a scenario, a link or a fuzz run replay") {
+    const auto replayed = [](session::LoadedScript script) {
+        session::Session again(std::move(script));
+        if (!again.script().saved) again.document().FinishScript();
+        CHECK(again.document().script_error().english() == "");
+        return StateOf(again.cluster());
+    };
+    for (const auto& scenario : session::Scenarios()) {
+        CAPTURE(scenario.id);
+        session::Session session(session::LoadBuiltin(scenario.id).value());
+        session.document().FinishScript();
+        const raft::sim::History& history = session.history();
+        const std::string state = StateOf(session.cluster());
+        CHECK(replayed(ScriptOf(session::SessionText(session))) == state);
+        CHECK(replayed(ScriptOf(session::ReplayScriptText(history, history.cursor(), "title",
+                                                          session.document().runner()))) == state);
+    }
+    for (const std::string text : {"#leader-crash&after=1&do=10ms", "#figure-8&at=120ms",
+                                   "#do=crash+S1;400ms;put+x+1;20ms"}) {
+        CAPTURE(text);
+        const session::Link link = session::ParseLink(text).value();
+        const auto there = session::LinkNavigator::At(link, session::ScriptOf(link).value());
+        CHECK(replayed(session::ScriptFromLink(text).value()) == StateOf(there.value().cluster()));
+    }
+    session::Session session(ScriptOf("cluster 3\nbreak apply-when-appended\n"));
+    session.Apply(views::StartFuzzing{.runs = 500});
+    while (!session.fuzz_job()->done()) session.Advance(0);
+    CHECK(session.fuzz_job()->script().find("expect violation") != std::string::npos);
+    replayed(ScriptOf(session.fuzz_job()->script()));
+}
+
 }  // namespace app::session_file_test

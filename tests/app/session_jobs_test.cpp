@@ -259,4 +259,16 @@ TEST_CASE("long work: dropped logs become a recording, and what is no log change
     CHECK(session.cluster().leader() == raft::NodeId{1});
 }
 
+TEST_CASE("session: a script that only seeks lets frames be drawn in between") {
+    std::string text = "run 10s\n";
+    for (int i = 0; i < 400; ++i) text += "goto 9s\ngoto 9.5s\n";
+    session::Session session(ScriptOf(text));
+    while (session.history().now() < 9 * raft::sim::kSecond)
+        session.document().SkipSlice(10 * raft::sim::kSecond);
+    const std::uint64_t jumps = session.history().jumps();
+    while (session.history().jumps() == jumps)
+        session.document().SkipSlice(10 * raft::sim::kSecond);
+    CHECK_FALSE(session.document().runner().finished(session.history()));
+}
+
 }  // namespace app::session_jobs_test

@@ -9,6 +9,7 @@
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "tests/app/session_fixtures.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
@@ -191,6 +192,17 @@ TEST_CASE("classroom: after an action without effect, both what-if runs are the 
         for (const auto& server : Differences(two.first().cluster(), two.second()))
             CHECK_FALSE(server.differs());
     }
+}
+
+TEST_CASE("classroom: a what-if run is saved if the window closes on its page") {
+    Classroom room("first-election", 0);
+    room.OpenWhatIf();
+    for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_C}) room.Press(key);
+    const TempDir folder;
+    session::SessionFile(folder.last()).Flush(room.session);
+    session::Session again(ScriptOf(folder.Read("last.raft")));
+    again.Apply(views::RunCommandText{"switch what-if"});
+    CHECK_FALSE(again.cluster().servers()[1].up());
 }
 
 }  // namespace app::classroom_test
