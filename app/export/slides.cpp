@@ -466,11 +466,16 @@ std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const Figur
     const auto is_logs = [&](std::size_t view) {
         return options.views[view] == views::ViewById("logs");
     };
+    // A legend that is wider than the logs extends below the other views.
+    const float legend = drawn.legend->boxes().empty() ? 0 : drawn.legend->Bounds().width();
+    const bool long_legend = legend > LogsSize(options).x;
     std::vector<ViewPlacement> placements;
     for (std::size_t view = 0; view < options.views.size(); ++view) {
-        placements.push_back({BoundsAtAllSteps(drawn, view),
-                              kSize.y - (banner || is_logs(view) ? kStripHeight : 0),
-                              is_logs(view)});
+        Rect bounds = BoundsAtAllSteps(drawn, view);
+        if (is_logs(view) && !long_legend)
+            bounds.max.x = std::max(bounds.max.x, bounds.min.x + legend);
+        const bool above_strip = banner || long_legend || is_logs(view);
+        placements.push_back({bounds, kSize.y - (above_strip ? kStripHeight : 0), is_logs(view)});
     }
     PlaceViews(placements, kSize.x);
     // Draws `item` centered on `x`, as far as the edges allow, and ending at `bottom`.
@@ -497,7 +502,8 @@ std::vector<Figure> ComposeFigures(std::span<const SlideStep> steps, const Figur
             if (!is_logs(view)) continue;
             const Vec2 foot =
                 place.origin + Vec2{place.bounds.center().x, place.bounds.max.y} * place.scale;
-            draw_small(figure, *drawn.legend, foot.x, banner ? kSize.y : foot.y + kStripHeight);
+            draw_small(figure, *drawn.legend, foot.x,
+                       banner || long_legend ? kSize.y : foot.y + kStripHeight);
         }
         draw_small(figure, *drawn.steps[i].banner, 0, kSize.y);
     }

@@ -60,13 +60,15 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
         strike(term_at, digits_width);
         return false;
     }
-    const TextStyle small{theme.ink_on_term, text, FontKind::kRegular, Align::kCenter};
-    const bool fits = canvas.MeasureText(cell.label, small).x <= room;
+    TextStyle style{theme.ink_on_term, text, FontKind::kRegular, Align::kCenter};
+    if (position.least_text > 0 && canvas.MeasureText(cell.label, style).x > room)
+        style.size = position.least_text;
+    const bool fits = canvas.MeasureText(cell.label, style).x <= room;
     const std::string label =
         fits ? cell.label
-             : Ellipsize(canvas, cell.kind.empty() ? cell.label : cell.kind, small, room);
-    canvas.Text(label_at, label, small);
-    strike(label_at, canvas.MeasureText(label, small).x);
+             : Ellipsize(canvas, cell.kind.empty() ? cell.label : cell.kind, style, room);
+    canvas.Text(label_at, label, style);
+    strike(label_at, canvas.MeasureText(label, style).x);
     return fits;
 }
 
@@ -149,6 +151,7 @@ bool HidesCommitment(const View& view) {
 
 void FitColumns(LogRowLayout& position, float room, const Theme& theme) {
     position.pitch = std::min(room / static_cast<float>(position.columns), position.height * 1.5F);
+    position.least_text = theme.type.tiny;
     position.text = std::max(std::round(std::min(position.height * 0.25F, position.pitch * 0.26F)),
                              theme.type.tiny);
 }
@@ -190,8 +193,8 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
         view.AnchorAt(box, node.id(), index);
         if (position.arrival < 1 && index >= position.arrived_from) {
             // The small cell that traveled in the message grows into its slot.
-            const Vec2 small{std::min(box.width(), box.height()) / 5, box.height() / 5};
-            const Vec2 half = Lerp(small, (box.max - box.min) * 0.5F, position.arrival);
+            const Vec2 start{std::min(box.width(), box.height()) / 5, box.height() / 5};
+            const Vec2 half = Lerp(start, (box.max - box.min) * 0.5F, position.arrival);
             DrawTermCell(canvas, theme, cell.term, cell.committed && !HidesCommitment(view),
                          {box.center() - half, box.center() + half});
             continue;

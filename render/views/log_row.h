@@ -13,11 +13,12 @@ struct LogRowLayout {
     Vec2 corner{};          // Top left of the first column.
     raft::Index first = 1;  // The log index of that column.
     raft::Index columns = 1;
-    float pitch = 0;   // Distance between columns.
-    float row = 0;     // Distance between rows.
-    float height = 0;  // Height of a cell.
-    float text = 0;    // Font size of the commands; 0 omits them, as the Raft paper does.
-    float digits = 0;  // The least font size of the terms, as far as they fit.
+    float pitch = 0;       // Distance between columns.
+    float row = 0;         // Distance between rows.
+    float height = 0;      // Height of a cell.
+    float text = 0;        // Font size of the commands; 0 omits them, as the Raft paper does.
+    float least_text = 0;  // If not 0, the font size of a command that is too long for `text`.
+    float digits = 0;      // The least font size of the terms, as far as they fit.
     // While commitIndex is animated: its old value, and the progress in [0, 1].
     raft::Index swept_from = 0;
     std::optional<float> sweep{};

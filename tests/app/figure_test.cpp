@@ -226,9 +226,9 @@ TEST_CASE("figure: a log figure shows every entry, or fails if it is too narrow"
                 refused += 1;
                 continue;
             }
-            const std::string read = Read(svg);
-            const std::string below_indices = read.substr(read.find('\n', 1));
-            CHECK(Times(below_indices, " 7") == entries);
+            // The indexes come first.
+            CHECK(Times(svg.substr(svg.find(">S1<")), ">7<") == entries);
+            CHECK(Has(svg, ">commands shortened or omitted<") == (Times(svg, ">x=1<") < entries));
         }
     }
     CHECK(refused == 6);
@@ -366,8 +366,8 @@ TEST_CASE("figure: a brace spans its range, also over empty slots, and moves the
     const std::string svg = DrawnAs(script + "brace log S1 3..5 \"gap\"\n", Of("logs"));
     const render::Rect text = BoxOfText(svg, "gap");
     CHECK(text.center().x == doctest::Approx(BoxOfText(svg, "4").center().x).epsilon(0.01));
-    CHECK(text.min.y > BoxOfText(svg, "term 8").max.y);
-    CHECK(text.max.y < BoxOfText(svg, "term 9").min.y);
+    CHECK(text.min.y > BoxOfText(svg, "8").max.y);
+    CHECK(text.max.y < BoxOfText(svg, "9").min.y);
     CHECK(Has(TriedAs(script + "box log S1 99999999999\n", Of("logs")), "columns"));
 }
 

@@ -90,7 +90,13 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
             const exports::Deck deck = DeckOf(part, language);
             CHECK(deck.warnings.empty());
             // In these views, a server moves when its configuration changes or a client is added.
-            CheckNothingMoves(deck, part.script.view == "members" || part.script.view == "clients");
+            // In a partition, the rows of the logs are grouped by side.
+            const bool regroups =
+                std::ranges::any_of(part.script.script.lines, [](const auto& line) {
+                    return line.text.starts_with("partition") || line.text.starts_with("isolate");
+                });
+            CheckNothingMoves(
+                deck, regroups || part.script.view == "members" || part.script.view == "clients");
             for (const exports::Slide& slide : deck.slides) {
                 CHECK_FALSE(slide.title.ends_with("…"));
                 CHECK_FALSE(slide.caption.empty());
@@ -115,6 +121,23 @@ TEST_CASE("slides: a log entry keeps its place while the logs grow") {
         places.insert(svg.substr(at, svg.find(" font-size", at) - at));
     }
     CHECK(places.size() == 1);
+}
+
+TEST_CASE("slides: with five servers, terms are 5% of the height and no log text is under 2.5%") {
+    // Inter's digits are 0.727 em high, and its lines 1.21 em.
+    for (const char* id : {"minority-partition", "figure-8"}) {
+        for (const exports::Slide& slide : DeckOf(Builtin(id)).slides) {
+            CAPTURE(id);
+            const std::string svg = exports::SvgOf(slide.figure);
+            const auto size_at = [&](std::size_t at) { return std::stof(svg.substr(at + 11, 9)); };
+            // The logs are drawn last, and S1 is their first row.
+            std::size_t at = svg.rfind(">S1<");
+            const std::size_t term = svg.find(">1<", at);
+            if (term != svg.npos) CHECK(size_at(svg.rfind("font-size=", term)) * 0.727F >= 36);
+            while ((at = svg.find("font-size=", at + 1)) != svg.npos)
+                CHECK(size_at(at) * 1.21F >= 18);
+        }
+    }
 }
 
 TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") {

@@ -1,8 +1,14 @@
-// Tests the logs view: it follows the newest entries until the user scrolls, clicks select, and any
-// number of rows is readable.
+// Tests the logs view: scrolling, selection, the rules that it draws, and its animations.
 #include <doctest/doctest.h>
 
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <string>
+
+#include "render/views/stage/log_rules.h"
 #include "tests/render/find_item.h"
+#include "tests/render/recording_canvas.h"
 
 namespace render::views::logs_test {
 
@@ -15,6 +21,38 @@ void Show(HeadlessScreen& screen, const char* script) {
     screen.Frame();
     screen.Frame();
 }
+
+const Theme kTheme = MakeTheme(ThemeKind::kLight);
+constexpr Rect kArea{{0, 0}, {600, 400}};
+
+// S1 leads term 3, and has not sent anything yet.
+const std::string kLeader =
+    "cluster 3\nset noop off\nset election-timeout 20s..30s\nset heartbeat 10s\nset latency 10ms\n"
+    "given S1 term 3 vote S1 role leader log [1:x=1 3:y=3]\n";
+const std::string kSend = "heartbeat S1\nrun until delivered AppendEntries S1 S2\n";
+const std::string kRetry = "run 1ms\nrun until delivered AppendEntries S1 S2\n";
+const std::string kDiverged = kLeader + "given S2 term 3 log [1:x=1 2:y=2 2:z=2]\ncrash S3\n";
+
+std::optional<LogComparison> Compared(HeadlessScreen& screen, const std::string& script) {
+    if (!script.empty()) screen.Play(script);
+    std::optional<LogComparison> found;
+    screen.Draw([&](const View& view) { found = ComparisonInFocus(view); });
+    return found;
+}
+
+// The shapes of the logs, two frames later.
+struct DrawnLogs {
+    RecordingCanvas canvas{};
+
+    explicit DrawnLogs(HeadlessScreen& screen) {
+        screen.DrawOn(canvas, [](const View& view) { DrawLogs(view, kArea); });
+    }
+    [[nodiscard]] Rect BoxOf(const std::string& text) const {
+        const auto found = std::ranges::find(canvas.shapes(), text, &Shape::text);
+        REQUIRE_MESSAGE(found != canvas.shapes().end(), text);
+        return found->bounds;
+    }
+};
 
 }  // namespace
 
@@ -43,7 +81,7 @@ TEST_CASE("logs: a click selects an entry, or left of them its server") {
     Show(screen, "run until leader\nrun until commit 1\n");
     // Below the panel's head and the indices.
     const Vec2 row = screen.Layout().stage.min + Vec2{0, 38 + 22 + 20};
-    screen.Click(row + Vec2{110, 0});
+    screen.Click(row + Vec2{160, 0});
     CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kEntry, 0, 1});
     screen.Click(row + Vec2{30, 0});
     CHECK(screen.ui.selected == raft::course::Target{raft::course::TargetKind::kServer, 0, 0});
@@ -57,11 +95,173 @@ TEST_CASE("logs: matchIndex and nextIndex appear on request") {
     CHECK(screen.ShowsTextOnStage("match"));
 }
 
-TEST_CASE("logs: a configuration entry gets a column that is wide enough for its members") {
+TEST_CASE("logs: a configuration entry is as wide as any other") {
     HeadlessScreen screen;
-    Show(screen, "timeout S1\nrun until leader S1\nrun 100ms\nchange {S1 S2 S3}\nrun 200ms\n");
-    CHECK(screen.ShowsTextOnStage("joint config {1,2,3,4,5}"));
-    CHECK_FALSE(screen.ShowsTextOnStage("..."));
+    screen.Play("timeout S1\nrun until leader S1\nrun 100ms\nchange {S1 S2 S3}\nrun 200ms\n");
+    const DrawnLogs logs(screen);
+    const float entry = logs.canvas.First(ShapeKind::kFill, kTheme.Term(0).fill).bounds.width();
+    CHECK(logs.canvas.First(ShapeKind::kPolygon, kTheme.Term(0).fill).bounds.width() ==
+          doctest::Approx(entry).epsilon(0.02));
+    CHECK(logs.canvas.HasText("{1–3}"));
+}
+
+TEST_CASE("logs: the consistency check joins the entries that it compared") {
+    HeadlessScreen screen;
+    const auto check = Compared(screen, kDiverged + kSend).value();
+    CHECK(check.answer == raft::Answer::kNo);
+    CHECK((check.sender_index == 2U && check.receiver_index == 2));
+    CHECK(check.outcome == "S2's entry 2 has term 2");
+    const DrawnLogs logs(screen);
+    const Rect line = logs.canvas.First(ShapeKind::kPolyline, kTheme.alarm).bounds;
+    CHECK(line.center().x == doctest::Approx(logs.BoxOf("y=3").center().x));
+    CHECK(line.min.y > logs.BoxOf("y=3").center().y);
+    CHECK(line.max.y < logs.BoxOf("y=2").center().y);
+}
+
+TEST_CASE("logs: the consistency check also meets no entry, the start of a log, or a snapshot") {
+    {
+        HeadlessScreen screen;
+        CHECK(Compared(screen, kLeader + "crash S3\n" + kSend).value().outcome ==
+              "S2 has no entry 2");
+        const auto start = Compared(screen, kRetry).value();
+        CHECK((start.answer == raft::Answer::kYes && start.receiver_index == 0));
+        const DrawnLogs logs(screen);
+        CHECK(logs.canvas.First(ShapeKind::kPolyline, kTheme.ink).bounds.max.x <
+              logs.BoxOf("x=1").min.x);
+    }
+    HeadlessScreen screen;
+    const std::string compacted = "given S2 term 3 log [1:x=1] commit 1 snapshot 1\ncrash S3\n";
+    CHECK(Compared(screen, kLeader + compacted + kSend + kRetry).value().outcome ==
+          "S2's snapshot matches");
+}
+
+TEST_CASE("logs: a deleted suffix is drawn with the terms that it had") {
+    HeadlessScreen screen;
+    const auto check = Compared(screen, kDiverged + kSend + kRetry).value();
+    CHECK((check.deleted_first == 2 && check.deleted_last == 3));
+    CHECK(check.log_before.value().TermAt(2) == 2U);
+    const DrawnLogs logs(screen);
+    CHECK(logs.canvas.Count(ShapeKind::kStroke, kTheme.alarm) == 2);
+    CHECK(logs.canvas.Count(ShapeKind::kFill, kTheme.Term(1).fill) > 0);
+}
+
+TEST_CASE("logs: a comparison is not drawn once it would be false, or give something away") {
+    HeadlessScreen screen;
+    REQUIRE(Compared(screen, kDiverged + kSend));
+    raft::sim::Event rejection = *screen.app_state.focus;
+    screen.app_state.narration.state = Narration::State::kAsks;
+    CHECK_FALSE(Compared(screen, ""));
+    screen.app_state.narration = {};
+    screen.app_state.focus = &rejection;
+    rejection.plain = true;  // A hidden bug is active.
+    CHECK_FALSE(Compared(screen, ""));
+    rejection.plain = false;
+    CHECK(Compared(screen, ""));
+    screen.Play(kRetry);
+    screen.app_state.focus = &rejection;
+    CHECK_FALSE(Compared(screen, ""));
+}
+
+TEST_CASE("logs: a vote compares the last entries, unless it was decided before that") {
+    HeadlessScreen screen;
+    const auto vote = Compared(screen,
+                               "cluster 5\nset election-timeout 20s..30s\nset latency 10ms\n"
+                               "given S1 term 3 log [1 2 2]\ngiven S2 term 3 log [1 3]\n"
+                               "given S3 term 3 log [1 2]\ngiven S4 term 4 vote S5 log [1]\n"
+                               "timeout S1\nrun until delivered RequestVote S1 S2\n")
+                          .value();
+    CHECK(
+        (vote.answer == raft::Answer::kNo && vote.sender_index == 3U && vote.receiver_index == 2));
+    CHECK(vote.outcome == "lastLogTerm 2 < S2's last term 3");
+    CHECK(Compared(screen, "run until delivered RequestVote S1 S3\n").value().outcome ==
+          "lastLogIndex 3 > S3's last index 2");
+    CHECK_FALSE(Compared(screen, "run until delivered RequestVote S1 S4\n"));
+    CHECK(DrawnLogs(screen).canvas.HasText("voted for S5"));
+    CHECK(DrawnLogs(screen).canvas.HasText("term 4"));
+    screen.Play("run until leader\n");
+    CHECK_FALSE(DrawnLogs(screen).canvas.HasText("voted for S1"));
+}
+
+TEST_CASE("logs: a tally has a majority line only for an entry of the leader's term") {
+    const auto majority_lines = [](HeadlessScreen& screen) {
+        return DrawnLogs(screen).canvas.Count(ShapeKind::kLine, kTheme.ink);
+    };
+    HeadlessScreen screen;
+    screen.ui.reduced_motion = true;
+    screen.Play("cluster 3\nset noop off\ngiven S1 term 3 vote S1 role leader log [1:x=1]\n");
+    CHECK(DrawnLogs(screen).canvas.HasText("earlier term"));
+    CHECK(majority_lines(screen) == 0);
+    screen.Play("put y 2 to S1 no-session\nrun until log S1 [1 3]\n");
+    CHECK(majority_lines(screen) == 1);
+    screen.app_state.narration.state = Narration::State::kAsks;
+    CHECK(majority_lines(screen) == 0);
+    screen.app_state.narration = {};
+    screen.Play("run 200ms\n");
+    CHECK(majority_lines(screen) == 0);
+    screen.Play("change {S1 S2}\nrun 1ms\n");
+    CHECK(majority_lines(screen) == 2);
+}
+
+TEST_CASE("logs: in a partition, rows glide to their sides and keep their size") {
+    HeadlessScreen screen;
+    screen.Play("timeout S1\nrun until commit 1\nrun 200ms\n");
+    const auto y_of = [&](const char* name) { return DrawnLogs(screen).BoxOf(name).min.y; };
+    const float height = DrawnLogs(screen).BoxOf("no-op").height();
+    const float second = y_of("S2");
+    const float fourth = y_of("S4");
+    screen.Play("partition {S2 S4} {S1 S3 S5}\n");
+    const float moving = y_of("S2");
+    CHECK((moving > second && moving < fourth));
+    for (int i = 0; i < 10; ++i) y_of("S2");
+    screen.ui.wants_frame = false;
+    const DrawnLogs logs(screen);
+    CHECK_FALSE(screen.ui.wants_frame);
+    const float line = logs.canvas.First(ShapeKind::kPolyline, kTheme.alarm).bounds.center().y;
+    CHECK((logs.BoxOf("S5").max.y < line && line < logs.BoxOf("S2").min.y));
+    CHECK(logs.BoxOf("no-op").height() == height);
+    screen.ui.reduced_motion = true;
+    screen.Play("heal\n");
+    CHECK(y_of("S2") == second);
+}
+
+TEST_CASE("logs: an entry grows into the follower's log, unless motion is reduced") {
+    for (const bool reduced : {false, true}) {
+        HeadlessScreen screen;
+        screen.ui.reduced_motion = reduced;
+        screen.Play(kLeader + "given S2 term 3 log [1:x=1]\ncrash S3\n" + kSend);
+        const auto commands = [&] {
+            return std::ranges::count(DrawnLogs(screen).canvas.shapes(), "y=3", &Shape::text);
+        };
+        CHECK(commands() == 1);
+        screen.Play(kRetry);
+        CHECK(commands() == (reduced ? 2 : 1));
+        for (int i = 0; i < 5; ++i) commands();
+        CHECK(commands() == 2);
+    }
+}
+
+TEST_CASE("logs: the view scrolls back to a consistency check") {
+    HeadlessScreen screen;
+    std::string script =
+        "cluster 3\nset election-timeout 20s..30s\ngiven S2 term 1 log [1:old=1]\n"
+        "crash S3\ngiven S1 term 3 vote S1 role leader log [1:old=1";
+    for (int i = 0; i < 40; ++i) script += " 3:y=1";
+    screen.ui.reduced_motion = true;
+    screen.Play(script + "]\n" + kSend);
+    CHECK_FALSE(DrawnLogs(screen).canvas.HasText("old=1"));
+    screen.Play("run until S1 next S2 2\n" + kRetry);
+    CHECK(DrawnLogs(screen).canvas.HasText("old=1"));
+}
+
+TEST_CASE("logs: the lesson's highlight differs from the user's selection") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\ngiven S1 term 1 log [1:x=1]\n");
+    screen.app_state.narration.focus.entries = {{raft::NodeId{1}, 1}};
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.ink) == 1);
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 0);
+    screen.app_state.narration = {.clicked = {{TargetKind::kEntry, 0, 1}}};
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.ink) == 0);
+    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kPolyline, kTheme.accent) == 4);
 }
 
 TEST_CASE("logs: more rows than fit keep a readable height") {

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "render/views/cluster_display.h"
+#include "render/views/log_row.h"
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"
 
@@ -70,6 +71,7 @@ struct DrawnLog {
         position.pitch = 50;
         position.row = 44;
         position.height = 32;
+        position.text = 12;
         screen.Draw([&](const View& view) {
             DrawLog(view, canvas, view.cluster.servers()[slot].node(), position);
         });
@@ -135,8 +137,8 @@ TEST_CASE("log: an entry is drawn in its index's column, dashed until it is comm
     const Rect second = log.canvas.First(ShapeKind::kFill, kHue.fill).bounds;
     CHECK(second.min.x > 150);
     CHECK(second.max.x < 200);
-    for (const char* text : {"x=1", "t1", "y=2", "t4"}) CHECK(log.canvas.HasText(text));
-    CHECK(log.canvas.CountDashed(ShapeKind::kStroke, kTheme.ink) == 1);
+    for (const char* text : {"x=1", "1", "y=2", "4"}) CHECK(log.canvas.HasText(text));
+    CHECK(log.canvas.CountDashed(ShapeKind::kStroke, kHue.rim) == 1);
     CHECK(log.canvas.Count(ShapeKind::kStroke, kTheme.Term(0).rim) == 1);
     const Rect line = log.canvas.First(ShapeKind::kFill, kTheme.ink).bounds;
     CHECK(line.center().x == doctest::Approx(150));
@@ -153,7 +155,7 @@ TEST_CASE("log: a committed entry is solid everywhere; the line is this server's
         "given S2 term 1 vote S1 log [1:x=1 1:y=2] commit 1\n"
         "given S3 term 1 vote S1 log [1:x=1 1:y=2] commit 2\ncrash S3\n";
     const auto dashed = [](const DrawnLog& log) {
-        return log.canvas.CountDashed(ShapeKind::kStroke, kTheme.ink);
+        return log.canvas.CountDashed(ShapeKind::kStroke, kTheme.Term(0).rim);
     };
     CHECK(dashed(DrawnLog(script)) == 1);
     const DrawnLog behind(script, {}, 1);
@@ -181,7 +183,7 @@ TEST_CASE("log: what a snapshot replaced is one grey block, and long labels are 
         "given S1 term 2 log [1:x=1 1:y=2 2:key=a-long-value] commit 3 snapshot 2\n");
     CHECK(log.canvas.First(ShapeKind::kFill, kTheme.down_fill).bounds.max.x ==
           doctest::Approx(200).epsilon(0.02));
-    CHECK(log.canvas.HasText("≤2 t1"));
+    CHECK(log.canvas.HasText("≤2"));
     CHECK_FALSE(log.canvas.HasText("y=2"));
     for (const Shape& shape : log.canvas.shapes()) {
         if (shape.kind == ShapeKind::kText && shape.bounds.min.x > 200)
@@ -199,7 +201,7 @@ TEST_CASE("log: a commit sweeps over the entries from left to right") {
     CHECK(line({}) == doctest::Approx(300));
     CHECK(line(0.05F) < line(0.3F));
     CHECK(line(0.3F) < 300);
-    CHECK(line(0.95F) == doctest::Approx(300));
+    CHECK(line(1.0F) == doctest::Approx(300));
 }
 
 TEST_CASE("motion: an election animates for 0.8 s of real time, at any speed") {

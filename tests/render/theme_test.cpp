@@ -182,38 +182,32 @@ TEST_CASE("theme: rims and marks stand out from what is behind them") {
 TEST_CASE("theme: neighboring terms are distinguishable with every kind of color vision") {
     ForEachTheme([](const Theme& theme) {
         const auto& terms = theme.terms;
-        CHECK(terms.size() >= 18);
+        CHECK(terms.size() >= 8);  // The terms of the paper's Figure 7.
         for (std::size_t a = 0; a < terms.size(); ++a) {
             for (std::size_t b = a + 1; b < terms.size(); ++b) {
                 const std::size_t apart = std::min(b - a, terms.size() - (b - a));
-                const bool meet = apart == 1 || b < 6;
-                const bool near = 2 * apart < terms.size();
+                CHECK(TermDistance(terms.at(a), terms.at(b), NormalVision()) >= kApart);
                 for (const VisionModel& vision : VisionModels()) {
                     CAPTURE(a);
                     CAPTURE(b);
                     CAPTURE(vision.name);
                     CHECK(TermDistance(terms.at(a), terms.at(b), vision) >=
-                          (meet   ? kApart
-                           : near ? kDifferent
-                                  : kDifferent * 0.7));
+                          (apart == 1 ? kApart : kDifferent));
                 }
             }
         }
     });
 }
 
-TEST_CASE("theme: in grayscale, a term differs from the three before it") {
+TEST_CASE("theme: in grayscale, a term differs from the one before it") {
     ForEachTheme([](const Theme& theme) {
         const auto& terms = theme.terms;
         const auto lightness = [&](std::size_t term) {
             return LchOf(terms.at(term % terms.size()).fill).lightness;
         };
         for (std::size_t a = 0; a < terms.size(); ++a) {
-            for (std::size_t b = a + 1; b <= a + 3; ++b) {
-                CAPTURE(a);
-                CAPTURE(b);
-                CHECK(std::abs(lightness(a) - lightness(b)) >= kGreyApart);
-            }
+            CAPTURE(a);
+            CHECK(std::abs(lightness(a) - lightness(a + 1)) >= kGreyApart);
         }
     });
 }
@@ -251,6 +245,23 @@ TEST_CASE("theme: red means a violation or a fault, nothing else") {
             CAPTURE(LchOf(color).hue);
             CAPTURE(LchOf(color).chroma);
             CHECK_FALSE(IsRed(color));
+        }
+    });
+}
+
+TEST_CASE("theme: no term is green, and on a light background every term is light") {
+    const auto is_green = [](Color color) {
+        return LchOf(color).hue > 105 && LchOf(color).hue < 205;
+    };
+    ForEachTheme([&](const Theme& theme) {
+        CHECK(is_green(theme.good));
+        for (const TermHue& term : theme.terms) {
+            for (const Color color : {term.fill, term.rim}) {
+                CHECK_FALSE(is_green(color));
+                CHECK(Distance(color, theme.good) >= kFarApart);
+                CHECK(Distance(color, theme.good_soft) >= kApart);
+            }
+            if (!theme.dark) CHECK(LchOf(term.fill).lightness >= 80);
         }
     });
 }

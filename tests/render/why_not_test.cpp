@@ -52,12 +52,12 @@ TEST_CASE("why not: opens from the cluster, a client, an entry, an empty slot or
     ClickItem(screen, screen.Layout().stage, {"###client 1"});
     CHECK(std::exchange(screen.ui.why_not, {}) ==
           Goal{.kind = kAnswered, .client = raft::ClientId{1}});
-    const Vec2 first = screen.Layout().logs.min + Vec2{95, 39};
+    const Vec2 first = screen.Layout().logs.min + Vec2{105, 39};
     screen.Click(first);
     CHECK_FALSE(screen.ui.why_not);
-    screen.Click(first + Vec2{54, 0});
+    screen.Click(first + Vec2{75, 0});
     CHECK(screen.ui.why_not == Goal{kCommit, raft::NodeId{1}, 2});
-    screen.Click(first + Vec2{54, 43});
+    screen.Click(first + Vec2{75, 48});
     CHECK(screen.ui.why_not == Goal{kApplied, raft::NodeId{2}, 2});
     screen.Draw([](const View& view) {
         ApplyToUiState(view.ui, ParseTypedInput(view, "why not stable").wish.value());

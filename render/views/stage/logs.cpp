@@ -51,6 +51,7 @@ struct LogsLayout {
     float strip = 0;     // Extra height below each row for matchIndex and nextIndex.
     float sides_gap = 0;
     bool progress = false;  // Whether those two are drawn.
+    bool notes = true;      // Whether tallies and votes follow the logs.
     bool bare = false;      // Only names and entries, as in the figures of the Raft paper.
     Color background{};
     std::vector<PlacedLog> logs{};  // From top to bottom.
@@ -126,13 +127,13 @@ struct RowHeadStyle {
 RowHeadStyle HeadStyleOf(const View& view, const LogsLayout& layout) {
     const float height = layout.row.height;
     const bool stacked = !layout.bare && height >= layout.text * 2.2F;
-    const float small = std::max(layout.text, std::round(height * 0.22F));
-    const float name = stacked ? std::max(small * 1.2F, std::round(height * 0.36F))
+    const float term = std::max(layout.text, std::round(height * 0.22F));
+    const float name = stacked ? std::max(term * 1.2F, std::round(height * 0.36F))
                                : Clamp(height, layout.text, layout.text * 1.24F);
     return {{view.theme.ink, name, FontKind::kSemiBold},
-            {view.theme.ink_soft, small},
+            {view.theme.ink_soft, term},
             stacked,
-            layout.bare ? 0 : small * 0.3F};
+            layout.bare ? 0 : term * 0.3F};
 }
 
 // Returns "term 2", or "t2" beside the name. A lesson may not have introduced terms yet.
@@ -150,7 +151,7 @@ float RowHeadWidth(const View& view, Canvas& canvas, const LogsLayout& layout) {
         name =
             std::max(name, canvas.MeasureText(view.translator.Server(server.id()), style.name).x);
     }
-    name += style.name.size * 0.9F;  // The role icon.
+    name += style.name.size * (style.stacked ? 0.9F : 1.1F);  // The role icon.
     const std::string widest(std::to_string(view.cluster.highest_term()).size(), '0');
     const float term =
         canvas.MeasureText(HeadTermText(view, layout, style.stacked, widest), style.term).x;
@@ -267,17 +268,15 @@ void DrawIndexes(const View& view, Canvas& canvas, const LogsLayout& layout, Ind
     }
 }
 
-// Anchors a server at its row and, in a figure, the slots of that row that hold no entry.
+// Anchors a server at its row, and the slots of that row that hold no entry.
 void AnchorRow(const View& view, const PlacedLog& placed, const Rect& line) {
     const raft::Log& log = placed.server->node().log();
     const LogRowLayout& row = placed.row;
     view.AnchorAt(line, placed.server->id());
-    for (Index index = row.first; view.panel != nullptr && index < row.first + row.columns;
-         ++index) {
+    for (Index index = row.first; index < row.first + row.columns; ++index) {
         if (index >= log.first_index() && index <= log.last_index()) continue;
-        view.panel->anchors.push_back({{.entries = {{placed.server->id(), index}}},
-                                       CellRect(view.theme, row, index),
-                                       index > log.last_index()});
+        view.AnchorAt(CellRect(view.theme, row, index), placed.server->id(), index);
+        if (view.panel != nullptr) view.panel->anchors.back().vacant = index > log.last_index();
     }
 }
 
@@ -294,8 +293,7 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
     if (layout.progress && layout.strip > layout.text / 2) {
         // One band behind the log and its marks shows which server they belong to.
         line = {line.min - Vec2{theme.space.hair, theme.space.hair},
-                {std::min(ColumnLeftX(row, end) + theme.space.hair, layout.right),
-                 line.max.y + layout.strip}};
+                {layout.right, line.max.y + layout.strip}};
         canvas.FillRect(line, theme.radius_small, theme.track.WithAlpha(0.6F));
         if (view.panel != nullptr) view.panel->backgrounds.push_back(line);
     }
@@ -321,7 +319,7 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogsLayout& layou
 // `last`, where no line of a comparison crosses them.
 void DrawNoteOfRow(const View& view, Canvas& canvas, const LogsLayout& layout,
                    const PlacedLog& placed, Index last) {
-    if (layout.bare || !HasLogNote(view, *placed.server)) return;
+    if (!layout.notes || !HasLogNote(view, *placed.server)) return;
     const LogRowLayout& row = placed.row;
     const raft::Node& node = placed.server->node();
     const Index end = row.first + row.columns;
@@ -399,6 +397,17 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
 
 // ---- In a figure: all entries, or an error if they do not fit ----
 
+// Returns whether a figure is in the compact style of the Raft paper.
+bool IsBareFigure(const View& view) {
+    return HidesCommands(view) && view.panel->logs.slide.x == 0;
+}
+
+// Returns whether a figure draws comparisons, tallies and votes. They would compete with the
+// script's own annotations.
+bool ShowsRulesInFigure(const View& view) {
+    return view.panel->annotations.empty() && !IsBareFigure(view);
+}
+
 // Extends the figure's shared columns to cover this cluster's logs.
 void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
     constexpr float kMessageArrowWidth = 135;  // With its fields.
@@ -416,7 +425,7 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
         if (log.last_index() > 0)
             all.first = std::min(all.first, std::max<Index>(log.base().index, 1));
         all.last = std::max(all.last, log.last_index());
-        if (HasLogNote(view, server))
+        if (ShowsRulesInFigure(view) && HasLogNote(view, server))
             all.note_width =
                 std::max(all.note_width, LogNoteWidth(view, canvas, label.size) + label.size / 3);
         all.commit |= commits && node.commit_index() > 0;
@@ -465,7 +474,7 @@ float FigurePitch(const View& view, const LogsLayout& layout, float room, float 
     }
     // A slide leaves the rest of `room` to the cluster, unless the terms would have to shrink.
     const float share = std::min(room, all.slide.x - (layout.row.corner.x - layout.left));
-    const float least = std::min(layout.text * 2.5F, (room - both) / count);
+    const float least = std::min({layout.text * 2.5F, height * 0.7F, (room - both) / count});
     return Clamp((share - both) / count, least, std::max(whole, height * 1.3F));
 }
 
@@ -479,7 +488,8 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
     LogsLayout layout{.text = text,
                       .left = area.min.x + (all.progress ? theme.space.hair : 0),
                       .progress = all.progress,
-                      .bare = HidesCommands(view) && all.slide.x == 0,
+                      .notes = ShowsRulesInFigure(view),
+                      .bare = IsBareFigure(view),
                       .background = theme.panel};
     LogRowLayout& row = layout.row;
     row.first = std::min(all.first, all.last);
@@ -501,7 +511,8 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
                   area.min.y + text * kIndexRowHeight};
     const float room = area.max.x - row.corner.x - theme.space.hair;
     row.pitch = FigurePitch(view, layout, room, static_cast<float>(row.columns));
-    layout.right = std::min(ColumnLeftX(row, all.last + 1) + all.note_width, area.max.x);
+    layout.right =
+        std::min(ColumnLeftX(row, all.last + 1) + all.note_width + theme.space.hair, area.max.x);
     const TextStyle style{{}, theme.type.small, FontKind::kSemiBold};
     const float least =
         canvas.MeasureText(std::to_string(view.cluster.highest_term()), style).x + 4;
@@ -535,10 +546,7 @@ void MakeRoomForBraces(const View& view, Canvas& canvas, LogsLayout& layout, flo
 void DrawLogsInFigure(const View& view, const Rect& area) {
     FigurePanel& panel = *view.panel;
     ImguiCanvas canvas = WindowCanvas(view);
-    // The script's own annotations say what the figure is about.
-    std::optional<LogComparison> comparison;
-    if (panel.annotations.empty() && (!HidesCommands(view) || panel.logs.slide.x > 0))
-        comparison = ComparisonInFocus(view);
+    const auto comparison = ShowsRulesInFigure(view) ? ComparisonInFocus(view) : std::nullopt;
     if (comparison) panel.logs.last = std::max(panel.logs.last, comparison->LastIndex());
     auto layout = FigureLogsLayout(view, canvas, area);
     if (!layout) return;
@@ -717,11 +725,12 @@ class LogsWindow {
         if (view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes))
             room -= Clamp(room - needed, 0.0F, LogNoteWidth(view_, canvas, text) + text / 3);
         const float columns = Clamp(std::floor(room / least + 0.01F), 1.0F, count);
-        const float most = std::max(row.height * 1.35F, text * 5.5F);
+        const float most = std::max(row.height * 1.5F, text * 6);
         row.pitch = Glide(state_.pitch, std::min(room / columns, most), 0.1F);
         row.columns = static_cast<Index>(columns);
         const float roomy = std::round(std::min(row.height * 0.24F, row.pitch * 0.24F));
         row.text = HidesCommands(view_) ? 0 : std::max(text, roomy);
+        row.least_text = text;
     }
 
     // Shows the newest entries, unless the user has scrolled or a comparison lies before them.

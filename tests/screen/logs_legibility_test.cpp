@@ -1,0 +1,94 @@
+// Tests the logs with the real fonts: their size in Present mode, and that no text overlaps.
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "render/views/views.h"
+#include "tests/app/helpers.h"
+#include "tests/screen/frame_text.h"
+#include "tests/screen/input_driver.h"
+
+namespace app::logs_legibility_test {
+
+namespace {
+
+// Returns the text of the logs in the last frame.
+FrameText TextOfLogs(const views::UiState& ui) {
+    const render::Rect area = ui.layout.compact ? ui.layout.dock : ui.layout.logs;
+    FrameText text = ReadFrameText();
+    std::erase_if(text.words,
+                  [&](const DrawnWord& word) { return !area.Contains(word.box.center()); });
+    return text;
+}
+
+// A partition with a leader on each side, a tally and a consistency check.
+std::string Partitioned(int servers) {
+    return "cluster " + std::to_string(servers) +
+           "\nset latency 10ms\ntimeout S2\nrun until commit 1\nput key 12345\nrun 200ms\n"
+           "isolate S2\nput x 3 to S2 no-session\ntimeout S3\nrun until leader S3\n"
+           "run until delivered AppendEntries S3 S1\n";
+}
+
+// Votes, and entries that a follower has just deleted.
+const std::string kDiverged =
+    "set latency 10ms\nset election-timeout 5s..9s\ngiven S1 term 12 log [1:x=1 12:y=2]\n"
+    "given S2 term 11 log [1:x=1 11:a=1 11:b=2 11:c=3]\ntimeout S1\n";
+
+std::vector<std::string> Scripts(int servers) {
+    const std::string cluster = "cluster " + std::to_string(servers) + "\n";
+    return {Partitioned(servers), cluster + kDiverged + "run until delivered RequestVote S1 S2\n",
+            cluster + kDiverged + "run until log S2 [1 12 13]\n",
+            cluster + "timeout S1\nrun until commit 1\nchange {S1 S2}\nrun 1ms\n"};
+}
+
+}  // namespace
+
+TEST_CASE("logs: in Present mode, terms are 5% of the height and no text is under 2.5%") {
+    for (const render::Vec2 size : {render::Vec2{1280, 720}, {1920, 1080}, {1024, 768}}) {
+        for (const std::string& script : Scripts(5)) {
+            CAPTURE(size.y);
+            CAPTURE(script);
+            session::Session session = PlayedToEnd(script);
+            views::UiState ui{.presenting = true};
+            InputDriver driver(session, ui, size);
+            for (int i = 0; i < 3; ++i) driver.DrawFrame();
+            float tallest = 0;
+            for (const DrawnWord& word : TextOfLogs(ui).words) {
+                if (word.text.find_first_of("0123456789") == std::string::npos) continue;
+                CAPTURE(word.text);
+                // A digit is 0.6 of its font size.
+                CHECK(word.box.height() >= size.y * 0.025F * 0.6F);
+                tallest = std::max(tallest, word.box.height());
+            }
+            CHECK(tallest >= size.y * 0.05F);
+        }
+    }
+}
+
+TEST_CASE("logs: no text overlaps or is cut off, for 3 to 9 servers and on a phone") {
+    for (int servers = 3; servers <= 9; ++servers) {
+        for (const std::string& script : Scripts(servers)) {
+            session::Session session = PlayedToEnd(script);
+            for (const render::Vec2 size : {render::Vec2{1280, 720}, {390, 844}}) {
+                views::UiState ui{.reduced_motion = true, .dock_view = views::ViewById("logs")};
+                InputDriver driver(session, ui, size);
+                for (int variant = 0; variant < 4; ++variant) {
+                    ui.language = static_cast<raft::Language>(variant % 2);
+                    ui.presenting = variant >= 2;
+                    for (int i = 0; i < 2; ++i) driver.DrawFrame();
+                    CAPTURE(script);
+                    CAPTURE(size.x);
+                    CAPTURE(variant);
+                    const FrameText text = TextOfLogs(ui);
+                    CHECK(text.words.size() > 5);
+                    CHECK(Joined(OverlappingWords(text)) == "");
+                    CHECK(Joined(ClippedWords(text)) == "");
+                }
+            }
+        }
+    }
+}
+
+}  // namespace app::logs_legibility_test
