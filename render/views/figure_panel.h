@@ -27,6 +27,7 @@ struct LogColumns {
     std::size_t rows = 1;
     float head_width = 0;   // Of the widest server name with its term.
     float label_width = 0;  // Of the longest command.
+    float term_pitch = 0;   // The column width at which terms have their full size on a slide.
     float note_width = 0;   // For a tally or a vote after a log; 0 if there is none.
     // On a slide, the size that the logs should fill; zero in print.
     Vec2 slide{};

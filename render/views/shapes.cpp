@@ -214,7 +214,7 @@ void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rec
     const Theme& theme = view.theme;
     const ServerColors colors = ColorsOf(theme, server);
     FramedRect(canvas, rect, rect.height() / 2, colors.fill, {colors.rim, theme.thin});
-    if (lit) DrawSelection(canvas, theme, rect.Inset(-2 * theme.scale));
+    if (lit && view.panel == nullptr) DrawSelection(canvas, theme, rect.Inset(-2 * theme.scale));
     Vec2 at = rect.center();
     if (const DisplayRole role = DisplayRoleOf(server); HasRoleIcon(role)) {
         const float size = kTokenIcon * theme.scale;

@@ -58,6 +58,7 @@ struct DrawnLogs {
 
 TEST_CASE("logs: the newest entries show, until the user goes back") {
     HeadlessScreen screen;
+    screen.ui.reduced_motion = true;
     Show(screen, "run until leader\nload 100/s for 300ms\nrun 1s\n");
     const auto last = screen.history.cluster().servers()[0].node().log().last_index();
     REQUIRE(last > 20);
@@ -244,13 +245,22 @@ TEST_CASE("logs: the view scrolls back to a consistency check") {
     HeadlessScreen screen;
     std::string script =
         "cluster 3\nset election-timeout 20s..30s\ngiven S2 term 1 log [1:old=1]\n"
-        "crash S3\ngiven S1 term 3 vote S1 role leader log [1:old=1";
+        "given S1 term 3 vote S1 role leader log [1:old=1";
     for (int i = 0; i < 40; ++i) script += " 3:y=1";
     screen.ui.reduced_motion = true;
-    screen.Play(script + "]\n" + kSend);
+    screen.Play(script + "]\ncrash S3\n" + kSend);
     CHECK_FALSE(DrawnLogs(screen).canvas.HasText("old=1"));
     screen.Play("run until S1 next S2 2\n" + kRetry);
     CHECK(DrawnLogs(screen).canvas.HasText("old=1"));
+}
+
+TEST_CASE("logs: an exercise does not give term 0 to a server whose state it hides") {
+    HeadlessScreen screen;
+    screen.Play("cluster 2\ngiven S1 term 4 log [4]\ncrash S2\n");
+    CHECK(DrawnLogs(screen).canvas.HasText("term 0"));
+    screen.app_state.narration = {.state = Narration::State::kAsks, .lesson = "practice"};
+    CHECK(DrawnLogs(screen).canvas.HasText("term 4"));
+    CHECK_FALSE(DrawnLogs(screen).canvas.HasText("term 0"));
 }
 
 TEST_CASE("logs: the lesson's highlight differs from the user's selection") {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 
+#include "app/session/frame.h"
 #include "raft/sim/history/what_if_run.h"
 #include "tests/render/headless.h"
 
@@ -72,15 +73,16 @@ TEST_CASE("what if: playback stops when a branch reaches its limit") {
     CHECK(runs.out_of_memory());
 }
 
-TEST_CASE("what if: shows a verdict, injected bugs and whole configurations, but no old event") {
+TEST_CASE("what if: shows a verdict, injected bugs and configurations, but no old event") {
     HeadlessScreen screen;
+    screen.fonts = app::session::LoadFonts(1);
     screen.Play("cluster 3 simple\ntimeout S1\nrun 100ms\nadd S4\nrun 1s\nbreak forget-vote\n");
     screen.ui.what_if_open = true;
     screen.Frame();
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("learned from leaderCommit"));
     CHECK(screen.ShowsText("Bug injected: forget-vote"));
-    CHECK(screen.ShowsText("{1,2,3,4}"));
+    CHECK(screen.ShowsText("{1–4}"));
     screen.ui.selected = {TargetKind::kServer, 2, 0};
     screen.Press(ImGuiKey_C);
     Finish(screen);

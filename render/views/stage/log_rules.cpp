@@ -205,6 +205,23 @@ std::optional<Rect> OutlineOf(const Theme& theme, const PlacedLog& log, Index in
     return CellRect(theme, row, index).Inset(-theme.line);
 }
 
+// Returns whether `term` is readable in `box`, at the corner of entry `index`, without touching
+// that entry's text.
+bool FitsBesideEntry(const View& view, Canvas& canvas, const PlacedLog& log, Index index,
+                     raft::Term term, const Rect& box) {
+    const LogRowLayout& row = log.row;
+    const auto width = [&](raft::Term number, float size) {
+        return canvas.MeasureText(std::to_string(number), {{}, size, FontKind::kSemiBold}).x;
+    };
+    const float size = box.height() * 0.85F;
+    const float large = std::max(std::min(row.digits, row.height), row.height * 0.7F);
+    const float entry_right = CellRect(view.theme, row, index).center().x +
+                              width(log.server->node().log().TermAt(index).value_or(0), large) / 2;
+    return row.text > 0 && row.height >= 2.3F * row.text && size >= row.text &&
+           width(term, size) <= box.width() * 0.86F &&
+           box.center().x - width(term, size) / 2 >= entry_right;
+}
+
 // Draws each deleted entry crossed out: in its slot, or at the corner of the entry that replaced
 // it.
 void DrawDeleted(const View& view, Canvas& canvas, const LogComparison& comparison,
@@ -223,7 +240,7 @@ void DrawDeleted(const View& view, Canvas& canvas, const LogComparison& comparis
             const float side = std::min(wanted, row.pitch * 0.45F);
             const Vec2 corner{ColumnLeftX(row, index + 1), box.min.y - std::min(gap, side * 0.6F)};
             box = {corner - Vec2{side, 0}, corner + Vec2{0, side}};
-            legible = side >= std::max(row.text, theme.type.tiny) * 1.18F;
+            legible = term && FitsBesideEntry(view, canvas, log, index, *term, box);
         }
         const float radius = std::min(box.width(), box.height()) * 0.12F;
         canvas.FillRect(box, radius, term ? theme.Term(HueOf(*term)).fill : background);

@@ -87,6 +87,14 @@ void FitRows(LogsLayout& layout, float height, float rows, float least, float wa
               row.height * (1 + kRowGapMost) + layout.strip);
 }
 
+// Returns the pitch at which the highest term has the font size `row.digits`.
+float PitchForTerms(const View& view, Canvas& canvas, const LogRowLayout& row) {
+    constexpr float kShareOfPitch = 0.73F;
+    const TextStyle style{{}, std::min(row.digits, row.height), FontKind::kSemiBold};
+    const std::string widest(std::to_string(view.cluster.highest_term()).size(), '0');
+    return canvas.MeasureText(widest, style).x / kShareOfPitch;
+}
+
 // Stacks the rows of the servers that are shown, grouped by their side of a partition.
 void PlaceLogs(const View& view, LogsLayout& layout) {
     const std::vector<std::size_t> parts =
@@ -176,8 +184,10 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogsLayout& layout, con
     const Server& server = *log.server;
     RowHeadStyle style = HeadStyleOf(view, layout);
     const raft::Term current_term = server.node().current_term();
+    // An exercise hides a server's state by leaving the server crashed and empty.
+    const bool unknown = view.InLesson() && !server.up() && current_term == 0;
     const std::string term =
-        HeadTermText(view, layout, style.stacked, TermNumber(view, current_term));
+        unknown ? "" : HeadTermText(view, layout, style.stacked, TermNumber(view, current_term));
     const bool two_lines = style.stacked && !term.empty();
     const float y = log.row.corner.y + log.row.height / 2;
     const float half =
@@ -474,8 +484,8 @@ float FigurePitch(const View& view, const LogsLayout& layout, float room, float 
     }
     // A slide leaves the rest of `room` to the cluster, unless the terms would have to shrink.
     const float share = std::min(room, all.slide.x - (layout.row.corner.x - layout.left));
-    const float least = std::min({layout.text * 2.5F, height * 0.7F, (room - both) / count});
-    return Clamp((share - both) / count, least, std::max(whole, height * 1.3F));
+    const float least = std::min(all.term_pitch, (room - both) / count);
+    return Clamp((share - both) / count, least, std::max({whole, height * 1.3F, least}));
 }
 
 // Lays out the columns and the sizes of the rows. Returns nullopt if not even the terms fit.
@@ -506,9 +516,10 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
         row.row = row.height + layout.strip + (layout.bare && !all.progress ? 4 : 7);
         layout.sides_gap = theme.space.small;
     }
+    all.term_pitch = std::max(all.term_pitch, PitchForTerms(view, canvas, row));
     all.head_width = std::max(all.head_width, RowHeadWidth(view, canvas, layout));
     row.corner = {layout.left + all.head_width + (layout.bare ? 0 : text * kLeadIn),
-                  area.min.y + text * kIndexRowHeight};
+                  area.min.y + text * (layout.bare ? 1.3F : kIndexRowHeight)};
     const float room = area.max.x - row.corner.x - theme.space.hair;
     row.pitch = FigurePitch(view, layout, room, static_cast<float>(row.columns));
     layout.right =
@@ -719,13 +730,15 @@ class LogsWindow {
                        Glide(state_.head_width, RowHeadWidth(view_, canvas, layout_), 0.3F);
         const auto count = static_cast<float>(std::max(LastColumn(), oldest_) - oldest_ + 1);
         const bool shows_all = view_.InLesson() || !view_.controls;
-        const float least = shows_all ? 22 * theme_.scale : text * kCommandPitchLeast;
+        const float legible =
+            std::max(text * kCommandPitchLeast, PitchForTerms(view_, canvas, row));
+        const float least = shows_all ? 22 * theme_.scale : legible;
         float room = std::max(layout_.right - row.corner.x, 1.0F);
         const float needed = shows_all && count * least <= room ? count * least : 3 * least;
         if (view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes))
             room -= Clamp(room - needed, 0.0F, LogNoteWidth(view_, canvas, text) + text / 3);
         const float columns = Clamp(std::floor(room / least + 0.01F), 1.0F, count);
-        const float most = std::max(row.height * 1.5F, text * 6);
+        const float most = std::max({row.height * 1.5F, text * 6, legible});
         row.pitch = Glide(state_.pitch, std::min(room / columns, most), 0.1F);
         row.columns = static_cast<Index>(columns);
         const float roomy = std::round(std::min(row.height * 0.24F, row.pitch * 0.24F));
