@@ -195,7 +195,8 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
             // The small cell that traveled in the message grows into its slot.
             const Vec2 start{std::min(box.width(), box.height()) / 5, box.height() / 5};
             const Vec2 half = Lerp(start, (box.max - box.min) * 0.5F, position.arrival);
-            DrawTermCell(canvas, theme, cell.term, cell.committed && !HidesCommitment(view),
+            DrawTermCell(canvas, theme, cell.term,
+                         HidesCommitment(view) ? std::nullopt : std::optional(cell.committed),
                          {box.center() - half, box.center() + half});
             continue;
         }

@@ -45,7 +45,8 @@ std::vector<std::string> Scripts(int servers) {
 
 }  // namespace
 
-TEST_CASE("logs: in Present mode, terms are 5% of the height and no text is under 2.5%") {
+TEST_CASE(
+    "logs and cluster: in Present mode, terms are 5% of the height and no text is under 2.5%") {
     for (const render::Vec2 size : {render::Vec2{1280, 720}, {1920, 1080}, {1024, 768}}) {
         for (const std::string& script : Scripts(5)) {
             CAPTURE(size.y);
@@ -63,6 +64,13 @@ TEST_CASE("logs: in Present mode, terms are 5% of the height and no text is unde
                 tallest = std::max(tallest, word.box.height());
             }
             CHECK(tallest >= size.y * 0.05F);
+            for (const DrawnWord& word : ReadFrameText().words) {
+                if (!ui.layout.stage.Contains(word.box.center()) ||
+                    word.text.find_first_of("0123456789") == std::string::npos)
+                    continue;
+                CAPTURE(word.text);
+                CHECK(word.box.height() >= size.y * 0.025F * 0.6F);
+            }
         }
     }
 }

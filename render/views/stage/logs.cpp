@@ -63,7 +63,7 @@ struct LogsLayout {
 
 // Returns whether the script asks for entries that show only their terms.
 bool HidesCommands(const View& view) {
-    return view.panel != nullptr && view.panel->settings->hides_commands;
+    return SettingsOf(view).hides_commands;
 }
 
 std::size_t ShownLogCount(const View& view) {
