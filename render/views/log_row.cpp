@@ -131,9 +131,9 @@ void DrawCommitIndex(Canvas& canvas, const Theme& theme, const raft::Node& node,
     if (commit == 0 || commit + 1 < position.first || commit >= position.first + position.columns)
         return;
     float x = ColumnLeftX(position, commit + 1);
-    if (position.sweep) {
+    if (position.sweep < 1) {
         const float from = ColumnLeftX(position, position.swept_from + 1);
-        x = std::max(from + (x - from) * *position.sweep, position.corner.x);
+        x = std::max(from + (x - from) * position.sweep, position.corner.x);
     }
     const float half = Clamp(position.pitch * 0.04F, theme.thick * 0.4F, theme.thick * 0.7F);
     canvas.FillRect({{x - half, position.corner.y - theme.line},

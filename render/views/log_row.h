@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <optional>
 
 #include "render/views/view.h"
 
@@ -21,7 +20,7 @@ struct LogRowLayout {
     float digits = 0;      // The least font size of the terms, as far as they fit.
     // While commitIndex is animated: its old value, and the progress in [0, 1].
     raft::Index swept_from = 0;
-    std::optional<float> sweep{};
+    float sweep = 1;
     // While entries arrive: the first of them, and the progress in [0, 1].
     raft::Index arrived_from = 0;
     float arrival = 1;

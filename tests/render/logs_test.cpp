@@ -62,13 +62,14 @@ TEST_CASE("logs: the newest entries show, until the user goes back") {
     Show(screen, "run until leader\nload 100/s for 300ms\nrun 1s\n");
     const auto last = screen.history.cluster().servers()[0].node().log().last_index();
     REQUIRE(last > 20);
-    CHECK(screen.ShowsText(std::to_string(last)));
+    const std::string newest = std::to_string(last - 1) + " " + std::to_string(last);
+    CHECK(screen.ShowsTextOnStage(newest));
     CHECK_FALSE(screen.ShowsTextOnStage("Latest"));
     const Rect stage = screen.Layout().stage;
     for (int i = 0; i < 3; ++i) ClickItem(screen, stage, {"###log-left"});
-    CHECK_FALSE(screen.ShowsTextOnStage(std::to_string(last)));
+    CHECK_FALSE(screen.ShowsTextOnStage(newest));
     ClickItem(screen, stage, {"###log-newest"});
-    CHECK(screen.ShowsText(std::to_string(last)));
+    CHECK(screen.ShowsTextOnStage(newest));
 }
 
 TEST_CASE("logs: a log that ends before the visible indices does not look empty") {

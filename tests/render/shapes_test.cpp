@@ -192,13 +192,12 @@ TEST_CASE("log: what a snapshot replaced is one grey block, and long labels are 
 }
 
 TEST_CASE("log: a commit sweeps over the entries from left to right") {
-    const auto line = [](std::optional<float> sweep) {
+    const auto line = [](float sweep) {
         const std::string script =
             "cluster 3\ngiven S1 term 1 log [1:a=1 1:b=1 1:c=1 1:d=1] commit 4\n";
         const DrawnLog log(script, {.swept_from = 1, .sweep = sweep});
         return log.canvas.First(ShapeKind::kFill, kTheme.ink).bounds.center().x;
     };
-    CHECK(line({}) == doctest::Approx(300));
     CHECK(line(0.05F) < line(0.3F));
     CHECK(line(0.3F) < 300);
     CHECK(line(1.0F) == doctest::Approx(300));

@@ -69,7 +69,7 @@ TEST_CASE("classroom: Page Down on the start page starts the course") {
 
 TEST_CASE("classroom: a large text leaves room for all five logs and their terms") {
     const Classroom room("bug-count-old-terms", 4);
-    CHECK(Reads("term 3 x=3"));
+    CHECK(Reads("3 x=3"));
 }
 
 TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {

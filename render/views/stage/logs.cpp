@@ -40,8 +40,6 @@ constexpr float kRowGapLeast = 0.14F;
 constexpr float kRowGapMost = 0.32F;
 constexpr float kSidesGap = 0.14F;  // The extra space that the lines of a partition share.
 
-constexpr AnimationSpec kCommitSweep{300, 1};
-
 // Where the parts of the logs are drawn. Lengths are in pixels.
 struct LogsLayout {
     LogRowLayout row{};  // The columns and the sizes of all rows; `corner` is that of the top one.
@@ -591,6 +589,9 @@ struct LogsState {
         raft::EntryId last{};      // The end of its log in the previous frame.
         Index arrived_from = 0;
         float arrival = 1;
+        Index commit = 0;  // Its commitIndex in the previous frame.
+        Index swept_from = 0;
+        float sweep = 1;
     };
 
     std::optional<Index> first{};  // Set by scrolling; otherwise the newest entries are shown.
@@ -741,6 +742,7 @@ class LogsWindow {
         const float most = std::max({row.height * 1.5F, text * 6, legible});
         row.pitch = Glide(state_.pitch, std::min(room / columns, most), 0.1F);
         row.columns = static_cast<Index>(columns);
+        row.height = std::min(row.height, std::max(row.pitch * 1.6F, text * kFarCellHeight));
         const float roomy = std::round(std::min(row.height * 0.24F, row.pitch * 0.24F));
         row.text = HidesCommands(view_) ? 0 : std::max(text, roomy);
         row.least_text = text;
@@ -768,14 +770,18 @@ class LogsWindow {
         Glide(state_.scroll, 0, 0.01F);
     }
 
-    // Returns `row` as far as it has scrolled. It may then start left of the first column.
+    // Returns `row` as far as it has scrolled; it may then start left of the first column. While
+    // the columns move, one that does not fit yet is left out.
     [[nodiscard]] LogRowLayout ScrolledRow(LogRowLayout row) const {
-        if (state_.scroll == 0) return row;
-        const double first =
-            std::max(static_cast<double>(row.first) + static_cast<double>(state_.scroll), 1.0);
-        row.first = static_cast<Index>(first);
-        row.corner.x -= static_cast<float>(first - std::floor(first)) * row.pitch;
-        row.columns += 1;
+        if (state_.scroll != 0) {
+            const double first =
+                std::max(static_cast<double>(row.first) + static_cast<double>(state_.scroll), 1.0);
+            row.first = static_cast<Index>(first);
+            row.corner.x -= static_cast<float>(first - std::floor(first)) * row.pitch;
+            row.columns += 1;
+        }
+        const float fit = std::max((body_.max.x - row.corner.x) / row.pitch, 0.0F);
+        row.columns = std::min(row.columns, static_cast<Index>(fit));
         return row;
     }
 
@@ -799,14 +805,14 @@ class LogsWindow {
             if (!state.y) state.y = place;
             log.row.corner.y = top + Glide(*state.y, place, 0.005F) * log.row.row;
             // The lines of a partition wait until the rows have made room for them.
-            if (std::abs(*state.y - place) > 0.2F) layout_.cuts.clear();
+            if (std::abs(*state.y - place) > 0.08F) layout_.cuts.clear();
             log.row = ScrolledRow(log.row);
             Land(log, state);
+            Sweep(log, state);
         }
         std::erase_if(layout_.logs, [&](const PlacedLog& log) {
             return log.row.corner.y + log.row.row < body_.min.y || log.row.corner.y > body_.max.y;
         });
-        for (PlacedLog& log : layout_.logs) Sweep(*log.server, log.row);
         ImguiCanvas canvas = WindowCanvas(view_);
         DrawLogRows(view_, canvas, layout_, last_, comparison_);
         EndPanel();
@@ -827,15 +833,15 @@ class LogsWindow {
         log.row.arrival = Glide(state.arrival, 1, 0.05F);
     }
 
-    // Animates the commitIndex bar moving to a new commitIndex.
-    void Sweep(const Server& server, LogRowLayout& row) const {
-        row.sweep =
-            AnimationProgress(view_, server, kCommitSweep, [&](const raft::sim::Event& event) {
-                const auto* commit = RaftEventAs<raft::CommitAdvanced>(event);
-                if (commit == nullptr || commit->to != server.node().commit_index()) return false;
-                row.swept_from = commit->from;
-                return commit->from < commit->to;
-            });
+    // Animates the bar moving to a higher commitIndex.
+    void Sweep(PlacedLog& log, LogsState::Row& state) const {
+        const Index before = std::exchange(state.commit, log.server->node().commit_index());
+        if (before != state.commit) {
+            state.swept_from = std::min(before, state.commit);
+            state.sweep = 0;
+        }
+        log.row.swept_from = state.swept_from;
+        log.row.sweep = Glide(state.sweep, 1, 0.01F);
     }
 
     void HandlePointer(bool rows_fit) {
