@@ -318,7 +318,11 @@ std::vector<LegendRow> LegendRows() {
         {_("A lost message"), {vote}, {.faded = 0.4F, .lost = true}},
         {_("A held message"), {vote}, {.held = true}},
         {_("A color is a term. A solid server is a leader.")},
-        {_("The arc around a server is its election timer.")},
+        {_("The arc around a server is the time left on its election timer.")},
+        {_("A gray halo marks the server at which the latest event happened.")},
+        {_("An entry with a dashed outline is not committed.")},
+        {_("A red zigzag is a partition, or a cut link.")},
+        {_("C1 and C2 are clients, each beside the server that it has asked.")},
     };
 }
 

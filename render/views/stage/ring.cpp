@@ -668,7 +668,11 @@ class Ring {
             card.max.x -= canvas_.MeasureText(text, style).x + theme_.space.tight;
         }
         if (focused == nullptr) return;
-        DrawMessageCard(view_, canvas_, *focused->message, focused->raw, focused->lost.has_value(),
+        using enum raft::sim::MessageFate;
+        DrawMessageCard(view_, canvas_, *focused->message, focused->raw,
+                        focused->lost   ? kLost
+                        : focused->gone ? kDelivered
+                                        : kSent,
                         font, card);
     }
 
@@ -712,7 +716,8 @@ class Ring {
             return canvas_.MeasureText(text, style).x;
         };
         const std::string& text =
-            width(heading.texts.front()) <= room ? heading.texts.front() : heading.texts.back();
+            *std::find_if(heading.texts.begin(), heading.texts.end() - 1,
+                          [&](const std::string& one) { return width(one) <= room; });
         style.size = std::floor(style.size * Clamp(room / std::max(width(text), 1.0F), 0.6F, 1.0F));
         DrawEllipsized(canvas_, group.heading.center() + Vec2{0, theme.space.hair}, text, style,
                        room + 1);
@@ -847,7 +852,7 @@ class Ring {
             &view_.cluster != &view_.app_state.history.cluster() || !focus->server ||
             !view_.cluster.Has(*focus->server) || IsHidden(view_, *focus->server))
             return;
-        canvas_.Disc(ring_.nodes[SlotOf(view_.cluster, *focus->server)], ring_.node_radius * 1.36F,
+        canvas_.Disc(ring_.nodes[SlotOf(view_.cluster, *focus->server)], ring_.node_radius * 1.31F,
                      theme_.ink.WithAlpha(0.09F));
     }
 

@@ -157,7 +157,9 @@ void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) 
     }
     const std::vector<raft::NodeId>& votes = node.leading()->votes;
     const bool settled = own_term && node.commit_index() == last && !view.InLesson();
-    if (!only_noop || settled || votes.size() < 2) return;
+    // Beside a leader that has lost its majority, the old votes would look like a present one.
+    const bool supported = ReachesMajority(view.cluster, view.cluster.server(node.id()));
+    if (!only_noop || settled || !supported || votes.size() < 2) return;
     const auto answer_of = [&](raft::NodeId id) {
         return std::ranges::count(votes, id) > 0 ? raft::Answer::kYes : raft::Answer::kNone;
     };
@@ -319,7 +321,17 @@ Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
     const bool counts = command != nullptr &&
                         command->operation.kind == raft::Operation::Kind::kIncrement &&
                         request.value;
-    if (!request.read && !counts) return {view.Say(StatusTitle(request.status)), theme.good, true};
+    if (!request.read && !counts) {
+        // Otherwise it would seem that a follower, or a leader without a majority, has committed
+        // it.
+        const bool past =
+            view.cluster.Has(request.server) && request.entry.term > 0 &&
+            view.cluster.server(request.server).node().current_term() > request.entry.term;
+        return {past ? view.translator.Say(_("done in term {term}", "a request"),
+                                           {{"term", std::to_string(request.entry.term)}})
+                     : view.Say(StatusTitle(request.status)),
+                theme.good, true};
+    }
     const std::string value = "→ " + Abbreviated(request.value.value_or(view.Say(_("none"))));
     if (request.stale) return {value + " " + view.Say(_("(stale)")), theme.alarm, true};
     return {value, theme.good, true};
@@ -404,7 +416,7 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
 
 // ---- The card of a message ----
 
-std::string CardTitle(const View& view, const raft::Message& message, bool lost) {
+std::string CardTitle(const View& view, const raft::Message& message, raft::sim::MessageFate fate) {
     std::string name = raft::NameOf(raft::TypeOf(message));
     if (raft::IsReply(raft::TypeOf(message))) {
         name.resize(name.size() - std::string_view("Reply").size());
@@ -413,7 +425,9 @@ std::string CardTitle(const View& view, const raft::Message& message, bool lost)
         name = view.Say(_("Heartbeat"));
     }
     return view.translator.Say(
-        lost ? _("{name}: {from} to {to}, lost") : _("{name}: {from} to {to}"),
+        fate == raft::sim::MessageFate::kLost        ? _("{name}: {from} to {to}, lost")
+        : fate == raft::sim::MessageFate::kDelivered ? _("{name}: {from} to {to}, delivered")
+                                                     : _("{name}: {from} to {to}"),
         {{"name", name},
          {"from", view.translator.Server(message.from)},
          {"to", view.translator.Server(message.to)}});
@@ -549,24 +563,39 @@ SideHeading HeadingOf(const View& view, const ServerGroup& side) {
     heading.texts = {
         view.translator.Say(_("{verdict}: {count}"), {{"verdict", verdict}, {"count", count}}),
         verdict};
+    const auto leads = [&](Slot slot) {
+        return RoleOf(cluster.servers()[slot]) == DisplayRole::kLeader;
+    };
+    if (heading.majority && std::ranges::none_of(side.slots, leads)) {
+        heading.texts.insert(
+            heading.texts.begin(),
+            view.translator.Say(_("{majority}, no leader"), {{"majority", heading.texts.front()}}));
+    }
     return heading;
 }
 
 void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
-                     const std::string* raw, bool lost, float font, const Rect& box) {
+                     const std::string* raw, raft::sim::MessageFate fate, float font,
+                     const Rect& box) {
     const Theme& theme = view.theme;
     std::vector<std::string> fields;
     if (raw != nullptr) {
         for (const std::string_view field : raft::SplitWords(*raw)) fields.emplace_back(field);
     } else if (!view.cluster.recorded()) {
-        fields = RpcFieldTexts(message, SettingsOf(view));
+        FigureSettings settings{.hides_commands = SettingsOf(view).hides_commands,
+                                .fields = SettingsOf(view).fields};
+        // Figure 2 does not have this field, but it says what a reply acknowledges.
+        if (std::ranges::count(settings.fields, raft::sim::RpcField::kSuccess) > 0 &&
+            std::ranges::count(settings.fields, raft::sim::RpcField::kMatchIndex) == 0)
+            settings.fields.push_back(raft::sim::RpcField::kMatchIndex);
+        fields = RpcFieldTexts(message, settings);
     }
     if (const auto* reply = std::get_if<raft::ReadIndexReply>(&message.body))
         fields.push_back("readIndex=" + std::to_string(reply->index));
     const Vec2 padding = kCardPadding * font;
     const float width = box.width() - 2 * padding.x;
     const float icon = 1.6F * font;
-    const std::string title = CardTitle(view, message, lost);
+    const std::string title = CardTitle(view, message, fate);
     TextStyle bold = LabelStyle(true, font, theme.ink);
     bold.size =
         std::floor(font * Clamp((width - icon) / canvas.MeasureText(title, bold).x, 0.75F, 1.0F));

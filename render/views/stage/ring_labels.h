@@ -63,6 +63,7 @@ struct SideHeading {
 // Draws the symbol, name and fields of a message into `box`. `raw`, if not null, is its fields as
 // an imported trace prints them.
 void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& message,
-                     const std::string* raw, bool lost, float font, const Rect& box);
+                     const std::string* raw, raft::sim::MessageFate fate, float font,
+                     const Rect& box);
 
 }  // namespace render::views
