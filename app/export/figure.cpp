@@ -216,11 +216,17 @@ class FigureLayout {
 
     [[nodiscard]] Result<FigureSteps> DrawSteps(Vec2 logs_size) {
         separate_ = true;
+        slide_size_ = logs_size + Vec2{0, kLegendHeight};
         views::FigurePanel panel{.without = options_.without, .logs = {.slide = logs_size}};
         if (HasLogs()) {
             for (const Shot& shot : shots_)
                 Print(shot, panel, &views::DrawLogs, {width_, kTallest});
             logs_ = panel.logs;
+        }
+        // The cluster chooses one layout for all steps, so it must have seen them all.
+        if (std::ranges::count(options_.views, views::ViewById("ring")) > 0) {
+            views::FigurePanel trial{.without = options_.without};
+            for (const Shot& shot : shots_) Print(shot, trial, &views::DrawRing, slide_size_);
         }
         FigureSteps all;
         for (const Shot& shot : shots_) {
@@ -246,6 +252,8 @@ class FigureLayout {
     using Drawing = std::unique_ptr<render::DisplayList>;
 
     static constexpr float kBetween = 14;
+    static constexpr float kLegendHeight =
+        8;  // What the cluster can use of the strip below the logs.
     static constexpr float kTallest = 8000;  // Maximum panel height, about two metres.
 
     static void DrawBannerAlone(const views::View& view, const Rect& area) {
@@ -286,14 +294,17 @@ class FigureLayout {
         if (view == views::ViewById("roles")) return 240 + servers * 4;
         if (view == views::ViewById("clients")) return 210;
         if (view == views::ViewById("inside")) return std::max(wide, 700.0F);
+        if (view == views::ViewById("ring")) return wide * 0.85F + 55;  // With the message card.
         // Other views draw from the top, and the unused space is cropped.
-        return view == views::ViewById("ring") ? wide * 0.95F : kTallest;
+        return kTallest;
     }
 
     Drawing Print(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         ui_.session_view_state = {};
         panel.settings = &settings_;
-        panel.beside_logs = HasLogs();
+        panel.beside_tally =
+            HasLogs() || std::ranges::count(options_.views, views::ViewById("members")) > 0;
+        panel.slide = separate_;
         panel.annotations = AnnotationsIn(shot.annotations);
         const views::FigurePanel wanted = panel;
         Drawing paper;
@@ -333,8 +344,13 @@ class FigureLayout {
         ui_.stage_view = view;
         // A slide is wider than it is high.
         const bool low = separate_ && view == views::ViewById("inside");
-        for (float tall = low ? wide / 2 : HeightOf(view, shot, wide); tall <= kTallest;
-             tall *= 1.2F) {
+        // On a slide, the cluster has the scale of the logs, so that its text is as large.
+        const bool fixed = separate_ && view == views::ViewById("ring");
+        if (fixed) wide = slide_size_.x;
+        for (float tall = fixed ? slide_size_.y
+                          : low ? wide / 2
+                                : HeightOf(view, shot, wide);
+             tall <= kTallest; tall *= 1.2F) {
             panel = {from,
                      to,
                      range_.from.has_value(),
@@ -456,6 +472,7 @@ class FigureLayout {
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t unlabelled_ = 0;
     bool abridged_ = false;  // The logs shorten or omit a command.
+    Vec2 slide_size_{};      // The size of the cluster on a slide.
     bool separate_ = false;  // Each shot is a figure of its own.
 };
 

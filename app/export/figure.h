@@ -86,8 +86,9 @@ struct FigureSteps {
 };
 
 // Draws each view at each step, at most `options.width` wide. Ignores the times in `options`.
-// The logs fill `logs_size`, in drawing units, and become wider only if their terms need it.
-// Returns an error if part of the cluster would not fit. REQUIRES: `steps` is not empty.
+// The logs and the cluster each fill `logs_size`, in drawing units. The logs become wider only if
+// their terms need it. Returns an error if part of the cluster would not fit. REQUIRES: `steps` is
+// not empty.
 [[nodiscard]] Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps,
                                                   views::UiState& ui, const FigureOptions& options,
                                                   render::Vec2 logs_size);

@@ -387,7 +387,7 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
     }
     // The views lay themselves out for this printed width, and are then enlarged.
     const bool wide = options.views.size() == 1 && options.views[0] != views::ViewById("ring");
-    options.width = wide ? 220 : 126;
+    options.width = wide ? 220 : options.views.size() > 1 ? 106 : 126;
     return options;
 }
 

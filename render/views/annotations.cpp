@@ -317,19 +317,18 @@ Vec2 EdgeTowards(const Rect& box, Vec2 point) {
 
 // Returns the free rectangle of `size` whose leader lines to `things` are shortest and cross the
 // least. `boxes` are occupied. Its top left corner is in `corners`, and is their first if no
-// rectangle is free.
-Rect PlaceForNote(const Rect& corners, std::span<const Rect> boxes, Vec2 size,
+// rectangle is free. The search tries places that are `step` apart.
+Rect PlaceForNote(const Rect& corners, std::span<const Rect> boxes, float step, Vec2 size,
                   std::span<const Rect> things) {
-    constexpr float kStep = 4;
     constexpr float kCrossing = 30;  // The cost of a crossing, in pixels of length.
     constexpr float kApart = 12;     // Minimum length of a leader line.
     Rect best{corners.min, corners.min + size};
     float least = std::numeric_limits<float>::max();
     // Align the search grid so that one row is level with the first target.
     const float level = things.front().center().y - size.y / 2;
-    const float top = level - std::floor(std::max(level - corners.min.y, 0.0F) / kStep) * kStep;
-    for (float y = top; y < corners.max.y; y += kStep) {
-        for (float x = corners.min.x; x <= std::max(corners.max.x, corners.min.x); x += kStep) {
+    const float top = level - std::floor(std::max(level - corners.min.y, 0.0F) / step) * step;
+    for (float y = top; y < corners.max.y; y += step) {
+        for (float x = corners.min.x; x <= std::max(corners.max.x, corners.min.x); x += step) {
             const Rect position{{x, y}, Vec2{x, y} + size};
             float cost = 0;
             for (const Rect& thing : things) {
@@ -442,7 +441,9 @@ class Annotator {
             const Rect corners =
                 panel_.room ? Rect{panel_.room->min, panel_.room->max - text.size}
                             : Rect{{0, drawn.min.y}, {width_ - text.size.x, drawn.max.y + kBelow}};
-            const Rect place = PlaceForNote(corners, boxes, text.size, note.things);
+            // The window searches in every frame, so it tries fewer places.
+            const float step = panel_.room ? std::max(panel_.room->width() / 100, 4.0F) : 4;
+            const Rect place = PlaceForNote(corners, boxes, step, text.size, note.things);
             if (panel_.room) sketch_.FillRect(place.Inset(-2), theme_.radius_small, theme_.panel);
             Write(text, place, Align::kLeft);
             for (const Rect& thing : note.things) {

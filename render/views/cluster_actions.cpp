@@ -395,7 +395,7 @@ std::optional<NodeId> DisruptiveServer(const sim::Cluster& cluster) {
                                node.current_term() > node.log().last().term;
         const auto hears_it = [&](const sim::Server& other) {
             return &other != &server && other.up() && node.configuration().IsVoter(other.id()) &&
-                   !cluster.network().IsCut(server.id(), other.id());
+                   !cluster.network().IsCut(server.id(), other.id()) && !WasRemoved(cluster, other);
         };
         if (campaigns && WasRemoved(cluster, server) &&
             std::ranges::any_of(cluster.servers(), hears_it))

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "raft/protocol/configuration.h"
+#include "raft/sim/cluster/goal.h"
 #include "raft/sim/script/script.h"
 
 namespace render::views {
@@ -131,7 +132,8 @@ std::string ServerTitle(const View& view, const raft::sim::Server& server) {
         return cluster.server(holder).node().configuration().IsMember(server.id());
     };
     // An imported trace need not record the configuration.
-    if (role != DisplayRole::kFollower || cluster.recorded() || lists(server.id()))
+    if (role != DisplayRole::kFollower || cluster.recorded() || lists(server.id()) ||
+        raft::sim::CommittedMembers(cluster).IsMember(server.id()))
         return RoleTitle(role, view.translator);
     return view.Say(cluster.leader() && lists(*cluster.leader()) ? _("Joining") : _("Non-member"));
 }

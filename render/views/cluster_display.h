@@ -35,8 +35,8 @@ struct EntryCell {
 [[nodiscard]] DisplayRole RoleOf(const raft::sim::Server& server);
 // Returns the localized name, such as "Leader", "Follower" or "Crashed".
 [[nodiscard]] std::string RoleTitle(DisplayRole role, const Translator& translator);
-// Returns the title of the server's role, or "Joining" or "Non-member" for a follower that is not
-// in its own configuration.
+// Returns the title of the server's role, or "Joining" or "Non-member" for a follower that is in
+// neither its own configuration nor the committed one.
 [[nodiscard]] std::string ServerTitle(const View& view, const raft::sim::Server& server);
 // Returns each slot's side of a network partition, as the lowest slot that it is connected to,
 // directly or not. Returns an empty vector if there is only one side.

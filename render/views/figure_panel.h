@@ -60,7 +60,8 @@ struct FigurePanel {
     std::span<const raft::sim::ScreenPart> without{};
     bool legend = true;  // Set for only one panel of a figure.
     LogColumns logs{};
-    bool beside_logs = false;                  // The figure also has the log view.
+    bool slide = false;                        // It will be projected.
+    bool beside_tally = false;                 // The figure also has the logs or the Members view.
     const FigureSettings* settings = nullptr;  // Never null while a view draws.
     // The annotations that may be added to the panel, so that the view can leave space for them.
     std::vector<const raft::sim::Annotation*> annotations{};

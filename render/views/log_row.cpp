@@ -149,6 +149,11 @@ bool HidesCommitment(const View& view) {
     return !view.Shows(raft::sim::ScreenPart::kCommit) && (exercise || !view.InLesson());
 }
 
+bool IsDashed(const View& view, const raft::Log& log, raft::Index index) {
+    return index >= log.first_index() && index <= log.last_index() && !HidesCommitment(view) &&
+           !view.cluster.IsCommitted(log, index);
+}
+
 void FitColumns(LogRowLayout& position, float room, const Theme& theme) {
     position.pitch = std::min(room / static_cast<float>(position.columns), position.height * 1.5F);
     position.least_text = theme.type.tiny;

@@ -36,6 +36,8 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
 // Returns whether entries are drawn without an outline, so that they do not say what is committed.
 // An exercise may ask exactly that, and a figure may omit it.
 [[nodiscard]] bool HidesCommitment(const View& view);
+// Returns whether `log` has an entry at `index` that is drawn with a dashed outline.
+[[nodiscard]] bool IsDashed(const View& view, const raft::Log& log, raft::Index index);
 // Sets the column pitch and the font size so that the columns fill the width `room`, up to a limit.
 void FitColumns(LogRowLayout& position, float room, const Theme& theme);
 // Return the x of the left edge of the column for `index`, and the cell in it. `index` may be

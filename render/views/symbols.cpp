@@ -216,12 +216,15 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
         symbol.yes = vote->vote_granted;
     } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
         symbol.yes = reply->success;
+        if (view.cluster.recorded()) symbol.routine = false;
     } else if (const auto* stored = std::get_if<raft::InstallSnapshotReply>(&message.body)) {
         symbol.yes = stored->success;
     } else if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
         const raft::Log* const log = view.cluster.Has(message.from)
                                          ? &view.cluster.server(message.from).node().log()
                                          : nullptr;
+        // An imported trace need not record prevLogIndex.
+        const bool unknown = HidesCommitment(view) || view.cluster.recorded();
         symbol.more = append->entries.size() > cells;
         for (std::size_t i = 0; i < std::min(append->entries.size(), cells); ++i) {
             const raft::EntryId id{.term = append->entries[i].term,
@@ -229,8 +232,7 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
             const bool committed =
                 id.index <= append->leader_commit ||
                 (log != nullptr && log->Matches(id) && view.cluster.IsCommitted(*log, id.index));
-            symbol.cells.push_back(
-                {id.term, HidesCommitment(view) ? std::nullopt : std::optional(committed)});
+            symbol.cells.push_back({id.term, unknown ? std::nullopt : std::optional(committed)});
         }
     }
     return symbol;
@@ -302,8 +304,10 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
     }
 }
 
-void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius) {
-    canvas.StrokeRect(rect, corner_radius, {theme.ink, theme.line * 1.5F});
+void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius,
+                   bool dashed) {
+    const float dash = dashed ? theme.line * 4 : 0;
+    canvas.StrokeRect(rect, corner_radius, {theme.ink, theme.line * 1.5F, dash, dash * 0.75F});
 }
 
 void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, float tooth) {

@@ -91,8 +91,10 @@ struct QuorumTally {
 void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 corner, float mark);
 
 // Outlines what the event in focus or the lesson is about. The user's own selection looks
-// different; see `DrawSelection`.
-void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius);
+// different; see `DrawSelection`. Around an uncommitted entry it is `dashed`, like the outline
+// that it covers.
+void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius,
+                   bool dashed = false);
 
 // Draws the zigzag line between two sides of a partition. `tooth` is the length of one segment.
 void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to, float tooth);

@@ -54,14 +54,15 @@ std::multimap<std::string, std::string> NamePositions(const exports::Slide& slid
 }
 
 // Checks the first two places at which each server is named: in the cluster and before its log.
-// With `cluster_only`, checks the first.
-void CheckNothingMoves(const exports::Deck& deck, bool cluster_only) {
+// `cluster` and `logs` select which of the two.
+void CheckNothingMoves(const exports::Deck& deck, bool cluster, bool logs) {
     std::map<std::tuple<std::size_t, std::string, int>, std::set<std::string>> seen;
     for (const exports::Slide& slide : deck.slides) {
         std::map<std::string, int> times;
         for (const auto& [name, position] : NamePositions(slide)) {
             const int time = times[name]++;
-            if (time < (cluster_only ? 1 : 2)) seen[{slide.section, name, time}].insert(position);
+            if ((time == 0 && cluster) || (time == 1 && logs))
+                seen[{slide.section, name, time}].insert(position);
         }
         const render::Rect drawn = slide.figure.drawing->Bounds();
         CHECK(drawn == slide.figure.drawing->area());
@@ -79,7 +80,8 @@ void CheckNothingMoves(const exports::Deck& deck, bool cluster_only) {
 TEST_CASE("slides: servers and logs stay in place, and every caption is complete") {
     // Logs that grow, new members, snapshots, long logs and a lesson with three
     // clusters.
-    const std::set<std::string> sample{"figure-8", "single-server-change", "snapshot",
+    const std::set<std::string> sample{"figure-8",         "single-server-change",
+                                       "snapshot",         "replication",
                                        "log-repair-naive", "lesson-04-log-replication"};
     const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
     for (const session::Scenario& scenario : session::Scenarios()) {
@@ -90,13 +92,16 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
             const exports::Deck deck = DeckOf(part, language);
             CHECK(deck.warnings.empty());
             // In these views, a server moves when its configuration changes or a client is added.
-            // In a partition, the rows of the logs are grouped by side.
-            const bool regroups =
-                std::ranges::any_of(part.script.script.lines, [](const auto& line) {
-                    return line.text.starts_with("partition") || line.text.starts_with("isolate");
+            const bool rows_stay = part.script.view != "members" && part.script.view != "clients";
+            // In a partition, servers and logs are grouped by side. Only members are on the ring.
+            const auto uses = [&](std::set<std::string> words) {
+                return std::ranges::any_of(part.script.script.lines, [&](const auto& line) {
+                    return words.contains(line.text.substr(0, line.text.find(' ')));
                 });
-            CheckNothingMoves(
-                deck, regroups || part.script.view == "members" || part.script.view == "clients");
+            };
+            const bool whole = !uses({"partition", "isolate", "cut"});
+            CheckNothingMoves(deck, whole && !uses({"add", "remove", "change"}),
+                              whole && rows_stay);
             for (const exports::Slide& slide : deck.slides) {
                 CHECK_FALSE(slide.title.ends_with("…"));
                 CHECK_FALSE(slide.caption.empty());
@@ -123,7 +128,7 @@ TEST_CASE("slides: a log entry keeps its place while the logs grow") {
     CHECK(places.size() == 1);
 }
 
-TEST_CASE("slides: with five servers, terms are 5% of the height and no log text is under 2.5%") {
+TEST_CASE("slides: with five servers, terms are 5% of the height and no text is under 2.5%") {
     // Inter's digits are 0.727 em high, and its lines 1.21 em.
     for (const char* id : {"minority-partition", "figure-8"}) {
         for (const exports::Slide& slide : DeckOf(Builtin(id)).slides) {
@@ -134,7 +139,7 @@ TEST_CASE("slides: with five servers, terms are 5% of the height and no log text
             std::size_t at = svg.rfind(">S1<");
             const std::size_t term = svg.find(">1<", at);
             if (term != svg.npos) CHECK(size_at(svg.rfind("font-size=", term)) * 0.727F >= 36);
-            while ((at = svg.find("font-size=", at + 1)) != svg.npos)
+            for (at = 0; (at = svg.find("font-size=", at + 1)) != svg.npos;)
                 CHECK(size_at(at) * 1.21F >= 18);
         }
     }

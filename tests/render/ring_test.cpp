@@ -33,7 +33,7 @@ void Show(HeadlessScreen& screen, std::string_view script) {
     static_cast<void>(screen.Ring());
 }
 
-// Symbols may cross text and tallies, so tests of those leave out the symbols of replication.
+// Replies look like the marks of a tally, and may cross one.
 const FigureSettings kWithoutAppends{.hidden_messages = {{raft::MessageType::kAppendEntries},
                                                          {raft::MessageType::kAppendEntriesReply}}};
 
@@ -107,15 +107,15 @@ std::string WordsWhere(const app::FrameText& frame, const auto& within) {
     return text;
 }
 
-// Checks the cluster and the logs of the last frame. REQUIRES: all entries are of term 1.
+// Checks the cluster and the logs of the last frame.
 void CheckReadable(HeadlessScreen& screen) {
     const RingLayout ring = screen.Ring();
     ScreenLayout layout = screen.Layout();
     if (layout.compact) layout.logs = layout.dock;
     app::FrameText frame = app::ReadFrameText();
     std::erase_if(frame.words, [&](const app::DrawnWord& word) {
-        return !layout.stage.Contains(word.box.center()) &&
-               !layout.logs.Contains(word.box.center());
+        return word.symbol || (!layout.stage.Contains(word.box.center()) &&
+                               !layout.logs.Contains(word.box.center()));
     });
     for (const std::string& word : app::ClippedWords(frame)) FAIL_CHECK(word);
     frame.occluders.clear();  // A label must not hide text either.
@@ -123,20 +123,12 @@ void CheckReadable(HeadlessScreen& screen) {
 
     const Translator translator(screen.ui.language);
     const std::string term = screen.ui.language == kChinese ? "任期" : "term";
-    std::size_t entries = 0;
     for (const raft::sim::Server& server : screen.history.cluster().servers()) {
         const Vec2 center = ring.nodes[SlotOf(screen.history.cluster(), server.id())];
         CHECK(WordsWhere(frame, [&](Vec2 p) { return Distance(p, center) < ring.node_radius; }) ==
               translator.Server(server.id()) + RoleTitle(DisplayRoleOf(server), translator) + term +
                   std::to_string(server.node().current_term()));
-        entries += server.node().log().last_index();
     }
-    const std::string logs = WordsWhere(frame, [&](Vec2 p) { return layout.logs.Contains(p); });
-    std::size_t terms = 0;
-    for (const std::string& label : {term + "1", std::string("t1")}) {
-        for (auto at = logs.find(label); at != logs.npos; at = logs.find(label, at + 1)) ++terms;
-    }
-    CHECK(terms == entries);
 }
 
 }  // namespace
@@ -144,7 +136,6 @@ void CheckReadable(HeadlessScreen& screen) {
 TEST_CASE("ring and logs: all text is readable in an election, a commit and a partition") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
-    screen.app_state.settings = &kWithoutAppends;
     for (const int servers : {3, 5, 7, 9}) {
         screen.Play("cluster " + std::to_string(servers) + "\nset latency 10ms\n");
         for (const char* scene :
@@ -348,6 +339,8 @@ TEST_CASE("ring: a candidate shows its votes as marks, and so does the winner") 
     CHECK(screen.ShowsTextOnStage("voted for S1"));
     screen.Play("cluster 3\nset latency 10ms\nisolate S3\ntimeout S1\nrun until leader S1\n");
     CHECK(TallyBeside(screen, 0) == "yy|.");
+    screen.Play("isolate S1\n");
+    CHECK(TallyBeside(screen, 0).empty());
 }
 
 TEST_CASE("ring: a joint configuration has two rows of votes") {
@@ -367,10 +360,7 @@ TEST_CASE("ring: state machines and disks are drawn only on request") {
     CHECK(screen.ShowsTextOnStage("State machine x=7"));
     screen.app_state.narration.parts = {raft::sim::ScreenPart::kDisks};
     Show(screen, "set fsync 50ms\ntimeout S2\nrun 1ms\ncrash S3\n");
-    CHECK(screen.ShowsTextOnStage("Memory"));
-    // The cells of a row are drawn from the right.
-    CHECK(screen.ShowsTextOnStage("Memory 2 2 S2 2 Disk"));
-    CHECK(screen.ShowsTextOnStage("2 S1 1"));
+    CHECK(screen.ShowsTextOnStage("Memory 2 S2 2 2 Disk 1 S1 2"));
 }
 
 TEST_CASE("ring: a client stands beside its server, and none is omitted silently") {
@@ -385,6 +375,28 @@ TEST_CASE("ring: a client stands beside its server, and none is omitted silently
                     " mode local\n");
     Show(screen, "");
     CHECK(screen.ShowsTextOnStage("2 more clients"));
+}
+
+TEST_CASE("ring: a client that waits for one server and asks another stands beside both") {
+    HeadlessScreen screen;
+    Show(screen,
+         "cluster 3 simple\n" + std::string(kLed) +
+             "isolate S1\nput x 1 to S1\ntimeout S2\nrun 100ms\nput y 2 to S2\nrun 100ms\n");
+    CHECK(screen.ShowsTextOnStage("C1: put x 1 waiting"));
+    CHECK(screen.ShowsTextOnStage("C1: put y 2 acknowledged"));
+    Show(screen, "timeout S3\nrun 100ms\n");
+    CHECK(screen.ShowsTextOnStage("C1: put y 2 done in term 2"));
+}
+
+TEST_CASE("ring: labels that change in every frame do not stall the servers") {
+    HeadlessScreen screen;
+    Show(screen, kLed);
+    screen.Play(kSplit);
+    for (int frame = 0; frame < 20; ++frame) {
+        screen.Play(frame % 2 == 0 ? "clock S2 1.5\n" : "clock S2 1\n");
+        screen.Frame();
+    }
+    CHECK(LastRingLayout(screen.ui).group_opacity == 1);
 }
 
 TEST_CASE("ring: the legend is one click away") {

@@ -113,7 +113,14 @@ class DrawListReader {
             quad.box.min.x - word_.box.max.x < Gap(glyph->second->Codepoint, height);
         if (!goes_on) End();
         if (word_.text.empty()) {
-            word_ = {"", quad.box, clip_, window_, out_.quads};
+            word_ = {
+                "",
+                quad.box,
+                clip_,
+                window_,
+                out_.quads,
+                list_._OwnerName != nullptr &&
+                    std::string_view(list_._OwnerName).find("symbols") != std::string_view::npos};
         } else {
             word_.box.min.y = std::min(word_.box.min.y, quad.box.min.y);
             word_.box.max = {std::max(word_.box.max.x, quad.box.max.x),
@@ -285,7 +292,7 @@ std::vector<std::string> OverlappingWords(const FrameText& picture) {
     std::vector<std::string> found;
     std::vector<const DrawnWord*> words;
     for (const DrawnWord& word : picture.words) {
-        if (!Hidden(picture, word)) words.push_back(&word);
+        if (!word.symbol && !Hidden(picture, word)) words.push_back(&word);
     }
     std::sort(words.begin(), words.end(),
               [](const DrawnWord* a, const DrawnWord* b) { return a->box.min.x < b->box.min.x; });

@@ -19,6 +19,7 @@ struct DrawnWord {
     render::Rect clip{};
     std::size_t window = 0;  // The index of its draw list. Later lists are drawn on top.
     std::size_t order = 0;   // The drawing order within the frame.
+    bool symbol = false;     // It is part of a message's symbol.
 };
 
 // A filled quad that hides what was drawn before it.
@@ -48,7 +49,7 @@ struct FrameText {
 
 // Returns the visible words that a clip rectangle cuts off sideways or at mid-height.
 [[nodiscard]] std::vector<std::string> ClippedWords(const FrameText& picture);
-// Returns the pairs of visible words that overlap within one window.
+// Returns the pairs of visible words that overlap within one window. Symbols may cross.
 [[nodiscard]] std::vector<std::string> OverlappingWords(const FrameText& picture);
 
 }  // namespace app

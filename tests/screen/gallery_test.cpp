@@ -92,9 +92,8 @@ void CheckRingLabels(views::UiState& ui, const std::string& where) {
 std::string RandomRun(std::uint64_t seed, std::uint64_t servers) {
     std::mt19937_64 random(seed);
     const auto server = [&] { return "S" + std::to_string(random() % servers + 1); };
-    // The digits on entries in flight belong to their symbols, which may cross anything.
     std::string script = "cluster " + std::to_string(servers) + "\nseed " + std::to_string(seed) +
-                         "\nhide AppendEntries\ntimeout S1\nrun 120ms\nput x 1\nrun 90ms\n";
+                         "\ntimeout S1\nrun 120ms\nput x 1\nrun 90ms\n";
     if (random() % 4 == 0) script += "remove S" + std::to_string(servers) + "\nrun 150ms\n";
     std::array<std::string, 2> sides{"S1", "S2"};
     for (std::uint64_t i = 3; i <= servers; ++i) sides.at(random() % 2) += " S" + std::to_string(i);

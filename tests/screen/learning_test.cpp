@@ -113,7 +113,7 @@ TEST_CASE("learning: every rule card is reached in its lesson, and can be export
     CHECK(figure.value().page_count > 3);
     const std::string svg = exports::SvgOf(figure.value());
     for (const char* text :
-         {"Li Wei · 2024-10-04", "Leader Completeness", "§5.4.2", ">y=3<", "{1,2,3,4,5}"}) {
+         {"Li Wei · 2024-10-04", "Leader Completeness", "§5.4.2", ">y=3<", "{1–5}"}) {
         CHECK_MESSAGE(svg.find(text) != std::string::npos, std::string(text));
     }
 }

@@ -52,6 +52,8 @@ std::optional<raft::Log> LogBeforeDeletion(const View& view, const Event& deleti
     auto& replayed = view.SessionViewState<Replayed>();
     const std::array<std::uint64_t, 3> key{deletion.id, history.jumps(), history.beginnings()};
     if (replayed.key == key) return replayed.log;
+    // Dragging the timeline passes many deletions, and must stay smooth.
+    if (ImGui::IsAnyItemActive()) return std::nullopt;
     replayed = {key};
     // The delivery, and the command that caused it, may belong to the same step as the deletion.
     for (EventId back = 2; back <= 3 && back < first; ++back) {
@@ -146,7 +148,7 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& follow
                              .sender_index = IndexInSender(view, append.leader, append.prev_log),
                              .receiver = follower.id(),
                              .receiver_index = append.prev_log.index,
-                             .rule = view.Say(_("Consistency check")),
+                             .rule = view.translator.Say(_("Consistency check")),
                              .compared = "prevLogIndex " + std::to_string(append.prev_log.index) +
                                          ", prevLogTerm " + std::to_string(append.prev_log.term),
                              .outcome = view.translator.Say(outcome, values)};
@@ -180,8 +182,8 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
         .sender_index = IndexInSender(view, vote.candidacy.candidate_id, theirs),
         .receiver = voter.id(),
         .receiver_index = own.index,
-        .rule = view.Say(_("Up-to-date check")),
-        .compared = same_term ? view.Say(_("same last term")) : "",
+        .rule = view.translator.Say(_("Up-to-date check")),
+        .compared = same_term ? view.translator.Say(_("same last term")) : "",
         .outcome = (by_index ? "lastLogIndex " : "lastLogTerm ") + std::to_string(left) + relation +
                    view.translator.Say(by_index ? _("{server}'s last index {number}")
                                                 : _("{server}'s last term {number}"),
@@ -268,7 +270,8 @@ std::string VoteText(const View& view, raft::NodeId candidate) {
                                {{"server", view.translator.Server(candidate)}});
 }
 
-// Draws the tally of the leader's last entry, below the entry's name if there is room for that.
+// Draws the tally of the leader's last entry, below a heading if there is room for that. It
+// counts the replies that have arrived, which can be fewer than the replicas in the picture.
 void DrawAcknowledgements(const View& view, Canvas& canvas, const raft::Node& leader,
                           const Rect& box, float text) {
     QuorumTally tally = CountAnswers(MarkShape::kCircle, leader.configuration(),
@@ -281,8 +284,8 @@ void DrawAcknowledgements(const View& view, Canvas& canvas, const raft::Node& le
     const Vec2 size = TallySize(view, canvas, tally, mark);
     if (size.x > box.width()) return;
     const std::string name =
-        view.translator.Say(tally.majority_decides ? _("entry {index}") : _("earlier term"),
-                            {{"index", std::to_string(leader.log().last_index())}});
+        view.translator.Say(tally.majority_decides ? _("acknowledged", "above a tally of replicas")
+                                                   : _("earlier term"));
     const TextStyle style{view.theme.ink_soft, text};
     const bool named =
         size.y + text <= box.height() && canvas.MeasureText(name, style).x <= box.width();
@@ -334,6 +337,10 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
     const Stroke stroke{comparison.answer == Answer::kNo ? theme.alarm : theme.ink,
                         theme.line * 1.5F};
     const float radius = std::min(to->width(), to->height()) * 0.15F;
+    const auto outline = [&](const Rect& box, const PlacedLog& log, Index index) {
+        const float dash = IsDashed(view, log.server->node().log(), index) ? theme.line * 4 : 0;
+        canvas.StrokeRect(box, radius, {stroke.color, stroke.width, dash, dash * 0.75F});
+    };
     const bool down = !from || from->min.y < to->min.y;
     const float level = row.corner.y - gap / 2 + (down ? 0 : row.row);
     const Vec2 verdict{to->center().x, level};
@@ -345,14 +352,14 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
             if ((y < start.y) != (y < level) && start.x > row.corner.x &&
                 index <= other.server->node().log().last_index())
                 canvas.FillRect(CellRect(theme, other.row, index).Inset(-theme.thin), 0,
-                                background.WithAlpha(0.7F));
+                                background.WithAlpha(0.4F));
         }
         std::vector<Vec2> path{start, {verdict.x, down ? to->min.y : to->max.y}};
         if (start.x != verdict.x) path.insert(path.begin() + 1, {Vec2{start.x, level}, verdict});
         canvas.Polyline(path, stroke);
-        canvas.StrokeRect(*from, radius, stroke);
+        outline(*from, *sender, *comparison.sender_index);
     }
-    canvas.StrokeRect(*to, radius, stroke);
+    outline(*to, *receiver, comparison.receiver_index);
     const float mark = Clamp(gap + row.height * 0.16F, 13 * theme.scale, 30 * theme.scale);
     DrawAnswer(canvas, theme, comparison.shape, comparison.answer, verdict, mark);
 }
@@ -397,9 +404,14 @@ float LogNoteWidth(const View& view, Canvas& canvas, float text) {
     const QuorumTally::Row voters{.voters = servers.size()};
     const QuorumTally tally{.rows = std::vector(joint ? 2 : 1, voters), .name_size = text};
     const TextStyle style{{}, text};
-    return std::max({TallySize(view, canvas, tally, text * (servers.size() > 5 ? 0.65F : 0.8F)).x,
-                     canvas.MeasureText(VoteText(view, servers.back().id()), style).x + text / 4,
-                     canvas.MeasureText(view.Say(_("earlier term")), style).x});
+    return std::max(
+        {TallySize(view, canvas, tally, text * (servers.size() > 5 ? 0.65F : 0.8F)).x,
+         canvas.MeasureText(VoteText(view, servers.back().id()), style).x + text / 4,
+         canvas
+             .MeasureText(view.translator.Say(_("acknowledged", "above a tally of replicas")),
+                          style)
+             .x,
+         canvas.MeasureText(view.translator.Say(_("earlier term")), style).x});
 }
 
 void DrawLogNote(const View& view, Canvas& canvas, const Server& server, const Rect& box,

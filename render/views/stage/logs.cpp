@@ -171,8 +171,9 @@ void MarkTarget(const View& view, Canvas& canvas, const Target& target, const Re
     if (view.panel == nullptr && (picked || view.ui.selected == target))
         DrawSelection(canvas, theme, box.Inset(-2 * theme.scale));
     if (target.kind == TargetKind::kEntry && !picked && view.PointsAt(target)) {
-        DrawHighlight(canvas, theme, box.Inset(-theme.line),
-                      std::min(box.width(), box.height()) * 0.15F);
+        DrawHighlight(
+            canvas, theme, box.Inset(-theme.line), std::min(box.width(), box.height()) * 0.15F,
+            IsDashed(view, view.cluster.servers()[target.first].node().log(), target.second));
     }
 }
 
@@ -389,10 +390,10 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
         canvas.Text(at + Vec2{apart, 0}, text, style);
         return std::exchange(at, at + Vec2{apart + wide + theme.space.large, 0});
     };
-    write(used.skipped, view.Say(_("struck out: skipped, not executed")), 0);
-    write(used.entries, view.Say(_("number in entry: term")), 0);
-    write(used.abridged, view.Say(_("commands shortened or omitted")), 0);
-    write(used.dashed, view.Say(_("dashed: not committed")), 0);
+    write(used.skipped, view.translator.Say(_("struck out: skipped, not executed")), 0);
+    write(used.entries, view.translator.Say(_("number in entry: term")), 0);
+    write(used.abridged, view.translator.Say(_("commands shortened or omitted")), 0);
+    write(used.dashed, view.translator.Say(_("dashed: not committed")), 0);
     if (const auto mark = write(used.commit, "commitIndex", theme.space.small)) {
         const Vec2 half{0, 7 * theme.scale};
         canvas.FillRect({*mark - half, *mark + half + Vec2{theme.thick, 0}}, 0, theme.ink);

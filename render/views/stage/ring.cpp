@@ -65,7 +65,11 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
     const raft::sim::Event* const focus = view.app_state.focus;
     // A comparison draws other clusters than the one that the focus belongs to.
     if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
-    // A lesson has no caption that would explain a message delivered a while ago.
+    // A lesson has no caption that would explain a lost message, or one delivered a while ago.
+    const auto* const own =
+        focus != nullptr ? std::get_if<raft::sim::MessageEvent>(&focus->body) : nullptr;
+    if (own != nullptr && view.InLesson() && own->fate == raft::sim::MessageFate::kLost)
+        return nullptr;
     if (focus != nullptr && view.InLesson() &&
         view.cluster.now() - focus->at > view.cluster.options().latency.high)
         return nullptr;
@@ -140,17 +144,6 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     return all;
 }
 
-// Returns the links (a < b) that `cut` crosses, in order.
-std::vector<std::pair<Slot, Slot>> LinksAcross(const RingLayout& ring, const CutDrag& cut) {
-    std::vector<std::pair<Slot, Slot>> links;
-    for (Slot a = 0; a < ring.nodes.size(); ++a) {
-        for (Slot b = a + 1; b < ring.nodes.size(); ++b) {
-            if (Crosses(LinkOf(ring, a, b), cut.from, cut.to)) links.emplace_back(a, b);
-        }
-    }
-    return links;
-}
-
 bool IsHeld(const Network& network, NodeId from, NodeId to) {
     return std::any_of(network.holds().begin(), network.holds().end(), [&](const auto& hold) {
         return (!hold.from || *hold.from == from) && (!hold.to || *hold.to == to);
@@ -194,7 +187,10 @@ std::string InjectedBugs(const View& view) {
 float LeastFont(const View& view, const Rect& area) {
     const TypeScale& type = view.theme.type;
     if (view.panel != nullptr) return type.tiny;
-    if ((view.ui.presenting || view.ui.slide) && !view.InLesson()) return type.large;
+    if (IsProjected(view)) {
+        const ImVec2 page = ImGui::GetIO().DisplaySize;
+        return std::max(type.body, std::ceil(std::min(page.x, page.y) * 0.028F));
+    }
     const float side = std::min(area.width(), area.height());
     const bool projector = view.ui.theme == ThemeKind::kProjector;
     return std::round(Clamp(side * (view.InLesson() ? 0.04F : 0.034F),
@@ -275,32 +271,43 @@ struct RingMotions {
 };
 
 // Returns the layout for `spec`, leaving the servers where they are if only labels have changed.
-RingLayout NextLayout(const RingMotion& motion, const RingSpec& spec) {
-    RingSpec before = motion.spec;
-    before.labels = spec.labels;
-    if (before != spec || spec.labels.size() < motion.spec.labels.size()) return LayOutRing(spec);
+RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec& spec) {
+    if (view.panel != nullptr && view.panel->slide) {
+        constexpr std::size_t kComparedMost = 24;
+        auto& slides = view.ViewState<std::vector<RingSpec>>();
+        if (slides.size() < kComparedMost && std::ranges::count(slides, spec) == 0)
+            slides.push_back(spec);
+        return LayOutAlike(spec, slides);
+    }
+    if (!DifferOnlyInLabels(motion.spec, spec) || spec.labels.size() < motion.spec.labels.size())
+        return LayOutRing(spec);
     // If there was not room for all before, searching again in every frame would be in vain.
     const bool crowded = !HasAllLabels(motion.target, motion.spec);
     RingLayout ring = WithLabels(motion.target, spec, crowded);
     return crowded || HasAllLabels(ring, spec) ? ring : LayOutRing(spec);
 }
 
-// Starts a motion from what is shown to the layout for `spec`.
-void Retarget(RingMotion& motion, RingSpec spec) {
-    motion.target = NextLayout(motion, spec);
-    motion.from = motion.shown;
-    motion.from.labels.clear();
+// Starts a motion from what is shown to the layout for `spec`. If only labels change while servers
+// are moving, that motion continues, or frequent changes would stall it.
+void Retarget(const View& view, RingMotion& motion, RingSpec spec) {
+    RingLayout target = NextLayout(view, motion, spec);
+    const bool continues =
+        motion.shown.nodes != target.nodes && motion.target.nodes == target.nodes;
+    RingLayout from = continues ? motion.from : motion.shown;
+    const std::vector<std::optional<Rect>> places = std::exchange(from.labels, {});
     for (const LabelSpec& label : spec.labels) {
         const auto& old = motion.spec.labels;
         const auto same = std::ranges::find_if(old, [&](const LabelSpec& one) {
             return one.kind == label.kind && one.number == label.number;
         });
-        motion.from.labels.push_back(
-            same == old.end() ? std::nullopt
-                              : motion.shown.labels[static_cast<std::size_t>(same - old.begin())]);
+        const auto index = static_cast<std::size_t>(same - old.begin());
+        from.labels.push_back(same != old.end() && index < places.size() ? places[index]
+                                                                         : std::nullopt);
     }
+    motion.from = std::move(from);
+    motion.target = std::move(target);
     motion.spec = std::move(spec);
-    motion.progress = 0;
+    if (!continues) motion.progress = 0;
 }
 
 // Returns the layout at `fraction`, in [0, 1], of the way to the target.
@@ -310,16 +317,20 @@ RingLayout LayoutOnTheWay(const RingMotion& motion, float fraction) {
     ring.node_radius = std::lerp(from.node_radius, ring.node_radius, fraction);
     ring.bent = ring.bent && from.bent;
     for (Slot slot = 0; slot < std::min(from.nodes.size(), ring.nodes.size()); ++slot)
-        ring.nodes[slot] = Lerp(from.nodes[slot], ring.nodes[slot], fraction);
+        ring.nodes[slot] = NearestIn(ring.area.Inset(ring.node_radius),
+                                     Lerp(from.nodes[slot], ring.nodes[slot], fraction));
     for (std::size_t i = 0; i < ring.labels.size(); ++i) {
         if (!ring.labels[i]) continue;
         // A new label moves with its server.
         const Slot server = motion.spec.labels[i].server;
         const Vec2 left = ring.nodes[server] - motion.target.nodes[server];
         const Rect to = *ring.labels[i];
-        ring.labels[i] = from.labels[i] ? Rect{Lerp(from.labels[i]->min, to.min, fraction),
-                                               Lerp(from.labels[i]->max, to.max, fraction)}
-                                        : Rect{to.min + left, to.max + left};
+        const Vec2 half = (to.max - to.min) * 0.5F;
+        const Vec2 center =
+            NearestIn({ring.area.min + half, ring.area.max - half},
+                      from.labels[i] ? Lerp(from.labels[i]->center(), to.center(), fraction)
+                                     : to.center() + left);
+        ring.labels[i] = Rect{center - half, center + half};
     }
     // A side must not appear around the wrong servers.
     const bool same =
@@ -343,14 +354,15 @@ RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector
                   .parts = PartsOf(view.cluster),
                   .outsiders = std::move(outsiders),
                   .large = projector,
-                  .font = areas.font};
+                  .font = areas.font,
+                  .projected = IsProjected(view)};
     for (const RingLabel& label : labels) spec.labels.push_back(label.spec);
 
     RingMotions& motions = view.SessionViewState<RingMotions>();
     RingMotion& motion = motions.by_panel[motions.last = ImGui::GetID("###ring")];
     const int frame = ImGui::GetFrameCount();
     const bool continues = std::exchange(motion.frame, frame) == frame - 1;
-    if (spec != motion.spec) Retarget(motion, std::move(spec));
+    if (spec != motion.spec) Retarget(view, motion, std::move(spec));
     // The picture follows a resized panel at once. In a lesson, it is the text that resizes it.
     const bool resized =
         std::exchange(motion.stage, areas.whole) != areas.whole && !view.InLesson();
@@ -404,7 +416,7 @@ class Ring {
         }
         for (std::size_t i = 0; i < labels_.size(); ++i) {
             if (labels_[i].request != nullptr && ring_.labels[i])
-                AddClientButton(*labels_[i].request, *ring_.labels[i]);
+                AddClientButton(labels_[i], *ring_.labels[i]);
         }
     }
 
@@ -452,12 +464,8 @@ class Ring {
 
     // Draws from back to front.
     void Draw() {
-        if (drag_.server && *drag_.server < servers_.size()) {
+        if (drag_.server && *drag_.server < servers_.size())
             MoveServer(ring_, *drag_.server, drag_.at);
-            // The layout continues from where the server is dropped.
-            motion_.shown = motion_.from = ring_;
-            motion_.progress = 0;
-        }
         const std::vector<ShownLink> links = ShownLinks();
         const ShownMessage* const focused = MessageInFocus();
         DrawGroups();
@@ -466,7 +474,7 @@ class Ring {
         if (focused != nullptr) DrawPath(*focused);
         for (const ShownLink& link : links) DrawLinkSign(link);
         if (ui_.cut) {
-            for (const auto& [a, b] : LinksAcross(ring_, *ui_.cut)) {
+            for (const auto& [a, b] : LinksAcross(*ui_.cut)) {
                 canvas_.Polyline(PointsOf(LinkOf(ring_, a, b)),
                                  {theme_.alarm.WithAlpha(0.45F), theme_.line * 1.4F});
             }
@@ -541,17 +549,11 @@ class Ring {
     void LetGo(Vec2 pointer) {
         const bool dragged = ui_.cut || drag_.server || drag_.message;
         if (ui_.cut) {
-            for (const auto& [a, b] : LinksAcross(home_, {ui_.cut->from, pointer})) {
+            for (const auto& [a, b] : LinksAcross({ui_.cut->from, pointer})) {
                 if (!IsCut(a, b) || !IsCut(b, a)) view_.Do(raft::sim::Cut{NodeAt(a), NodeAt(b)});
             }
         }
-        if (const auto part = NewPart()) {
-            ChangeSides(*drag_.server, *part);
-        } else if (drag_.server && *drag_.server < servers_.size() && parts_.empty()) {
-            MoveServer(ring_, *drag_.server, drag_.at);
-            ui_.places = ManualPositions(ring_);
-            ui_.arrangement = Arrangement::kCustom;
-        }
+        if (drag_.server && *drag_.server < servers_.size()) DropServer(*drag_.server);
         if (drag_.message && PulledOff()) view_.Do(raft::sim::Drop{{.id = drag_.message}});
         if (!dragged && drag_.pressed.kind != TargetKind::kRing) {
             ui_.menu_target = drag_.pressed;
@@ -562,6 +564,18 @@ class Ring {
             drag_.pressed.kind == TargetKind::kRing) {
             view_.PostIntent(Select{});
         }
+    }
+
+    void DropServer(Slot slot) {
+        // The picture continues from where the server is dropped.
+        MoveServer(ring_, slot, drag_.at);
+        motion_.shown = motion_.from = ring_;
+        motion_.progress = 0;
+        ui_.wants_frame = true;
+        if (const auto part = NewPart()) return ChangeSides(slot, *part);
+        if (!parts_.empty()) return;
+        ui_.places = ManualPositions(ring_);
+        ui_.arrangement = Arrangement::kCustom;
     }
 
     // Returns the partition that the dragged server would join on release; nullopt if unchanged.
@@ -616,8 +630,9 @@ class Ring {
     }
 
     // A click on a client explains its request.
-    void AddClientButton(const raft::sim::Request& request, const Rect& box) {
-        const std::string id = "###client " + std::to_string(raft::Number(request.client));
+    void AddClientButton(const RingLabel& label, const Rect& box) {
+        const raft::sim::Request& request = *label.request;
+        const std::string id = "###client " + std::to_string(label.spec.number);
         const bool clicked = InvisibleButtonAt(id.c_str(), box);
         TooltipForLastItem(view_, view_.Say(_("Explain this client's latest request")));
         if (clicked && request.waiting())
@@ -701,8 +716,10 @@ class Ring {
         if (group.kind == ServerGroup::Kind::kSite) {
             heading.texts = {view_.Say(&group == ring_.groups.data() ? _("Site A") : _("Site B"))};
         } else if (view_.app_state.narration.state != Narration::State::kAsks &&
-                   !view_.app_state.source.starts_with(kPracticePrefix)) {
-            // A question may ask which side can commit.
+                   !view_.app_state.source.starts_with(kPracticePrefix) &&
+                   !view_.cluster.recorded()) {
+            // A question may ask which side can commit, and an imported trace need not record the
+            // voters.
             heading = HeadingOf(view_, group);
         }
         FramedRect(
@@ -737,6 +754,18 @@ class Ring {
         return ui_.selected == target || ui_.hovered == target;
     }
 
+    // Returns the links (a < b) that `cut` crosses, in order.
+    [[nodiscard]] std::vector<std::pair<Slot, Slot>> LinksAcross(const CutDrag& cut) const {
+        std::vector<std::pair<Slot, Slot>> links;
+        for (Slot a = 0; a < servers_.size(); ++a) {
+            for (Slot b = a + 1; b < servers_.size(); ++b) {
+                if (HasLink(a, b) && Crosses(LinkOf(home_, a, b), cut.from, cut.to))
+                    links.emplace_back(a, b);
+            }
+        }
+        return links;
+    }
+
     // Returns whether the server's links are drawn even in a large cluster, where most are hidden.
     [[nodiscard]] bool ShowsAllLinks(Slot slot) const {
         return DisplayRoleOf(servers_[slot]) == DisplayRole::kLeader ||
@@ -769,6 +798,7 @@ class Ring {
                 std::string note = LinkNote(view_, NodeAt(a), NodeAt(b));
                 const bool quiet = !cut && !held && note.empty();
                 const bool outside =
+                    parts_.empty() &&
                     std::ranges::count(outsiders_, a) + std::ranges::count(outsiders_, b) > 0;
                 const bool minor = outside || (crowd && !ShowsAllLinks(a) && !ShowsAllLinks(b));
                 if (quiet && minor && !IsSelectedOrHovered({TargetKind::kLink, a, b})) continue;
@@ -971,25 +1001,31 @@ class Ring {
     // Draws every symbol. Those that are not in focus recede, and the one in focus is on top.
     void DrawMessages(const ShownMessage* focused) {
         constexpr float kReceded = 0.35F;
+        // A layer of their own tells the terms on entries, which may cross anything, from text.
+        ImGui::SetCursorScreenPos(ToImgui(areas_.whole.min));
+        ImGui::BeginChild("###symbols", ToImgui(areas_.whole.max - areas_.whole.min), 0,
+                          ImGuiWindowFlags_NoInputs | ImGuiWindowFlags_NoBackground);
+        ImguiCanvas canvas = WindowCanvas(view_);
         const auto draw = [&](const ShownMessage& one) {
             if (drag_.message == one.id) return;
             MessagePlacement position = PlaceOf(one);
             const bool marked = &one == focused || IsPointedAt(one);
             if (focused != nullptr && !marked) position.faded = std::max(position.faded, kReceded);
             if (&one == focused) position.faded = std::min(position.faded, kReceded);
-            const Rect box = DrawMessage(canvas_, theme_, SymbolOf(view_, *one.message), position);
+            const Rect box = DrawMessage(canvas, theme_, SymbolOf(view_, *one.message), position);
             view_.AnchorAt(box, raft::TypeOf(*one.message), one.message->from, one.message->to);
             const Rect around = box.Inset(-position.size * 0.3F);
             if (!one.gone && view_.Selects({TargetKind::kMessage, one.id, 0})) {
-                DrawSelection(canvas_, theme_, around);
+                DrawSelection(canvas, theme_, around);
             } else if (marked) {
-                DrawHighlight(canvas_, theme_, around, around.height() / 2);
+                DrawHighlight(canvas, theme_, around, around.height() / 2);
             }
         };
         for (const ShownMessage& one : shown_messages_) {
             if (&one != focused) draw(one);
         }
         if (focused != nullptr) draw(*focused);
+        ImGui::EndChild();
     }
 
     // Draws the dragged message, struck through if releasing it would drop it.

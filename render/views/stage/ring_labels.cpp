@@ -11,6 +11,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/shapes.h"
@@ -88,8 +89,10 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const La
     canvas.Text({row ? room.min.x : room.center().x, y}, line.text,
                 LabelStyle(line.strong, font, line.color, row ? Align::kLeft : Align::kCenter));
     float right = room.max.x;
-    for (std::size_t i = line.cells.size(); i-- > 0; right -= metrics.columns[i]) {
+    for (const float column : metrics.columns) right -= column;
+    for (std::size_t i = 0; i < line.cells.size(); ++i) {
         const Line::Cell& cell = line.cells[i];
+        right += metrics.columns[i];
         canvas.Text({right, y}, cell.text,
                     LabelStyle(cell.strong, font, cell.color, Align::kRight));
     }
@@ -132,11 +135,11 @@ void AddTally(const View& view, const raft::Node& node, MarkShape shape, std::st
     }
 }
 
-// The log view has the same tally, so that one of the two is enough.
-bool ShowsLogsToo(const View& view) {
-    if (view.panel != nullptr) return view.panel->beside_logs;
+// The logs and the Members view count the same acknowledgements, and one tally is enough.
+bool HasTallyElsewhere(const View& view) {
+    if (view.panel != nullptr) return view.panel->beside_tally;
     if (view.InLesson()) return view.Shows(ScreenPart::kLogs);
-    return Shows(view.ui, ViewById("logs"));
+    return Shows(view.ui, ViewById("logs")) || Shows(view.ui, ViewById("members"));
 }
 
 // Shows the acknowledgements of an uncommitted entry, or else the votes of a new leader.
@@ -146,7 +149,7 @@ void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) 
     const bool own_term = log.last().term == node.current_term();
     const bool only_noop = !own_term || (last >= log.first_index() && log.At(last).noop());
     const bool uncommitted = last > node.commit_index() && !view.cluster.IsCommitted(log, last);
-    if (uncommitted && !only_noop && view.Shows(ScreenPart::kCommit) && !ShowsLogsToo(view)) {
+    if (uncommitted && !only_noop && view.Shows(ScreenPart::kCommit) && !HasTallyElsewhere(view)) {
         const Placeholders index{{"index", std::to_string(last)}};
         label.lines.push_back(
             {view.translator.Say(_("entry {index}"), index), view.theme.ink_soft, true});
@@ -163,7 +166,7 @@ void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) 
     const auto answer_of = [&](raft::NodeId id) {
         return std::ranges::count(votes, id) > 0 ? raft::Answer::kYes : raft::Answer::kNone;
     };
-    AddTally(view, node, MarkShape::kSquare, view.Say(_("Votes")), answer_of, label);
+    AddTally(view, node, MarkShape::kSquare, view.translator.Say(_("Votes")), answer_of, label);
 }
 
 void AddVoteLines(const View& view, const raft::Node& node, RingLabel& label) {
@@ -172,7 +175,7 @@ void AddVoteLines(const View& view, const raft::Node& node, RingLabel& label) {
         const bool real = node.candidate() != nullptr;
         return AddTally(
             view, node, real ? MarkShape::kSquare : MarkShape::kDashedSquare,
-            view.Say(real ? _("Votes") : _("Pre-votes")),
+            view.translator.Say(real ? _("Votes") : _("Pre-votes")),
             [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
     }
     // A vote matters while the election of its term is undecided.
@@ -199,7 +202,7 @@ void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
         std::max({leads ? options.election_timeout_min : options.lease, left, Micros{1}});
     label.lines.push_back(
         {.text = left == 0
-                     ? view.Say(_("No lease"))
+                     ? view.translator.Say(_("No lease"))
                      : view.translator.Say(_("Lease: {length}"), {{"length", DurationText(left)}}),
          .color = view.theme.ink,
          .gauge = static_cast<float>(left) / static_cast<float>(whole)});
@@ -210,12 +213,12 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool outsider) {
     const Slot slot = SlotOf(view.cluster, server.id());
     RingLabel label{{LabelSpec::Kind::kCaption, slot, slot}};
     if (view.app_state.narration.you == server.id())
-        label.lines.push_back(
-            {view.Say(_("You", "the server that the student plays")), theme.accent, true});
+        label.lines.push_back({view.translator.Say(_("You", "the server that the student plays")),
+                               theme.accent, true});
     // A server that has never been a member has no log, and says so in its disc.
     const raft::Node& node = server.node();
     if (outsider && (node.log().last_index() > 0 || node.configuration().IsMember(server.id())))
-        label.lines.push_back({view.Say(_("Not a member")), theme.alarm, true});
+        label.lines.push_back({view.translator.Say(_("Not a member")), theme.alarm, true});
     if (const auto& recorded = view.cluster.recorded()) {
         const std::string& name = recorded->names[slot];
         // A figure has the name in the disc, where a long one is hard to read.
@@ -260,11 +263,11 @@ void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
         return id ? view.translator.Server(*id) : "–";
     };
     Line heads;
-    Line memory{view.Say(_("Memory")), theme.ink_soft};
-    Line durable{view.Say(_("Disk")), theme.ink_soft};
+    Line memory{view.translator.Say(_("Memory")), theme.ink_soft};
+    Line durable{view.translator.Say(_("Disk")), theme.ink_soft};
     const auto add = [&](const MsgId& head, const std::string& held, const std::string& saved,
                          bool unsaved) {
-        heads.cells.push_back({view.Say(head), theme.ink_soft});
+        heads.cells.push_back({view.translator.Say(head), theme.ink_soft});
         memory.cells.push_back(
             {server.up() ? held : "–", server.up() && unsaved ? theme.accent : theme.ink, true});
         durable.cells.push_back({saved, theme.ink, true});
@@ -279,9 +282,10 @@ void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
         add(_("commit", "a column for commitIndex"), std::to_string(node.commit_index()), "–",
             false);
     label.lines.insert(label.lines.end(), {heads, memory, durable});
-    label.tooltip = {view.Say(_("Memory and disk")),
-                     view.Say(_("currentTerm, votedFor and the last log index. A crash keeps only "
-                                "what is on disk."))};
+    label.tooltip = {
+        view.translator.Say(_("Memory and disk")),
+        view.translator.Say(_("currentTerm, votedFor and the last log index. A crash keeps only "
+                              "what is on disk."))};
 }
 
 RingLabel StateLabel(const View& view, const Server& server) {
@@ -290,14 +294,17 @@ RingLabel StateLabel(const View& view, const Server& server) {
     RingLabel label{{LabelSpec::Kind::kState, slot, slot}, {}, {theme.no_term.rim, theme.thin}};
     if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
     if (!view.Shows(ScreenPart::kValues) || view.cluster.recorded()) return label;
-    const std::string values = StateMachineText(server);
-    const std::string shown = values.empty() ? view.Say(_("empty")) : values;
+    const std::string values = server.up() ? StateMachineText(server) : "";
+    const std::string shown =
+        !server.up()     ? view.translator.Say(_("lost", "a crashed server's state machine"))
+        : values.empty() ? view.translator.Say(_("empty"))
+                         : values;
     if (!label.lines.empty()) {
         label.lines.push_back(
             {view.translator.Say(_("State machine: {values}"), {{"values", shown}}), theme.ink});
         return label;
     }
-    label.lines = {{view.Say(_("State machine")), theme.ink_soft},
+    label.lines = {{view.translator.Say(_("State machine")), theme.ink_soft},
                    {shown, values.empty() ? theme.ink_soft : theme.ink, !values.empty()}};
     return label;
 }
@@ -308,14 +315,16 @@ Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
     const Theme& theme = view.theme;
     if (request.waiting()) {
         if (request.awaits_leader)
-            return {view.Say(_("waiting for a leader")), theme.ink_soft, true};
-        if (!request.asked) return {view.Say(_("queued", "a request")), theme.ink_soft, true};
-        if (request.attempt <= 1) return {view.Say(_("waiting", "a request")), theme.accent, true};
+            return {view.translator.Say(_("waiting for a leader")), theme.ink_soft, true};
+        if (!request.asked)
+            return {view.translator.Say(_("queued", "a request")), theme.ink_soft, true};
+        if (request.attempt <= 1)
+            return {view.translator.Say(_("waiting", "a request")), theme.accent, true};
         return {view.translator.Say(_("retry {n}"), {{"n", std::to_string(request.attempt - 1)}}),
                 theme.accent, true};
     }
     if (request.status != raft::sim::RequestStatus::kDone)
-        return {view.Say(StatusTitle(request.status)), theme.alarm, true};
+        return {view.translator.Say(StatusTitle(request.status)), theme.alarm, true};
     const raft::LogCommand* const command =
         request.payload ? std::get_if<raft::LogCommand>(request.payload.get()) : nullptr;
     const bool counts = command != nullptr &&
@@ -329,16 +338,17 @@ Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
             view.cluster.server(request.server).node().current_term() > request.entry.term;
         return {past ? view.translator.Say(_("done in term {term}", "a request"),
                                            {{"term", std::to_string(request.entry.term)}})
-                     : view.Say(StatusTitle(request.status)),
+                     : view.translator.Say(StatusTitle(request.status)),
                 theme.good, true};
     }
-    const std::string value = "→ " + Abbreviated(request.value.value_or(view.Say(_("none"))));
-    if (request.stale) return {value + " " + view.Say(_("(stale)")), theme.alarm, true};
+    const std::string value =
+        "→ " + Abbreviated(request.value.value_or(view.translator.Say(_("none"))));
+    if (request.stale) return {value + " " + view.translator.Say(_("(stale)")), theme.alarm, true};
     return {value, theme.good, true};
 }
 
-// `requests` are the client's recent ones, oldest first, and not empty. The client stands beside
-// the server that it waits for, or else the one that answered last.
+// `requests` are recent ones of a client, oldest first, and not empty. Those that are waiting have
+// gone to one server. The client stands beside that server, or else the one that answered last.
 RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> requests) {
     const Theme& theme = view.theme;
     const auto sent = std::ranges::find_if(
@@ -354,14 +364,16 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
         {},
         &current};
     // A lesson or a figure may discuss earlier results; otherwise only unfinished requests matter.
-    const bool history = view.InLesson() || view.panel != nullptr;
-    if (!history)
+    const bool printed = view.panel != nullptr && !view.panel->slide;
+    if (!view.InLesson() && !printed)
         std::erase_if(requests,
                       [&](const auto* one) { return one != &current && !one->waiting(); });
-    const std::size_t rows = view.InLesson() ? 3 : 2;
+    const std::size_t all = requests.size();
+    const std::size_t rows = view.InLesson() || printed ? 3 : 2;
     while (requests.size() > rows && requests.front() != &current) requests.erase(requests.begin());
-    const std::size_t more = requests.size() - std::min(requests.size(), rows);
-    requests.resize(requests.size() - more);
+    const std::size_t untold = printed ? all : requests.size();
+    requests.resize(std::min(requests.size(), rows));
+    const std::size_t more = untold - requests.size();
 
     const std::string name = raft::PrintClient(current.client);
     if (requests.size() == 1) {
@@ -386,9 +398,28 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
     return label;
 }
 
+// A client that still waits for one server while it has asked another stands beside both.
+void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> requests,
+                       std::vector<RingLabel>& labels) {
+    const auto last = std::find_if(requests.rbegin(), requests.rend(),
+                                   [](const raft::sim::Request* one) { return one->asked; });
+    const raft::NodeId latest = last == requests.rend() ? raft::NodeId{} : (*last)->server;
+    std::map<raft::NodeId, std::vector<const raft::sim::Request*>> elsewhere;
+    std::erase_if(requests, [&](const raft::sim::Request* one) {
+        const bool other = one->waiting() && one->asked && one->server != latest;
+        if (other) elsewhere[one->server].push_back(one);
+        return other;
+    });
+    labels.push_back(ClientLabel(view, std::move(requests)));
+    for (auto& [server, waiting] : elsewhere) {
+        labels.push_back(ClientLabel(view, std::move(waiting)));
+        labels.back().spec.number += std::uint64_t{raft::Number(server)} << 32U;
+    }
+}
+
 // Adds the most recently active clients, and says on the last one how many others there are.
 void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
-    // Under load there can be a thousand requests; the older ones would not be shown anyway.
+    // Under load there can be a thousand requests; older results would not be shown anyway.
     constexpr std::size_t kScannedMost = 64;
     constexpr std::size_t kClientsMost = 4;
     const std::vector<raft::sim::Request>& all = view.cluster.requests();
@@ -399,15 +430,16 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
         if (request.inner) continue;
         if (!shown.contains(request.client) && shown.size() == kClientsMost) {
             others[request.client] = true;
-        } else if (auto& own = shown[request.client]; own.empty() || age < kScannedMost) {
-            own.insert(own.begin(), &request);
+        } else if (auto& own = shown[request.client]; own.empty() || request.waiting() ||
+                                                      view.panel != nullptr || age < kScannedMost) {
+            own.push_back(&request);
         }
     }
     const std::size_t before = labels.size();
-    for (auto& [client, requests] : shown) {
-        RingLabel label = ClientLabel(view, std::move(requests));
-        if (!IsHidden(view, NodeAt(label.spec.server))) labels.push_back(std::move(label));
-    }
+    for (const auto& [client, requests] : shown)
+        AddLabelsOfClient(view, {requests.rbegin(), requests.rend()}, labels);
+    std::erase_if(
+        labels, [&](const RingLabel& label) { return IsHidden(view, NodeAt(label.spec.server)); });
     if (others.empty() || labels.size() == before) return;
     labels.back().lines.push_back(
         {view.translator.Count(others.size(), _("{n} more client"), _("{n} more clients")),
@@ -422,7 +454,7 @@ std::string CardTitle(const View& view, const raft::Message& message, raft::sim:
         name.resize(name.size() - std::string_view("Reply").size());
         name = view.translator.Say(_("{rpc} reply"), {{"rpc", name}});
     } else if (raft::IsHeartbeat(message)) {
-        name = view.Say(_("Heartbeat"));
+        name = view.translator.Say(_("Heartbeat"));
     }
     return view.translator.Say(
         fate == raft::sim::MessageFate::kLost        ? _("{name}: {from} to {to}, lost")
@@ -431,6 +463,13 @@ std::string CardTitle(const View& view, const raft::Message& message, raft::sim:
         {{"name", name},
          {"from", view.translator.Server(message.from)},
          {"to", view.translator.Server(message.to)}});
+}
+
+// Returns the first command, and how many others there are: "x=1, +2".
+std::string CommandsText(const raft::Entries& entries) {
+    if (entries.empty()) return {};
+    const std::string first = Abbreviated(raft::sim::PrintEntryContent(entries[0]));
+    return entries.size() == 1 ? first : first + ", +" + std::to_string(entries.size() - 1);
 }
 
 // Joins `fields` into lines of at most `width` pixels. A longer field gets a line of its own.
@@ -499,6 +538,11 @@ Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
     return box;
 }
 
+bool IsProjected(const View& view) {
+    if (view.panel != nullptr) return view.panel->slide;
+    return (view.ui.presenting || view.ui.slide) && !view.InLesson();
+}
+
 std::vector<Slot> OutsidersOf(const View& view) {
     // An imported trace need not record the configuration.
     if (view.cluster.recorded()) return {};
@@ -510,7 +554,7 @@ std::vector<Slot> OutsidersOf(const View& view) {
         // A server that an uncommitted entry adds already takes part.
         const auto adds = [&](const Server& other) {
             const raft::Node& node = other.node();
-            return (leader ? other.id() == *leader : other.id() != id) &&
+            return (leader ? RoleOf(other) == DisplayRole::kLeader : other.id() != id) &&
                    node.configuration().IsMember(id) &&
                    !node.committed_configuration().IsMember(id);
         };
@@ -552,7 +596,8 @@ SideHeading HeadingOf(const View& view, const ServerGroup& side) {
         most = std::max(most, yes);
         if (heading.majority) break;
     }
-    const std::string verdict = view.Say(heading.majority ? _("Majority") : _("No majority"));
+    const std::string verdict =
+        view.translator.Say(heading.majority ? _("Majority") : _("No majority"));
     if (best.rows.empty()) return {false, {verdict}};
     const std::string count = view.translator.Say(
         members.joint() ? _("old {old_yes} of {old_all}, new {yes} of {all}") : _("{yes} of {all}"),
@@ -589,22 +634,29 @@ void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& mess
             std::ranges::count(settings.fields, raft::sim::RpcField::kMatchIndex) == 0)
             settings.fields.push_back(raft::sim::RpcField::kMatchIndex);
         fields = RpcFieldTexts(message, settings);
+        // The symbol has the terms. Beside prevLogIndex, they would be read as indexes.
+        const auto* const append = std::get_if<raft::AppendEntries>(&message.body);
+        for (std::string& field : fields) {
+            if (append != nullptr && field.starts_with("entries=") && !settings.hides_commands)
+                field = "entries=[" + CommandsText(append->entries) + "]";
+        }
     }
     if (const auto* reply = std::get_if<raft::ReadIndexReply>(&message.body))
         fields.push_back("readIndex=" + std::to_string(reply->index));
     const Vec2 padding = kCardPadding * font;
     const float width = box.width() - 2 * padding.x;
     const float icon = 1.6F * font;
+    const float least = IsProjected(view) ? 1 : 0.75F;  // How far text may shrink to fit.
     const std::string title = CardTitle(view, message, fate);
     TextStyle bold = LabelStyle(true, font, theme.ink);
     bold.size =
-        std::floor(font * Clamp((width - icon) / canvas.MeasureText(title, bold).x, 0.75F, 1.0F));
+        std::floor(font * Clamp((width - icon) / canvas.MeasureText(title, bold).x, least, 1.0F));
     TextStyle plain = LabelStyle(false, font, theme.ink);
     const float head = 1.25F * font;
     const float room = box.height() - 2 * padding.y - head;
     std::vector<std::string> lines = FlowFields(canvas, fields, plain, width);
     const auto height = [&] { return static_cast<float>(lines.size()) * plain.size; };
-    while (height() > room && plain.size > 0.75F * font) {
+    while (height() > room && plain.size > least * font) {
         plain.size -= 1;
         lines = FlowFields(canvas, fields, plain, width);
     }

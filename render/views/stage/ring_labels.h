@@ -48,6 +48,10 @@ struct RingLabel {
 Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font,
                    const Rect& place, Vec2 server);
 
+// Whether a class must be able to read the picture from the back: in Present mode, on a slide or in
+// a video. A lesson has a layout of its own.
+[[nodiscard]] bool IsProjected(const View& view);
+
 // Returns the slots of the servers that are in neither the committed configuration nor a leader's.
 [[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
 

@@ -13,7 +13,8 @@ namespace {
 // Disc radii in unscaled pixels: the least that holds three lines of text, and two.
 constexpr float kFullLeast = 26;
 constexpr float kCompactLeast = 16;
-constexpr float kNameAround = 30;  // The space for a name outside a smaller disc.
+constexpr float kNameAround = 30;       // The space for a name outside a smaller disc.
+constexpr float kRadiusForFont = 2.3F;  // The radius that text needs, divided by its font size.
 // With more servers, curved links would be unreadable.
 constexpr std::size_t kBentMost = 16;
 
@@ -168,7 +169,7 @@ bool AreApart(const std::vector<Vec2>& points, float apart) {
 
 // Returns the radius up to which a larger disc is worth less room for messages.
 float ReadableRadius(const RingSpec& spec) {
-    return std::max((spec.large ? 52.0F : 40.0F) * spec.scale, 2.3F * spec.font);
+    return std::max((spec.large ? 52.0F : 40.0F) * spec.scale, kRadiusForFont * spec.font);
 }
 
 // Positions the group's servers. They leave the fraction `squeeze` of the width and the height to
@@ -179,9 +180,11 @@ bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& sp
     constexpr float kStretchMost = 4;
     const float r = ring.node_radius;
     // Messages need room between the discs, but not at the cost of the text in them.
-    const float apart = r * (r > ReadableRadius(spec) * 1.01F      ? 4
-                             : r > 1.15F * kFullLeast * spec.scale ? 3.5F
-                                                                   : 2.9F);
+    const float apart = r * (r > ReadableRadius(spec) * 1.01F ? 4
+                             : r > std::max(1.15F * kFullLeast * spec.scale,
+                                            spec.projected ? 1.06F * kRadiusForFont * spec.font : 0)
+                                 ? 3.5F
+                                 : 2.9F);
     const Rect room = RoomOf(group);
     const float margin =
         r * kTimerReach + (ring.detail == DetailLevel::kSmall ? kNameAround : 6) * spec.scale;
@@ -421,24 +424,52 @@ RingLayout LayOutRing(const RingSpec& spec) {
         return WithLabels(std::move(largest), spec, true);
     }
     ring = largest;
+    const auto succeeds = [&](const Attempt& attempt, float least_radius) {
+        SetRadius(ring,
+                  std::min(std::max(largest.node_radius * attempt.radius, least_radius * 1.001F),
+                           largest.node_radius),
+                  spec);
+        ring.font = std::round(ring.font * attempt.font);
+        std::ranges::fill(ring.labels, std::nullopt);
+        return std::ranges::all_of(ring.groups, [&](const ServerGroup& group) {
+            return SqueezeForLabels(ring, group, spec, attempt);
+        });
+    };
+    for (Attempt attempt : kAttempts) {
+        attempt.font = 1;
+        if (spec.projected && largest.detail == DetailLevel::kFull &&
+            succeeds(attempt, kRadiusForFont * spec.font))
+            return ring;
+    }
     for (const Attempt& attempt : kAttempts) {
         if (largest.detail == DetailLevel::kSmall) break;
         // Only the last attempt takes text out of the discs.
         const bool full = largest.detail == DetailLevel::kFull && &attempt != &kAttempts.back();
-        const float least = (full ? kFullLeast : kCompactLeast) * spec.scale * 1.001F;
-        SetRadius(
-            ring,
-            std::min(std::max(largest.node_radius * attempt.radius, least), largest.node_radius),
-            spec);
-        ring.font = std::round(ring.font * attempt.font);
-        std::ranges::fill(ring.labels, std::nullopt);
-        const auto fits = [&](const ServerGroup& group) {
-            return SqueezeForLabels(ring, group, spec, attempt);
-        };
-        if (std::ranges::all_of(ring.groups, fits)) return ring;
+        if (succeeds(attempt, (full ? kFullLeast : kCompactLeast) * spec.scale)) return ring;
     }
     largest.font = ring.font;
     return WithLabels(std::move(largest), spec, true);
+}
+
+RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others) {
+    std::erase_if(others, [&](const RingSpec& other) { return !DifferOnlyInLabels(other, spec); });
+    std::vector<RingLayout> candidates;
+    for (const RingSpec& other : others) candidates.push_back(LayOutRing(other));
+    for (const bool on_links : {false, true}) {
+        for (const RingLayout& candidate : candidates) {
+            const auto suits = [&](const RingSpec& other) {
+                return HasAllLabels(WithLabels(candidate, other, on_links), other);
+            };
+            if (suits(spec) && std::ranges::all_of(others, suits))
+                return WithLabels(candidate, spec, on_links);
+        }
+    }
+    return LayOutRing(spec);
+}
+
+bool DifferOnlyInLabels(RingSpec a, const RingSpec& b) {
+    a.labels = b.labels;
+    return a == b;
 }
 
 RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool on_links) {

@@ -38,6 +38,7 @@ struct RingSpec {
     std::vector<Slot> outsiders{};     // The servers that are not members of the cluster.
     bool large = false;                // Prefer larger discs, for a projector.
     float font = 14;                   // The smallest font size, unless the labels would not fit.
+    bool projected = false;            // Give up anything else before that font size.
     std::vector<LabelSpec> labels{};   // In the order in which they choose their places.
 
     bool operator==(const RingSpec&) const = default;
@@ -70,6 +71,11 @@ struct RingLayout {
 
 // Makes the servers as large, and as far apart, as the labels allow.
 [[nodiscard]] RingLayout LayOutRing(const RingSpec& spec);
+// Like `LayOutRing`, but if possible with positions that also suit all of `others` that differ only
+// in their labels, so that no server moves from one slide to the next.
+[[nodiscard]] RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others);
+// Returns whether `a` and `b` are equal apart from their labels.
+[[nodiscard]] bool DifferOnlyInLabels(RingSpec a, const RingSpec& b);
 // Places the labels of `spec` without moving the servers of `ring`. With `on_links`, they may
 // lie on links if there is no other place.
 [[nodiscard]] RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool on_links);
