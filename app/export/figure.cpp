@@ -216,7 +216,7 @@ class FigureLayout {
 
     [[nodiscard]] Result<FigureSteps> DrawSteps(Vec2 logs_size) {
         separate_ = true;
-        slide_size_ = logs_size + Vec2{0, kLegendHeight};
+        slide_size_ = {std::min(logs_size.x, width_), logs_size.y + kLegendHeight};
         views::FigurePanel panel{.without = options_.without, .logs = {.slide = logs_size}};
         if (HasLogs()) {
             for (const Shot& shot : shots_)

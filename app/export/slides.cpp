@@ -386,8 +386,7 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
             options.without.push_back(ScreenPart::kClients);
     }
     // The views lay themselves out for this printed width, and are then enlarged.
-    const bool wide = options.views.size() == 1 && options.views[0] != views::ViewById("ring");
-    options.width = wide ? 220 : options.views.size() > 1 ? 106 : 126;
+    options.width = options.views.size() == 1 ? 220 : 106;
     return options;
 }
 

@@ -57,6 +57,7 @@ raftarium_library(render_views
     stage/ring.cpp
     stage/ring_labels.cpp
     stage/ring_layout.cpp
+    stage/ring_stage.cpp
     stage/roles.cpp
     stage/terms.cpp)
 target_link_libraries(render_views PUBLIC raft_course raft_logs render_widgets)

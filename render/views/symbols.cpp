@@ -85,19 +85,19 @@ Theme FadedTheme(Theme theme, float faded) {
 // Draws the entries of an AppendEntries side by side, and returns their bounds.
 Rect DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol, Vec2 center,
                       float size) {
-    const Vec2 half{size * static_cast<float>(symbol.cells.size()) / 2, size / 2};
+    const Vec2 cell_size{symbol.cells.back().term < 10 ? size : 1.25F * size, size};
+    const Vec2 half{cell_size.x * static_cast<float>(symbol.cells.size()) / 2, size / 2};
     const Rect all{center - half, center + half};
     // Further entries are a stack behind the last cell.
     for (float behind = symbol.more ? 0.3F : 0; behind > 0.1F; behind -= 0.15F) {
         const Vec2 end = all.max + Vec2{behind, -behind / 2} * size;
         const TermHue& hue = theme.Term(HueOf(symbol.cells.back().term));
-        FramedRect(canvas, {end - Vec2{size, size}, end}, size * 0.12F, hue.fill,
-                   {hue.rim, theme.thin});
+        FramedRect(canvas, {end - cell_size, end}, size * 0.12F, hue.fill, {hue.rim, theme.thin});
     }
     Vec2 corner = all.min;
     for (const MessageSymbol::Cell& cell : symbol.cells) {
-        DrawTermCell(canvas, theme, cell.term, cell.committed, {corner, corner + Vec2{size, size}});
-        corner.x += size;
+        DrawTermCell(canvas, theme, cell.term, cell.committed, {corner, corner + cell_size});
+        corner.x += cell_size.x;
     }
     return all;
 }

@@ -380,7 +380,8 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     const TextStyle style{theme.ink_soft, size};
     Vec2 at = start;
     // Writes a label `apart` pixels after its mark and returns the mark's position.
-    const auto write = [&](bool wanted, const std::string& text, float apart) -> std::optional<Vec2> {
+    const auto write = [&](bool wanted, const std::string& text,
+                           float apart) -> std::optional<Vec2> {
         if (!wanted) return std::nullopt;
         const float wide = canvas.MeasureText(text, style).x;
         if (at.x + apart + wide > right) {

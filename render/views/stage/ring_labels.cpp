@@ -645,7 +645,7 @@ void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& mess
         fields.push_back("readIndex=" + std::to_string(reply->index));
     const Vec2 padding = kCardPadding * font;
     const float width = box.width() - 2 * padding.x;
-    const float icon = 1.6F * font;
+    const float icon = 1.9F * font;
     const float least = IsProjected(view) ? 1 : 0.75F;  // How far text may shrink to fit.
     const std::string title = CardTitle(view, message, fate);
     TextStyle bold = LabelStyle(true, font, theme.ink);

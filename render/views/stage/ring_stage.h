@@ -1,0 +1,44 @@
+// The stage of the cluster picture: its fixed areas, and the motion from one layout to the next.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "render/views/stage/ring_labels.h"
+#include "render/views/stage/ring_layout.h"
+#include "render/views/view.h"
+
+namespace render::views {
+
+// The fixed parts of the stage. None of them depends on the messages in flight.
+struct StageAreas {
+    Rect whole{};
+    float font = 0;  // The smallest font size of the picture.
+    Rect header{};   // The bug banner and the modes; without height if there are none.
+    Rect cluster{};
+    Rect card{};   // The message in focus.
+    Rect links{};  // Two rows of links, right-aligned.
+};
+
+[[nodiscard]] StageAreas StageAreasOf(const View& view, const Rect& area);
+// Draws the banner of an injected bug, or else the modes in which the cluster does not run by
+// itself.
+void DrawStageHeader(const View& view, Canvas& canvas, const StageAreas& areas);
+
+// What one cluster picture keeps between frames.
+struct RingMotion {
+    RingSpec spec{};
+    RingLayout target{};
+    RingLayout shown{};
+    RingLayout from{};   // Its labels correspond to those of `spec`.
+    float progress = 1;  // From `from` to `target`.
+    Rect stage{};
+    int frame = -1;  // The ImGui frame in which it was last drawn.
+};
+
+// Lays out the cluster, and advances the motion toward that layout by one frame. Returns the state
+// of the picture in the current ImGui window, which is valid until the session changes.
+RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector<Slot> outsiders,
+                          const std::vector<RingLabel>& labels);
+
+}  // namespace render::views
