@@ -157,8 +157,10 @@ BUGS = {
     "stale-append": ("log", "(§5.1): A server rejects",
                      [('if got["term"] < self.term:\n            return reply', "if False:\n            return reply")]),
     "votes-kept": ("elections", WINS, [("self.id, set()", 'self.id, self.votes if self.role == "candidate" else set()')]),
-    "match-kept": ("log", REPLICAS, [("{peer: 0 for peer in self.peers}",
-                                         'getattr(self, "match", {peer: 0 for peer in self.peers})')]),
+    # The log may have been truncated below a kept matchIndex. nextIndex stays within the log, or an
+    # invalid request would end the run before a wrong commit.
+    "match-kept": ("log", REPLICAS, [("{peer: 0 for peer in self.peers}", 'getattr(self, "match", {peer: 0 for peer in self.peers})'),
+                                     ("self.match[peer] + 1", "min(self.match[peer], self.last()) + 1")]),
     "leader-keeps-role": ("elections", "(§5.1): A server that sees", [
         ('if self.role != "follower":', 'if self.role != "follower" and not got["type"].endswith("Reply"):')]),
     # Majorities.
