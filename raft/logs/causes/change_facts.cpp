@@ -87,6 +87,15 @@ bool ChangeFacts::HaveKnownOffset(NodeId one, NodeId other) const {
            ClockOffset::Basis::kUnknown;
 }
 
+bool ChangeFacts::WasSuperseded(Micros at) const {
+    const auto rejects = [&](const LogEvent* line) {
+        return line->Is(kRejectsStaleTerm) && line->at <= at && old_.last_term != 0 &&
+               line->term > old_.last_term;
+    };
+    return rejects(old_.proof) ||
+           std::ranges::any_of(lines_.About(old_.leader, old_.at, at), rejects);
+}
+
 bool ChangeFacts::LedUntil(const LogEvent& sign, Micros at) const {
     const NodeId witness = sign.server;
     if (witness == old_.leader) return true;
@@ -94,6 +103,7 @@ bool ChangeFacts::LedUntil(const LogEvent& sign, Micros at) const {
     for (const LogEvent* line : lines_.About(old_.leader, recently, at + 3 * timeout_)) {
         if (line->Is(kLostLeader) && HaveKnownOffset(line->server, witness)) return true;
     }
+    if (WasSuperseded(at)) return false;
     bool follows = HaveKnownOffset(witness, old_.proof->server) &&
                    (witness == kNobody || trace_[witness].periods.empty() ||
                     trace_.Covers(witness, std::min(old_.at + leeway(), at), at));

@@ -35,6 +35,10 @@ class ChangeFacts {
     // An unknown offset can be of any size, so it leaves the order of two servers' lines open.
     [[nodiscard]] bool HaveKnownOffset(NodeId one, NodeId other) const;
 
+    // Returns whether a server in a later term had rejected a message of the old leader by `at`.
+    // The old leader then outlived its term, whether or not a line shows it stepping down.
+    [[nodiscard]] bool WasSuperseded(Micros at) const;
+
     // `sign` shows that the old leader was gone from `at`. Returns false if it is the line of a
     // peer that may not have been following it just before. The leadership may then have ended
     // earlier.

@@ -86,6 +86,7 @@ class DepartureRules : ChangeFacts {
 
     // The old leader went down while still leader, and no later than the followers noticed.
     [[nodiscard]] RuleResult Ended() const {
+        if (WasSuperseded(lost_leadership_at_)) return std::nullopt;
         if (end_ != nullptr && end_->Is(kCrashes) && end_->at <= next_.at + uncertainty_)
             return Diagnosis{ChangeCause::kCrashed, {end_}, {}, lost_leadership_at_};
         if (end_ != nullptr && !end_->Is(kStarts, kStops) && !trace_[old_.leader].shares_file)
@@ -164,7 +165,7 @@ class DepartureRules : ChangeFacts {
                 const bool by_successor = line->detail == EventDetail::kByLeader &&
                                           line->server != old_.leader && line->server != kNobody;
                 if (line->Is(kRemoves) && line->peer == old_.leader && !by_successor &&
-                    line->detail != EventDetail::kReplayed)
+                    line->detail != EventDetail::kReplayed && !WasSuperseded(line->at))
                     return line;
             }
         }
