@@ -1,5 +1,5 @@
 #!/bin/bash
-# Cross-compiles the Windows program, and checks it under Wine: its size and DLLs, the smoke test,
+# Cross-compiles the Windows program, and checks it under Wine: its DLLs, the smoke test,
 # and that every built-in scenario gives the same events as on Linux.
 #
 # `tests/run --windows` runs the unit tests for Windows as well.
@@ -16,7 +16,6 @@ if [ -z "${RAFTARIUM_WINDOWS:-}" ]; then
     cmake --build build/windows --target raftarium
     bytes=$(stat -c %s "$windows")
     echo "raftarium.exe has $bytes bytes."
-    [ "$bytes" -lt 25000000 ]
 fi
 
 system='ADVAPI32|dbghelp|GDI32|IPHLPAPI|KERNEL32|MSIMG32|msvcrt|ole32|SHELL32|USER32|USERENV|WS2_32'

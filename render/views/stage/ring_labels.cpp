@@ -669,7 +669,7 @@ void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& mess
     FramedRect(canvas, {box.min, corner + Vec2{std::min(used, width), head + height()} + padding},
                theme.radius, theme.panel, {theme.ink, theme.line});
     DrawMessage(canvas, theme, SymbolOf(view, message, 1),
-                {.at = corner + Vec2{0.6F * font, head / 2}, .size = 1.1F * font});
+                {.at = corner + Vec2{0.6F * font, head / 2}, .size = 1.2F * font});
     DrawEllipsized(canvas, corner + Vec2{icon, head / 2}, title, bold, width - icon + 1);
     Vec2 at = corner + Vec2{0, head + plain.size / 2};
     for (const std::string& line : lines) {

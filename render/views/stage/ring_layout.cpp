@@ -47,19 +47,21 @@ std::vector<ServerGroup> GroupsOf(const RingSpec& spec) {
     return all;
 }
 
-// Returns the group's share of the area, relative to the other groups.
-float WeightOf(const ServerGroup& group) {
+// Returns the group's share of the area, relative to the other groups. If `narrow`, a lone server
+// gets no room for labels beside it.
+float WeightOf(const ServerGroup& group, bool narrow) {
     const auto servers = static_cast<float>(group.slots.size());
+    if (narrow && servers == 1) return 1;
     const float weight = servers <= 2 ? 1.3F : 1.1F * std::sqrt(std::max(servers, 4.0F));
     return group.kind == ServerGroup::Kind::kOutsiders ? 0.8F * weight : weight;
 }
 
 // Gives each group a box, in `rows` rows, and draws up the borders between sides.
-void DivideArea(RingLayout& ring, std::size_t rows, const RingSpec& spec) {
+void DivideArea(RingLayout& ring, std::size_t rows, const RingSpec& spec, bool narrow) {
     const std::size_t count = ring.groups.size();
     const auto weight = [&](std::size_t from, std::size_t to) {
         float sum = 0;
-        for (std::size_t i = from; i < to; ++i) sum += WeightOf(ring.groups[i]);
+        for (std::size_t i = from; i < to; ++i) sum += WeightOf(ring.groups[i], narrow);
         return sum;
     };
     const bool sides = !spec.parts.empty();
@@ -391,9 +393,7 @@ bool SqueezeForLabels(RingLayout& ring, const ServerGroup& group, const RingSpec
     });
 }
 
-}  // namespace
-
-RingLayout LayOutRing(const RingSpec& spec) {
+RingLayout LayOutGroups(const RingSpec& spec, bool narrow) {
     // In the order of preference.
     constexpr auto kAttempts = std::to_array<Attempt>({{true, true},
                                                        {true, true, 0.94F},
@@ -415,7 +415,7 @@ RingLayout LayOutRing(const RingSpec& spec) {
     ring.bent = (arranged || ring.groups.size() > 1) && spec.servers <= kBentMost;
     RingLayout largest;
     for (std::size_t rows = 1; rows <= std::min<std::size_t>(ring.groups.size(), 8); ++rows) {
-        DivideArea(ring, rows, spec);
+        DivideArea(ring, rows, spec, narrow);
         PlaceLargestServers(ring, spec);
         if (ring.node_radius > largest.node_radius * 1.1F) largest = ring;
     }
@@ -449,6 +449,16 @@ RingLayout LayOutRing(const RingSpec& spec) {
     }
     largest.font = ring.font;
     return WithLabels(std::move(largest), spec, true);
+}
+
+}  // namespace
+
+RingLayout LayOutRing(const RingSpec& spec) {
+    RingLayout ring = LayOutGroups(spec, false);
+    if (!spec.projected || ring.font >= spec.font || ring.groups.size() == 1) return ring;
+    // On a projector, the size of the text matters more than even shares.
+    RingLayout narrow = LayOutGroups(spec, true);
+    return narrow.font > ring.font && HasAllLabels(narrow, spec) ? narrow : ring;
 }
 
 RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others) {
