@@ -178,7 +178,7 @@ function withEachRenderer(register, title, body) {
 
 // Positions on a canvas of 360 by 560 pixels.
 const kStartCourse = [90, 165];
-const kOn = [170, 525], kS3 = [250, 275], kS5 = [54, 162];
+const kOn = [170, 525], kS3 = [238, 228], kS5 = [60, 135];
 const kSteps = [
   {text: 'Enter to open the next lesson', clicks: [kStartCourse], keys: ['Enter']},
   {text: 'A single server'},
@@ -189,12 +189,12 @@ const kSteps = [
   {text: 'How many of the five', clicks: [[180, 437]], keys: ['3']},
   {text: 'Three votes are a majority'},
   // The reminder appears after a while, and moves the cluster up.
-  {text: 'Now crash the leader', reminder: 'S3 is still running', clicks: [kS3, [200, 290]],
+  {text: 'Now crash the leader', reminder: 'S3 is still running', clicks: [kS3, [200, 273]],
    keys: ['3', 'c']},
   {text: 'Task complete.'},
   {text: 'Who tells the other servers?', clicks: [[180, 475]], keys: ['3']},
   {text: 'The heartbeats simply stop'},
-  {text: 'Make S5 the leader', clicks: [kS5, [150, 237]], keys: ['5', 't']},
+  {text: 'Make S5 the leader', clicks: [kS5, [150, 210]], keys: ['5', 't']},
   {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
 ];
@@ -880,7 +880,7 @@ testExtended('the state matches drive; a right click or long press crashes S3', 
     await visit(kMoment);
     assert.equal(await ask('state'), state);
     await run(() => { longer[500] = 0; });
-    await browser.click(device, [249, 263], button);
+    await browser.click(device, [228, 219], button);
     await run(() => { longer[500] = 1e6; });
     await waitForFrames();
     await click(device, [181, 118]);
