@@ -100,8 +100,14 @@ TEST_CASE("slides: servers and logs stay in place, and every caption is complete
                 });
             };
             const bool whole = !uses({"partition", "isolate", "cut"});
-            CheckNothingMoves(deck, whole && !uses({"add", "remove", "change"}),
-                              whole && rows_stay);
+            const auto has = [&](std::string_view text) {
+                return std::ranges::any_of(part.script.script.lines,
+                                           [&](const auto& line) { return Has(line.text, text); });
+            };
+            const bool members_stay = !uses({"add", "remove", "change"}) && !has(" spare");
+            // The cards of the disks name servers too, and push the servers aside.
+            if (!has("show disks"))
+                CheckNothingMoves(deck, whole && members_stay, whole && rows_stay);
             for (const exports::Slide& slide : deck.slides) {
                 CHECK_FALSE(slide.title.ends_with("…"));
                 CHECK_FALSE(slide.caption.empty());
