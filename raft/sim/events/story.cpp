@@ -11,8 +11,11 @@ namespace raft::sim {
 namespace {
 
 const Event* FindIn(const std::deque<Event>& events, EventId id) {
+    if (events.empty() || id > events.back().id) return nullptr;
+    // Every frame looks up the latest events. Ids increase, so these are close to the end.
+    const EventId candidates = std::min<EventId>(events.back().id - id + 1, events.size());
     const auto found =
-        std::lower_bound(events.begin(), events.end(), id,
+        std::lower_bound(events.end() - static_cast<std::ptrdiff_t>(candidates), events.end(), id,
                          [](const Event& event, EventId wanted) { return event.id < wanted; });
     return found != events.end() && found->id == id ? &*found : nullptr;
 }
