@@ -100,7 +100,8 @@ async function canRun() {
   } catch {
     return reportBlockedByPolicy();
   }
-  return getComputedStyle(canvas).position === 'fixed' || reportBlockedByPolicy();
+  // A policy may block the style sheet. In a hidden iframe, Firefox computes no style at all.
+  return getComputedStyle(canvas).position !== 'static' || reportBlockedByPolicy();
 }
 
 // Returns a WebGL 2 context for the canvas, or null if no GPU would draw it. The program's own

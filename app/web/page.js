@@ -338,11 +338,11 @@ async function copy(text) {
   notify('The browser blocked access to the clipboard. Please copy the text from here:',
          '浏览器禁止访问剪贴板。请从这里手动复制：', text);
   const focused = document.activeElement;
+  focused.blur();  // Otherwise Firefox copies the selection of a focused text field.
   getSelection().selectAllChildren(aside.querySelector('output'));
   if (document.execCommand('copy')) {
     aside.hidden = true;
     getSelection().removeAllRanges();
-    focused.blur();
     return focused.focus({preventScroll: true});
   }
   await null;  // Wait for the end of the frame that shows "copied".
