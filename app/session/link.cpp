@@ -20,7 +20,6 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "render/views/screen.h"
@@ -96,28 +95,6 @@ std::optional<std::size_t> CountIn(std::string_view text) {
     return count && *count <= kMost ? count : std::nullopt;
 }
 
-// Generated links name the version of each profile, so a link without one predates the versions.
-std::string AsBeforeVersions(std::string_view script) {
-    return raft::sim::PinProfiles(script, raft::sim::UnversionedName::kLegacy);
-}
-
-// Adds the version to an id such as "like:etcd:crash". Returns any other id unchanged.
-std::string PinScenario(std::string id, raft::sim::UnversionedName meaning) {
-    constexpr std::string_view kPrefix = raft::course::kProfileScenarioPrefix;
-    if (!id.starts_with(kPrefix)) return id;
-    std::string_view rest = std::string_view(id).substr(kPrefix.size());
-    const std::string name(raft::TakeUpTo(rest, ':'));
-    return id.replace(kPrefix.size(), name.size(), raft::sim::PinProfile(name, meaning));
-}
-
-// "#like:etcd" alone names no position in a run, and so means the newest version.
-void PinLegacyProfiles(Link& link) {
-    link.story = AsBeforeVersions(link.story);
-    for (std::string& action : link.actions) action = AsBeforeVersions(action);
-    if (link.page != 0 || link.NamesMoment())
-        link.scenario = PinScenario(link.scenario, raft::sim::UnversionedName::kLegacy);
-}
-
 template <class Value, class To>
 bool Keep(std::optional<Value> value, To& to) {
     if (!value) return false;
@@ -155,8 +132,7 @@ constexpr std::array<LinkParameter, 13> kLinkParameters{
       nullptr},
      {"experiment", "figure-16", "Open the experiments page with these arguments of `experiment`.",
       [](const std::string& value, Link& link) {
-          const std::string plan = AsBeforeVersions(value);
-          raft::sim::TokenReader reader(plan, {});
+          raft::sim::TokenReader reader(value, {});
           link.experiment = raft::verify::ReadPlan(reader).Text();
           return !reader.failed();
       }},
@@ -266,7 +242,6 @@ Result<Link> ParseLink(std::string_view text) {
     for (const std::string_view part : parts) {
         if (auto error = TakePart(part, link)) return *error;
     }
-    PinLegacyProfiles(link);
     const std::string current = raft::course::CurrentScenarioId(link.scenario);
     if (current != link.scenario && current.starts_with("lesson-")) {
         link.outdated = link.page > 1 || link.NamesMoment();
@@ -286,20 +261,17 @@ std::string FormatLink(const Link& link) {
         text += text.back() == '#' ? "" : "&";
         text.append(key).append("=").append(value);
     };
-    const auto pin = [](std::string_view script) {
-        return raft::sim::PinProfiles(script, raft::sim::UnversionedName::kNewest);
-    };
     if (!link.src.empty()) say("src", Escaped(link.src));
-    if (!link.story.empty()) say("story", PackText(pin(link.story)));
+    if (!link.story.empty()) say("story", PackText(link.story));
     if (link.page > 0) say("page", link.page == kLinkLastPage ? "end" : std::to_string(link.page));
     if (link.in_sandbox) text += "&freely";
     if (link.at) say("at", raft::sim::PrintDuration(*link.at));
     if (link.after) say("after", std::to_string(*link.after));
     std::string actions;
     for (const std::string& act : link.actions)
-        actions += (actions.empty() ? "" : ";") + Escaped(pin(act));
+        actions += (actions.empty() ? "" : ";") + Escaped(act);
     if (!actions.empty()) say("do", actions);
-    if (!link.experiment.empty()) say("experiment", Escaped(pin(link.experiment)));
+    if (!link.experiment.empty()) say("experiment", Escaped(link.experiment));
     if (link.until_page > 0) say("until", std::to_string(link.until_page));
     if (link.until) say("until", raft::sim::PrintDuration(*link.until));
     if (link.bare) text += "&bare";

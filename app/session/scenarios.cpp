@@ -21,7 +21,6 @@
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
 #include "raft/course/review_state.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -137,32 +136,7 @@ struct SessionParser {
     }
 };
 
-// A session's commands always name the version of a profile. If they do not, it was saved before
-// profiles had versions: returns its text with the profiles that it meant. Otherwise returns
-// nullopt.
-std::optional<std::string> WithLegacyProfiles(std::string_view text) {
-    const auto pin = [](std::string_view lines) {
-        return raft::sim::PinProfiles(lines, raft::sim::UnversionedName::kLegacy);
-    };
-    const bool possible =
-        text.starts_with(raft::course::kSessionFileHeader) && text.find("like ") != text.npos;
-    if (!possible || pin(text) == text) return std::nullopt;
-    std::string pinned;
-    while (!text.empty()) {
-        const std::string_view line =
-            text.substr(0, std::min(text.find('\n'), text.size() - 1) + 1);
-        text.remove_prefix(line.size());
-        // These comments hold script lines.
-        const bool nested = line.starts_with(kThen) || line.starts_with("# did: ") ||
-                            line.starts_with("# here: ") || line.starts_with("# text: ");
-        pinned += nested ? "#" + pin(line.substr(1)) : pin(line);
-    }
-    return pinned;
-}
-
 std::optional<SessionParser> Read(std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
     if (TakeLine(text) != raft::course::kSessionFileHeader) return std::nullopt;
     SessionParser reading;
     for (int number = 2; !text.empty(); ++number) reading.Take(TakeLine(text), number);
@@ -361,8 +335,6 @@ raft::LocalizedText HowMuch(std::size_t lines, bool ends_early) {
 }  // namespace
 
 Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
     auto parsed = raft::sim::ParseScript(text);
     auto saved = ParseSavedSession(text);
     const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
@@ -392,8 +364,6 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
     auto whole = LoadScriptText(source, text);
     if (whole.ok()) return std::move(whole.value());
     const auto parsed = raft::sim::ParseScript(text);

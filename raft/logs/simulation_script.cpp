@@ -177,13 +177,21 @@ void SetUpLike(ScriptBuilder& builder, const ClusterTrace& trace) {
     if (trace.system == &kHashiCorp && !sim::FindProfile(ToLower(like))) like = "nomad";
     if (trace.system == &kEtcd) like = "etcd";
     like = ToLower(like);
-    // The releases of etcd and OVSDB that have a profile differ in whether they hold pre-votes.
+    // Only newer releases of etcd and OVSDB hold pre-votes by default.
     const auto asks = [](const LogEvent& one) { return one.Is(LogEventKind::kAsksPreVote); };
     const bool prevote = std::ranges::any_of(trace.log_events, asks);
     if (like == "etcd" && !prevote) like = "etcd-3.4";
-    if (like == "ovsdb" && !prevote) like = "ovsdb-3.1";
     if (const auto profile = sim::FindProfile(like))
         builder.Do(std::string("like ") + sim::Profiles()[*profile].name);
+    if (like == "ovsdb" && !prevote) builder.Do("set prevote off");
+    if (trace.system == &kMongoDb) {
+        builder.Do("set election-timeout 10s..11500ms",
+                   _("MongoDB's protocol only resembles Raft. These options approximate its "
+                     "elections."));
+        for (const char* setting :
+             {"heartbeat 1s", "prevote log-only", "checkquorum on", "trust never"})
+            builder.Do(std::string("set ") + setting);
+    }
     const NodeOptions options = builder.cluster.options().node;
     const Micros timeout = trace.election_timeout;
     if (trace.timeout_logged && timeout != options.election_timeout_min) {

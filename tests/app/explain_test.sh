@@ -94,10 +94,17 @@ says "not in chronological order" explain back.log
 
 # The simulated cluster has the real one's leaders; without the faults it keeps the first.
 "$program" explain "$logs"/etcd-text/*.gz --as-script >try.raft
-grep -q '^like etcd' try.raft && ! grep -q 'another leader' try.raft || fail "the script: $(cat try.raft)"
+grep -q '^like etcd' try.raft && ! grep -q 'a different leader' try.raft || fail "the script: $(cat try.raft)"
 grep -vE '^(crash|restart|pause|resume|isolate|heal|transfer)' try.raft >no-faults.raft
 echo "expect term 1" >>no-faults.raft
 "$program" run no-faults.raft >/dev/null || fail "leaders change without a fault"
+
+# A release without a profile is simulated with the nearest options.
+for case in "mongodb:set election-timeout 10s" "ovsdb:set prevote off" "rabbitmq:like rabbitmq"; do
+    "$program" explain "$logs/${case%%:*}"/*.gz --as-script >try.raft
+    grep -q "^${case#*:}" try.raft && ! grep -qE '^# (like|set) ' try.raft &&
+        "$program" run try.raft >/dev/null || fail "the script: $(cat try.raft)"
+done
 
 says "the log of 72620a349faa96dd is missing" explain "$logs"/etcd-text/s[12].log.gz
 says "no leader was elected in these terms" explain plain --terms 900

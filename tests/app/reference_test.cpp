@@ -117,11 +117,9 @@ std::string Profiles() {
     std::string text =
         "\n## Profiles\n\nThese are the arguments of [`like`](#like). A name without a version, "
         "such as `etcd`, selects the system's newest profile. Name the version in a script or link "
-        "that must keep its meaning. In a saved session, or a link that contains commands or a "
-        "position, a name without a version selects the options that it had before profiles had "
-        "versions.\n" +
+        "that must keep its meaning.\n" +
         TableHead({"Profile", "System", "Changes between releases"});
-    for (const raft::sim::Profile& row : raft::sim::ListedProfiles().subspan(1))
+    for (const raft::sim::Profile& row : raft::sim::Profiles().subspan(1))
         text += Row({Code(row.name), row.Release(), row.changed.english()});
     return text;
 }

@@ -9,8 +9,6 @@
 #include <set>
 
 #include "app/session/link.h"
-#include "app/session/packed_text.h"
-#include "app/session/session_file.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "tests/app/helpers.h"
@@ -80,43 +78,6 @@ TEST_CASE("systems guide: an id without a version means the newest release that 
     CHECK(session::LoadScript("#like:etcd:five").value().source == "like:etcd-3.4:five");
     CHECK(session::LoadScript("like:etcd-9").error().english().find("etcd-3.5") !=
           std::string::npos);
-}
-
-TEST_CASE("systems guide: sessions and links from before the versions replay as they did") {
-    const std::string run =
-        "cluster 3\nlike etcd\ntimeout S1\nrun 1s\nisolate S3\nrun 40s\nheal\nrun 5s\n";
-    const auto profile_of = [](const Result<session::LoadedScript>& script) {
-        REQUIRE(script.ok());
-        session::Session session(script.value());
-        session.document().FinishScript();
-        return std::string(raft::sim::Profiles()[session.cluster().options().like].name);
-    };
-    const std::string header = "# raftarium session\n";
-    CHECK(profile_of(session::LoadScriptText("old", header + run + "# end\n")) ==
-          "etcd-3.4-legacy");
-    const auto lesson = session::ParsePartialSession(header + run + "# text: like nats\n# end\n");
-    CHECK(lesson->homework.lesson == "like nats-2.9\n");
-    for (const std::string& link :
-         {"#story=" + session::PackText(run), std::string("#do=like+etcd;1s"),
-          std::string("#like:etcd&at=2s"), std::string("#like:etcd:crash&page=1")}) {
-        CHECK_MESSAGE(profile_of(session::LoadScript(link)) == "etcd-3.4-legacy", link);
-    }
-    CHECK(session::ParseLink("#experiment=failover+like+ovsdb")
-              .value()
-              .experiment.find("ovsdb-3.1") != std::string::npos);
-
-    // A script file means the newest version, and so do the session and the link made from it.
-    const auto script = session::LoadScriptText("new", run);
-    CHECK(profile_of(script) == "etcd-3.5");
-    session::Session session(script.value());
-    session.document().FinishScript();
-    CHECK(profile_of(session::LoadScriptText("saved", session::SessionText(session))) ==
-          "etcd-3.5");
-    CHECK(profile_of(session::LoadScript(session::FormatLink({.story = run}))) == "etcd-3.5");
-
-    raft::sim::ClusterOptions then = raft::sim::OptionsLike(*raft::sim::FindProfile("etcd-3.4"));
-    then.node.term_resets_timer = then.node.config_when_applied = false;
-    CHECK(raft::sim::OptionsLike(*raft::sim::FindProfile("etcd-3.4-legacy")).node == then.node);
 }
 
 TEST_CASE("systems guide: a system's preset sets the speed until the user chooses one") {

@@ -48,7 +48,7 @@ TEST_CASE("real systems: the `like` profiles reproduce the measured facts") {
         all += 1;
         if (held < 5) not_always += line.substr(0, colon) + " " + std::to_string(held) + " ";
     }
-    CHECK(all == 165);
+    CHECK(all == 151);
     // Known exceptions. The windows for a successor rest on a single measurement; Consul's waits
     // for term 2, which its first, rejected candidate starts. That Consul readmits a restarted
     // server immediately is not modeled.
@@ -64,7 +64,7 @@ TEST_CASE("real systems: failover times are in the measured range as often as ex
     // trials, and have its median between the two.
     const std::map<std::string, MeasuredFailover> second_series = {
         {"etcd-3.5", {1100, 1330, 5320, 30}}, {"ovsdb-4.0", {780, 1380, 1830, 30}}};
-    for (std::uint8_t position = 1; position < ListedProfiles().size(); ++position) {
+    for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
         const std::string name = Profiles()[position].name;
         CAPTURE(name);
         MeasuredFailover real = Profiles()[position].failover;

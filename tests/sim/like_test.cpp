@@ -46,21 +46,8 @@ TEST_CASE("like: a name without a version means the newest, and is printed with 
     CHECK(printed("like ovsdb") == "like ovsdb-4.0");
     CHECK(printed("like nats") == "like nats-2.15");
     CHECK(printed("like rabbitmq") == "like rabbitmq-4.3");
-    for (const char* line : {"like etcd-3.6", "like zookeeper"}) {
+    for (const char* line : {"like etcd-3.6", "like zookeeper"})
         CHECK(printed(line).find("etcd-3.4, etcd-3.5") != std::string::npos);
-        CHECK(printed(line).find("legacy") == std::string::npos);
-    }
-}
-
-TEST_CASE("like: only the arguments of like are given a version") {
-    CHECK(PinProfiles(
-              "at 1s LIKE etcd # like etcd\nsay \"a \\\" like etcd\"\nput etcd nats\nlike nats\r\n",
-              UnversionedName::kNewest) ==
-          "at 1s LIKE etcd-3.5 # like etcd\nsay \"a \\\" like etcd\"\nput etcd nats\nlike "
-          "nats-2.15\r\n");
-    CHECK(
-        PinProfiles("failover like vault,etcd, nats vs like etcd-3.5", UnversionedName::kLegacy) ==
-        "failover like vault,etcd-3.4-legacy, nats-2.9 vs like etcd-3.5");
 }
 
 TEST_CASE("like: with manual apply, a committed configuration waits to be applied") {
@@ -123,7 +110,7 @@ TEST_CASE("like: a dead leader's last heartbeat does not hide its closed connect
 }
 
 TEST_CASE("like: the fuzzer finds only the known bugs of the real system") {
-    for (std::uint8_t position = 1; position < ListedProfiles().size(); ++position) {
+    for (std::uint8_t position = 1; position < Profiles().size(); ++position) {
         bool failed = false;
         for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(30), 10); ++seed) {
             CAPTURE(position);

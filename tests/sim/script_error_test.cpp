@@ -183,7 +183,7 @@ constexpr Row kSentences[] = {
      "hidden-rule, tick, clock, delivery, persist, "
      "apply, requests, trust, election-timer, suspect-after, quorum-timeout, quorum-check, vote, "
      "leader-disk, start-entries, evict-after, rejoin-after, admit-after, auto-join, catch-up, "
-     "forward, default-read, dirty-reads, error-at-step-down, hand-over, restart-fresh, "
+     "forward, default-read, error-at-step-down, hand-over, restart-fresh, "
      "term-resets-timer, ignore-empty-votes or config-when-applied), "
      "found the end of the line"},
     {"set prevote maybe", 13, "expected off, on or log-only, found \"maybe\""},

@@ -748,10 +748,6 @@ void Clients::AfterRead(Simulation& sim, Server& server, Request& request, Event
     if (request.read == ReadMode::kSnapshot && snapshot != nullptr) {
         reply.value = ValueIn(MachineFromSnapshot(snapshot), request.key);
         reply.state = snapshot->last_included;
-    } else if (request.read == ReadMode::kLocal && sim.options.dirty_reads) {
-        reply.state = node.log().last();
-        reply.value =
-            ValueIn(server.MachineAsOf(reply.state.index, sim.options.sessions), request.key);
     } else {
         reply.value = ValueIn(server.machine(), request.key);
         reply.state = StateOf(server);

@@ -61,7 +61,6 @@ struct ClusterOptions {
     bool catch_up = true;
     bool forward = false;
     DefaultRead default_read = DefaultRead::kReadIndex;
-    bool dirty_reads = false;
     bool error_at_step_down = false;
     bool hand_over = false;
     bool restart_fresh = false;
@@ -145,7 +144,6 @@ enum class OptionName : std::uint8_t {
     kCatchUp,
     kForward,
     kDefaultRead,
-    kDirtyReads,
     kErrorAtStepDown,
     kHandOver,
     kRestartFresh,
@@ -371,10 +369,6 @@ inline constexpr OptionSpec kOptions[] = {
        "leader, and local that of any server; both can return stale data. lease needs checkquorum, "
        "and uses ReadIndex while the leader has no lease."),
      0, "§6.4"},
-    {"dirty-reads", OptionName::kDirtyReads, &ClusterField<&ClusterOptions::dirty_reads>,
-     OptionKind::kOnOff, "on|off",
-     _("Whether local reads also see uncommitted entries, which may be overwritten later."), 0,
-     "MongoDB: read concern local"},
     {"error-at-step-down", OptionName::kErrorAtStepDown,
      &ClusterField<&ClusterOptions::error_at_step_down>, OptionKind::kOnOff, "on|off",
      _("Whether a leader that steps down returns an error for all pending commands."), 0,

@@ -109,11 +109,20 @@ std::string FieldsList() {
     return text;
 }
 
+std::string ProfilesList() {
+    constexpr std::size_t kWidth = 18;
+    std::string text;
+    for (const Profile& profile : Profiles().subspan(1))
+        text += Padded("  " + std::string(profile.name), kWidth) + profile.Release() + "\n";
+    return text;
+}
+
 std::string HelpOn(const CommandSpec& row, Language language) {
     const std::string parts = row.parts.In(language);
     std::string text = std::string(row.usage) + "\n" + row.sentence.In(language) + "\n";
     if (!parts.empty()) text += parts + "\n";
     if (row.parse == &ParseSet) text += OptionsList(language);
+    if (EqualsIgnoreCase(row.word, "like")) text += ProfilesList();
     if (EqualsIgnoreCase(row.word, "events")) text += KindsList();
     if (EqualsIgnoreCase(row.word, "inject")) text += FieldsList();
     text += std::string(kExample.In(language)) + row.example + "\n";

@@ -1,4 +1,4 @@
-// The profiles of the nine real systems that were measured.
+// The profiles of real systems.
 
 #include "raft/sim/script/profiles.h"
 
@@ -22,10 +22,6 @@ constexpr const char* kNewerReleasesMeasuredOn = "2026-12-25";
 
 // What the releases of one system have in common.
 constexpr MsgId kEtcdChanges = _("Pre-vote is off by default in etcd 3.4, and on since 3.5.");
-constexpr MsgId kEtcd34LeftOut =
-    _("A pending request fails after 7 s. A write waits for the leader's own disk. "
-      "Each restart adds an entry. A removed server exits by itself.");
-constexpr MeasuredFailover kEtcd34Failover = {1050, 1350, 1920, 8};
 constexpr MsgId kOvsdbChanges =
     _("According to its source code, OVSDB has had pre-vote since 3.3.0. Since 3.7.0, it also "
       "protects the leader when only one "
@@ -137,18 +133,6 @@ constexpr Profile kProfiles[] = {
      .failover = {340, 460, 540, 3, kNewerReleasesMeasuredOn},
      .speed = 500,
      .changed = kRabbitMqChanges},
-    {.name = "mongodb-8.3",
-     .title = "MongoDB",
-     .version = "8.3.7",
-     .documented = "election-timeout 10s..11500ms, prevote log-only, trust never",
-     .measured = "checkquorum on, membership single, default-read leader, dirty-reads on, "
-                 "error-at-step-down on, hand-over on",
-     .fitted = "heartbeat 1s",
-     .left_out = _("Its protocol only resembles Raft: followers pull entries. A leader writes "
-                   "no-ops periodically. After an election, writes wait 5 to 9 s for a frozen "
-                   "member. A new member votes only after 12 s."),
-     .failover = {9400, 9800, 10800, 8},
-     .speed = 2000},
     {.name = "nats-2.15",
      .title = "NATS",
      .version = "2.15.1",
@@ -174,31 +158,11 @@ constexpr Profile kProfiles[] = {
                    "periodic, config-when-applied on",
      .measured = "prevote off, term-resets-timer on, membership single, catch-up off, leader-disk "
                  "blocks, forward on, hand-over on",
-     .left_out = kEtcd34LeftOut,
-     .failover = kEtcd34Failover,
+     .left_out = _("A pending request fails after 7 s. A write waits for the leader's own disk. "
+                   "Each restart adds an entry. A removed server exits by itself."),
+     .failover = {1050, 1350, 1920, 8},
      .speed = 500,
      .changed = kEtcdChanges},
-    {.name = "ovsdb-3.1",
-     .title = "OVSDB",
-     .version = "3.1.0",
-     .documented = kOvsdbTiming,
-     .measured = "prevote off, membership single, forward on, default-read local",
-     .fitted = "quorum-timeout 1500ms",
-     .left_out = _("A leader that steps down starts an election immediately. Its exit command "
-                   "transfers leadership; simulate that with \"transfer\"."),
-     .failover = {760, 1225, 3100, 30, kNewerReleasesMeasuredOn},
-     .speed = 500,
-     .changed = kOvsdbChanges},
-    {.name = "rabbitmq-4.2",
-     .title = "RabbitMQ",
-     .version = "4.2.5",
-     .documented = "prevote log-only",
-     .measured = "checkquorum off, membership single, forward on",
-     .fitted = kRabbitMqFitted,
-     .left_out = kRabbitMqLeftOut,
-     .failover = {360, 400, 520, 3},
-     .speed = 500,
-     .changed = kRabbitMqChanges},
     {.name = "nats-2.9",
      .title = "NATS",
      .version = "2.9.10",
@@ -212,26 +176,7 @@ constexpr Profile kProfiles[] = {
      .failover = {3190, 4965, 8580, 30, kNewerReleasesMeasuredOn},
      .speed = 1000,
      .changed = kNatsChanges},
-
-    // Not listed: what `like etcd` set before profiles had versions, to replay old runs exactly.
-    {.name = "etcd-3.4-legacy",
-     .title = "etcd",
-     .version = "3.4.23",
-     .documented =
-         "election-timeout 1s..1900ms, heartbeat 100ms, checkquorum on, quorum-check periodic",
-     .measured = "prevote off, membership single, catch-up off, leader-disk blocks, forward on, "
-                 "hand-over on",
-     .left_out = kEtcd34LeftOut,
-     .failover = kEtcd34Failover,
-     .speed = 500,
-     .changed = _("This profile only replays old sessions and links. Use etcd-3.4, which adds "
-                  "term-resets-timer and config-when-applied.")},
 };
-constexpr std::size_t kUnlistedProfiles = 1;
-
-// The profiles that set exactly what these systems' names set before profiles had versions.
-constexpr std::string_view kLegacyProfiles[] = {"etcd-3.4-legacy", "ovsdb-3.1", "rabbitmq-4.2",
-                                                "nats-2.9"};
 
 void PutSettings(ClusterOptions& options, std::string_view settings) {
     while (!settings.empty()) {
@@ -249,26 +194,10 @@ bool IsSetByProfiles(OptionName name) {
            name == kMembership;
 }
 
-// Returns the length of the word, separator, quoted text or comment at the start of `text`.
-// REQUIRES: `text` is not empty.
-std::size_t ScriptTokenLength(std::string_view text) {
-    const std::size_t line = std::min(text.find('\n'), text.size());
-    if (text.front() == '#') return line;
-    if (text.front() != '"')
-        return std::clamp<std::size_t>(text.find_first_of(" \t\r\n,#\""), 1, text.size());
-    std::size_t end = 1;
-    while (end < line && text[end] != '"') end += text[end] == '\\' ? 2 : 1;
-    return std::min(end + 1, line);
-}
-
 }  // namespace
 
 std::span<const Profile> Profiles() {
     return kProfiles;
-}
-
-std::span<const Profile> ListedProfiles() {
-    return Profiles().first(Profiles().size() - kUnlistedProfiles);
 }
 
 std::string Profile::Release() const {
@@ -277,11 +206,11 @@ std::string Profile::Release() const {
 
 std::vector<std::string> ProfileNames() {
     std::vector<std::string> names;
-    for (const Profile& profile : ListedProfiles()) {
+    for (const Profile& profile : Profiles()) {
         if (std::ranges::count(names, profile.system()) == 0) names.emplace_back(profile.system());
     }
-    for (const Profile& profile : ListedProfiles().subspan(1)) names.emplace_back(profile.name);
-    std::sort(names.end() - std::ssize(ListedProfiles()) + 1, names.end());
+    for (const Profile& profile : Profiles().subspan(1)) names.emplace_back(profile.name);
+    std::sort(names.end() - std::ssize(Profiles()) + 1, names.end());
     return names;
 }
 
@@ -294,30 +223,6 @@ std::optional<std::uint8_t> FindProfile(std::string_view name) {
             return i;
     }
     return std::nullopt;
-}
-
-std::string_view PinProfile(std::string_view name, UnversionedName meaning) {
-    for (const std::string_view legacy : kLegacyProfiles) {
-        if (!EqualsIgnoreCase(legacy.substr(0, legacy.find('-')), name)) continue;
-        return meaning == UnversionedName::kLegacy ? legacy : kProfiles[*FindProfile(name)].name;
-    }
-    return name;
-}
-
-std::string PinProfiles(std::string_view text, UnversionedName meaning) {
-    std::string pinned;
-    bool is_argument = false;   // The next word is an argument of `like`.
-    bool was_argument = false;  // The previous word was one, so a comma continues the list.
-    while (!text.empty()) {
-        const std::string_view token = text.substr(0, ScriptTokenLength(text));
-        text.remove_prefix(token.size());
-        pinned += is_argument ? PinProfile(token, meaning) : token;
-        if (token == " " || token == "\t") continue;
-        const bool continues = token == "," && was_argument;
-        was_argument = is_argument;
-        is_argument = continues || EqualsIgnoreCase(token, "like");
-    }
-    return pinned;
 }
 
 ClusterOptions OptionsLike(std::uint8_t profile, ClusterOptions options) {

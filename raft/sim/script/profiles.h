@@ -39,7 +39,7 @@ struct Profile {
     MsgId left_out{};         // Observed behavior that the profile does not model.
     MeasuredFailover failover{};
     std::int64_t speed = 0;  // Playback speed, in virtual microseconds per real millisecond.
-    MsgId changed{};         // How it differs from the system's other profile, and since when.
+    MsgId changed{};         // How the system's measured releases differ, and since when.
 
     // "etcd"
     [[nodiscard]] std::string_view system() const {
@@ -51,27 +51,11 @@ struct Profile {
 
 // Returns all profiles. Index 0 is "paper", which sets nothing and was not measured.
 [[nodiscard]] std::span<const Profile> Profiles();
-// Returns the first part of `Profiles()`, without those that exist only to replay old runs.
-[[nodiscard]] std::span<const Profile> ListedProfiles();
 // Returns the names to offer: those of the systems, then those of their versions.
 [[nodiscard]] std::vector<std::string> ProfileNames();
 // Returns the index in `Profiles()` of `name`, ignoring case, or nullopt. "etcd-3.4" and
 // "etcd-3.4.23" name a version, and "etcd" names the newest.
 [[nodiscard]] std::optional<std::uint8_t> FindProfile(std::string_view name);
-
-// What a system's name without a version stands for.
-enum class UnversionedName : std::uint8_t {
-    kNewest,
-    // What it meant before profiles had versions. Sessions and links are now always written with
-    // versions, so one without them dates from that time.
-    kLegacy,
-};
-// Returns the name of the profile that `name` stands for, if `name` is a system without a version
-// whose meaning has changed. Otherwise returns `name`.
-[[nodiscard]] std::string_view PinProfile(std::string_view name, UnversionedName meaning);
-// Applies `PinProfile` to the arguments of each `like` in a script or in the text of an experiment.
-// Quoted text and comments are unchanged.
-[[nodiscard]] std::string PinProfiles(std::string_view text, UnversionedName meaning);
 
 // Returns `options` with the profile applied. Options that only other profiles set return to their
 // defaults. Faults, injected bugs and manual-control options are kept. REQUIRES: profile <

@@ -221,7 +221,7 @@ class SystemPageWriter {
 // Draws a button for each page, wrapping as needed. Returns the bottom y.
 float DrawSystemTabs(const View& view, Vec2 corner, float width) {
     const Theme& theme = view.theme;
-    const auto profiles = raft::sim::ListedProfiles();
+    const auto profiles = raft::sim::Profiles();
     std::size_t chosen = *view.ui.real_systems_page;
     if (!HasOpenDialog(view.ui)) NavigateColumns(chosen, profiles.size());
     ImguiCanvas canvas = WindowCanvas(view);
