@@ -11,7 +11,7 @@ raftarium_library(app_blackbox
     test_report.cpp
     test_run.cpp
     test_search.cpp)
-target_link_libraries(app_blackbox PUBLIC app_os PRIVATE raft_logs)
+target_link_libraries(app_blackbox PUBLIC app_os)
 
 # The Go sources that are compiled together with a lab solution.
 set(lab ${CMAKE_CURRENT_SOURCE_DIR}/lab)

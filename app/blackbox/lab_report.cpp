@@ -11,8 +11,6 @@
 #include <utility>
 #include <vector>
 
-#include "raft/logs/trace_scripts.h"
-
 namespace app::blackbox {
 
 namespace {
@@ -276,7 +274,7 @@ class LabReporter {
                 .detail = Say(failure_["detail"]),
                 .rule = rule_ == nullptr ? MsgId() : rule_->source,
                 .text = Heading() + "\n" + Timeline() + Verdict() + Repeatability(),
-                .script = Script()};
+                .json_trace = JsonTrace()};
     }
 
   private:
@@ -443,11 +441,6 @@ class LabReporter {
         if (kind_.in_figure_3) verdict["property"] = kind_.name.english();
         add(std::move(verdict), end);
         return trace;
-    }
-
-    [[nodiscard]] std::string Script() const {
-        return raft::logs::ScriptOfJsonTrace(JsonTrace()).script +
-               "\n# For raftarium test --replay:\n" + LabPlanText(plan_);
     }
 
     const LabFinding& finding_;

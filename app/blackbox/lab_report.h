@@ -1,4 +1,4 @@
-// Reports a run of a lab solution: as text, and as a script that the window can play.
+// Reports a run of a lab solution: as text, and as a JSON trace.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@ struct LabReport {
     std::string detail{};
     raft::MsgId rule{};  // Where the paper states the rule that was likely broken; empty: unknown.
     std::string text{};  // The timeline, the failure and its likely cause.
-    std::string script{};  // Shows the run, and has its plan in comments.
+    std::string json_trace{};  // The run, in the format of docs/tools/json-trace.md.
 };
 
 // REQUIRES: the run has failed.

@@ -7,21 +7,21 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
+#include "app/log_import/log_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/json.h"
-#include "app/session/log_files.h"
-#include "raft/logs/jsonl_run.h"
-#include "raft/logs/log_format.h"
-#include "raft/logs/text_report.h"
-#include "raft/logs/timestamps.h"
-#include "raft/logs/trace_scripts.h"
+#include "raft/log_analysis/jsonl_run.h"
+#include "raft/log_analysis/log_format.h"
+#include "raft/log_analysis/text_report.h"
+#include "raft/log_analysis/timestamps.h"
+#include "raft/log_analysis/trace_scripts.h"
 
 namespace app::cli {
 
 namespace {
 
-namespace logs = raft::logs;
+namespace logs = raft::log_analysis;
 using logs::kNobody;
 
 constexpr Usage kExplainUsage{
@@ -70,7 +70,7 @@ struct ExplainOptions {
 // Ctrl+C stops reading an endless pipe such as `journalctl -f`; the input so far is analyzed.
 Result<logs::LogImport> ReadLogs(const ExplainOptions& options) {
     using std::chrono::steady_clock;
-    session::LogFiles files(options.files);
+    log_import::LogFiles files(options.files);
     const TerminationSignals ctrl_c(nullptr, TerminationSignals::Set::kInterrupt);
     ProgressLine progress;
     auto hint_at = steady_clock::now() + std::chrono::seconds(10);

@@ -16,6 +16,7 @@
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"
+#include "raft/log_analysis/trace_scripts.h"
 
 namespace app::cli {
 
@@ -167,6 +168,8 @@ Result<Tester> ProgramTester(const TestCommandOptions& options,
 ReportedFailure LabFailure(const blackbox::LabFinding& finding, Language language) {
     const blackbox::LabReport report = ReportLabFinding(finding, language);
     const blackbox::LabPlan& plan = finding.run.plan;
+    const std::string script = raft::log_analysis::ScriptOfJsonTrace(report.json_trace).script +
+                               "\n# For raftarium test --replay:\n" + LabPlanText(plan);
     return {{{"kind", "failure"},
              {"stage", NameOf(plan.stage)},
              {"seed", plan.seed},
@@ -177,7 +180,7 @@ ReportedFailure LabFailure(const blackbox::LabFinding& finding, Language languag
              {"steps", plan.steps->size()},
              {"repeats", finding.repeats},
              {"text", report.text},
-             {"script", report.script}},
+             {"script", script}},
             finding.run.output};
 }
 

@@ -7,6 +7,7 @@ raftarium_library(app_session
     demo_cluster.cpp
     document.cpp
     drive.cpp
+    dropped_files.cpp
     event_feed.cpp
     frame.cpp
     fuzz_job.cpp
@@ -15,7 +16,6 @@ raftarium_library(app_session
     learning.cpp
     lesson_player.cpp
     link.cpp
-    log_files.cpp
     main_loop.cpp
     other_runs.cpp
     packed_text.cpp
@@ -28,7 +28,7 @@ raftarium_library(app_session
     undo_stack.cpp)
 target_link_libraries(app_session
     PUBLIC app_os render_views nlohmann_json::nlohmann_json
-    PRIVATE imgui_backends zlib_library)
+    PRIVATE app_log_import imgui_backends zlib_library)
 
 set(RAFTARIUM_SITE_URL "" CACHE STRING "Address of the published web app, which shared links open")
 if(NOT RAFTARIUM_SITE_URL MATCHES "^(https?://[^# \"]+)?$")

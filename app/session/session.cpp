@@ -4,15 +4,12 @@
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
 #include <utility>
 #include <variant>
 
 #include "app/session/analyses.h"
-#include "app/session/log_files.h"
 #include "app/session/session_file.h"
 #include "raft/base/check.h"
-#include "raft/logs/trace_scripts.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
@@ -451,32 +448,6 @@ void Session::LoadInBackground(LoadedScript script, std::size_t page) {
     next.Begin(std::move(script));
     if (document.script().saved) next.jobs_->Append([&document] { return document.ReplaySlice(); });
     if (page > 1) next.jobs_->SeekPage(page);
-    RunInitialSlices();
-}
-
-static Result<LoadedScript> RecordingIn(LogFiles& files) {
-    const auto reading = files.TakeResult();
-    if (!reading.ok()) return Error{reading.error()};
-    const raft::logs::ClusterTrace& trace = reading.value().traces[0];
-    return LoadScriptText("recording.raft", ReplayScript(trace, AnalyzeTrace(trace),
-                                                         raft::kDistantPast, trace.ends_at));
-}
-
-void Session::OpenDropped(const std::vector<std::string>& paths) {
-    std::error_code problem;
-    if (!std::filesystem::is_directory(paths[0], problem) &&
-        std::ranges::none_of(paths, LooksLikeLog)) {
-        return Apply(views::OpenScenario{paths[0]});
-    }
-    Session& next = CreateNext();
-    next.jobs_->Append([&next, files = std::make_shared<LogFiles>(paths)] {
-        next.jobs_->SetStatus({.what = _("Reading logs"), .detail = files->ProgressText()});
-        if (!files->Step()) return false;
-        auto script = RecordingIn(*files);
-        if (!script.ok()) next.jobs_->Fail(script.error());
-        if (script.ok()) next.files_.imported = std::move(script.value());
-        return true;
-    });
     RunInitialSlices();
 }
 

@@ -109,8 +109,8 @@ def program():
 
 def chinese():
     """Returns the Chinese catalog without the messages that only the desktop program uses."""
-    patterns = ("raft/**/*", "render/**/*", "app/session/*", "app/web/*", "app/os/files.*",
-                "app/export/figure.*")
+    patterns = ("raft/**/*", "render/**/*", "app/log_import/*", "app/session/*", "app/web/*",
+                "app/os/files.*", "app/export/figure.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
                   if path.suffix in (".h", ".cpp") and not path.match("raft/course/exam*"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",

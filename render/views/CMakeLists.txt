@@ -60,4 +60,4 @@ raftarium_library(render_views
     stage/ring_stage.cpp
     stage/roles.cpp
     stage/terms.cpp)
-target_link_libraries(render_views PUBLIC raft_course raft_logs render_widgets)
+target_link_libraries(render_views PUBLIC raft_course render_widgets)

@@ -10,7 +10,7 @@ export LC_ALL=C
 python3 - "$1" "${2:-1000}" "$(dirname "$0")/../.." <<'END'
 import glob, gzip, os, re, statistics, subprocess, sys, tempfile
 program, size, root = sys.argv[1], int(sys.argv[2]) * 10**6, sys.argv[3]
-tables = ''.join(open(f).read() for f in glob.glob(root + '/raft/logs/systems/*.cpp'))
+tables = ''.join(open(f).read() for f in glob.glob(root + '/raft/log_analysis/systems/*.cpp'))
 rows = [raw or plain.replace('\\"', '"') for raw, plain in re.findall(r'LogEventKind::\w+,\s+(?:R"\((.*)\)"|"(.*)")[,}]', tables)]
 keys = [max(re.split(r'\{\w*\}|=', row.split('|')[0]), key=len) for row in rows]
 incident = gzip.open(root + '/tests/app/logs/etcd/s1.log.gz').read()

@@ -57,12 +57,25 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
 }
 
 // The folders from the bottom up: each includes only itself and those before it.
-constexpr std::string_view kLayers[] = {
-    "raft/base/",        "raft/protocol/",   "raft/sim/cluster/", "raft/sim/script/",
-    "raft/sim/history/", "raft/sim/events/", "raft/logs/",        "raft/verify/",
-    "raft/course/",      "render/widgets/",  "render/views/",     "app/os/",
-    "app/session/",      "app/export/",      "app/blackbox/",     "app/cli/",
-    "app/desktop/",      "app/web/"};
+constexpr std::string_view kLayers[] = {"raft/base/",
+                                        "raft/protocol/",
+                                        "raft/sim/cluster/",
+                                        "raft/sim/script/",
+                                        "raft/sim/history/",
+                                        "raft/sim/events/",
+                                        "raft/log_analysis/",
+                                        "raft/verify/",
+                                        "raft/course/",
+                                        "render/widgets/",
+                                        "render/views/",
+                                        "app/os/",
+                                        "app/log_import/",
+                                        "app/session/",
+                                        "app/export/",
+                                        "app/blackbox/",
+                                        "app/cli/",
+                                        "app/desktop/",
+                                        "app/web/"};
 
 std::size_t LayerOf(std::string_view path) {
     std::size_t layer = std::size(kLayers) - 1;
@@ -70,11 +83,29 @@ std::size_t LayerOf(std::string_view path) {
     return layer;
 }
 
-bool ReachesUp(const std::string& path, std::string_view line) {
+// The leaves: folders that the visualizer does not depend on.
+constexpr std::string_view kLeaves[] = {"raft/log_analysis/", "app/log_import/", "app/blackbox/"};
+
+// Apart from a leaf's own files, only these may include it. All are .cpp files, so that no header
+// passes a leaf on.
+bool MayIncludeLeaf(std::string_view path, std::string_view leaf) {
+    if (path.starts_with(leaf)) return true;
+    if (path.starts_with("app/cli/")) return path.ends_with(".cpp");
+    if (leaf == "app/blackbox/") return false;
+    return path.starts_with("app/log_import/") || path == "app/session/dropped_files.cpp";
+}
+
+// Returns why `line` of the file `path` breaks the layering, or "" if it does not.
+std::string_view LayeringError(std::string_view path, std::string_view line) {
     constexpr std::string_view kInclude = "#include \"";
-    if (path.starts_with("tests/") || !line.starts_with(kInclude)) return false;
-    line.remove_prefix(kInclude.size());
-    return LayerOf(line) > LayerOf(path);
+    if (path.starts_with("tests/") || !line.starts_with(kInclude)) return "";
+    const std::string_view header = line.substr(kInclude.size());
+    if (LayerOf(header) > LayerOf(path)) return "includes a folder of a higher layer";
+    for (const std::string_view leaf : kLeaves) {
+        if (header.starts_with(leaf) && !MayIncludeLeaf(path, leaf))
+            return "only the entry points may include log analysis or the black-box testers";
+    }
+    return "";
 }
 
 bool IsSystemSpecific(const std::string& path, const std::string& line) {
@@ -105,7 +136,8 @@ int CountErrors(const std::string& path) {
             report(number, "Chinese belongs in assets/translations, where translators find it");
         }
         if (IsSystemSpecific(path, line)) report(number, "only app/os/ includes system headers");
-        if (ReachesUp(path, line)) report(number, "includes a folder of a higher layer");
+        if (const auto error = LayeringError(path, line); !error.empty())
+            report(number, std::string(error));
         for (const Ban& ban : kBans) {
             if (path.starts_with(ban.folder) && line.find(ban.text) != std::string::npos) {
                 report(number, std::string(ban.text) + ": " + std::string(ban.because));
@@ -149,6 +181,19 @@ TEST_CASE("lint: every source file obeys its folder's bans and the layout limits
         }
     }
     CHECK(errors == 0);
+}
+
+TEST_CASE("lint: only the entry points may include a leaf") {
+    const auto allowed = [](std::string_view path, const std::string& folder) {
+        return LayeringError(path, "#include \"" + folder + "any.h\"").empty();
+    };
+    CHECK(allowed("app/cli/explain.cpp", "raft/log_analysis/"));
+    CHECK(allowed("app/session/dropped_files.cpp", "app/log_import/"));
+    CHECK_FALSE(allowed("app/cli/subcommands.h", "app/blackbox/"));
+    CHECK_FALSE(allowed("app/session/session.cpp", "app/log_import/"));
+    CHECK_FALSE(allowed("render/views/stage/diagram.cpp", "raft/log_analysis/"));
+    CHECK_FALSE(allowed("app/blackbox/lab_report.cpp", "raft/log_analysis/"));
+    CHECK_FALSE(allowed("app/desktop/window.cpp", "app/blackbox/"));
 }
 
 TEST_CASE("lint: every file that documents and comments mention exists") {

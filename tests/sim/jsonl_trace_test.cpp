@@ -9,17 +9,17 @@
 #include <variant>
 #include <vector>
 
-#include "raft/logs/jsonl_run.h"
-#include "raft/logs/log_reader.h"
-#include "raft/logs/text_report.h"
-#include "raft/logs/trace_scripts.h"
+#include "raft/log_analysis/jsonl_run.h"
+#include "raft/log_analysis/log_reader.h"
+#include "raft/log_analysis/text_report.h"
+#include "raft/log_analysis/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
-namespace raft::logs::jsonl_trace_test {
+namespace raft::log_analysis::jsonl_trace_test {
 
 namespace {
 
@@ -363,4 +363,4 @@ TEST_CASE("JSON trace: random lines give a report and a script that runs") {
     }
 }
 
-}  // namespace raft::logs::jsonl_trace_test
+}  // namespace raft::log_analysis::jsonl_trace_test

@@ -10,17 +10,17 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/logs/log_reader.h"
-#include "raft/logs/text_report.h"
-#include "raft/logs/timestamps.h"
-#include "raft/logs/trace_scripts.h"
+#include "raft/log_analysis/log_reader.h"
+#include "raft/log_analysis/text_report.h"
+#include "raft/log_analysis/timestamps.h"
+#include "raft/log_analysis/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/history/event_index.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
-namespace raft::logs::log_import_test {
+namespace raft::log_analysis::log_import_test {
 
 namespace {
 
@@ -276,4 +276,4 @@ TEST_CASE("log import: corrupted and mixed logs give an analysis and a valid scr
     }
 }
 
-}  // namespace raft::logs::log_import_test
+}  // namespace raft::log_analysis::log_import_test

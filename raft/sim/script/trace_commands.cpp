@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdio>
 #include <memory>
 #include <utility>
 
@@ -16,23 +15,6 @@
 namespace raft::sim {
 
 // ---- recorded ----
-
-// Formats microseconds since 1970 as "2026-12-23T05:49:51.210000".
-static std::string PrintWallClock(Micros at) {
-    namespace chrono = std::chrono;
-    const chrono::sys_time<chrono::microseconds> time{chrono::microseconds(at)};
-    const auto midnight = chrono::floor<chrono::days>(time);
-    const chrono::year_month_day date(midnight);
-    const chrono::hh_mm_ss clock(time - midnight);
-    std::array<char, 96> text{};
-    std::snprintf(text.data(), text.size(), "%04d-%02u-%02uT%02d:%02d:%02d.%06d",
-                  static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                  static_cast<unsigned>(date.day()), static_cast<int>(clock.hours().count()),
-                  static_cast<int>(clock.minutes().count()),
-                  static_cast<int>(clock.seconds().count()),
-                  static_cast<int>(clock.subseconds().count()));
-    return text.data();
-}
 
 // The inverse of `PrintWallClock`. The fraction of a second may be shorter or missing.
 static Micros ReadWallClock(TokenReader& reader) {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/logs/timestamps.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
@@ -120,7 +120,7 @@ std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
 // Returns the wall-clock time of day at `at`, with as many decimals as multiples of `step` need.
 std::string TimeOfDayText(Micros at, double step) {
     const std::size_t length = step >= 1e6 ? 8 : step >= 1e5 ? 10 : 12;
-    return raft::logs::FormatTimestamp(at).substr(11, length);
+    return raft::sim::PrintWallClock(at).substr(11, length);
 }
 
 class Diagram {
@@ -223,7 +223,7 @@ class Diagram {
             if (x + canvas_.MeasureText(text, style).x / 2 > area_.max.x) continue;
             canvas_.Text({x, y}, text, style);
             if (!clock) continue;
-            const std::string day = raft::logs::FormatTimestamp(whole).substr(0, 10);
+            const std::string day = raft::sim::PrintWallClock(whole).substr(0, 10);
             if (std::exchange(date, day) != day) canvas_.Text({x, y + style.size}, day, style);
         }
         key_top_ = y + style.size * (clock ? 2.5F : 1.5F);

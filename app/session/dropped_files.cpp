@@ -1,0 +1,42 @@
+// Opens the files that are dropped on the window: a script, or the logs of a real cluster.
+//
+// This is the only place where the window and the web app use log analysis. What they show is the
+// ordinary script that it returns.
+#include <algorithm>
+#include <filesystem>
+#include <memory>
+#include <utility>
+
+#include "app/log_import/log_files.h"
+#include "app/session/session.h"
+#include "raft/log_analysis/trace_scripts.h"
+
+namespace app::session {
+
+static Result<LoadedScript> ReplayOfLogs(log_import::LogFiles& files) {
+    const auto imported = files.TakeResult();
+    if (!imported.ok()) return Error{imported.error()};
+    const raft::log_analysis::ClusterTrace& trace = imported.value().traces[0];
+    return LoadScriptText("recording.raft", ReplayScript(trace, AnalyzeTrace(trace),
+                                                         raft::kDistantPast, trace.ends_at));
+}
+
+void Session::OpenDropped(const std::vector<std::string>& paths) {
+    std::error_code ignored;
+    if (!std::filesystem::is_directory(paths[0], ignored) &&
+        std::ranges::none_of(paths, log_import::LooksLikeLog)) {
+        return Apply(views::OpenScenario{paths[0]});
+    }
+    Session& next = CreateNext();
+    next.jobs_->Append([&next, files = std::make_shared<log_import::LogFiles>(paths)] {
+        next.jobs_->SetStatus({.what = _("Reading logs"), .detail = files->ProgressText()});
+        if (!files->Step()) return false;
+        auto script = ReplayOfLogs(*files);
+        if (!script.ok()) next.jobs_->Fail(script.error());
+        if (script.ok()) next.files_.imported = std::move(script.value());
+        return true;
+    });
+    RunInitialSlices();
+}
+
+}  // namespace app::session

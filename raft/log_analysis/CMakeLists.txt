@@ -1,0 +1,36 @@
+# Import and analysis of real clusters' logs.
+raftarium_library(raft_log_analysis
+    analysis_report.cpp
+    clock_alignment.cpp
+    jsonl_analysis.cpp
+    jsonl_line.cpp
+    jsonl_reader.cpp
+    jsonl_run_builder.cpp
+    jsonl_script.cpp
+    incidents.cpp
+    leader_terms.cpp
+    log_analysis.cpp
+    log_reader.cpp
+    outcome.cpp
+    pattern_matcher.cpp
+    replay_script.cpp
+    server_identity.cpp
+    simulation_script.cpp
+    text_report.cpp
+    timestamps.cpp
+    trace_builder.cpp
+    causes/cause_classifier.cpp
+    causes/change_facts.cpp
+    causes/departure_rules.cpp
+    causes/disruption_rules.cpp
+    causes/predecessor_rules.cpp
+    causes/quorum_rules.cpp
+    causes/stall_rules.cpp
+    systems/etcd_lines.cpp
+    systems/hashicorp_lines.cpp
+    systems/mongodb_lines.cpp
+    systems/nats_lines.cpp
+    systems/other_lines.cpp
+    systems/ovsdb_lines.cpp
+    systems/rabbitmq_lines.cpp)
+target_link_libraries(raft_log_analysis PUBLIC raft_sim PRIVATE nlohmann_json::nlohmann_json)

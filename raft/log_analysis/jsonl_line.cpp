@@ -1,0 +1,267 @@
+// Reads and validates the keys of one line of a JSON trace.
+#include "raft/log_analysis/jsonl_line.h"
+
+#include <algorithm>
+#include <cmath>
+#include <initializer_list>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "raft/base/text.h"
+
+namespace raft::log_analysis {
+
+namespace {
+
+constexpr std::uint64_t kJsonlNumberLimit = 1'000'000'000'000;
+constexpr int kJsonlDepthMax = 64;
+constexpr std::size_t kJsonlFieldsMax = 300;
+constexpr MsgId kWholeNumber = _("a non-negative integer");
+
+// Unlike `ordered_json`, this type is parsed and destroyed without recursion.
+using JsonValue = nlohmann::json;
+
+// Returns whether values are nested more than `levels` deep. Serializing is recursive, so a deeper
+// value could overflow the stack.
+bool NestsDeeperThan(const JsonValue& value, int levels) {
+    if (!value.is_structured()) return false;
+    const auto deeper = [&](const JsonValue& part) { return NestsDeeperThan(part, levels - 1); };
+    return levels == 0 || std::any_of(value.begin(), value.end(), deeper);
+}
+
+// Returns the JSON object that starts at the first brace, or null. A test framework or logger may
+// add text before and after it. The text after it may contain a few closing braces.
+JsonValue FirstObjectIn(std::string_view text) {
+    text.remove_prefix(std::min(text.find('{'), text.size()));
+    for (int attempts = 16; attempts > 0 && !text.empty(); --attempts) {
+        text = text.substr(0, text.rfind('}') + 1);
+        JsonValue object = JsonValue::parse(text, nullptr, /*allow_exceptions=*/false);
+        if (object.is_object()) return object;
+        if (!text.empty()) text.remove_suffix(1);
+    }
+    return nullptr;
+}
+
+// Sanitizes a value for display and for scripts. An altered value gets a hash of the original as a
+// suffix, so that different values stay different.
+std::string PlainValue(const JsonValue& value) {
+    const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
+    std::string plain;
+    for (const char c : text) {
+        if (c >= ' ' && c <= '~' && c != '"' && c != '\\' && plain.size() < 40) plain += c;
+    }
+    if (plain == text) return plain;
+    return plain + "~" + std::to_string(static_cast<std::uint32_t>(Fnv1a(text)));
+}
+
+bool ReadWholeNumber(const JsonValue& value, std::uint64_t& number) {
+    if (!value.is_number_unsigned()) return false;
+    number = value.get<std::uint64_t>();
+    return number < kJsonlNumberLimit;
+}
+
+std::string ServerNameOf(const JsonValue& value) {
+    const std::string name = PlainValue(value);
+    const bool number = name.find_first_not_of("0123456789") == std::string::npos;
+    return number && !name.empty() && name.size() <= 2 ? "S" + name : name;
+}
+
+std::string TextOfValue(const JsonValue& value, std::size_t size) {
+    return PrintableLine(value.is_string() ? value.get<std::string>() : value.dump(), size);
+}
+
+std::shared_ptr<const Payload> CommandOfValue(const JsonValue& value) {
+    if (value.is_null()) return nullptr;
+    Operation operation{.key = "c", .value = PlainValue(value)};
+    if (const std::size_t sign = operation.value.find('='); sign > 0 && sign < 20) {
+        operation.key = operation.value.substr(0, sign);
+        operation.value.erase(0, sign + 1);
+    }
+    return std::make_shared<const Payload>(LogCommand{operation});
+}
+
+// [1, 1, 2] or [[1, "x=1"], [2, "y=2"]]
+bool ReadJsonlLog(const JsonValue& value, std::vector<Entry>& entries) {
+    if (!value.is_array()) return value.is_null();
+    for (const JsonValue& item : value) {
+        Entry& entry = entries.emplace_back();
+        const JsonValue& term = item.is_array() && !item.empty() ? item[0] : item;
+        if (!ReadWholeNumber(term, entry.term) || entry.term == 0) return false;
+        if (item.size() >= 2) entry.payload = CommandOfValue(item[1]);
+    }
+    return true;
+}
+
+// Returns the position of the value among `words`, ignoring case.
+std::optional<std::size_t> PositionAmong(const JsonValue& value,
+                                         std::initializer_list<std::string_view> words) {
+    const std::string text = PlainValue(value);
+    const auto* const found = std::ranges::find_if(
+        words, [&](std::string_view word) { return EqualsIgnoreCase(text, word); });
+    if (found == words.end()) return std::nullopt;
+    return static_cast<std::size_t>(found - words.begin());
+}
+
+// Returns the first value of the enumeration, among `count`, whose name is `value`.
+template <class Enum>
+std::optional<Enum> EnumNamedBy(const JsonValue& value, std::size_t count) {
+    for (std::size_t i = 0; i < count; ++i) {
+        if (PositionAmong(value, {NameOf(static_cast<Enum>(i))})) return static_cast<Enum>(i);
+    }
+    return std::nullopt;
+}
+
+// Reads a list of entries or their number. Entries that are only counted get the command "?".
+bool ReadSentEntries(const JsonValue& value, Term term, Entries& sent) {
+    std::vector<Entry> entries;
+    if (std::uint64_t count = 0; ReadWholeNumber(value, count) && count <= kJsonlLogMax) {
+        entries.assign(count, {std::max<Term>(term, 1), CommandOfValue("?")});
+    } else if (!ReadJsonlLog(value, entries)) {
+        return false;
+    }
+    sent = Entries(entries);
+    return true;
+}
+
+bool ReadJsonlSend(const JsonValue& value, JsonlSend& send) {
+    if (!value.contains("id") || !value.contains("to") || !value.contains("type")) return false;
+    JsonlMessage& message = send.message;
+    const auto type = EnumNamedBy<MessageType>(value["type"], kMessageTypes);
+    send.to = ServerNameOf(value["to"]);
+    if (!type || send.to.empty()) return false;
+    message.type = *type;
+    message.id = Fnv1a(PlainValue(value["id"]));
+    if (value.contains("fields")) message.fields = TextOfValue(value["fields"], kJsonlFieldsMax);
+    if (value.contains("term") && !ReadWholeNumber(value["term"], send.term.emplace()))
+        return false;
+    if (value.contains("ok")) {
+        if (!value["ok"].is_boolean()) return false;
+        message.ok = value["ok"].get<bool>();
+    }
+    return !value.contains("entries") ||
+           ReadSentEntries(value["entries"], send.term.value_or(1), message.sent.entries);
+}
+
+bool ReadJsonlGroups(const JsonValue& value, std::vector<std::vector<std::string>>& groups) {
+    constexpr std::size_t kNamesMax = 200;
+    std::size_t names = 0;
+    for (const JsonValue& group : value) {
+        names += std::max<std::size_t>(group.size(), 1);
+        if (!group.is_array() || names > kNamesMax) return false;
+        groups.emplace_back();
+        for (const JsonValue& server : group) groups.back().push_back(ServerNameOf(server));
+    }
+    return value.is_array();
+}
+
+// The following two functions each parse the keys that they know. They return a description of the
+// expected value on error, and empty on success.
+
+MsgId ReadStateKey(std::string_view key, const JsonValue& value, JsonlLine& line) {
+    using enum LogEventKind;
+    if (key == "server") line.server = ServerNameOf(value);
+    if (key == "instance") line.instance = PlainValue(value);
+    if (key == "command") line.command = CommandOfValue(value);
+    if (key == "vote") {
+        const bool none = value.is_null() || (value.is_number() && value < 0);
+        line.vote = none ? "" : ServerNameOf(value);
+    }
+    if (key == "role" && value.is_number_unsigned()) {
+        line.role_number = value.get<std::uint64_t>();
+    } else if (key == "role") {
+        constexpr LogEventKind kRoles[] = {kFollows, kAsksPreVote, kCampaigns, kWins, kStops};
+        const auto role =
+            PositionAmong(value, {"follower", "precandidate", "candidate", "leader", "down"});
+        if (!role) return _("follower, precandidate, candidate, leader or down");
+        line.role = kRoles[*role];
+    }
+    if (key == "log" && !ReadJsonlLog(value, line.log.emplace())) {
+        return _("like [1, 2] or [[1, \"x=1\"], [2, \"y=2\"]], without an entry of term 0");
+    }
+    const std::pair<std::string_view, std::optional<std::uint64_t>*> numbers[] = {
+        {"term", &line.term},         {"commit", &line.commit}, {"from", &line.from},
+        {"snapshot", &line.snapshot}, {"apply", &line.apply},   {"restore", &line.restore}};
+    for (const auto& [name, number] : numbers) {
+        if (key == name && !ReadWholeNumber(value, number->emplace())) return kWholeNumber;
+    }
+    return {};
+}
+
+MsgId ReadRunKey(std::string_view key, const JsonValue& value, JsonlLine& line) {
+    if (key == "at") {
+        constexpr double kSecondsLimit = 5e9;  // Unix time in 2128.
+        const double seconds = value.is_number() ? value.get<double>() : -1;
+        if (seconds < 0 || seconds > kSecondsLimit) return _("seconds, like 1.203");
+        line.at = std::llround(seconds * kSecond);
+    }
+    if (key == "test") line.test = TextOfValue(value, 100);
+    if (key == "note") line.note = TextOfValue(value, kJsonlTextMax);
+    if (key == "text") line.text = TextOfValue(value, kJsonlTextMax);
+    if (key == "receive") line.receive = Fnv1a(PlainValue(value));
+    if (key == "lost") line.lost = Fnv1a(PlainValue(value));
+    if (key == "send" && !ReadJsonlSend(value, line.send.emplace())) {
+        return _(
+            "like {\"id\": 7, \"to\": 1, \"type\": \"AppendEntriesReply\", \"term\": 2, "
+            "\"ok\": true}");
+    }
+    if (key == "fault") {
+        const auto fault = PositionAmong(
+            value, {"crash", "restart", "disconnect", "connect", "partition", "heal"});
+        if (!fault) return _("crash, restart, disconnect, connect, partition or heal");
+        line.fault = static_cast<JsonlFault>(*fault);
+    }
+    if (key == "groups" && !ReadJsonlGroups(value, line.groups.emplace()))
+        return _("lists of servers, like [[0], [1, 2]]");
+    // Anything but "pass" fails, so that a misspelled verdict cannot hide a failure.
+    if (key == "verdict") line.passed = PositionAmong(value, {"pass"}).has_value();
+    if (key == "property") line.property = EnumNamedBy<Property>(value, kProperties);
+    return {};
+}
+
+}  // namespace
+
+bool LooksLikeJsonl(std::string_view text, bool in_trace) {
+    const auto has = [&](auto... parts) { return ((text.find(parts) != text.npos) || ...); };
+    if (!has('{')) return false;
+    if (has("\"server\"") && has("\"at\"", "\"role\"", "\"commit\"", "\"vote\"")) return true;
+    // Within a trace, a line with a misspelled key must be reported rather than taken for output.
+    if (in_trace && has("\"server\"", "\"at\"", "\"role\"")) return true;
+    return (in_trace || has("\"at\"") || text.starts_with("{\"test\"")) &&
+           has("\"test\"", "\"fault\"", "\"receive\"", "\"lost\"", "\"note\"", "\"verdict\"");
+}
+
+LocalizedText ParseJsonlLine(std::string_view text, JsonlLine& line) {
+    const JsonValue object = FirstObjectIn(text);
+    if (!object.is_object())
+        return _("this is not a complete, valid JSON object; print each with one call");
+    if (NestsDeeperThan(object, kJsonlDepthMax)) return _("this JSON object is nested too deeply");
+    for (const auto& [key, value] : object.get_ref<const JsonValue::object_t&>()) {
+        MsgId wanted = ReadStateKey(key, value, line);
+        if (wanted.empty()) wanted = ReadRunKey(key, value, line);
+        if (!wanted.empty())
+            return FormatText(_("\"{key}\" must be {wanted}"), {{"key", key}, {"wanted", wanted}});
+    }
+    if (line.fault == JsonlFault::kPartition && !line.groups)
+        return _("a partition needs \"groups\", like [[0], [1, 2]]");
+    const bool of_server = line.fault && *line.fault < JsonlFault::kPartition;
+    if (line.server.empty() && (of_server || line.IsFromServer()))
+        return _("\"server\" must name one of at most 99 servers");
+    const bool has_effect = line.IsFromServer() || line.fault || line.receive || line.lost ||
+                            line.test || line.passed || object.contains("note") ||
+                            object.contains("instance");
+    if (!has_effect && object.size() > object.count("at") + object.count("server"))
+        return _("no key of this line describes a state, a fault or a message; check the spelling");
+    return {};
+}
+
+std::string PrintableLine(std::string_view text, std::size_t size) {
+    std::string line;
+    while (!text.empty() && line.size() < size) {
+        const Utf8Char one = FirstUtf8Char(text);
+        line += one.code == 0xFFFD ? "?" : IsControlChar(one.code) ? " " : one.bytes;
+        text.remove_prefix(one.bytes.size());
+    }
+    return std::string(Trim(line)) + (text.empty() ? "" : "...");
+}
+
+}  // namespace raft::log_analysis

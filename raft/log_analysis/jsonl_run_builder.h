@@ -1,0 +1,123 @@
+// Builds the trace of one run from the parsed lines of a JSON trace, in bounded memory.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/log_analysis/jsonl_line.h"
+#include "raft/log_analysis/jsonl_run.h"
+
+namespace raft::log_analysis {
+
+// `Add` reduces each line to what changed for its server. Lines of different servers may come in
+// any order, so `Finish` derives whatever depends on several of them.
+class JsonlRunBuilder {
+  public:
+    // Beyond these limits, later events and earlier messages are dropped.
+    static constexpr std::size_t kEventsMax = 100'000;
+    static constexpr std::size_t kMessagesMax = 30'000;
+
+    // A server's state according to the lines added so far.
+    struct Server {
+        std::string name{};
+        std::vector<std::uint32_t> files{};
+        std::string instance{};
+        Micros at = kDistantPast;  // Of its last event.
+        Term term = 0;
+        LogEventKind role = LogEventKind::kBootstraps;  // `kBootstraps` before its first state.
+        bool crashed = false;                           // Its lines are ignored until it restarts.
+        NodeId vote{};
+        Index snapshot = 0;
+        std::vector<Entry> log{};  // The entries after `snapshot`.
+        Index commit = 0;
+        bool reports_candidacy = false;
+        Term inferred_candidacy = 0;  // The last term in which only its RequestVote showed that.
+        std::optional<std::size_t> entered_term{};  // The event in which it did so as a follower.
+    };
+
+    // Adds a line. `where` has its file, its line number and its time, which is `kDistantPast` if
+    // no line has had one. Returns what is wrong with the line, or empty text.
+    // REQUIRES: `line.role_number` has been translated to `line.role`.
+    [[nodiscard]] LocalizedText Add(const JsonlLine& line, LogEvent where);
+    // Records that `count` lines were ignored, of which `where` is the first. `why` is a sentence
+    // about that line.
+    void Ignore(const MsgId& why, const LogEvent& where, std::uint64_t count = 1);
+    // Returns one warning for each reason given to `Ignore`. `files` holds the file names.
+    [[nodiscard]] std::vector<LocalizedText> IgnoredLines(
+        const std::vector<std::string>& files) const;
+    // Returns null if no line has named the server.
+    [[nodiscard]] const Server* Find(const std::string& name) const;
+    // Returns whether no line has reported the state of a server.
+    [[nodiscard]] bool empty() const { return events_.empty(); }
+    // The caller adds what the output around the trace says.
+    [[nodiscard]] JsonlRun& run() { return run_; }
+    // Returns the checked run. `files` holds the file names. Call it once.
+    // REQUIRES: `!empty()`.
+    [[nodiscard]] ClusterTrace Finish(const std::vector<std::string>& files);
+
+  private:
+    // An event in which servers are numbered in the order of their first mention.
+    struct Event {
+        LogEvent log_event{};
+        // For `kChangesLog`: the server's snapshot. `log_event.index` is 0 if only that changed.
+        Index snapshot = 0;
+    };
+    struct NetworkFault {
+        LogEvent line{};
+        JsonlFault fault = JsonlFault::kHeal;
+        std::vector<std::vector<NodeId>> groups{};
+    };
+    struct MessageEnd {
+        std::uint64_t id = 0;
+        LogEvent line{};
+        bool lost = false;
+    };
+    struct Ignored {
+        MsgId why{};
+        LogEvent first{};
+        std::uint64_t count = 0;
+    };
+
+    NodeId IdOf(const std::string& name);  // Adds the server if it is new. `kNobody` for "".
+    [[nodiscard]] LocalizedText Validate(const JsonlLine& line) const;
+    Event& Emit(LogEvent where, LogEventKind event_kind);
+    void AddFault(const JsonlLine& line, const LogEvent& where);
+    void AddServerLine(const JsonlLine& line, const LogEvent& where);
+    void AddState(const JsonlLine& line, const LogEvent& where, bool restarts);
+    void AddLog(const JsonlLine& line, const LogEvent& where);
+    void AddSend(const JsonlSend& send, const LogEvent& where);
+    void AddMessageEnd(MessageEnd end);
+    void DropLogs(const LogEvent& where, LocalizedText why);
+
+    void NumberServers(ClusterTrace& trace);
+    void Place(LogEvent& log_event) const;  // Gives it its final servers and time.
+    void ResolveSnapshots();
+    void ResolveTopologies();
+    void ResolveMessages();
+    void AddCaveats(const ClusterTrace& trace);
+
+    std::deque<Server> servers_{};  // Element 0 is NodeId{1}.
+    std::map<std::string, NodeId> ids_{};
+    std::vector<NodeId> final_ids_{};  // Indexed by the number of the first mention.
+    std::vector<Event> events_{};
+    std::vector<NetworkFault> network_faults_{};
+    std::deque<JsonlMessage> messages_{};
+    std::deque<MessageEnd> message_ends_{};
+    std::size_t log_entries_ = 0;   // In `events_`.
+    std::size_t sent_entries_ = 0;  // In `messages_`.
+    std::size_t other_size_ = 0;    // Notes and network faults, in units of about one event.
+    std::optional<Micros> first_at_{};
+    Micros last_at_ = 0;
+    std::optional<LogEvent> truncated_at_{};
+    std::optional<LogEvent> logs_dropped_at_{};
+    LocalizedText why_logs_dropped_{};
+    std::vector<Ignored> ignored_{};
+    JsonlRun run_{};
+};
+
+}  // namespace raft::log_analysis

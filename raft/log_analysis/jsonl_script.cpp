@@ -1,0 +1,372 @@
+// Writes a run of a JSON trace as `seen` commands, and checks its safety by executing them.
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "raft/log_analysis/analysis_report.h"
+#include "raft/log_analysis/jsonl_line.h"
+#include "raft/log_analysis/jsonl_run.h"
+#include "raft/log_analysis/log_reader.h"
+#include "raft/log_analysis/trace_scripts.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/token_reader.h"
+#include "raft/sim/script/trace_commands.h"
+
+namespace raft::log_analysis {
+
+namespace {
+
+// Converts an event to a `seen` command, leaving the text empty.
+sim::Observation ObservationOfJsonl(const JsonlRun& run, const LogEvent& event) {
+    using enum LogEventKind;
+    using State = sim::ObservedServerState;
+    sim::Observation seen{.server = event.server};
+    if (event.Is(kStarts, kFollows)) seen.state = State::kFollower;
+    if (event.Is(kAsksPreVote)) seen.state = State::kPreCandidate;
+    if (event.Is(kCampaigns)) seen.state = State::kCandidate;
+    if (event.Is(kWins)) seen.state = State::kLeader;
+    if (event.Is(kStops)) seen.state = State::kDown;
+    if (seen.state) seen.term = event.term;
+    if (event.Is(kVotes)) seen.vote = event.peer;
+    if (event.Is(kApplies, kRestores)) seen.applied = event.index;
+    if (event.Is(kCommits) || (event.Is(kApplies) && !run.has_commits)) seen.commit = event.index;
+    if (event.Is(kChangesLog)) {
+        seen.first = event.index;
+        seen.entries.assign(event.entries.begin(), event.entries.end());
+    }
+    return seen;
+}
+
+// Returns the command of a `kApplies` event as the trace printed it. REQUIRES: it has one.
+std::string AppliedCommandOf(const LogEvent& event) {
+    const Operation& operation = event.entries[0].command()->operation;
+    return operation.key == "c" ? operation.value : operation.key + "=" + operation.value;
+}
+
+// Returns the first application of a command at an index where another one was applied before.
+std::optional<JsonlFailure> FindDifferentApplies(const ClusterTrace& trace) {
+    std::map<Index, const LogEvent*> applied;
+    for (const LogEvent& event : trace.log_events) {
+        if (!event.Is(LogEventKind::kApplies) || event.entries.empty()) continue;
+        const LogEvent& first = *applied.try_emplace(event.index, &event).first->second;
+        if (first.entries[0] == event.entries[0]) continue;
+        return JsonlFailure{
+            JsonlFailure::Source::kApplied, event, Property::kStateMachineSafety,
+            FormatText(
+                _("{server} applied {command} at index {index}, where {first} applied {other}"),
+                {{"server", PrintServer(event.server)},
+                 {"command", AppliedCommandOf(event)},
+                 {"index", event.index},
+                 {"first", PrintServer(first.server)},
+                 {"other", AppliedCommandOf(first)}})};
+    }
+    return std::nullopt;
+}
+
+Message MessageOfJsonl(const JsonlMessage& one) {
+    Message message{one.sent.server, one.sent.peer, one.sent.term, EmptyBody(one.type)};
+    MessageBody& body = message.body;
+    if (auto* append = std::get_if<AppendEntries>(&body)) append->entries = one.sent.entries;
+    if (auto* vote = std::get_if<RequestVoteReply>(&body)) vote->vote_granted = one.ok;
+    if (auto* appended = std::get_if<AppendEntriesReply>(&body)) appended->success = one.ok;
+    if (auto* installed = std::get_if<InstallSnapshotReply>(&body)) installed->success = one.ok;
+    return message;
+}
+
+std::vector<std::string> NamesOfServers(const ClusterTrace& trace) {
+    std::vector<std::string> names;
+    for (const TraceServer& server : trace.servers) names.push_back(server.name);
+    return names;
+}
+
+class JsonlScriptWriter {
+  public:
+    JsonlScriptWriter(const ClusterTrace& trace, const LogAnalysis& analysis, Micros until)
+        : trace_(trace),
+          run_(*trace.run),
+          names_(NamesOfServers(trace)),
+          words_(trace, /*numbered=*/sim::TraceInfo{.names = names_}.ShortNames() == nullptr),
+          now_(-trace.zone),
+          until_(std::min({until, trace.ends_at, now_ + sim::kScriptTimeMax / 2})),
+          network_{.sides = std::vector<std::uint32_t>(trace.servers.size())} {
+        for (const LeaderChange& change : analysis.changes) changes_[change.to.proof] = &change;
+    }
+
+    std::string Write() {
+        WriteHead();
+        for (const Step& step : Steps()) {
+            if (step.line->at > until_) break;
+            RunTo(step.line->at);
+            std::visit([&](const auto* one) { WriteStep(*one); }, step.what);
+        }
+        RunTo(until_);
+        if (until_ == trace_.ends_at) WriteResult();
+        return text_ + "pause-here\n";
+    }
+
+  private:
+    struct Step {
+        const LogEvent* line = nullptr;
+        std::variant<const JsonlTopology*, const LogEvent*, const JsonlMessage*, const JsonlNote*,
+                     const JsonlFailure*>
+            what{};
+    };
+
+    std::vector<Step> Steps() {
+        // A trace that omits most arrivals would otherwise fill the network.
+        std::size_t unknown_left = 200;
+        std::vector<Step> steps;
+        for (const JsonlTopology& one : run_.topologies) steps.push_back({&one.line, &one});
+        for (const LogEvent& one : trace_.log_events) steps.push_back({&one, &one});
+        for (auto one = run_.messages.rbegin(); one != run_.messages.rend(); ++one) {
+            if (FlightTimeOf(*one) > sim::kDurationMax || (!one->ends_at && unknown_left == 0))
+                continue;
+            unknown_left -= one->ends_at ? 0U : 1U;
+            steps.push_back({&one->sent, &*one});
+            if (one->ends_at > one->sent.at && !one->lost)
+                deliveries_.insert({one->sent.peer, *one->ends_at});
+        }
+        for (const JsonlNote& one : run_.notes) steps.push_back({&one.line, &one});
+        for (const JsonlFailure& one : run_.failures) {
+            if (one.source == JsonlFailure::Source::kApplied) steps.push_back({&one.line, &one});
+        }
+        std::ranges::stable_sort(steps, {}, [](const Step& step) { return OrderOf(*step.line); });
+        return steps;
+    }
+
+    // A message whose fate is unknown stays in flight beyond the end.
+    [[nodiscard]] Micros FlightTimeOf(const JsonlMessage& message) const {
+        const Micros at = message.sent.at;
+        return message.ends_at ? *message.ends_at - at : 2 * (trace_.ends_at - at) + kMillisecond;
+    }
+
+    void WriteHead() {
+        const sim::BeginTrace begin{.logs = run_.has_logs,
+                                    .names = names_,
+                                    .messages = !run_.messages.empty(),
+                                    .unchecked = run_.has_verdict,
+                                    .incomplete = !run_.complete || run_.ignored_lines > 0};
+        const bool entries = std::ranges::any_of(trace_.log_events, [](const LogEvent& event) {
+            return event.Is(LogEventKind::kChangesLog);
+        });
+        const char* const view = begin.messages ? "diagram" : entries ? "logs" : "terms";
+        text_ = "# title: " + (trace_.group.empty() ? trace_.product : trace_.group) +
+                "\n# view: " + view + "\ncluster " + std::to_string(names_.size()) + "\n" +
+                begin.Text() + "\n";
+        std::string who;
+        for (const NodeId id : trace_.ids()) {
+            if (PrintServer(id) != trace_[id].name)
+                who += (who.empty() ? "" : ", ") + PrintServer(id) + " = " + trace_[id].name;
+        }
+        if (!who.empty()) text_ += "# In the commands below, " + who + ".\n";
+        LocalizedText intro = _("A recorded run of your own Raft.");
+        if (!trace_.has_timestamps)
+            intro =
+                FollowedBy(intro, _("It has no times, so only the order of events is accurate."));
+        if (run_.messages_from != kDistantPast)
+            intro = FollowedBy(intro, _("Only its last messages are shown."));
+        for (const LocalizedText& caveat : run_.caveats)
+            intro = FollowedBy(intro, words_.Sentence(caveat, {}));
+        Say(intro);
+    }
+
+    void WriteResult() {
+        LocalizedText result = JsonlConclusion(trace_);
+        bool told = false;
+        for (const JsonlFailure& failure : run_.failures) {
+            if (failure.source < JsonlFailure::Source::kVerdict) continue;
+            const LocalizedText text(PrintableLine(failure.text.english(), 2 * kJsonlTextMax));
+            WriteFailure(failure, text, !failure.property && !told);
+            if (!std::exchange(told, true)) result = FollowedBy(result, words_.Sentence(text, {}));
+        }
+        Say(result);
+    }
+
+    void WriteFailure(const JsonlFailure& failure, const LocalizedText& text, bool fails) {
+        if (!failure.property && !fails) return;
+        const NodeId server = failure.line.server != kNobody ? failure.line.server : last_server_;
+        WriteSeen({.server = server, .violates = failure.property, .fails = fails, .text = text});
+    }
+
+    void WriteStep(const JsonlFailure& failure) { WriteFailure(failure, failure.text, false); }
+
+    void WriteStep(const JsonlNote& note) {
+        if (note.line.server == kNobody) return Say(LocalizedText(note.text));
+        WriteSeen({.server = note.line.server, .text = LocalizedText(note.text)});
+    }
+
+    void WriteStep(const JsonlMessage& message) {
+        const LogEvent& sent = message.sent;
+        const std::string raw =
+            message.fields.empty() ? "term " + std::to_string(sent.term) : message.fields;
+        WriteSeen({.server = sent.server,
+                   .sent = {{message.type, sent.peer, FlightTimeOf(message),
+                             sim::Inject{MessageOfJsonl(message)}, message.lost, raw}}});
+    }
+
+    // Writes a line for each server that is or was in a minority. All changed links touch one.
+    void WriteStep(const JsonlTopology& topology) {
+        for (const NodeId id : trace_.ids()) {
+            const bool cut = topology.IsInMinority(id);
+            if (!cut && !network_.IsInMinority(id)) continue;
+            const std::vector<NodeId> peers = topology.PeersOf(id);
+            if (peers == network_.PeersOf(id)) continue;
+            std::string names;
+            for (const NodeId peer : peers)
+                names += (names.empty() ? "" : ", ") + words_.Name(peer);
+            const MsgId words = peers.empty() ? _("{server} was disconnected from all others")
+                                : cut         ? _("{server} could now reach only {peers}")
+                                              : _("{server} was connected to {peers} again");
+            WriteSeen(
+                {.server = id,
+                 .state = cut ? sim::ObservedServerState::kCut : sim::ObservedServerState::kHealed,
+                 .reaches = peers,
+                 .text = words_.Sentence(
+                     FormatText(words, {{"server", words_.Name(id)}, {"peers", names}}),
+                     {&topology.line})});
+        }
+        network_ = topology;
+    }
+
+    void WriteStep(const LogEvent& event) {
+        if (event.Is(LogEventKind::kBootstraps)) return;
+        sim::Observation seen = ObservationOfJsonl(run_, event);
+        const auto change = changes_.find(&event);
+        seen.text = change != changes_.end() ? words_.Describe(*change->second) : Describe(event);
+        if (event.Is(LogEventKind::kWins) && run_.messages.empty())
+            seen.because = LinesSince(campaign_lines_[event.server]);
+        WriteSeen(std::move(seen));
+        if (event.Is(LogEventKind::kCampaigns)) campaign_lines_[event.server] = lines_;
+        if (change == changes_.end()) return;
+        const LocalizedText what = InEveryLanguage(words_.Describe(*change->second, false));
+        text_ += sim::Footnote{event.server, event.at + trace_.zone, what}.Text() + "\n";
+    }
+
+    [[nodiscard]] LocalizedText Describe(const LogEvent& event) const {
+        using enum LogEventKind;
+        MsgId words;
+        if (event.Is(kFollows)) words = _("{server} was a follower in term {term}");
+        if (event.Is(kStarts)) words = _("{server} restarted in term {term}");
+        if (event.detail == EventDetail::kKilled) words = _("{server} crashed");
+        if (event.detail == EventDetail::kReplaced)
+            words = _("{server} had stopped; no line shows when");
+        if (event.Is(kVotes) && event.peer == kNobody)
+            words = _("{server} no longer had a vote in term {term}");
+        if (event.Is(kRestores)) words = _("{server} applied a snapshot up to index {index}");
+        const bool has_command = event.Is(kApplies) && !event.entries.empty();
+        if (event.Is(kApplies)) words = _("{server} applied entry {index}");
+        if (has_command) words = _("{server} applied {command} at index {index}");
+        if (words.empty()) return words_.Describe(event);
+        return words_.Sentence(
+            FormatText(words, {{"server", words_.Name(event.server)},
+                               {"term", event.term},
+                               {"index", event.index},
+                               {"command", has_command ? AppliedCommandOf(event) : ""}}),
+            {&event});
+    }
+
+    // Returns `Observation::because` for the next line, whose cause is `line`; 0 for none.
+    [[nodiscard]] std::uint32_t LinesSince(std::size_t line) const {
+        const std::size_t distance = lines_ + 1 - line;
+        return line > 0 && distance <= sim::Observation::kBecauseMax
+                   ? static_cast<std::uint32_t>(distance)
+                   : 0;
+    }
+
+    // What a server does is attributed to a message that it receives at the same instant. What it
+    // sends otherwise is attributed to a change of its role at that instant.
+    void WriteSeen(sim::Observation seen) {
+        const bool external =
+            seen.reaches || seen.state == sim::ObservedServerState::kDown || seen.fails;
+        seen.because_delivery =
+            !external && seen.because == 0 && deliveries_.contains({seen.server, now_});
+        auto& [role_at, role_line] = role_lines_[seen.server];
+        if (!seen.sent.empty() && role_at == now_ && LinesSince(role_line) > 0) {
+            seen.because = LinesSince(role_line);
+            seen.because_delivery = false;
+        }
+        if (!seen.text.empty()) seen.text = InEveryLanguage(seen.text);
+        text_ += seen.Text() + "\n";
+        lines_ += 1;
+        last_server_ = seen.server;
+        if (!seen.term) return;
+        role_at = now_;
+        role_line = lines_;
+    }
+
+    void Say(const LocalizedText& text) {
+        text_ += "say " + sim::PrintPhrase(InEveryLanguage(text)) + "\n";
+    }
+
+    void RunTo(Micros at) {
+        while (now_ < at) {
+            const Micros length = std::min(at - now_, sim::kMaxDuration);
+            text_ += "run " + sim::PrintDuration(length) + "\n";
+            now_ += length;
+        }
+    }
+
+    const ClusterTrace& trace_;
+    const JsonlRun& run_;
+    const std::vector<std::string> names_;
+    const AnalysisReporter words_;
+    Micros now_;
+    Micros until_;
+    std::map<const LogEvent*, const LeaderChange*> changes_{};  // By the winner's event.
+    std::set<std::pair<NodeId, Micros>> deliveries_{};
+
+    // State of the script written so far. Its `seen` lines are numbered from 1.
+    std::string text_{};
+    JsonlTopology network_;
+    std::size_t lines_ = 0;
+    NodeId last_server_{1};
+    std::map<NodeId, std::size_t> campaign_lines_{};
+    std::map<NodeId, std::pair<Micros, std::size_t>> role_lines_{};
+};
+
+}  // namespace
+
+std::vector<JsonlFailure> CheckJsonlRun(const ClusterTrace& trace) {
+    sim::Cluster cluster({.voters = static_cast<std::uint32_t>(trace.servers.size())});
+    cluster.SetRecording(false);
+    (void)cluster.Do(sim::BeginTrace{});
+    std::vector<JsonlFailure> failures;
+    std::set<Property> broken;
+    for (const LogEvent& event : trace.log_events) {
+        std::size_t next = cluster.violations().size();
+        (void)cluster.Do(ObservationOfJsonl(*trace.run, event));
+        for (; next < cluster.violations().size(); ++next) {
+            const Violation& found = cluster.violations()[next];
+            if (broken.insert(found.property).second)
+                failures.push_back(
+                    {JsonlFailure::Source::kMonitor, event, found.property, found.detail});
+        }
+    }
+    const auto applied = FindDifferentApplies(trace);
+    if (applied && !broken.contains(Property::kStateMachineSafety)) failures.push_back(*applied);
+    std::ranges::stable_sort(failures, {}, [](const auto& one) { return OrderOf(one.line); });
+    return failures;
+}
+
+std::string JsonlReplayScript(const ClusterTrace& trace, const LogAnalysis& analysis,
+                              Micros until) {
+    return JsonlScriptWriter(trace, analysis, until).Write();
+}
+
+ConvertedTrace ScriptOfJsonTrace(std::string_view text) {
+    LogReader reader(0);
+    reader.BeginFile("");
+    reader.Feed(text);
+    LogImport reading = reader.Finish();
+    ConvertedTrace converted{.problems = std::move(reading.caveats)};
+    if (reading.traces.empty()) return converted;
+    const ClusterTrace& trace = reading.traces[0];
+    converted.script = ReplayScript(trace, AnalyzeTrace(trace), kDistantPast, trace.ends_at);
+    return converted;
+}
+
+}  // namespace raft::log_analysis

@@ -1,0 +1,276 @@
+// Finds who led which term, from the winners' own lines and from what other servers saw.
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "raft/log_analysis/log_analysis.h"
+#include "raft/log_analysis/log_format.h"
+
+namespace raft::log_analysis {
+
+namespace {
+
+// Returns whether the request for `vote` may have waited in a connection until after the
+// election: the voter had been out of contact, and not because a process had ended.
+bool MayAnswerOldRequest(const LogEventIndex& lines, const LogEvent& vote,
+                         Micros election_timeout) {
+    using enum LogEventKind;
+    int timeouts = 0;
+    bool isolated = false;
+    bool deposed = false;
+    Micros alone_since = kDistantPast;
+    // A refused connection explains the timeouts of a follower, but not the isolation of a leader.
+    bool refused = false;
+    const LogEvent* line = lines.Before(vote);
+    for (int left = 100; line != nullptr && left > 0; line = lines.Before(*line), --left) {
+        if (line->Is(kStarts, kTransfersLeadership, kTransfersToCompact) ||
+            (line->Is(kConnectionRefused) && line->peer == vote.peer && line->at >= alone_since))
+            return false;
+        if (line->Is(kNoQuorum)) alone_since = line->at - 3 * election_timeout;
+        refused |= line->Is(kConnectionRefused);
+        timeouts += line->Is(kTimesOut) ? 1 : 0;
+        isolated |= line->Is(kNoQuorum, kStalled) || timeouts > 2;
+        // A leader that the request itself deposes may have been paused or partitioned.
+        if (line->Is(kHigherTerm) && line->term == vote.term && timeouts == 0) deposed = true;
+        if (line->Is(kWins) || (line->Is(kSeesLeader) && line->peer == line->server))
+            return isolated || deposed;
+        if (line->Is(kSeesLeader)) break;
+    }
+    return isolated && !refused;
+}
+
+// Returns how closely a line in which a server names its leader follows the election.
+ElectionTiming TimingOf(const ClusterTrace& trace, const LogEventIndex& lines,
+                        const LogEvent& sighting) {
+    using enum LogEventKind;
+    if (sighting.Is(kLostLeader)) return ElectionTiming::kLate;
+    int timeouts = 0;
+    bool had_leader = false;
+    const LogEvent* line = lines.Before(sighting);
+    for (int left = 100; line != nullptr && left > 0; line = lines.Before(*line), --left) {
+        if (line->Is(kVotes) && line->term == sighting.term &&
+            sighting.at - line->at <= trace.election_timeout + kSecond)
+            return MayAnswerOldRequest(lines, *line, trace.election_timeout)
+                       ? ElectionTiming::kLate
+                       : ElectionTiming::kExact;
+        // A repeated announcement says nothing about the time of the election.
+        if (line->Is(kSeesLeader) && line->peer == sighting.peer &&
+            (sighting.term == 0 || sighting.term == line->term))
+            break;
+        // It may have found the same leader again, unless it has just voted for it.
+        if (line->Is(kLostLeader) && line->peer == sighting.peer) {
+            const LogEvent* const vote = lines.Before(*line);
+            if (vote != nullptr && vote->Is(kVotes) && vote->term == sighting.term) continue;
+            break;
+        }
+        had_leader = line->Is(kSeesLeader, kLostLeader);
+        // Consul announces leaders by gossip, also to candidates. A follower that times out names
+        // the leader that it lost, so this server was following nobody.
+        if (line->Is(kSeesLeader) && sighting.term == 0 && timeouts > 0)
+            return ElectionTiming::kLate;
+        if (had_leader) break;
+        // A server that was down, stalled, deposed or isolated may hear of the election much later.
+        timeouts += line->Is(kTimesOut) ? 1 : 0;
+        if (line->Is(kStarts, kStalled, kWins, kNoQuorum, kHigherTerm, kHasNoLeader) ||
+            timeouts > 1)
+            return ElectionTiming::kLate;
+    }
+    const bool prompt = sighting.Is(kSeesLeader) && had_leader;
+    return prompt ? ElectionTiming::kPrompt : ElectionTiming::kLate;
+}
+
+// Returns the leaders whose term is logged, in term order, and then inserts by time the wins that
+// have no term.
+std::vector<LeaderTerm> FindWinners(const ClusterTrace& trace, const LogEventIndex& lines) {
+    using enum LogEventKind;
+    std::multimap<Term, LeaderTerm> found;
+    std::map<Term, Micros> votes;  // The last voting activity in each term.
+    for (const LogEvent& one : trace.log_events) {
+        if (one.Is(kCampaigns, kVotes, kRejectsVote)) votes[one.term] = one.at;
+        if (!one.Is(kWins) || one.server == kNobody) continue;
+        const auto same = found.find(one.term);
+        if (one.term == 0 || same == found.end() || same->second.leader != one.server)
+            found.insert({one.term, {one.server, one.term, &one, one.at}});
+    }
+    for (const LogEvent& one : trace.log_events) {
+        if (!one.Is(kSeesLeader, kLostLeader) || one.peer == kNobody || one.term == 0) continue;
+        const auto same = found.find(one.term);
+        if (same != found.end() && same->second.timing == ElectionTiming::kExact) continue;
+        LeaderTerm seen{one.peer, one.term, &one, one.at, TimingOf(trace, lines, one)};
+        if (one.Is(kLostLeader) && votes.contains(one.term))
+            seen.at = std::min(votes[one.term], one.at);
+        if (same == found.end()) {
+            found.insert({one.term, seen});
+        } else if (seen.timing < same->second.timing) {
+            same->second = seen;
+        }
+    }
+    std::vector<LeaderTerm> numbered;
+    std::vector<LeaderTerm> unnumbered;
+    for (const auto& [term, one] : found) (term == 0 ? unnumbered : numbered).push_back(one);
+    std::vector<LeaderTerm> all;
+    auto next = unnumbered.begin();
+    for (const LeaderTerm& one : numbered) {
+        for (; next != unnumbered.end() && next->at < one.at; ++next) all.push_back(*next);
+        all.push_back(one);
+    }
+    all.insert(all.end(), next, unnumbered.end());
+    return all;
+}
+
+// Merges lines that name a leader without a term into the list of winners. Such a line can be late
+// or repeated, so it adds a leader only if no known one explains it.
+class SightingMerger {
+  public:
+    SightingMerger(const ClusterTrace& trace, const LogEventIndex& lines)
+        : trace_(trace), lines_(lines), winners_(FindWinners(trace, lines)) {
+        for (const TraceServer& server : trace.servers)
+            slack_ = std::max(slack_, 2 * kSecond + server.clock.uncertainty);
+    }
+
+    std::vector<LeaderTerm> Merge() {
+        using enum LogEventKind;
+        for (const LogEvent& one : trace_.log_events) {
+            if (!one.Is(kSeesLeader, kFollows) || one.peer == kNobody || one.term != 0) continue;
+            while (next_ < winners_.size() &&
+                   winners_[next_].at <= one.at + SlackBetween(one, winners_[next_]))
+                AddNextWinner();
+            if (IsNews(one))
+                all_.push_back({one.peer, 0, &one, one.at, TimingOf(trace_, lines_, one)});
+        }
+        while (next_ < winners_.size()) AddNextWinner();
+        return std::move(all_);
+    }
+
+  private:
+    // A follower may log the leader before the leader does, or seem to because of their clocks.
+    [[nodiscard]] Micros SlackBetween(const LogEvent& sighting, const LeaderTerm& winner) const {
+        const bool same = !winner.proof->Is(LogEventKind::kLostLeader) &&
+                          winner.proof->server != sighting.server &&
+                          MayBeSame(sighting.peer, winner.leader);
+        return same ? slack_ : 0;
+    }
+
+    // Returns whether two servers may be one that the logs call by two unrelated names.
+    [[nodiscard]] bool MayBeSame(NodeId sighted, NodeId other) const {
+        if (sighted == other) return true;
+        const TraceServer& server = trace_[sighted];
+        const bool bare = server.other_names.empty() && !trace_[other].other_names.empty();
+        // Consul announces a leader by its node name, and Raft loses it by its address.
+        const bool by_address =
+            trace_.system == &kHashiCorp && !trace_.HasLog(other) && server.other_names.empty() &&
+            trace_[other].name.find_first_not_of("0123456789.") == std::string::npos;
+        return server.files.empty() && (trace_[other].anonymous || bare || by_address);
+    }
+
+    void AddNextWinner() {
+        const LeaderTerm& winner = winners_[next_++];
+        const bool continues = !all_.empty() && all_.back().term == 0 &&
+                               winner.proof->Is(LogEventKind::kLostLeader) &&
+                               MayBeSame(all_.back().leader, winner.leader);
+        if (!continues) return all_.push_back(winner);
+        // It may have been elected again meanwhile, so the term is not certainly the sighted one.
+        all_.back().leader = winner.leader;
+        all_.back().last_term = winner.term;
+    }
+
+    [[nodiscard]] bool IsNews(const LogEvent& sighting) const {
+        if (all_.empty()) return true;
+        const LeaderTerm& current = all_.back();
+        if (current.leader == sighting.peer) return false;
+        if (WinsWouldShow(sighting.peer, current.at, sighting)) return false;
+        const bool other_writer = current.proof->server != sighting.server;
+        const Micros since = sighting.at - current.at;
+        if (since <= slack_ && (other_writer || current.proof->Is(LogEventKind::kWins)) &&
+            MayBeSame(sighting.peer, current.leader))
+            return false;
+        const bool was_before = all_.size() > 1 && all_.end()[-2].leader == sighting.peer;
+        if (was_before && other_writer && since <= slack_ + trace_.election_timeout) return false;
+        // A deposed leader that has not noticed yet still calls itself the leader, and Consul's
+        // gossip delivers an announcement late.
+        const bool may_be_stale = current.term != 0 || trace_.system == &kHashiCorp;
+        if (was_before && may_be_stale && since <= 4 * trace_.election_timeout) return false;
+        return next_ == winners_.size() || current.term == 0 ||
+               winners_[next_].term != current.term + 1 ||
+               winners_[next_].proof->Is(LogEventKind::kLostLeader);
+    }
+
+    [[nodiscard]] bool WinsWouldShow(NodeId server, Micros from, const LogEvent& sighting) const {
+        return trace_.Covers(server, from, std::max(from, sighting.at - slack_));
+    }
+
+    const ClusterTrace& trace_;
+    const LogEventIndex& lines_;
+    const std::vector<LeaderTerm> winners_;
+    std::size_t next_ = 0;  // The first winner that is not yet in `all_`.
+    Micros slack_ = 0;      // By how much a sighting may seem to precede the win.
+    std::vector<LeaderTerm> all_{};
+};
+
+// Returns a leader from before `first` that is known only by the way its leadership ends, or by
+// what it does as a leader.
+std::optional<LeaderTerm> FindUnseenLeader(const ClusterTrace& trace, const LeaderTerm* first) {
+    using enum LogEventKind;
+    for (const LogEvent& one : trace.log_events) {
+        if (first != nullptr && &one >= first->proof) break;
+        // A higher-term line without a term number is logged only by a leader that steps down.
+        const bool leads = one.Is(kNoQuorum, kTransfersLeadership, kTransfersToCompact) ||
+                           (one.Is(kHigherTerm) && one.term == 0);
+        const bool acts = one.detail == EventDetail::kByLeader;
+        const bool stale = one.Is(kRejectsStaleTerm) && one.earlier_term != 0;
+        const NodeId leader = stale || one.Is(kLostLeader, kToldToCampaign) ? one.peer
+                              : leads || acts                               ? one.server
+                                                                            : kNobody;
+        if (leader == kNobody) continue;
+        if (first != nullptr &&
+            (acts ? first->leader == leader : stale && first->term <= one.earlier_term))
+            break;
+        // With a wrong clock, the end of the first leadership may seem to precede it.
+        if (first != nullptr && first->leader == leader && one.server != first->proof->server &&
+            one.server != kNobody && first->proof->server != kNobody &&
+            first->proof->at - one.at <=
+                trace[one.server].clock.uncertainty + trace[first->proof->server].clock.uncertainty)
+            break;
+        // A follower loses a leader shortly after that has stepped down.
+        if (first != nullptr && first->timing == ElectionTiming::kLate && first->leader == leader &&
+            (one.Is(kLostLeader) || (first->proof->Is(kLostLeader) &&
+                                     first->proof->at - one.at <= 4 * trace.election_timeout)))
+            break;
+        return LeaderTerm{leader, one.earlier_term, &one, one.at, ElectionTiming::kLate};
+    }
+    return std::nullopt;
+}
+
+// Returns the earliest time from which the first leader can have led without interruption.
+Micros EarliestStartOf(const ClusterTrace& trace, const LogEventIndex& lines,
+                       const LeaderTerm& first) {
+    using enum LogEventKind;
+    Micros start = trace.log_events[0].at;
+    const Micros limit = first.proof->server == first.leader
+                             ? first.proof->at - 1
+                             : first.proof->at - 4 * trace.election_timeout;
+    for (const LogEvent* line : lines.Of(first.leader, start, limit)) {
+        if (line->Is(kStarts, kTimesOut, kAsksPreVote, kCampaigns) &&
+            line->line != first.proof->line)
+            start = line->at + 1;
+    }
+    return start;
+}
+
+}  // namespace
+
+std::vector<LeaderTerm> FindLeaderTerms(const ClusterTrace& trace, const LogEventIndex& lines) {
+    std::vector<LeaderTerm> all = SightingMerger(trace, lines).Merge();
+    if (const auto unseen = FindUnseenLeader(trace, all.empty() ? nullptr : all.data()))
+        all.insert(all.begin(), *unseen);
+    if (!all.empty() && all[0].timing == ElectionTiming::kLate &&
+        !all[0].proof->Is(LogEventKind::kSeesLeader, LogEventKind::kFollows,
+                          LogEventKind::kRejectsStaleTerm) &&
+        all[0].at == all[0].proof->at)
+        all[0].at = EarliestStartOf(trace, lines, all[0]);
+    for (LeaderTerm& one : all) one.last_term = std::max(one.last_term, one.term);
+    return all;
+}
+
+}  // namespace raft::log_analysis

@@ -1,0 +1,76 @@
+// Works out which servers appear in the logs, their names, and which server wrote each line.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "raft/log_analysis/cluster_trace.h"
+
+namespace raft::log_analysis {
+
+// An index into `LoggedNames::texts`; 0 means no name.
+using NameId = std::uint32_t;
+
+// The ids, addresses and host names found in the logs, interned.
+struct LoggedNames {
+    std::deque<std::string> texts{""};
+    std::set<std::pair<NameId, NameId>> aliases{};  // Pairs that name the same server.
+    std::map<NameId, NameId> labels{};  // Human-readable name of an id, address or host.
+};
+
+// A log event whose servers are still given by name.
+struct NamedLogEvent {
+    LogEvent log_event{};
+    NameId self = 0;
+    NameId peer = 0;
+    NameId label = 0;  // The writer's human-readable name.
+    NameId group = 0;  // The Raft group; 0 if it concerns all groups.
+};
+
+// A run of events from one system in one file, usually all written by one server.
+struct LogSegment {
+    const LogFormat* system = nullptr;
+    std::uint32_t file = 0;
+    NameId host = 0;     // From the log collector's prefix.
+    NameId program = 0;  // From the log collector's prefix.
+    bool has_timestamps = false;
+    bool year_assumed = false;
+    Micros zone = 0;          // UTC offset.
+    std::size_t product = 0;  // Index into `LogFormat::products`.
+    std::size_t lines = 0;    // Number of recognized lines.
+    NameId self = 0;          // The writer, as last named.
+    LoggedPeriod period{};
+    std::deque<NamedLogEvent> log_events{};
+};
+
+// Returns whether the peer is certainly a member, as opposed to any address that failed.
+[[nodiscard]] inline bool NamesMember(const NamedLogEvent& named) {
+    return named.peer != 0 && named.log_event.detail != EventDetail::kAnyAddress;
+}
+
+// A union-find structure over the numbers below its size.
+class DisjointSets {
+  public:
+    explicit DisjointSets(std::size_t size);
+    [[nodiscard]] NameId Root(NameId element);
+    // Merges two sets. The root of `kept` stays the root.
+    void Join(NameId kept, NameId other) { parents_[Root(other)] = Root(kept); }
+
+  private:
+    std::vector<NameId> parents_;
+};
+
+// Fills in the servers of the trace, whose system and files must already be set. Returns the events
+// indexed by server number, each on its writer's clock. Element 0 holds the events whose writer is
+// unknown.
+[[nodiscard]] std::vector<std::vector<LogEvent>> IdentifyServers(std::vector<LogSegment> segments,
+                                                                 const LoggedNames& names,
+                                                                 ClusterTrace& trace);
+
+}  // namespace raft::log_analysis

@@ -1,0 +1,242 @@
+// Converts the faults of a real run into simulator commands, executing them as they are written.
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "raft/base/text.h"
+#include "raft/log_analysis/analysis_report.h"
+#include "raft/log_analysis/log_format.h"
+#include "raft/log_analysis/trace_scripts.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/script/command_table.h"
+#include "raft/sim/script/profiles.h"
+
+namespace raft::log_analysis {
+
+namespace {
+
+struct FaultCommand {
+    Micros at = 0;
+    std::string command{};
+    LocalizedText why{};
+};
+
+// The script so far, and the cluster that it leads to.
+struct ScriptBuilder {
+    sim::Cluster cluster{};
+    std::string text{};
+    Micros now = 0;  // On the trace's clock.
+    Language language{};
+
+    // Runs and appends a command. A rejected command is appended as a comment.
+    void Do(const std::string& line, const LocalizedText& why = {}) {
+        if (!why.empty()) text += "# " + why.In(language) + "\n";
+        sim::TokenReader reader(line,
+                                {.servers = static_cast<std::uint32_t>(cluster.servers().size())});
+        const sim::Command command = sim::ParseCommand(reader);
+        text += (reader.failed() || !cluster.Do(command).ok() ? "# " : "") + line + "\n";
+    }
+
+    void RunTo(Micros at) {
+        constexpr Micros kLongestIdle = 120 * kSecond;
+        const Micros length = (at - now) / kMillisecond * kMillisecond;
+        if (length <= 0) return;
+        Do("run " + sim::PrintDuration(std::min(length, kLongestIdle)),
+           length > kLongestIdle
+               ? _("This idle period was longer in the logs and has been shortened.")
+               : MsgId());
+        now += length;
+    }
+};
+
+void AddCut(const ClusterTrace& trace, const Incident& cut, LocalizedText why,
+            std::vector<FaultCommand>& faults) {
+    const std::string server = raft::PrintServer(cut.server);
+    faults.push_back({cut.from, "isolate " + server, std::move(why)});
+    for (const NodeId other : trace.ids()) {
+        if (cut.until && other != cut.server)
+            faults.push_back({*cut.until, "heal " + server + " " + raft::PrintServer(other)});
+    }
+}
+
+// Returns the time at which the old leader's fault began.
+Micros BeginningOf(const LeaderChange& change) {
+    return std::min(change.reason.since.value_or(change.to.at),
+                    change.to.at - change.leaderless.value_or(0));
+}
+
+std::vector<FaultCommand> FaultCommandsOf(const ClusterTrace& trace, const LogAnalysis& analysis) {
+    using Kind = Incident::Kind;
+    const AnalysisReporter reporter(trace, true);
+    const Micros timeout = trace.election_timeout;
+    std::vector<FaultCommand> faults;
+    for (Incident one : analysis.incidents) {
+        const auto next =
+            std::ranges::lower_bound(analysis.changes, one.from, {},
+                                     [](const LeaderChange& change) { return change.to.at; });
+        const LeaderChange* const change = next == analysis.changes.end() ? nullptr : &*next;
+        const std::string server = raft::PrintServer(one.server);
+        const LocalizedText why = reporter.Describe(one);
+        const LocalizedText guess = FormatText(
+            _("{sentence} A partition stands in for the unknown cause."), {{"sentence", why}});
+        if (one.kind == Kind::kDown && change != nullptr &&
+            change->reason.cause == ChangeCause::kAllRestarted) {
+            one.from = std::min(one.from, BeginningOf(*change));
+        } else if (one.kind == Kind::kDown && change != nullptr && change->from == one.server) {
+            const bool hands_over = change->reason.cause == ChangeCause::kTransferredToStop;
+            one.from =
+                hands_over ? change->to.at + timeout / 4 : std::min(one.from, BeginningOf(*change));
+        }
+        if (one.kind == Kind::kDown || one.kind == Kind::kStall) {
+            faults.push_back(
+                {one.from, (one.kind == Kind::kDown ? "crash " : "pause ") + server, why});
+            if (one.until)
+                faults.push_back({std::max(*one.until, one.from),
+                                  (one.kind == Kind::kDown ? "restart " : "resume ") + server});
+        }
+        if (one.kind == Kind::kCutOff) AddCut(trace, one, why, faults);
+        if (one.kind == Kind::kUnresponsive && change != nullptr && change->from == one.server)
+            AddCut(trace, one, guess, faults);
+        // Only this server lost the leader; the others still heard from it.
+        const bool alone = change == nullptr
+                               ? analysis.last && (analysis.changes.empty() ||
+                                                   analysis.changes.back().to.leader != kNobody)
+                               : change->from != kNobody && one.from < BeginningOf(*change);
+        if (one.kind != Kind::kFailedElections || !alone) continue;
+        one.from -= timeout * 3 / 2;
+        one.until = change != nullptr && change->reason.other == one.server ? BeginningOf(*change)
+                                                                            : *one.until;
+        AddCut(trace, one, guess, faults);
+    }
+    for (const LeaderChange& change : analysis.changes) {
+        const ChangeCause cause = change.reason.cause;
+        if (cause < ChangeCause::kTransferred || cause > ChangeCause::kTransferredToLeave ||
+            change.to.leader == kNobody)
+            continue;
+        faults.push_back({BeginningOf(change), "transfer " + raft::PrintServer(change.to.leader)});
+    }
+    std::ranges::stable_sort(faults, {}, &FaultCommand::at);
+    return faults;
+}
+
+// Fixes the election timers so that the real winner is likely to win, without triggering elections
+// that no fault caused. `way` selects one assignment of timeouts to servers.
+void FavourWinner(ScriptBuilder& builder, NodeId winner, Micros way) {
+    const NodeOptions& options = builder.cluster.options().node;
+    const auto count = static_cast<Micros>(builder.cluster.servers().size());
+    const Micros step = (options.election_timeout_max - options.election_timeout_min) / count;
+    for (Micros i = 0; i < count; ++i) {
+        const Micros after = (i + 1 + count - Number(winner)) % count;
+        const Micros position = (way / 2 + (way % 2 == 0 ? after : count - after)) % count;
+        const Micros length = (options.election_timeout_min + position * step + step / 3) /
+                              kMillisecond * kMillisecond;
+        builder.Do(
+            "timer S" + std::to_string(i + 1) + " " + sim::PrintDuration(length),
+            i > 0 ? LocalizedText()
+                  : FormatText(
+                        _("{server} is made to win this election, as it did in the real cluster."),
+                        {{"server", raft::PrintServer(winner)}}));
+    }
+}
+
+// Appends the faults up to `until`, with the first timer assignment under which the real winner
+// leads. If there is none, leaves the timers unchanged and adds a comment.
+void AppendLeaderChange(ScriptBuilder& builder, std::span<const FaultCommand> faults, NodeId winner,
+                        Micros until) {
+    std::optional<ScriptBuilder> plain;
+    for (Micros way = -1; way < 6; ++way) {
+        ScriptBuilder trial = builder;
+        if (way >= 0) FavourWinner(trial, winner, way);
+        for (const FaultCommand& fault : faults) {
+            trial.RunTo(fault.at);
+            trial.Do(fault.command, fault.why);
+        }
+        trial.RunTo(until);
+        if (winner == kNobody || trial.cluster.leader() == winner) {
+            builder = std::move(trial);
+            return;
+        }
+        if (!plain) plain = std::move(trial);
+    }
+    builder = std::move(*plain);
+    builder.text +=
+        "# " +
+        LocalizedText(_("Here the simulated cluster has a different leader than the real one had."))
+            .In(builder.language) +
+        "\n";
+}
+
+void SetUpLike(ScriptBuilder& builder, const ClusterTrace& trace) {
+    builder.cluster.SetRecording(false);
+    builder.text = "# title: " + AnalysisReporter(trace).Title().english() + "\n# view: terms\n";
+    for (const NodeId id : trace.ids())
+        builder.text += "# " + raft::PrintServer(id) + " = " + trace[id].name + "\n";
+    builder.Do("cluster " + std::to_string(trace.servers.size()));
+    std::string like = trace.product;
+    if (trace.system == &kHashiCorp && !sim::FindProfile(ToLower(like))) like = "nomad";
+    if (trace.system == &kEtcd) like = "etcd";
+    like = ToLower(like);
+    // The releases of etcd and OVSDB that have a profile differ in whether they hold pre-votes.
+    const auto asks = [](const LogEvent& one) { return one.Is(LogEventKind::kAsksPreVote); };
+    const bool prevote = std::ranges::any_of(trace.log_events, asks);
+    if (like == "etcd" && !prevote) like = "etcd-3.4";
+    if (like == "ovsdb" && !prevote) like = "ovsdb-3.1";
+    if (const auto profile = sim::FindProfile(like))
+        builder.Do(std::string("like ") + sim::Profiles()[*profile].name);
+    const NodeOptions options = builder.cluster.options().node;
+    const Micros timeout = trace.election_timeout;
+    if (trace.timeout_logged && timeout != options.election_timeout_min) {
+        const Micros longest =
+            timeout * options.election_timeout_max / options.election_timeout_min;
+        builder.Do("set election-timeout " + sim::PrintRange({timeout, longest}));
+    }
+    if (like == "raft" && prevote) builder.Do("set prevote on");
+}
+
+}  // namespace
+
+std::string SimulationScript(const ClusterTrace& trace, const LogAnalysis& analysis,
+                             Language language) {
+    constexpr std::size_t kChangesMost = 40;
+    constexpr std::size_t kFaultCommandsMax = 100;  // Per leader change.
+    const Micros timeout = trace.election_timeout;
+    const std::vector<FaultCommand> all = FaultCommandsOf(trace, analysis);
+    std::span<const FaultCommand> faults = all;
+    std::span<const LeaderChange> changes = analysis.changes;
+    LeaderTerm first = analysis.before.value_or(LeaderTerm{.at = trace.log_events[0].at});
+    while (!changes.empty() && (changes.size() > kChangesMost || changes[0].from == kNobody ||
+                                changes[0].reason.cause == ChangeCause::kFirstLeader)) {
+        first = changes[0].to;
+        changes = changes.subspan(1);
+        while (!faults.empty() && faults[0].at < first.at) faults = faults.subspan(1);
+    }
+    ScriptBuilder builder{
+        .now = std::min(first.at, faults.empty() ? first.at : faults[0].at) - timeout,
+        .language = language};
+    SetUpLike(builder, trace);
+    if (first.leader != kNobody) builder.Do("timeout " + raft::PrintServer(first.leader));
+    const Micros end = trace.log_events.back().at + 3 * timeout;
+    for (std::size_t i = 0; i < std::max<std::size_t>(changes.size(), 1); ++i) {
+        const Micros until =
+            i + 1 < changes.size()
+                ? std::max(changes[i].to.at, BeginningOf(changes[i + 1]) - 2 * timeout)
+                : end;
+        const auto count = static_cast<std::size_t>(
+            std::ranges::lower_bound(faults, until, {}, &FaultCommand::at) - faults.begin());
+        if (!changes.empty())
+            builder.text += "\n# " +
+                            AnalysisReporter(trace, true).Describe(changes[i], false).In(language) +
+                            "\n";
+        const Micros next = i + 1 == changes.size() || changes.empty()
+                                ? end
+                                : std::min(count < faults.size() ? faults[count].at : end,
+                                           BeginningOf(changes[i + 1]));
+        AppendLeaderChange(builder, faults.first(std::min(count, kFaultCommandsMax)),
+                           changes.empty() ? kNobody : changes[i].to.leader, next);
+        faults = faults.subspan(count);
+    }
+    return builder.text;
+}
+
+}  // namespace raft::log_analysis

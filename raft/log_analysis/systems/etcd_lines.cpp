@@ -1,0 +1,293 @@
+// Log patterns for etcd's Raft library in any program, and for etcd's server as text and as fields.
+// Observed in etcd 3.4.23 and 3.5.30 and in Docker 28.5.2; older wordings are from public logs.
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
+
+#include <string>
+#include <utility>
+
+#include "raft/log_analysis/log_format.h"
+#include "raft/log_analysis/timestamps.h"
+
+namespace raft::log_analysis {
+
+constexpr Product kEtcdProducts[] = {
+    {"Docker swarm", 10 * kSecond, "module=raft|dockerd|memberlist nodeID"},
+    {"Hyperledger Fabric", 5 * kSecond, "consensus.etcdraft"},
+    {"k3s (embedded etcd)", 5 * kSecond, " k3s["},
+    {"RKE2 (embedded etcd)", 5 * kSecond, " rke2["},
+    // PD and other programs of the TiDB family: [time] [INFO] [raft.go:771] ["message"]
+    {"embedded etcd", 0, "] [\"|rafthttp: ["},
+    {"etcd", kSecond, "etcdserver|rafthttp|local-member-id|embed|etcd[|wal/wal.go| raft: "},
+    {"etcd-io/raft"}};
+
+constexpr LinePattern kEtcdLines[] = {
+    // The Raft library.
+    {LogEventKind::kStarts, ", lastindex: |newRaft {self} [peers"},
+    {LogEventKind::kBootstraps, "term: 0, commit: 0, applied: 0, lastindex: 0|newRaft {self} "},
+    {LogEventKind::kCrashes, "Was the raft log corrupted", EventDetail::kLostEntries},
+    {LogEventKind::kReportsVoters, "{self} switched to configuration voters"},
+    {LogEventKind::kReportsVoters, "] has received |{self} [quorum:{quorum}]"},
+    {LogEventKind::kReportsVoters, "] has received |{self} [q:{quorum}]"},
+    {LogEventKind::kTimesOut, "{self} is starting a new election at term"},
+    {LogEventKind::kToldToCampaign, "received MsgTimeoutNow from {peer}|{self} [term {}]|!from 0 "},
+    {LogEventKind::kAsksPreVote, "{self} became pre-candidate at term {term}"},
+    {LogEventKind::kCampaigns, "{self} became candidate at term {term}"},
+    {LogEventKind::kWins, "{self} became leader at term {term}"},
+    {LogEventKind::kFollows, "{self} became follower at term {term}"},
+    {LogEventKind::kNoQuorum, "{self} stepped down to follower since quorum"},
+    {LogEventKind::kTransfersLeadership,
+     "starts to transfer leadership to {peer}|{self} [term {term}]"},
+    {LogEventKind::kHigherTerm,
+     "a MsgApp message with higher term from {peer} [term: {term}]|{self} [term: ",
+     EventDetail::kFromLeader},
+    {LogEventKind::kHigherTerm,
+     "a MsgHeartbeat message with higher term from {peer} [term: {term}]|{self} [term: ",
+     EventDetail::kFromLeader},
+    {LogEventKind::kHigherTerm, "with higher term from {peer} [term: {term}]|{self} [term: "},
+    {LogEventKind::kRejectsStaleTerm,
+     "a MsgApp message with lower term from {peer} [term: {earlier}]|{self} [term: {term}]"},
+    {LogEventKind::kRejectsStaleTerm,
+     "a MsgHeartbeat message with lower term from {peer} [term: {earlier}]|{self} [term: {term}]"},
+    {LogEventKind::kLostLeader, "{self} changed leader from {peer} to"},
+    {LogEventKind::kLostLeader, "{self} lost leader {peer} at term"},
+    {LogEventKind::kSeesLeader, "{self} elected leader {peer} at term {term}"},
+    {LogEventKind::kSeesLeader, "{self} changed leader from {} to {peer} at term {term}"},
+    {LogEventKind::kHasNoLeader, "{self} no leader at term "},
+    {LogEventKind::kAsksVote, "ote request to {peer}|{self} [logterm: {logterm},|] sent "},
+    {LogEventKind::kVotes,
+     "cast MsgVote for {peer} [logterm: {logterm}|{self} [logterm|at term {term}"},
+    {LogEventKind::kVotes, "] voted for {peer} [logterm: {logterm}|{self} [logterm|at term {term}"},
+    {LogEventKind::kVotes, "cast MsgPreVote for {peer}|{self} [logterm", EventDetail::kPreVote},
+    {LogEventKind::kRejectsVote, "rejected MsgVote from {peer}|{self} [logterm|at term {term}"},
+    {LogEventKind::kRejectsVote, "] rejected vote from {peer}|{self} [logterm|at term {term}"},
+    {LogEventKind::kRejectsVote, "rejected MsgPreVote from {peer}|{self} [logterm"},
+    {LogEventKind::kKeepsLeader,
+     "lease is not expired|PreVote from {peer}|{self} [logterm|at term {term}",
+     EventDetail::kPreVote},
+    {LogEventKind::kKeepsLeader,
+     "lease is not expired|Vote from {peer}|{self} [logterm|at term {term}"},
+    {LogEventKind::kVoteDenied, " rejection from {peer} at term {term}|{self} received "},
+    {LogEventKind::kCountsVote, "{self} received MsgVoteResp from {peer} at term {term}"},
+    {LogEventKind::kCountsVote, "{self} received vote from {peer} at term {term}"},
+    {LogEventKind::kInstallsSnapshot, "restored snapshot [index|{self} [commit: {}]"},
+    // The server, with fields.
+    {LogEventKind::kStarts, "starting an etcd server", EventDetail::kLaunch},
+    {LogEventKind::kStarts, "starting local member|local-member-id={self}"},
+    {LogEventKind::kBootstraps, "\"starting local member|local-member-id={self}"},
+    {LogEventKind::kStops, "received signal; shutting down"},
+    {LogEventKind::kNamesServer, "published local member|Name:{label}|local-member-id={self}"},
+    {LogEventKind::kReportsTimeout, "starting an etcd server|election-timeout={length}"},
+    {LogEventKind::kStalled, "send out heartbeat on time|exceeded-duration={length}|?\"to={peer}",
+     EventDetail::kByLeader},
+    {LogEventKind::kSlowDisk, "slow fdatasync|took={length}"},
+    {LogEventKind::kReaches, "peer became active|peer-id={peer}"},
+    {LogEventKind::kConnectionClosed, " failed to find local node|failed to dial {peer} on stream",
+     EventDetail::kLeaving},
+    {LogEventKind::kConnectionError, "peer became inactive|peer-id={peer}"},
+    {LogEventKind::kConnectionError, "prober detected unhealthy|remote-peer-id={peer}"},
+    {LogEventKind::kConnectionError, "failed to reach the peer URL|remote-member-id={peer}"},
+    {LogEventKind::kConnectionError, "due to cluster ID mismatch|remote-peer-id={peer}"},
+    {LogEventKind::kAdds, "added member|added-peer-id={peer}|local-member-id={self}|learner=true",
+     EventDetail::kNotVoter},
+    {LogEventKind::kAdds, "added member|added-peer-id={peer}|local-member-id={self}"},
+    {LogEventKind::kAlias, "added remote peer|remote-peer-id={peer}|://{alias}"},
+    {LogEventKind::kRemoves,
+     "removed member|removed-remote-peer-id={peer}|?local-member-id={self}"},
+    {LogEventKind::kRemoves, "has been permanently removed from the cluster"},
+    {LogEventKind::kSendsSnapshot, "sending database snapshot|remote-peer-id={peer}"},
+    // The server, as text.
+    {LogEventKind::kStarts, "starting member {self} in cluster"},
+    {LogEventKind::kBootstraps, " starting member {self} in cluster"},
+    {LogEventKind::kStops, " signal, shutting down..."},
+    {LogEventKind::kCrashes, " etcdmain: | C "},
+    {LogEventKind::kCrashes, " etcdserver: | C "},
+    {LogEventKind::kNamesServer, " ClientURLs:[|published |Name:{label}|to cluster"},
+    {LogEventKind::kReportsTimeout, ": election = {length}"},
+    {LogEventKind::kStalled, "send out heartbeat on time|timeout for {length}|?, to {peer}",
+     EventDetail::kByLeader},
+    {LogEventKind::kSlowDisk, "sync duration of {length}"},
+    {LogEventKind::kReaches, "peer {peer} became active"},
+    {LogEventKind::kConnectionError, "failed to read {peer} on stream"},
+    {LogEventKind::kConnectionError, "failed to dial {peer} on stream"},
+    {LogEventKind::kConnectionError, "health check for peer {peer} could not"},
+    {LogEventKind::kConnectionError, "failed to reach the peerURL|of member {peer}"},
+    {LogEventKind::kConnectionError, "cluster ID mismatch: peer[{peer}]"},
+    {LogEventKind::kAdds, "added member {peer} [|://{alias}"},
+    {LogEventKind::kRemoves, "removed member {peer} from cluster"},
+    {LogEventKind::kSendsSnapshot, "start to send database snapshot|, to {peer}"},
+    {LogEventKind::kError, "rejected connection|tls: |certificate", EventDetail::kTls},
+    {LogEventKind::kError, "cluster ID mismatch|!peer[|!remote-peer-id",
+     EventDetail::kOtherCluster},
+    // Docker swarm.
+    {LogEventKind::kNamesServer, "New memberlist node - Node:{label}"},
+    {LogEventKind::kConnectionError, "error sending message to peer|dial tcp {peer}",
+     EventDetail::kAnyAddress},
+};
+
+// Returns the number after the next `label`, or 0, and advances `text` past it.
+static std::int64_t TakeNumberAfter(std::string_view& text, std::string_view label) {
+    const std::size_t at = text.find(label);
+    text.remove_prefix(at == std::string_view::npos ? text.size() : at + label.size());
+    return TakeDigits(text, 18).value_or(0);
+}
+
+static void RefineEtcdEvent(std::string_view line, LogEvent& log_event) {
+    if (log_event.Is(LogEventKind::kReportsVoters) && log_event.voters == 0) {
+        (void)TakeNumberAfter(line, "voters");
+        const std::string_view list = line.substr(0, line.find(')'));
+        const auto spaces = std::min<std::ptrdiff_t>(std::ranges::count(list, ' '), 98);
+        log_event.voters = static_cast<std::uint8_t>(list.size() > 2 ? spaces + 1 : 0);
+    }
+    if (!log_event.Is(LogEventKind::kRejectsVote)) return;
+    // "[logterm: 2, index: 9, vote: 0] rejected MsgVote from a1 [logterm: 2, index: 8]"
+    const auto take_position = [&] {
+        const std::int64_t term = TakeNumberAfter(line, "logterm: ");
+        return std::pair(term, TakeNumberAfter(line, "index: "));
+    };
+    const auto own = take_position();
+    const bool voted = !line.starts_with(", vote: 0]");
+    if (take_position() < own) {
+        log_event.detail = EventDetail::kLogBehind;
+    } else if (voted) {
+        log_event.detail = EventDetail::kAlreadyVoted;
+    }
+}
+
+// Fabric runs one group per channel, and other programs one per shard.
+static std::string EtcdGroupOf(std::string_view text) {
+    if (text.find("etcdserver/") != std::string_view::npos) return {};
+    for (const std::string_view field : {"channel", "group", "group_id", "shard", "partition"}) {
+        if (text.find(field) == std::string_view::npos) continue;
+        std::size_t at = text.rfind(std::string(field) + "=");
+        if (at == std::string_view::npos) at = text.rfind(std::string(field) + "\":");
+        if (at == std::string_view::npos) continue;
+        std::string_view value = text.substr(at + field.size());
+        value.remove_prefix(std::min(value.find_first_not_of("=\": "), value.size()));
+        return std::string(field) + " " +
+               std::string(value.substr(0, value.find_first_of(" \",}]\r")));
+    }
+    return {};
+}
+
+// Where pre-vote is on, only a leadership transfer skips it. A follower logs its answer to each
+// pre-vote request, so a vote request that arrives without one, over an undisturbed connection,
+// shows a transfer. Granted pre-votes are of no other use, and are dropped.
+static void MarkSkippedPreVotes(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
+    using enum LogEventKind;
+    const Micros quiet = 5 * trace.election_timeout;
+    std::optional<std::uint32_t> file;  // That of the last line which shows pre-vote in use.
+    std::map<NodeId, Micros> active;    // The last other line about each peer.
+    for (auto one = log_events.begin(); one != log_events.end(); ++one) {
+        if (one->Is(kAsksPreVote) || one->detail == EventDetail::kPreVote) file = one->file;
+        if (one->Is(kVotes) && one->detail == EventDetail::kNone && file == one->file &&
+            one + 1 != log_events.end() && one[1].Is(kLostLeader) && trace.has_timestamps &&
+            (!active.contains(one->peer) || one->at - active[one->peer] > quiet))
+            one->detail = EventDetail::kNoPreVote;
+        if (one->IsConnectionError() || one->Is(kReaches, kVotes, kRejectsVote, kKeepsLeader))
+            active[one->peer] = one->at;
+    }
+    std::erase_if(log_events, [](const LogEvent& one) {
+        return one.Is(kVotes) && one.detail == EventDetail::kPreVote;
+    });
+}
+
+// A peer answers "failed to find local node" while it shuts down, but also while it starts. Only
+// the answer of a leader with a working connection is kept. A broken one is reported every 5 s.
+static void DropAnswersOfStartingPeers(std::vector<LogEvent>& log_events) {
+    std::map<NodeId, Micros> leaders;  // With the time of the last connection error.
+    std::vector<LogEvent> read;
+    for (const LogEvent& one : log_events) {
+        const auto leader = leaders.find(one.peer);
+        const bool works = leader != leaders.end() && leader->second < one.at - 6 * kSecond;
+        if (leader != leaders.end() && one.IsConnectionError()) leader->second = one.at;
+        if (one.Is(LogEventKind::kSeesLeader)) leaders[one.peer] = kDistantPast;
+        if (one.Is(LogEventKind::kStarts)) leaders.clear();
+        if (works || one.detail != EventDetail::kLeaving) read.push_back(one);
+    }
+    log_events = std::move(read);
+}
+
+// The prober reports the result of its last attempt, which may be 5 s old. A peer that has become
+// active since, and has not closed its connection, no longer refuses connections.
+static void DropOutdatedRefusals(std::vector<LogEvent>& log_events) {
+    std::map<NodeId, Micros> active_since;
+    std::vector<LogEvent> read;
+    for (const LogEvent& one : log_events) {
+        if (one.Is(LogEventKind::kReaches)) active_since[one.peer] = one.at;
+        if (one.Is(LogEventKind::kConnectionClosed)) active_since.erase(one.peer);
+        const auto active = active_since.find(one.peer);
+        if (!one.Is(LogEventKind::kConnectionRefused) || active == active_since.end() ||
+            one.at - active->second > 5 * kSecond)
+            read.push_back(one);
+    }
+    log_events = std::move(read);
+}
+
+// Only a leader sends entries and heartbeats. Usually the next lines name it, too, but an excerpt
+// or a crash may come first.
+static void NameSendersOfHigherTerms(std::vector<LogEvent>& log_events) {
+    std::vector<LogEvent> read;
+    for (auto one = log_events.begin(); one != log_events.end(); ++one) {
+        read.push_back(*one);
+        const auto end = one + std::min<std::ptrdiff_t>(log_events.end() - one, 8);
+        const auto names = [](const LogEvent& later) {
+            return later.Is(LogEventKind::kSeesLeader);
+        };
+        if (one->detail != EventDetail::kFromLeader || std::any_of(one, end, names)) continue;
+        LogEvent sighting = *one;
+        if (one + 1 != end && one[1].Is(LogEventKind::kFollows)) read.push_back(*++one);
+        sighting.at = one->at;
+        sighting.event_kind = LogEventKind::kSeesLeader;
+        sighting.detail = EventDetail::kNone;
+        read.push_back(std::move(sighting));
+    }
+    log_events = std::move(read);
+}
+
+static void InferEtcdEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
+    using enum LogEventKind;
+    MarkSkippedPreVotes(log_events, trace);
+    if (trace.has_timestamps) DropOutdatedRefusals(log_events);
+    DropAnswersOfStartingPeers(log_events);
+    NameSendersOfHigherTerms(log_events);
+    std::vector<LogEvent> read;
+    std::size_t candidacy = 0;  // Position in `read` after the candidacy that requests belong to.
+    std::uint8_t asked = 0;
+    for (const LogEvent& one : log_events) {
+        // A candidate asks every other voter. The requests are complete once another line follows.
+        if (one.Is(kAsksVote) && candidacy > 0) {
+            read[candidacy - 1].last_log_term = one.last_log_term;
+            ++asked;
+        } else if (asked > 0 && !one.Is(kCountsVote)) {
+            read[candidacy - 1].voters = static_cast<std::uint8_t>(std::exchange(asked, 0) + 1);
+            candidacy = 0;
+        }
+        // Since 3.5, an election caused by a leadership transfer is also logged like a timeout.
+        if (one.Is(kTimesOut) && !read.empty() && read.back().Is(kToldToCampaign)) continue;
+        read.push_back(one);
+        if (one.Is(kAsksPreVote, kCampaigns)) candidacy = read.size();
+        if (!one.Is(kStarts) || read.size() < 2) continue;
+        // The library becomes a follower just before it logs its start.
+        LogEvent& before = read[read.size() - 2];
+        if (before.Is(kFollows) && one.at - before.at <= kSecond) {
+            read.back().at = before.at;
+            std::swap(before, read.back());
+        }
+    }
+    log_events = std::move(read);
+}
+
+// etcd's transport reports a silent peer after five seconds, whatever the election timeout.
+constexpr LogFormat kEtcd{.products = kEtcdProducts,
+                          .lines = kEtcdLines,
+                          .notice_delay_percent = 120,
+                          .notice_delay_min = 6 * kSecond,
+                          .disk_blocks_heartbeats = true,
+                          .refine_event = RefineEtcdEvent,
+                          .infer_events = InferEtcdEvents,
+                          .group_of = EtcdGroupOf};
+
+}  // namespace raft::log_analysis

@@ -1,0 +1,117 @@
+// Log patterns for OVSDB, the database of Open vSwitch and OVN. Observed in 3.1.0 and 4.0.0.
+#include <string>
+#include <utility>
+
+#include "raft/base/text.h"
+#include "raft/log_analysis/log_format.h"
+
+namespace raft::log_analysis {
+
+constexpr Product kOvsdbProducts[] = {{"OVSDB", kSecond}};
+
+constexpr LinePattern kOvsdbLines[] = {
+    {LogEventKind::kStarts, "local server ID is {self}", EventDetail::kLaunch},
+    {LogEventKind::kStops, "terminating with signal|fatal_signal"},
+    {LogEventKind::kStalled, "Unreasonably long {length} poll interval|!timeval("},
+    {LogEventKind::kSlowDisk, "Unreasonably long {length} poll interval|timeval(log_fsync"},
+    {LogEventKind::kAlias, "{peer}: learned server ID {alias}"},
+    {LogEventKind::kAlias, "{peer}: learned remote address {alias}"},
+    {LogEventKind::kReaches, ": learned server ID {peer}"},
+    {LogEventKind::kReportsTimeout, "Election timer changed from {} to {length}"},
+    {LogEventKind::kReportsTimeout, "minimum election time is {length}"},
+    {LogEventKind::kTimesOut, "{length} ms timeout expired, starting election"},
+    {LogEventKind::kToldToCampaign, "received leadership transfer from {peer}"},
+    {LogEventKind::kAsksPreVote, "starting election (pre-vote)|term {term}: "},
+    {LogEventKind::kCampaigns, "term {term}: {} ms timeout expired, starting election|!pre-vote"},
+    {LogEventKind::kCampaigns, "term {term}: starting election|!pre-vote"},
+    {LogEventKind::kWins, "term {term}: elected leader by|?+ of {voters} servers"},
+    {LogEventKind::kSeesLeader, "server {peer} is leader for term {term}"},
+    {LogEventKind::kTransfersLeadership, "transferring leadership to {peer} because"},
+    {LogEventKind::kTransfersToCompact, "leadership to write a snapshot"},
+    {LogEventKind::kHigherTerm, "rejected append_reply (not leader)"},
+    {LogEventKind::kRejectsStaleTerm,
+     "current term {term} received in append_request message from server {peer}|?rejecting term "
+     "{earlier}"},
+    {LogEventKind::kKeepsLeader, "ignoring vote request received"},
+    {LogEventKind::kUnresponsive, "{peer}: no response to inactivity probe",
+     EventDetail::kAnyAddress},
+    {LogEventKind::kConnectionError, "{peer}: connection attempt |reconnect",
+     EventDetail::kAnyAddress},
+    {LogEventKind::kConnectionClosed, "{peer}: connection closed by peer|reconnect",
+     EventDetail::kAnyAddress},
+    {LogEventKind::kConnectionClosed, "{peer}: connection dropped (Connection reset|reconnect",
+     EventDetail::kAnyAddress},
+    {LogEventKind::kConnectionClosed, "{peer}: connection dropped (Broken pipe|reconnect",
+     EventDetail::kAnyAddress},
+    {LogEventKind::kRemoves, ": starting to leave cluster"},
+    {LogEventKind::kAdds, "server {peer} added to configuration"},
+    {LogEventKind::kAdds, " succeeded (completed)|adding {peer} ("},
+    {LogEventKind::kRemoves, "{peer} to remove itself|succeeded"},
+    {LogEventKind::kRemoves, " succeeded (completed)|removing {peer}"},
+    {LogEventKind::kRemoves, "server {peer} removed from configuration", EventDetail::kLeaving},
+    {LogEventKind::kSendsSnapshot, "sending snapshot to server {peer}, {term}:"},
+};
+
+// OVN runs two clusters side by side. Their files and containers tell them apart.
+static std::string OvsdbGroupOf(std::string_view text) {
+    // Only a collector's prefix is searched, so that all lines of a file get the same answer.
+    const std::string prefix = ToLower(text.substr(0, text.find("Z|")));
+    const auto has = [&](const std::string& db, std::string_view word) {
+        for (const std::string& mark : {"server-" + db, "ovsdb-" + db, "ovn" + db, "ovn-" + db,
+                                        "ovn_" + db, db + "db", db + "-ovsdb", std::string(word)}) {
+            if (prefix.find(mark) != std::string::npos) return true;
+        }
+        return false;
+    };
+    if (prefix.find_first_of('b') == std::string::npos) return {};
+    const bool north = has("nb", "northbound");
+    if (north == has("sb", "southbound")) return {};
+    return north ? "northbound" : "southbound";
+}
+
+// A leader that loses its majority logs only that it starts an election. A timeout exceeds its
+// setting by at most a second, so a much longer one implies a stall.
+static void InferOvsdbEvents(std::vector<LogEvent>& log_events, const ClusterTrace& trace) {
+    using enum LogEventKind;
+    std::vector<LogEvent> read;
+    bool leads = false;
+    for (const LogEvent& log_event : log_events) {
+        const auto imply = [&](LogEventKind event_kind) {
+            read.push_back(log_event);
+            read.back().event_kind = event_kind;
+            read.back().term = 0;
+        };
+        // A server on its own elects itself before it says who it is, after a "timeout" as long as
+        // its machine has been up (findings/ovsdb-timeout-is-uptime.sh).
+        if (log_event.Is(kStarts) && leads && log_event.at - read.back().at <= kSecond &&
+            read.back().voters == 1) {
+            LogEvent won = read.back();
+            while (!read.empty() && won.at - read.back().at <= kSecond &&
+                   read.back().Is(kWins, kCampaigns, kTimesOut, kStalled, kNoQuorum))
+                read.pop_back();
+            read.push_back(log_event);
+            read.back().at = won.at;
+            read.push_back(std::move(won));
+            continue;
+        }
+        const bool late =
+            trace.timeout_logged && log_event.length > 2 * trace.election_timeout + kSecond;
+        if (log_event.Is(kTimesOut) && late && !read.empty()) imply(kStalled);
+        if (leads && log_event.Is(kTimesOut, kAsksPreVote, kCampaigns)) imply(kNoQuorum);
+        if (log_event.Is(kWins, kTimesOut, kAsksPreVote, kCampaigns, kStarts, kSeesLeader,
+                         kHigherTerm, kTransfersLeadership, kTransfersToCompact)) {
+            leads = log_event.Is(kWins);
+        }
+        read.push_back(log_event);
+    }
+    log_events = std::move(read);
+}
+
+constexpr LogFormat kOvsdb{.products = kOvsdbProducts,
+                           .lines = kOvsdbLines,
+                           .notice_delay_percent = 300,
+                           .notice_delay_min = 6 * kSecond,
+                           .infer_events = InferOvsdbEvents,
+                           .group_of = OvsdbGroupOf};
+
+}  // namespace raft::log_analysis

@@ -1,0 +1,237 @@
+// Parses timestamps in the formats of ISO 8601, Go's log package, zap, glog and syslog.
+#include "raft/log_analysis/timestamps.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "raft/base/text.h"
+#include "raft/sim/cluster/print.h"
+
+namespace raft::log_analysis {
+
+namespace {
+
+constexpr Micros kOneMinute = 60 * kSecond;
+constexpr Micros kOneDay = 24 * 60 * kOneMinute;
+
+// Returns the Unix time at the start of a day. Months and days count from 1.
+Micros MidnightOf(std::int64_t year, std::int64_t month, std::int64_t day) {
+    constexpr int kDaysBefore[] = {0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334};
+    const auto leap_days = [](std::int64_t until) { return until / 4 - until / 100 + until / 400; };
+    const std::int64_t leaps = leap_days(month > 2 ? year : year - 1) - leap_days(1969);
+    return ((year - 1970) * 365 + leaps + kDaysBefore[month - 1] + day - 1) * kOneDay;
+}
+
+std::int64_t YearOf(Micros at) {
+    std::int64_t year = 1971 + at / (365 * kOneDay);
+    while (MidnightOf(year, 1, 1) > at) --year;
+    return year;
+}
+
+bool TakeChar(std::string_view& text, char one, char other = '\0') {
+    if (text.empty() || (text[0] != one && text[0] != other)) return false;
+    text.remove_prefix(1);
+    return true;
+}
+
+std::string_view TakeUpToSpace(std::string_view& text) {
+    while (TakeChar(text, ' ')) continue;
+    const std::string_view word = text.substr(0, text.find(' '));
+    text.remove_prefix(word.size());
+    return word;
+}
+
+// Consumes "05:49:51.210+01:00". The result is relative to midnight UTC.
+std::optional<LogTimestamp> TakeTimeOfDay(std::string_view& text) {
+    const auto hour = TakeDigits(text, 2);
+    const auto minute = TakeChar(text, ':') ? TakeDigits(text, 2) : std::nullopt;
+    if (!hour || !minute || !TakeChar(text, ':')) return std::nullopt;
+    LogTimestamp timestamp{.whole_seconds = text.size() < 3 || text[2] != '.'};
+    const auto seconds = TakeDecimal(text);
+    if (!seconds || *hour > 23 || *minute > 59 || *seconds > 61 * kSecond) return std::nullopt;
+    // TiDB's programs put a space before the zone.
+    if (text.size() > 6 && text[0] == ' ' && (text[1] == '+' || text[1] == '-') && text[4] == ':')
+        text.remove_prefix(1);
+    const bool west = text.starts_with('-');
+    if (!TakeChar(text, 'Z') && TakeChar(text, '+', '-')) {
+        timestamp.zone = TakeDigits(text, 2).value_or(0) * 60;
+        TakeChar(text, ':');
+        timestamp.zone =
+            (timestamp.zone + TakeDigits(text, 2).value_or(0)) * (west ? -1 : 1) * kOneMinute;
+    }
+    timestamp.at = (*hour * 60 + *minute) * kOneMinute + *seconds - timestamp.zone;
+    return timestamp;
+}
+
+std::optional<LogTimestamp> TakeDateAndTime(std::string_view& text) {
+    const auto year = TakeDigits(text, 4).value_or(0);
+    const auto month = TakeChar(text, '-', '/') ? TakeDigits(text, 2).value_or(0) : 0;
+    const auto day = TakeChar(text, '-', '/') ? TakeDigits(text, 2).value_or(0) : 0;
+    if (year < 2000 || month < 1 || month > 12 || day < 1 || day > 31) return std::nullopt;
+    auto timestamp = TakeChar(text, 'T', ' ') ? TakeTimeOfDay(text) : std::nullopt;
+    if (timestamp) timestamp->at += MidnightOf(year, month, day);
+    return timestamp;
+}
+
+constexpr std::size_t kHeadSize = 240;  // Timestamps are searched in this prefix of a line.
+
+// Returns the first timestamp near the start of `text`, and advances `text` past it. If given,
+// `skipped` is set to the text before it.
+std::optional<LogTimestamp> SkipToTimestamp(std::string_view& text,
+                                            std::string_view* skipped = nullptr) {
+    const std::string_view head = text.substr(0, kHeadSize);
+    for (auto at = head.find("20"); at != std::string_view::npos; at = head.find("20", at + 1)) {
+        std::string_view rest = text.substr(at);
+        if (const auto timestamp = TakeDateAndTime(rest)) {
+            if (skipped != nullptr) *skipped = head.substr(0, at);
+            text = rest;
+            return timestamp;
+        }
+    }
+    return std::nullopt;
+}
+
+// zap's default: "ts":1531181998.756
+std::optional<LogTimestamp> FindUnixTimestamp(std::string_view line) {
+    const std::size_t at = line.substr(0, kHeadSize).find("\"ts\":");
+    if (at == std::string_view::npos) return std::nullopt;
+    line.remove_prefix(at + 5);
+    const Micros time = TakeDecimal(line).value_or(0);
+    if (time < MidnightOf(2000, 1, 1) || time >= MidnightOf(2100, 1, 1)) return std::nullopt;
+    return LogTimestamp{.at = time};
+}
+
+// Returns the start of the most recent such day that is not after `now`.
+Micros MidnightOfRecent(std::int64_t month, std::int64_t day, Micros now) {
+    const Micros latest = now + 2 * kOneDay;  // Allows for any time zone.
+    const bool to_come = MidnightOf(YearOf(latest), month, day) > latest;
+    return MidnightOf(YearOf(latest) - (to_come ? 1 : 0), month, day);
+}
+
+// glog: "I1223 05:49:51.210000"
+std::optional<LogTimestamp> ParseGlogTimestamp(std::string_view line, Micros now) {
+    if (!TakeChar(line, 'I', 'W') && !TakeChar(line, 'E', 'F')) return std::nullopt;
+    const auto month = TakeDigits(line, 2).value_or(0);
+    const auto day = TakeDigits(line, 2).value_or(0);
+    if (month < 1 || month > 12 || day < 1 || day > 31 || !TakeChar(line, ' ')) return std::nullopt;
+    auto timestamp = TakeTimeOfDay(line);
+    if (timestamp) timestamp->at += MidnightOfRecent(month, day, now);
+    return timestamp;
+}
+
+// "Dec 23 05:49:51"
+std::optional<LogTimestamp> TakeSyslogTimestamp(std::string_view& line, Micros now) {
+    constexpr std::string_view kMonths = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec ";
+    if (line.size() < 15 || line[3] != ' ') return std::nullopt;
+    const std::size_t position = kMonths.find(line.substr(0, 4));
+    if (position == std::string_view::npos) return std::nullopt;
+    std::string_view text = line.substr(4);
+    TakeChar(text, ' ');
+    const auto day = TakeDigits(text, 2);
+    auto timestamp = day && TakeChar(text, ' ') ? TakeTimeOfDay(text) : std::nullopt;
+    if (!timestamp) return std::nullopt;
+    const auto month = static_cast<std::int64_t>(position / 4 + 1);
+    timestamp->at += MidnightOfRecent(month, *day, now);
+    line = text;
+    return timestamp;
+}
+
+std::string_view ContainerOf(std::string_view line) {
+    if (line.starts_with("[pod/")) return line.substr(5, line.find('/', 5) - 5);
+    const std::string_view first = TakeUpToSpace(line);
+    return TakeUpToSpace(line) == "|" ? first : std::string_view();
+}
+
+// Returns the name of a host or file that a tool such as grep put before the timestamp, or "".
+std::string_view SourceIn(std::string_view prefix) {
+    const std::string_view word =
+        Trim(prefix, prefix.find(']') == prefix.npos ? " \t|:[" : " \t|:");
+    const auto has = [&](std::string_view any) { return word.find_first_of(any) != word.npos; };
+    const bool is_name =
+        word.size() <= 100 && !has(" \"=\x1b") && has("abcdefghijklmnopqrstuvwxyz");
+    return is_name && (has("0123456789") || word.ends_with(".log")) ? word : std::string_view();
+}
+
+}  // namespace
+
+std::optional<std::int64_t> TakeDigits(std::string_view& text, std::size_t most) {
+    std::int64_t number = 0;
+    std::size_t size = 0;
+    for (; size < std::min(most, text.size()) && text[size] >= '0' && text[size] <= '9'; ++size) {
+        number = number * 10 + (text[size] - '0');
+    }
+    text.remove_prefix(size);
+    return size == 0 ? std::nullopt : std::optional(number);
+}
+
+std::optional<PartsPerMillion> TakeDecimal(std::string_view& text) {
+    const auto whole = TakeDigits(text, 11);
+    if (!whole) return std::nullopt;
+    PartsPerMillion number = *whole * kRatioOne;
+    if (!TakeChar(text, '.')) return number;
+    for (PartsPerMillion worth = kRatioOne / 10; const auto digit = TakeDigits(text, 1);
+         worth /= 10) {
+        number += *digit * worth;
+    }
+    return number;
+}
+
+LinePrefix ParseLinePrefix(std::string_view line, Micros now) {
+    LinePrefix head;
+    if (line.starts_with('{')) {
+        head.timestamp = FindUnixTimestamp(line);
+        if (!head.timestamp) head.timestamp = SkipToTimestamp(line);
+        return head;
+    }
+    head.host = ContainerOf(line.substr(0, 100));
+    // Log viewers put their columns between bars.
+    line.remove_prefix(std::min(line.find_first_not_of(" |"), line.size()));
+    head.timestamp = TakeSyslogTimestamp(line, now);
+    if (!head.timestamp) head.timestamp = ParseGlogTimestamp(line, now);
+    head.year_assumed = head.timestamp.has_value();
+    std::string_view prefix;
+    if (!head.timestamp) head.timestamp = SkipToTimestamp(line, &prefix);
+    if (!head.timestamp) return head;
+    if (head.host.empty() && !prefix.empty()) head.host = SourceIn(prefix);
+    const std::string_view rest = line;
+    const std::string_view host = TakeUpToSpace(line);
+    const std::string_view program = TakeUpToSpace(line);
+    const bool is_syslog = program.ends_with("]:") && !program.starts_with('[');
+    if (is_syslog) {
+        head.host = host.substr(0, 100);
+        head.program = program.substr(0, program.find('['));
+    } else if (head.year_assumed && (host.ends_with(':') || program.ends_with(':'))) {
+        line = rest;  // The process id, and perhaps the host, is left out.
+    } else {
+        return head;
+    }
+    const auto own = SkipToTimestamp(line);
+    if (own && head.year_assumed) {
+        const Micros days = (own->at - head.timestamp->at) / kOneDay;
+        const Micros error =
+            MidnightOf(YearOf(own->at), 3, 1) - MidnightOf(YearOf(head.timestamp->at), 3, 1);
+        const Micros local = own->at + own->zone;
+        // Before March, the leap days between the two years are those of the years before.
+        const Micros winter =
+            MidnightOf(YearOf(own->at), 1, 1) - MidnightOf(YearOf(head.timestamp->at), 1, 1);
+        head.year_error = std::abs(days) < 300                      ? 0
+                          : local < MidnightOf(YearOf(local), 3, 1) ? winter
+                                                                    : error;
+    }
+    // The program's own timestamp is more precise, but may be in another zone or absent on other
+    // lines, so only its seconds are used.
+    if (own && !own->whole_seconds && head.timestamp->whole_seconds) {
+        const Micros end = head.timestamp->at + kSecond;
+        const Micros earlier = ((end - own->at) % kOneMinute + kOneMinute) % kOneMinute;
+        if (earlier < 3 * kSecond)
+            head.timestamp = LogTimestamp{end - earlier, head.timestamp->zone};
+    }
+    return head;
+}
+
+std::string FormatTimestamp(Micros at) {
+    return sim::PrintWallClock(at).substr(0, 23);
+}
+
+}  // namespace raft::log_analysis

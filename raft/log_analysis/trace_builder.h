@@ -1,0 +1,33 @@
+// Sorts the parsed log segments into Raft groups, and builds one trace for each.
+#pragma once
+
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "raft/log_analysis/cluster_trace.h"
+#include "raft/log_analysis/server_identity.h"
+
+namespace raft::log_analysis {
+
+// The result of reading a set of log files.
+struct LogImport {
+    // One per cluster and Raft group, ordered by number of election events, most first. Empty if no
+    // line reports an election or a fault.
+    std::vector<ClusterTrace> traces{};
+    // Warnings about input that was skipped, one sentence each.
+    std::vector<LocalizedText> caveats{};
+    // The first caveat that names an archive or an unsupported system, if any.
+    LocalizedText refusal{};
+    // Failures in a test's output that belong to none of `traces`. Each has several lines.
+    std::vector<LocalizedText> failures{};
+    // Whether a part of a JSON trace was invalid, ignored, beyond a limit or cut off, so that the
+    // absence of violations proves nothing. This covers the runs that are not in `traces` too.
+    bool unchecked = false;
+};
+
+// Appends the traces, and caveats about omitted groups, to `result`. `files` holds the file names.
+void BuildTraces(const std::deque<LogSegment>& segments, const LoggedNames& names,
+                 const std::vector<std::string>& files, LogImport& result);
+
+}  // namespace raft::log_analysis
