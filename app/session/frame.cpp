@@ -244,8 +244,7 @@ views::AppState ProgramOf(Session& session, const views::UiState& ui, const Plat
                                                   : std::nullopt,
             .game = session.lesson().referee().told(),
             .scenarios = Scenarios(),
-            .course = Course(),
-            .field_guide = &FieldGuide};
+            .course = Course()};
 }
 
 // What the views take from the figure commands of the script that was shown last.

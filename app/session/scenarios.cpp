@@ -21,6 +21,7 @@
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
 #include "raft/course/review_state.h"
+#include "raft/course/systems_guide.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -433,25 +434,12 @@ std::string ResolveGameId(const std::string& id) {
     return missing + FormatUtc(ToLocalTime(std::chrono::system_clock::to_time_t(now)), "%Y-%m-%d");
 }
 
-std::span<const raft::course::SystemsGuideSection> FieldGuide() {
-    static const auto guide = [] {
-        std::vector<raft::course::SystemsGuideSection> read;
-        for (const std::string_view code : raft::Languages()) {
-            const std::string ending = code == "en" ? "" : "." + std::string(code);
-            const auto text = FindAsset("docs/real-systems" + ending + ".md");
-            raft::course::ReadSystemsGuide(text.value_or(""), *raft::LanguageOf(code), read);
-        }
-        return read;
-    }();
-    return guide;
-}
-
 Result<LoadedScript> LoadBuiltin(const std::string& id) {
     if (const auto scenario = FindScenario(id))
         return LoadScriptText(raft::course::CurrentScenarioId(id), *scenario);
     if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
     if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
-        if (const auto scenario = raft::course::SystemsGuideScript(FieldGuide(), id))
+        if (const auto scenario = raft::course::SystemsGuideScript(id))
             return LoadScriptText(scenario->id, scenario->script);
         std::string_view rest =
             std::string_view(id).substr(raft::course::kProfileScenarioPrefix.size());

@@ -14,7 +14,6 @@
 #include "app/os/result.h"
 #include "raft/course/homework.h"
 #include "raft/course/scenario.h"
-#include "raft/course/systems_guide.h"
 #include "raft/sim/script/script.h"
 
 namespace app::session {
@@ -154,8 +153,5 @@ using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
 // Cuts `script` off before `line`, which failed at run time with the error `sentence`.
 [[nodiscard]] DamagedScript TruncateBeforeLine(LoadedScript script, int line,
                                                const raft::LocalizedText& sentence);
-
-// Returns the parsed docs/real-systems.md, in all languages. It has static lifetime.
-[[nodiscard]] std::span<const raft::course::SystemsGuideSection> FieldGuide();
 
 }  // namespace app::session

@@ -73,8 +73,7 @@ def late_texts():
         # The start page lists the header comments, and the default scenario is open behind it.
         if path.stem != "first-election":
             yield re.sub(rb"\A(#.*\n)*", b"", path.read_bytes())
-    for path in sorted(root.glob("docs/real-systems*.md")):
-        yield path.read_bytes()
+    yield (root / "assets/data/real_systems.json").read_bytes()
 
 
 def defer_texts(first, rest):

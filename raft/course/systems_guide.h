@@ -1,14 +1,7 @@
-// Parses docs/real-systems.md, which reports how real systems behave, and simulates its rows.
+// The guide to real systems, which reports how they behave, and the scripts that simulate its rows.
 //
-// The guide is the only source of the "Real systems" pages and of the scenarios that they link to.
-// These lines are recognized:
-//
-//     ## A heading                    starts a section
-//     `crash S1; run 5s`              on its own line: the commands to run once S1 is leader
-//     | Vault 2.0.1 | What was seen. | [Simulate](...#like:vault-2.0:crash) |
-//     any other line                  a paragraph
-//
-// A translation must have the same sections, rows and paragraphs.
+// The guide is assets/data/real_systems.json, a list of sections whose keys are the fields of the
+// structs below. The "Real systems" pages show it, and docs/real-systems.md is generated from it.
 #pragma once
 
 #include <optional>
@@ -27,22 +20,24 @@ constexpr std::string_view kProfileScenarioPrefix = "like:";
 
 // One table row: what one system was observed to do.
 struct SystemsGuideRow {
-    std::string system{};  // `Profile::Release`, or the name of a bug.
-    LocalizedText seen{};
-    std::string plays{};  // The id of the scenario that simulates it; empty if there is none.
+    std::string system{};  // A release, spelled as by `Profile::Release` if it has a profile.
+    LocalizedText behavior{};
+    std::string scenario{};  // The id of the scenario that simulates it; empty if there is none.
 };
 
 // One experiment of the guide, with a row per system.
 struct SystemsGuideSection {
     LocalizedText title{};
     std::vector<LocalizedText> paragraphs{};
-    std::string actions{};  // Commands separated by "; ". The first may be `cluster`.
+    // The script lines to run once S1 is leader. The first may be `cluster`; the default has three
+    // servers.
+    std::vector<std::string> commands{};
     std::vector<SystemsGuideRow> rows{};
 };
 
-// Parses the guide's Markdown `text` in one language and merges it into `guide`.
-void ReadSystemsGuide(std::string_view text, Language language,
-                      std::vector<SystemsGuideSection>& guide);
+// Returns the guide, which has static lifetime. The web app has not loaded it yet while it draws
+// its first frame (app/web/pack.py).
+[[nodiscard]] std::span<const SystemsGuideSection> SystemsGuide();
 
 struct SystemsGuideScenario {
     std::string id{};  // With the version: "like:vault-2.0:crash".
@@ -51,7 +46,6 @@ struct SystemsGuideScenario {
 
 // Returns the script for a scenario id, or nullopt if the profile or row is unknown.
 // REQUIRES: `id` starts with `kProfileScenarioPrefix`.
-[[nodiscard]] std::optional<SystemsGuideScenario> SystemsGuideScript(
-    std::span<const SystemsGuideSection> guide, std::string_view id);
+[[nodiscard]] std::optional<SystemsGuideScenario> SystemsGuideScript(std::string_view id);
 
 }  // namespace raft::course

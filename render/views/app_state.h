@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/course/systems_guide.h"
 #include "raft/sim/events/story.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history.h"
@@ -174,8 +173,6 @@ struct AppState {
     std::span<const Topic> course{};
     // The start page's live cluster, which is independent of the session. Null if there is none.
     const AppState* demo = nullptr;
-    // Loads the guide to real systems on first use; null if it is unavailable.
-    std::span<const raft::course::SystemsGuideSection> (*field_guide)() = nullptr;
 };
 
 }  // namespace render::views

@@ -44,10 +44,6 @@ TEST_CASE("assets: every file under assets/ except images and translations is em
         return asset.path.starts_with("fonts/");
     };
     const auto fonts = static_cast<std::size_t>(std::ranges::count_if(assets, is_font));
-    for (const char* guide : {"docs/real-systems.md", "docs/real-systems.zh.md"}) {
-        CHECK(session::FindAsset(guide).value_or("") == BytesOf(guide));
-        files += 1;
-    }
     CHECK(assets.size() == files + fonts);
 }
 

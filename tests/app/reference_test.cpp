@@ -1,5 +1,5 @@
-// Generates the pages of docs/reference from the program's tables, and checks that the committed
-// pages are up to date. RAFTARIUM_UPDATE_GOLDEN=1 rewrites them.
+// Generates the pages of docs/reference and the guide to real systems from the program's tables,
+// and checks that the committed pages are up to date. RAFTARIUM_UPDATE_GOLDEN=1 rewrites them.
 #include <doctest/doctest.h>
 
 #include <fstream>
@@ -13,6 +13,7 @@
 #include "app/session/json.h"
 #include "app/session/link.h"
 #include "raft/base/text.h"
+#include "raft/course/systems_guide.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
@@ -33,15 +34,16 @@ constexpr std::string_view kMarker =
 
 // Returns the handwritten part of a page, up to and including the marker.
 std::string Introduction(const std::string& page) {
-    std::ifstream file("docs/reference/" + page);
+    std::ifstream file("docs/" + page);
     const std::string text(std::istreambuf_iterator<char>(file), {});
     const std::size_t marker = text.find(kMarker);
     REQUIRE_MESSAGE(marker != std::string::npos, (page + " has no marker"));
     return text.substr(0, marker + kMarker.size());
 }
 
+// `page` is relative to docs/.
 void CheckPage(const std::string& page, const std::string& generated) {
-    CheckGolden("../../docs/reference/" + page, Introduction(page) + generated);
+    CheckGolden("../../docs/" + page, Introduction(page) + generated);
 }
 
 // ---- Markdown ----
@@ -120,7 +122,32 @@ std::string Profiles() {
         "that must keep its meaning.\n" +
         TableHead({"Profile", "System", "Changes between releases"});
     for (const raft::sim::Profile& row : raft::sim::Profiles().subspan(1))
-        text += Row({Code(row.name), row.Release(), row.changed.english()});
+        text += Row({Code(row.name), row.Release(), row.release_changes.english()});
+    return text;
+}
+
+// ---- Real systems ----
+
+// `columns` names the first two columns of each table, and `play` is the text of a row's link.
+std::string SystemsGuide(raft::Language language, const std::string& columns,
+                         const std::string& play) {
+    std::string text;
+    for (const raft::course::SystemsGuideSection& section : raft::course::SystemsGuide()) {
+        text += "\n## " + section.title.In(language) + "\n";
+        std::string commands;
+        for (const std::string& command : section.commands)
+            commands += (commands.empty() ? "" : "; ") + command;
+        if (!commands.empty()) text += "\n" + Code(commands) + "\n";
+        for (const raft::LocalizedText& paragraph : section.paragraphs)
+            text += "\n" + paragraph.In(language) + "\n";
+        if (!section.rows.empty()) text += "\n| " + columns + " | |\n|---|---|---|\n";
+        for (const raft::course::SystemsGuideRow& row : section.rows) {
+            text += "| " + row.system + " | " + row.behavior.In(language) + " | ";
+            if (!row.scenario.empty())
+                text += "[" + play + "](../build/page/index.html#" + row.scenario + ") ";
+            text += "|\n";
+        }
+    }
     return text;
 }
 
@@ -154,7 +181,12 @@ struct EventExample {  // NOLINT(bugprone-exception-escape): the destructor of J
 }  // namespace
 
 TEST_CASE("reference: script commands, options, bugs and profiles") {
-    CheckPage("scripts.md", Commands() + Options() + Bugs() + Profiles());
+    CheckPage("reference/scripts.md", Commands() + Options() + Bugs() + Profiles());
+}
+
+TEST_CASE("reference: the guide to real systems") {
+    CheckPage("real-systems.md", SystemsGuide(kEnglish, "System | Behavior", "play"));
+    CheckPage("real-systems.zh.md", SystemsGuide(*raft::LanguageOf("zh"), "系统 | 行为", "播放"));
 }
 
 TEST_CASE("reference: the help of every subcommand") {
@@ -170,7 +202,7 @@ TEST_CASE("reference: the help of every subcommand") {
         text +=
             "\n## " + name + "\n" + Block("text", help.substr(0, help.find("\nScript commands:")));
     }
-    CheckPage("cli.md", text);
+    CheckPage("reference/cli.md", text);
 }
 
 TEST_CASE("reference: the parameters of links") {
@@ -179,7 +211,7 @@ TEST_CASE("reference: the parameters of links") {
         const std::string value = *row.example == '\0' ? "" : std::string("=") + row.example;
         text += Row({Code(row.key), Code(std::string(row.key) + value), row.meaning});
     }
-    CheckPage("links.md", text);
+    CheckPage("reference/links.md", text);
 }
 
 TEST_CASE("reference: shortcuts, actions and views") {
@@ -205,7 +237,7 @@ TEST_CASE("reference: shortcuts, actions and views") {
             TableHead({"Name", "Contents"});
     for (const views::ViewSpec& row : views::kViewSpecs)
         text += Row({Code(row.id), row.about.english()});
-    CheckPage("keys.md", text);
+    CheckPage("reference/keys.md", text);
 }
 
 TEST_CASE("reference: every field of the state is described, and every kind of event is listed") {
@@ -229,7 +261,7 @@ TEST_CASE("reference: every field of the state is described, and every kind of e
             }
         }
     }
-    const std::string introduction = Introduction("json.md");
+    const std::string introduction = Introduction("reference/json.md");
     for (const std::string& field : fields)
         CHECK_MESSAGE(introduction.find(Code(field)) != std::string::npos, field);
 
@@ -259,7 +291,7 @@ TEST_CASE("reference: every field of the state is described, and every kind of e
             text += std::exchange(separator, ", ") + Code(field);
         if (!example.other_fields.empty()) text += ".\n";
     }
-    CheckPage("json.md", text + "\n### Other kinds\n\n" + others + ".\n");
+    CheckPage("reference/json.md", text + "\n### Other kinds\n\n" + others + ".\n");
 }
 
 }  // namespace app::reference_test

@@ -1,7 +1,6 @@
-// Tests the guide to real systems, docs/real-systems.md.
+// Tests the guide to real systems, assets/data/real_systems.json.
 //
-// Parses the guide as the UI does and runs each row's script. The translation must have the same
-// numbers.
+// Runs each row's script. The translation must have the same numbers.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include <set>
 
 #include "app/session/link.h"
+#include "raft/course/systems_guide.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
 #include "tests/app/helpers.h"
@@ -29,21 +29,23 @@ std::set<std::string> FiguresIn(const std::string& text) {
 
 TEST_CASE("systems guide: each row is translated, and its link runs") {
     int played = 0;
-    for (const raft::course::SystemsGuideSection& section : session::FieldGuide()) {
+    for (const raft::course::SystemsGuideSection& section : raft::course::SystemsGuide()) {
         for (const raft::course::SystemsGuideRow& row : section.rows) {
-            INFO(row.plays, ": ", row.seen.english());
-            CHECK(HasChinese(row.seen.In(kChinese)));
-            CHECK(FiguresIn(row.seen.english()) == FiguresIn(row.seen.In(kChinese)));
-            if (row.plays.empty()) continue;
-            const auto script = session::LoadScript("#" + row.plays);
+            INFO(row.scenario, ": ", row.behavior.english());
+            CHECK(HasChinese(row.behavior.In(kChinese)));
+            CHECK(FiguresIn(row.behavior.english()) == FiguresIn(row.behavior.In(kChinese)));
+            if (row.scenario.empty()) continue;
+            const auto script = session::LoadScript("#" + row.scenario);
             REQUIRE(script.ok());
             session::Session session(script.value());
             session.document().FinishScript();
             CHECK_FALSE(session.document().problem().has_value());
-            if (row.plays.starts_with("like:")) {
-                CHECK(script.value().source == row.plays);
+            if (row.scenario.starts_with("like:")) {
+                CHECK(script.value().source == row.scenario);
+                CHECK(raft::sim::Profiles()[session.cluster().options().like].Release() ==
+                      row.system);
                 CHECK(session.cluster().violations().empty() !=
-                      (row.plays == "like:seaweedfs-4.18:restart"));
+                      (row.scenario == "like:seaweedfs-4.18:restart"));
             }
             played += 1;
         }
@@ -60,10 +62,10 @@ TEST_CASE("systems guide: the guide and each bug's scenario name the releases th
         CHECK(session::FindScenario(id)->find(sighting.release) != std::string_view::npos);
         const bool measured = sighting.evidence == raft::sim::BugEvidence::kMeasured;
         int rows = 0;
-        for (const raft::course::SystemsGuideSection& section : session::FieldGuide()) {
+        for (const raft::course::SystemsGuideSection& section : raft::course::SystemsGuide()) {
             for (const raft::course::SystemsGuideRow& row : section.rows) {
-                if (row.plays != id || row.system != sighting.release) continue;
-                CHECK((row.seen.english().find("Measured: ") != std::string::npos) == measured);
+                if (row.scenario != id || row.system != sighting.release) continue;
+                CHECK((row.behavior.english().find("Measured: ") != std::string::npos) == measured);
                 rows += 1;
             }
         }

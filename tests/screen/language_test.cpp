@@ -73,8 +73,8 @@ bool IsName(const std::string& word) {
         };
         for (const auto& row : raft::sim::CommandSpecs()) add(row.usage);
         for (const auto& profile : raft::sim::Profiles()) {
-            add(profile.name);
-            add(profile.title);
+            add(profile.name.c_str());
+            add(profile.title.c_str());
         }
         add("cluster_size leadership");  // Terms of real systems.
         for (const auto& row : raft::sim::kOptions) {

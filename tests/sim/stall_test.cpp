@@ -267,7 +267,7 @@ TEST_CASE("stall: a client or follower that makes no progress is reported once, 
 
 TEST_CASE("stall: every profile reports hung disks within a minute, and no ordinary failover") {
     for (const Profile& profile : Profiles()) {
-        const std::string like = profile.name;
+        const std::string& like = profile.name;
         CAPTURE(like);
         CHECK(StallsOf(like, "fsync S1 1000s; crash S3; put x 1; run 60s") != "");
         CHECK(StallsOf(like, "fsync S2 1000s; fsync S3 1000s; put x 1; run 60s") != "");

@@ -113,7 +113,7 @@ std::string ProfilesList() {
     constexpr std::size_t kWidth = 18;
     std::string text;
     for (const Profile& profile : Profiles().subspan(1))
-        text += Padded("  " + std::string(profile.name), kWidth) + profile.Release() + "\n";
+        text += Padded("  " + profile.name, kWidth) + profile.Release() + "\n";
     return text;
 }
 
@@ -145,9 +145,9 @@ std::string HelpOn(const OptionSpec& row, Language language) {
 std::string HelpOn(const Profile& profile, Language language) {
     std::string text =
         std::string("like ") + profile.name + "\n" + ProfileHeading(profile).In(language) + "\n";
-    if (!profile.changed.empty()) text += std::string(profile.changed.In(language)) + "\n";
-    for (const LocalizedText& ground : DescribeProfileSources(profile))
-        text += ground.In(language) + "\n";
+    if (!profile.release_changes.empty()) text += profile.release_changes.In(language) + "\n";
+    for (const LocalizedText& paragraph : DescribeProfileSources(profile))
+        text += paragraph.In(language) + "\n";
     return text;
 }
 

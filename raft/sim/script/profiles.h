@@ -1,6 +1,7 @@
 // Profiles of real systems: the options that `like` sets, and the source of each value.
 //
-// The measurements are in docs/real-systems.md.
+// The profiles are in assets/data/profiles.json. It maps each system to its releases, newest first;
+// the keys are the fields of `Profile`. The measurements behind them are in docs/real-systems.md.
 #pragma once
 
 #include <cstdint>
@@ -15,35 +16,33 @@
 
 namespace raft::sim {
 
-inline constexpr const char* kProfilesMeasuredOn = "2026-12-23";
-
 // Measured time from killing the leader of a three-server cluster until another server leads.
 struct MeasuredFailover {
     int min_ms = 0;
     int median_ms = 0;
     int max_ms = 0;
-    int tries = 0;
-    const char* day = kProfilesMeasuredOn;
+    int trials = 0;
+    std::string day{};  // "2026-12-23"
 };
 
-// Simulator options that approximate one version of a real system.
+// Simulator options that approximate one release of a real system.
 struct Profile {
-    const char* name = "";     // The argument of `like`: "etcd-3.5".
-    const char* title = "";    // The product name.
-    const char* version = "";  // The release that was measured: "3.5.30".
-    const char* day = kProfilesMeasuredOn;
-    // Comma-separated arguments of `set`, grouped by the source of their values.
-    const char* documented = "";
-    const char* measured = "";
-    const char* fitted = "";  // Tuned to reproduce the measured times.
-    MsgId left_out{};         // Observed behavior that the profile does not model.
+    std::string name{};     // The argument of `like`: "etcd-3.5".
+    std::string title{};    // The product name.
+    std::string version{};  // The release that was measured: "3.5.30".
+    std::string day{};      // When it was measured.
+    // Arguments of `set`, such as "prevote on", grouped by the source of their values.
+    std::vector<std::string> documented{};
+    std::vector<std::string> measured{};
+    std::vector<std::string> fitted{};  // Tuned to reproduce the measured times.
+    LocalizedText not_simulated{};      // Observed behavior that the profile does not model.
     MeasuredFailover failover{};
     std::int64_t speed = 0;  // Playback speed, in virtual microseconds per real millisecond.
-    MsgId changed{};         // How the system's measured releases differ, and since when.
+    LocalizedText release_changes{};  // How the system's measured releases differ; may be empty.
 
     // "etcd"
     [[nodiscard]] std::string_view system() const {
-        return std::string_view(name).substr(0, std::string_view(name).find('-'));
+        return std::string_view(name).substr(0, name.find('-'));
     }
     // "etcd 3.5.30", or "Raft" for the paper.
     [[nodiscard]] std::string Release() const;

@@ -44,22 +44,20 @@ class SystemPageWriter {
         const raft::sim::Profile& profile = raft::sim::Profiles()[position];
         if (position != 0) {
             Text(ProfileHeading(profile), theme_.ink_soft);
-            if (!profile.changed.empty()) Text(profile.changed, theme_.ink_soft);
+            if (!profile.release_changes.empty()) Text(profile.release_changes, theme_.ink_soft);
             PlayButton(profile);
             Failovers(position);
             Text(_("The results below were observed on the real system. A time without a sample "
                    "size comes from only a few trials, often one."),
                  theme_.ink_soft);
         }
-        if (view_.app_state.field_guide != nullptr) {
-            for (const auto& section : view_.app_state.field_guide()) Section(section, position);
-        }
+        for (const auto& section : raft::course::SystemsGuide()) Section(section, position);
         if (position != 0) {
             Head(_("Sources of the simulation's settings"));
             Text(_("The names are Raftarium options. The help command describes each one."),
                  theme_.ink_soft);
-            for (const raft::LocalizedText& ground : DescribeProfileSources(profile))
-                Text(ground, theme_.ink);
+            for (const raft::LocalizedText& paragraph : DescribeProfileSources(profile))
+                Text(paragraph, theme_.ink);
         }
         ImGui::SetCursorScreenPos(ToImgui(at_));
         ImGui::Dummy({1, theme_.space.huge});
@@ -125,18 +123,19 @@ class SystemPageWriter {
                     paper ? view_.Say(_("Raft paper")) : row.system.c_str(),
                     {ink, size, FontKind::kSemiBold});
         ImGui::PushID(row.system.c_str());
-        if (!row.plays.empty() && TextLink(view_, ("###" + row.plays).c_str(), view_.Say(_("Open")),
-                                           at_ + Vec2{width_ - link, size / 2},
-                                           {theme_.accent, theme_.type.small, FontKind::kSemiBold})
-                                      .clicked) {
-            Open(row.plays);
+        if (!row.scenario.empty() &&
+            TextLink(view_, ("###" + row.scenario).c_str(), view_.Say(_("Open")),
+                     at_ + Vec2{width_ - link, size / 2},
+                     {theme_.accent, theme_.type.small, FontKind::kSemiBold})
+                .clicked) {
+            Open(row.scenario);
         }
         ImGui::PopID();
         const float indent = 9 * size;
         const float name = canvas.MeasureText(row.system, {ink, size, FontKind::kSemiBold}).x;
         const bool narrow = width_ < 33 * size || name > indent - size / 2;
         if (narrow) at_.y += 1.3F * size;
-        Write(row.seen, {ink, size}, narrow ? 0 : indent, narrow ? 0 : link + size);
+        Write(row.behavior, {ink, size}, narrow ? 0 : indent, narrow ? 0 : link + size);
     }
 
     const std::vector<int>& Simulated(std::uint8_t position) const {
@@ -161,7 +160,7 @@ class SystemPageWriter {
         Text(raft::FormatText(_("Band and line: {n} failovers measured on {day}, {least} to {most} "
                                 "s, median {median} s."),
                               {{"day", real.day},
-                               {"n", real.tries},
+                               {"n", real.trials},
                                {"least", SecondsText(real.min_ms)},
                                {"most", SecondsText(real.max_ms)},
                                {"median", SecondsText(real.median_ms)}}),
@@ -229,9 +228,10 @@ float DrawSystemTabs(const View& view, Vec2 corner, float width) {
     Vec2 at = corner;
     for (std::size_t i = 0; i < profiles.size(); ++i) {
         // "etcd 3.5"
-        const std::string name = i == 0 ? view.Say(_("Overview"))
-                                        : std::string(profiles[i].title) + " " +
-                                              (profiles[i].name + profiles[i].system().size() + 1);
+        const std::string name = i == 0
+                                     ? view.Say(_("Overview"))
+                                     : profiles[i].title + " " +
+                                           profiles[i].name.substr(profiles[i].system().size() + 1);
         const float wide =
             canvas.MeasureText(name, {theme.ink, theme.type.body, FontKind::kSemiBold}).x +
             theme.space.huge;
