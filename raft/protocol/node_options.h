@@ -23,8 +23,8 @@ enum class PreVote : std::uint8_t {
 
 // How the set of voters is changed.
 enum class Membership : std::uint8_t {
-    kJoint,   // By joint consensus, through C_old,new (§6; dissertation §4.3).
     kSingle,  // One server at a time (dissertation §4.1).
+    kJoint,   // By joint consensus, through C_old,new (§6; dissertation §4.3).
 };
 
 // How long after hearing from a leader a server rejects other candidates (§6; dissertation §4.2.3).

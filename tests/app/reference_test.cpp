@@ -97,7 +97,7 @@ std::string Options() {
             raft::sim::PrintOptionValue(ValueOf(raft::sim::ClusterOptions{}, row.which));
         std::string meaning = row.sentence.english();
         const char* separator = " Values: ";
-        for (const char* word : raft::sim::ValueWords(row.kind))
+        for (const char* word : row.Choices())
             meaning += std::exchange(separator, ", ") + Code(word);
         text += Row({Code(row.name), Code(usual), meaning});
     }

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "app/session/json.h"
+#include "raft/base/text.h"
 #include "raft/sim/events/story.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/command_table.h"
@@ -90,10 +91,15 @@ TEST_CASE("golden: the JSON of a cluster, its branches and the causes of an even
 TEST_CASE("golden: the help, completions and printed form of each script command") {
     std::string text;
     for (const auto& row : raft::sim::CommandSpecs()) {
-        text += std::string("== ") + row.word + "\n" +
-                raft::sim::Help(row.word, Language::kEnglish).value_or("") + "\nCompletions:";
+        // The lists of options are left out, because docs/reference/scripts.md already has them.
+        const bool is_set = std::string_view(row.word) == "set";
+        text += std::string("== ") + row.word + "\n";
+        if (!is_set) text += raft::sim::Help(row.word, Language::kEnglish).value_or("");
+        text += "\nCompletions:";
         for (const auto& one : raft::sim::Suggest(std::string(row.word) + " ", {3})) {
-            text += " " + one.shown;
+            const std::string_view last = raft::SplitWords(one.line).back();
+            const bool lists_options = is_set || std::string_view(row.word) == "help";
+            if (!lists_options || raft::sim::FindOption(last) == nullptr) text += " " + one.shown;
         }
         const auto parsed = raft::sim::ParseLine(row.example, {9});
         if (const auto* command = parsed ? std::get_if<raft::sim::Command>(&*parsed) : nullptr)

@@ -79,7 +79,7 @@ bool IsName(const std::string& word) {
         add("cluster_size leadership");  // Terms of real systems.
         for (const auto& row : raft::sim::kOptions) {
             add(row.name);
-            add(row.form);
+            add(row.ValueHint().c_str());
         }
         return names;
     }();

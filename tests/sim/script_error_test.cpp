@@ -176,16 +176,6 @@ constexpr Row kNumbers[] = {
 };
 
 constexpr Row kSentences[] = {
-    {"set", 4,
-     "expected an option (election-timeout, heartbeat, latency, loss, duplicate, reorder, fsync, "
-     "prevote, checkquorum, noop, backoff, membership, snapshot-every, chunk, max-entries, "
-     "inflight, lease, clock-drift-bound, sessions, client-sessions, client-retry, "
-     "hidden-rule, tick, clock, delivery, persist, "
-     "apply, requests, trust, election-timer, suspect-after, quorum-timeout, quorum-check, vote, "
-     "leader-disk, start-entries, evict-after, rejoin-after, admit-after, auto-join, catch-up, "
-     "forward, default-read, error-at-step-down, hand-over, restart-fresh, "
-     "term-resets-timer, ignore-empty-votes or config-when-applied), "
-     "found the end of the line"},
     {"set prevote maybe", 13, "expected off, on or log-only, found \"maybe\""},
     {"set prevote log-onyl", 13,
      "expected off, on or log-only, found \"log-onyl\"; did you mean \"log-only\"?"},
@@ -294,6 +284,13 @@ TEST_CASE("script errors: numbers are exact and in range") {
 }
 TEST_CASE("script errors: malformed and incomplete arguments are reported") {
     CheckRows(kSentences);
+}
+
+TEST_CASE("script errors: set without an option lists all options") {
+    const std::string error = ToSyntaxError("set").error.english();
+    CHECK(error.starts_with("line 1, column 4: expected an option (election-timeout, heartbeat, "));
+    CHECK(error.ends_with("), found the end of the line"));
+    for (const OptionSpec& spec : kOptions) CHECK(error.find(spec.name) != std::string::npos);
 }
 
 TEST_CASE("script errors: in a script the line is named, too") {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
@@ -64,6 +65,24 @@ TEST_CASE("help: every option names its default, and setting that changes nothin
         REQUIRE(parsed);
         REQUIRE(std::holds_alternative<Command>(*parsed));
         CHECK(*std::get<Command>(*parsed).As<SetOption>() == value);
+    }
+}
+
+TEST_CASE("help: the values that an option suggests are stored in it, and in no other option") {
+    for (const OptionSpec& spec : kOptions) {
+        const std::string hint = spec.ValueHint();
+        for (const std::string_view value : SplitAt(hint, '|')) {
+            const std::string line = std::string("set ") + spec.name + " " + std::string(value);
+            CAPTURE(line);
+            const Command command = std::get<Command>(*ParseLine(line));
+            ClusterOptions options;
+            StoreOptionValue(options, *command.As<SetOption>());
+            CHECK(Print(ValueOf(options, spec.which)) == line);
+            for (const OptionSpec& other : kOptions) {
+                if (other.which == spec.which) continue;
+                CHECK(ValueOf(options, other.which) == ValueOf(ClusterOptions{}, other.which));
+            }
+        }
     }
 }
 

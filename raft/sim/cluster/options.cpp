@@ -2,10 +2,22 @@
 
 #include "raft/sim/cluster/options.h"
 
+#include <algorithm>
+
 #include "raft/base/check.h"
 #include "raft/base/random.h"
 
 namespace raft::sim {
+
+std::span<const char* const> OptionSpec::Choices() const {
+    return {syntax.choices.begin(), std::ranges::find(syntax.choices, nullptr)};
+}
+
+std::string OptionSpec::ValueHint() const {
+    std::string hint = syntax.example;
+    for (const char* choice : Choices()) hint.append(hint.empty() ? "" : "|").append(choice);
+    return hint;
+}
 
 const OptionSpec& RowOf(OptionName name) {
     for (const OptionSpec& row : kOptions) {

@@ -4,7 +4,9 @@
 #include <array>
 #include <cstdint>
 #include <optional>
-#include <variant>
+#include <span>
+#include <string>
+#include <type_traits>
 
 #include "raft/base/i18n.h"
 #include "raft/protocol/node_options.h"
@@ -13,7 +15,7 @@
 namespace raft::sim {
 
 // Whether something happens automatically as time passes, or only on command.
-enum class DriveMode : std::uint8_t { kAuto, kManual };
+enum class DriveMode : std::uint8_t { kManual, kAuto };
 
 // How a `get` without an explicit mode reads.
 enum class DefaultRead : std::uint8_t {
@@ -128,7 +130,7 @@ enum class OptionName : std::uint8_t {
     kRequests,
     kClientSessions,
     kClientRetry,
-    // The rest model how real systems differ from the paper.
+    // The rest model how real systems differ from the paper. `like` resets all of them.
     kTrust,
     kElectionTimer,
     kSuspectAfter,
@@ -152,250 +154,343 @@ enum class OptionName : std::uint8_t {
     kConfigWhenApplied,
 };
 
-// The syntax of an option's value.
 enum class OptionKind : std::uint8_t {
     kRange,
     kDuration,
-    kFraction,  // A percentage, at most 100%.
-    kRatio,     // At least 1.
+    kFraction,  // A percentage.
+    kRatio,
     kCount,
-    kOnOff,
-    kBackoff,     // naive|fast
-    kMembership,  // joint|single
-    kPreVote,     // off|on|log-only
-    kAutoManual,
-    kTrust,          // minimum|own-timer|never
-    kElectionTimer,  // restarts|runs-on
-    kQuorumCheck,    // always|periodic
-    kVote,           // last-term|both
-    kLeaderDisk,     // with|first|blocks
-    kDefaultRead,    // readindex|leader|local|lease
+    kChoice,
+    kDriveMode,  // A choice whose value is a `DriveMode`.
 };
 
-// A range stored in two separate fields, as the election timeout is.
-struct RangeBounds {
-    Micros* low;
-    Micros* high;
-};
-// Points to an option's value. Durations, fractions and ratios all use `std::int64_t`; `OptionKind`
-// tells them apart.
-using OptionPointer =
-    std::variant<Range*, RangeBounds, std::int64_t*, std::uint32_t*, bool*, DriveMode*, Backoff*,
-                 PreVote*, Membership*, Trust*, LeaderDisk*, DefaultRead*>;
+// How an option's value is written, and which values are valid.
+struct OptionSyntax {
+    // The keywords in the order of the enumerators (for a bool: false, true), then nulls.
+    using Choices = std::array<const char*, 4>;
 
-// Describes one option: its script name, an accessor for its value, its syntax, an example value
-// (`form`) and its help text (`sentence`).
+    OptionKind kind;
+    const char* example = "";  // For a number or a duration.
+    Choices choices{};
+    std::int64_t minimum = 0;
+    std::int64_t maximum = 0;  // Checked only if `out_of_range` is set.
+    MsgId out_of_range{};      // The error for a number outside the limits.
+};
+
+constexpr OptionSyntax RangeSyntax(const char* example, Micros minimum = 0) {
+    return {.kind = OptionKind::kRange, .example = example, .minimum = minimum};
+}
+constexpr OptionSyntax DurationSyntax(const char* example, Micros minimum = 0) {
+    return {.kind = OptionKind::kDuration, .example = example, .minimum = minimum};
+}
+constexpr OptionSyntax CountSyntax(const char* example) {
+    return {.kind = OptionKind::kCount, .example = example};
+}
+constexpr OptionSyntax ChoiceSyntax(OptionSyntax::Choices choices) {
+    return {.kind = OptionKind::kChoice, .choices = choices};
+}
+constexpr OptionSyntax kOnOffSyntax = ChoiceSyntax({"off", "on"});
+constexpr OptionSyntax kDriveModeSyntax{.kind = OptionKind::kDriveMode,
+                                        .choices = {"manual", "auto"}};
+constexpr OptionSyntax kPercentageSyntax{
+    .kind = OptionKind::kFraction,
+    .example = "5%",
+    .maximum = kRatioOne,
+    .out_of_range = _("a percentage must be between 0% and 100%")};
+constexpr OptionSyntax kDriftBoundSyntax{
+    .kind = OptionKind::kRatio,
+    .example = "1.25",
+    .minimum = kRatioOne,
+    .maximum = 1000 * kRatioOne,
+    .out_of_range = _("the clock drift bound must be between 1 and 1000")};
+constexpr OptionSyntax kStartEntriesSyntax{
+    .kind = OptionKind::kCount,
+    .example = "2",
+    .minimum = 1,
+    .maximum = 100,
+    .out_of_range = _("a new leader appends 1 to 100 entries; for none, use \"set noop off\"")};
+
+// Reads and writes an option in `ClusterOptions`. A value that is not a range, such as a count or
+// an enumerator, is passed as a range whose ends are both that number.
+struct OptionField {
+    Range (*get)(const ClusterOptions& options);
+    void (*set)(ClusterOptions& options, Range value);
+};
+
+// Accesses `kMember`, a pointer to a member of `NodeOptions` or of `ClusterOptions`.
+template <auto kMember>
+struct OptionMember {
+    static auto& In(auto& options) {
+        if constexpr (requires { options.node.*kMember; }) {
+            return options.node.*kMember;
+        } else {
+            return options.*kMember;
+        }
+    }
+    static Range Get(const ClusterOptions& options) {
+        const auto value = In(options);
+        if constexpr (std::is_same_v<decltype(value), const Range>) {
+            return value;
+        } else {
+            return {static_cast<std::int64_t>(value), static_cast<std::int64_t>(value)};
+        }
+    }
+    static void Set(ClusterOptions& options, Range value) {
+        using Type = std::remove_reference_t<decltype(In(options))>;
+        if constexpr (std::is_same_v<Type, Range>) {
+            In(options) = value;
+        } else {
+            In(options) = static_cast<Type>(value.low);
+        }
+    }
+};
+template <auto kMember>
+constexpr OptionField kField{&OptionMember<kMember>::Get, &OptionMember<kMember>::Set};
+
+inline constexpr OptionField kElectionTimeoutField{
+    [](const ClusterOptions& options) {
+        return Range{options.node.election_timeout_min, options.node.election_timeout_max};
+    },
+    [](ClusterOptions& options, Range value) {
+        options.node.election_timeout_min = value.low;
+        options.node.election_timeout_max = value.high;
+    }};
+
+// The property of Raft that a two-way option is known to violate when it is on.
+enum class OptionRisk : std::uint8_t { kNone, kLiveness, kSafety };
+
+// How the fuzzer treats an option that imitates a real system.
+struct OptionFuzzing {
+    // A run without a profile may select one of this many choices after the first. The fuzzer draws
+    // in the order of `kOptions`.
+    std::uint8_t fuzzed_choices = 0;
+    // Under a profile, a failure of this kind that needs the option is a known deviation.
+    OptionRisk risk = OptionRisk::kNone;
+};
+
+// One option. Its parser, printer, completions, help and reference entry all follow from this.
 struct OptionSpec {
     const char* name;
     OptionName which;
-    OptionPointer (*field)(ClusterOptions& options);
-    OptionKind kind;
-    const char* form;
+    OptionField field;
+    OptionSyntax syntax;
     MsgId sentence;
-    Micros least = 0;         // Minimum value, for durations.
     const char* source = "";  // A dissertation section or a real system.
-};
+    OptionFuzzing fuzzing{};
 
-template <auto kMember>
-OptionPointer ClusterField(ClusterOptions& options) {
-    return &(options.*kMember);
-}
-template <auto kMember>
-OptionPointer NodeField(ClusterOptions& options) {
-    return &(options.node.*kMember);
-}
-inline OptionPointer ElectionTimeoutField(ClusterOptions& options) {
-    return RangeBounds{&options.node.election_timeout_min, &options.node.election_timeout_max};
-}
+    // Returns the keywords of a choice, in the order of their values. Empty for any other option.
+    [[nodiscard]] std::span<const char* const> Choices() const;
+    // Returns an example value, or the choices: "50ms", "off|on".
+    [[nodiscard]] std::string ValueHint() const;
+};
 
 // The minimum timeout and heartbeat interval. Shorter timers would flood the simulation.
 constexpr Micros kTimerMin = 100;
 
 // One entry for each `OptionName`.
 inline constexpr OptionSpec kOptions[] = {
-    {"election-timeout", OptionName::kElectionTimeout, &ElectionTimeoutField, OptionKind::kRange,
-     "150ms..300ms",
-     _("How long a follower waits without hearing from a leader before it starts an election."),
-     kTimerMin},
-    {"heartbeat", OptionName::kHeartbeat, &NodeField<&NodeOptions::heartbeat>,
-     OptionKind::kDuration, "50ms", _("The interval between a leader's heartbeats."), kTimerMin},
-    {"latency", OptionName::kLatency, &ClusterField<&ClusterOptions::latency>, OptionKind::kRange,
-     "5ms..15ms", _("The one-way network latency of a message.")},
-    {"loss", OptionName::kLoss, &ClusterField<&ClusterOptions::loss>, OptionKind::kFraction, "5%",
+    {"election-timeout", OptionName::kElectionTimeout, kElectionTimeoutField,
+     RangeSyntax("150ms..300ms", kTimerMin),
+     _("How long a follower waits without hearing from a leader before it starts an election.")},
+    {"heartbeat", OptionName::kHeartbeat, kField<&NodeOptions::heartbeat>,
+     DurationSyntax("50ms", kTimerMin), _("The interval between a leader's heartbeats.")},
+    {"latency", OptionName::kLatency, kField<&ClusterOptions::latency>, RangeSyntax("5ms..15ms"),
+     _("The one-way network latency of a message.")},
+    {"loss", OptionName::kLoss, kField<&ClusterOptions::loss>, kPercentageSyntax,
      _("The fraction of messages that are lost at random.")},
-    {"duplicate", OptionName::kDuplicate, &ClusterField<&ClusterOptions::duplicate>,
-     OptionKind::kFraction, "5%", _("The fraction of messages that are delivered twice.")},
-    {"reorder", OptionName::kReorder, &ClusterField<&ClusterOptions::reorder>, OptionKind::kOnOff,
-     "on|off", _("Whether messages on the same link can arrive out of order.")},
-    {"fsync", OptionName::kFsync, &ClusterField<&ClusterOptions::fsync>, OptionKind::kRange,
-     "1ms..5ms", _("How long a disk write takes to become durable.")},
-    {"prevote", OptionName::kPreVote, &NodeField<&NodeOptions::prevote>, OptionKind::kPreVote,
-     "off|on|log-only",
+    {"duplicate", OptionName::kDuplicate, kField<&ClusterOptions::duplicate>, kPercentageSyntax,
+     _("The fraction of messages that are delivered twice.")},
+    {"reorder", OptionName::kReorder, kField<&ClusterOptions::reorder>, kOnOffSyntax,
+     _("Whether messages on the same link can arrive out of order.")},
+    {"fsync", OptionName::kFsync, kField<&ClusterOptions::fsync>, RangeSyntax("1ms..5ms"),
+     _("How long a disk write takes to become durable.")},
+    {"prevote", OptionName::kPreVote, kField<&NodeOptions::prevote>,
+     ChoiceSyntax({"off", "on", "log-only"}),
      _("Whether a server collects pre-votes before it increments its term. With on, a server that "
        "has a current leader denies pre-votes; with log-only, it checks only the term and the "
        "log.")},
-    {"checkquorum", OptionName::kCheckQuorum, &NodeField<&NodeOptions::check_quorum>,
-     OptionKind::kOnOff, "on|off",
+    {"checkquorum", OptionName::kCheckQuorum, kField<&NodeOptions::check_quorum>, kOnOffSyntax,
      _("Whether a leader steps down after an election timeout without hearing from a majority. "
        "Servers then also ignore RequestVote for that long after hearing from a leader or "
        "restarting.")},
-    {"noop", OptionName::kNoop, &NodeField<&NodeOptions::noop>, OptionKind::kOnOff, "on|off",
+    {"noop", OptionName::kNoop, kField<&NodeOptions::noop>, kOnOffSyntax,
      _("Whether a new leader appends a no-op entry at the start of its term.")},
-    {"backoff", OptionName::kBackoff, &NodeField<&NodeOptions::backoff>, OptionKind::kBackoff,
-     "naive|fast",
+    {"backoff", OptionName::kBackoff, kField<&NodeOptions::backoff>,
+     ChoiceSyntax({"naive", "fast"}),
      _("How a leader moves nextIndex back after a rejection: one entry at a time (naive) or one "
        "term at a time (fast).")},
-    {"membership", OptionName::kMembership, &NodeField<&NodeOptions::membership>,
-     OptionKind::kMembership, "joint|single",
+    {"membership", OptionName::kMembership, kField<&NodeOptions::membership>,
+     ChoiceSyntax({"single", "joint"}),
      _("How the voters are changed: by joint consensus, or one server at a time.")},
-    {"snapshot-every", OptionName::kSnapshotEvery, &ClusterField<&ClusterOptions::snapshot_every>,
-     OptionKind::kCount, "20",
+    {"snapshot-every", OptionName::kSnapshotEvery, kField<&ClusterOptions::snapshot_every>,
+     CountSyntax("20"),
      _("The number of applied entries after which a server takes a snapshot automatically (0: "
        "never).")},
-    {"chunk", OptionName::kChunk, &NodeField<&NodeOptions::chunk>, OptionKind::kCount, "64",
+    {"chunk", OptionName::kChunk, kField<&NodeOptions::chunk>, CountSyntax("64"),
      _("The maximum number of snapshot bytes in one InstallSnapshot (0: no limit).")},
-    {"max-entries", OptionName::kMaxEntries, &NodeField<&NodeOptions::max_entries>,
-     OptionKind::kCount, "8",
+    {"max-entries", OptionName::kMaxEntries, kField<&NodeOptions::max_entries>, CountSyntax("8"),
      _("The maximum number of entries in one AppendEntries (0: no limit).")},
-    {"inflight", OptionName::kInflight, &NodeField<&NodeOptions::inflight>, OptionKind::kCount, "4",
+    {"inflight", OptionName::kInflight, kField<&NodeOptions::inflight>, CountSyntax("4"),
      _("The maximum number of unacknowledged AppendEntries per follower (0: no limit). With 1 "
        "there is no pipelining: nextIndex advances only on success, as in Figure 2.")},
-    {"lease", OptionName::kLease, &NodeField<&NodeOptions::lease>, OptionKind::kDuration, "50ms",
+    {"lease", OptionName::kLease, kField<&NodeOptions::lease>, DurationSyntax("50ms"),
      _("The duration of a follower lease (0ms: no follower leases). Requires checkquorum.")},
-    {"clock-drift-bound", OptionName::kClockDriftBound, &NodeField<&NodeOptions::clock_drift_bound>,
-     OptionKind::kRatio, "1.25",
+    {"clock-drift-bound", OptionName::kClockDriftBound, kField<&NodeOptions::clock_drift_bound>,
+     kDriftBoundSyntax,
      _("The assumed maximum ratio between the speeds of two clocks. A leader's lease lasts for the "
        "minimum election timeout divided by this ratio, and requires checkquorum.")},
-    {"sessions", OptionName::kSessions, &ClusterField<&ClusterOptions::sessions>,
-     OptionKind::kCount, "2",
+    {"sessions", OptionName::kSessions, kField<&ClusterOptions::sessions>, CountSyntax("2"),
      _("The maximum number of client sessions; the least recently used one expires first (0: no "
        "limit). Set it before the first session.")},
-    {"client-sessions", OptionName::kClientSessions,
-     &ClusterField<&ClusterOptions::client_sessions>, OptionKind::kOnOff, "on|off",
+    {"client-sessions", OptionName::kClientSessions, kField<&ClusterOptions::client_sessions>,
+     kOnOffSyntax,
      _("Whether a client registers a session and numbers its writes, so that a retried write is "
        "applied only once.")},
-    {"client-retry", OptionName::kClientRetry, &ClusterField<&ClusterOptions::client_retry>,
-     OptionKind::kOnOff, "on|off",
+    {"client-retry", OptionName::kClientRetry, kField<&ClusterOptions::client_retry>, kOnOffSyntax,
      _("Whether a client follows redirects and resends a request after a timeout. If not, it sends "
        "each request once, and first waits until there is a leader.")},
-    {"hidden-rule", OptionName::kHiddenRule, &ClusterField<&ClusterOptions::hidden_bug>,
-     OptionKind::kCount, "7",
+    {"hidden-rule", OptionName::kHiddenRule, kField<&ClusterOptions::hidden_bug>, CountSyntax("7"),
      _("Injects one bug, selected by this number, without revealing which one (0: none).")},
-    {"tick", OptionName::kTick, &ClusterField<&ClusterOptions::tick>, OptionKind::kDuration, "1ms",
-     _("The duration of one manual tick, on the server's own clock."), 1},
-    {"clock", OptionName::kClock, &ClusterField<&ClusterOptions::clock>, OptionKind::kAutoManual,
-     "auto|manual",
+    {"tick", OptionName::kTick, kField<&ClusterOptions::tick>, DurationSyntax("1ms", 1),
+     _("The duration of one manual tick, on the server's own clock.")},
+    {"clock", OptionName::kClock, kField<&ClusterOptions::clock>, kDriveModeSyntax,
      _("Whether the servers' clocks advance automatically or only with the tick command.")},
-    {"delivery", OptionName::kDelivery, &ClusterField<&ClusterOptions::delivery>,
-     OptionKind::kAutoManual, "auto|manual",
+    {"delivery", OptionName::kDelivery, kField<&ClusterOptions::delivery>, kDriveModeSyntax,
      _("Whether messages are delivered automatically or only with the deliver command.")},
-    {"persist", OptionName::kPersist, &ClusterField<&ClusterOptions::persist>,
-     OptionKind::kAutoManual, "auto|manual",
+    {"persist", OptionName::kPersist, kField<&ClusterOptions::persist>, kDriveModeSyntax,
      _("Whether disk writes complete automatically or only with the persist command.")},
-    {"apply", OptionName::kApply, &ClusterField<&ClusterOptions::apply>, OptionKind::kAutoManual,
-     "auto|manual",
+    {"apply", OptionName::kApply, kField<&ClusterOptions::apply>, kDriveModeSyntax,
      _("Whether committed entries are applied automatically or only with the apply command.")},
-    {"requests", OptionName::kRequests, &ClusterField<&ClusterOptions::requests>,
-     OptionKind::kAutoManual, "auto|manual",
+    {"requests", OptionName::kRequests, kField<&ClusterOptions::requests>, kDriveModeSyntax,
      _("Whether client requests are delivered automatically or only with the deliver request "
        "command. In manual mode, replies reach clients immediately.")},
-    {"trust", OptionName::kTrust, &NodeField<&NodeOptions::trust>, OptionKind::kTrust,
-     "minimum|own-timer|never",
-     _("With checkquorum or prevote, how long a server withholds its vote after hearing from a "
-       "leader: for the minimum election timeout, until its own timer expires, or never if the "
-       "candidate is a voter (which disables leases)."),
-     0, "§4.2.3; hashicorp/raft: requestVote"},
-    {"election-timer", OptionName::kElectionTimer, &NodeField<&NodeOptions::timer_runs_on>,
-     OptionKind::kElectionTimer, "restarts|runs-on",
-     _("Whether a heartbeat resets the election timer, or the timer keeps running and checks on "
-       "expiry whether the leader was heard from recently."),
-     0, "§3.4; hashicorp/raft: runFollower"},
-    {"suspect-after", OptionName::kSuspectAfter, &NodeField<&NodeOptions::suspect_after>,
-     OptionKind::kDuration, "7s",
-     _("How much longer a follower waits for an unresponsive leader than for one whose process has "
-       "exited and closed its connections."),
-     0, "rabbitmq/ra: ra_server_proc.erl"},
-    {"quorum-timeout", OptionName::kQuorumTimeout, &NodeField<&NodeOptions::quorum_timeout>,
-     OptionKind::kDuration, "500ms",
-     _("With checkquorum, how long a leader stays in office without hearing from a majority (0ms: "
-       "an election timeout)."),
-     0, "§6.2; hashicorp/raft: checkLeaderLease"},
-    {"quorum-check", OptionName::kQuorumCheck, &NodeField<&NodeOptions::quorum_periodic>,
-     OptionKind::kQuorumCheck, "always|periodic",
-     _("Whether a leader checks its quorum continuously or once per quorum timeout, in which case "
-       "stepping down can take twice as long."),
-     0, "§6.2; etcd-io/raft: tickHeartbeat"},
-    {"vote", OptionName::kVote, &NodeField<&NodeOptions::vote_needs_both>, OptionKind::kVote,
-     "last-term|both",
-     _("Whether a later last term is enough to win a vote, or the candidate's log must also be at "
-       "least as long as the voter's."),
-     0, "§3.6.1; nats-server 2.9.10: processVoteRequest"},
-    {"leader-disk", OptionName::kLeaderDisk, &NodeField<&NodeOptions::leader_disk>,
-     OptionKind::kLeaderDisk, "with|first|blocks",
+    {"leader-disk",
+     OptionName::kLeaderDisk,
+     kField<&NodeOptions::leader_disk>,
+     ChoiceSyntax({"with", "first", "blocks"}),
      _("When a leader sends entries: in parallel with its own disk write (with), after the write "
        "(first), or in parallel, but then nothing more, not even heartbeats, until the write "
        "finishes (blocks)."),
-     0, "§10.2.1"},
-    {"start-entries", OptionName::kStartEntries, &NodeField<&NodeOptions::start_entries>,
-     OptionKind::kCount, "2",
-     _("With noop, the number of no-op entries that a new leader appends (1 to 100)."), 0, "§6.4"},
-    {"evict-after", OptionName::kEvictAfter, &ClusterField<&ClusterOptions::evict_after>,
-     OptionKind::kDuration, "45s",
+     "§10.2.1",
+     {.fuzzed_choices = 2}},
+    {"trust",
+     OptionName::kTrust,
+     kField<&NodeOptions::trust>,
+     ChoiceSyntax({"minimum", "own-timer", "never"}),
+     _("With checkquorum or prevote, how long a server withholds its vote after hearing from a "
+       "leader: for the minimum election timeout, until its own timer expires, or never if the "
+       "candidate is a voter (which disables leases)."),
+     "§4.2.3; hashicorp/raft: requestVote",
+     {.fuzzed_choices = 1}},
+    {"election-timer",
+     OptionName::kElectionTimer,
+     kField<&NodeOptions::timer_runs_on>,
+     ChoiceSyntax({"restarts", "runs-on"}),
+     _("Whether a heartbeat resets the election timer, or the timer keeps running and checks on "
+       "expiry whether the leader was heard from recently."),
+     "§3.4; hashicorp/raft: runFollower",
+     {.fuzzed_choices = 1}},
+    {"suspect-after", OptionName::kSuspectAfter, kField<&NodeOptions::suspect_after>,
+     DurationSyntax("7s"),
+     _("How much longer a follower waits for an unresponsive leader than for one whose process has "
+       "exited and closed its connections."),
+     "rabbitmq/ra: ra_server_proc.erl"},
+    {"quorum-timeout", OptionName::kQuorumTimeout, kField<&NodeOptions::quorum_timeout>,
+     DurationSyntax("500ms"),
+     _("With checkquorum, how long a leader stays in office without hearing from a majority (0ms: "
+       "an election timeout)."),
+     "§6.2; hashicorp/raft: checkLeaderLease"},
+    {"quorum-check",
+     OptionName::kQuorumCheck,
+     kField<&NodeOptions::quorum_periodic>,
+     ChoiceSyntax({"always", "periodic"}),
+     _("Whether a leader checks its quorum continuously or once per quorum timeout, in which case "
+       "stepping down can take twice as long."),
+     "§6.2; etcd-io/raft: tickHeartbeat",
+     {.fuzzed_choices = 1}},
+    {"vote",
+     OptionName::kVote,
+     kField<&NodeOptions::vote_needs_both>,
+     ChoiceSyntax({"last-term", "both"}),
+     _("Whether a later last term is enough to win a vote, or the candidate's log must also be at "
+       "least as long as the voter's."),
+     "§3.6.1; nats-server 2.9.10: processVoteRequest",
+     {.risk = OptionRisk::kLiveness}},
+    {"term-resets-timer",
+     OptionName::kTermResetsTimer,
+     kField<&NodeOptions::term_resets_timer>,
+     kOnOffSyntax,
+     _("Whether a server resets its election timer whenever it adopts a higher term, even if it "
+       "then rejects the candidate."),
+     "§3.4; etcd-io/raft: becomeFollower",
+     {.fuzzed_choices = 1}},
+    {"start-entries", OptionName::kStartEntries, kField<&NodeOptions::start_entries>,
+     kStartEntriesSyntax,
+     _("With noop, the number of no-op entries that a new leader appends (1 to 100)."), "§6.4"},
+    {"evict-after", OptionName::kEvictAfter, kField<&ClusterOptions::evict_after>,
+     DurationSyntax("45s"),
      _("How long a member must be unresponsive before the leader removes it, provided that no "
        "other server can reach it either (0ms: never)."),
-     0, "§4.4; hashicorp/raft-autopilot"},
-    {"rejoin-after", OptionName::kRejoinAfter, &ClusterField<&ClusterOptions::rejoin_after>,
-     OptionKind::kDuration, "30s",
+     "§4.4; hashicorp/raft-autopilot"},
+    {"rejoin-after", OptionName::kRejoinAfter, kField<&ClusterOptions::rejoin_after>,
+     DurationSyntax("30s"),
      _("How long a removed server must be reachable before the leader adds it again (0ms: never)."),
-     0, "§4.4"},
-    {"admit-after", OptionName::kAdmitAfter, &ClusterField<&ClusterOptions::admit_after>,
-     OptionKind::kDuration, "10s",
+     "§4.4"},
+    {"admit-after", OptionName::kAdmitAfter, kField<&ClusterOptions::admit_after>,
+     DurationSyntax("10s"),
      _("New servers join as learners, and the leader promotes each learner that has been "
        "responsive for this long (0ms: disabled)."),
-     0, "§4.2.1; hashicorp/raft-autopilot"},
-    {"auto-join", OptionName::kAutoJoin, &ClusterField<&ClusterOptions::auto_join>,
-     OptionKind::kOnOff, "on|off",
-     _("Whether the leader automatically adds every spare server that it can reach."), 0, "§4.4"},
-    {"catch-up", OptionName::kCatchUp, &ClusterField<&ClusterOptions::catch_up>, OptionKind::kOnOff,
-     "on|off", _("Whether a new server catches up on the log before it becomes a voter."), 0,
-     "§4.2.1"},
-    {"forward", OptionName::kForward, &ClusterField<&ClusterOptions::forward>, OptionKind::kOnOff,
-     "on|off",
-     _("Whether a follower forwards client requests to the leader instead of rejecting them."), 0,
-     "§6.2"},
-    {"default-read", OptionName::kDefaultRead, &ClusterField<&ClusterOptions::default_read>,
-     OptionKind::kDefaultRead, "readindex|leader|local|lease",
+     "§4.2.1; hashicorp/raft-autopilot"},
+    {"auto-join", OptionName::kAutoJoin, kField<&ClusterOptions::auto_join>, kOnOffSyntax,
+     _("Whether the leader automatically adds every spare server that it can reach."), "§4.4"},
+    {"catch-up", OptionName::kCatchUp, kField<&ClusterOptions::catch_up>, kOnOffSyntax,
+     _("Whether a new server catches up on the log before it becomes a voter."), "§4.2.1"},
+    {"forward",
+     OptionName::kForward,
+     kField<&ClusterOptions::forward>,
+     kOnOffSyntax,
+     _("Whether a follower forwards client requests to the leader instead of rejecting them."),
+     "§6.2",
+     {.fuzzed_choices = 1}},
+    {"default-read", OptionName::kDefaultRead, kField<&ClusterOptions::default_read>,
+     ChoiceSyntax({"readindex", "leader", "local", "lease"}),
      _("The default mode of get. leader reads the local state of a server that believes it is "
        "leader, and local that of any server; both can return stale data. lease needs checkquorum, "
        "and uses ReadIndex while the leader has no lease."),
-     0, "§6.4"},
-    {"error-at-step-down", OptionName::kErrorAtStepDown,
-     &ClusterField<&ClusterOptions::error_at_step_down>, OptionKind::kOnOff, "on|off",
-     _("Whether a leader that steps down returns an error for all pending commands."), 0,
-     "hashicorp/raft: ErrLeadershipLost"},
-    {"hand-over", OptionName::kHandOver, &ClusterField<&ClusterOptions::hand_over>,
-     OptionKind::kOnOff, "on|off",
-     _("Whether a leader transfers leadership before it shuts down gracefully."), 0, "§3.10"},
-    {"restart-fresh", OptionName::kRestartFresh, &ClusterField<&ClusterOptions::restart_fresh>,
-     OptionKind::kOnOff, "on|off",
+     "§6.4"},
+    {"error-at-step-down",
+     OptionName::kErrorAtStepDown,
+     kField<&ClusterOptions::error_at_step_down>,
+     kOnOffSyntax,
+     _("Whether a leader that steps down returns an error for all pending commands."),
+     "hashicorp/raft: ErrLeadershipLost",
+     {.fuzzed_choices = 1}},
+    {"hand-over", OptionName::kHandOver, kField<&ClusterOptions::hand_over>, kOnOffSyntax,
+     _("Whether a leader transfers leadership before it shuts down gracefully."), "§3.10"},
+    {"restart-fresh",
+     OptionName::kRestartFresh,
+     kField<&ClusterOptions::restart_fresh>,
+     kOnOffSyntax,
      _("Whether a server discards its log, currentTerm and votedFor when it restarts. This is "
        "unsafe."),
-     0, "§3.8; SeaweedFS: raft_server.go"},
-    {"term-resets-timer", OptionName::kTermResetsTimer, &NodeField<&NodeOptions::term_resets_timer>,
-     OptionKind::kOnOff, "on|off",
-     _("Whether a server resets its election timer whenever it adopts a higher term, even if it "
-       "then rejects the candidate."),
-     0, "§3.4; etcd-io/raft: becomeFollower"},
-    {"ignore-empty-votes", OptionName::kIgnoreEmptyVotes,
-     &NodeField<&NodeOptions::ignore_empty_votes>, OptionKind::kOnOff, "on|off",
+     "§3.8; SeaweedFS: raft_server.go",
+     {.risk = OptionRisk::kSafety}},
+    {"ignore-empty-votes",
+     OptionName::kIgnoreEmptyVotes,
+     kField<&NodeOptions::ignore_empty_votes>,
+     kOnOffSyntax,
      _("Whether a candidate ignores the vote of a server whose log is empty, which may have lost "
        "its data, unless every voter grants its vote."),
-     0, "§3.8; nats-server 2.12: runAsCandidate"},
-    {"config-when-applied", OptionName::kConfigWhenApplied,
-     &NodeField<&NodeOptions::config_when_applied>, OptionKind::kOnOff, "on|off",
+     "§3.8; nats-server 2.12: runAsCandidate",
+     {.risk = OptionRisk::kLiveness}},
+    {"config-when-applied",
+     OptionName::kConfigWhenApplied,
+     kField<&NodeOptions::config_when_applied>,
+     kOnOffSyntax,
      _("Whether a configuration takes effect only when its entry is applied, instead of when it is "
        "appended. The old voters then commit a membership change."),
-     0, "§4.1; etcd-io/raft: ApplyConfChange"},
+     "§4.1; etcd-io/raft: ApplyConfChange",
+     {.fuzzed_choices = 1, .risk = OptionRisk::kLiveness}},
 };
 
 [[nodiscard]] const OptionSpec& RowOf(OptionName name);

@@ -77,8 +77,6 @@ ScreenTargets ReadRequiredObjectRefs(TokenReader& reader);
 
 // Returns the option called `name`, ignoring case, or null.
 [[nodiscard]] const OptionSpec* FindOption(std::string_view name);
-// Returns an enumerated option's keywords in value order; empty for a numeric option.
-[[nodiscard]] std::span<const char* const> ValueWords(OptionKind kind);
 
 // Parses "NAME VALUE". Always returns a `SetOption`, even if the reader fails.
 Command ParseSet(TokenReader& reader);

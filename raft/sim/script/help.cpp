@@ -131,10 +131,11 @@ std::string HelpOn(const CommandSpec& row, Language language) {
 
 std::string HelpOn(const OptionSpec& row, Language language) {
     std::string text = std::string("set ") + row.name + " VALUE\n";
-    text += std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.form;
-    if (row.kind == OptionKind::kRange) text += kOrOneLength.In(language);
-    if (row.kind == OptionKind::kFraction) text += kAPercentage.In(language);
-    if (row.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
+    text +=
+        std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.ValueHint();
+    if (row.syntax.kind == OptionKind::kRange) text += kOrOneLength.In(language);
+    if (row.syntax.kind == OptionKind::kFraction) text += kAPercentage.In(language);
+    if (row.syntax.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
     if (*row.source != '\0')
         text +=
             "\n" +
@@ -313,7 +314,7 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
     if (const OptionSpec* const row = FindOption(word);
         row && second && EqualsIgnoreCase(first, "set")) {
         one.about = row->sentence;
-        one.shown += std::string(" ") + row->form;
+        one.shown += " " + row->ValueHint();
     }
     if (second && EqualsIgnoreCase(first, "help")) {
         const CommandSpec* const explained = FindCommand(word);

@@ -7,7 +7,6 @@
 #include <span>
 #include <string_view>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "raft/base/text.h"
@@ -118,106 +117,82 @@ Status SetSeed::Do(Simulation& sim) const {
 
 namespace {
 
-// Returns the index of the option's value in `ValueWords(kind)`.
-std::size_t ChoiceOf(const SetOption& option, OptionKind kind) {
-    return ValueWords(kind).size() > 2 ? option.count : std::size_t{option.on};
+// Returns the value that `command` sets, in the form that `OptionField` uses.
+Range FieldValueOf(const SetOption& command, const OptionSpec& spec) {
+    switch (spec.syntax.kind) {
+        case OptionKind::kRange:
+        case OptionKind::kDuration:
+            return command.range;
+        case OptionKind::kFraction:
+        case OptionKind::kRatio:
+            return {command.share, command.share};
+        case OptionKind::kCount:
+        case OptionKind::kChoice:
+        case OptionKind::kDriveMode:
+            break;
+    }
+    const std::int64_t number =
+        spec.Choices().size() == 2 ? std::uint32_t{command.on} : command.count;
+    return {number, number};
 }
 
-void ReadOptionValue(TokenReader& reader, const OptionSpec& row, SetOption& option) {
-    if (const auto words = ValueWords(row.kind); !words.empty()) {
-        const std::size_t which = reader.TakeOneOf(words);
-        if (words.size() > 2) {
-            option.count = static_cast<std::uint32_t>(which);
-        } else {
-            option.on = which == 1;
-        }
-    } else if (row.kind == OptionKind::kRange) {
-        option.range = ReadRange(reader, row.least);
-    } else if (row.kind == OptionKind::kDuration) {
-        const Micros length = ReadDuration(reader, row.least);
-        option.range = {length, length};
-    } else if (row.kind == OptionKind::kFraction) {
-        option.share = ReadPercentage(reader);
-    } else if (row.kind == OptionKind::kRatio) {
-        option.share = ReadRatio(reader);
-    } else {
-        option.count = ReadCount(reader, kANumber, 0);
+// The inverse of `FieldValueOf`.
+SetOption CommandThatSets(const OptionSpec& spec, Range value) {
+    switch (spec.syntax.kind) {
+        case OptionKind::kRange:
+        case OptionKind::kDuration:
+            return {.name = spec.which, .range = value};
+        case OptionKind::kFraction:
+        case OptionKind::kRatio:
+            return {.name = spec.which, .share = value.low};
+        case OptionKind::kCount:
+        case OptionKind::kChoice:
+        case OptionKind::kDriveMode:
+            break;
     }
+    if (spec.Choices().size() == 2) return {.name = spec.which, .on = value.low == 1};
+    return {.name = spec.which, .count = static_cast<std::uint32_t>(value.low)};
 }
 
-// Visitor that copies an option's value from `ClusterOptions` to a `SetOption` or, if `kWrite`, the
-// other way. Two-valued enums map to `on`.
-template <bool kWrite>
-struct Copy {
-    SetOption& command;
-    OptionKind kind;
-
-    void operator()(Range* field) const { Put(*field, command.range); }
-    void operator()(RangeBounds field) const {
-        Put(*field.low, command.range.low);
-        Put(*field.high, command.range.high);
+SetOption ReadOptionValue(TokenReader& reader, const OptionSpec& spec) {
+    const auto set_to = [&](std::int64_t number) {
+        return CommandThatSets(spec, {number, number});
+    };
+    switch (spec.syntax.kind) {
+        case OptionKind::kRange:
+            return CommandThatSets(spec, ReadRange(reader, spec.syntax.minimum));
+        case OptionKind::kDuration:
+            return set_to(ReadDuration(reader, spec.syntax.minimum));
+        case OptionKind::kFraction:
+            return set_to(ReadPercentage(reader));
+        case OptionKind::kRatio:
+            return set_to(ReadRatio(reader));
+        case OptionKind::kCount:
+            return set_to(ReadCount(reader, kANumber, 0));
+        case OptionKind::kChoice:
+        case OptionKind::kDriveMode:
+            break;
     }
-    void operator()(std::int64_t* field) const {
-        if (kind != OptionKind::kDuration) return Put(*field, command.share);
-        Put(*field, command.range.low);
-        command.range.high = command.range.low;
-    }
-    void operator()(std::uint32_t* field) const { Put(*field, command.count); }
-    void operator()(bool* field) const { Put(*field, command.on); }
-    void operator()(DriveMode* field) const {
-        Choose(*field, DriveMode::kAuto, DriveMode::kManual);
-    }
-    void operator()(Backoff* field) const { Choose(*field, Backoff::kFast, Backoff::kNaive); }
-    void operator()(Membership* field) const {
-        Choose(*field, Membership::kJoint, Membership::kSingle);
-    }
-    template <class OneOfThree>
-    void operator()(OneOfThree* field) const {
-        auto choice = static_cast<OneOfThree>(command.count);
-        Put(*field, choice);
-        command.count = static_cast<std::uint32_t>(choice);
-    }
-
-  private:
-    template <class Value>
-    static void Put(Value& field, Value& value) {
-        kWrite ? void(field = value) : void(value = field);
-    }
-    template <class Choice>
-    void Choose(Choice& field, Choice on, Choice off) const {
-        kWrite ? void(field = command.on ? on : off) : void(command.on = field == on);
-    }
-};
+    return SetChoice(spec, reader.TakeOneOf(spec.Choices()));
+}
 
 // Returns an error if the value is invalid for the option.
-Status ValidateOptionValue(const SetOption& command, const OptionSpec& row) {
-    constexpr PartsPerMillion kBoundMax = 1000 * kRatioOne;
-    if (row.kind == OptionKind::kFraction && (command.share < 0 || command.share > kRatioOne)) {
-        return Refused(_("a percentage must be between 0% and 100%"));
-    }
-    if (row.kind == OptionKind::kRatio &&
-        (command.share < kRatioOne || command.share > kBoundMax)) {
-        return Refused(_("the clock drift bound must be between 1 and 1000"));
-    }
-    constexpr std::uint32_t kStartEntriesMax = 100;
-    if (row.which == OptionName::kStartEntries &&
-        (command.count < 1 || command.count > kStartEntriesMax)) {
-        return Refused(_("a new leader appends 1 to 100 entries; for none, use \"set noop off\""));
-    }
-    const bool one = row.kind == OptionKind::kDuration;
-    if (!one && row.kind != OptionKind::kRange) return Status::Ok();
-    const Range range = command.range;
-    if (range.low < 0 || range.high < range.low || range.high > kMaxDuration) {
+Status ValidateOptionValue(const SetOption& command, const OptionSpec& spec) {
+    const OptionSyntax& syntax = spec.syntax;
+    const Range value = FieldValueOf(command, spec);
+    if (!syntax.out_of_range.empty() && (value.low < syntax.minimum || value.high > syntax.maximum))
+        return Refused(syntax.out_of_range);
+    const bool single = syntax.kind == OptionKind::kDuration;
+    if (!single && syntax.kind != OptionKind::kRange) return Status::Ok();
+    if (value.low < 0 || value.high < value.low || value.high > kMaxDuration) {
         return Refused(_("a duration must be between 0us and one hour"));
     }
-    if (!one && row.least > 0 && range.low < 1) {
-        return Refused(_("an election timeout must be at least 1us"));
-    }
-    if (one && range.low != range.high) {
+    if (single && value.low != value.high) {
         return Refused(_("this option takes a single duration, not a range"));
     }
-    if (one && row.least > 0 && range.low < 1) {
-        return Refused(_("this option must be at least 1us"));
+    if (syntax.minimum > 0 && value.low < 1) {
+        return Refused(single ? _("this option must be at least 1us")
+                              : _("an election timeout must be at least 1us"));
     }
     return Status::Ok();
 }
@@ -231,58 +206,40 @@ const OptionSpec* FindOption(std::string_view name) {
     return nullptr;
 }
 
-std::span<const char* const> ValueWords(OptionKind kind) {
-    static constexpr std::array<const char*, 2> kSwitch = {"off", "on"};
-    static constexpr std::array<const char*, 2> kBackoffs = {"naive", "fast"};
-    static constexpr std::array<const char*, 2> kDrives = {"manual", "auto"};
-    static constexpr std::array<const char*, 2> kMemberships = {"single", "joint"};
-    static constexpr std::array<const char*, 3> kPreVoteWords = {"off", "on", "log-only"};
-    static constexpr std::array kTrusts = {"minimum", "own-timer", "never"};
-    static constexpr std::array kElectionTimers = {"restarts", "runs-on"};
-    static constexpr std::array kQuorumChecks = {"always", "periodic"};
-    static constexpr std::array kVotes = {"last-term", "both"};
-    static constexpr std::array kLeaderDisks = {"with", "first", "blocks"};
-    static constexpr std::array kDefaultReads = {"readindex", "leader", "local", "lease"};
-    using enum OptionKind;
-    if (kind == kOnOff) return kSwitch;
-    if (kind == kBackoff) return kBackoffs;
-    if (kind == kAutoManual) return kDrives;
-    if (kind == kMembership) return kMemberships;
-    if (kind == kPreVote) return kPreVoteWords;
-    if (kind == kTrust) return kTrusts;
-    if (kind == kElectionTimer) return kElectionTimers;
-    if (kind == kQuorumCheck) return kQuorumChecks;
-    if (kind == kVote) return kVotes;
-    if (kind == kLeaderDisk) return kLeaderDisks;
-    if (kind == kDefaultRead) return kDefaultReads;
-    return {};
+std::string PrintOptionValue(const SetOption& option) {
+    const OptionSpec& spec = RowOf(option.name);
+    switch (spec.syntax.kind) {
+        case OptionKind::kRange:
+        case OptionKind::kDuration:
+            return PrintRange(option.range);
+        case OptionKind::kFraction:
+            return PrintPercent(option.share);
+        case OptionKind::kRatio:
+            return PrintRate(option.share);
+        case OptionKind::kCount:
+            return std::to_string(option.count);
+        case OptionKind::kChoice:
+        case OptionKind::kDriveMode:
+            break;
+    }
+    const auto choice = static_cast<std::size_t>(FieldValueOf(option, spec).low);
+    RAFT_CHECK(choice < spec.Choices().size());
+    return spec.Choices()[choice];
 }
 
-std::string PrintOptionValue(const SetOption& option) {
-    const OptionKind kind = RowOf(option.name).kind;
-    using enum OptionKind;
-    if (const auto words = ValueWords(kind); !words.empty()) {
-        const std::size_t choice = ChoiceOf(option, kind);
-        RAFT_CHECK(choice < words.size());
-        return words[choice];
-    }
-    if (kind == kFraction) return PrintPercent(option.share);
-    if (kind == kRatio) return PrintRate(option.share);
-    if (kind == kCount) return std::to_string(option.count);
-    return PrintRange(option.range);
+SetOption SetChoice(const OptionSpec& spec, std::size_t choice) {
+    const auto number = static_cast<std::int64_t>(choice);
+    return CommandThatSets(spec, {number, number});
 }
 
 SetOption ValueOf(const ClusterOptions& options, OptionName name) {
-    ClusterOptions copy = options;  // The option table's accessors need mutable options.
-    SetOption value{.name = name};
-    const OptionSpec& row = RowOf(name);
-    std::visit(Copy<false>{value, row.kind}, row.field(copy));
-    return value;
+    const OptionSpec& spec = RowOf(name);
+    return CommandThatSets(spec, spec.field.get(options));
 }
 
 void StoreOptionValue(ClusterOptions& options, SetOption value) {
-    const OptionSpec& row = RowOf(value.name);
-    std::visit(Copy<true>{value, row.kind}, row.field(options));
+    const OptionSpec& spec = RowOf(value.name);
+    spec.field.set(options, FieldValueOf(value, spec));
 }
 
 Command ParseSet(TokenReader& reader) {
@@ -305,10 +262,9 @@ Command ParseSet(TokenReader& reader) {
         return SetOption{};
     }
     reader.TakeAnyWord();
-    SetOption option = ValueOf(ClusterOptions{}, row->which);
-    if (ValueWords(row->kind).empty()) reader.AddCompletion(PrintOptionValue(option));
-    ReadOptionValue(reader, *row, option);
-    return option;
+    if (row->Choices().empty())
+        reader.AddCompletion(PrintOptionValue(ValueOf(ClusterOptions{}, row->which)));
+    return ReadOptionValue(reader, *row);
 }
 
 constexpr CommandSpec kSetCommand{
@@ -366,7 +322,7 @@ Status SetOption::Do(Simulation& sim) const {
         if (after.apply == DriveMode::kAuto) RAFT_RETURN_IF_ERROR(CheckUnapplied(sim));
     }
     StoreOptionValue(sim.options, *this);
-    if (row.kind == OptionKind::kAutoManual) sim.servers.OnDriveModeChanged(sim, name);
+    if (row.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
     sim.servers.SetNodeOptions(sim);
     // Before the run begins, redraw the initial election timers from the new range.
     const bool redraw = name == OptionName::kElectionTimeout && !sim.begun;

@@ -35,9 +35,9 @@ struct SetSeed {
 
 // `set NAME VALUE`: sets one option. The option's kind determines which field holds the value:
 // `range` for durations (a single duration has equal ends), `share` for fractions and for the
-// clock-drift-bound ratio, `count` for numbers and for three-way choices (the enumerator's value),
-// and `on` for two-way choices. `on` also stands for auto (clock, delivery, ...), fast (backoff)
-// and joint (membership).
+// clock-drift-bound ratio, `count` for numbers and for choices among three or more (the
+// enumerator's value), and `on` for two-way choices. `on` selects the second choice, such as auto,
+// fast or joint.
 struct SetOption {
     OptionName name = OptionName::kLatency;
     Range range{};
@@ -51,6 +51,8 @@ struct SetOption {
     bool operator==(const SetOption&) const = default;
 };
 
+// Returns the command that selects `spec.Choices()[choice]`.
+[[nodiscard]] SetOption SetChoice(const OptionSpec& spec, std::size_t choice);
 // Returns the value of option `name` in `options`, as the command that would set it.
 [[nodiscard]] SetOption ValueOf(const ClusterOptions& options, OptionName name);
 // Stores `value` in `options`. REQUIRES: the value is valid for the option.

@@ -80,7 +80,7 @@ std::vector<const char*> ParamNames() {
     for (const TrialParam& param : kTrialParams) names.push_back(param.name);
     names.push_back("like");
     for (const sim::OptionSpec& option : sim::kOptions) {
-        if (option.kind != sim::OptionKind::kAutoManual) names.push_back(option.name);
+        if (option.syntax.kind != sim::OptionKind::kDriveMode) names.push_back(option.name);
     }
     names.insert(names.end(), {"break", "load"});
     return names;

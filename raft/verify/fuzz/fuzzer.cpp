@@ -259,11 +259,10 @@ class FuzzRun {
 
     // Enables some of the variants that imitate real systems and are meant to be safe.
     void ChooseVariants() {
-        if (rng_.OneIn(3)) SetCount(kLeaderDisk, rng_.In(1, 2));
-        if (rng_.OneIn(3)) SetCount(kTrust, static_cast<std::int64_t>(Trust::kOwnTimer));
-        for (const sim::OptionName name : {kElectionTimer, kQuorumCheck, kTermResetsTimer, kForward,
-                                           kErrorAtStepDown, kConfigWhenApplied}) {
-            if (rng_.OneIn(3)) SetSwitch(name, true);
+        for (const sim::OptionSpec& spec : sim::kOptions) {
+            const std::size_t choices = spec.fuzzing.fuzzed_choices;
+            if (choices == 0 || !rng_.OneIn(3)) continue;
+            Do(sim::SetChoice(spec, choices == 1 ? 1 : 1 + rng_.Below(choices)));
         }
         drew_when_applied_ = node_options().config_when_applied;
     }

@@ -347,36 +347,47 @@ bool IsKnownStall(const sim::Cluster& cluster, const FuzzFailure& failure) {
            });
 }
 
+// Returns the options of `profile` that are on and have this risk.
+static std::vector<sim::SetOption> EnabledOptionsWith(sim::OptionRisk risk, std::uint8_t profile) {
+    const sim::ClusterOptions options = sim::OptionsLike(profile);
+    std::vector<sim::SetOption> enabled;
+    for (const sim::OptionSpec& spec : sim::kOptions) {
+        const sim::SetOption option = sim::ValueOf(options, spec.which);
+        if (spec.fuzzing.risk == risk && option.on) enabled.push_back(option);
+    }
+    return enabled;
+}
+
 std::string KnownDeviationBehind(const FuzzScript& script) {
     const auto like =
         std::find_if(script.commands.begin(), script.commands.end(),
                      [](const TimedCommand& timed) { return timed.command.Is<sim::UseProfile>(); });
     if (like == script.commands.end()) return {};
     const std::uint8_t profile = like->command.As<sim::UseProfile>()->profile;
-    using enum sim::OptionName;
     // As in the shrinker, a safety violation is replayed without the liveness check.
     FuzzScript original = script;
     original.recovery_start.reset();
     FuzzScript replayed = original;
     const bool unsafe = ReplayFuzzScript(replayed).has_value();
-    std::vector<std::vector<sim::OptionName>> suspects{{kRestartFresh}};
-    // The other deviations are safe, so they must never excuse a safety violation.
+    // An option that risks only liveness must never excuse a safety violation.
+    std::vector<sim::SetOption> risky = EnabledOptionsWith(sim::OptionRisk::kSafety, profile);
     if (!unsafe) {
-        suspects.insert(
-            suspects.end(),
-            {{kVote}, {kRestartFresh, kVote}, {kConfigWhenApplied}, {kIgnoreEmptyVotes}});
+        for (const sim::SetOption& option : EnabledOptionsWith(sim::OptionRisk::kLiveness, profile))
+            risky.push_back(option);
     }
-    for (const std::vector<sim::OptionName>& names : suspects) {
+    // Turn off each option alone, and then all of them.
+    std::vector<std::span<const sim::SetOption>> suspects;
+    for (const sim::SetOption& option : risky) suspects.emplace_back(&option, 1);
+    if (risky.size() > 1) suspects.emplace_back(risky);
+    for (const std::span<const sim::SetOption> options : suspects) {
         FuzzScript patched = unsafe ? original : script;
         std::string faults;
-        for (const sim::OptionName name : names) {
-            const sim::SetOption fault = sim::ValueOf(sim::OptionsLike(profile), name);
-            if (!fault.on) continue;
-            faults += (faults.empty() ? "\"" : " and \"") + sim::Print(fault) + "\"";
+        for (const sim::SetOption& option : options) {
+            faults += (faults.empty() ? "\"" : " and \"") + sim::Print(option) + "\"";
             patched.commands.insert(patched.commands.begin() + (like - script.commands.begin()) + 1,
-                                    {like->at, sim::SetOption{name}});
+                                    {like->at, sim::SetOption{option.name}});
         }
-        if (faults.empty() || ReplayFuzzScript(patched).has_value()) continue;
+        if (ReplayFuzzScript(patched).has_value()) continue;
         const sim::Profile& real = sim::Profiles()[profile];
         return "the simulation of " + real.Release() +
                " deviates from Raft here: the run passes without " + faults;
