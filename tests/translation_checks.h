@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
+#include "raft/base/text.h"
 
 inline const raft::Language kChinese = raft::LanguageOf("zh").value();
 
@@ -68,6 +69,33 @@ inline bool LacksCjkSpacing(std::string_view text) {
         if (at + 3 < text.size() && latin(text[at + 3])) return true;
     }
     return false;
+}
+
+// Returns the first Chinese character that touches a Latin letter, a digit or a half-width
+// punctuation mark, together with that neighbor. Returns an empty string if there is none.
+inline std::string TypographyError(std::string_view text) {
+    const auto clash = [](char32_t han, char32_t other) {
+        if (han < 0x4E00 || han > 0x9FFF || other >= 0x80) return false;
+        const auto c = static_cast<char>(other);
+        return std::isalnum(c) != 0 || std::string_view(",.;:?!()\"'").find(c) != std::string::npos;
+    };
+    const std::vector<raft::Utf8Char> characters = raft::Utf8Chars(text);
+    for (std::size_t i = 1; i < characters.size(); ++i) {
+        const raft::Utf8Char& a = characters[i - 1];
+        const raft::Utf8Char& b = characters[i];
+        if (clash(a.code, b.code) || clash(b.code, a.code))
+            return std::string(a.bytes).append(b.bytes);
+    }
+    return {};
+}
+
+// Checks the typography of a Chinese text, and that it has no unidiomatic literal translation.
+inline void CheckChineseWording(const std::string& text) {
+    INFO(text);
+    CHECK(TypographyError(text) == "");
+    for (const char* odd : {"领导任期", "领导过任期", "抄给", "抄到"}) {
+        CHECK(text.find(odd) == text.npos);
+    }
 }
 
 inline void CheckChinese(const raft::LocalizedText& phrase) {

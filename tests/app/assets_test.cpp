@@ -23,7 +23,7 @@ std::string BytesOf(const std::filesystem::path& path) {
 
 }  // namespace
 
-TEST_CASE("assets: every file under assets/ except images and translations is embedded unchanged") {
+TEST_CASE("assets: the scenarios, the other assets and the guides are embedded unchanged") {
     std::size_t files = 0;
     for (const auto& entry : std::filesystem::recursive_directory_iterator("assets")) {
         const auto kind = entry.path().extension();
@@ -32,6 +32,7 @@ TEST_CASE("assets: every file under assets/ except images and translations is em
         const std::string path = entry.path().lexically_relative("assets").generic_string();
         // The gallery is for the documentation and is not embedded.
         if (path.starts_with("gallery/")) continue;
+        if (path.starts_with("data/")) continue;  // See raft/base/data_file.h.
         files += 1;
         INFO(path);
         const auto bytes = session::FindAsset(path);

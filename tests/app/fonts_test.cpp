@@ -14,6 +14,7 @@
 #include "app/session/assets.h"
 #include "app/session/frame.h"
 #include "imgui.h"
+#include "raft/base/data_file.h"
 #include "raft/base/text.h"
 #include "tests/harness.h"
 
@@ -107,7 +108,9 @@ TEST_CASE("fonts: what the build collected includes every embedded text") {
         return Skip("this build has no fonttools (third_party/install)");
     }
     const std::vector<unsigned> collected = CodePoints(*ours);
-    for (const session::Asset& asset : session::Assets()) {
+    std::vector<session::Asset> texts(session::Assets().begin(), session::Assets().end());
+    for (const auto& file : raft::EmbeddedDataFiles()) texts.push_back({file.name, file.bytes});
+    for (const session::Asset& asset : texts) {
         if (asset.path.starts_with("fonts/")) continue;
         INFO(asset.path);
         for (const unsigned point : CodePoints(asset.bytes)) {

@@ -34,45 +34,9 @@ std::vector<Say> SaidIn(const raft::course::Scenario& scenario) {
     return said;
 }
 
-std::u32string CodePoints(std::string_view text) {
-    std::u32string points;
-    for (const raft::Utf8Char& character : raft::Utf8Chars(text)) points += character.code;
-    return points;
-}
-
-bool IsHan(char32_t c) {
-    return c >= 0x4E00 && c <= 0x9FFF;
-}
-
-bool IsLatin(char32_t c) {
-    return (c >= U'0' && c <= U'9') || (c >= U'A' && c <= U'Z') || (c >= U'a' && c <= U'z');
-}
-
-bool IsHalfMark(char32_t c) {
-    return std::u32string_view(U",.;:?!()\"'").find(c) != std::u32string_view::npos;
-}
-
-// Returns the first pair of characters that violates Chinese typography, or an empty string.
-std::u32string BadPair(const std::u32string& text) {
-    for (std::size_t i = 0; i + 1 < text.size(); ++i) {
-        const char32_t a = text[i];
-        const char32_t b = text[i + 1];
-        const bool glued = (IsHan(a) && IsLatin(b)) || (IsLatin(a) && IsHan(b));
-        const bool half = (IsHan(a) && IsHalfMark(b)) || (IsHalfMark(a) && IsHan(b));
-        if (glued || half) return text.substr(i, 2);
-    }
-    return {};
-}
-
 void CheckChinese(const std::string& text) {
-    INFO(text);
-    const std::u32string points = CodePoints(text);
-    CHECK(std::any_of(points.begin(), points.end(), IsHan));
-    CHECK(BadPair(points).empty());
-    // Unidiomatic literal translations.
-    for (const char* odd : {"领导任期", "领导过任期", "抄给", "抄到"}) {
-        CHECK(text.find(odd) == text.npos);
-    }
+    CHECK_MESSAGE(HasChinese(text), text);
+    CheckChineseWording(text);
 }
 
 Tokens Found(const std::string& text, const std::regex& pattern) {
@@ -123,10 +87,10 @@ TEST_CASE("scenario texts: narration is translated with the same names and numbe
 }
 
 TEST_CASE("scenario texts: the checks of typography and names work") {
-    CHECK(BadPair(CodePoints("S1 的日志：x = 1，{S1 S2} 已提交。")).empty());
-    CHECK(BadPair(CodePoints("S1的日志")) == U"1的");
-    CHECK(BadPair(CodePoints("任期2")) == U"期2");
-    CHECK(BadPair(CodePoints("提交,应用")) == U"交,");
+    CHECK(TypographyError("S1 的日志：x = 1，{S1 S2} 已提交。").empty());
+    CHECK(TypographyError("S1的日志") == "1的");
+    CHECK(TypographyError("任期2") == "期2");
+    CHECK(TypographyError("提交,应用") == "交,");
     CHECK(
         NamesIn("S1 at 1.25: C_old,new and x = 2, {S1 S2}, commitIndex, TimeoutNow, said once.") ==
         Tokens{"1.25", "C_old,new", "S1", "TimeoutNow", "commitIndex", "x = 2", "{S1 S2}"});

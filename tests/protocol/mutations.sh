@@ -129,6 +129,7 @@ END
 msgfmt --no-hash --endianness=little -o "$work/words.mo" assets/translations/zh.po
 {
     for source in raft/protocol/*.cpp raft/base/*.cpp; do
+        [ "$source" != raft/base/data_file.cpp ] || continue  # The protocol reads no data file.
         echo "$source $work/objects/$(basename "$source" .cpp).o"
     done
     echo "$work/tests.cpp $work/tests.o"
