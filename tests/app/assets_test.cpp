@@ -23,7 +23,7 @@ std::string BytesOf(const std::filesystem::path& path) {
 
 }  // namespace
 
-TEST_CASE("assets: the scenarios, the other assets and the guides are embedded unchanged") {
+TEST_CASE("assets: the scenarios and the other assets are embedded unchanged") {
     std::size_t files = 0;
     for (const auto& entry : std::filesystem::recursive_directory_iterator("assets")) {
         const auto kind = entry.path().extension();
