@@ -57,5 +57,9 @@ raftarium_library(raft_sim
     script/time_commands.cpp
     script/token_reader.cpp
     script/trace_commands.cpp
-    script/why_not_command.cpp)
+    script/why_not_command.cpp
+    verdicts/cluster_verdicts.cpp
+    verdicts/election_verdicts.cpp
+    verdicts/member_and_read_verdicts.cpp
+    verdicts/replication_verdicts.cpp)
 target_link_libraries(raft_sim PUBLIC raft_protocol)

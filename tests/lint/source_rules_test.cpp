@@ -57,25 +57,12 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
 }
 
 // The folders from the bottom up: each includes only itself and those before it.
-constexpr std::string_view kLayers[] = {"raft/base/",
-                                        "raft/protocol/",
-                                        "raft/sim/cluster/",
-                                        "raft/sim/script/",
-                                        "raft/sim/history/",
-                                        "raft/sim/events/",
-                                        "raft/log_analysis/",
-                                        "raft/verify/",
-                                        "raft/course/",
-                                        "render/widgets/",
-                                        "render/views/",
-                                        "app/os/",
-                                        "app/log_import/",
-                                        "app/session/",
-                                        "app/export/",
-                                        "app/blackbox/",
-                                        "app/cli/",
-                                        "app/desktop/",
-                                        "app/web/"};
+constexpr std::string_view kLayers[] = {
+    "raft/base/",       "raft/protocol/",    "raft/sim/cluster/", "raft/sim/verdicts/",
+    "raft/sim/script/", "raft/sim/history/", "raft/sim/events/",  "raft/log_analysis/",
+    "raft/verify/",     "raft/course/",      "render/widgets/",   "render/views/",
+    "app/os/",          "app/log_import/",   "app/session/",      "app/export/",
+    "app/blackbox/",    "app/cli/",          "app/desktop/",      "app/web/"};
 
 std::size_t LayerOf(std::string_view path) {
     std::size_t layer = std::size(kLayers) - 1;

@@ -2,8 +2,8 @@
 // one is not reported.
 #include <doctest/doctest.h>
 
-#include "raft/sim/cluster/enum_names.h"
 #include "raft/sim/script/profiles.h"
+#include "raft/sim/verdicts/verdicts.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 #include "tests/sim/helpers.h"

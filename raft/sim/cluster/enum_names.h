@@ -1,61 +1,94 @@
-// The names of enumerators as they appear in scripts and JSON. They are never translated.
+// Tables with one row per enumerator, and the names of enumerators in scripts and JSON.
 //
-// Each function is a switch, so the compiler reports a missing enumerator. Each returns null for a
-// value past the last enumerator, which is how `AllEnumNames` finds the end.
+// An enumeration has a table if `TableOf` is declared for it: here, or for a verdict in
+// raft/sim/verdicts/verdicts.h. External programs depend on the names, which are never translated.
 #pragma once
 
+#include <cstddef>
+#include <iterator>
+#include <span>
+#include <string_view>
 #include <vector>
 
 #include "raft/protocol/node.h"
 #include "raft/sim/cluster/cluster_event.h"
 
-namespace raft {
+namespace raft::sim {
 
-[[nodiscard]] const char* NameOf(Role role);
-[[nodiscard]] const char* NameOf(ReadMode mode);
-[[nodiscard]] const char* NameOf(ProgressState state);
-[[nodiscard]] const char* NameOf(RoleReason reason);
-[[nodiscard]] const char* NameOf(VoteVerdict verdict);
-[[nodiscard]] const char* NameOf(CountVerdict verdict);
-[[nodiscard]] const char* NameOf(TimerReason reason);
-[[nodiscard]] const char* NameOf(AppendVerdict verdict);
-[[nodiscard]] const char* NameOf(LogReason reason);
-[[nodiscard]] const char* NameOf(ProgressReason reason);
-[[nodiscard]] const char* NameOf(CommitReason reason);
-[[nodiscard]] const char* NameOf(HoldBackReason reason);
-[[nodiscard]] const char* NameOf(ConfigurationReason reason);
-[[nodiscard]] const char* NameOf(IgnoreReason reason);
-[[nodiscard]] const char* NameOf(SnapshotVerdict verdict);
-[[nodiscard]] const char* NameOf(ChangeKind kind);
-[[nodiscard]] const char* NameOf(ChangeVerdict verdict);
-[[nodiscard]] const char* NameOf(CatchUpReason reason);
-[[nodiscard]] const char* NameOf(TransferReason reason);
-[[nodiscard]] const char* NameOf(ReadReason reason);
-[[nodiscard]] const char* NameOf(LeaseReason reason);
-[[nodiscard]] const char* NameOf(Timer timer);
+// Selects an overload of `TableOf`.
+template <class Enum>
+struct EnumTag {};
 
-// Returns the names of all enumerators of `Kind`, in order.
-template <class Kind>
+template <class Enum>
+struct EnumName {
+    Enum value{};
+    const char* name = "";
+};
+template <class Enum>
+using NameTable = std::span<const EnumName<Enum>>;
+
+[[nodiscard]] NameTable<Role> TableOf(EnumTag<Role>);
+[[nodiscard]] NameTable<ReadMode> TableOf(EnumTag<ReadMode>);
+[[nodiscard]] NameTable<ProgressState> TableOf(EnumTag<ProgressState>);
+[[nodiscard]] NameTable<ObservedServerState> TableOf(EnumTag<ObservedServerState>);
+[[nodiscard]] NameTable<Stage> TableOf(EnumTag<Stage>);
+[[nodiscard]] NameTable<StepUnit> TableOf(EnumTag<StepUnit>);
+[[nodiscard]] NameTable<Fact::RoleWord> TableOf(EnumTag<Fact::RoleWord>);
+[[nodiscard]] NameTable<ScreenPart> TableOf(EnumTag<ScreenPart>);
+[[nodiscard]] NameTable<MessageSelector::Which> TableOf(EnumTag<MessageSelector::Which>);
+
+template <class Enum>
+concept HasTable = requires {
+    TableOf(EnumTag<Enum>{});
+};
+
+// Returns the name of `value`, or null if `value` is past the last enumerator.
+template <HasTable Enum>
+[[nodiscard]] const char* NameOf(Enum value) {
+    const auto rows = TableOf(EnumTag<Enum>{});
+    const auto index = static_cast<std::size_t>(value);
+    return index < rows.size() ? rows[index].name : nullptr;
+}
+
+// Returns the names of all enumerators of `Enum`, in order.
+template <class Enum>
 [[nodiscard]] std::vector<const char*> AllEnumNames() {
     std::vector<const char*> names;
-    while (const char* const name = NameOf(static_cast<Kind>(names.size()))) names.push_back(name);
+    while (const char* const name = NameOf(static_cast<Enum>(names.size()))) names.push_back(name);
     return names;
 }
 
-namespace sim {
+// ---- Defining a table ----
 
-[[nodiscard]] const char* NameOf(LossReason reason);
-[[nodiscard]] const char* NameOf(RequestStep step);
-[[nodiscard]] const char* NameOf(Stall stall);
-[[nodiscard]] const char* NameOf(StallCause cause);
-[[nodiscard]] const char* NameOf(RequestStatus status);
-[[nodiscard]] const char* NameOf(Stage stage);
-[[nodiscard]] const char* NameOf(ObservedServerState state);
-[[nodiscard]] const char* NameOf(StepUnit unit);
-[[nodiscard]] const char* NameOf(Fact::RoleWord word);
-[[nodiscard]] const char* NameOf(ScreenPart part);
-[[nodiscard]] const char* NameOf(MessageSelector::Which which);
+// Whether `Value` is a named enumerator. C++20 has no reflection, but GCC and Clang end a
+// function's signature with its template argument: "Role::kLeader]", or otherwise "(raft::Role)4]".
+template <auto Value>
+[[nodiscard]] constexpr bool IsEnumerator() {
+    const std::string_view signature = __PRETTY_FUNCTION__;
+    return signature[signature.rfind(':') + 1] == 'k';
+}
 
-}  // namespace sim
+// Whether the array `Rows` has one row for each enumerator, in their order.
+template <const auto& Rows>
+[[nodiscard]] constexpr bool HasRowPerEnumerator() {
+    for (std::size_t i = 0; i < std::size(Rows); ++i) {
+        if (static_cast<std::size_t>(Rows[i].value) != i) return false;
+    }
+    constexpr auto kLast = Rows[std::size(Rows) - 1].value;
+    return IsEnumerator<kLast>() && !IsEnumerator<static_cast<decltype(kLast)>(std::size(Rows))>();
+}
+
+// Returns `Rows`. It does not compile if a row is missing.
+template <const auto& Rows>
+[[nodiscard]] constexpr const auto& CompleteTable() {
+    static_assert(HasRowPerEnumerator<Rows>(), "give each enumerator one row, in their order");
+    return Rows;
+}
+
+}  // namespace raft::sim
+
+namespace raft {
+
+using sim::NameOf;  // So that argument-dependent lookup finds it for the protocol's enumerations.
 
 }  // namespace raft

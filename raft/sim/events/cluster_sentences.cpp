@@ -4,8 +4,8 @@
 #include <variant>
 
 #include "raft/protocol/safety.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
-#include "raft/sim/script/script.h"
 
 namespace raft::sim {
 
@@ -15,88 +15,8 @@ namespace {
 
 // ---- Commands ----
 
-constexpr RuleCitation kFindLeaderRule = {
-    _("A client sends its commands to the leader. Any other server redirects it to the leader that "
-      "it knows of, and a client that gets no reply can retry."),
-    "§8", "§6.2"};
-constexpr RuleCitation kAnswered = {_("The leader replies to a client once the command's entry is "
-                                      "committed and applied to its state machine."),
-                                    "§5.3", "§3.5"};
-constexpr RuleCitation kSessions = {
-    _("Client sessions and serial numbers let the state machine execute a retried command only "
-      "once. Once a session has expired, its commands are rejected."),
-    "§8", "§6.3"};
-
-constexpr RuleCitation kAppends = {_("The leader appends a client's command to its own log and "
-                                     "replicates it to the followers with AppendEntries."),
-                                   "§5.3", "§3.5"};
-
-// The wording for `kAnswered` depends on the request's status.
-DescriptionTemplate TemplateFor(RequestStep step) {
-    switch (step) {
-        case RequestStep::kAsked:
-            return {_("{client} sent \"{command}\" to {server}."), kFindLeaderRule, Tone::kPlain};
-        case RequestStep::kAppended:
-            return {_("{server} appended {client}'s \"{command}\" to its log as entry {index} in "
-                      "term {term}."),
-                    kAppends, Tone::kPlain};
-        case RequestStep::kRedirected:
-            return {_("{server} was not the leader and redirected {client} to {leader}."),
-                    kFindLeaderRule, Tone::kPlain};
-        case RequestStep::kForwarded:
-            return {_("{server} was not the leader and forwarded {client}'s \"{command}\" to "
-                      "{leader}."),
-                    {_("Instead of redirecting the client, a follower may forward the request to "
-                       "the leader."),
-                     "", "§6.2"},
-                    Tone::kPlain};
-        case RequestStep::kRetried:
-            return {_("{client} retried \"{command}\" at {server}."), kFindLeaderRule,
-                    Tone::kNotable};
-        case RequestStep::kAnswered:
-            return {};
-        case RequestStep::kRejectedStale:
-            return {_("{client} discarded {server}'s stale reply to \"{command}\": it reflected "
-                      "index {state}, and {client} had seen newer state."),
-                    kFindLeaderRule, Tone::kNotable};
-    }
-    RAFT_CHECK(false);
-}
-
-DescriptionTemplate TemplateFor(RequestStatus status) {
-    switch (status) {
-        case RequestStatus::kWaiting:
-            return {_("{client} was still waiting for a reply to \"{command}\"."), kFindLeaderRule,
-                    Tone::kPlain};
-        case RequestStatus::kDone:
-            return {_("{client}'s \"{command}\" succeeded: {server} applied entry {index} and "
-                      "replied{value}."),
-                    kAnswered, Tone::kGood};
-        case RequestStatus::kRefused:
-            return {_("{server} rejected {client}'s \"{command}\": it was not the leader, and "
-                      "named {leader} instead."),
-                    kFindLeaderRule, Tone::kNotable};
-        case RequestStatus::kLost:
-            return {
-                _("{client}'s \"{command}\" was not acknowledged: a later leader removed its entry "
-                  "from {server}'s log."),
-                {_("A later leader can overwrite an uncommitted entry. The command then takes "
-                   "effect only if the entry survives on another server and is committed later."),
-                 "§5.3", "§3.5"},
-                Tone::kBad};
-        case RequestStatus::kFailed:
-            return {_("{client} got no reply to \"{command}\" from {server} and cannot tell "
-                      "whether it was executed."),
-                    kSessions, Tone::kBad};
-        case RequestStatus::kExpired:
-            return {_("{client}'s \"{command}\" was rejected: its session had expired."), kSessions,
-                    Tone::kNotable};
-        case RequestStatus::kSuperseded:
-            return {_("{client}'s \"{command}\" was rejected: its session had already executed a "
-                      "later command."),
-                    kSessions, Tone::kNotable};
-    }
-    RAFT_CHECK(false);
+RuleCitation SessionsRule() {
+    return SpecOf(RequestStatus::kExpired).source;
 }
 
 constexpr MsgId kWithValue = _(" with the value {value}");
@@ -139,53 +59,6 @@ RuleCitation SourceOf(ReadMode mode) {
     RAFT_CHECK(false);
 }
 
-// The wording of a read also names its mode.
-DescriptionTemplate ReadTemplateFor(RequestStep step) {
-    switch (step) {
-        case RequestStep::kAsked:
-            return {_("{client} sent \"{command}\" ({mode}) to {server}."), kNoRule, Tone::kPlain};
-
-        case RequestStep::kRedirected:
-            return {_("{server} could not serve the read and redirected {client} to {leader}."),
-                    kNoRule, Tone::kPlain};
-
-        case RequestStep::kRetried:
-            return {_("{client} retried \"{command}\" ({mode}) at {server}."), kNoRule,
-                    Tone::kNotable};
-        case RequestStep::kAppended:
-        case RequestStep::kForwarded:
-        case RequestStep::kAnswered:
-        case RequestStep::kRejectedStale:
-            return TemplateFor(step);
-    }
-    RAFT_CHECK(false);
-}
-
-DescriptionTemplate ReadTemplateFor(RequestStatus status) {
-    switch (status) {
-        case RequestStatus::kWaiting:
-            return {_("{client} was still waiting for a reply to \"{command}\" ({mode})."), kNoRule,
-                    Tone::kPlain};
-        case RequestStatus::kDone:
-            return {_("{client}'s \"{command}\" ({mode}) returned {found} from {server}, as of "
-                      "index {state}."),
-                    kNoRule, Tone::kGood};
-        case RequestStatus::kRefused:
-            return {_("{server} could not serve {client}'s \"{command}\" ({mode}){instead}."),
-                    kNoRule, Tone::kNotable};
-        case RequestStatus::kLost:
-            return {_("{client}'s \"{command}\" ({mode}) was lost."), kNoRule, Tone::kBad};
-        case RequestStatus::kFailed:
-            return {_("{client} got no reply to \"{command}\" ({mode}) from {server}."), kNoRule,
-                    Tone::kBad};
-        case RequestStatus::kExpired:
-        case RequestStatus::kSuperseded:
-            return {_("{client}'s \"{command}\" ({mode}) was rejected: its session had expired."),
-                    kNoRule, Tone::kNotable};
-    }
-    RAFT_CHECK(false);
-}
-
 constexpr MsgId kFound = _("the value {value}");
 constexpr MsgId kNotFound = _("no value");
 
@@ -195,12 +68,12 @@ constexpr DescriptionTemplate kStaleRead = {
     kNoRule, Tone::kBad};
 
 DescriptionTemplate WordingOfCommand(const RequestEvent& event) {
-    DescriptionTemplate wording = TemplateFor(event.step);
-    if (event.step == RequestStep::kAnswered) wording = TemplateFor(event.status);
+    DescriptionTemplate wording = SpecOf(event.step).Description();
+    if (event.step == RequestStep::kAnswered) wording = SpecOf(event.status).Description();
     if (event.step == RequestStep::kAnswered && event.duplicate) {
         return {_("{client}'s \"{command}\" succeeded: {server} skipped entry {index} as a "
                   "duplicate and returned the session's saved result{value}."),
-                kSessions, Tone::kGood};
+                SessionsRule(), Tone::kGood};
     }
 
     const bool refused =
@@ -215,10 +88,16 @@ DescriptionTemplate WordingOfCommand(const RequestEvent& event) {
     return wording;
 }
 
+// Returns the description of a read, which names its mode if the row has a text for reads.
+template <class Verdict>
+DescriptionTemplate WordingOfRead(const VerdictSpec<Verdict>& spec) {
+    return {spec.extras.read.empty() ? spec.text : spec.extras.read, kNoRule, spec.tone};
+}
+
 DescriptionTemplate WordingOfRead(const RequestEvent& event) {
-    DescriptionTemplate wording = ReadTemplateFor(event.step);
-    if (event.step == RequestStep::kAnswered) wording = ReadTemplateFor(event.status);
-    if (event.step == RequestStep::kAnswered && event.stale) wording = kStaleRead;
+    DescriptionTemplate wording = WordingOfRead(SpecOf(event.step));
+    if (event.step == RequestStep::kAnswered)
+        wording = event.stale ? kStaleRead : WordingOfRead(SpecOf(event.status));
     wording.source = SourceOf(*event.read);
     return wording;
 }
@@ -250,58 +129,6 @@ EventDescription DescribeBody(const EventFormatter& formatter, const RequestEven
 
 namespace {
 
-constexpr RuleCitation kUnreliableNetwork = {
-    _("Raft does not assume a reliable network. Servers retry, and a duplicated, delayed or "
-      "reordered message is harmless."),
-    "§5.5", "§3.7"};
-
-// For `kSent` the rule depends on the message type; for `kLost` the text depends on the reason.
-DescriptionTemplate TemplateFor(MessageFate fate) {
-    switch (fate) {
-        case MessageFate::kSent:
-            return {_("{from} sent {message} to {to}{content}."), kNoRule, Tone::kPlain};
-        case MessageFate::kInjected:
-            return {_("{message} from {from} to {to} was injected manually{content}."), kNoRule,
-                    Tone::kNotable};
-        case MessageFate::kDuplicated:
-            return {_("{message} from {from} to {to} was created as a duplicate of #{original}."),
-                    kUnreliableNetwork, Tone::kNotable};
-        case MessageFate::kDelivered:
-            return {_("{to} received {message} from {from}{content}."), kNoRule, Tone::kPlain};
-        case MessageFate::kLost:
-            return {{}, kUnreliableNetwork, Tone::kBad};
-        case MessageFate::kDropped:
-            return {_("{message} from {from} to {to} was dropped manually."), kUnreliableNetwork,
-                    Tone::kBad};
-        case MessageFate::kHeld:
-            return {_("{message} from {from} to {to} was held in the network."), kUnreliableNetwork,
-                    Tone::kNotable};
-        case MessageFate::kReleased:
-            return {_("{message} from {from} to {to} was released."), kNoRule, Tone::kPlain};
-        case MessageFate::kDelayed:
-            return {_("{message} from {from} to {to} was delayed{due}."), kUnreliableNetwork,
-                    Tone::kNotable};
-    }
-    RAFT_CHECK(false);
-}
-
-MsgId WordsOf(LossReason reason) {
-    switch (reason) {
-        case LossReason::kNone:
-            return _("{message} from {from} to {to} was lost.");
-        case LossReason::kChance:
-            return _("{message} from {from} to {to} was lost to random packet loss.");
-        case LossReason::kCut:
-            return _("{message} from {from} to {to} was lost: the link was cut.");
-        case LossReason::kReceiverDown:
-            return _("{message} from {from} to {to} was lost: {to} was down.");
-        case LossReason::kSenderStopped:
-            return _(
-                "{message} from {from} to {to} was lost: {from} stopped before it could be sent.");
-    }
-    RAFT_CHECK(false);
-}
-
 constexpr MsgId kDueAt = _(" until {due_at}");
 
 constexpr RuleCitation kVoteRequests = {
@@ -311,11 +138,6 @@ constexpr RuleCitation kVoteRequests = {
 constexpr RuleCitation kPersistBeforeReply = {
     _("A server replies only after the state that the reply depends on is on disk."), "Fig. 2",
     "§3.8"};
-constexpr RuleCitation kHeartbeats = {
-    _("The leader sends periodic heartbeats (AppendEntries with no entries), so that its followers "
-      "do not time out and start an election. Without pipelining, a follower that has not "
-      "acknowledged a request is sent that request again instead."),
-    "§5.2", "§3.4"};
 constexpr RuleCitation kReplication = {
     _("The leader sends new entries to every follower, and retries until each has stored them."),
     "§5.3", "§3.5"};
@@ -561,12 +383,13 @@ std::string EventFormatter::Content(const Message& message) const {
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const MessageEvent& event) {
-    DescriptionTemplate wording = TemplateFor(event.fate);
+    DescriptionTemplate wording = SpecOf(event.fate).Description();
     if (event.fate == MessageFate::kLost) {
-        wording.text = WordsOf(event.loss);
+        wording.text = SpecOf(event.loss).text;
     }
     if (event.fate == MessageFate::kSent) {
-        wording.source = IsHeartbeat(event.message) ? kHeartbeats : SourceOf(TypeOf(event.message));
+        wording.source = IsHeartbeat(event.message) ? SpecOf(Timer::kHeartbeat).source
+                                                    : SourceOf(TypeOf(event.message));
     }
     const std::string due =
         event.due_at ? formatter.FormatText(kDueAt, {{"due_at", PrintDuration(*event.due_at)}})
@@ -617,70 +440,7 @@ constexpr DescriptionTemplate kRestored = {
      "§7", "§5.1"},
     Tone::kGood};
 
-DescriptionTemplate TemplateFor(Timer timer) {
-    switch (timer) {
-        case Timer::kElection:
-            return {_("{server}'s election timer expired."),
-                    {_("The election timer expires unless a message from the current leader or a "
-                       "granted vote resets it in time."),
-                     "§5.2", "§3.4"},
-                    Tone::kNotable};
-        case Timer::kHeartbeat:
-            return {_("{server}'s heartbeat timer expired."), kHeartbeats, Tone::kPlain};
-        case Timer::kQuorum:
-            return {_("{server} checked whether it could still reach a majority (CheckQuorum)."),
-                    {_("With CheckQuorum, a leader steps down if it has not heard from a majority "
-                       "for too long (by default, an election timeout)."),
-                     "", "§6.2"},
-                    Tone::kPlain};
-        case Timer::kTransfer:
-            return {_("{server}'s leadership transfer timed out."),
-                    {_("The leader aborts a leadership transfer that does not complete within an "
-                       "election timeout."),
-                     "", "§3.10"},
-                    Tone::kNotable};
-        case Timer::kLeases:
-            return {_("{server} finished waiting for a follower lease to expire."),
-                    {_("Once a follower's lease has expired, the leader may commit entries that "
-                       "this follower lacks."),
-                     "", ""},
-                    Tone::kPlain};
-    }
-    RAFT_CHECK(false);
-}
-
 // ---- Servers and links ----
-
-constexpr RuleCitation kCrashes = {
-    _("A crash loses the volatile state: the role, commitIndex, lastApplied, nextIndex and "
-      "matchIndex. The persistent state survives on disk: currentTerm, votedFor and the log."),
-    "§5.5, Fig. 2", "§3.7, §3.8"};
-
-DescriptionTemplate TemplateFor(LifecycleChange change) {
-    switch (change) {
-        case LifecycleChange::kCrashed:
-            return {_("{server} crashed."), kCrashes, Tone::kBad};
-        case LifecycleChange::kRestarted:
-            return {_("{server} restarted with only the state on its disk."), kCrashes,
-                    Tone::kGood};
-        case LifecycleChange::kPaused:
-            return {_("{server} was paused: it keeps its state but does nothing until it resumes."),
-                    {_("A paused process, as in a long garbage collection, loses no state. To the "
-                       "other servers it looks like a crash."),
-                     "§5.5", "§3.7"},
-                    Tone::kBad};
-        case LifecycleChange::kResumed:
-            return {_("{server} resumed."), kNoRule, Tone::kGood};
-        case LifecycleChange::kWiped:
-            return {_("{server}'s disk was wiped: it lost its currentTerm, votedFor and log."),
-                    {_("Raft assumes that stable storage does not lose data. A server that forgets "
-                       "its vote and log can vote twice in a term or lose committed entries. "
-                       "Remove it and add it again, so that it catches up before it votes."),
-                     "Fig. 2", "§3.8"},
-                    Tone::kBad};
-    }
-    RAFT_CHECK(false);
-}
 
 constexpr MsgId kCrashedAt = _("{server} crashed at the {stage} stage.");
 
@@ -720,98 +480,6 @@ constexpr DescriptionTemplate kNotLinearizable = {
     Tone::kBad};
 constexpr MsgId kConflictingEvent = _(" (conflicts with event {clash})");
 
-// ---- Stalls ----
-
-DescriptionTemplate TemplateFor(Stall stall) {
-    switch (stall) {
-        case Stall::kNoLeader:
-            return {_("There was no leader for {length}: {cause}."),
-                    {_("The cluster accepts commands only while it has a leader. Electing one "
-                       "requires a majority that is running and connected, and election timeouts "
-                       "that are long enough and randomized."),
-                     "§5.6", "§3.9"},
-                    Tone::kBad};
-        case Stall::kLeaderChurn:
-            return {
-                _("Leadership kept changing for {length} although no leader had failed: {cause}."),
-                {_("A leader stays in office only if its heartbeats arrive before the followers "
-                   "time out. A cluster that keeps holding elections makes little progress."),
-                 "§5.6", "§3.9"},
-                Tone::kBad};
-        case Stall::kNoCommit:
-            return {_("For {length}, the leader could neither commit entries from earlier terms "
-                      "nor serve linearizable reads: {cause}."),
-                    {_("A new leader's no-op gives it an entry from its own term, and committing "
-                       "that entry commits all earlier ones. Without a no-op, they wait for the "
-                       "next client command."),
-                     "§8", "§6.4"},
-                    Tone::kBad};
-        case Stall::kAlone:
-            return {_("For {length}, the leader could not complete any pending request: {cause}."),
-                    {_("A leader needs acknowledgements from a majority to commit. Without them "
-                       "the cluster stays safe, but makes no progress."),
-                     "§5.3", "§3.5"},
-                    Tone::kBad};
-        case Stall::kNoProgress:
-            return {_("A request or log entry made no progress for {length}, although {server} was "
-                      "leader and in contact with a majority: {cause}."),
-                    {_("Heartbeats show that a leader is running, not that it makes progress. Raft "
-                       "does not replace a leader that keeps sending them."),
-                     "§5.2", "§3.4"},
-                    Tone::kBad};
-        case Stall::kLagging:
-            return {_("{server} did not catch up for {length}, although it was running and "
-                      "connected to the cluster: {cause}."),
-                    {_("A leader commits without its slowest followers. Until they catch up, the "
-                       "cluster tolerates fewer failures."),
-                     "§5.3", "§3.5"},
-                    Tone::kBad};
-    }
-    RAFT_CHECK(false);
-}
-
-MsgId WordsOf(StallCause cause) {
-    switch (cause) {
-        case StallCause::kTooFewRunning:
-            return _("only {count} of the voters were running, and a majority is {needed}");
-        case StallCause::kCutOff:
-            return _(
-                "no server could reach more than {count} of the voters, itself included, and a "
-                "majority is {needed}");
-        case StallCause::kSplitVotes:
-            return _("{count} elections in a row had no winner");
-        case StallCause::kDeposed:
-            return _("{count} running leaders were deposed by other servers' elections");
-        case StallCause::kLeftEarly:
-            return _("{count} leaders stepped down immediately because they were being removed");
-        case StallCause::kNoOwnEntry:
-            return _("it had no entry from its current term");
-        case StallCause::kUnheard:
-            return _(
-                "it heard from only {count} of the voters, itself included, and a majority is "
-                "{needed}");
-        case StallCause::kSlowDisks:
-            return _(
-                "only {count} of the connected voters could finish a disk write within an election "
-                "timeout, and a majority is {needed}");
-        case StallCause::kOwnDisk:
-            return _("a write to its disk can take longer than an election timeout");
-        case StallCause::kLeaderDisk:
-            return _("the leader was waiting for its own disk before sending entries");
-        case StallCause::kLeaderCut:
-            return _("its link to the leader was cut");
-        case StallCause::kSnapshots:
-            return _(
-                "it needed {count} snapshots in a row, because the leader compacted its log during "
-                "each transfer");
-        case StallCause::kNoRetry:
-            return _("the client sent its request to another server and does not retry");
-        case StallCause::kNotKnown:
-            return _("the cause is unknown");
-    }
-    RAFT_CHECK(false);
-}
-
 constexpr DescriptionTemplate kSaid = {_("{text}"), kNoRule, Tone::kNotable};
 
 std::string PropertyName(const EventFormatter& formatter, const ViolationEvent& event) {
@@ -849,7 +517,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEven
                        ? _("{server} skipped entry {index}: its session has already executed a "
                            "command later than serial number {serial}.")
                        : _("{server} skipped entry {index}: its session is not open."),
-                   kSessions, Tone::kNotable};
+                   SessionsRule(), Tone::kNotable};
     }
     return formatter.Say(wording,
                          {{"index", event.index}, {"term", event.term}, {"serial", event.serial}});
@@ -859,7 +527,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEv
     if (event.graceful)
         return formatter.Say({_("{server} was shut down gracefully."), kNoRule, Tone::kNotable},
                              {});
-    DescriptionTemplate wording = TemplateFor(event.change);
+    DescriptionTemplate wording = SpecOf(event.change).Description();
     if (event.change == LifecycleChange::kCrashed && event.stage) wording.text = kCrashedAt;
     return formatter.Say(wording, {{"stage", event.stage ? NameOf(*event.stage) : ""}});
 }
@@ -880,7 +548,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const CommandEven
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const TimerFired& event) {
-    return formatter.Say(TemplateFor(event.timer), {});
+    return formatter.Say(SpecOf(event.timer).Description(), {});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEvent& event) {
@@ -896,8 +564,8 @@ EventDescription DescribeBody(const EventFormatter& formatter, const ViolationEv
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent& event) {
-    const MsgId& cause = WordsOf(event.cause);
-    return formatter.Say(TemplateFor(event.stall),
+    const MsgId& cause = SpecOf(event.cause).text;
+    return formatter.Say(SpecOf(event.stall).Description(),
                          {{"length", PrintDuration(event.lasted)},
                           {"cause", formatter.FormatText(cause, {{"count", event.count},
                                                                  {"needed", event.needed}})}});

@@ -5,7 +5,7 @@
 #include <string>
 #include <variant>
 
-#include "raft/sim/script/script.h"
+#include "raft/sim/cluster/print.h"
 
 namespace raft::sim {
 
@@ -164,8 +164,7 @@ consteval const char* Kind(std::string_view name) {
 }
 
 EventClass ClassifyEvent(const RoleChanged& event) {
-    const bool quiet = event.reason == RoleReason::kStarted || event.reason == RoleReason::kGiven;
-    return {Kind("role"), quiet ? kNormal : kHeadline,
+    return {Kind("role"), SpecOf(event.reason).importance,
             event.to == Role::kLeader ? EventIcon::kLeader : EventIcon::kRole};
 }
 // A candidate's own term increment is a detail: its role change reports the election.
@@ -176,50 +175,44 @@ EventClass ClassifyEvent(const VoteJudged& event) {
     const bool granted = event.verdict == VoteVerdict::kGranted;
     const char* const kind = granted ? Kind("vote") : Kind("vote-refused");
     const char* const pre = granted ? Kind("prevote") : Kind("prevote-refused");
-    return {event.pre ? pre : kind, kNormal, EventIcon::kVote};
+    return {event.pre ? pre : kind, SpecOf(event.verdict).importance, EventIcon::kVote};
 }
 EventClass ClassifyEvent(const VotedForSelf&) {
     return {Kind("vote"), kNormal, EventIcon::kVote};
 }
 EventClass ClassifyEvent(const VoteCounted& event) {
     return {event.pre ? Kind("prevote-counted") : Kind("vote-counted"),
-            event.verdict == CountVerdict::kCounted ? kNormal : kDetail, EventIcon::kVote};
+            SpecOf(event.verdict).importance, EventIcon::kVote};
 }
 EventClass ClassifyEvent(const LeaderChanged& event) {
     return {Kind("leader"), event.leader ? kNormal : kDetail, EventIcon::kLeader};
 }
 EventClass ClassifyEvent(const TimerRestarted& event) {
-    const bool unusual =
-        event.reason == TimerReason::kVoteRejected || event.reason == TimerReason::kUnapplied;
-    return {Kind("timer"), unusual ? kNormal : kDetail, EventIcon::kRole};
+    return {Kind("timer"), SpecOf(event.reason).importance, EventIcon::kRole};
 }
 // Normal acceptance is a detail: the log change reports the new entries.
 EventClass ClassifyEvent(const AppendJudged& event) {
-    const bool routine = event.verdict == AppendVerdict::kAccepted && !event.outdated &&
-                         event.appended == event.entries;
-    return {Kind("append"), routine ? kDetail : kNormal, EventIcon::kLog};
+    const bool unusual = event.outdated || event.appended != event.entries;
+    return {Kind("append"), unusual ? kNormal : SpecOf(event.verdict).importance, EventIcon::kLog};
 }
 // Appending a client's command is a detail: the request event reports it.
 EventClass ClassifyEvent(const LogChanged& event) {
-    return {Kind("log"), event.reason == LogReason::kProposed ? kDetail : kNormal, EventIcon::kLog};
+    return {Kind("log"), SpecOf(event.reason).importance, EventIcon::kLog};
 }
 EventClass ClassifyEvent(const ProgressJudged& event) {
-    const bool quiet = event.reason == ProgressReason::kAlreadyKnown ||
-                       event.reason == ProgressReason::kChunkStored ||
-                       event.reason == ProgressReason::kChunkOutOfDate;
-    return {Kind("progress"), quiet ? kDetail : kNormal, EventIcon::kLog};
+    return {Kind("progress"), SpecOf(event.reason).importance, EventIcon::kLog};
 }
-EventClass ClassifyEvent(const CommitAdvanced&) {
-    return {Kind("commit"), kNormal, EventIcon::kCommit};
+EventClass ClassifyEvent(const CommitAdvanced& event) {
+    return {Kind("commit"), SpecOf(event.reason).importance, EventIcon::kCommit};
 }
-EventClass ClassifyEvent(const CommitHeldBack&) {
-    return {Kind("commit-held"), kNormal, EventIcon::kCommit};
+EventClass ClassifyEvent(const CommitHeldBack& event) {
+    return {Kind("commit-held"), SpecOf(event.reason).importance, EventIcon::kCommit};
 }
-EventClass ClassifyEvent(const ConfigurationChanged&) {
-    return {Kind("config"), kNormal, EventIcon::kLog};
+EventClass ClassifyEvent(const ConfigurationChanged& event) {
+    return {Kind("config"), SpecOf(event.reason).importance, EventIcon::kLog};
 }
-EventClass ClassifyEvent(const MessageIgnored&) {
-    return {Kind("ignored"), kNormal, EventIcon::kMessage};
+EventClass ClassifyEvent(const MessageIgnored& event) {
+    return {Kind("ignored"), SpecOf(event.reason).importance, EventIcon::kMessage};
 }
 // An accepted proposal is a detail: the log change reports it.
 EventClass ClassifyEvent(const ProposalJudged& event) {
@@ -232,71 +225,27 @@ EventClass ClassifyEvent(const SnapshotTaken&) {
 EventClass ClassifyEvent(const SnapshotJudged& event) {
     const bool installed = event.verdict == SnapshotVerdict::kInstalled;
     return {installed ? Kind("snapshot-installed") : Kind("snapshot-chunk"),
-            event.verdict == SnapshotVerdict::kStored ? kDetail : kNormal, EventIcon::kDisk};
+            SpecOf(event.verdict).importance, EventIcon::kDisk};
 }
 EventClass ClassifyEvent(const ChangeJudged& event) {
     const bool accepted = event.verdict == ChangeVerdict::kAccepted;
-    return {accepted ? Kind("change") : Kind("change-refused"), kNormal, EventIcon::kLog};
+    return {accepted ? Kind("change") : Kind("change-refused"), SpecOf(event.verdict).importance,
+            EventIcon::kLog};
 }
-EventClass ClassifyEvent(const CatchUpEvent&) {
-    return {Kind("catch-up"), kNormal, EventIcon::kLog};
+EventClass ClassifyEvent(const CatchUpEvent& event) {
+    return {Kind("catch-up"), SpecOf(event.reason).importance, EventIcon::kLog};
 }
 EventClass ClassifyEvent(const TransferEvent& event) {
-    const bool refused = event.reason == TransferReason::kNotLeader ||
-                         event.reason == TransferReason::kTargetIsSelf ||
-                         event.reason == TransferReason::kNotAVoter ||
-                         event.reason == TransferReason::kInProgress;
-    return {refused ? Kind("transfer-refused") : Kind("transfer"), kNormal, EventIcon::kLeader};
+    const bool refused = SpecOf(event.reason).decision.outcome == RuleOutcome::kRejected;
+    return {refused ? Kind("transfer-refused") : Kind("transfer"), SpecOf(event.reason).importance,
+            EventIcon::kLeader};
 }
 // The intermediate steps of a read are details.
 EventClass ClassifyEvent(const ReadJudged& event) {
-    const bool quiet =
-        event.reason == ReadReason::kJoinedRound || event.reason == ReadReason::kForwarded;
-    return {Kind("read"), quiet ? kDetail : kNormal, EventIcon::kClient};
+    return {Kind("read"), SpecOf(event.reason).importance, EventIcon::kClient};
 }
 EventClass ClassifyEvent(const LeaseTaken& event) {
-    return {Kind("lease"), event.reason == LeaseReason::kRenewed ? kDetail : kNormal,
-            EventIcon::kLeader};
-}
-
-const char* EventKindOf(MessageFate fate) {
-    switch (fate) {
-        case MessageFate::kSent:
-            return Kind("sent");
-        case MessageFate::kInjected:
-            return Kind("injected");
-        case MessageFate::kDuplicated:
-            return Kind("duplicated");
-        case MessageFate::kDelivered:
-            return Kind("delivered");
-        case MessageFate::kLost:
-            return Kind("lost");
-        case MessageFate::kDropped:
-            return Kind("dropped");
-        case MessageFate::kHeld:
-            return Kind("held");
-        case MessageFate::kReleased:
-            return Kind("released");
-        case MessageFate::kDelayed:
-            return Kind("delayed");
-    }
-    RAFT_CHECK(false);
-}
-
-const char* EventKindOf(LifecycleChange change) {
-    switch (change) {
-        case LifecycleChange::kCrashed:
-            return Kind("crash");
-        case LifecycleChange::kRestarted:
-            return Kind("restart");
-        case LifecycleChange::kPaused:
-            return Kind("pause");
-        case LifecycleChange::kResumed:
-            return Kind("resume");
-        case LifecycleChange::kWiped:
-            return Kind("wipe");
-    }
-    RAFT_CHECK(false);
+    return {Kind("lease"), SpecOf(event.reason).importance, EventIcon::kLeader};
 }
 
 // A delivery is a detail: the receiver's own event reports the result.
@@ -306,9 +255,8 @@ EventClass ClassifyEvent(const MessageEvent& event) {
     const auto* const stored = std::get_if<InstallSnapshotReply>(&event.message.body);
     const bool agreed =
         (reply != nullptr && reply->success) || (stored != nullptr && stored->success);
-    const bool usual = event.fate == MessageFate::kDelivered ||
-                       (event.fate == MessageFate::kSent && (agreed || IsHeartbeat(event.message)));
-    return {EventKindOf(event.fate), usual ? kDetail : kNormal,
+    const bool routine = event.fate == MessageFate::kSent && (agreed || IsHeartbeat(event.message));
+    return {NameOf(event.fate), routine ? kDetail : SpecOf(event.fate).importance,
             fault ? EventIcon::kFault : EventIcon::kMessage};
 }
 EventClass ClassifyEvent(const PersistEvent& event) {
@@ -321,10 +269,14 @@ EventClass ClassifyEvent(const AppliedEvent& event) {
 EventClass ClassifyEvent(const LifecycleEvent& event) {
     const bool back =
         event.change == LifecycleChange::kRestarted || event.change == LifecycleChange::kResumed;
-    return {EventKindOf(event.change), kHeadline, back ? EventIcon::kRestart : EventIcon::kCrash};
+    return {NameOf(event.change), SpecOf(event.change).importance,
+            back ? EventIcon::kRestart : EventIcon::kCrash};
 }
-EventClass ClassifyEvent(const RequestEvent&) {
-    return {Kind("request"), kNormal, EventIcon::kClient};
+EventClass ClassifyEvent(const RequestEvent& event) {
+    const bool answered = event.step == RequestStep::kAnswered;
+    return {Kind("request"),
+            answered ? SpecOf(event.status).importance : SpecOf(event.step).importance,
+            EventIcon::kClient};
 }
 // A detail: a partition cuts many links, and its command event reports that.
 EventClass ClassifyEvent(const LinkEvent& event) {
@@ -334,14 +286,14 @@ EventClass ClassifyEvent(const LinkEvent& event) {
 EventClass ClassifyEvent(const CommandEvent&) {
     return {Kind("command"), kNormal, EventIcon::kUser};
 }
-EventClass ClassifyEvent(const TimerFired&) {
-    return {Kind("timeout"), kDetail, EventIcon::kRole};
+EventClass ClassifyEvent(const TimerFired& event) {
+    return {Kind("timeout"), SpecOf(event.timer).importance, EventIcon::kRole};
 }
 EventClass ClassifyEvent(const ViolationEvent&) {
     return {Kind("violation"), kHeadline, EventIcon::kViolation};
 }
-EventClass ClassifyEvent(const StallEvent&) {
-    return {Kind("stall"), kHeadline, EventIcon::kFault};
+EventClass ClassifyEvent(const StallEvent& event) {
+    return {Kind("stall"), SpecOf(event.stall).importance, EventIcon::kFault};
 }
 EventClass ClassifyEvent(const SayEvent&) {
     return {Kind("say"), kHeadline, EventIcon::kUser};

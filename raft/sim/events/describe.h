@@ -1,5 +1,5 @@
 // Describes simulation events in words, with the Raft rule behind each, and classifies them for
-// display. All event wording is produced here.
+// display. The text of each verdict comes from its row in raft/sim/verdicts/.
 #pragma once
 
 #include <concepts>
@@ -15,14 +15,12 @@
 
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster_event.h"
+#include "raft/sim/verdicts/verdicts.h"
 
 namespace raft::sim {
 
 using raft::Language;
 using raft::MsgId;
-
-// How a description is styled: neutral, good news, noteworthy, or a fault.
-enum class Tone : std::uint8_t { kPlain, kGood, kNotable, kBad };
 
 // The description of one event in one language.
 struct EventDescription {
@@ -40,13 +38,6 @@ struct EventDescription {
 
 // Summarizes a message's fields, other than its term, in up to four short lines.
 [[nodiscard]] std::vector<LocalizedText> ParaphraseMessage(const Message& message);
-
-// How important an event is. Views filter by it so that heartbeats do not bury an election.
-enum class EventImportance : std::uint8_t {
-    kHeadline,  // Role changes, crashes, violations.
-    kNormal,    // Terms, votes, logs, commits, losses, requests, commands.
-    kDetail,    // Timers, heartbeats, deliveries, disk writes, applies, and events without effect.
-};
 
 // The icon shown beside an event's description.
 enum class EventIcon : std::uint8_t {
@@ -80,21 +71,6 @@ struct EventClass {
 }
 
 // ---- Building descriptions ----
-
-// A Raft rule and the sections that state it.
-struct RuleCitation {
-    MsgId rule{};
-    const char* paper = "";
-    const char* dissertation = "";
-};
-constexpr RuleCitation kNoRule{};  // For events that no Raft rule explains.
-
-// A description whose text still has {placeholders}.
-struct DescriptionTemplate {
-    MsgId text{};
-    RuleCitation source{};
-    Tone tone = Tone::kPlain;
-};
 
 // Formats descriptions and their fragments for one event in one language. The event must outlive
 // this object.

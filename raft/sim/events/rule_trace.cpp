@@ -1,4 +1,4 @@
-// Maps the protocol's verdicts to the rules of rule_table.cpp.
+// Finds the rules behind an event: the one that its verdict's row names, and the steps around it.
 #include <algorithm>
 #include <cstdint>
 #include <map>
@@ -94,7 +94,7 @@ class RuleTracer {
           find_(find),
           language_(language),
           detours_(detours),
-          words_(event_, language) {}
+          formatter_(event_, language) {}
 
     RuleTrace Trace() && {
         if (event_.plain) {
@@ -212,17 +212,36 @@ class RuleTracer {
         trace_.bugs = event_.bugs;
         trace_.pipelining = event_.pipelining;
         if (!trace_.title.empty()) return;
-        trace_.title = words_.Server(event_.server) + " · " + words_.In(trace_.handler->name);
+        trace_.title =
+            formatter_.Server(event_.server) + " · " + formatter_.In(trace_.handler->name);
     }
     void Decide(Rule rule, RuleOutcome outcome, std::string values = {}) {
         Step(rule, outcome, std::move(values));
         Highlight(rule);
     }
-    // Records a check, which decides if it failed. Returns `passed`.
-    bool Check(Rule rule, bool passed, std::string values = {}) {
+    // Records the decision in the row of `verdict`, if there is one.
+    template <class Verdict>
+    void DecideByRow(Verdict verdict, std::string values) {
+        const RuleDecision& decision = SpecOf(verdict).decision;
+        if (decision.rule) Decide(*decision.rule, decision.outcome, std::move(values));
+    }
+    // Records the check `rule`, which fails and decides if it is the rejection in the row of
+    // `verdict`. Returns whether it passed.
+    template <class Verdict>
+    bool Check(Rule rule, Verdict verdict, std::string values) {
+        const RuleDecision& decision = SpecOf(verdict).decision;
+        const bool passed = decision.rule != rule || decision.outcome != kRejected;
         Step(rule, passed ? kPassed : kRejected, std::move(values));
         if (!passed) Highlight(rule);
         return passed;
+    }
+    template <class Verdict>
+    [[nodiscard]] static std::optional<Rule> RuleOf(Verdict verdict) {
+        return SpecOf(verdict).decision.rule;
+    }
+    // Shows `handler` without a highlight, and the event's description as the note.
+    void NoteSentence(std::string_view handler) {
+        trace_ = {.handler = FindRuleHandler(handler), .note = Sentence()};
     }
     void Note(std::string_view handler, const MsgId& note) {
         trace_ = {.handler = FindRuleHandler(handler), .note = Text(note)};
@@ -233,7 +252,7 @@ class RuleTracer {
     }
 
     [[nodiscard]] std::string Text(const MsgId& text, EventFormatter::FormatArgs args = {}) const {
-        return words_.FormatText(text, args);
+        return formatter_.FormatText(text, args);
     }
     // The event's own description, for uncommon verdicts that no variable explains.
     [[nodiscard]] std::string Sentence() const { return Describe(event_, language_).text; }
@@ -254,11 +273,11 @@ class RuleTracer {
     void CountLastVote();
     void AnswerPreVote(const VoteJudged& event);
     void AcceptEntries(const AppendJudged& event);
-    void HighlightAppendStep(Rule rule);
+    void HighlightReceiverStep(std::optional<Rule> rule);
     void LeaderReply(const ProgressJudged& event);
     void LeaderCommit();
+    void HighlightCommitRule();
     void InstallSnapshotSteps(const SnapshotJudged& event);
-    void HighlightSnapshotStep(Rule rule);
     void AppendConfiguration(const ConfigurationChanged& event);
     void LeaseRead(const ReadJudged& event);
     void Send(const Message& message);
@@ -269,7 +288,7 @@ class RuleTracer {
     const EventLookup& find_;
     const Language language_;
     const int detours_;
-    const EventFormatter words_;
+    const EventFormatter formatter_;
     std::vector<Event> input_{};  // The protocol events of the same input, in order.
     RuleTrace trace_{};
 };
@@ -287,7 +306,7 @@ void RuleTracer::AdoptTerm() {
     const auto* const term = InInput<TermChanged>();
     if (term == nullptr) return;
     Decide(term->pre ? Rule::kStaleLeader : Rule::kAdoptTerm, kPassed,
-           words_.Server(term->source) + ": " +
+           formatter_.Server(term->source) + ": " +
                TermValues(term->pre ? term->to + 1 : term->to, term->to));
 }
 
@@ -309,43 +328,27 @@ void RuleTracer::CountLastVote() {
 }
 
 void RuleTracer::operator()(const RoleChanged& event) {
-    switch (event.reason) {
-        case RoleReason::kStarted:
-            return TraceCause();
-        case RoleReason::kElectionTimeout:
-        case RoleReason::kManualCampaign:
-            if (event.to == Role::kPreCandidate) {
-                return Decide(Rule::kAskPreVotes, kPassed,
-                              Variables({{"currentTerm", event.term}}));
-            }
-            if (event.from == Role::kCandidate && event.reason == RoleReason::kElectionTimeout)
-                Step(Rule::kCandidateTimeout, kPassed);
-            return StartElection(Rule::kStartElection);
-        case RoleReason::kTransfer:
-            return Decide(Rule::kOnTimeoutNow, kPassed,
-                          Variables({{"currentTerm", Transition(event.term - 1, event.term)}}));
-        case RoleReason::kPreVoteWon:
-        case RoleReason::kPreVoteLost:
-        case RoleReason::kWonElection:
-            return CountLastVote();
-        case RoleReason::kHigherTerm:
-            return AdoptTerm();
-        case RoleReason::kLeaderOfThisTerm: {
-            const auto* const leader = InInput<LeaderChanged>();
-            return Decide(Rule::kYieldToLeader, kPassed,
-                          Variables({{"leaderId", VotedForText(leader != nullptr ? leader->leader
-                                                                                 : std::nullopt)},
-                                     {"currentTerm", event.term}}));
-        }
-        case RoleReason::kNoQuorum:
-        case RoleReason::kQuorumTimeout:
-            return Decide(Rule::kCheckQuorum, kPassed, Sentence());
-        case RoleReason::kRemoved:
-        case RoleReason::kLeftEarly:
-            return Decide(Rule::kRemovedLeader, kPassed, Sentence());
-        case RoleReason::kGiven:
-            return;
+    if (event.reason == RoleReason::kStarted) return TraceCause();
+    const std::optional<Rule> rule = RuleOf(event.reason);
+    if (rule == Rule::kAdoptTerm) return AdoptTerm();
+    if (rule == Rule::kWinElection || rule == Rule::kWinPreVote) return CountLastVote();
+    if (rule == Rule::kStartElection) {
+        if (event.to == Role::kPreCandidate)
+            return Decide(Rule::kAskPreVotes, kPassed, Variables({{"currentTerm", event.term}}));
+        if (event.from == Role::kCandidate && event.reason == RoleReason::kElectionTimeout)
+            Step(Rule::kCandidateTimeout, kPassed);
+        return StartElection(Rule::kStartElection);
     }
+    std::string values = Sentence();
+    if (rule == Rule::kOnTimeoutNow) {
+        values = Variables({{"currentTerm", Transition(event.term - 1, event.term)}});
+    } else if (rule == Rule::kYieldToLeader) {
+        const auto* const change = InInput<LeaderChanged>();
+        values = Variables(
+            {{"leaderId", VotedForText(change != nullptr ? change->leader : std::nullopt)},
+             {"currentTerm", event.term}});
+    }
+    DecideByRow(event.reason, values);
 }
 
 void RuleTracer::operator()(const TermChanged& event) {
@@ -354,32 +357,20 @@ void RuleTracer::operator()(const TermChanged& event) {
 }
 
 void RuleTracer::operator()(const TimerRestarted& event) {
-    switch (event.reason) {
-        case TimerReason::kLeaderHeard:
-        case TimerReason::kVoteGranted:
-        case TimerReason::kVoteRejected:
-            Step(Rule::kRespond, kPassed);
-            return Decide(event.reason == TimerReason::kLeaderHeard ? Rule::kResetOnLeader
-                                                                    : Rule::kResetOnVote,
-                          kPassed, DurationText(event.length));
-        case TimerReason::kElection:
-            return StartElection(Rule::kRandomTimeout);
-        case TimerReason::kStarted:
-        case TimerReason::kRunsOn:
-        case TimerReason::kSteppedDown:
-        case TimerReason::kPreVote:
-        case TimerReason::kHigherTerm:
-            return TraceVerdict();
-        case TimerReason::kLeaderGone:
-        case TimerReason::kLastTerm:
-        case TimerReason::kUnapplied:
-        case TimerReason::kFixed:
-            return;
+    using enum TimerReason;
+    const TimerReason reason = event.reason;
+    if (RuleOf(reason) == Rule::kRandomTimeout) return StartElection(Rule::kRandomTimeout);
+    if (RuleOf(reason).has_value()) {
+        Step(Rule::kRespond, kPassed);
+        return DecideByRow(reason, DurationText(event.length));
     }
+    const bool stands_alone =
+        reason == kLeaderGone || reason == kLastTerm || reason == kUnapplied || reason == kFixed;
+    if (!stands_alone) TraceVerdict();
 }
 
 void RuleTracer::operator()(const TimerFired& event) {
-    if (event.timer == Timer::kHeartbeat) return Decide(Rule::kHeartbeat, kPassed);
+    if (RuleOf(event.timer).has_value()) return DecideByRow(event.timer, "");
     CollectInput(event_.id + 1, /*forward=*/true, event_.id);
     const auto* const role = WithReason<RoleChanged>(RoleReason::kElectionTimeout);
     if (role == nullptr || role->to != Role::kCandidate) return TraceVerdict();
@@ -389,7 +380,7 @@ void RuleTracer::operator()(const TimerFired& event) {
 
 std::string RuleTracer::LogValues(const VoteJudged& event) const {
     const auto end_of = [&](std::optional<NodeId> server, EntryId last) {
-        return words_.Server(server) + ": " +
+        return formatter_.Server(server) + ": " +
                Variables({{"lastLogTerm", last.term}, {"lastLogIndex", last.index}});
     };
     std::string text = end_of(event.candidacy.candidate_id, event.candidacy.last_log) + "\n" +
@@ -401,24 +392,20 @@ std::string RuleTracer::LogValues(const VoteJudged& event) const {
 }
 
 void RuleTracer::operator()(const VoteJudged& event) {
-    using enum VoteVerdict;
     const NodeId candidate = event.candidacy.candidate_id;
     TitleRpc(event.pre ? MessageType::kPreVote : MessageType::kRequestVote, candidate);
     const VoteVerdict verdict = event.verdict;
-    if (verdict == kLeaderHeard || verdict == kLeaderNamed || verdict == kLeads ||
-        verdict == kRestarted) {
-        return Decide(Rule::kStickiness, kRejected, Sentence());
-    }
+    if (RuleOf(verdict) == Rule::kStickiness) return DecideByRow(verdict, Sentence());
     if (event.pre) return AnswerPreVote(event);
-    if (!Check(Rule::kVoteTerm, verdict != kStaleTerm,
+    if (!Check(Rule::kVoteTerm, verdict,
                TermValues(event.candidacy.term, event.ballot.current_term)))
         return;
-    if (!Check(Rule::kVotedFor, verdict != kAlreadyVoted,
+    if (!Check(Rule::kVotedFor, verdict,
                Variables({{"votedFor", VotedForText(event.ballot.voted_for)}})))
         return;
-    if (!Check(Rule::kUpToDate, verdict == kGranted, LogValues(event))) return;
-    Decide(Rule::kGrantVote, kPassed,
-           Variables({{"votedFor", PrintServer(candidate)}, {"voteGranted", "true"}}));
+    if (!Check(Rule::kUpToDate, verdict, LogValues(event))) return;
+    DecideByRow(verdict,
+                Variables({{"votedFor", PrintServer(candidate)}, {"voteGranted", "true"}}));
 }
 
 void RuleTracer::AnswerPreVote(const VoteJudged& event) {
@@ -449,31 +436,31 @@ std::string RuleTracer::CountValues(const VoteCounted& event) const {
 }
 
 void RuleTracer::operator()(const VoteCounted& event) {
-    const Rule rule = event.pre ? Rule::kWinPreVote : Rule::kWinElection;
+    const RuleDecision& decision = SpecOf(event.verdict).decision;
+    const Rule rule = event.pre ? Rule::kWinPreVote : decision.rule.value_or(Rule::kWinElection);
     if (event.verdict == CountVerdict::kNotCandidate) {
         return Decide(
-            rule, kNoEffect,
+            rule, decision.outcome,
             Text(_("{server} is no longer a candidate, so it ignores the reply from {voter}."),
                  {{"voter", PrintServer(event.voter)}}));
     }
     const bool won = WithReason<RoleChanged>(event.pre ? RoleReason::kPreVoteWon
                                                        : RoleReason::kWonElection) != nullptr;
     const bool lost = WithReason<RoleChanged>(RoleReason::kPreVoteLost) != nullptr;
-    if (event.verdict == CountVerdict::kEmptyLog) return Decide(rule, kWaiting, Sentence());
-    Decide(rule, won ? kPassed : lost ? kRejected : kWaiting, CountValues(event));
+    if (event.verdict == CountVerdict::kEmptyLog) return Decide(rule, decision.outcome, Sentence());
+    Decide(rule, won ? kPassed : lost ? kRejected : decision.outcome, CountValues(event));
 }
 
 void RuleTracer::operator()(const MessageIgnored& event) {
-    const bool ignored = event.reason == IgnoreReason::kStaleTerm;
-    if (IsReply(event.type) && (ignored || event.reason == IgnoreReason::kNotIgnored)) {
-        return Decide(Rule::kIgnoreStaleReply, ignored ? kRejected : kNoEffect,
-                      PrintServer(event.from) + ": " + TermValues(event.term, event.current_term));
+    if (IsReply(event.type) && RuleOf(event.reason).has_value()) {
+        return DecideByRow(event.reason, PrintServer(event.from) + ": " +
+                                             TermValues(event.term, event.current_term));
     }
     if (event.type == MessageType::kTimeoutNow)
         return Decide(Rule::kOnTimeoutNow, kRejected, Sentence());
     // The message may still have carried a higher term.
     if (InInput<TermChanged>() != nullptr) return AdoptTerm();
-    trace_ = {.handler = FindRuleHandler("all-servers"), .note = Sentence()};
+    NoteSentence("all-servers");
 }
 
 // ---- AppendEntries on the receiver ----
@@ -500,20 +487,13 @@ std::string RuleTracer::ConsistencyValues(const AppendJudged& event) const {
 }
 
 void RuleTracer::operator()(const AppendJudged& event) {
-    using enum AppendVerdict;
     const AppendVerdict verdict = event.verdict;
-    if (verdict == kCommitted || verdict == kInvalidRequest || verdict == kFromOwnTerm) {
-        return Note("append-entries", kDroppedNote);
-    }
+    if (!RuleOf(verdict).has_value()) return Note("append-entries", kDroppedNote);
     TitleRpc(MessageType::kAppendEntries, event.leader);
-    if (!Check(Rule::kAppendTerm, verdict != kStaleTerm,
-               TermValues(event.term, event.current_term)))
-        return;
-    if (!Check(Rule::kConsistencyCheck, verdict != kTooShort && verdict != kConflict,
-               ConsistencyValues(event)))
-        return;
+    if (!Check(Rule::kAppendTerm, verdict, TermValues(event.term, event.current_term))) return;
+    if (!Check(Rule::kConsistencyCheck, verdict, ConsistencyValues(event))) return;
     Highlight(Rule::kConsistencyCheck);
-    if (verdict == kAccepted) AcceptEntries(event);
+    if (verdict == AppendVerdict::kAccepted) AcceptEntries(event);
 }
 
 // Steps 3 to 5. The first of them that changed something decides.
@@ -549,39 +529,28 @@ void RuleTracer::AcceptEntries(const AppendJudged& event) {
     if (deleted != nullptr) Highlight(Rule::kDeleteConflict);
 }
 
-void RuleTracer::HighlightAppendStep(Rule rule) {
+// Traces the AppendEntries or InstallSnapshot of this input, and highlights its step `rule`.
+void RuleTracer::HighlightReceiverStep(std::optional<Rule> rule) {
+    if (!rule.has_value()) return;
     if (const auto* const request = InInput<AppendJudged>()) (*this)(*request);
-    if (trace_.Find(rule) != nullptr) Highlight(rule);
+    if (const auto* const request = InInput<SnapshotJudged>()) (*this)(*request);
+    if (trace_.Find(*rule) != nullptr) Highlight(*rule);
 }
 
 void RuleTracer::operator()(const LogChanged& event) {
-    switch (event.reason) {
-        case LogReason::kProposed:
-            return Decide(Rule::kAppendCommand, kPassed,
-                          Variables({{"index", event.last_changed}, {"term", event.last_term}}));
-        case LogReason::kNoop:
-            return Decide(Rule::kNoop, kPassed,
-                          Variables({{"index", event.last_changed}, {"term", event.last_term}}));
-        case LogReason::kReplicated:
-            return HighlightAppendStep(Rule::kAppendNew);
-        case LogReason::kConflict:
-        case LogReason::kDropped:
-        case LogReason::kKept:
-            return HighlightAppendStep(Rule::kDeleteConflict);
-        case LogReason::kConfiguration:
-            if (const auto* const config = InInput<ConfigurationChanged>(
-                    [&](const auto& one) { return one.index == event.last_changed; })) {
-                AppendConfiguration(*config);
-            }
-            return;
-        case LogReason::kCompacted:
-            if (const auto* const taken = InInput<SnapshotTaken>()) return (*this)(*taken);
-            return HighlightSnapshotStep(Rule::kKeepLog);
-        case LogReason::kInstalled:
-            return HighlightSnapshotStep(Rule::kDiscardLog);
-        case LogReason::kGiven:
-            return;
+    if (event.reason == LogReason::kProposed || event.reason == LogReason::kNoop) {
+        return DecideByRow(event.reason,
+                           Variables({{"index", event.last_changed}, {"term", event.last_term}}));
     }
+    if (event.reason == LogReason::kConfiguration) {
+        const auto* const configuration = InInput<ConfigurationChanged>(
+            [&](const auto& change) { return change.index == event.last_changed; });
+        if (configuration != nullptr) AppendConfiguration(*configuration);
+        return;
+    }
+    const auto* const taken = InInput<SnapshotTaken>();
+    if (event.reason == LogReason::kCompacted && taken != nullptr) return (*this)(*taken);
+    HighlightReceiverStep(RuleOf(event.reason));
 }
 
 // ---- Replication on the leader ----
@@ -597,45 +566,23 @@ void RuleTracer::operator()(const ProposalJudged& event) {
 // Records the step for a follower's reply.
 void RuleTracer::LeaderReply(const ProgressJudged& event) {
     using enum ProgressReason;
+    const ProgressReason reason = event.reason;
+    if (!RuleOf(reason).has_value()) return NoteSentence("leader");
     const std::string peer = "[" + PrintServer(event.follower) + "]";
-    const std::string values = Variables(
+    std::string values = Variables(
         {{"matchIndex" + peer, event.match_index}, {"nextIndex" + peer, event.next_index}});
-    const std::string ignored = JoinValues(Text(_("the reply changes nothing")), values);
-    switch (event.reason) {
-        case kAccepted:
-        case kInstalled:
-            return Decide(Rule::kOnSuccess, kPassed, values);
-        case kAlreadyKnown:
-        case kBeforeLoss:
-        case kImplausible:
-            return Decide(Rule::kOnSuccess, kNoEffect, ignored);
-        case kBackedOff:
-            return Decide(Rule::kOnMismatch, kPassed,
-                          Variables({{"nextIndex" + peer,
-                                      Transition(event.rejected_index + 1, event.next_index)}}));
-        case kLost:
-        case kResent:
-            return Decide(Rule::kOnMismatch, kPassed, values);
-        case kOutdatedRejection:
-        case kOldTermRejection:
-        case kAcknowledgedSince:
-            return Decide(Rule::kOnMismatch, kNoEffect, ignored);
-        case kRejectedInFlight:
-            return Decide(Rule::kOnMismatch, kWaiting, Sentence());
-        case kNeedsSnapshot:
-            return Decide(Rule::kSendSnapshot, kPassed,
-                          Variables({{"nextIndex" + peer, event.next_index},
-                                     {"lastIncludedIndex", event.last_included_index}}));
-        case kChunkStored:
-        case kChunkResent:
-            return Decide(Rule::kSendSnapshot, kPassed, Sentence());
-        case kChunkOutOfDate:
-        case kChunkKnown:
-            return Decide(Rule::kSendSnapshot, kNoEffect, ignored);
-        case kUnknownPeer:
-            trace_ = {.handler = FindRuleHandler("leader"), .note = Sentence()};
-            return;
+    if (SpecOf(reason).decision.outcome == kNoEffect) {
+        values = JoinValues(Text(_("the reply changes nothing")), values);
+    } else if (reason == kBackedOff) {
+        values = Variables(
+            {{"nextIndex" + peer, Transition(event.rejected_index + 1, event.next_index)}});
+    } else if (reason == kNeedsSnapshot) {
+        values = Variables({{"nextIndex" + peer, event.next_index},
+                            {"lastIncludedIndex", event.last_included_index}});
+    } else if (reason == kRejectedInFlight || reason == kChunkStored || reason == kChunkResent) {
+        values = Sentence();
     }
+    DecideByRow(reason, values);
 }
 
 // Records the two steps of the commit rule, if the input found an index on a majority.
@@ -665,34 +612,23 @@ void RuleTracer::operator()(const ProgressJudged& event) {
     if (trace_.deciding == Rule::kOnSuccess) LeaderCommit();
 }
 
-void RuleTracer::operator()(const CommitAdvanced& event) {
-    switch (event.reason) {
-        case CommitReason::kMajority:
-        case CommitReason::kAnyTerm:
-            break;
-        case CommitReason::kLeaderCommit:
-        case CommitReason::kOwnLog:
-            return HighlightAppendStep(Rule::kFollowCommit);
-        case CommitReason::kSnapshot:
-            return HighlightSnapshotStep(Rule::kLoadSnapshot);
-        case CommitReason::kGiven:
-            return;
-    }
+void RuleTracer::HighlightCommitRule() {
     if (const auto* const reply = WithReason<ProgressJudged>(ProgressReason::kAccepted))
         LeaderReply(*reply);
     LeaderCommit();
     Highlight(Rule::kCommit);
 }
 
+void RuleTracer::operator()(const CommitAdvanced& event) {
+    if (RuleOf(event.reason) == Rule::kCommit) return HighlightCommitRule();
+    HighlightReceiverStep(RuleOf(event.reason));
+}
+
 void RuleTracer::operator()(const CommitHeldBack& event) {
-    if (event.reason == HoldBackReason::kUnmatched) return HighlightAppendStep(Rule::kFollowCommit);
-    if (event.reason != HoldBackReason::kOlderTerm) {
-        return Decide(Rule::kAwaitLeaseHolders, kWaiting, Sentence());
-    }
-    if (const auto* const reply = WithReason<ProgressJudged>(ProgressReason::kAccepted))
-        LeaderReply(*reply);
-    LeaderCommit();
-    Highlight(Rule::kCommit);
+    const std::optional<Rule> rule = RuleOf(event.reason);
+    if (rule == Rule::kCommit) return HighlightCommitRule();
+    if (rule == Rule::kFollowCommit) return HighlightReceiverStep(rule);
+    DecideByRow(event.reason, Sentence());
 }
 
 // ---- Snapshots ----
@@ -706,40 +642,34 @@ void RuleTracer::operator()(const SnapshotTaken& event) {
 void RuleTracer::operator()(const SnapshotJudged& event) {
     using enum SnapshotVerdict;
     const SnapshotVerdict verdict = event.verdict;
-    if (verdict == kFromOwnTerm || verdict == kInvalidRequest)
-        return Note("install-snapshot", kDroppedNote);
+    if (!RuleOf(verdict).has_value()) return Note("install-snapshot", kDroppedNote);
     TitleRpc(MessageType::kInstallSnapshot, event.leader);
-    if (!Check(Rule::kSnapshotTerm, verdict != kStaleTerm,
-               TermValues(event.term, event.current_term)))
-        return;
+    if (!Check(Rule::kSnapshotTerm, verdict, TermValues(event.term, event.current_term))) return;
     if (verdict == kNotNeeded || verdict == kOlder) {
-        return Decide(
-            Rule::kWriteChunk, kNoEffect,
-            JoinValues(
-                Variables({{"lastIncludedIndex", event.last_included.index}}),
-                Text(verdict == kOlder ? _("a newer snapshot is being received")
-                                       : _("already committed, so the snapshot is not needed"))));
+        return DecideByRow(
+            verdict, JoinValues(Variables({{"lastIncludedIndex", event.last_included.index}}),
+                                Text(verdict == kOlder
+                                         ? _("a newer snapshot is being received")
+                                         : _("already committed, so the snapshot is not needed"))));
     }
     const std::string offset = Variables({{"offset", event.offset}});
     if (verdict == kWrongOffset) {
-        return Decide(
-            Rule::kWriteChunk, kRejected,
-            JoinValues(offset, Text(_("expected offset {offset}"), {{"offset", event.stored}})));
+        return DecideByRow(verdict, JoinValues(offset, Text(_("expected offset {offset}"),
+                                                            {{"offset", event.stored}})));
     }
     Step(Rule::kFirstChunk, event.offset == 0 ? kPassed : kNoEffect, offset);
     Step(Rule::kWriteChunk, kPassed, Text(_("{size} bytes", "rules"), {{"size", event.size}}));
-    if (verdict == kStored) return Decide(Rule::kAwaitChunks, kWaiting, "done = false");
+    if (verdict == kStored) return DecideByRow(verdict, "done = false");
     Step(Rule::kAwaitChunks, kNoEffect, "done = true");
-    if (verdict == kUnreadable)
-        return Decide(Rule::kSaveSnapshot, kRejected, Text(_("the data cannot be parsed")));
+    if (verdict == kUnreadable) return DecideByRow(verdict, Text(_("the data cannot be parsed")));
     InstallSnapshotSteps(event);
 }
 
 // Steps 5 to 8.
 void RuleTracer::InstallSnapshotSteps(const SnapshotJudged& event) {
     const EntryId last = event.last_included;
-    Decide(Rule::kSaveSnapshot, kPassed,
-           Variables({{"lastIncludedIndex", last.index}, {"lastIncludedTerm", last.term}}));
+    DecideByRow(event.verdict,
+                Variables({{"lastIncludedIndex", last.index}, {"lastIncludedTerm", last.term}}));
     Step(Rule::kKeepLog, event.kept_log ? kPassed : kNoEffect);
     if (!event.kept_log) Step(Rule::kDiscardLog, kPassed);
     const std::string applied = Variables({{"lastApplied", last.index}});
@@ -747,11 +677,6 @@ void RuleTracer::InstallSnapshotSteps(const SnapshotJudged& event) {
          event.kept_log
              ? JoinValues(applied, Text(_("unlike in Figure 13, this step also follows step 6")))
              : applied);
-}
-
-void RuleTracer::HighlightSnapshotStep(Rule rule) {
-    if (const auto* const request = InInput<SnapshotJudged>()) (*this)(*request);
-    if (trace_.Find(rule) != nullptr) Highlight(rule);
 }
 
 // ---- Membership and leadership transfer ----
@@ -779,22 +704,17 @@ void RuleTracer::operator()(const ConfigurationChanged& event) {
         return Note("membership", _("Unlike Raft, this system uses a configuration only once it is "
                                     "committed and applied."));
     }
-    Decide(Rule::kUseLatestConfiguration, kPassed, ConfigurationValues(event));
+    DecideByRow(event.reason, ConfigurationValues(event));
 }
 
 void RuleTracer::operator()(const ChangeJudged& event) {
     const ChangeVerdict verdict = event.verdict;
-    if (verdict == ChangeVerdict::kInProgress || verdict == ChangeVerdict::kNotLeader) {
-        return Decide(Rule::kOneChange, kRejected, Sentence());
-    }
-    if (verdict != ChangeVerdict::kAccepted && verdict != ChangeVerdict::kNoOwnCommit) {
-        trace_ = {.handler = FindRuleHandler("membership"), .note = Sentence()};
-        return;
-    }
+    if (!RuleOf(verdict).has_value()) return NoteSentence("membership");
+    if (RuleOf(verdict) == Rule::kOneChange && verdict != ChangeVerdict::kAccepted)
+        return DecideByRow(verdict, Sentence());
     Step(Rule::kOneChange, event.overlapping ? kNoEffect : kPassed,
          event.overlapping ? "" : Text(_("no change was in progress")));
-    if (verdict == ChangeVerdict::kNoOwnCommit)
-        return Decide(Rule::kChangeAfterCommit, kRejected, Sentence());
+    if (verdict != ChangeVerdict::kAccepted) return DecideByRow(verdict, Sentence());
     Step(Rule::kChangeAfterCommit, event.early ? kNoEffect : kPassed);
     if (const auto* const config = InInput<ConfigurationChanged>())
         return AppendConfiguration(*config);
@@ -803,32 +723,18 @@ void RuleTracer::operator()(const ChangeJudged& event) {
 }
 
 void RuleTracer::operator()(const CatchUpEvent& event) {
-    Decide(Rule::kCatchUp,
-           event.reason == CatchUpReason::kRoundBegun ? kWaiting
-           : event.reason == CatchUpReason::kSilent   ? kNoEffect
-           : event.reason == CatchUpReason::kTooSlow  ? kRejected
-                                                      : kPassed,
-           Sentence());
+    DecideByRow(event.reason, Sentence());
 }
 
 void RuleTracer::operator()(const TransferEvent& event) {
-    const std::string values = JoinValues(
-        Variables({{"matchIndex[" + PrintServer(event.target) + "]", event.match_index}}),
-        Text(_("the last log index is {index}"), {{"index", event.last}}));
-    switch (event.reason) {
-        case TransferReason::kStarted:
-            return Decide(Rule::kStartTransfer, kPassed, values);
-        case TransferReason::kTimeoutNowSent:
-            Step(Rule::kStartTransfer, kPassed);
-            return Decide(Rule::kSendTimeoutNow, kPassed, values);
-        case TransferReason::kAborted:
-            return Decide(Rule::kAbortTransfer, kPassed, values);
-        case TransferReason::kNotLeader:
-        case TransferReason::kTargetIsSelf:
-        case TransferReason::kNotAVoter:
-        case TransferReason::kInProgress:
-            return Decide(Rule::kStartTransfer, kRejected, Sentence());
-    }
+    if (SpecOf(event.reason).decision.outcome == kRejected)
+        return DecideByRow(event.reason, Sentence());
+    if (event.reason == TransferReason::kTimeoutNowSent) Step(Rule::kStartTransfer, kPassed);
+    DecideByRow(
+        event.reason,
+        JoinValues(
+            Variables({{"matchIndex[" + PrintServer(event.target) + "]", event.match_index}}),
+            Text(_("the last log index is {index}"), {{"index", event.last}})));
 }
 
 // ---- Reads ----
@@ -839,60 +745,41 @@ std::string RuleTracer::LeaseValues(Micros left) const {
 }
 
 void RuleTracer::LeaseRead(const ReadJudged& event) {
-    // Only a follower fails the read; a leader falls back to ReadIndex.
-    const bool follower = event.reason == ReadReason::kFollowerLeaseValid ||
-                          WithReason<ReadJudged>(ReadReason::kNotLeader) != nullptr ||
-                          WithReason<ReadJudged>(ReadReason::kNoLeader) != nullptr;
-    const bool valid = event.reason == ReadReason::kLeaderLeaseValid ||
-                       event.reason == ReadReason::kFollowerLeaseValid;
-    if (valid && !follower) Step(Rule::kLeaseLength, kPassed);
-    Decide(follower ? Rule::kFollowerLease : Rule::kLeaseRead, valid ? kPassed : kRejected,
-           LeaseValues(event.left));
+    // Without a lease, a follower fails the read, whereas a leader falls back to ReadIndex.
+    const bool failed = WithReason<ReadJudged>(ReadReason::kNotLeader) != nullptr ||
+                        WithReason<ReadJudged>(ReadReason::kNoLeader) != nullptr;
+    if (failed && event.reason == ReadReason::kNoLease)
+        return Decide(Rule::kFollowerLease, kRejected, LeaseValues(event.left));
+    if (event.reason == ReadReason::kLeaderLeaseValid) Step(Rule::kLeaseLength, kPassed);
+    DecideByRow(event.reason, LeaseValues(event.left));
 }
 
 void RuleTracer::operator()(const ReadJudged& event) {
     using enum ReadReason;
-    const std::string index = Variables({{"readIndex", event.index}});
-    switch (event.reason) {
-        case kRoundBegun:
-        case kJoinedRound:
-        case kConfirmed:
-            Step(Rule::kReadAfterCommit,
-                 event_.bugs.Has(Bug::kReadBeforeCommit) ? kNoEffect : kPassed);
-            Step(Rule::kSetReadIndex, kPassed, index);
-            if (event.reason != kConfirmed)
-                return Decide(Rule::kConfirmLeadership, kWaiting, Text(_("waiting for replies")));
-            return Decide(Rule::kConfirmLeadership, kPassed, Text(_("a majority has replied")));
-        case kWaitsForOwnTerm:
-        case kTooEarly:
-            return Decide(Rule::kReadAfterCommit, event.reason == kTooEarly ? kNoEffect : kWaiting,
-                          JoinValues(Variables({{"commitIndex", event.index}}),
-                                     Text(_("no entry of this term is committed yet"))));
-        case kOwnState:
-            return Decide(Rule::kSetReadIndex, kPassed, index);
-        case kLeaderLeaseValid:
-        case kFollowerLeaseValid:
-        case kNoLease:
-            return LeaseRead(event);
-        case kLeaseRevoked:
-        case kNoLeases:
-            return Decide(Rule::kLeaseRead, kRejected, Sentence());
-        case kForwarded:
-            return Decide(Rule::kFollowerRead, kWaiting,
-                          Variables({{"leaderId", PrintServer(event.other)}}));
-        case kIndexLearned:
-            return Decide(Rule::kFollowerRead, kPassed, index);
-        case kNoLeader:
-        case kNotLeader:
-        case kSteppedDown:
-        case kLeaderLost:
-            trace_ = {.handler = FindRuleHandler("read-index"), .note = Sentence()};
-            return;
+    const ReadReason reason = event.reason;
+    const std::optional<Rule> rule = RuleOf(reason);
+    if (!rule.has_value()) return NoteSentence("read-index");
+    if (reason == kLeaderLeaseValid || reason == kFollowerLeaseValid || reason == kNoLease)
+        return LeaseRead(event);
+    std::string values = Variables({{"readIndex", event.index}});
+    if (rule == Rule::kConfirmLeadership) {
+        Step(Rule::kReadAfterCommit, event_.bugs.Has(Bug::kReadBeforeCommit) ? kNoEffect : kPassed);
+        Step(Rule::kSetReadIndex, kPassed, values);
+        values =
+            Text(reason == kConfirmed ? _("a majority has replied") : _("waiting for replies"));
+    } else if (rule == Rule::kReadAfterCommit) {
+        values = JoinValues(Variables({{"commitIndex", event.index}}),
+                            Text(_("no entry of this term is committed yet")));
+    } else if (rule == Rule::kLeaseRead) {
+        values = Sentence();
+    } else if (reason == kForwarded) {
+        values = Variables({{"leaderId", PrintServer(event.other)}});
     }
+    DecideByRow(reason, values);
 }
 
 void RuleTracer::operator()(const LeaseTaken& event) {
-    Decide(Rule::kFollowerLease, kPassed, LeaseValues(event.left));
+    DecideByRow(event.reason, LeaseValues(event.left));
 }
 
 // ---- Messages ----
@@ -961,9 +848,9 @@ void RuleTracer::operator()(const LifecycleEvent& event) {
     switch (event.change) {
         case LifecycleChange::kCrashed:
             Step(Rule::kPersist, kPassed, DiskValues(event.hard, event.last_index));
-            return Decide(Rule::kCrash, kPassed);
+            return DecideByRow(event.change, "");
         case LifecycleChange::kRestarted:
-            return Decide(Rule::kRestart, kPassed, DiskValues(event.hard, event.last_index));
+            return DecideByRow(event.change, DiskValues(event.hard, event.last_index));
         case LifecycleChange::kPaused:
             return Note("follower", kFaultNote);
         case LifecycleChange::kWiped:
@@ -1026,12 +913,12 @@ void RuleTracer::operator()(const RequestEvent& event) {
         case RequestStep::kAsked:
             return Note(handler, _("The client has sent a request. No server has handled it yet."));
         case RequestStep::kAppended:
-            return Decide(Rule::kAppendCommand, kPassed,
-                          Variables({{"index", event.entry.index}, {"term", event.entry.term}}));
+            return DecideByRow(
+                event.step, Variables({{"index", event.entry.index}, {"term", event.entry.term}}));
         case RequestStep::kRetried:
             if (event.read.has_value() || event.inner) break;
-            trace_.title = words_.In(HandlerOf(Rule::kRetry).name);
-            return Decide(Rule::kRetry, kPassed, Sentence());
+            trace_.title = formatter_.In(HandlerOf(Rule::kRetry).name);
+            return DecideByRow(event.step, Sentence());
         case RequestStep::kAnswered:
             if (event.status == RequestStatus::kDone) {
                 Answer(event);

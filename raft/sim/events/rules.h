@@ -18,34 +18,11 @@
 #include "raft/protocol/types.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/cluster_event.h"
+#include "raft/sim/verdicts/rule.h"
 
 namespace raft::sim {
 
 // ---- The table ----
-
-// One line of a handler. The rules of a handler are consecutive, in the order of display.
-// clang-format off
-enum class Rule : std::uint8_t {
-    kApply, kAdoptTerm, kIgnoreStaleReply, kCompact,
-    kRespond, kResetOnLeader, kResetOnVote, kFollowerTimeout,
-    kStartElection, kRandomTimeout, kRequestVotes, kWinElection, kYieldToLeader, kCandidateTimeout,
-    kHeartbeat, kNoop, kAppendCommand, kReplicate, kOnSuccess, kOnMismatch, kSendSnapshot,
-    kFindMajority, kCommit,
-    kVoteTerm, kVotedFor, kUpToDate, kGrantVote,
-    kAppendTerm, kConsistencyCheck, kDeleteConflict, kAppendNew, kFollowCommit,
-    kSnapshotTerm, kFirstChunk, kWriteChunk, kAwaitChunks, kSaveSnapshot, kKeepLog, kDiscardLog,
-    kLoadSnapshot,
-    kPersist, kReplyAfterWrite, kCrash, kRestart,
-    kRedirect, kRetry, kSessionExpired, kDuplicate, kExecute,
-    kAskPreVotes, kStaleLeader, kStickiness, kAnswerPreVote, kWinPreVote, kCheckQuorum,
-    kStartTransfer, kSendTimeoutNow, kOnTimeoutNow, kAbortTransfer,
-    kReadAfterCommit, kSetReadIndex, kConfirmLeadership, kServeRead, kFollowerRead,
-    kLeaseLength, kLeaseRead, kFollowerLease, kAwaitLeaseHolders,
-    kOneChange, kChangeAfterCommit, kCatchUp, kAppendJoint, kAppendNewConfiguration,
-    kUseLatestConfiguration, kRemovedLeader,
-};
-// clang-format on
-constexpr std::size_t kRuleCount = static_cast<std::size_t>(Rule::kRemovedLeader) + 1;
 
 // Where a rule is stated. Any part may be absent.
 struct RuleSource {
@@ -90,13 +67,6 @@ struct RuleEdit {
 [[nodiscard]] std::string Cite(const RuleSource& source, Language language);
 
 // ---- Tracing an event ----
-
-enum class RuleOutcome : std::uint8_t {
-    kPassed,    // The check succeeded, or the action was taken.
-    kRejected,  // The check failed, or the server refused to go on.
-    kWaiting,   // The rule's condition does not hold yet.
-    kNoEffect,  // The rule was reached and had nothing to do.
-};
 
 // A rule that a server reached.
 struct RuleStep {

@@ -68,57 +68,8 @@ constexpr RuleCitation kNeedsChange{
 constexpr RuleCitation kNeedsCatchUp{
     _("A new server catches up on the log before it becomes a voter."), "§6", "§4.2.1"};
 
-MsgId VoteRejectionText(VoteVerdict verdict) {
-    switch (verdict) {
-        case VoteVerdict::kGranted:
-            return {};
-        case VoteVerdict::kStaleTerm:
-            return _(
-                "{a} denies its vote: its currentTerm is {term}, but {b}'s request is for term "
-                "{asked}.");
-        case VoteVerdict::kAlreadyVoted:
-            return _("{a} denies its vote: it has already voted for {vote} in term {term}.");
-        case VoteVerdict::kLogBehind:
-            return _("{a} denies its vote: its log ends at {own}, but {b}'s ends at {theirs}.");
-        case VoteVerdict::kLeaderHeard:
-            return _(
-                "{a} denies its vote: it heard from a leader {ago} ago, within the minimum "
-                "election timeout of {least}.");
-        case VoteVerdict::kLogShorter:
-            return _(
-                "{a} denies its vote: its log ends at {own}, {b}'s ends at {theirs}, and \"vote "
-                "both\" rules out a shorter log.");
-        case VoteVerdict::kLeaderNamed:
-            return _(
-                "{a} denies its vote: it trusts its leader until its own election timer expires.");
-        case VoteVerdict::kLeads:
-            return _("{a} denies its vote: it is the leader.");
-        case VoteVerdict::kRestarted:
-            return _(
-                "{a} denies its vote: it restarted {ago} ago, within the minimum election timeout "
-                "of {least}.");
-    }
-    RAFT_CHECK(false);
-}
-
-MsgId RequestOutcomeText(RequestStatus status) {
-    switch (status) {
-        case RequestStatus::kWaiting:
-            return _("The client sent it only to {a} and does not retry.");
-        case RequestStatus::kDone:
-            return {};
-        case RequestStatus::kRefused:
-            return _("{a} rejected it, and the client did not retry.");
-        case RequestStatus::kLost:
-            return _("A later leader removed its entry from {a}'s log.");
-        case RequestStatus::kFailed:
-            return _("{a} did not return a result; the request may or may not have been executed.");
-        case RequestStatus::kExpired:
-            return _("{a} found that the client's session had expired.");
-        case RequestStatus::kSuperseded:
-            return _("{a} found that the client's session had already executed a later command.");
-    }
-    RAFT_CHECK(false);
+bool IsLeaderStickiness(VoteVerdict verdict) {
+    return SpecOf(verdict).decision.rule == Rule::kStickiness;
 }
 
 MsgId QuestionAbout(const Goal& goal) {
@@ -516,7 +467,7 @@ class WhyNotAnalyzer {
         const Candidacy& asks = judged.candidacy;
         std::vector<Command> repairs;
         if (judged.verdict == VoteVerdict::kLogShorter) repairs = {SetOption{OptionName::kVote}};
-        AddObstacle({kRefuses, voter, asks.candidate_id}, VoteRejectionText(judged.verdict),
+        AddObstacle({kRefuses, voter, asks.candidate_id}, SpecOf(judged.verdict).extras.why_not,
                     {A(voter),
                      B(asks.candidate_id),
                      {"term", judged.ballot.current_term},
@@ -527,8 +478,7 @@ class WhyNotAnalyzer {
                      Time("ago", judged.ago),
                      Time("least", options_.node.election_timeout_min)},
                     std::move(repairs));
-        needs_.back().source =
-            judged.verdict >= VoteVerdict::kLeaderHeard ? kNeedsSilence : kNeedsBallot;
+        needs_.back().source = IsLeaderStickiness(judged.verdict) ? kNeedsSilence : kNeedsBallot;
     }
 
     [[nodiscard]] bool LogSuffices(NodeId voter, NodeId candidate) const {
@@ -894,7 +844,7 @@ class WhyNotAnalyzer {
         }
         return std::ranges::any_of(VotersFor(id), [&](NodeId voter) {
             return voter != id && Reaches(id, voter) && Passes(voter, leader) &&
-                   SimulateFutureVote(voter, id).verdict < VoteVerdict::kLeaderHeard;
+                   !IsLeaderStickiness(SimulateFutureVote(voter, id).verdict);
         });
     }
 
@@ -1343,7 +1293,7 @@ class WhyNotAnalyzer {
             if (!last || request.status == RequestStatus::kExpired)
                 again = ClientCommand{.operation = write->operation, .as = client};
         }
-        AddObstacle({kNotAsked, request.server}, RequestOutcomeText(request.status),
+        AddObstacle({kNotAsked, request.server}, SpecOf(request.status).extras.why_not,
                     {A(request.server)}, {again});
     }
 

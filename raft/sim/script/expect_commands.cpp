@@ -9,6 +9,7 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/verdicts/verdicts.h"
 
 namespace raft::sim {
 
@@ -75,30 +76,6 @@ Command ParseExpect(TokenReader& reader) {
         reader.FailExpected(_("log, state, members, refused, read or a condition like S1 leader"));
     }
     return ExpectCondition{ReadCondition(reader)};
-}
-
-MsgId FoundRefusal(VoteVerdict verdict) {
-    switch (verdict) {
-        case VoteVerdict::kGranted:
-            return {};
-        case VoteVerdict::kStaleTerm:
-            return _("{voter} rejected {candidate} because the candidate's term was stale");
-        case VoteVerdict::kAlreadyVoted:
-            return _("{voter} rejected {candidate} because it had already voted");
-        case VoteVerdict::kLogBehind:
-            return _("{voter} rejected {candidate} because its own log was more up-to-date");
-        case VoteVerdict::kLeaderHeard:
-            return _("{voter} rejected {candidate} because it had recently heard from a leader");
-        case VoteVerdict::kLogShorter:
-            return _("{voter} rejected {candidate} because its own log was longer");
-        case VoteVerdict::kLeaderNamed:
-            return _("{voter} rejected {candidate} because it still had a leader");
-        case VoteVerdict::kLeads:
-            return _("{voter} rejected {candidate} because it was the leader");
-        case VoteVerdict::kRestarted:
-            return _("{voter} rejected {candidate} because it had just restarted");
-    }
-    RAFT_CHECK(false);
 }
 
 Status NotExpected(LocalizedText found) {
@@ -188,7 +165,7 @@ Status ExpectVoteRejected::Do(Simulation& sim) const {
         because == VoteVerdict::kLeaderHeard &&
         (*refused == VoteVerdict::kLeads || *refused == VoteVerdict::kRestarted);
     if (*refused == because || for_leader) return Status::Ok();
-    return NotExpected(FormatText(FoundRefusal(*refused), {who, whom}));
+    return NotExpected(FormatText(SpecOf(*refused).extras.error, {who, whom}));
 }
 
 std::string ExpectRead::Text() const {

@@ -13,6 +13,7 @@
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/verdicts/verdicts.h"
 
 namespace raft::sim {
 
@@ -249,38 +250,6 @@ static Command ParseChange(TokenReader& reader) {
     return command;
 }
 
-// Returns why the server rejects the change, or an empty message if it accepts.
-static MsgId ChangeRejectionText(ChangeVerdict verdict) {
-    switch (verdict) {
-        case ChangeVerdict::kAccepted:
-            return {};
-        case ChangeVerdict::kNotLeader:
-            return _("{asked} is not the leader and cannot change the membership");
-        case ChangeVerdict::kTransferring:
-            return _("{asked} is transferring leadership and cannot append entries");
-        case ChangeVerdict::kInProgress:
-            return _(
-                "another membership change is in progress on {asked}; only one is allowed at a "
-                "time");
-        case ChangeVerdict::kNoOwnCommit:
-            return _(
-                "{asked} must commit an entry of its own term before it changes the membership");
-        case ChangeVerdict::kAlreadyVoter:
-            return _("{whom} is already a voter");
-        case ChangeVerdict::kAlreadyLearner:
-            return _("{whom} is already a learner");
-        case ChangeVerdict::kNotAMember:
-            return _("{whom} is not a member");
-        case ChangeVerdict::kNotALearner:
-            return _("{whom} is not a learner and cannot be promoted");
-        case ChangeVerdict::kLastVoter:
-            return _("no voter would remain", "an error");
-        case ChangeVerdict::kSameVoters:
-            return _("these servers are already the voters");
-    }
-    RAFT_CHECK(false);
-}
-
 constexpr CommandSpec kAddCommand{
     .word = "add",
     .category = CommandCategory::kProtocol,
@@ -365,7 +334,7 @@ Status ChangeMembers::Do(Simulation& sim) const {
     const Node& node = sim.servers[asked].node();
     MembershipChange meant = change;
     if (change.kind == ChangeKind::kAdd) meant.kind = DefaultAddKind(sim.options);
-    if (const MsgId why = ChangeRejectionText(node.JudgeChange(meant)); !why.empty()) {
+    if (const MsgId why = SpecOf(node.JudgeChange(meant)).extras.error; !why.empty()) {
         return Refused(
             FormatText(why, {{"asked", PrintServer(asked)}, {"whom", PrintServer(change.server)}}));
     }

@@ -1,0 +1,287 @@
+// The verdicts of the simulator: client requests, messages, timers, crashes and stalls.
+
+#include "raft/sim/verdicts/verdicts.h"
+
+namespace raft::sim {
+
+namespace cluster_verdicts {
+
+using enum Tone;
+using enum EventImportance;
+using enum RuleOutcome;
+
+// clang-format off
+constexpr RuleCitation kFindLeaderRule = {
+    _("A client sends its commands to the leader. Any other server redirects it to the leader that "
+      "it knows of, and a client that gets no reply can retry."), "§8", "§6.2"};
+constexpr RuleCitation kAppends = {
+    _("The leader appends a client's command to its own log and replicates it to the followers "
+      "with AppendEntries."), "§5.3", "§3.5"};
+
+constexpr VerdictSpec<RequestStep> kRequestSteps[] = {
+    {RequestStep::kAsked, "asked", kPlain, kNormal, {},
+     _("{client} sent \"{command}\" to {server}."),
+     kFindLeaderRule,
+     {.read = _("{client} sent \"{command}\" ({mode}) to {server}.")}},
+    {RequestStep::kAppended, "appended", kPlain, kNormal, {Rule::kAppendCommand, kPassed},
+     _("{server} appended {client}'s \"{command}\" to its log as entry {index} in term {term}."),
+     kAppends},
+    {RequestStep::kRedirected, "redirected", kPlain, kNormal, {},
+     _("{server} was not the leader and redirected {client} to {leader}."),
+     kFindLeaderRule,
+     {.read = _("{server} could not serve the read and redirected {client} to {leader}.")}},
+    {RequestStep::kForwarded, "forwarded", kPlain, kNormal, {},
+     _("{server} was not the leader and forwarded {client}'s \"{command}\" to {leader}."),
+     {_("Instead of redirecting the client, a follower may forward the request to the leader."),
+      "", "§6.2"}},
+    {RequestStep::kRetried, "retried", kNotable, kNormal, {Rule::kRetry, kPassed},
+     _("{client} retried \"{command}\" at {server}."),
+     kFindLeaderRule,
+     {.read = _("{client} retried \"{command}\" ({mode}) at {server}.")}},
+    {RequestStep::kAnswered, "answered", kPlain, kNormal, {},
+     {},  // The row of its RequestStatus has the text.
+     kNoRule},
+    {RequestStep::kRejectedStale, "refused-old", kNotable, kNormal, {},
+     _("{client} discarded {server}'s stale reply to \"{command}\": it reflected index {state}, "
+       "and {client} had seen newer state."),
+     kFindLeaderRule},
+};
+
+constexpr RuleCitation kAnswered = {
+    _("The leader replies to a client once the command's entry is committed and applied to its "
+      "state machine."), "§5.3", "§3.5"};
+constexpr RuleCitation kSessions = {
+    _("Client sessions and serial numbers let the state machine execute a retried command only "
+      "once. Once a session has expired, its commands are rejected."), "§8", "§6.3"};
+
+constexpr VerdictSpec<RequestStatus> kRequestStatuses[] = {
+    {RequestStatus::kWaiting, "waiting", kPlain, kNormal, {},
+     _("{client} was still waiting for a reply to \"{command}\"."),
+     kFindLeaderRule,
+     {.read = _("{client} was still waiting for a reply to \"{command}\" ({mode})."),
+      .why_not = _("The client sent it only to {a} and does not retry.")}},
+    {RequestStatus::kDone, "done", kGood, kNormal, {},
+     _("{client}'s \"{command}\" succeeded: {server} applied entry {index} and replied{value}."),
+     kAnswered,
+     {.read = _("{client}'s \"{command}\" ({mode}) returned {found} from {server}, as of index "
+                "{state}.")}},
+    {RequestStatus::kRefused, "refused", kNotable, kNormal, {},
+     _("{server} rejected {client}'s \"{command}\": it was not the leader, and named {leader} "
+       "instead."),
+     kFindLeaderRule,
+     {.read = _("{server} could not serve {client}'s \"{command}\" ({mode}){instead}."),
+      .why_not = _("{a} rejected it, and the client did not retry.")}},
+    {RequestStatus::kLost, "lost", kBad, kNormal, {},
+     _("{client}'s \"{command}\" was not acknowledged: a later leader removed its entry from "
+       "{server}'s log."),
+     {_("A later leader can overwrite an uncommitted entry. The command then takes effect only if "
+        "the entry survives on another server and is committed later."), "§5.3", "§3.5"},
+     {.read = _("{client}'s \"{command}\" ({mode}) was lost."),
+      .why_not = _("A later leader removed its entry from {a}'s log.")}},
+    {RequestStatus::kFailed, "failed", kBad, kNormal, {},
+     _("{client} got no reply to \"{command}\" from {server} and cannot tell whether it was "
+       "executed."),
+     kSessions,
+     {.read = _("{client} got no reply to \"{command}\" ({mode}) from {server}."),
+      .why_not = _("{a} did not return a result; the request may or may not have been executed.")}},
+    {RequestStatus::kExpired, "expired", kNotable, kNormal, {},
+     _("{client}'s \"{command}\" was rejected: its session had expired."),
+     kSessions,
+     {.read = _("{client}'s \"{command}\" ({mode}) was rejected: its session had expired."),
+      .why_not = _("{a} found that the client's session had expired.")}},
+    {RequestStatus::kSuperseded, "superseded", kNotable, kNormal, {},
+     _("{client}'s \"{command}\" was rejected: its session had already executed a later command."),
+     kSessions,
+     {.read = _("{client}'s \"{command}\" ({mode}) was rejected: its session had expired."),
+      .why_not = _("{a} found that the client's session had already executed a later command.")}},
+};
+
+constexpr RuleCitation kUnreliableNetwork = {
+    _("Raft does not assume a reliable network. Servers retry, and a duplicated, delayed or "
+      "reordered message is harmless."), "§5.5", "§3.7"};
+
+constexpr VerdictSpec<MessageFate> kMessageFates[] = {
+    {MessageFate::kSent, "sent", kPlain, kNormal, {},
+     _("{from} sent {message} to {to}{content}."),
+     kNoRule},
+    {MessageFate::kInjected, "injected", kNotable, kNormal, {},
+     _("{message} from {from} to {to} was injected manually{content}."),
+     kNoRule},
+    {MessageFate::kDuplicated, "duplicated", kNotable, kNormal, {},
+     _("{message} from {from} to {to} was created as a duplicate of #{original}."),
+     kUnreliableNetwork},
+    {MessageFate::kDelivered, "delivered", kPlain, kDetail, {},
+     _("{to} received {message} from {from}{content}."),
+     kNoRule},
+    {MessageFate::kLost, "lost", kBad, kNormal, {},
+     {},  // The row of its LossReason has the text.
+     kUnreliableNetwork},
+    {MessageFate::kDropped, "dropped", kBad, kNormal, {},
+     _("{message} from {from} to {to} was dropped manually."),
+     kUnreliableNetwork},
+    {MessageFate::kHeld, "held", kNotable, kNormal, {},
+     _("{message} from {from} to {to} was held in the network."),
+     kUnreliableNetwork},
+    {MessageFate::kReleased, "released", kPlain, kNormal, {},
+     _("{message} from {from} to {to} was released."),
+     kNoRule},
+    {MessageFate::kDelayed, "delayed", kNotable, kNormal, {},
+     _("{message} from {from} to {to} was delayed{due}."),
+     kUnreliableNetwork},
+};
+
+constexpr PhraseSpec<LossReason> kLossReasons[] = {
+    {LossReason::kNone, "none", _("{message} from {from} to {to} was lost.")},
+    {LossReason::kChance, "chance",
+     _("{message} from {from} to {to} was lost to random packet loss.")},
+    {LossReason::kCut, "cut", _("{message} from {from} to {to} was lost: the link was cut.")},
+    {LossReason::kReceiverDown, "receiver-down",
+     _("{message} from {from} to {to} was lost: {to} was down.")},
+    {LossReason::kSenderStopped, "sender-stopped",
+     _("{message} from {from} to {to} was lost: {from} stopped before it could be sent.")},
+};
+
+constexpr RuleCitation kHeartbeats = {
+    _("The leader sends periodic heartbeats (AppendEntries with no entries), so that its followers "
+      "do not time out and start an election. Without pipelining, a follower that has not "
+      "acknowledged a request is sent that request again instead."), "§5.2", "§3.4"};
+
+constexpr VerdictSpec<Timer> kTimers[] = {
+    {Timer::kElection, "election", kNotable, kDetail, {},
+     _("{server}'s election timer expired."),
+     {_("The election timer expires unless a message from the current leader or a granted vote "
+        "resets it in time."), "§5.2", "§3.4"}},
+    {Timer::kHeartbeat, "heartbeat", kPlain, kDetail, {Rule::kHeartbeat, kPassed},
+     _("{server}'s heartbeat timer expired."),
+     kHeartbeats},
+    {Timer::kQuorum, "quorum", kPlain, kDetail, {},
+     _("{server} checked whether it could still reach a majority (CheckQuorum)."),
+     {_("With CheckQuorum, a leader steps down if it has not heard from a majority for too long "
+        "(by default, an election timeout)."), "", "§6.2"}},
+    {Timer::kTransfer, "transfer", kNotable, kDetail, {},
+     _("{server}'s leadership transfer timed out."),
+     {_("The leader aborts a leadership transfer that does not complete within an election "
+        "timeout."), "", "§3.10"}},
+    {Timer::kLeases, "leases", kPlain, kDetail, {},
+     _("{server} finished waiting for a follower lease to expire."),
+     {_("Once a follower's lease has expired, the leader may commit entries that this follower "
+        "lacks."), "", ""}},
+};
+
+constexpr RuleCitation kCrashes = {
+    _("A crash loses the volatile state: the role, commitIndex, lastApplied, nextIndex and "
+      "matchIndex. The persistent state survives on disk: currentTerm, votedFor and the log."),
+    "§5.5, Fig. 2", "§3.7, §3.8"};
+
+constexpr VerdictSpec<LifecycleChange> kLifecycleChanges[] = {
+    {LifecycleChange::kCrashed, "crash", kBad, kHeadline, {Rule::kCrash, kPassed},
+     _("{server} crashed."),
+     kCrashes},
+    {LifecycleChange::kRestarted, "restart", kGood, kHeadline, {Rule::kRestart, kPassed},
+     _("{server} restarted with only the state on its disk."),
+     kCrashes},
+    {LifecycleChange::kPaused, "pause", kBad, kHeadline, {},
+     _("{server} was paused: it keeps its state but does nothing until it resumes."),
+     {_("A paused process, as in a long garbage collection, loses no state. To the other servers "
+        "it looks like a crash."), "§5.5", "§3.7"}},
+    {LifecycleChange::kResumed, "resume", kGood, kHeadline, {},
+     _("{server} resumed."),
+     kNoRule},
+    {LifecycleChange::kWiped, "wipe", kBad, kHeadline, {},
+     _("{server}'s disk was wiped: it lost its currentTerm, votedFor and log."),
+     {_("Raft assumes that stable storage does not lose data. A server that forgets its vote and "
+        "log can vote twice in a term or lose committed entries. Remove it and add it again, so "
+        "that it catches up before it votes."), "Fig. 2", "§3.8"}},
+};
+
+constexpr VerdictSpec<Stall> kStalls[] = {
+    {Stall::kNoLeader, "no-leader", kBad, kHeadline, {},
+     _("There was no leader for {length}: {cause}."),
+     {_("The cluster accepts commands only while it has a leader. Electing one requires a majority "
+        "that is running and connected, and election timeouts that are long enough and "
+        "randomized."), "§5.6", "§3.9"}},
+    {Stall::kLeaderChurn, "leaders-change", kBad, kHeadline, {},
+     _("Leadership kept changing for {length} although no leader had failed: {cause}."),
+     {_("A leader stays in office only if its heartbeats arrive before the followers time out. A "
+        "cluster that keeps holding elections makes little progress."), "§5.6", "§3.9"}},
+    {Stall::kNoCommit, "no-commit", kBad, kHeadline, {},
+     _("For {length}, the leader could neither commit entries from earlier terms nor serve "
+       "linearizable reads: {cause}."),
+     {_("A new leader's no-op gives it an entry from its own term, and committing that entry "
+        "commits all earlier ones. Without a no-op, they wait for the next client command."),
+      "§8", "§6.4"}},
+    {Stall::kAlone, "leader-alone", kBad, kHeadline, {},
+     _("For {length}, the leader could not complete any pending request: {cause}."),
+     {_("A leader needs acknowledgements from a majority to commit. Without them the cluster stays "
+        "safe, but makes no progress."), "§5.3", "§3.5"}},
+    {Stall::kNoProgress, "no-progress", kBad, kHeadline, {},
+     _("A request or log entry made no progress for {length}, although {server} was leader and in "
+       "contact with a majority: {cause}."),
+     {_("Heartbeats show that a leader is running, not that it makes progress. Raft does not "
+        "replace a leader that keeps sending them."), "§5.2", "§3.4"}},
+    {Stall::kLagging, "follower-lags", kBad, kHeadline, {},
+     _("{server} did not catch up for {length}, although it was running and connected to the "
+       "cluster: {cause}."),
+     {_("A leader commits without its slowest followers. Until they catch up, the cluster "
+        "tolerates fewer failures."), "§5.3", "§3.5"}},
+};
+
+constexpr PhraseSpec<StallCause> kStallCauses[] = {
+    {StallCause::kTooFewRunning, "too-few-running",
+     _("only {count} of the voters were running, and a majority is {needed}")},
+    {StallCause::kCutOff, "cut-off",
+     _("no server could reach more than {count} of the voters, itself included, and a majority is "
+       "{needed}")},
+    {StallCause::kSplitVotes, "split-votes", _("{count} elections in a row had no winner")},
+    {StallCause::kDeposed, "deposed",
+     _("{count} running leaders were deposed by other servers' elections")},
+    {StallCause::kLeftEarly, "left-early",
+     _("{count} leaders stepped down immediately because they were being removed")},
+    {StallCause::kNoOwnEntry, "no-own-entry", _("it had no entry from its current term")},
+    {StallCause::kUnheard, "unheard",
+     _("it heard from only {count} of the voters, itself included, and a majority is {needed}")},
+    {StallCause::kSlowDisks, "slow-disks",
+     _("only {count} of the connected voters could finish a disk write within an election timeout, "
+       "and a majority is {needed}")},
+    {StallCause::kOwnDisk, "own-disk",
+     _("a write to its disk can take longer than an election timeout")},
+    {StallCause::kLeaderDisk, "leader-disk",
+     _("the leader was waiting for its own disk before sending entries")},
+    {StallCause::kLeaderCut, "leader-cut", _("its link to the leader was cut")},
+    {StallCause::kSnapshots, "snapshots",
+     _("it needed {count} snapshots in a row, because the leader compacted its log during each "
+       "transfer")},
+    {StallCause::kNoRetry, "no-retry",
+     _("the client sent its request to another server and does not retry")},
+    {StallCause::kNotKnown, "not-known", _("the cause is unknown")},
+};
+// clang-format on
+
+}  // namespace cluster_verdicts
+
+VerdictTable<RequestStep> TableOf(EnumTag<RequestStep>) {
+    return CompleteTable<cluster_verdicts::kRequestSteps>();
+}
+VerdictTable<RequestStatus> TableOf(EnumTag<RequestStatus>) {
+    return CompleteTable<cluster_verdicts::kRequestStatuses>();
+}
+VerdictTable<MessageFate> TableOf(EnumTag<MessageFate>) {
+    return CompleteTable<cluster_verdicts::kMessageFates>();
+}
+PhraseTable<LossReason> TableOf(EnumTag<LossReason>) {
+    return CompleteTable<cluster_verdicts::kLossReasons>();
+}
+VerdictTable<Timer> TableOf(EnumTag<Timer>) {
+    return CompleteTable<cluster_verdicts::kTimers>();
+}
+VerdictTable<LifecycleChange> TableOf(EnumTag<LifecycleChange>) {
+    return CompleteTable<cluster_verdicts::kLifecycleChanges>();
+}
+VerdictTable<Stall> TableOf(EnumTag<Stall>) {
+    return CompleteTable<cluster_verdicts::kStalls>();
+}
+PhraseTable<StallCause> TableOf(EnumTag<StallCause>) {
+    return CompleteTable<cluster_verdicts::kStallCauses>();
+}
+
+}  // namespace raft::sim
