@@ -99,7 +99,7 @@ void LogFiles::RunSlice(std::int64_t /*events*/) {
     const int size = read_(buffer_);
     const std::string_view bytes(buffer_.data(), static_cast<std::size_t>(std::max(size, 0)));
     bytes_ += bytes.size();
-    const bool foreign = may_be_endless_ && bytes_ > kForeignMax && !reader_.file_is_known();
+    const bool foreign = may_be_endless_ && bytes_ > kForeignMax && !reader_.file_is_recognized();
     if (size > 0 && !foreign && reader_.Feed(bytes)) return;
     read_ = nullptr;
     if (size == 0 || reader_.file_is_archive()) return;

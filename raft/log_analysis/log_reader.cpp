@@ -2,6 +2,7 @@
 #include "raft/log_analysis/log_reader.h"
 
 #include <algorithm>
+#include <bitset>
 #include <limits>
 #include <utility>
 
@@ -11,9 +12,11 @@ namespace raft::log_analysis {
 
 namespace {
 
-constexpr std::size_t kLineKept = 1U << 20U;  // A JSONL line can hold a whole Raft log.
-constexpr std::size_t kLineOfSystem = 4096;   // Only this prefix of a system's line is matched.
-constexpr std::uint64_t kLineLongest = 64U << 20U;
+// Limits on a line, in bytes.
+constexpr std::size_t kJsonlLineMax = 1U << 20U;    // Read as JSON; it can hold a whole Raft log.
+constexpr std::size_t kSystemLineMax = 4096;        // Matched against the patterns.
+constexpr std::uint64_t kTextLineMax = 64U << 20U;  // A file with a longer line is not text.
+
 constexpr std::size_t kLoggedNamesMax = 20'000;
 constexpr std::size_t kSegmentsMax = 1000;
 
@@ -38,29 +41,30 @@ bool ClassifyConnectionError(std::string_view line, LogEvent& error) {
                                        {kUnresponsive, "time limit"},
                                        {kUnresponsive, "deadline"},
                                        {kUnresponsive, "connect: <nil>"}};
-    for (const LinePattern& known : kErrors) {
-        if (!Mentions(line, known.pattern)) continue;
-        error.event_kind = known.event_kind;
-        if (error.detail == EventDetail::kNone) error.detail = known.detail;
+    for (const LinePattern& row : kErrors) {
+        if (!Mentions(line, row.pattern)) continue;
+        error.event_kind = row.event_kind;
+        if (error.detail == EventDetail::kNone) error.detail = row.detail;
         return true;
     }
     return false;
 }
 
-// Undoes the JSON escapes of Docker's log files.
-std::string_view Unwrapped(std::string_view line, std::string& room) {
+// Undoes the JSON escapes of Docker's log files. The result points into `line` or `buffer`.
+std::string_view UnescapeDockerLine(std::string_view line, std::string& buffer) {
+    constexpr std::string_view kEscapedGreater = "\\u003e";
     if (!line.starts_with("{\"log\":")) return line;
-    room.clear();
+    buffer.clear();
     line = line.substr(0, line.rfind("\\n\""));
     for (std::size_t i = 0; i < line.size(); ++i) {
         if (line[i] != '\\') {
-            room += line[i];
-        } else if (line.substr(i).starts_with("\\u003e")) {
-            room += '>';
-            i += 5;
+            buffer += line[i];
+        } else if (line.substr(i).starts_with(kEscapedGreater)) {
+            buffer += '>';
+            i += kEscapedGreater.size() - 1;
         }
     }
-    return room;
+    return buffer;
 }
 
 // Returns the kind of archive that begins with `bytes`, or "".
@@ -74,9 +78,9 @@ std::string_view ArchiveKindOf(std::string_view bytes) {
         if (bytes.starts_with(signature)) return kind;
     }
     constexpr std::size_t kTarSignatureAt = 257;
-    const bool tar = bytes.size() > kTarSignatureAt && bytes[kTarSignatureAt - 1] == '\0' &&
-                     bytes.substr(kTarSignatureAt).starts_with("ustar");
-    return tar ? "tar" : "";
+    const bool is_tar = bytes.size() > kTarSignatureAt && bytes[kTarSignatureAt - 1] == '\0' &&
+                        bytes.substr(kTarSignatureAt).starts_with("ustar");
+    return is_tar ? "tar" : "";
 }
 
 MsgId AdviceOnArchive(std::string_view kind) {
@@ -99,7 +103,7 @@ bool IsWildcard(std::string_view address) {
     return address.starts_with("[::]:") || address.starts_with("0.0.0.0:");
 }
 
-// Returns the first product before `limit` that has a mark in `line`, or else `limit`.
+// Returns the index of the first product before `limit` that has a mark in `line`, or else `limit`.
 std::size_t ProductOf(const LogFormat& system, std::string_view line, std::size_t limit) {
     for (std::size_t product = 0; product < limit; ++product) {
         for (const std::string_view mark : SplitAt(system.products[product].marks, '|')) {
@@ -109,244 +113,265 @@ std::size_t ProductOf(const LogFormat& system, std::string_view line, std::size_
     return limit;
 }
 
+// Returns the event that a matching line reports, without the servers that it names.
+LogEvent EventOf(const LineMatch& match, const LogTimestamp& timestamp) {
+    return {.at = timestamp.at,
+            .length = match.length,
+            .term = match.term,
+            .last_log_term = match.last_log_term,
+            .earlier_term = match.earlier_term,
+            .event_kind = match.row->event_kind,
+            .detail = match.row->detail,
+            .voters = match.voters,
+            .whole_seconds = timestamp.whole_seconds};
+}
+
+// Keeps only the first and the last of a series of equal errors. If `next` repeats a recent error
+// at the end of `events`, sets its `repeats`, and removes that error unless it began the series.
+// Returns whether an event was removed.
+bool CollapseRepeatedError(std::deque<NamedLogEvent>& events, NamedLogEvent& next) {
+    constexpr std::size_t kLookBackMax = 8;  // Errors about several peers are interleaved.
+    constexpr Micros kIntervalMax = 12 * kSecond;
+    LogEvent& error = next.log_event;
+    if (!IsRepeatingError(error)) return false;
+    for (std::size_t back = 1; back <= std::min(events.size(), kLookBackMax); ++back) {
+        const auto previous = events.end() - static_cast<std::ptrdiff_t>(back);
+        const LogEvent& earlier = previous->log_event;
+        if (!IsRepeatingError(earlier) || error.at - earlier.at > kIntervalMax) return false;
+        const bool same = previous->peer == next.peer && previous->group == next.group &&
+                          earlier.event_kind == error.event_kind &&
+                          (!error.Is(LogEventKind::kError) || earlier.detail == error.detail);
+        if (!same) continue;
+        // The extra microsecond marks a repetition even if both have the same timestamp.
+        error.repeats = earlier.repeats + error.at - earlier.at + 1;
+        if (earlier.repeats == 0) return false;
+        events.erase(previous);
+        return true;
+    }
+    return false;
+}
+
 }  // namespace
+
+// ---- Files ----
 
 void LogReader::BeginFile(std::string name) {
     EndFile();
     jsonl_reader_.BeginFile(name);
-    files_.push_back(std::move(name));
+    file_names_.push_back(std::move(name));
     file_ = {.first_segment = segments_.size()};
 }
 
 void LogReader::EndFile() {
-    if (files_.empty()) return;
-    if (!file_.unfinished.empty()) ReadLine(file_.unfinished, file_.last_line);
+    if (file_names_.empty()) return;
+    if (!file_.partial_line.empty()) ReadLine(file_.partial_line, file_.last_line);
     // The unrecognized lines of a file show what time it covers, if it has only one writer.
-    if (segments_.size() == file_.first_segment + 1 && segments_.back().has_timestamps) {
+    if (FileHasOneSegment() && segments_.back().has_timestamps) {
         LoggedPeriod& period = segments_.back().period;
         const auto last = ParseLinePrefix(file_.last_line, now_).timestamp;
         period.from = std::min(period.from, file_.begins_at.value_or(period.from));
         if (last) period.until = std::max(period.until, last->at);
     }
-    // A short reversed excerpt with whole seconds may have only one backward step. The first
-    // timestamp always counts as a forward step.
-    const bool only_backwards =
-        file_.forwards <= 1 && file_.backwards > 0 && file_.last_at % kSecond == 0 &&
-        segments_.size() == file_.first_segment + 1 && segments_.back().lines > 3;
-    if (only_backwards || (file_.backwards >= 3 && 3 * file_.backwards > 2 * file_.forwards)) {
+    if (FileIsReversed()) {
         for (; segments_.size() > file_.first_segment; segments_.pop_back())
-            kept_ -= segments_.back().log_events.size();
+            event_count_ -= segments_.back().log_events.size();
         caveats_.push_back(FormatText(_("{file} was skipped, because its lines are not in "
                                         "chronological order (tac reverses a file)"),
-                                      {{"file", files_.back()}}));
+                                      {{"file", file_names_.back()}}));
     }
-    if (file_.problems == 1) caveats_.push_back(file_.first_problem);
-    if (file_.problems > 1) {
-        caveats_.push_back(FormatText(_("{sentence} ({n} lines were skipped)"),
-                                      {{"sentence", file_.first_problem}, {"n", file_.problems}}));
-    }
-    if (file_is_archive() || !file_.unsupported.empty()) {
-        const MsgId words = file_is_archive()
-                                ? AdviceOnArchive(file_.archive)
-                                : _("{file} has lines of {format}, which is not supported; search "
-                                    "it for \"leader\" and \"election\" instead, or convert it to "
-                                    "the JSON lines that raftarium explain --help describes");
-        caveats_.push_back(
-            FormatText(words, {{"file", files_.back()},
-                               {"format", file_is_archive() ? file_.archive : file_.unsupported}}));
-        if (refusal_.empty()) refusal_ = caveats_.back();
-        return;
-    }
-    if (file_.known || file_.problems > 0) return;
-    caveats_.push_back(
-        FormatText(_("{file}: no Raft log lines were found"), {{"file", files_.back()}}));
+    ReportUnreadLines();
 }
 
-bool LogReader::Feed(std::string_view bytes) {
-    if (file_.line == 0 && file_.unfinished.empty() && !file_is_archive())
-        file_.archive = ArchiveKindOf(bytes);
-    if (file_is_archive()) return false;
-    std::string_view last_line;
-    const auto keep = [&](std::string_view part) {
-        file_.unfinished += part.substr(0, kLineKept - file_.unfinished.size());
-        file_.unfinished_size += part.size();
+bool LogReader::FileHasOneSegment() const {
+    return segments_.size() == file_.first_segment + 1;
+}
+
+bool LogReader::FileIsReversed() const {
+    const std::uint64_t forward = file_.forward_steps;
+    const std::uint64_t backward = file_.backward_steps;
+    if (backward >= 3 && 3 * backward > 2 * forward) return true;
+    // A short reversed excerpt with whole seconds may have only one backward step. The first
+    // timestamp always counts as a forward step.
+    return forward <= 1 && backward > 0 && file_.last_timestamp % kSecond == 0 &&
+           FileHasOneSegment() && segments_.back().lines > 3;
+}
+
+void LogReader::ReportUnreadLines() {
+    if (file_.invalid_lines == 1) caveats_.push_back(file_.first_error);
+    if (file_.invalid_lines > 1) {
+        caveats_.push_back(
+            FormatText(_("{sentence} ({n} lines were skipped)"),
+                       {{"sentence", file_.first_error}, {"n", file_.invalid_lines}}));
+    }
+    const std::string& name = file_names_.back();
+    const auto refuse = [&](const MsgId& advice, std::string_view format) {
+        caveats_.push_back(FormatText(advice, {{"file", name}, {"format", format}}));
+        if (refusal_.empty()) refusal_ = caveats_.back();
     };
+    if (file_is_archive()) {
+        refuse(AdviceOnArchive(file_.archive_kind), file_.archive_kind);
+    } else if (!file_.unsupported_system.empty()) {
+        refuse(_("{file} has lines of {format}, which is not supported; search it for \"leader\" "
+                 "and \"election\" instead, or convert it to the JSON lines that raftarium explain "
+                 "--help describes"),
+               file_.unsupported_system);
+    } else if (!file_.recognized && file_.invalid_lines == 0) {
+        caveats_.push_back(FormatText(_("{file}: no Raft log lines were found"), {{"file", name}}));
+    }
+}
+
+// ---- Lines ----
+
+bool LogReader::Feed(std::string_view bytes) {
+    if (file_.line_number == 0 && file_.partial_line.empty() && !file_is_archive())
+        file_.archive_kind = ArchiveKindOf(bytes);
+    if (file_is_archive()) return false;
+    const auto extend_partial_line = [&](std::string_view part) {
+        file_.partial_line += part.substr(0, kJsonlLineMax - file_.partial_line.size());
+        file_.partial_line_size += part.size();
+    };
+    // Lines within this chunk are not copied. Only the last one goes to `file_.last_line`.
+    std::string_view last_line;
     for (auto end = bytes.find('\n'); end != std::string_view::npos; end = bytes.find('\n')) {
-        if (file_.unfinished.empty()) {
-            ReadLine(bytes.substr(0, std::min(end, kLineKept)),
+        const std::string_view line = bytes.substr(0, end);
+        if (file_.partial_line.empty()) {
+            ReadLine(line.substr(0, kJsonlLineMax),
                      last_line.empty() ? file_.last_line : last_line);
-            if (end > 0) last_line = bytes.substr(0, end);
+            if (!line.empty()) last_line = line;
         } else {
-            keep(bytes.substr(0, end));
-            ReadLine(file_.unfinished, file_.last_line);
-            file_.last_line = std::exchange(file_.unfinished, {});
-            file_.unfinished_size = 0;
+            extend_partial_line(line);
+            ReadLine(file_.partial_line, file_.last_line);
+            file_.last_line = std::exchange(file_.partial_line, {});
+            file_.partial_line_size = 0;
         }
         bytes.remove_prefix(end + 1);
     }
-    if (!last_line.empty()) file_.last_line = last_line.substr(0, kLineOfSystem);
-    keep(bytes);
-    return file_.unfinished_size < kLineLongest;
+    if (!last_line.empty()) file_.last_line = last_line.substr(0, kSystemLineMax);
+    extend_partial_line(bytes);
+    return file_.partial_line_size < kTextLineMax;
 }
 
-void LogReader::ReadLine(std::string_view line, std::string_view previous) {
-    file_.line += 1;
+void LogReader::ReadLine(std::string_view line, std::string_view previous_line) {
     // Test output may precede the first JSONL line. Detection is slow, so give up eventually.
-    if (file_.is_jsonl || (!file_.known && file_.line < 100'000)) {
-        if (LooksLikeJsonl(line, file_.is_jsonl)) return ReadJsonlLine(line);
-        if (!file_.is_jsonl && LooksLikeJsonl(line, /*in_trace=*/true) && file_.early_lines++ == 0)
-            file_.first_early_line = file_.line;
-        jsonl_reader_.ReadTestOutput(line.substr(0, kLineOfSystem), file_.line);
-    } else if (line.starts_with("--- FAIL: ") || line.starts_with("FAIL\t")) {
-        jsonl_reader_.ReadTestOutput(line.substr(0, kLineOfSystem), file_.line);
+    constexpr std::uint64_t kLinesBeforeJsonlMax = 100'000;
+    constexpr std::size_t kSystemLineMin = 12;
+    file_.line_number += 1;
+    const bool may_be_jsonl =
+        file_.is_jsonl || (!file_.recognized && file_.line_number < kLinesBeforeJsonlMax);
+    if (may_be_jsonl && LooksLikeJsonl(line, file_.is_jsonl)) return ReadJsonlLine(line);
+    if (may_be_jsonl && !file_.is_jsonl && LooksLikeJsonl(line, /*in_trace=*/true)) {
+        if (file_.early_lines == 0) file_.first_early_line = file_.line_number;
+        file_.early_lines += 1;
     }
-    if (file_.is_jsonl || line.size() < 12) return;
-    // A banner's fields may hold other times, such as that of the build.
-    if (!file_.begins_at && file_.line <= 100 &&
-        line.find(": ") > line.find_first_of("0123456789")) {
-        if (const auto first = ParseLinePrefix(line, now_).timestamp) file_.begins_at = first->at;
-    }
-    ReadSystemLine(Unwrapped(line.substr(0, kLineOfSystem), plain_), previous);
+    if (may_be_jsonl || line.starts_with("--- FAIL: ") || line.starts_with("FAIL\t"))
+        jsonl_reader_.ReadTestOutput(line.substr(0, kSystemLineMax), file_.line_number);
+    if (file_.is_jsonl || line.size() < kSystemLineMin) return;
+    if (!file_.begins_at) FindFirstTimestamp(line);
+    ReadSystemLine(UnescapeDockerLine(line.substr(0, kSystemLineMax), unescaped_), previous_line);
 }
 
-void LogReader::ReadSystemLine(std::string_view line, std::string_view previous) {
-    patterns_.Match(line, matches_);
+void LogReader::FindFirstTimestamp(std::string_view line) {
+    constexpr std::uint64_t kLinesSearched = 100;
+    if (file_.line_number > kLinesSearched) return;
+    // The "name: value" lines of a banner may hold other times, such as that of the build.
+    if (line.find(": ") <= line.find_first_of("0123456789")) return;
+    if (const auto first = ParseLinePrefix(line, now_).timestamp) file_.begins_at = first->at;
+}
+
+void LogReader::ReadJsonlLine(std::string_view line) {
+    const LocalizedText error = jsonl_reader_.ReadTraceLine(line, file_.line_number);
+    if (error.empty()) {
+        if (!file_.is_jsonl && file_.early_lines > 0)
+            jsonl_reader_.IgnoreEarlyLines(file_.first_early_line, file_.early_lines);
+        file_.recognized = file_.is_jsonl = true;
+    } else if (file_.invalid_lines++ == 0) {
+        file_.first_error = FormatText(
+            _("{file}: line {line}: {sentence}"),
+            {{"file", file_names_.back()}, {"line", file_.line_number}, {"sentence", error}});
+    }
+}
+
+void LogReader::ReadSystemLine(std::string_view line, std::string_view previous_line) {
+    matcher_.Match(line, matches_);
     // The Go runtime writes these without a prefix. They are too short for a pattern.
     if (matches_.empty() && (line.starts_with("panic: ") || line.starts_with("fatal error: ")))
         matches_.push_back({.system = &kAnyProgram, .row = kAnyProgram.lines.data()});
     if (matches_.empty()) return;
     const LogFormat& system = *matches_[0].system;
     if (&system == &kUnsupported) {
-        file_.unsupported =
-            system.products[static_cast<std::size_t>(matches_[0].row - system.lines.data())].name;
+        const auto product = static_cast<std::size_t>(matches_[0].row - system.lines.data());
+        file_.unsupported_system = system.products[product].name;
         return;
     }
-    LinePrefix head = ParseLinePrefix(line, now_);
+    LinePrefix prefix = ParseLinePrefix(line, now_);
     // A crash report has no timestamp, so the line before it is the best guess.
-    if (&system == &kAnyProgram && !head.timestamp)
-        head.timestamp = ParseLinePrefix(previous.substr(0, kLineOfSystem), now_).timestamp;
-    LogSegment* const segment = PlaceLine(system, line, head);
+    if (&system == &kAnyProgram && !prefix.timestamp)
+        prefix.timestamp = ParseLinePrefix(previous_line.substr(0, kSystemLineMax), now_).timestamp;
+    LogSegment* const segment = AssignToSegment(system, line, prefix);
     if (segment == nullptr) return;
-    if (!std::exchange(file_.known, true)) jsonl_reader_.IgnoreTestOutput();
+    if (!std::exchange(file_.recognized, true)) jsonl_reader_.IgnoreTestOutput();
     const LogTimestamp timestamp =
-        head.timestamp.value_or(LogTimestamp{.zone = segment->zone, .whole_seconds = true});
+        prefix.timestamp.value_or(LogTimestamp{.zone = segment->zone, .whole_seconds = true});
     segment->zone = timestamp.zone;
     // Timestamps of different hosts are not comparable.
-    if (head.timestamp && segment->host == segments_[file_.first_segment].host) {
-        const Micros step = timestamp.at - std::exchange(file_.last_at, timestamp.at);
-        if (step > 0) file_.forwards += 1;
-        if (step <= (timestamp.whole_seconds ? -kSecond : -20 * kMillisecond)) file_.backwards += 1;
-    }
-    KeepMatches(*segment, line, timestamp);
+    if (prefix.timestamp && segment->host == segments_[file_.first_segment].host)
+        CountTimeStep(timestamp);
+    AddMatchedEvents(*segment, line, timestamp);
 }
 
-LogSegment* LogReader::PlaceLine(const LogFormat& system, std::string_view line,
-                                 const LinePrefix& head) {
-    constexpr std::size_t kLinesWithMarks = 100;
-    const NameId host = NameOf(head.host);
-    const NameId program = NameOf(head.program);
-    const auto at = head.timestamp ? std::optional(head.timestamp->at) : std::nullopt;
-    const LogFormat* writer = &system;
-    for (std::size_t i = segments_.size(); writer == &kAnyProgram; --i) {
-        if (i == file_.first_segment) return nullptr;
-        const LogSegment& known = segments_[i - 1];
-        if (known.host == host && known.program == program) writer = known.system;
-    }
-    LogSegment& segment = SegmentFor(writer, host, program, at);
+void LogReader::CountTimeStep(const LogTimestamp& timestamp) {
+    // Concurrent threads write their lines slightly out of order.
+    const Micros tolerance = timestamp.whole_seconds ? kSecond : 20 * kMillisecond;
+    const Micros step = timestamp.at - std::exchange(file_.last_timestamp, timestamp.at);
+    if (step > 0) file_.forward_steps += 1;
+    if (step <= -tolerance) file_.backward_steps += 1;
+}
+
+// ---- Segments ----
+
+LogSegment* LogReader::AssignToSegment(const LogFormat& system, std::string_view line,
+                                       const LinePrefix& prefix) {
+    constexpr std::size_t kLinesWithMarks = 100;  // Only these are searched for `Product::marks`.
+    const NameId host = Intern(prefix.host);
+    const NameId program = Intern(prefix.program);
+    const LogFormat* const format = &system == &kAnyProgram ? LastFormatOf(host, program) : &system;
+    if (format == nullptr) return nullptr;
+    const auto at = prefix.timestamp ? std::optional(prefix.timestamp->at) : std::nullopt;
+    LogSegment& segment = SegmentFor(format, host, program, at);
     if (++segment.lines <= kLinesWithMarks)
-        segment.product = ProductOf(*writer, line, segment.product);
-    segment.year_assumed |= head.year_assumed;
-    if (!year_error_) year_error_ = head.year_error;
+        segment.product = ProductOf(*format, line, segment.product);
+    segment.year_assumed |= prefix.year_assumed;
+    if (!year_error_) year_error_ = prefix.year_error;
     return &segment;
 }
 
-void LogReader::KeepMatches(LogSegment& segment, std::string_view line, LogTimestamp timestamp) {
-    using enum LogEventKind;
-    const LogFormat& system = *segment.system;
-    NameId group = 0;
-    if (system.group_of != nullptr) {
-        const std::string name = matches_[0].system == &system ? system.group_of(line) : "";
-        group = NameOf(name);
-        if (group == 0 && !name.empty()) return;
-        if (group == 0) group = NameOf(system.group_of(files_.back()));
+const LogFormat* LogReader::LastFormatOf(NameId host, NameId program) const {
+    for (std::size_t i = segments_.size(); i-- > file_.first_segment;) {
+        if (segments_[i].host == host && segments_[i].program == program)
+            return segments_[i].system;
     }
-    std::uint64_t said = 0;
-    for (const LineMatch& match : matches_) {
-        const std::uint64_t kind = std::uint64_t{1} << static_cast<unsigned>(match.row->event_kind);
-        if ((std::exchange(said, said | kind) & kind) != 0 && match.row->event_kind != kNamesServer)
-            continue;
-        NamedLogEvent named{{.at = timestamp.at,
-                             .length = match.length,
-                             .term = match.term,
-                             .last_log_term = match.last_log_term,
-                             .earlier_term = match.earlier_term,
-                             .event_kind = match.row->event_kind,
-                             .detail = match.row->detail,
-                             .voters = match.voters,
-                             .whole_seconds = timestamp.whole_seconds},
-                            IsWildcard(match.self) ? 0 : NameOf(match.self),
-                            NameOf(match.peer),
-                            NameOf(match.label),
-                            group};
-        if (named.self != 0) segment.self = named.self;
-        const NameId subject = named.peer != 0 ? named.peer : segment.self;
-        const NameId alias = NameOf(match.alias);
-        if (subject != 0 && alias != 0 && names_.aliases.size() < kLoggedNamesMax)
-            names_.aliases.insert({subject, alias});
-        if (named.peer != 0 && named.label != 0) names_.labels[named.peer] = named.label;
-        LogEvent& log_event = named.log_event;
-        if (log_event.Is(kAlias)) continue;
-        if (log_event.Is(kConnectionError) && !ClassifyConnectionError(line, log_event)) continue;
-        if (system.refine_event != nullptr) system.refine_event(line, log_event);
-        Keep(segment, std::move(named));
-    }
+    return nullptr;
 }
 
-void LogReader::ReadJsonlLine(std::string_view text) {
-    const LocalizedText problem = jsonl_reader_.ReadTraceLine(text, file_.line);
-    if (problem.empty()) {
-        if (!file_.is_jsonl && file_.early_lines > 0)
-            jsonl_reader_.IgnoreEarlyLines(file_.first_early_line, file_.early_lines);
-        file_.known = file_.is_jsonl = true;
-    } else if (file_.problems++ == 0) {
-        file_.first_problem =
-            FormatText(_("{file}: line {line}: {sentence}"),
-                       {{"file", files_.back()}, {"line", file_.line}, {"sentence", problem}});
-    }
-}
-
-NameId LogReader::NameOf(std::string_view text) {
-    if (text.empty()) return 0;
-    if (const auto known = name_ids_.find(text); known != name_ids_.end()) return known->second;
-    // Names are printed, so reject control characters and terminal escape sequences.
-    const bool plain = std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
-    // Addresses with ephemeral ports must leave room for ids and groups.
-    const std::size_t most = Mentions(text, ":") ? kLoggedNamesMax / 2 : kLoggedNamesMax;
-    if (!plain || names_.texts.size() >= most) return 0;
-    const auto id = static_cast<NameId>(names_.texts.size());
-    return name_ids_[names_.texts.emplace_back(text)] = id;
-}
-
-// Returns the segment for the next line. A jump back in time starts a new segment, since it means
-// that another server's log was concatenated.
 LogSegment& LogReader::SegmentFor(const LogFormat* system, NameId host, NameId program,
                                   std::optional<Micros> at) {
-    const bool full = segments_.size() >= kSegmentsMax;
+    const bool at_limit = segments_.size() >= kSegmentsMax;
     for (std::size_t i = segments_.size(); i-- > file_.first_segment;) {
         LogSegment& segment = segments_[i];
         if (segment.system != system) continue;
-        if (!full && (segment.host != host || segment.program != program)) continue;
+        if (!at_limit && (segment.host != host || segment.program != program)) continue;
         if (at && !segment.has_timestamps) {
             for (NamedLogEvent& named : segment.log_events) named.log_event.at = *at;
             segment.has_timestamps = true;
             segment.period = {*at, *at};
         }
-        const bool back = at && !segment.log_events.empty() &&
-                          *at < segment.log_events.back().log_event.at - 2 * kSecond;
-        if (!back || full) return segment;
+        // A jump back in time means that another server's log was concatenated.
+        const bool jumps_back = at && !segment.log_events.empty() &&
+                                *at < segment.log_events.back().log_event.at - 2 * kSecond;
+        if (!jumps_back || at_limit) return segment;
         break;
     }
-    const auto file = static_cast<std::uint32_t>(files_.size() - 1);
+    const auto file = static_cast<std::uint32_t>(file_names_.size() - 1);
     return segments_.emplace_back(LogSegment{.system = system,
                                              .file = file,
                                              .host = host,
@@ -356,48 +381,91 @@ LogSegment& LogReader::SegmentFor(const LogFormat* system, NameId host, NameId p
                                              .period = {at.value_or(0), at.value_or(0)}});
 }
 
-void LogReader::Keep(LogSegment& segment, NamedLogEvent named) {
+// ---- Events ----
+
+void LogReader::AddMatchedEvents(LogSegment& segment, std::string_view line,
+                                 const LogTimestamp& timestamp) {
+    using enum LogEventKind;
+    const LogFormat& system = *segment.system;
+    const std::optional<NameId> group = GroupOf(system, line);
+    if (!group) return;
+    std::bitset<64> kinds_matched;  // By `LogEventKind`. Only the first match of a kind counts.
+    for (const LineMatch& match : matches_) {
+        const auto kind = static_cast<std::size_t>(match.row->event_kind);
+        if (kinds_matched.test(kind) && match.row->event_kind != kNamesServer) continue;
+        kinds_matched.set(kind);
+        NamedLogEvent named{.log_event = EventOf(match, timestamp),
+                            .self = IsWildcard(match.self) ? 0 : Intern(match.self),
+                            .peer = Intern(match.peer),
+                            .label = Intern(match.label),
+                            .group = *group};
+        LearnNames(segment, named, Intern(match.alias));
+        LogEvent& log_event = named.log_event;
+        if (log_event.Is(kAlias)) continue;
+        if (log_event.Is(kConnectionError) && !ClassifyConnectionError(line, log_event)) continue;
+        if (system.refine_event != nullptr) system.refine_event(line, log_event);
+        AddEvent(segment, std::move(named));
+    }
+}
+
+std::optional<NameId> LogReader::GroupOf(const LogFormat& system, std::string_view line) {
+    if (system.group_of == nullptr) return 0;
+    const std::string name = matches_[0].system == &system ? system.group_of(line) : "";
+    if (name.empty()) return Intern(system.group_of(file_names_.back()));
+    const NameId group = Intern(name);
+    return group != 0 ? std::optional(group) : std::nullopt;
+}
+
+void LogReader::LearnNames(LogSegment& segment, const NamedLogEvent& named, NameId alias) {
+    if (named.self != 0) segment.self = named.self;
+    const NameId subject = named.peer != 0 ? named.peer : segment.self;
+    if (subject != 0 && alias != 0 && names_.aliases.size() < kLoggedNamesMax)
+        names_.aliases.insert({subject, alias});
+    if (named.peer != 0 && named.label != 0) names_.labels[named.peer] = named.label;
+}
+
+NameId LogReader::Intern(std::string_view name) {
+    if (name.empty()) return 0;
+    if (const auto found = name_ids_.find(name); found != name_ids_.end()) return found->second;
+    // Names are printed, so reject control characters and terminal escape sequences.
+    const bool printable = std::ranges::all_of(name, [](char c) { return c >= ' ' && c <= '~'; });
+    // Addresses with ephemeral ports must leave room for ids and groups.
+    const std::size_t limit = Mentions(name, ":") ? kLoggedNamesMax / 2 : kLoggedNamesMax;
+    if (!printable || names_.texts.size() >= limit) return 0;
+    const auto id = static_cast<NameId>(names_.texts.size());
+    return name_ids_[names_.texts.emplace_back(name)] = id;
+}
+
+void LogReader::AddEvent(LogSegment& segment, NamedLogEvent named) {
     LogEvent& log_event = named.log_event;
     auto& log_events = segment.log_events;
     log_event.file = segment.file;
-    log_event.line = file_.line;
+    log_event.line = file_.line_number;
+    // Within a segment, time never decreases.
     if (!log_events.empty()) log_event.at = std::max(log_event.at, log_events.back().log_event.at);
     log_event.at = std::max(log_event.at, segment.period.from);
     segment.period.until = std::max(segment.period.until, log_event.at);
-    // Keep only the first and the last of a run of repeated connection errors.
-    for (std::size_t back = 1;
-         IsRepeatingError(log_event) && back <= std::min<std::size_t>(log_events.size(), 8);
-         ++back) {
-        const auto before = log_events.end() - static_cast<std::ptrdiff_t>(back);
-        if (!IsRepeatingError(before->log_event) ||
-            log_event.at - before->log_event.at > 12 * kSecond)
-            break;
-        if (before->peer != named.peer || before->group != named.group ||
-            before->log_event.event_kind != log_event.event_kind ||
-            (log_event.Is(LogEventKind::kError) && before->log_event.detail != log_event.detail))
-            continue;
-        log_event.repeats = before->log_event.repeats + log_event.at - before->log_event.at + 1;
-        if (before->log_event.repeats == 0) break;
-        log_events.erase(before);
-        kept_ -= 1;
-        break;
-    }
+    if (CollapseRepeatedError(log_events, named)) event_count_ -= 1;
     log_events.push_back(std::move(named));
-    if (++kept_ < kLogEventsMax) return;
+    if (++event_count_ >= kLogEventsMax) DropOldestEvents();
+}
+
+void LogReader::DropOldestEvents() {
     LogSegment& longest = *std::ranges::max_element(
-        segments_, {}, [](const LogSegment& one) { return one.log_events.size(); });
-    auto& most = longest.log_events;
-    const std::size_t oldest = most.size() / 4;
-    most.erase(most.begin(), most.begin() + static_cast<std::ptrdiff_t>(oldest));
-    kept_ -= oldest;
-    longest.period.from = most.front().log_event.at;
+        segments_, {}, [](const LogSegment& segment) { return segment.log_events.size(); });
+    auto& log_events = longest.log_events;
+    const std::size_t count = log_events.size() / 4;
+    log_events.erase(log_events.begin(), log_events.begin() + static_cast<std::ptrdiff_t>(count));
+    event_count_ -= count;
+    longest.period.from = log_events.front().log_event.at;
+    // Keep `EndFile` from extending the period back over the dropped events.
     file_.begins_at = std::numeric_limits<Micros>::max();
-    forgot_ = true;
+    dropped_events_ = true;
 }
 
 LogImport LogReader::Finish() {
     EndFile();
-    if (forgot_) {
+    if (dropped_events_) {
         caveats_.emplace_back(
             _("the logs are too long, so their beginnings were skipped; pass those parts "
               "separately to analyze them"));
@@ -408,10 +476,10 @@ LogImport LogReader::Finish() {
         segment.period = {segment.period.from + *year_error_, segment.period.until + *year_error_};
         for (NamedLogEvent& named : segment.log_events) named.log_event.at += *year_error_;
     }
-    LogImport reading{.caveats = std::move(caveats_), .refusal = std::move(refusal_)};
-    jsonl_reader_.Finish(reading);
-    BuildTraces(segments_, names_, files_, reading);
-    return reading;
+    LogImport result{.caveats = std::move(caveats_), .refusal = std::move(refusal_)};
+    jsonl_reader_.Finish(result);
+    BuildTraces(segments_, names_, file_names_, result);
+    return result;
 }
 
 }  // namespace raft::log_analysis

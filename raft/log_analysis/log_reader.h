@@ -1,4 +1,9 @@
 // Streaming reader that extracts the Raft events from log files of any size in one pass.
+//
+// Chunks of bytes are split into lines. A line of a JSON trace goes to `JsonlReader`. Any other
+// line is matched against the patterns of all systems, and each match becomes an event in a
+// `LogSegment`, which holds the lines of one writer in one file. `BuildTraces` combines the
+// segments.
 #pragma once
 
 #include <cstdint>
@@ -34,67 +39,96 @@ class LogReader {
     // can be skipped.
     bool Feed(std::string_view bytes);
     // Returns whether any line of the current file has been recognized so far.
-    [[nodiscard]] bool file_is_known() const { return file_.known; }
+    [[nodiscard]] bool file_is_recognized() const { return file_.recognized; }
     // Returns whether the current file is an archive. `Finish` reports it.
-    [[nodiscard]] bool file_is_archive() const { return !file_.archive.empty(); }
+    [[nodiscard]] bool file_is_archive() const { return !file_.archive_kind.empty(); }
     // Builds the traces. Call once, after the last file.
     [[nodiscard]] LogImport Finish();
 
   private:
-    void EndFile();  // Adds the file's caveats; drops its events if they are out of time order.
-    // `previous` is the last line before it that is not empty.
-    void ReadLine(std::string_view line, std::string_view previous);
-    void ReadSystemLine(std::string_view line, std::string_view previous);
-    // Returns the segment of a matching line, with its period and product updated. Returns null for
-    // a line of any program that follows no line of a known one.
-    LogSegment* PlaceLine(const LogFormat& system, std::string_view line, const LinePrefix& head);
-    void KeepMatches(LogSegment& segment, std::string_view line, LogTimestamp timestamp);
-    void ReadJsonlLine(std::string_view line);
-    // Interns a name. Returns 0 if it is empty or unprintable, or if the table is full.
-    NameId NameOf(std::string_view text);
-    // Finds or starts a segment. Gives the time `at` to its events if they had no timestamps.
-    LogSegment& SegmentFor(const LogFormat* system, NameId host, NameId program,
-                           std::optional<Micros> at);
-    // Appends the event. Collapses repeated errors, and drops old events at `kLogEventsMax`.
-    void Keep(LogSegment& segment, NamedLogEvent named);
-
     // Parser state of the current file.
     struct File {
-        std::uint64_t line = 0;
-        std::string unfinished{};           // Start of an incomplete line, possibly truncated.
-        std::uint64_t unfinished_size = 0;  // Its length before truncation.
-        std::size_t first_segment = 0;
-        Micros last_at = 0;                 // Timestamp of the last recognized line.
-        std::uint64_t forwards = 0;         // How often the timestamps increased.
-        std::uint64_t backwards = 0;        // How often they decreased.
+        std::uint64_t line_number = 0;        // Of the line being read, from 1.
+        std::string partial_line{};           // The line that the last chunk ended in, truncated.
+        std::uint64_t partial_line_size = 0;  // Its length before truncation.
+        std::string last_line{};  // The last nonempty line that ended before this chunk's lines.
+        std::size_t first_segment = 0;  // The file's segments are those from this index on.
+
         std::optional<Micros> begins_at{};  // Timestamp of the first line, recognized or not.
-        std::string last_line{};
-        std::string_view archive{};      // The kind of archive that it is, if any.
-        std::string_view unsupported{};  // An unsupported system whose lines it holds, if any.
-        bool known = false;
+        Micros last_timestamp = 0;          // Of the last recognized line.
+        std::uint64_t forward_steps = 0;    // How often the timestamps increased.
+        std::uint64_t backward_steps = 0;   // How often they decreased.
+
+        std::string_view archive_kind{};        // Empty unless the file is an archive.
+        std::string_view unsupported_system{};  // Empty unless it has lines of such a system.
+        bool recognized = false;  // It has a line of a supported system or of a JSON trace.
+
         bool is_jsonl = false;
         // Lines that would count in a JSON trace, but came before any line that identifies one.
         std::uint64_t early_lines = 0;
         std::uint64_t first_early_line = 0;
-        std::uint64_t problems = 0;
-        LocalizedText first_problem{};
+        std::uint64_t invalid_lines = 0;  // Of a JSON trace.
+        LocalizedText first_error{};      // What is wrong with the first of those.
     };
 
+    // ---- Files ----
+
+    void EndFile();  // Adds the file's caveats; drops its events if they are out of time order.
+    [[nodiscard]] bool FileHasOneSegment() const;
+    [[nodiscard]] bool FileIsReversed() const;  // Whether its newest line appears to come first.
+    void ReportUnreadLines();  // Adds caveats on invalid lines, or on why nothing was recognized.
+
+    // ---- Lines. `previous_line` is the last nonempty line before `line`. ----
+
+    void ReadLine(std::string_view line, std::string_view previous_line);
+    void FindFirstTimestamp(std::string_view line);  // May set `File::begins_at`.
+    void ReadJsonlLine(std::string_view line);
+    void ReadSystemLine(std::string_view line, std::string_view previous_line);
+    void CountTimeStep(const LogTimestamp& timestamp);  // For `FileIsReversed`.
+
+    // ---- Segments ----
+
+    // Returns the segment of a line that matches a pattern of `system`, and updates its product.
+    // Returns null for a line of `kAnyProgram` that follows no recognized line of its writer.
+    LogSegment* AssignToSegment(const LogFormat& system, std::string_view line,
+                                const LinePrefix& prefix);
+    // Returns the format of this writer's last segment in the current file, or null.
+    [[nodiscard]] const LogFormat* LastFormatOf(NameId host, NameId program) const;
+    // Finds or starts a segment. Gives the time `at` to its events if they had no timestamps.
+    LogSegment& SegmentFor(const LogFormat* system, NameId host, NameId program,
+                           std::optional<Micros> at);
+
+    // ---- Events ----
+
+    // Adds the events of `matches_`, which are the matches of `line`.
+    void AddMatchedEvents(LogSegment& segment, std::string_view line,
+                          const LogTimestamp& timestamp);
+    // Returns the Raft group that the line, or else the file's name, gives; 0 for all groups.
+    // Returns nullopt if the line names a group that cannot be interned.
+    std::optional<NameId> GroupOf(const LogFormat& system, std::string_view line);
+    // Records the names that an event gives to its writer or its peer.
+    void LearnNames(LogSegment& segment, const NamedLogEvent& named, NameId alias);
+    // Returns the id of a name; 0 if it is empty or unprintable, or if the table is full.
+    NameId Intern(std::string_view name);
+    // Appends the event. Collapses repeated errors, and drops old events at `kLogEventsMax`.
+    void AddEvent(LogSegment& segment, NamedLogEvent named);
+    void DropOldestEvents();  // The first quarter of the longest segment.
+
     Micros now_;
-    PatternMatcher patterns_{};
+    PatternMatcher matcher_{};
     JsonlReader jsonl_reader_{};
-    std::vector<std::string> files_{};
+    std::vector<std::string> file_names_{};
     File file_{};
     LoggedNames names_{};
     std::map<std::string_view, NameId> name_ids_{};
     std::deque<LogSegment> segments_{};
-    std::size_t kept_ = 0;                // Number of events in all segments.
-    bool forgot_ = false;                 // Whether old events were dropped.
+    std::size_t event_count_ = 0;  // In all segments.
+    bool dropped_events_ = false;
     std::optional<Micros> year_error_{};  // See `LinePrefix`.
     std::vector<LocalizedText> caveats_{};
     LocalizedText refusal_{};           // See `LogImport`.
     std::vector<LineMatch> matches_{};  // Scratch space for one line.
-    std::string plain_{};               // Scratch space for one unescaped line.
+    std::string unescaped_{};           // Scratch space for one line.
 };
 
 }  // namespace raft::log_analysis
