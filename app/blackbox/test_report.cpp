@@ -5,16 +5,19 @@
 #include <map>
 #include <set>
 #include <sstream>
+#include <utility>
 #include <vector>
 
 #include "app/os/json_line.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
-#include "raft/sim/script/trace_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/recorded_trace.h"
 
 namespace app::blackbox {
 
 using raft::PrintServer;
+using raft::sim::RecordedTrace;
 
 namespace {
 
@@ -192,10 +195,10 @@ LocalizedText FailureSentence(const TestFailure& failure) {
                       {{"name", failure.name}, {"detail", failure.detail}});
 }
 
-// Writes one `seen` line per turn. Turns are evenly spaced, since a run has no global clock.
-class TraceWriter {
+// Records one observation per turn. Turns are evenly spaced, since a run has no global clock.
+class TestReplayBuilder {
   public:
-    TraceWriter(const TestRun& test_run, Language language)
+    TestReplayBuilder(const TestRun& test_run, Language language)
         : test_run_(test_run), language_(language), reported_(TurnsToReport(test_run)) {
         // A stalled recovery phase only repeats itself, so truncate it.
         constexpr std::size_t kStalledRecoveryTurnsMax = 60;
@@ -204,20 +207,29 @@ class TraceWriter {
             std::min(reported_.size(), test_run.plan().steps.size() + kStalledRecoveryTurnsMax));
     }
 
-    std::string Write() {
-        text_ = "cluster " + std::to_string(test_run_.ids().size()) + "\nrecorded logs\n";
+    RecordedTrace Build() {
+        const LocalizedText title =
+            FormatText(_("Seed {seed}: {name}"),
+                       {{"seed", test_run_.plan().seed}, {"name", test_run_.failure()->name}});
+        replay_ = {.title = title.In(language_),
+                   .view = "diagram",
+                   .servers = test_run_.plan().servers,
+                   .begin = {.logs = true}};
         for (const NodeId id : test_run_.ids()) {
-            Add({.server = id,
-                 .state = ObservedServerState::kFollower,
-                 .text = LocalizedText(InputSentence(test_run_, {.server = id}).In(language_))});
+            replay_.Add(now_,
+                        Observation{.server = id,
+                                    .state = ObservedServerState::kFollower,
+                                    .text = LocalizedText(
+                                        InputSentence(test_run_, {.server = id}).In(language_))});
         }
         Say(_("A test run of your server, with the messages that were delivered. Steps are drawn "
               "10 ms apart, however long they took.")
                 .In(language_));
-        for (std::size_t position = 0; position < reported_.size(); ++position) WriteTurn(position);
-        text_ += "run " + raft::sim::PrintDuration(kTurnSpacing) + "\n";
+        for (std::size_t position = 0; position < reported_.size(); ++position)
+            RecordTurn(position);
+        now_ += kTurnSpacing;
         Say(FailureSentence(*test_run_.failure()).In(language_));
-        return text_ + "pause-here\n";
+        return std::move(replay_);
     }
 
   private:
@@ -235,12 +247,7 @@ class TraceWriter {
     }
 
     void Say(const std::string& text) {
-        text_ += "say " + raft::sim::PrintText(OneLine(text)) + "\n";
-    }
-
-    void Add(const Observation& seen) {
-        text_ += seen.Text() + "\n";
-        lines_ += 1;
+        replay_.Add(now_, raft::sim::Say{LocalizedText(OneLine(text))});
     }
 
     // Includes the entries compacted into a snapshot, because traces have no snapshots.
@@ -273,19 +280,18 @@ class TraceWriter {
         return seen;
     }
 
-    void WriteTurn(std::size_t position) {
+    void RecordTurn(std::size_t position) {
         const ServerTurn& turn = test_run_.turns()[reported_[position]];
         const bool crashes = turn.step > 0 && turn.kind == TestStep::Kind::kCrash;
-        const std::string pause =
-            "run " + raft::sim::PrintDuration(crashes ? kTurnSpacing / 2 : kTurnSpacing) + "\n";
-        text_ += pause;
+        now_ += kTurnSpacing;
         if (crashes) {
-            Add({.server = turn.server,
-                 .state = ObservedServerState::kDown,
-                 .text = LocalizedText(FormatText(_("The process of {server} is killed."),
-                                                  {{"server", PrintServer(turn.server)}})
-                                           .In(language_))});
-            text_ += pause;
+            replay_.Add(now_ - kTurnSpacing / 2,
+                        Observation{.server = turn.server,
+                                    .state = ObservedServerState::kDown,
+                                    .text = LocalizedText(
+                                        FormatText(_("The process of {server} is killed."),
+                                                   {{"server", PrintServer(turn.server)}})
+                                            .In(language_))});
         }
         Observation seen = ChangesOf(turn);
         for (std::size_t later = position + 1; later < reported_.size(); ++later) {
@@ -297,15 +303,13 @@ class TraceWriter {
                                      static_cast<raft::Micros>(later - position) * kTurnSpacing,
                                      raft::sim::Inject{*known}});
         }
-        if (turn.message)
-            seen.because = lines_ - line_of_turn_[test_run_.posted()[*turn.message].turn];
-        if (seen.because > Observation::kBecauseMax) seen.because = 0;
         const std::string number = turn.recovery_ms ? "" : "(" + std::to_string(turn.step) + ") ";
         seen.text = LocalizedText(OneLine(number + InputSentence(test_run_, turn).In(language_) +
                                           " " + OutputSentences(turn, language_) +
                                           PrefixLines(" | ", turn.answer.stderr_text)));
-        line_of_turn_[reported_[position]] = lines_;
-        Add(seen);
+        const RecordedTrace::StepNumber cause =
+            turn.message ? step_of_turn_[test_run_.posted()[*turn.message].turn] : 0;
+        step_of_turn_[reported_[position]] = replay_.Add(now_, seen, cause);
         if (&turn != test_run_.FirstDeviation()) return;
         Say(PrintServer(turn.server) + ": " + DeviationText(turn, language_));
     }
@@ -313,9 +317,9 @@ class TraceWriter {
     const TestRun& test_run_;
     Language language_;
     std::vector<std::size_t> reported_;
-    std::string text_{};
-    std::uint32_t lines_ = 0;  // The number of `seen` lines so far.
-    std::map<std::size_t, std::uint32_t> line_of_turn_{};
+    RecordedTrace replay_{};
+    raft::Micros now_ = 0;
+    std::map<std::size_t, RecordedTrace::StepNumber> step_of_turn_{};
 };
 
 }  // namespace
@@ -387,12 +391,8 @@ std::string DeviationText(const ServerTurn& turn, Language language) {
 }
 
 std::string TestRunScript(const TestRun& test_run, Language language) {
-    const LocalizedText title =
-        FormatText(_("Seed {seed}: {name}"),
-                   {{"seed", test_run.plan().seed}, {"name", test_run.failure()->name}});
-    return "# title: " + title.In(language) + "\n# view: diagram\n" +
-           TraceWriter(test_run, language).Write() + "\n# For raftarium test --replay:\n" +
-           PlanText(test_run.plan());
+    return raft::sim::TraceScript(TestReplayBuilder(test_run, language).Build()) +
+           "\n# For raftarium test --replay:\n" + PlanText(test_run.plan());
 }
 
 }  // namespace app::blackbox

@@ -14,6 +14,7 @@
 #include "raft/log_analysis/log_analysis.h"
 #include "raft/protocol/message.h"
 #include "raft/protocol/safety.h"
+#include "raft/sim/script/recorded_trace.h"
 
 namespace raft::log_analysis {
 
@@ -91,8 +92,8 @@ struct JsonlRun {
 // Implements `AnalyzeTrace`.
 [[nodiscard]] LogAnalysis AnalyzeJsonlRun(const ClusterTrace& trace);
 // Implements `ReplayScript`, from the beginning of the run up to `until`.
-[[nodiscard]] std::string JsonlReplayScript(const ClusterTrace& trace, const LogAnalysis& analysis,
-                                            Micros until);
+[[nodiscard]] sim::RecordedTrace JsonlReplay(const ClusterTrace& trace, const LogAnalysis& analysis,
+                                             Micros until);
 // Returns one sentence on the result of the run, without the details of its failures. It never says
 // that a property holds if the test failed or a part of the trace was not read.
 [[nodiscard]] LocalizedText JsonlConclusion(const ClusterTrace& trace);

@@ -1,4 +1,4 @@
-// Writes a run of a JSON trace as `seen` commands, and checks its safety by executing them.
+// Converts a run of a JSON trace to observations, and checks its safety by executing them.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -13,8 +13,8 @@
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/token_reader.h"
-#include "raft/sim/script/trace_commands.h"
 
 namespace raft::log_analysis {
 
@@ -83,9 +83,9 @@ std::vector<std::string> NamesOfServers(const ClusterTrace& trace) {
     return names;
 }
 
-class JsonlScriptWriter {
+class JsonlReplayBuilder {
   public:
-    JsonlScriptWriter(const ClusterTrace& trace, const LogAnalysis& analysis, Micros until)
+    JsonlReplayBuilder(const ClusterTrace& trace, const LogAnalysis& analysis, Micros until)
         : trace_(trace),
           run_(*trace.run),
           names_(NamesOfServers(trace)),
@@ -96,19 +96,26 @@ class JsonlScriptWriter {
         for (const LeaderChange& change : analysis.changes) changes_[change.to.proof] = &change;
     }
 
-    std::string Write() {
-        WriteHead();
+    sim::RecordedTrace Build() {
+        SetHeader();
         for (const Step& step : Steps()) {
             if (step.line->at > until_) break;
-            RunTo(step.line->at);
-            std::visit([&](const auto* one) { WriteStep(*one); }, step.what);
+            now_ = std::max(now_, step.line->at);
+            std::visit([&](const auto* one) { Record(*one); }, step.what);
         }
-        RunTo(until_);
-        if (until_ == trace_.ends_at) WriteResult();
-        return text_ + "pause-here\n";
+        now_ = std::max(now_, until_);
+        replay_.ends_at = now_ + trace_.zone;
+        if (until_ == trace_.ends_at) RecordResult();
+        return std::move(replay_);
     }
 
   private:
+    using StepNumber = sim::RecordedTrace::StepNumber;
+
+    struct RoleChange {
+        Micros at = 0;
+        StepNumber step = 0;
+    };
     struct Step {
         const LogEvent* line = nullptr;
         std::variant<const JsonlTopology*, const LogEvent*, const JsonlMessage*, const JsonlNote*,
@@ -144,25 +151,24 @@ class JsonlScriptWriter {
         return message.ends_at ? *message.ends_at - at : 2 * (trace_.ends_at - at) + kMillisecond;
     }
 
-    void WriteHead() {
-        const sim::BeginTrace begin{.logs = run_.has_logs,
-                                    .names = names_,
-                                    .messages = !run_.messages.empty(),
-                                    .unchecked = run_.has_verdict,
-                                    .incomplete = !run_.complete || run_.ignored_lines > 0};
-        const bool entries = std::ranges::any_of(trace_.log_events, [](const LogEvent& event) {
+    void SetHeader() {
+        replay_.begin = {.logs = run_.has_logs,
+                         .names = names_,
+                         .messages = !run_.messages.empty(),
+                         .unchecked = run_.has_verdict,
+                         .incomplete = !run_.complete || run_.ignored_lines > 0};
+        const bool has_entries = std::ranges::any_of(trace_.log_events, [](const LogEvent& event) {
             return event.Is(LogEventKind::kChangesLog);
         });
-        const char* const view = begin.messages ? "diagram" : entries ? "logs" : "terms";
-        text_ = "# title: " + (trace_.group.empty() ? trace_.product : trace_.group) +
-                "\n# view: " + view + "\ncluster " + std::to_string(names_.size()) + "\n" +
-                begin.Text() + "\n";
-        std::string who;
+        replay_.title = trace_.group.empty() ? trace_.product : trace_.group;
+        replay_.view = replay_.begin.messages ? "diagram" : has_entries ? "logs" : "terms";
+        replay_.servers = static_cast<std::uint32_t>(names_.size());
+        std::string legend;
         for (const NodeId id : trace_.ids()) {
             if (PrintServer(id) != trace_[id].name)
-                who += (who.empty() ? "" : ", ") + PrintServer(id) + " = " + trace_[id].name;
+                legend += (legend.empty() ? "" : ", ") + PrintServer(id) + " = " + trace_[id].name;
         }
-        if (!who.empty()) text_ += "# In the commands below, " + who + ".\n";
+        if (!legend.empty()) replay_.comment = "In the commands below, " + legend + ".";
         LocalizedText intro = _("A recorded run of your own Raft.");
         if (!trace_.has_timestamps)
             intro =
@@ -174,42 +180,43 @@ class JsonlScriptWriter {
         Say(intro);
     }
 
-    void WriteResult() {
+    void RecordResult() {
         LocalizedText result = JsonlConclusion(trace_);
         bool told = false;
         for (const JsonlFailure& failure : run_.failures) {
             if (failure.source < JsonlFailure::Source::kVerdict) continue;
             const LocalizedText text(PrintableLine(failure.text.english(), 2 * kJsonlTextMax));
-            WriteFailure(failure, text, !failure.property && !told);
+            RecordFailure(failure, text, !failure.property && !told);
             if (!std::exchange(told, true)) result = FollowedBy(result, words_.Sentence(text, {}));
         }
         Say(result);
     }
 
-    void WriteFailure(const JsonlFailure& failure, const LocalizedText& text, bool fails) {
+    void RecordFailure(const JsonlFailure& failure, const LocalizedText& text, bool fails) {
         if (!failure.property && !fails) return;
         const NodeId server = failure.line.server != kNobody ? failure.line.server : last_server_;
-        WriteSeen({.server = server, .violates = failure.property, .fails = fails, .text = text});
+        RecordObservation(
+            {.server = server, .violates = failure.property, .fails = fails, .text = text});
     }
 
-    void WriteStep(const JsonlFailure& failure) { WriteFailure(failure, failure.text, false); }
+    void Record(const JsonlFailure& failure) { RecordFailure(failure, failure.text, false); }
 
-    void WriteStep(const JsonlNote& note) {
+    void Record(const JsonlNote& note) {
         if (note.line.server == kNobody) return Say(LocalizedText(note.text));
-        WriteSeen({.server = note.line.server, .text = LocalizedText(note.text)});
+        RecordObservation({.server = note.line.server, .text = LocalizedText(note.text)});
     }
 
-    void WriteStep(const JsonlMessage& message) {
+    void Record(const JsonlMessage& message) {
         const LogEvent& sent = message.sent;
         const std::string raw =
             message.fields.empty() ? "term " + std::to_string(sent.term) : message.fields;
-        WriteSeen({.server = sent.server,
-                   .sent = {{message.type, sent.peer, FlightTimeOf(message),
-                             sim::Inject{MessageOfJsonl(message)}, message.lost, raw}}});
+        RecordObservation({.server = sent.server,
+                           .sent = {{message.type, sent.peer, FlightTimeOf(message),
+                                     sim::Inject{MessageOfJsonl(message)}, message.lost, raw}}});
     }
 
-    // Writes a line for each server that is or was in a minority. All changed links touch one.
-    void WriteStep(const JsonlTopology& topology) {
+    // Records a step for each server that is or was in a minority. All changed links touch one.
+    void Record(const JsonlTopology& topology) {
         for (const NodeId id : trace_.ids()) {
             const bool cut = topology.IsInMinority(id);
             if (!cut && !network_.IsInMinority(id)) continue;
@@ -221,7 +228,7 @@ class JsonlScriptWriter {
             const MsgId words = peers.empty() ? _("{server} was disconnected from all others")
                                 : cut         ? _("{server} could now reach only {peers}")
                                               : _("{server} was connected to {peers} again");
-            WriteSeen(
+            RecordObservation(
                 {.server = id,
                  .state = cut ? sim::ObservedServerState::kCut : sim::ObservedServerState::kHealed,
                  .reaches = peers,
@@ -232,18 +239,19 @@ class JsonlScriptWriter {
         network_ = topology;
     }
 
-    void WriteStep(const LogEvent& event) {
+    void Record(const LogEvent& event) {
         if (event.Is(LogEventKind::kBootstraps)) return;
         sim::Observation seen = ObservationOfJsonl(run_, event);
         const auto change = changes_.find(&event);
         seen.text = change != changes_.end() ? words_.Describe(*change->second) : Describe(event);
-        if (event.Is(LogEventKind::kWins) && run_.messages.empty())
-            seen.because = LinesSince(campaign_lines_[event.server]);
-        WriteSeen(std::move(seen));
-        if (event.Is(LogEventKind::kCampaigns)) campaign_lines_[event.server] = lines_;
+        const bool after_campaign = event.Is(LogEventKind::kWins) && run_.messages.empty();
+        const StepNumber number =
+            RecordObservation(std::move(seen), after_campaign ? campaigns_[event.server] : 0);
+        if (event.Is(LogEventKind::kCampaigns)) campaigns_[event.server] = number;
         if (change == changes_.end()) return;
-        const LocalizedText what = InEveryLanguage(words_.Describe(*change->second, false));
-        text_ += sim::Footnote{event.server, event.at + trace_.zone, what}.Text() + "\n";
+        const LocalizedText sentence = InEveryLanguage(words_.Describe(*change->second, false));
+        replay_.Add(now_ + trace_.zone,
+                    sim::Footnote{event.server, event.at + trace_.zone, sentence});
     }
 
     [[nodiscard]] LocalizedText Describe(const LogEvent& event) const {
@@ -269,63 +277,40 @@ class JsonlScriptWriter {
             {&event});
     }
 
-    // Returns `Observation::because` for the next line, whose cause is `line`; 0 for none.
-    [[nodiscard]] std::uint32_t LinesSince(std::size_t line) const {
-        const std::size_t distance = lines_ + 1 - line;
-        return line > 0 && distance <= sim::Observation::kBecauseMax
-                   ? static_cast<std::uint32_t>(distance)
-                   : 0;
-    }
-
     // What a server does is attributed to a message that it receives at the same instant. What it
     // sends otherwise is attributed to a change of its role at that instant.
-    void WriteSeen(sim::Observation seen) {
+    StepNumber RecordObservation(sim::Observation seen, StepNumber cause = 0) {
         const bool external =
             seen.reaches || seen.state == sim::ObservedServerState::kDown || seen.fails;
-        seen.because_delivery =
-            !external && seen.because == 0 && deliveries_.contains({seen.server, now_});
-        auto& [role_at, role_line] = role_lines_[seen.server];
-        if (!seen.sent.empty() && role_at == now_ && LinesSince(role_line) > 0) {
-            seen.because = LinesSince(role_line);
-            seen.because_delivery = false;
-        }
+        seen.because_delivery = !external && deliveries_.contains({seen.server, now_});
+        RoleChange& role_change = role_changes_[seen.server];
+        if (!seen.sent.empty() && role_change.at == now_) cause = role_change.step;
         if (!seen.text.empty()) seen.text = InEveryLanguage(seen.text);
-        text_ += seen.Text() + "\n";
-        lines_ += 1;
+        const StepNumber number = replay_.Add(now_ + trace_.zone, seen, cause);
         last_server_ = seen.server;
-        if (!seen.term) return;
-        role_at = now_;
-        role_line = lines_;
+        if (seen.term) role_change = {now_, number};
+        return number;
     }
 
     void Say(const LocalizedText& text) {
-        text_ += "say " + sim::PrintPhrase(InEveryLanguage(text)) + "\n";
-    }
-
-    void RunTo(Micros at) {
-        while (now_ < at) {
-            const Micros length = std::min(at - now_, sim::kMaxDuration);
-            text_ += "run " + sim::PrintDuration(length) + "\n";
-            now_ += length;
-        }
+        replay_.Add(now_ + trace_.zone, sim::Say{InEveryLanguage(text)});
     }
 
     const ClusterTrace& trace_;
     const JsonlRun& run_;
     const std::vector<std::string> names_;
     const AnalysisReporter words_;
-    Micros now_;
+    Micros now_;  // On the trace's clock; adding `trace_.zone` gives the replay's time.
     Micros until_;
     std::map<const LogEvent*, const LeaderChange*> changes_{};  // By the winner's event.
     std::set<std::pair<NodeId, Micros>> deliveries_{};
 
-    // State of the script written so far. Its `seen` lines are numbered from 1.
-    std::string text_{};
+    // The replay so far, and what it has shown.
+    sim::RecordedTrace replay_{};
     JsonlTopology network_;
-    std::size_t lines_ = 0;
     NodeId last_server_{1};
-    std::map<NodeId, std::size_t> campaign_lines_{};
-    std::map<NodeId, std::pair<Micros, std::size_t>> role_lines_{};
+    std::map<NodeId, StepNumber> campaigns_{};     // The latest of each server.
+    std::map<NodeId, RoleChange> role_changes_{};  // The latest of each server.
 };
 
 }  // namespace
@@ -352,9 +337,9 @@ std::vector<JsonlFailure> CheckJsonlRun(const ClusterTrace& trace) {
     return failures;
 }
 
-std::string JsonlReplayScript(const ClusterTrace& trace, const LogAnalysis& analysis,
-                              Micros until) {
-    return JsonlScriptWriter(trace, analysis, until).Write();
+sim::RecordedTrace JsonlReplay(const ClusterTrace& trace, const LogAnalysis& analysis,
+                               Micros until) {
+    return JsonlReplayBuilder(trace, analysis, until).Build();
 }
 
 ConvertedTrace ScriptOfJsonTrace(std::string_view text) {

@@ -1,4 +1,5 @@
-// Writes a trace as `seen` commands, interleaved with inferred faults, and checks its safety.
+// Converts the logs of a real system to observations, interleaved with inferred faults, and checks
+// their safety.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -9,10 +10,9 @@
 #include "raft/log_analysis/jsonl_run.h"
 #include "raft/log_analysis/trace_scripts.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/print.h"
 #include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/token_reader.h"
-#include "raft/sim/script/trace_commands.h"
 
 namespace raft::log_analysis {
 
@@ -20,9 +20,10 @@ namespace {
 
 using sim::Observation;
 using sim::ObservedServerState;
+using StepNumber = sim::RecordedTrace::StepNumber;
 
 // Converts an event to a `seen` command, leaving the text empty.
-Observation SeenIn(const LogEvent& log_event) {
+Observation ObservationOf(const LogEvent& log_event) {
     using enum LogEventKind;
     Observation seen{.server = log_event.server};
     const bool follows = log_event.Is(kSeesLeader, kVotes) && log_event.term != 0 &&
@@ -39,12 +40,14 @@ Observation SeenIn(const LogEvent& log_event) {
     return seen;
 }
 
-class ReplayScriptWriter {
+// Collects steps from the log events and from the analysis, sorts them by time, and records them
+// with their causes.
+class SystemReplayBuilder {
   public:
-    ReplayScriptWriter(const ClusterTrace& trace, const LogAnalysis& analysis)
+    SystemReplayBuilder(const ClusterTrace& trace, const LogAnalysis& analysis)
         : trace_(trace), analysis_(analysis), reporter_(trace, true), own_(trace) {}
 
-    std::string Write(Micros from, Micros until) {
+    sim::RecordedTrace Build(Micros from, Micros until) {
         constexpr std::ptrdiff_t kLogEventsShown = 10'000;
         const auto& all = trace_.log_events;
         auto end = std::ranges::upper_bound(all, until, {}, &LogEvent::at);
@@ -53,38 +56,43 @@ class ReplayScriptWriter {
                                               std::max(from, end[-1].at - sim::kScriptTimeMax / 2),
                                               {}, &LogEvent::at);
         begin = end - std::min(end - begin, kLogEventsShown);
-        now_ = begin->at - 2 * trace_.election_timeout;
-        until_ = std::min(end[-1].at, now_ + sim::kScriptTimeMax / 2 + sim::kMaxDuration);
+        start_ = begin->at - 2 * trace_.election_timeout;
+        until_ = std::min(end[-1].at, start_ + sim::kScriptTimeMax / 2 + sim::kMaxDuration);
         AddLeaderBefore();
         AddFaults();
         AddLogEvents({begin, end});
         AddChanges();
         AddMessages();
         std::ranges::stable_sort(steps_, {}, &Step::at);
-        WriteHead();
-        for (Step& step : steps_) {
-            if (step.at <= until_ + CaptionDelay()) WriteStep(step);
+        SetHeader();
+        const Micros end_of_replay = until_ + CaptionDelay();
+        for (const Step& step : steps_) {
+            if (step.at > end_of_replay) break;
+            if (step.captioned_change != nullptr) {
+                RecordCaption(step.at, *step.captioned_change);
+            } else {
+                RecordObservation(step);
+            }
         }
-        RunTo(until_ + CaptionDelay());
-        Say(_("The logs end here. Click an event to see its causes."));
-        return text_ + "pause-here\n";
+        Say(end_of_replay, _("The logs end here. Click an event to see its causes."));
+        return std::move(replay_);
     }
 
   private:
     struct Step {
         Micros at = 0;
         Observation seen{};
-        const LogEvent* log_event = nullptr;  // Null if the step is inferred.
-        const LeaderChange* told = nullptr;   // If set, the step is a caption for this change.
+        const LogEvent* log_event = nullptr;             // Null if the step is inferred.
+        const LeaderChange* captioned_change = nullptr;  // If set, the step is only a caption.
     };
 
     // Captions are delayed by this much, so that the new leader is already shown as leader.
     [[nodiscard]] Micros CaptionDelay() const { return trace_.election_timeout / 4; }
 
-    void Conclude(Micros at, NodeId server, ObservedServerState state, LocalizedText text,
-                  std::optional<Term> term = {}) {
+    void AddInferredState(Micros at, NodeId server, ObservedServerState state, LocalizedText text,
+                          std::optional<Term> term = {}) {
         steps_.push_back(
-            {std::max(at, now_),
+            {std::max(at, start_),
              {.server = server, .state = state, .term = term, .text = std::move(text)}});
     }
     [[nodiscard]] LocalizedText About(NodeId server, const MsgId& words) const {
@@ -94,30 +102,31 @@ class ReplayScriptWriter {
     void AddLeaderBefore() {
         std::optional<LeaderTerm> before = analysis_.before;
         for (const LeaderChange& change : analysis_.changes) {
-            if (change.to.at < now_) before = change.to;
+            if (change.to.at < start_) before = change.to;
         }
         if (!before || before->leader == kNobody) return;
-        Conclude(now_, before->leader, ObservedServerState::kLeader,
-                 About(before->leader, _("{server} was already the leader.")), before->term);
+        AddInferredState(start_, before->leader, ObservedServerState::kLeader,
+                         About(before->leader, _("{server} was already the leader.")),
+                         before->term);
     }
 
     void AddFaults() {
         using Kind = Incident::Kind;
         for (const Incident& one : analysis_.incidents) {
-            if (one.until.value_or(now_) < now_ || one.from > until_ ||
+            if (one.until.value_or(start_) < start_ || one.from > until_ ||
                 one.kind == Kind::kFailedElections)
                 continue;
             // A follower did not answer its leader, and no line shows whether it was running.
             if (one.kind == Kind::kUnresponsive && one.count > 0 && trace_.HasLog(one.server) &&
                 own_.Of(one.server, one.from, *one.until).empty()) {
-                Conclude(one.from, one.server, ObservedServerState::kUnknown,
-                         reporter_.Describe(one));
-                Conclude(*one.until, one.server, ObservedServerState::kFollower,
-                         About(one.server, _("{server} was reachable again.")));
+                AddInferredState(one.from, one.server, ObservedServerState::kUnknown,
+                                 reporter_.Describe(one));
+                AddInferredState(*one.until, one.server, ObservedServerState::kFollower,
+                                 About(one.server, _("{server} was reachable again.")));
                 continue;
             }
             if (one.kind > Kind::kCutOff) {
-                steps_.push_back({std::max(one.from, now_),
+                steps_.push_back({std::max(one.from, start_),
                                   {.server = one.server, .text = reporter_.Describe(one)}});
                 continue;
             }
@@ -125,23 +134,23 @@ class ReplayScriptWriter {
                                               : one.kind == Kind::kStall
                                                   ? ObservedServerState::kPaused
                                                   : ObservedServerState::kCut;
-            Conclude(state == ObservedServerState::kDown ? EndOf(one) : one.from, one.server, state,
-                     reporter_.Describe(one));
+            AddInferredState(state == ObservedServerState::kDown ? TimeOfExit(one) : one.from,
+                             one.server, state, reporter_.Describe(one));
             if (!one.until) continue;
             if (state == ObservedServerState::kPaused)
-                Conclude(*one.until, one.server, ObservedServerState::kUp,
-                         About(one.server, _("{server} was running again.")));
+                AddInferredState(*one.until, one.server, ObservedServerState::kUp,
+                                 About(one.server, _("{server} was running again.")));
             if (state == ObservedServerState::kCut)
-                Conclude(*one.until, one.server, ObservedServerState::kHealed,
-                         About(one.server, _("{server} was connected again.")));
+                AddInferredState(*one.until, one.server, ObservedServerState::kHealed,
+                                 About(one.server, _("{server} was connected again.")));
             if (state == ObservedServerState::kDown && !trace_.HasLog(one.server))
-                LoseSightOf(one.server, *one.until);
+                AddUnknownState(one.server, *one.until);
         }
     }
 
     // Returns when the server went down. Follower timeouts show this earlier than refused
     // connections.
-    [[nodiscard]] Micros EndOf(const Incident& down) const {
+    [[nodiscard]] Micros TimeOfExit(const Incident& down) const {
         const auto next =
             std::ranges::lower_bound(analysis_.changes, down.from - kSecond, {},
                                      [](const LeaderChange& one) { return one.to.at; });
@@ -150,9 +159,9 @@ class ReplayScriptWriter {
         return its ? std::min(down.from, *next->reason.since) : down.from;
     }
 
-    void LoseSightOf(NodeId server, Micros at) {
-        Conclude(at, server, ObservedServerState::kUnknown,
-                 About(server, _("The state of {server} from here on is unknown.")), 0);
+    void AddUnknownState(NodeId server, Micros at) {
+        AddInferredState(at, server, ObservedServerState::kUnknown,
+                         About(server, _("The state of {server} from here on is unknown.")), 0);
     }
 
     // Adds a step per event, skipping events that only repeat the previous one.
@@ -177,7 +186,7 @@ class ReplayScriptWriter {
                               steps_.back().seen.state == ObservedServerState::kFollower &&
                               steps_.back().seen.term == log_event.term;
             if (said) continue;
-            Observation seen = SeenIn(log_event);
+            Observation seen = ObservationOf(log_event);
             seen.text = reporter_.Describe(log_event);
             if (seen.text.empty()) continue;
             places_[&log_event] = steps_.size();
@@ -188,22 +197,22 @@ class ReplayScriptWriter {
     void AddChanges() {
         for (const LeaderChange& change : analysis_.changes) {
             const LeaderTerm& to = change.to;
-            if (to.at < now_ || to.at > until_) continue;
+            if (to.at < start_ || to.at > until_) continue;
             const ChangeCause cause = change.reason.cause;
             if (cause == ChangeCause::kLogMissing || cause == ChangeCause::kLogEnds ||
                 cause == ChangeCause::kPauseOrPartition || cause == ChangeCause::kExitOrPartition ||
                 (change.from != kNobody && !trace_.HasLog(change.from) &&
                  cause < ChangeCause::kCrashed)) {
-                LoseSightOf(change.from, change.reason.since.value_or(to.at));
+                AddUnknownState(change.from, change.reason.since.value_or(to.at));
             }
             if (to.proof != nullptr && to.proof->Is(LogEventKind::kWins) &&
                 places_.contains(to.proof)) {
                 steps_[places_[to.proof]].seen.text = reporter_.Describe(change);
             } else if (to.leader != kNobody) {
-                Conclude(to.at, to.leader, ObservedServerState::kLeader, reporter_.Describe(change),
-                         to.term);
+                AddInferredState(to.at, to.leader, ObservedServerState::kLeader,
+                                 reporter_.Describe(change), to.term);
             }
-            steps_.push_back({.at = to.at + CaptionDelay(), .told = &change});
+            steps_.push_back({.at = to.at + CaptionDelay(), .captioned_change = &change});
         }
     }
 
@@ -234,96 +243,83 @@ class ReplayScriptWriter {
         }
     }
 
-    void WriteHead() {
-        sim::BeginTrace begin;
-        start_ = now_;
-        if (trace_.has_timestamps) begin.start = now_ + trace_.zone;
-        std::string who;
+    void SetHeader() {
+        replay_.title = reporter_.Title().english();
+        replay_.view = "terms";
+        replay_.servers = static_cast<std::uint32_t>(trace_.servers.size());
+        if (trace_.has_timestamps) replay_.begin.start = start_ + trace_.zone;
+        std::string legend;
         for (const NodeId id : trace_.ids()) {
-            begin.names.push_back(trace_[id].name);
-            who += (who.empty() ? "" : ", ") + reporter_.Name(id) + " = " + trace_[id].name;
+            replay_.begin.names.push_back(trace_[id].name);
+            legend += (legend.empty() ? "" : ", ") + reporter_.Name(id) + " = " + trace_[id].name;
         }
-        text_ = "# title: " + reporter_.Title().english() + "\n# view: terms\ncluster " +
-                std::to_string(begin.names.size()) + "\n" + begin.Text() + "\n";
-        Say(FormatText(
-            trace_.has_timestamps
-                ? _("From the logs of {who}, which stay on this machine. Time 0 is {time}.")
-                : _("From the logs of {who}, which stay on this machine. They have no timestamps, "
-                    "so only the order of events is accurate."),
-            {{"who", LocalizedText(who)}, {"time", reporter_.Time(now_)}}));
+        Say(start_,
+            FormatText(
+                trace_.has_timestamps
+                    ? _("From the logs of {who}, which stay on this machine. Time 0 is {time}.")
+                    : _("From the logs of {who}, which stay on this machine. They have no "
+                        "timestamps, "
+                        "so only the order of events is accurate."),
+                {{"who", LocalizedText(legend)}, {"time", reporter_.Time(start_)}}));
     }
 
-    void Say(const LocalizedText& text) {
-        text_ += "say " + sim::PrintPhrase(InEveryLanguage(text)) + "\n";
+    void Say(Micros at, const LocalizedText& text) {
+        replay_.Add(at - start_, sim::Say{InEveryLanguage(text)});
     }
 
-    void RunTo(Micros at) {
-        while (now_ < at) {
-            const Micros length = std::min(at - now_, sim::kMaxDuration);
-            text_ += "run " + sim::PrintDuration(length) + "\n";
-            now_ += length;
-        }
-    }
-
-    // Returns the number of the `seen` line that caused this event, or 0 if unknown.
-    std::size_t CauseOf(const LogEvent& log_event) {
+    // Returns the step that caused this event, or 0 if unknown.
+    StepNumber CauseOf(const LogEvent& log_event) {
         using enum LogEventKind;
         const auto since_win = [&](NodeId server, auto... kinds) {
-            const std::size_t line = std::max({last_[{server, kinds}]...});
-            return line >= last_[{leader_, kWins}] ? line : 0;
+            const StepNumber step = std::max({latest_[{server, kinds}]...});
+            return step >= latest_[{leader_, kWins}] ? step : 0;
         };
         if (log_event.Is(kWins))
             return since_win(log_event.server, kCampaigns, kAsksPreVote, kTimesOut);
         if (log_event.Is(kCampaigns, kAsksPreVote))
             return since_win(log_event.server, kTimesOut, kToldToCampaign);
-        if (log_event.Is(kTimesOut, kNoQuorum)) return leaders_fault_;
+        if (log_event.Is(kTimesOut, kNoQuorum)) return leader_fault_;
         if (log_event.Is(kToldToCampaign))
             return since_win(leader_, kTransfersLeadership, kTransfersToCompact);
         if (log_event.Is(kVotes, kRejectsVote, kKeepsLeader, kHigherTerm))
-            return last_[{log_event.peer, kTimesOut}];
-        if (log_event.Is(kCountsVote)) return last_[{log_event.peer, kVotes}];
-        return log_event.Is(kSeesLeader) ? last_[{log_event.peer, kWins}] : 0;
+            return latest_[{log_event.peer, kTimesOut}];
+        if (log_event.Is(kCountsVote)) return latest_[{log_event.peer, kVotes}];
+        return log_event.Is(kSeesLeader) ? latest_[{log_event.peer, kWins}] : 0;
     }
 
-    void WriteStep(Step& step) {
-        RunTo(step.at);
-        if (step.told != nullptr) {
-            const std::string time = reporter_.Time(step.told->to.at);
-            const LocalizedText what = reporter_.Describe(*step.told, false);
-            const LeaderTerm& to = step.told->to;
-            const NodeId server = to.leader != kNobody ? to.leader : step.told->from;
-            if (server != kNobody)
-                text_ += sim::Footnote{server, to.at - start_, InEveryLanguage(what)}.Text() + "\n";
-            return Say(time.empty() ? what
-                                    : FormatText(_("{source}: {sentence}"),
-                                                 {{"source", time}, {"sentence", what}}));
+    void RecordCaption(Micros at, const LeaderChange& change) {
+        const std::string time = reporter_.Time(change.to.at);
+        const LocalizedText sentence = reporter_.Describe(change, false);
+        const NodeId server = change.to.leader != kNobody ? change.to.leader : change.from;
+        if (server != kNobody) {
+            replay_.Add(at - start_,
+                        sim::Footnote{server, change.to.at - start_, InEveryLanguage(sentence)});
         }
-        Observation& seen = step.seen;
-        // Lines logged during a shutdown do not mark the server as up again.
-        const bool starts = step.log_event != nullptr &&
-                            step.log_event->Is(LogEventKind::kStarts, LogEventKind::kWins);
-        if (states_[seen.server] == ObservedServerState::kDown && step.log_event != nullptr &&
-            !starts)
-            seen.state.reset();
-        const std::size_t cause = step.log_event == nullptr ? 0 : CauseOf(*step.log_event);
-        if (cause > 0 && lines_ + 1 - cause <= Observation::kBecauseMax)
-            seen.because = static_cast<std::uint32_t>(lines_ + 1 - cause);
-        WriteSeen(seen);
-        if (step.log_event != nullptr) last_[{seen.server, step.log_event->event_kind}] = lines_;
-        if (seen.state && seen.state != ObservedServerState::kUnknown && seen.server == leader_ &&
-            leaders_fault_ == 0)
-            leaders_fault_ = lines_;
-        if (seen.state != ObservedServerState::kLeader) return;
-        leader_ = seen.server;
-        leaders_fault_ = 0;
+        Say(at, time.empty() ? sentence
+                             : FormatText(_("{source}: {sentence}"),
+                                          {{"source", time}, {"sentence", sentence}}));
     }
 
-    void WriteSeen(Observation& seen) {
+    void RecordObservation(const Step& step) {
+        const LogEvent* const log_event = step.log_event;
+        Observation seen = step.seen;
         seen.text = InEveryLanguage(seen.text);
-        text_ += seen.Text() + "\n";
-        lines_ += 1;
-        if (seen.state && *seen.state < ObservedServerState::kCut)
-            states_[seen.server] = seen.state;
+        // Lines logged during a shutdown do not mark the server as up again.
+        if (states_[seen.server] == ObservedServerState::kDown && log_event != nullptr &&
+            !log_event->Is(LogEventKind::kStarts, LogEventKind::kWins))
+            seen.state.reset();
+        const StepNumber number =
+            replay_.Add(step.at - start_, seen, log_event == nullptr ? 0 : CauseOf(*log_event));
+        if (log_event != nullptr) latest_[{seen.server, log_event->event_kind}] = number;
+        if (!seen.state) return;
+        if (*seen.state < ObservedServerState::kCut) states_[seen.server] = seen.state;
+        if (seen.state == ObservedServerState::kLeader) {
+            leader_ = seen.server;
+            leader_fault_ = 0;
+        } else if (seen.state != ObservedServerState::kUnknown && seen.server == leader_ &&
+                   leader_fault_ == 0) {
+            leader_fault_ = number;
+        }
     }
 
     const ClusterTrace& trace_;
@@ -332,25 +328,23 @@ class ReplayScriptWriter {
     const LogEventIndex own_;
     std::vector<Step> steps_{};
     std::map<const LogEvent*, std::size_t> places_{};  // Index into `steps_`, until sorted.
+    Micros start_ = 0;                                 // The trace's time at the replay's time 0.
     Micros until_ = 0;
 
-    // State of the script written so far. Its `seen` lines are numbered from 1.
-    std::string text_{};
-    Micros start_ = 0;  // The trace's time at the script's time 0.
-    Micros now_ = 0;
-    std::size_t lines_ = 0;
-    std::map<std::pair<NodeId, LogEventKind>, std::size_t> last_{};
+    // The replay so far, and what it has shown.
+    sim::RecordedTrace replay_{};
+    std::map<std::pair<NodeId, LogEventKind>, StepNumber> latest_{};  // Of each server and kind.
     std::map<NodeId, std::optional<ObservedServerState>> states_{};
     NodeId leader_{};
-    std::size_t leaders_fault_ = 0;
+    StepNumber leader_fault_ = 0;  // The first change of the leader's state since it won.
 };
 
 }  // namespace
 
 std::string ReplayScript(const ClusterTrace& trace, const LogAnalysis& analysis, Micros from,
                          Micros until) {
-    if (trace.run) return JsonlReplayScript(trace, analysis, until);
-    return ReplayScriptWriter(trace, analysis).Write(from, until);
+    return sim::TraceScript(trace.run ? JsonlReplay(trace, analysis, until)
+                                      : SystemReplayBuilder(trace, analysis).Build(from, until));
 }
 
 std::vector<TraceViolation> FindTraceViolations(const ClusterTrace& trace) {
@@ -371,7 +365,7 @@ std::vector<TraceViolation> FindTraceViolations(const ClusterTrace& trace) {
             log_event.term == 0)
             continue;
         std::size_t next = cluster.violations().size();
-        (void)cluster.Do(SeenIn(log_event));
+        (void)cluster.Do(ObservationOf(log_event));
         for (; next < cluster.violations().size(); ++next) {
             const Violation& violation = cluster.violations()[next];
             if (broken.insert(violation.property).second)

@@ -1,0 +1,49 @@
+// A recorded run of servers outside the simulator, and the script that replays it.
+//
+// Log analysis and the black-box testers each describe a run as a `RecordedTrace`. The rest of the
+// program sees only its script.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "raft/sim/cluster/command.h"
+#include "raft/sim/script/trace_commands.h"
+
+namespace raft::sim {
+
+// What was observed in a run, and when. Times count from the start of the script.
+struct RecordedTrace {
+    // The position of a step in `steps`, from 1; 0 for none.
+    using StepNumber = std::size_t;
+
+    struct Step {
+        Micros at = 0;
+        Command command{};  // An `Observation`, or another command that is allowed on a trace.
+        // For an `Observation`: the earlier one that caused it. It replaces the observation's own
+        // `because` and `because_delivery`, unless it is more than `kBecauseMax` observations back.
+        StepNumber cause = 0;
+    };
+
+    std::string title{};  // One line.
+    std::string view{};   // The name of the view that the script opens in, such as "diagram".
+    std::uint32_t servers = 0;
+    BeginTrace begin{};
+    std::string comment{};  // One line for readers of the script; may be empty.
+    // In script order. A step whose time has already passed runs at once.
+    std::vector<Step> steps{};
+    Micros ends_at = 0;  // The script runs until then, or until its last step if that is later.
+
+    // Appends a step and returns its number.
+    StepNumber Add(Micros at, const Command& command, StepNumber cause = 0) {
+        steps.push_back({at, command, cause});
+        return steps.size();
+    }
+};
+
+// Returns the script that replays `trace` and then pauses.
+[[nodiscard]] std::string TraceScript(const RecordedTrace& trace);
+
+}  // namespace raft::sim
