@@ -1,0 +1,33 @@
+// Tests the script that replays a recorded trace: its header, its waits and its causes.
+#include "raft/sim/script/recorded_trace.h"
+
+#include <doctest/doctest.h>
+
+#include <string>
+
+#include "raft/sim/script/lesson_commands.h"
+
+namespace raft::sim::recorded_trace_test {
+
+TEST_CASE("recorded trace: waits are split at the longest duration, and never go back") {
+    RecordedTrace trace{.title = "Night", .view = "terms", .servers = 3, .comment = "A note."};
+    trace.Add(kMaxDuration + kSecond, Observation{.server = NodeId{1}});
+    trace.Add(kSecond, Observation{.server = NodeId{2}});
+    trace.ends_at = kMaxDuration + 3 * kSecond;
+    CHECK(TraceScript(trace) ==
+          "# title: Night\n# view: terms\ncluster 3\nrecorded\n# A note.\n"
+          "run 3600s\nrun 1s\nseen S1\nseen S2\nrun 2s\npause-here\n");
+}
+
+TEST_CASE("recorded trace: a cause is counted in observations, and dropped if it is too far back") {
+    RecordedTrace trace{.servers = 3};
+    const auto cause = trace.Add(0, Observation{.server = NodeId{1}});
+    trace.Add(0, Say{LocalizedText("Not an observation.")});
+    for (std::uint32_t i = 0; i <= Observation::kBecauseMax; ++i)
+        trace.Add(0, Observation{.server = NodeId{2}, .because_delivery = true}, cause);
+    const std::string script = TraceScript(trace);
+    CHECK(script.find("observation.\"\nseen S2 because 1\n") != std::string::npos);
+    CHECK(script.ends_with("seen S2 because 256\nseen S2 because delivery\npause-here\n"));
+}
+
+}  // namespace raft::sim::recorded_trace_test
