@@ -230,8 +230,9 @@ class RuleTracer {
     template <class Verdict>
     bool Check(Rule rule, Verdict verdict, std::string values) {
         const RuleDecision& decision = SpecOf(verdict).decision;
-        const bool passed = decision.rule != rule || decision.outcome != kRejected;
-        Step(rule, passed ? kPassed : kRejected, std::move(values));
+        // GCC 12 crashes if a template relies on the `using enum` above.
+        const bool passed = decision.rule != rule || decision.outcome != RuleOutcome::kRejected;
+        Step(rule, passed ? RuleOutcome::kPassed : RuleOutcome::kRejected, std::move(values));
         if (!passed) Highlight(rule);
         return passed;
     }
