@@ -55,31 +55,31 @@ std::optional<ChangeKind> Autopilot::WantedFor(const Simulation& sim, const Node
                                                NodeId id) {
     const ClusterOptions& options = sim.options;
     const Micros now = leader.clock();
-    const auto has_been = [&](bool fit, Micros length) {
+    const auto healthy_for = [&](bool healthy, Micros length) {
         std::optional<Micros>& since = healthy_since_[Number(id) - 1];
-        since = fit ? std::optional(since.value_or(now)) : std::nullopt;
-        return fit && length != 0 && now - *since >= length;
+        since = healthy ? std::optional(since.value_or(now)) : std::nullopt;
+        return healthy && length != 0 && now - *since >= length;
     };
     const Progress* const member = leader.leading()->Of(id);
     if (member == nullptr) {
-        const bool reached = GossipPasses(sim, leader.id(), id);
+        const bool reachable = GossipPasses(sim, leader.id(), id);
         const bool spare = sim.servers[id].node().configuration().voters.empty();
         const bool joins =
-            spare ? reached && options.auto_join : has_been(reached, options.rejoin_after);
+            spare ? reachable && options.auto_join : healthy_for(reachable, options.rejoin_after);
         return joins ? std::optional(DefaultAddKind(options)) : std::nullopt;
     }
-    const Micros lately = now - options.node.heartbeat - options.node.election_timeout_min;
-    const bool answers = member->match_index > 0 && member->heard_at > lately;
-    if (has_been(answers && leader.configuration().IsLearner(id), options.admit_after)) {
+    const Micros recent_after = now - options.node.heartbeat - options.node.election_timeout_min;
+    const bool responsive = member->match_index > 0 && member->heard_at > recent_after;
+    if (healthy_for(responsive && leader.configuration().IsLearner(id), options.admit_after)) {
         return ChangeKind::kPromote;
     }
     // A leader that has not heard from a majority may itself be the partitioned server.
-    const Micros long_ago = now - options.evict_after;
-    const bool silent =
-        member->heard_at <= long_ago && leader.HeardMajorityAt() > std::max(lately, long_ago);
-    const bool gone =
+    const Micros evict_before = now - options.evict_after;
+    const bool silent = member->heard_at <= evict_before &&
+                        leader.HeardMajorityAt() > std::max(recent_after, evict_before);
+    const bool evict =
         options.evict_after != 0 && silent && !ReachableViaThirdServer(sim, leader.id(), id);
-    return gone ? std::optional(ChangeKind::kRemove) : std::nullopt;
+    return evict ? std::optional(ChangeKind::kRemove) : std::nullopt;
 }
 
 }  // namespace raft::sim

@@ -69,8 +69,9 @@ bool Request::had_no_effect() const {
 
 std::string Request::command() const {
     if (read.has_value()) return "get " + PrintName(key);
-    const auto* const asks = std::get_if<raft::LogCommand>(payload.get());
-    return asks != nullptr ? PrintOperation(asks->operation) : "register " + PrintClient(client);
+    const auto* const log_command = std::get_if<raft::LogCommand>(payload.get());
+    return log_command != nullptr ? PrintOperation(log_command->operation)
+                                  : "register " + PrintClient(client);
 }
 
 Client& Clients::ClientOf(ClientId id) {
@@ -159,7 +160,7 @@ void Clients::ForgetOldRequests() {
 NodeId Clients::ChooseServer(const Simulation& sim, const Client& client) const {
     // A client that follows no redirects could never correct an outdated hint.
     if (sim.options.client_retry && client.leader.has_value()) return *client.leader;
-    if (const auto leads = sim.servers.leader()) return *leads;
+    if (const auto leader_id = sim.servers.leader()) return *leader_id;
     for (const Server& server : sim.servers) {
         if (server.up()) return server.id();
     }
@@ -205,11 +206,11 @@ void Clients::StartNext(Simulation& sim, Client& client, EventId cause) {
     }
     if (client.session == Client::SessionState::kOpening) return;
     client.session = Client::SessionState::kOpening;
-    const NodeId whom = ChooseServer(sim, client);
+    const NodeId target = ChooseServer(sim, client);
     const RequestId opening = NewOpening(sim, client);
     RequestOf(opening)->inner = true;
     RequestOf(opening)->cause = RequestOf(first)->cause;
-    SendRequest(sim, opening, whom, RequestStep::kAsked);
+    SendRequest(sim, opening, target, RequestStep::kAsked);
 }
 
 void Clients::SendRequest(Simulation& sim, RequestId id, NodeId server, RequestStep step) {
@@ -402,8 +403,8 @@ Status Clients::Open(Simulation& sim, ClientId as, std::optional<NodeId> to) {
     } else {
         client.session = Client::SessionState::kOpening;
     }
-    const NodeId whom = to.value_or(ChooseServer(sim, client));
-    SendRequest(sim, id, whom, RequestStep::kAsked);
+    const NodeId target = to.value_or(ChooseServer(sim, client));
+    SendRequest(sim, id, target, RequestStep::kAsked);
     return Status::Ok();
 }
 
@@ -445,11 +446,11 @@ Status Clients::Repeat(Simulation& sim, ClientId as, std::optional<NodeId> to) {
     if (again.serial != 0 && !(expire && again.shared)) ChooseSession(client, again);
     const bool opens_first = again.opens_session && expire && !again.once;
     if (opens_first) again.opens_session = false;
-    const bool in_turn = !again.once && again.serial != 0;
+    const bool must_queue = !again.once && again.serial != 0;
     const RequestId id = NewRequest(sim, std::move(again));
     client.last = id;
     // Later commands wait for this one: a session has one outstanding command at a time.
-    if (in_turn) client.queue.insert(client.queue.begin(), id);
+    if (must_queue) client.queue.insert(client.queue.begin(), id);
     if (opens_first) {
         StartNext(sim, client);
         return Status::Ok();
@@ -633,9 +634,9 @@ void Clients::AnswerApplied(Simulation& sim, Server& server, EntryId entry,
 void Clients::LosePending(Simulation& sim, Server& server, Index from, Index to, EventId cause) {
     std::vector<UnansweredRequest> lost;
     std::erase_if(server.pending_, [&](const UnansweredRequest& pending) {
-        const bool gone = pending.entry.index >= from && pending.entry.index <= to;
-        if (gone) lost.push_back(pending);
-        return gone;
+        const bool removed = pending.entry.index >= from && pending.entry.index <= to;
+        if (removed) lost.push_back(pending);
+        return removed;
     });
     for (const UnansweredRequest& pending : lost) {
         Reply reply{pending.request, 0, server.id(), RequestStatus::kLost};
@@ -781,13 +782,13 @@ void Clients::AnswerReads(Simulation& sim, Server& server, EventId cause) {
         if (read.index.has_value())
             read.index = IndexToAwait(read.mode, *read.index, server.node().log().last_index());
     }
-    std::vector<WaitingRead> ripe;
+    std::vector<WaitingRead> ready_reads;
     std::erase_if(server.reads_, [&](const WaitingRead& read) {
         const bool now = read.index.has_value() && *read.index <= applied;
-        if (now) ripe.push_back(read);
+        if (now) ready_reads.push_back(read);
         return now;
     });
-    for (const WaitingRead& read : ripe) {
+    for (const WaitingRead& read : ready_reads) {
         const Request* const request = RequestOf(read.request);
         if (request == nullptr) continue;
         Reply reply{read.request, read.attempt, server.id(), RequestStatus::kDone};
@@ -821,9 +822,9 @@ void Clients::OnStaleRead(Simulation& sim, Request& request, const Reply& reply)
     SendRequest(sim, request.id, next, RequestStep::kAsked);
 }
 
-static ReadMode ModeOf(DefaultRead usual) {
-    if (usual == DefaultRead::kReadIndex) return ReadMode::kReadIndex;
-    return usual == DefaultRead::kLease ? ReadMode::kLease : ReadMode::kLocal;
+static ReadMode ModeOf(DefaultRead default_read) {
+    if (default_read == DefaultRead::kReadIndex) return ReadMode::kReadIndex;
+    return default_read == DefaultRead::kLease ? ReadMode::kLease : ReadMode::kLocal;
 }
 
 Status Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadMode> mode,
@@ -832,9 +833,9 @@ Status Clients::Get(Simulation& sim, const std::string& key, std::optional<ReadM
     Client& client = ClientOf(as);
     Request request;
     request.client = client.id;
-    const DefaultRead usual = sim.options.default_read;
-    request.read = mode.value_or(ModeOf(usual));
-    request.at_leader = !mode.has_value() && usual == DefaultRead::kLeader;
+    const DefaultRead default_read = sim.options.default_read;
+    request.read = mode.value_or(ModeOf(default_read));
+    request.at_leader = !mode.has_value() && default_read == DefaultRead::kLeader;
     request.key = key;
     const bool needs_leader = request.at_leader || request.read == ReadMode::kReadIndex ||
                               request.read == ReadMode::kLease;

@@ -273,8 +273,8 @@ struct Event {
 template <class Visit>
 auto VisitBody(const Event& event, Visit&& visit) {
     using Result = decltype(visit(SayEvent{}));
-    if (const auto* const inside = std::get_if<raft::NodeEvent>(&event.body)) {
-        return std::visit(visit, *inside);
+    if (const auto* const node_event = std::get_if<raft::NodeEvent>(&event.body)) {
+        return std::visit(visit, *node_event);
     }
     return std::visit(
         [&](const auto& body) -> Result {

@@ -127,7 +127,7 @@ bool CommittedEverywhere(const Simulation& sim, Index index) {
             latest == nullptr || server.node().log().last() > latest->node().log().last();
         if (server.up() && better) latest = &server;
     }
-    if (const auto leads = sim.servers.leader()) latest = &sim.servers[*leads];
+    if (const auto leader_id = sim.servers.leader()) latest = &sim.servers[*leader_id];
     if (latest == nullptr) return false;
     bool any = false;
     for (const NodeId id : latest->node().configuration().Members()) {
@@ -161,11 +161,12 @@ bool HoldsEntry(const Log& log, const LogItem& item) {
 }  // namespace
 
 bool FactHolds(const Simulation& sim, const Fact& fact) {
-    const auto count = [&](const auto& is) {
+    const auto count = [&](const auto& predicate) {
         return static_cast<std::uint64_t>(
-            std::count_if(sim.servers.begin(), sim.servers.end(), is));
+            std::count_if(sim.servers.begin(), sim.servers.end(), predicate));
     };
-    const Server* const about = sim.servers.Has(fact.server) ? &sim.servers[fact.server] : nullptr;
+    const Server* const subject =
+        sim.servers.Has(fact.server) ? &sim.servers[fact.server] : nullptr;
     const auto holds = [&] {
         switch (fact.kind) {
             case Fact::Kind::kLeader:
@@ -182,10 +183,10 @@ bool FactHolds(const Simulation& sim, const Fact& fact) {
             case Fact::Kind::kAnswered:
                 return EverHappened(sim, fact);
             case Fact::Kind::kLog:
-                return about != nullptr && HasLog(sim, fact.server, fact.log);
+                return subject != nullptr && HasLog(sim, fact.server, fact.log);
             case Fact::Kind::kHolds: {
-                const auto whose = about != nullptr ? about->id() : sim.servers.leader();
-                return whose && HoldsEntry(sim.servers[*whose].node().log(), fact.log.front());
+                const auto owner = subject != nullptr ? subject->id() : sim.servers.leader();
+                return owner && HoldsEntry(sim.servers[*owner].node().log(), fact.log.front());
             }
             case Fact::Kind::kLeaders:
                 return count([](const Server& one) { return one.up() && one.node().leading(); }) ==
@@ -201,28 +202,28 @@ bool FactHolds(const Simulation& sim, const Fact& fact) {
                                                   static_cast<Micros>(fact.number);
                                    });
             case Fact::Kind::kLeaderIs:
-                return about != nullptr && RoleOf(*about) == Fact::RoleWord::kLeader;
+                return subject != nullptr && RoleOf(*subject) == Fact::RoleWord::kLeader;
             case Fact::Kind::kRole:
-                return about != nullptr && RoleOf(*about) == fact.role;
+                return subject != nullptr && RoleOf(*subject) == fact.role;
             case Fact::Kind::kServerTerm:
-                return about != nullptr && about->node().current_term() == fact.number;
+                return subject != nullptr && subject->node().current_term() == fact.number;
             case Fact::Kind::kServerCommit:
-                return about != nullptr && about->node().commit_index() >= fact.number;
+                return subject != nullptr && subject->node().commit_index() >= fact.number;
             case Fact::Kind::kServerApplied:
-                return about != nullptr && about->machine().last_applied() >= fact.number;
+                return subject != nullptr && subject->machine().last_applied() >= fact.number;
             case Fact::Kind::kVoted:
-                return about != nullptr && about->node().voted_for() == fact.to;
+                return subject != nullptr && subject->node().voted_for() == fact.to;
             case Fact::Kind::kNext:
             case Fact::Kind::kMatch: {
                 const Progress* const known =
-                    about != nullptr ? KnownBy(*about, *fact.to) : nullptr;
+                    subject != nullptr ? KnownBy(*subject, *fact.to) : nullptr;
                 return known != nullptr &&
                        (fact.kind == Fact::Kind::kNext ? known->next_index : known->match_index) ==
                            fact.number;
             }
             case Fact::Kind::kTimer:
-                return about != nullptr &&
-                       about->UntilTimer(sim.now).value_or(-1) >= static_cast<Micros>(fact.number);
+                return subject != nullptr && subject->UntilTimer(sim.now).value_or(-1) >=
+                                                 static_cast<Micros>(fact.number);
         }
         return false;
     };
@@ -234,14 +235,14 @@ bool FactHolds(const Simulation& sim, const Fact& fact) {
 namespace {
 
 LocalizedText FoundLog(const Simulation& sim, const Fact& fact) {
-    const auto whose =
+    const auto owner =
         sim.servers.Has(fact.server) ? std::optional(fact.server) : sim.servers.leader();
-    if (!whose) return _("there is no leader");
+    if (!owner) return _("there is no leader");
     const bool contents = std::any_of(fact.log.begin(), fact.log.end(),
                                       [](const LogItem& item) { return item.entry.has_value(); });
     return FormatText(_("{server}'s log is {log}"),
-                      {{"server", PrintServer(*whose)},
-                       VerbatimArg("log", TermsOf(sim.servers[*whose].node().log(), contents))});
+                      {{"server", PrintServer(*owner)},
+                       VerbatimArg("log", TermsOf(sim.servers[*owner].node().log(), contents))});
 }
 
 LocalizedText FoundServers(const Simulation& sim, const Fact& fact) {
@@ -295,35 +296,36 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
     // The cluster may have been replaced by a smaller one since the wait began.
     if (const Status exists = CheckServersExist(sim, {{fact}}); !exists.ok()) return exists.error();
     const FormatArg name = {"server", PrintServer(fact.server)};
-    const Server* const about = sim.servers.Has(fact.server) ? &sim.servers[fact.server] : nullptr;
+    const Server* const subject =
+        sim.servers.Has(fact.server) ? &sim.servers[fact.server] : nullptr;
     switch (fact.kind) {
         case Fact::Kind::kLeader:
         case Fact::Kind::kLeaderIs: {
-            const auto leads = sim.servers.leader();
-            if (!leads.has_value()) return _("there is no leader");
+            const auto leader_id = sim.servers.leader();
+            if (!leader_id.has_value()) return _("there is no leader");
             return FormatText(_("{leader} is the leader of term {term}"),
-                              {{"leader", PrintServer(*leads)},
-                               {"term", sim.servers[*leads].node().current_term()}});
+                              {{"leader", PrintServer(*leader_id)},
+                               {"term", sim.servers[*leader_id].node().current_term()}});
         }
         case Fact::Kind::kRole:
-            return FormatText(FoundRole(RoleOf(*about)), {name});
+            return FormatText(FoundRole(RoleOf(*subject)), {name});
         case Fact::Kind::kTerm:
             return FormatText(_("the highest term is {term}"),
                               {{"term", sim.servers.highest_term()}});
         case Fact::Kind::kServerTerm:
             return FormatText(_("{server} is in term {term}"),
-                              {name, {"term", about->node().current_term()}});
+                              {name, {"term", subject->node().current_term()}});
         case Fact::Kind::kServerCommit:
             return FormatText(_("{server} has committed up to index {index}"),
-                              {name, {"index", about->node().commit_index()}});
+                              {name, {"index", subject->node().commit_index()}});
         case Fact::Kind::kServerApplied:
             return FormatText(_("{server} has applied up to index {index}"),
-                              {name, {"index", about->machine().last_applied()}});
+                              {name, {"index", subject->machine().last_applied()}});
         case Fact::Kind::kVoted:
         case Fact::Kind::kNext:
         case Fact::Kind::kMatch:
         case Fact::Kind::kTimer:
-            return FoundIn(*about, fact, sim.now);
+            return FoundIn(*subject, fact, sim.now);
         case Fact::Kind::kCommit: {
             std::string indices;
             for (const Server& one : sim.servers) {
@@ -383,17 +385,19 @@ bool IsEventFact(const Fact& fact) {
 }
 
 ConditionWatch::ConditionWatch(Condition condition, EventId since)
-    : condition_(std::move(condition)), looked_at_(since), seen_(condition_.facts.size(), false) {}
+    : condition_(std::move(condition)),
+      last_examined_(since),
+      seen_(condition_.facts.size(), false) {}
 
 bool ConditionWatch::Holds(const Simulation& sim) {
     const std::vector<Fact>& facts = condition_.facts;
     for (auto event = sim.events.rbegin(); event != sim.events.rend(); ++event) {
-        if (event->id <= looked_at_) break;
+        if (event->id <= last_examined_) break;
         for (std::size_t i = 0; i < facts.size(); ++i) {
             if (IsEventFact(facts[i]) && MatchesEvent(facts[i], *event)) seen_[i] = true;
         }
     }
-    looked_at_ = sim.last_event;
+    last_examined_ = sim.last_event;
     missing_ = 0;
     while (missing_ < facts.size()) {
         const Fact& fact = facts[missing_];
@@ -408,19 +412,19 @@ bool ConditionWatch::Holds(const Simulation& sim) {
 Condition ConditionWatch::Remaining() const {
     Condition left;
     for (std::size_t i = 0; i < seen_.size(); ++i) {
-        const bool came_true = seen_[i] && !condition_.facts[i].negated;
-        if (!came_true) left.facts.push_back(condition_.facts[i]);
+        const bool satisfied = seen_[i] && !condition_.facts[i].negated;
+        if (!satisfied) left.facts.push_back(condition_.facts[i]);
     }
     return left;
 }
 
 Status ConditionTimeoutError(const ConditionWatch& watch, Micros within, const Simulation& sim) {
     const bool quiet = !sim.NextDue().has_value();
-    const MsgId never =
+    const MsgId no_events_text =
         _("\"{condition}\" did not become true, and no more events are scheduled: {found}");
-    const MsgId late = _("\"{condition}\" did not become true within {length}: {found}");
+    const MsgId timeout_text = _("\"{condition}\" did not become true within {length}: {found}");
     return {Status::Code::kExpect,
-            FormatText(quiet ? never : late,
+            FormatText(quiet ? no_events_text : timeout_text,
                        {VerbatimArg("condition", PrintCondition(watch.condition())),
                         {"length", PrintDuration(within)},
                         {"found", DescribeActual(sim, *watch.missing())}})};
@@ -458,17 +462,17 @@ bool MessageSightings::Saw(const Fact& fact, std::size_t servers) const {
 }
 
 void MessageSightings::MarkVoteRejected(NodeId voter, NodeId candidate, VoteVerdict verdict) {
-    for (RejectedVote& refusal : refusals_) {
-        if (refusal.voter != voter || refusal.candidate != candidate) continue;
-        refusal.verdict = verdict;
+    for (RejectedVote& rejection : rejections_) {
+        if (rejection.voter != voter || rejection.candidate != candidate) continue;
+        rejection.verdict = verdict;
         return;
     }
-    EnsureCapacity(refusals_).push_back({voter, candidate, verdict});
+    EnsureCapacity(rejections_).push_back({voter, candidate, verdict});
 }
 
 std::optional<VoteVerdict> MessageSightings::VoteRejection(NodeId voter, NodeId candidate) const {
-    for (const RejectedVote& refusal : refusals_) {
-        if (refusal.voter == voter && refusal.candidate == candidate) return refusal.verdict;
+    for (const RejectedVote& rejection : rejections_) {
+        if (rejection.voter == voter && rejection.candidate == candidate) return rejection.verdict;
     }
     return std::nullopt;
 }

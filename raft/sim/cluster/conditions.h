@@ -48,8 +48,8 @@ class ConditionWatch {
 
   private:
     Condition condition_{};
-    EventId looked_at_ = 0;     // The last event examined.
-    std::vector<bool> seen_{};  // Per fact: a matching event has occurred.
+    EventId last_examined_ = 0;  // The last event examined.
+    std::vector<bool> seen_{};   // Per fact: a matching event has occurred.
     std::size_t missing_ = 0;
 };
 
@@ -86,7 +86,7 @@ class MessageSightings {
     // Indexed by `LinkIndex`, grown on demand: one bit per message type for sent, one for
     // delivered.
     std::vector<std::uint32_t> bits_{};
-    std::vector<RejectedVote> refusals_{};
+    std::vector<RejectedVote> rejections_{};
 };
 
 }  // namespace raft::sim

@@ -72,26 +72,26 @@ const Request* LongestWaiting(const Cluster& cluster) {
 }
 
 GoalWatch::GoalWatch(const Cluster& cluster, const Goal& goal) : goal_(goal) {
-    const Request* const meant = CurrentRequestOf(cluster, goal.client);
-    if (meant == nullptr) return;
+    const Request* const current_request = CurrentRequestOf(cluster, goal.client);
+    if (current_request == nullptr) return;
     for (const Request& one : cluster.requests()) {
-        const bool again = meant->once && one.id > meant->id && one.client == goal.client &&
-                           one.command() == meant->command();
-        if (&one == meant || again) requests_.push_back(one.id);
+        const bool again = current_request->once && one.id > current_request->id &&
+                           one.client == goal.client && one.command() == current_request->command();
+        if (&one == current_request || again) requests_.push_back(one.id);
     }
 }
 
 bool GoalWatch::Reached(const Cluster& cluster) const {
     const auto node = [&](NodeId id) -> const Node& { return cluster.server(id).node(); };
-    const auto leads = [&](std::optional<NodeId> id) {
+    const auto is_leader = [&](std::optional<NodeId> id) {
         return id && node(*id).leading() != nullptr && cluster.server(*id).up() &&
                !cluster.server(*id).paused() && !SupersedingTerm(cluster, *id);
     };
     switch (goal_.kind) {
         case Goal::Kind::kLeader:
-            return leads(goal_.server == NodeId{} ? RunningLeader(cluster) : goal_.server);
+            return is_leader(goal_.server == NodeId{} ? RunningLeader(cluster) : goal_.server);
         case Goal::Kind::kStable:
-            return leads(RunningLeader(cluster)) &&
+            return is_leader(RunningLeader(cluster)) &&
                    cluster.now() - cluster.simulation().stalls.leader_since() >=
                        StableLeaderDuration(cluster);
         case Goal::Kind::kCommit:

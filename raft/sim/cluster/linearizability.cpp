@@ -125,7 +125,7 @@ const CompletedOperation* RecentOperations::Contradicting(const CompletedOperati
 LinearizabilityViolation RecentOperations::Explain(const std::string& key,
                                                    const CompletedOperation& answer) const {
     const bool command = answer.kind.has_value();
-    const auto clash_with = [&](const LocalizedText& why, EventId other) {
+    const auto conflict_with = [&](const LocalizedText& why, EventId other) {
         constexpr MsgId kJoin = _("{claim}, but {why}");
         constexpr MsgId kExplain = _("{claim}: {why}");
         LocalizedText sentence =
@@ -133,29 +133,31 @@ LinearizabilityViolation RecentOperations::Explain(const std::string& key,
         return LinearizabilityViolation{std::move(sentence), answer.event, other};
     };
     if (command && *answer.kind != Operation::Kind::kIncrement) {
-        return clash_with(_("the command does not produce that value."), 0);
+        return conflict_with(_("the command does not produce that value."), 0);
     }
     // A value above the sum of all increments is best explained as a duplicate execution.
     if (total_.has_value() && NumberIn(answer.value) > *total_) {
         const CompletedOperation* const last =
             kept_.empty() ? nullptr : &kept_[(oldest_ + kept_.size() - 1) % kept_.size()];
-        return clash_with(
+        return conflict_with(
             FormatText(_("all increments together add up to only {total}."), {{"total", *total_}}),
             last == nullptr ? 0 : last->event);
     }
     if (const CompletedOperation* const other = Contradicting(answer)) {
         constexpr MsgId kAnswered = _("{operation} had already completed at {time}.");
         constexpr MsgId kAnsweredWith = _("{operation} had already returned {value} at {time}.");
-        const bool told = !other->kind.has_value() || other->kind == Operation::Kind::kIncrement;
-        return clash_with(FormatText(told ? kAnsweredWith : kAnswered,
-                                     {{"operation", OperationNamed(key, *other)},
-                                      {"value", Shown(other->value)},
-                                      {"time", PrintDuration(other->answered_at)}}),
-                          other->event);
+        const bool returned_value =
+            !other->kind.has_value() || other->kind == Operation::Kind::kIncrement;
+        return conflict_with(FormatText(returned_value ? kAnsweredWith : kAnswered,
+                                        {{"operation", OperationNamed(key, *other)},
+                                         {"value", Shown(other->value)},
+                                         {"time", PrintDuration(other->answered_at)}}),
+                             other->event);
     }
-    return clash_with(FormatText(_("no ordering of the operations on {key} explains that result."),
-                                 {{"key", key}}),
-                      0);
+    return conflict_with(
+        FormatText(_("no ordering of the operations on {key} explains that result."),
+                   {{"key", key}}),
+        0);
 }
 
 // ---- The possible states of one key ----
@@ -204,29 +206,29 @@ class Comparison {
 };
 
 const OperationState* FindOperationState(const Possibility& possibility, OperationId id) {
-    for (const OperationState& note : possibility.notes) {
-        if (note.id == id) return &note;
+    for (const OperationState& state : possibility.operations) {
+        if (state.id == id) return &state;
     }
     return nullptr;
 }
 
 // Returns the state of operation `id`, creating it if necessary.
 OperationState& OperationStateOf(Possibility& possibility, OperationId id) {
-    auto& notes = possibility.notes;
+    auto& operations = possibility.operations;
     const auto found =
-        std::lower_bound(notes.begin(), notes.end(), id,
-                         [](const OperationState& note, OperationId i) { return note.id < i; });
-    if (found != notes.end() && found->id == id) return *found;
-    OperationState note;
-    note.id = id;
-    return *notes.insert(found, std::move(note));
+        std::lower_bound(operations.begin(), operations.end(), id,
+                         [](const OperationState& state, OperationId i) { return state.id < i; });
+    if (found != operations.end() && found->id == id) return *found;
+    OperationState state;
+    state.id = id;
+    return *operations.insert(found, std::move(state));
 }
 
 void EraseOperationState(Possibility& possibility, OperationId id) {
-    auto& notes = possibility.notes;
-    const auto found = std::find_if(notes.begin(), notes.end(),
-                                    [id](const OperationState& note) { return note.id == id; });
-    if (found != notes.end()) notes.erase(found);
+    auto& operations = possibility.operations;
+    const auto found = std::find_if(operations.begin(), operations.end(),
+                                    [id](const OperationState& state) { return state.id == id; });
+    if (found != operations.end()) operations.erase(found);
 }
 
 // Whether `content` can be `value`.
@@ -247,16 +249,16 @@ bool Subsumes(const Possibility& a, const Possibility& b,
         if (a.used[kind] > b.used[kind]) return false;
     }
     const Comparison comparison(a, b, abandoned);
-    const OperationState nothing;
+    const OperationState default_state;
     std::size_t i = 0;
     std::size_t j = 0;
-    while (i < a.notes.size() || j < b.notes.size()) {
-        const bool first =
-            j == b.notes.size() || (i < a.notes.size() && a.notes[i].id < b.notes[j].id);
-        const bool second =
-            i == a.notes.size() || (j < b.notes.size() && b.notes[j].id < a.notes[i].id);
-        if (!comparison.StateSubsumes(second ? nothing : a.notes[i],
-                                      first ? nothing : b.notes[j])) {
+    while (i < a.operations.size() || j < b.operations.size()) {
+        const bool first = j == b.operations.size() ||
+                           (i < a.operations.size() && a.operations[i].id < b.operations[j].id);
+        const bool second = i == a.operations.size() ||
+                            (j < b.operations.size() && b.operations[j].id < a.operations[i].id);
+        if (!comparison.StateSubsumes(second ? default_state : a.operations[i],
+                                      first ? default_state : b.operations[j])) {
             return false;
         }
         if (!second) i += 1;
@@ -266,12 +268,12 @@ bool Subsumes(const Possibility& a, const Possibility& b,
 }
 
 // Adds `next` unless an existing possibility subsumes it.
-void AddUnlessSubsumed(std::vector<Possibility>& possible, Possibility next,
+void AddUnlessSubsumed(std::vector<Possibility>& candidates, Possibility next,
                        const std::vector<AbandonedOperation>& abandoned) {
-    const bool surpassed = std::any_of(possible.begin(), possible.end(), [&](const Possibility& p) {
-        return Subsumes(p, next, abandoned);
-    });
-    if (!surpassed) possible.push_back(std::move(next));
+    const bool subsumed =
+        std::any_of(candidates.begin(), candidates.end(),
+                    [&](const Possibility& p) { return Subsumes(p, next, abandoned); });
+    if (!subsumed) candidates.push_back(std::move(next));
 }
 
 constexpr std::int64_t kSmall = std::int64_t{1} << 53U;  // Sums of a few of these never wrap.
@@ -293,33 +295,33 @@ class AnswerSearch {
   public:
     // REQUIRES: `goal` is pending in `before`, which does not change during the search.
     AnswerSearch(const Possibilities& before, const PendingOperation& goal, const Value& answer)
-        : before_(before), goal_(goal), answer_(answer), open_(before.possible_) {
+        : before_(before), goal_(goal), answer_(answer), unexplored_(before.possibilities_) {
         const bool exact = !goal.unconstrained && (goal.read() || goal.adds());
         growing_ = exact && FitsSearch(NumberIn(answer));
-        most_ = NumberIn(answer);
+        max_value_ = NumberIn(answer);
         if (goal.adds()) {
             growing_ = growing_ && FitsSearch(goal.call.operation->amount);
-            if (growing_) most_ -= goal.call.operation->amount;
+            if (growing_) max_value_ -= goal.call.operation->amount;
         }
         for (const PendingOperation& pending : before.pending_) {
             if (pending.read() || pending.call.id == goal.call.id) continue;
-            sums_ = sums_ || pending.adds();
+            has_other_increments_ = has_other_increments_ || pending.adds();
             growing_ = growing_ && Grows(*pending.call.operation);
         }
         for (const AbandonedOperation& abandoned : before.abandoned_) {
-            sums_ = sums_ || abandoned.adds();
+            has_other_increments_ = has_other_increments_ || abandoned.adds();
             growing_ = growing_ && Grows(abandoned.operation);
         }
     }
 
     // Searches breadth-first. Returns false if there are more than `kBranchesMax` branches.
     bool Run() {
-        for (std::size_t i = 0; i < open_.size(); ++i) {
-            const Possibility from = std::move(open_[i]);
+        for (std::size_t i = 0; i < unexplored_.size(); ++i) {
+            const Possibility from = std::move(unexplored_[i]);
             const bool done = goal_.read() ? KeepRead(from) : KeepCommand(from);
-            open_[i] = from;
+            unexplored_[i] = from;
             if (!done) Extend(from);
-            if (open_.size() + kept_.size() > Possibilities::kBranchesMax) return false;
+            if (unexplored_.size() + kept_.size() > Possibilities::kBranchesMax) return false;
         }
         return true;
     }
@@ -336,15 +338,15 @@ class AnswerSearch {
     // Keeps the variants of `from` that explain the read. Returns true if `from` need not be
     // extended.
     bool KeepRead(const Possibility& from) {
-        const OperationState* const note = FindOperationState(from, goal_.call.id);
+        const OperationState* const state = FindOperationState(from, goal_.call.id);
         if (goal_.unconstrained || Fits(from.now, answer_) || AnyFits(goal_.values, answer_) ||
-            (note != nullptr && AnyFits(note->values, answer_))) {
+            (state != nullptr && AnyFits(state->values, answer_))) {
             Possibility next = from;
             if (!from.now.known && Unambiguous(from)) next.now = {true, answer_};
             Keep(std::move(next));
             return true;
         }
-        if (note != nullptr && note->hidden) KeepHidden(from);
+        if (state != nullptr && state->hidden) KeepHidden(from);
         return false;
     }
 
@@ -352,8 +354,8 @@ class AnswerSearch {
     void KeepHidden(const Possibility& from) {
         for (const PendingOperation& other : before_.pending_) {
             if (!other.overwrites() || ValueAfter({}, *other.call.operation) != answer_) continue;
-            const OperationState* const note = FindOperationState(from, other.call.id);
-            if (note == nullptr || !note->hidden || note->taken) continue;
+            const OperationState* const state = FindOperationState(from, other.call.id);
+            if (state == nullptr || !state->hidden || state->taken) continue;
             Possibility next = from;
             OperationStateOf(next, other.call.id) = {
                 .id = other.call.id, .taken = true, .hidden = false, .values = {}};
@@ -376,34 +378,34 @@ class AnswerSearch {
     void ShowHidden(Possibility& next, const Value& value) const {
         for (const PendingOperation& read : before_.pending_) {
             if (!read.read() || read.unconstrained || read.call.id == goal_.call.id) continue;
-            const OperationState* const note = FindOperationState(next, read.call.id);
-            if (note == nullptr || !note->hidden) continue;
-            const bool listed = AnyFits(read.values, value) || AnyFits(note->values, value);
+            const OperationState* const state = FindOperationState(next, read.call.id);
+            if (state == nullptr || !state->hidden) continue;
+            const bool listed = AnyFits(read.values, value) || AnyFits(state->values, value);
             if (!listed) OperationStateOf(next, read.call.id).values.push_back({true, value});
         }
     }
 
     bool KeepCommand(const Possibility& from) {
-        const OperationState* const note = FindOperationState(from, goal_.call.id);
-        if (note != nullptr && note->taken) {
+        const OperationState* const state = FindOperationState(from, goal_.call.id);
+        if (state != nullptr && state->taken) {
             const bool fits = goal_.unconstrained ||
-                              (goal_.adds() ? AnyFits(note->values, answer_)
+                              (goal_.adds() ? AnyFits(state->values, answer_)
                                             : ValueAfter({}, *goal_.call.operation) == answer_);
             if (fits) Keep(from);
             return true;
         }
         Possibility next = Applied(from, *goal_.call.operation, goal_.call.id);
-        const bool room = note != nullptr && note->hidden;
+        const bool can_be_masked = state != nullptr && state->hidden;
         if (goal_.unconstrained) {
             Possibility earlier = from;
-            if (room && goal_.overwrites())
+            if (can_be_masked && goal_.overwrites())
                 ShowHidden(earlier, ValueAfter({}, *goal_.call.operation));
             Keep(std::move(earlier));
             Keep(std::move(next));
             return false;
         }
         if (goal_.overwrites() && next.now.value != answer_) return true;
-        if (room) {
+        if (can_be_masked) {
             Possibility hidden = from;
             ShowHidden(hidden, answer_);
             Keep(std::move(hidden));
@@ -420,28 +422,29 @@ class AnswerSearch {
         for (const PendingOperation& other : before_.pending_) {
             if (other.read() || other.call.id == goal_.call.id) continue;
             const Operation& operation = *other.call.operation;
-            if (!other.adds() && !sums_ && !Leads(operation)) continue;
-            const OperationState* const note = FindOperationState(from, other.call.id);
-            if (note != nullptr && note->taken) continue;
+            if (!other.adds() && !has_other_increments_ && !Leads(operation)) continue;
+            const OperationState* const state = FindOperationState(from, other.call.id);
+            if (state != nullptr && state->taken) continue;
             Possibility next = Applied(from, operation, other.call.id);
             if (growing_ && Overshoots(next)) continue;
             OperationState& taken = OperationStateOf(next, other.call.id);
             taken = {.id = other.call.id, .taken = true, .hidden = false, .values = {}};
             if (other.adds() && !other.unconstrained) taken.values.push_back(next.now);
-            AddUnlessSubsumed(open_, std::move(next), before_.abandoned_);
-            if (open_.size() > Possibilities::kBranchesMax) return;
+            AddUnlessSubsumed(unexplored_, std::move(next), before_.abandoned_);
+            if (unexplored_.size() > Possibilities::kBranchesMax) return;
         }
         // Abandoned operations make no difference to an unknown value.
         if (!from.now.known) return;
         for (std::size_t kind = 0; kind < before_.abandoned_.size(); ++kind) {
             const AbandonedOperation& abandoned = before_.abandoned_[kind];
             if (from.used[kind] == abandoned.count) continue;
-            if (!abandoned.adds() && !sums_ && !Leads(abandoned.operation)) continue;
+            if (!abandoned.adds() && !has_other_increments_ && !Leads(abandoned.operation))
+                continue;
             Possibility next = Applied(from, abandoned.operation, 0);
             if (growing_ && Overshoots(next)) continue;
             next.used[kind] += 1;
-            AddUnlessSubsumed(open_, std::move(next), before_.abandoned_);
-            if (open_.size() > Possibilities::kBranchesMax) return;
+            AddUnlessSubsumed(unexplored_, std::move(next), before_.abandoned_);
+            if (unexplored_.size() > Possibilities::kBranchesMax) return;
         }
     }
 
@@ -454,8 +457,8 @@ class AnswerSearch {
             if (other.read()) {
                 if (!other.unconstrained) MarkPassed(next, other, from.now, overwrites);
             } else if (overwrites && (other.overwrites() || other.unconstrained)) {
-                OperationState& note = OperationStateOf(next, other.call.id);
-                if (!note.taken) note.hidden = true;
+                OperationState& state = OperationStateOf(next, other.call.id);
+                if (!state.taken) state.hidden = true;
             }
         }
         return next;
@@ -464,11 +467,11 @@ class AnswerSearch {
     // Records that the key had the value `old` while `read` was pending.
     void MarkPassed(Possibility& next, const PendingOperation& read, const MaybeKnownValue& old,
                     bool overwrites) const {
-        const OperationState* const note = FindOperationState(next, read.call.id);
+        const OperationState* const state = FindOperationState(next, read.call.id);
         const auto holds = [&old](const std::vector<MaybeKnownValue>& values) {
             return std::find(values.begin(), values.end(), old) != values.end();
         };
-        const bool listed = holds(read.values) || (note != nullptr && holds(note->values));
+        const bool listed = holds(read.values) || (state != nullptr && holds(state->values));
         if (!listed) OperationStateOf(next, read.call.id).values.push_back(old);
         if (overwrites) OperationStateOf(next, read.call.id).hidden = true;
     }
@@ -484,7 +487,7 @@ class AnswerSearch {
     bool Overshoots(const Possibility& possibility) const {
         if (!possibility.now.known) return false;
         const std::int64_t number = NumberIn(possibility.now.value);
-        return FitsSearch(number) && number > most_;
+        return FitsSearch(number) && number > max_value_;
     }
 
     // Whether the goal must have read the current value.
@@ -502,10 +505,10 @@ class AnswerSearch {
     const Possibilities& before_;
     const PendingOperation& goal_;
     const Value& answer_;
-    bool sums_ = false;     // There are increments other than the goal.
-    bool growing_ = false;  // The value can only grow, so branches beyond `most_` are pruned.
-    std::int64_t most_ = 0;
-    std::vector<Possibility> open_{};
+    bool has_other_increments_ = false;  // There are increments other than the goal.
+    bool growing_ = false;  // The value can only grow, so branches beyond `max_value_` are pruned.
+    std::int64_t max_value_ = 0;
+    std::vector<Possibility> unexplored_{};
     std::vector<Possibility> kept_{};
 };
 
@@ -530,9 +533,9 @@ bool Possibilities::Return(OperationId id, const Value& answer) {
         Remove(id);
         return true;
     }
-    if (pending_.size() == 1 && abandoned_.empty() && possible_.size() == 1 &&
+    if (pending_.size() == 1 && abandoned_.empty() && possibilities_.size() == 1 &&
         !goal.unconstrained) {
-        if (possible_[0].now.known && possible_[0].notes.empty()) {
+        if (possibilities_[0].now.known && possibilities_[0].operations.empty()) {
             return ReturnAlone(goal, answer);
         }
     }
@@ -543,8 +546,8 @@ bool Possibilities::Return(OperationId id, const Value& answer) {
         ResetToUnknown();
         return true;
     }
-    possible_ = std::move(search.kept());
-    if (possible_.empty()) {
+    possibilities_ = std::move(search.kept());
+    if (possibilities_.empty()) {
         ResetToUnknown();
         return false;
     }
@@ -558,7 +561,7 @@ bool Possibilities::Return(OperationId id, const Value& answer) {
 
 // Fast path for the common case: nothing else is pending and the value is known.
 bool Possibilities::ReturnAlone(const PendingOperation& goal, const Value& answer) {
-    MaybeKnownValue& now = possible_[0].now;
+    MaybeKnownValue& now = possibilities_[0].now;
     if (!goal.read()) now.value = ValueAfter(now.value, *goal.call.operation);
     const bool fits = now.value == answer || (goal.read() && AnyFits(goal.values, answer));
     pending_.clear();
@@ -568,12 +571,12 @@ bool Possibilities::ReturnAlone(const PendingOperation& goal, const Value& answe
 
 void Possibilities::Fail(OperationId id) {
     const auto needed = [id](const Possibility& possibility) {
-        const OperationState* const note = FindOperationState(possibility, id);
-        return note != nullptr && note->taken;
+        const OperationState* const state = FindOperationState(possibility, id);
+        return state != nullptr && state->taken;
     };
-    if (std::all_of(possible_.begin(), possible_.end(), needed)) return Abandon(id);
-    std::erase_if(possible_, needed);
-    for (Possibility& possibility : possible_) EraseOperationState(possibility, id);
+    if (std::all_of(possibilities_.begin(), possibilities_.end(), needed)) return Abandon(id);
+    std::erase_if(possibilities_, needed);
+    for (Possibility& possibility : possibilities_) EraseOperationState(possibility, id);
     Remove(id);
     DropSubsumed();
 }
@@ -584,7 +587,7 @@ std::size_t Possibilities::KindOf(const Operation& operation) {
     while (kind < abandoned_.size() && abandoned_[kind].operation != operation) kind += 1;
     if (kind == abandoned_.size()) {
         abandoned_.push_back({operation, 0});
-        for (Possibility& possibility : possible_) possibility.used.push_back(0);
+        for (Possibility& possibility : possibilities_) possibility.used.push_back(0);
     }
     return kind;
 }
@@ -598,10 +601,10 @@ void Possibilities::Abandon(OperationId id) {
         kind = KindOf(*operation);
         abandoned_[kind].count += 1;
     }
-    for (Possibility& possibility : possible_) {
-        const OperationState* const note = FindOperationState(possibility, id);
-        if (note == nullptr) continue;
-        if (note->taken) possibility.used[kind] += 1;
+    for (Possibility& possibility : possibilities_) {
+        const OperationState* const state = FindOperationState(possibility, id);
+        if (state == nullptr) continue;
+        if (state->taken) possibility.used[kind] += 1;
         EraseOperationState(possibility, id);
     }
     DropSubsumed();
@@ -610,16 +613,16 @@ void Possibilities::Abandon(OperationId id) {
 
 void Possibilities::ResetToUnknown() {
     // An earlier response may have been wrong, so discard what was concluded from the responses.
-    for (const AbandonedOperation& spent : spent_) {
-        AbandonedOperation& again = abandoned_[KindOf(spent.operation)];
-        const int count = again.count + spent.count;
+    for (const AbandonedOperation& consumed : consumed_) {
+        AbandonedOperation& again = abandoned_[KindOf(consumed.operation)];
+        const int count = again.count + consumed.count;
         again.count = static_cast<std::uint16_t>(std::min<int>(count, kCountedMax));
     }
-    spent_.clear();
-    Possibility anything;
-    anything.now.known = false;
-    anything.used.assign(abandoned_.size(), 0);
-    possible_.assign(1, anything);
+    consumed_.clear();
+    Possibility unconstrained_state;
+    unconstrained_state.now.known = false;
+    unconstrained_state.used.assign(abandoned_.size(), 0);
+    possibilities_.assign(1, unconstrained_state);
     for (PendingOperation& pending : pending_) {
         pending.unconstrained = true;
         pending.values.clear();
@@ -627,68 +630,70 @@ void Possibilities::ResetToUnknown() {
 }
 
 void Possibilities::DropSubsumed() {
-    if (possible_.size() < 2) return;
+    if (possibilities_.size() < 2) return;
     std::vector<Possibility> kept;
-    for (std::size_t i = 0; i < possible_.size(); ++i) {
-        bool surpassed = false;
-        for (std::size_t j = 0; j < possible_.size() && !surpassed; ++j) {
+    for (std::size_t i = 0; i < possibilities_.size(); ++i) {
+        bool subsumed = false;
+        for (std::size_t j = 0; j < possibilities_.size() && !subsumed; ++j) {
             // Of two equivalent possibilities, keep the first.
-            surpassed = i != j && Subsumes(possible_[j], possible_[i], abandoned_) &&
-                        (j < i || !Subsumes(possible_[i], possible_[j], abandoned_));
+            subsumed = i != j && Subsumes(possibilities_[j], possibilities_[i], abandoned_) &&
+                       (j < i || !Subsumes(possibilities_[i], possibilities_[j], abandoned_));
         }
-        if (!surpassed) kept.push_back(possible_[i]);
+        if (!subsumed) kept.push_back(possibilities_[i]);
     }
-    possible_ = std::move(kept);
+    possibilities_ = std::move(kept);
 }
 
 // Moves the values that `read` may have observed in every possibility into `read.values`.
 void Possibilities::TidyRead(PendingOperation& read) {
     const OperationId id = read.call.id;
-    const OperationState* const first = FindOperationState(possible_[0], id);
+    const OperationState* const first = FindOperationState(possibilities_[0], id);
     if (first == nullptr) return;
     std::vector<MaybeKnownValue> shared = first->values;
-    for (const Possibility& possibility : possible_) {
-        const OperationState* const note = FindOperationState(possibility, id);
-        if (note == nullptr) return;
-        std::erase_if(shared, [&](const MaybeKnownValue& c) { return !Contains(note->values, c); });
+    for (const Possibility& possibility : possibilities_) {
+        const OperationState* const state = FindOperationState(possibility, id);
+        if (state == nullptr) return;
+        std::erase_if(shared,
+                      [&](const MaybeKnownValue& c) { return !Contains(state->values, c); });
     }
     read.values.insert(read.values.end(), shared.begin(), shared.end());
     read.unconstrained = read.values.size() > kPassedMax;
-    for (Possibility& possibility : possible_) {
-        OperationState& note = OperationStateOf(possibility, id);
-        std::erase_if(note.values, [&](const MaybeKnownValue& c) { return Contains(shared, c); });
-        const bool said = !note.hidden && note.values.empty();
-        if (said || read.unconstrained) EraseOperationState(possibility, id);
+    for (Possibility& possibility : possibilities_) {
+        OperationState& state = OperationStateOf(possibility, id);
+        std::erase_if(state.values, [&](const MaybeKnownValue& c) { return Contains(shared, c); });
+        const bool is_default = !state.hidden && state.values.empty();
+        if (is_default || read.unconstrained) EraseOperationState(possibility, id);
     }
     if (read.unconstrained) read.values.clear();
 }
 
-void Possibilities::Spend(const Operation& operation, std::uint16_t count) {
-    for (AbandonedOperation& spent : spent_) {
-        if (spent.operation != operation) continue;
-        spent.count = static_cast<std::uint16_t>(std::min<int>(spent.count + count, kCountedMax));
+void Possibilities::Consume(const Operation& operation, std::uint16_t count) {
+    for (AbandonedOperation& consumed : consumed_) {
+        if (consumed.operation != operation) continue;
+        consumed.count =
+            static_cast<std::uint16_t>(std::min<int>(consumed.count + count, kCountedMax));
         return;
     }
-    if (spent_.size() == kSpentMax) spent_.erase(spent_.begin());
-    spent_.push_back({operation, count});
+    if (consumed_.size() == kSpentMax) consumed_.erase(consumed_.begin());
+    consumed_.push_back({operation, count});
 }
 
-// Moves abandoned operations that took effect in every possibility to `spent_`.
+// Moves abandoned operations that took effect in every possibility to `consumed_`.
 void Possibilities::TidyAbandoned() {
     for (std::size_t kind = abandoned_.size(); kind-- > 0;) {
         AbandonedOperation& abandoned = abandoned_[kind];
-        std::uint16_t least = abandoned.count;
-        for (const Possibility& p : possible_) least = std::min(least, p.used[kind]);
-        if (least != 0) Spend(abandoned.operation, least);
-        abandoned.count = static_cast<std::uint16_t>(abandoned.count - least);
-        for (Possibility& p : possible_) {
-            p.used[kind] = static_cast<std::uint16_t>(p.used[kind] - least);
+        std::uint16_t min_used = abandoned.count;
+        for (const Possibility& p : possibilities_) min_used = std::min(min_used, p.used[kind]);
+        if (min_used != 0) Consume(abandoned.operation, min_used);
+        abandoned.count = static_cast<std::uint16_t>(abandoned.count - min_used);
+        for (Possibility& p : possibilities_) {
+            p.used[kind] = static_cast<std::uint16_t>(p.used[kind] - min_used);
         }
         if (abandoned.count != 0) {
             disabled_ = disabled_ || abandoned.count == kCountedMax;
             continue;
         }
-        for (Possibility& p : possible_) {
+        for (Possibility& p : possibilities_) {
             p.used.erase(p.used.begin() + static_cast<std::ptrdiff_t>(kind));
         }
         abandoned_.erase(abandoned_.begin() + static_cast<std::ptrdiff_t>(kind));
@@ -696,7 +701,7 @@ void Possibilities::TidyAbandoned() {
     disabled_ = disabled_ || abandoned_.size() > kAbandonedMax;
     if (!disabled_) return;
     abandoned_.clear();
-    possible_.assign(1, Possibility{});
+    possibilities_.assign(1, Possibility{});
 }
 
 // ---- LinearizabilityMonitor ----

@@ -124,8 +124,8 @@ struct OperationState {
 
 struct Possibility {
     MaybeKnownValue now{};
-    std::vector<OperationState> notes{};  // Sorted by id.
-    std::vector<std::uint16_t> used{};    // Per kind of abandoned operation: how many took effect.
+    std::vector<OperationState> operations{};  // Sorted by id.
+    std::vector<std::uint16_t> used{};  // Per kind of abandoned operation: how many took effect.
 
     bool operator==(const Possibility&) const = default;
 };
@@ -161,7 +161,7 @@ class Possibilities {
     static constexpr std::size_t kBranchesMax = 1024;
     // With more kinds of abandoned operations, checking of the key is disabled for good.
     static constexpr std::size_t kAbandonedMax = 128;
-    // Maximum number of kinds in `spent_`.
+    // Maximum number of kinds in `consumed_`.
     static constexpr std::size_t kSpentMax = 32;
     // A read that may have observed more values than this becomes unconstrained.
     static constexpr std::size_t kPassedMax = 256;
@@ -176,7 +176,7 @@ class Possibilities {
     void Abandon(OperationId id);
 
     [[nodiscard]] const PendingOperation& At(OperationId id) const;
-    [[nodiscard]] std::size_t size() const { return possible_.size(); }
+    [[nodiscard]] std::size_t size() const { return possibilities_.size(); }
 
   private:
     friend class AnswerSearch;
@@ -186,17 +186,17 @@ class Possibilities {
     void DropSubsumed();
     void TidyRead(PendingOperation& read);  // Moves values common to all possibilities to `read`.
     void TidyAbandoned();  // Spends those that all possibilities used. May set `disabled_`.
-    void Spend(const Operation& operation, std::uint16_t count);
+    void Consume(const Operation& operation, std::uint16_t count);
     // Returns the operation's index in `abandoned_`, adding it if it is new.
     [[nodiscard]] std::size_t KindOf(const Operation& operation);
     [[nodiscard]] bool ReturnAlone(const PendingOperation& goal, const Value& answer);
 
-    std::vector<Possibility> possible_{Possibility{}};
+    std::vector<Possibility> possibilities_{Possibility{}};
     std::vector<PendingOperation> pending_{};
     std::vector<AbandonedOperation> abandoned_{};
     // Abandoned operations that earlier responses showed to have taken effect. A reset makes them
     // available again.
-    std::vector<AbandonedOperation> spent_{};
+    std::vector<AbandonedOperation> consumed_{};
     bool disabled_ = false;  // Checking of this key has been given up.
 };
 

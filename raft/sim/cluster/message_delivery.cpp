@@ -91,8 +91,9 @@ void LoseMessage(Simulation& sim, Network::Slot slot, LossReason reason, EventId
 void RecordLostLeaderMessage(Simulation& sim, const Message& lost, EventId event) {
     if (!sim.servers.Has(lost.to)) return;
     Server& server = sim.servers[lost.to];
-    const bool silences = server.causes.silence == 0 && server.node().leader() == lost.from;
-    if (silences) server.causes.silence = event;
+    const bool first_loss_from_leader =
+        server.causes.silence == 0 && server.node().leader() == lost.from;
+    if (first_loss_from_leader) server.causes.silence = event;
 }
 
 }  // namespace raft::sim

@@ -133,13 +133,13 @@ Micros Network::DrawDue(std::size_t link, Micros now, const ClusterOptions& opti
 template <class Test>
 std::vector<Network::Slot> Network::SlotsWhere(const Test& test) const {
     std::vector<Slot> slots;
-    const std::vector<InFlightMessage>& places = flights_.places();
-    for (Slot slot = 0; slot < places.size(); ++slot) {
-        if (places[slot].id != 0 && test(places[slot]))
+    const std::vector<InFlightMessage>& flights = flights_.slots();
+    for (Slot slot = 0; slot < flights.size(); ++slot) {
+        if (flights[slot].id != 0 && test(flights[slot]))
             EnsureCapacity(slots, size()).push_back(slot);
     }
     std::sort(slots.begin(), slots.end(),
-              [&](Slot a, Slot b) { return places[a].id < places[b].id; });
+              [&](Slot a, Slot b) { return flights[a].id < flights[b].id; });
     return slots;
 }
 
@@ -196,8 +196,8 @@ std::vector<Network::Slot> Network::SetDelivery(DriveMode delivery, Micros now,
 // ---- Links ----
 
 std::uint32_t Network::LinkBetween(NodeId from, NodeId to) const {
-    const bool there = std::max(Number(from) - 1, Number(to) - 1) < servers_;
-    return there ? static_cast<std::uint32_t>(LinkIndex(from, to)) : kNoLink;
+    const bool exists = std::max(Number(from) - 1, Number(to) - 1) < servers_;
+    return exists ? static_cast<std::uint32_t>(LinkIndex(from, to)) : kNoLink;
 }
 
 bool Network::Cut(NodeId from, NodeId to) {
@@ -262,12 +262,12 @@ std::vector<Network::Slot> Network::Matching(const MessageFilter& filter) const 
 
 std::optional<Network::Slot> Network::Oldest(const MessageFilter& filter, bool held_too) const {
     std::optional<Slot> oldest;
-    const std::vector<InFlightMessage>& places = flights_.places();
-    for (Slot slot = 0; slot < places.size(); ++slot) {
-        const InFlightMessage& flight = places[slot];
+    const std::vector<InFlightMessage>& slots = flights_.slots();
+    for (Slot slot = 0; slot < slots.size(); ++slot) {
+        const InFlightMessage& flight = slots[slot];
         if (flight.id == 0 || (flight.held && !held_too)) continue;
         if (!Matches(filter, flight.message)) continue;
-        if (!oldest.has_value() || flight.id < places[*oldest].id) oldest = slot;
+        if (!oldest.has_value() || flight.id < slots[*oldest].id) oldest = slot;
     }
     return oldest;
 }
@@ -275,7 +275,7 @@ std::optional<Network::Slot> Network::Oldest(const MessageFilter& filter, bool h
 std::vector<const InFlightMessage*> Network::InFlight() const {
     std::vector<const InFlightMessage*> flights;
     flights.reserve(size());
-    for (const InFlightMessage& flight : flights_.places()) {
+    for (const InFlightMessage& flight : flights_.slots()) {
         if (flight.id != 0) flights.push_back(&flight);
     }
     std::sort(flights.begin(), flights.end(),
@@ -284,9 +284,9 @@ std::vector<const InFlightMessage*> Network::InFlight() const {
 }
 
 std::optional<Network::Slot> Network::SlotOf(MessageId id) const {
-    const std::vector<InFlightMessage>& places = flights_.places();
-    for (Slot slot = 0; slot < places.size(); ++slot) {
-        if (places[slot].id == id && id != 0) return slot;
+    const std::vector<InFlightMessage>& slots = flights_.slots();
+    for (Slot slot = 0; slot < slots.size(); ++slot) {
+        if (slots[slot].id == id && id != 0) return slot;
     }
     return std::nullopt;
 }

@@ -41,15 +41,15 @@ class Slab {
 
     // Moves the object out and releases the slot. REQUIRES: the slot is taken.
     T Take(Slot slot) {
-        T thing = std::move(items_[slot]);
+        T item = std::move(items_[slot]);
         free_.push_back(slot);
-        return thing;
+        return item;
     }
 
     [[nodiscard]] T& operator[](Slot slot) { return items_[slot]; }
     [[nodiscard]] const T& operator[](Slot slot) const { return items_[slot]; }
     // All slots, including free ones with whatever `Free` or `Take` left there.
-    [[nodiscard]] const std::vector<T>& places() const { return items_; }
+    [[nodiscard]] const std::vector<T>& slots() const { return items_; }
     [[nodiscard]] std::size_t size() const { return items_.size() - free_.size(); }
     [[nodiscard]] bool empty() const { return size() == 0; }
 
@@ -98,8 +98,8 @@ struct LinkSettings {
 [[nodiscard]] constexpr std::size_t LinkIndex(NodeId from, NodeId to) {
     const std::size_t a = Number(from) - 1;
     const std::size_t b = Number(to) - 1;
-    const std::size_t most = std::max(a, b);
-    return most * most + a + b * std::size_t{a >= b};
+    const std::size_t larger = std::max(a, b);
+    return larger * larger + a + b * std::size_t{a >= b};
 }
 
 // Per-link tables start with capacity for eight servers.
@@ -181,7 +181,7 @@ class Network {
     [[nodiscard]] std::size_t size() const { return flights_.size(); }
     [[nodiscard]] bool empty() const { return flights_.empty(); }
     // The number of slots, which is the peak number of messages in flight.
-    [[nodiscard]] std::size_t room() const { return flights_.places().size(); }
+    [[nodiscard]] std::size_t room() const { return flights_.slots().size(); }
     [[nodiscard]] const std::vector<MessageFilter>& holds() const { return holds_; }
 
     [[nodiscard]] InFlightMessage& at(Slot slot) { return flights_[slot]; }

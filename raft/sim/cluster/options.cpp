@@ -33,10 +33,10 @@ BugSet ClusterOptions::BugsOn(NodeId server) const {
 }
 
 NodeOptions EffectiveNodeOptions(const ClusterOptions& options, NodeId server) {
-    NodeOptions nodes = options.node;
-    nodes.bugs = options.BugsOn(server);
-    if (options.hidden_bug != 0) nodes.bugs.Set(HiddenBug(options.hidden_bug), true);
-    return nodes;
+    NodeOptions node_options = options.node;
+    node_options.bugs = options.BugsOn(server);
+    if (options.hidden_bug != 0) node_options.bugs.Set(HiddenBug(options.hidden_bug), true);
+    return node_options;
 }
 
 // Drawing from more bugs would change the bug that each number selects in existing links.

@@ -71,8 +71,8 @@ std::string PrintRange(const Range& range) {
     return PrintDuration(range.low) + ".." + PrintDuration(range.high);
 }
 
-std::string PrintPercent(PartsPerMillion share) {
-    return PrintDecimal(share, kRatioOne / 100) + "%";
+std::string PrintPercent(PartsPerMillion fraction) {
+    return PrintDecimal(fraction, kRatioOne / 100) + "%";
 }
 
 std::string PrintRate(PartsPerMillion rate) {
@@ -166,11 +166,11 @@ std::string PrintLogItems(const std::vector<LogItem>& items) {
     return text + "]";
 }
 
-std::string PrintScreenTargets(const ScreenTargets& things) {
+std::string PrintScreenTargets(const ScreenTargets& targets) {
     std::string text;
     const auto add = [&](const std::string& one) { text += (text.empty() ? "" : " ") + one; };
-    for (const NodeId server : things.servers) add(PrintServer(server));
-    const auto& entries = things.entries;
+    for (const NodeId server : targets.servers) add(PrintServer(server));
+    const auto& entries = targets.entries;
     for (std::size_t i = 0; i < entries.size();) {
         const auto [server, first] = entries[i];
         Index count = 1;
@@ -180,14 +180,14 @@ std::string PrintScreenTargets(const ScreenTargets& things) {
         add("log " + PrintServer(server) + " " + std::to_string(first) +
             (count > 1 ? ".." + std::to_string(first + count - 1) : ""));
     }
-    if (things.messages) add(PrintFilter(*things.messages));
+    if (targets.messages) add(PrintFilter(*targets.messages));
     return text;
 }
 
-std::string PrintPhrase(const LocalizedText& phrase) {
-    std::string text = PrintText(phrase.english());
+std::string PrintPhrase(const LocalizedText& localized) {
+    std::string text = PrintText(localized.english());
     for (std::size_t i = 1; i < Languages().size(); ++i) {
-        const std::string* const own = phrase.LiteralIn(static_cast<Language>(i));
+        const std::string* const own = localized.LiteralIn(static_cast<Language>(i));
         if (own != nullptr) text.append(" ").append(Languages()[i]).append(" " + PrintText(*own));
     }
     return text;

@@ -17,11 +17,11 @@ namespace raft::sim {
 [[nodiscard]] std::string PrintDuration(Micros length);  // "250us" "12.5ms" "2s"
 // Formats microseconds since 1970 as "2026-12-23T05:49:51.210000".
 [[nodiscard]] std::string PrintWallClock(Micros at);
-[[nodiscard]] std::string PrintRange(const Range& range);       // "150ms..300ms", or "20ms"
-[[nodiscard]] std::string PrintPercent(PartsPerMillion share);  // "5%"
-[[nodiscard]] std::string PrintRate(PartsPerMillion rate);      // "1.5"
-[[nodiscard]] std::string PrintText(std::string_view text);     // In quotes.
-[[nodiscard]] std::string PrintName(std::string_view text);     // In quotes only if it must be.
+[[nodiscard]] std::string PrintRange(const Range& range);          // "150ms..300ms", or "20ms"
+[[nodiscard]] std::string PrintPercent(PartsPerMillion fraction);  // "5%"
+[[nodiscard]] std::string PrintRate(PartsPerMillion rate);         // "1.5"
+[[nodiscard]] std::string PrintText(std::string_view text);        // In quotes.
+[[nodiscard]] std::string PrintName(std::string_view text);        // In quotes only if it must be.
 // Formats a key's value: "1", or "none" if the key is absent.
 [[nodiscard]] std::string PrintStoredValue(const std::optional<std::string>& value);
 [[nodiscard]] std::string PrintOperation(const Operation& operation);  // "put x 1"
@@ -30,8 +30,8 @@ namespace raft::sim {
 [[nodiscard]] std::string PrintEntryWithClient(const Entry& entry);    // "1:x=1@C1/7"
 [[nodiscard]] std::string PrintEntries(const std::vector<Entry>& entries);   // "[1:x=1 3:noop]"
 [[nodiscard]] std::string PrintLogItems(const std::vector<LogItem>& items);  // "[1:x=1 3]"
-[[nodiscard]] std::string PrintScreenTargets(const ScreenTargets& things);   // "S1 S3", "log S1 2"
-[[nodiscard]] std::string PrintPhrase(const LocalizedText& phrase);  // "\"Yes\" zh \"可以\""
+[[nodiscard]] std::string PrintScreenTargets(const ScreenTargets& targets);  // "S1 S3", "log S1 2"
+[[nodiscard]] std::string PrintPhrase(const LocalizedText& localized);  // "\"Yes\" zh \"可以\""
 [[nodiscard]] std::string PrintCondition(const Condition& condition);
 [[nodiscard]] std::string PrintFilter(const MessageFilter& filter);  // "AppendEntries S1 -> S3"
 [[nodiscard]] std::string PrintSelector(const MessageSelector& selector);  // "#17", or a filter.

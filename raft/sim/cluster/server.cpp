@@ -150,25 +150,25 @@ StateMachine MachineFromSnapshot(const Snapshot* snapshot) {
 // ---- LocalClock ----
 
 Micros LocalClock::At(Micros now) const {
-    if (manual_ || now == since_) return shown_;
-    if (rate_ == kRatioOne) return shown_ + (now - since_);
-    return shown_ + ((now - since_) * rate_ + fraction_) / kRatioOne;
+    if (manual_ || now == since_) return local_time_;
+    if (rate_ == kRatioOne) return local_time_ + (now - since_);
+    return local_time_ + ((now - since_) * rate_ + fraction_) / kRatioOne;
 }
 
 std::optional<Micros> LocalClock::When(Micros local) const {
-    if (local <= shown_) return since_;
+    if (local <= local_time_) return since_;
     if (manual_ || rate_ == 0) return std::nullopt;
-    if (rate_ == kRatioOne) return since_ + (local - shown_);
-    const Micros missing = (local - shown_) * kRatioOne - fraction_;
+    if (rate_ == kRatioOne) return since_ + (local - local_time_);
+    const Micros missing = (local - local_time_) * kRatioOne - fraction_;
     return since_ + (missing + rate_ - 1) / rate_;
 }
 
 void LocalClock::Rebase(Micros now) {
     RAFT_CHECK(now >= since_);
     if (!manual_) {
-        const PartsPerMillion passed = (now - since_) * rate_ + fraction_;
-        shown_ += passed / kRatioOne;
-        fraction_ = passed % kRatioOne;
+        const PartsPerMillion elapsed = (now - since_) * rate_ + fraction_;
+        local_time_ += elapsed / kRatioOne;
+        fraction_ = elapsed % kRatioOne;
     }
     since_ = now;
 }
@@ -179,9 +179,9 @@ void LocalClock::SetRate(Micros now, PartsPerMillion rate) {
     if (rate == kRatioOne) fraction_ = 0;
 }
 
-void LocalClock::SetManual(Micros now, bool standing) {
+void LocalClock::SetManual(Micros now, bool manual) {
     Rebase(now);
-    manual_ = standing;
+    manual_ = manual;
 }
 
 // ---- Server ----
@@ -206,7 +206,7 @@ std::optional<Micros> Server::UntilTimer(Micros now) const {
 std::optional<Micros> Server::TimerDue(Micros now) const {
     if (!up_) return std::nullopt;
     const auto until = node_.UntilTimer();
-    if (!until.has_value() || clock_.standing()) return std::nullopt;
+    if (!until.has_value() || clock_.manual()) return std::nullopt;
     const auto when = clock_.When(node_clock_ + *until);
     if (!when.has_value()) return std::nullopt;
     return std::max(now, *when);

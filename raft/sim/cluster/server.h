@@ -115,12 +115,12 @@ class LocalClock {
     // `local`; nullopt if it is stopped short of that.
     [[nodiscard]] std::optional<Micros> When(Micros local) const;
     [[nodiscard]] PartsPerMillion rate() const { return rate_; }
-    [[nodiscard]] bool standing() const { return manual_; }
+    [[nodiscard]] bool manual() const { return manual_; }
 
     void SetRate(Micros now, PartsPerMillion rate);
-    // While `standing` is true, the clock moves only by `Advance`.
-    void SetManual(Micros now, bool standing);
-    void Advance(Micros length) { shown_ += length; }
+    // While `manual` is true, the clock moves only by `Advance`.
+    void SetManual(Micros now, bool manual);
+    void Advance(Micros length) { local_time_ += length; }
     // Prevents overflow in `At`. Has no visible effect.
     void Settle(Micros now) {
         if (rate_ != kRatioOne) Rebase(now);
@@ -129,7 +129,7 @@ class LocalClock {
   private:
     void Rebase(Micros now);
 
-    Micros shown_ = 0;              // Local time at the virtual time `since_`,
+    Micros local_time_ = 0;         // Local time at the virtual time `since_`,
     PartsPerMillion fraction_ = 0;  // plus this many millionths of a microsecond.
     Micros since_ = 0;
     PartsPerMillion rate_ = kRatioOne;

@@ -50,7 +50,7 @@ void Servers::EnqueueOrRun(Simulation& sim, Server& server, Input::Kind kind, Ev
     // request another server, within one stage.
     const bool at_once = stepping == Stepping::kByEvents && sim.begun && awake_.empty() &&
                          server.up_ && !server.paused_ && server.queue_.empty() &&
-                         !server.crash_at_ && !server.clock_.standing();
+                         !server.crash_at_ && !server.clock_.manual();
     if (at_once && TryRunInline(sim, server, kind, cause, number)) return;
     Input& input = Enqueue(sim, server, kind, cause, number);
     if (kind != Input::Kind::kMessage) return;
@@ -178,9 +178,9 @@ void Servers::TakeStage(Simulation& sim, Server& server) {
 
 EventId Servers::EmitTimerFired(Simulation& sim, Server& server) {
     const Timer timer = server.node_.NextTimer()->timer;
-    const EventId why =
+    const EventId cause =
         timer == Timer::kElection ? ElectionTimeoutCause(server) : server.causes.role;
-    return sim.Emit(server.id(), why, TimerFired{timer});
+    return sim.Emit(server.id(), cause, TimerFired{timer});
 }
 
 EventId Servers::ElectionTimeoutCause(const Server& server) const {
@@ -189,8 +189,8 @@ EventId Servers::ElectionTimeoutCause(const Server& server) const {
     const auto leader = server.node().leader();
     if (leader.has_value() && Has(*leader)) {
         const Server& other = (*this)[*leader];
-        const bool stands = !other.up() || other.paused();
-        if (stands || other.causes.stop > server.causes.timer) return other.causes.stop;
+        const bool stopped = !other.up() || other.paused();
+        if (stopped || other.causes.stop > server.causes.timer) return other.causes.stop;
     }
     return server.causes.silence != 0 ? server.causes.silence : server.causes.timer;
 }
@@ -316,9 +316,9 @@ void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead
     }
     // A message in `ready.promises` waits for all earlier writes and earlier deferred messages.
     const bool wait = server.disk_.outstanding() || kept < promises.size();
-    const bool leaves =
+    const bool sends_messages =
         kept > 0 || !ready.messages.empty() || (!wait && !ready.messages_after_persist.empty());
-    if (leaves && CrashesAt(sim, server, Stage::kSend)) return;
+    if (sends_messages && CrashesAt(sim, server, Stage::kSend)) return;
 
     const EventId cause = input.cause;
     for (std::size_t i = 0; i < kept; ++i) SendMessage(sim, std::move(promises[i].message), cause);

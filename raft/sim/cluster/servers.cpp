@@ -55,19 +55,19 @@ Status Servers::CheckRunning(NodeId id) const {
 void Servers::Make(Simulation& sim) {
     disk_rng_ = Rng(SeedOf(sim.seed, RngStream::kDisks));
     const auto members = InitialConfiguration(sim.shape, NodeId{1});
-    const auto nothing = sim.shape.spare > 0
-                             ? InitialConfiguration(sim.shape, NodeId{sim.shape.servers()})
-                             : nullptr;
+    const auto empty_configuration =
+        sim.shape.spare > 0 ? InitialConfiguration(sim.shape, NodeId{sim.shape.servers()})
+                            : nullptr;
     servers_.reserve(sim.shape.servers());
     for (std::uint32_t i = 1; i <= sim.shape.servers(); ++i) {
         const bool spare = i > sim.shape.voters + sim.shape.learners;
-        servers_.emplace_back(NodeId{i}, spare ? nothing : members,
+        servers_.emplace_back(NodeId{i}, spare ? empty_configuration : members,
                               EffectiveNodeOptions(sim.options, NodeId{i}),
                               SeedOf(sim.seed, RngStream::kServers, i));
     }
-    const bool standing = sim.options.clock == DriveMode::kManual;
+    const bool manual = sim.options.clock == DriveMode::kManual;
     for (Server& server : servers_) {
-        if (standing) server.clock_.SetManual(0, true);
+        if (manual) server.clock_.SetManual(0, true);
         FlushNodeEvents(sim, server, 0);
         ScheduleTimer(sim, server);
     }
@@ -186,8 +186,8 @@ void Servers::OnDriveModeChanged(Simulation& sim, OptionName name) {
     }
     if (name != OptionName::kApply || sim.options.apply == DriveMode::kManual) return;
     for (Server& server : servers_) {
-        const bool at_work = server.up() && !server.paused() && server.current() == nullptr;
-        if (at_work) ApplyUpTo(sim, server, server.apply_until());
+        const bool idle = server.up() && !server.paused() && server.current() == nullptr;
+        if (idle) ApplyUpTo(sim, server, server.apply_until());
     }
 }
 
@@ -228,18 +228,19 @@ void Servers::CrashNow(Simulation& sim, Server& server, std::optional<Stage> sta
 
 void Servers::Stop(Simulation& sim, Server& server) {
     const Node& node = server.node();
-    const Progress* heir = nullptr;
+    const Progress* successor = nullptr;
     if (sim.options.hand_over && node.leading() != nullptr) {
         for (const Progress& one : node.leading()->progress) {
             if (!Contains(node.configuration().voters, one.id)) continue;
-            const bool better = heir == nullptr || std::pair(one.match_index, one.heard_at) >
-                                                       std::pair(heir->match_index, heir->heard_at);
-            if (better) heir = &one;
+            const bool better =
+                successor == nullptr || std::pair(one.match_index, one.heard_at) >
+                                            std::pair(successor->match_index, successor->heard_at);
+            if (better) successor = &one;
         }
     }
-    if (heir == nullptr) return EndProcess(sim, server, {.graceful = true}, sim.root);
+    if (successor == nullptr) return EndProcess(sim, server, {.graceful = true}, sim.root);
     server.stopping_ = sim.root;
-    Enqueue(sim, server, Input::Kind::kTransfer, sim.root, Number(heir->id));
+    Enqueue(sim, server, Input::Kind::kTransfer, sim.root, Number(successor->id));
 }
 
 void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
@@ -256,10 +257,10 @@ static LifecycleEvent WithDiskState(LifecycleEvent event, const Server& server) 
     return event;
 }
 
-void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& how,
+void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& lifecycle,
                          EventId cause) {
     sim.Begin();
-    const EventId crash = sim.Emit(server.id(), cause, WithDiskState(how, server));
+    const EventId crash = sim.Emit(server.id(), cause, WithDiskState(lifecycle, server));
     server.stopping_ = 0;
     server.causes.stop = crash;
     // The requests that are pending at this server will fail.
@@ -370,11 +371,11 @@ void Servers::FinishWrites(Simulation& sim, Server& server) {
 bool Servers::ValidateTimerItem(Simulation& sim, const QueueItem& due) {
     Server& server = (*this)[NodeId{due.target}];
     const bool latest = server.timer_generation_ == due.number && server.timer_at_.has_value();
-    const auto real = latest ? server.TimerDue(sim.now) : std::nullopt;
-    if (real.has_value() && *real <= due.at) return true;
+    const auto actual_due = latest ? server.TimerDue(sim.now) : std::nullopt;
+    if (actual_due.has_value() && *actual_due <= due.at) return true;
     sim.event_queue.Pop();
     if (latest) server.timer_at_.reset();
-    if (real.has_value()) ScheduleTimer(sim, server);
+    if (actual_due.has_value()) ScheduleTimer(sim, server);
     return false;
 }
 

@@ -110,7 +110,8 @@ class Servers {
     void RunStage(Simulation& sim, Server& server);
 
   private:
-    void EndProcess(Simulation& sim, Server& server, const LifecycleEvent& how, EventId cause);
+    void EndProcess(Simulation& sim, Server& server, const LifecycleEvent& lifecycle,
+                    EventId cause);
     void StopIfHandedOver(Simulation& sim, Server& server);
     void OnClockModeChanged(Simulation& sim);
     void StartPendingWrites(Simulation& sim);

@@ -64,8 +64,8 @@ bool Simulation::StepEvent() {
     return true;
 }
 
-void Simulation::RunSteps(Micros until, std::uint64_t most) {
-    for (; most > 0 && !event_queue.empty() && event_queue.next().at <= until; --most) {
+void Simulation::RunSteps(Micros until, std::uint64_t max_steps) {
+    for (; max_steps > 0 && !event_queue.empty() && event_queue.next().at <= until; --max_steps) {
         TakeNext(Stepping::kByEvents);
         servers.Drain(*this);
         Settle();
@@ -212,13 +212,14 @@ void Simulation::RecordMessage(MessageFate fate, const InFlightMessage& flight, 
                                LossReason loss, MessageId original) {
     // A message event belongs to the sender, except for the delivery.
     const bool arrived = fate == MessageFate::kDelivered;
-    const NodeId where = arrived ? flight.message.to : flight.message.from;
-    const std::optional<NodeId> server = servers.Has(where) ? std::optional(where) : std::nullopt;
+    const NodeId server_id = arrived ? flight.message.to : flight.message.from;
+    const std::optional<NodeId> server =
+        servers.Has(server_id) ? std::optional(server_id) : std::nullopt;
     events.push_back(
         {last_event, cause, now, server,
          MessageEvent{fate, flight.id, flight.message, flight.sent_at, flight.due(), loss, original,
                       recorded ? recorded->RawFieldsOf(flight.id) : nullptr},
-         recorded.has_value(), options.BugsOn(where), options.node.Pipelines()});
+         recorded.has_value(), options.BugsOn(server_id), options.node.Pipelines()});
 }
 
 const std::vector<std::string>* TraceInfo::ShortNames() const {

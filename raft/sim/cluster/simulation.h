@@ -155,8 +155,8 @@ struct Simulation {
                        LossReason loss, MessageId original);
     // Pops and handles the next queue item. The stages that it triggers may be left to run.
     void TakeNext(Stepping stepping);
-    // Handles up to `most` queue items that are due by `until`, including all their stages.
-    void RunSteps(Micros until, std::uint64_t most);
+    // Handles up to `max_steps` queue items that are due by `until`, including all their stages.
+    void RunSteps(Micros until, std::uint64_t max_steps);
     [[nodiscard]] bool IsStale(const QueueItem& due) const;
     void DoScheduled(std::uint64_t number);  // Removes and executes it; see `failure`.
 };

@@ -112,58 +112,58 @@ Micros ProgressLimit(const Simulation& sim, const Server& leader) {
 }
 
 // With `disks`, a voter whose disk is slow counts as not running.
-QuorumReach NearnessToMajority(const Simulation& sim, bool disks) {
+QuorumReach ReachOfMajority(const Simulation& sim, bool disks) {
     const Configuration& members = LatestMembers(sim);
-    const auto nearness_in = [&](const std::vector<NodeId>& voters) {
-        QuorumReach near;
-        near.needed = static_cast<std::uint32_t>(MajorityOf(voters.size()));
+    const auto reach_in = [&](const std::vector<NodeId>& voters) {
+        QuorumReach reach;
+        reach.needed = static_cast<std::uint32_t>(MajorityOf(voters.size()));
         const auto runs = [&](NodeId id) {
             return Connected(sim, id, id) && !(disks && HasSlowDisk(sim, sim.servers[id]));
         };
         for (const NodeId id : voters) {
             if (!runs(id)) continue;
-            near.running += 1;
+            reach.running += 1;
             const auto reached = std::count_if(voters.begin(), voters.end(), [&](NodeId other) {
                 return runs(other) && Connected(sim, id, other);
             });
-            near.reached = std::max(near.reached, static_cast<std::uint32_t>(reached));
+            reach.reached = std::max(reach.reached, static_cast<std::uint32_t>(reached));
         }
-        return near;
+        return reach;
     };
     // The half of a joint configuration that is worse off decides.
-    QuorumReach near = nearness_in(members.voters);
+    QuorumReach reach = reach_in(members.voters);
     if (members.joint()) {
-        const QuorumReach outgoing = nearness_in(members.outgoing);
-        if (near.reached >= near.needed && outgoing.reached < outgoing.needed) near = outgoing;
+        const QuorumReach outgoing = reach_in(members.outgoing);
+        if (reach.reached >= reach.needed && outgoing.reached < outgoing.needed) reach = outgoing;
     }
-    return near;
+    return reach;
 }
 
 // Whether a majority is connected, but not without servers whose disks are slow.
 bool NeedsSlowDisks(const Simulation& sim) {
     const auto slow = [&](const Server& server) { return HasSlowDisk(sim, server); };
     if (std::none_of(sim.servers.begin(), sim.servers.end(), slow)) return false;
-    const QuorumReach all = NearnessToMajority(sim, false);
-    const QuorumReach fast = NearnessToMajority(sim, true);
+    const QuorumReach all = ReachOfMajority(sim, false);
+    const QuorumReach fast = ReachOfMajority(sim, true);
     return all.reached >= all.needed && fast.reached < fast.needed;
 }
 
 StallEvent SlowDisks(const Simulation& sim, Stall stall) {
-    const QuorumReach fast = NearnessToMajority(sim, true);
+    const QuorumReach fast = ReachOfMajority(sim, true);
     return {stall, StallCause::kSlowDisks, 0, fast.reached, fast.needed};
 }
 
 StallEvent WhyNoLeader(const Simulation& sim) {
     if (NeedsSlowDisks(sim)) return SlowDisks(sim, Stall::kNoLeader);
     StallEvent stall{Stall::kNoLeader};
-    const QuorumReach near = NearnessToMajority(sim, false);
-    stall.needed = near.needed;
-    if (near.running < near.needed) {
+    const QuorumReach reach = ReachOfMajority(sim, false);
+    stall.needed = reach.needed;
+    if (reach.running < reach.needed) {
         stall.cause = StallCause::kTooFewRunning;
-        stall.count = near.running;
-    } else if (near.reached < near.needed) {
+        stall.count = reach.running;
+    } else if (reach.reached < reach.needed) {
         stall.cause = StallCause::kCutOff;
-        stall.count = near.reached;
+        stall.count = reach.reached;
     } else if (sim.stalls.elections() > 1) {
         stall.cause = StallCause::kSplitVotes;
         stall.count = sim.stalls.elections();
@@ -180,12 +180,13 @@ StallEvent WhyAlone(const Simulation& sim, const Server& leader) {
     if (none_can_lead) return stall;
     stall.cause = StallCause::kUnheard;
     const Node& node = leader.node();
-    const Micros long_ago = node.HeardMajorityAt();
+    const Micros heard_majority_at = node.HeardMajorityAt();
     const Configuration& members = node.configuration();
     for (const std::vector<NodeId>* const voters : {&members.voters, &members.outgoing}) {
         const auto heard = std::count_if(voters->begin(), voters->end(), [&](NodeId id) {
             const Progress* const progress = node.leading()->Of(id);
-            return id == leader.id() || (progress != nullptr && progress->heard_at > long_ago);
+            return id == leader.id() ||
+                   (progress != nullptr && progress->heard_at > heard_majority_at);
         });
         stall.count = static_cast<std::uint32_t>(heard);
         stall.needed = static_cast<std::uint32_t>(MajorityOf(voters->size()));
@@ -237,8 +238,8 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
                               EventId id) {
     if (change.from == Role::kLeader) led_until_ = sim.now;
     if (held_back_ == server.id()) held_back_.reset();
-    const bool stands = change.to == Role::kCandidate || change.to == Role::kPreCandidate;
-    if (stands) {
+    const bool campaigns = change.to == Role::kCandidate || change.to == Role::kPreCandidate;
+    if (campaigns) {
         const bool asked =
             change.reason == RoleReason::kManualCampaign || change.reason == RoleReason::kTransfer;
         if (asked) elected_ = 0;
@@ -359,11 +360,11 @@ std::uint32_t StallDetector::SnapshotsInARow(NodeId follower) const {
 }
 
 void StallDetector::CheckNoLeader(Simulation& sim, Micros grace_period) {
-    const bool led = std::any_of(sim.servers.begin(), sim.servers.end(), [](const Server& server) {
-        return Runs(server) && server.node().role() == Role::kLeader;
-    });
-    if (led) led_until_ = sim.now;
-    if (led || reported_no_leader_) return;
+    const bool has_leader = std::any_of(
+        sim.servers.begin(), sim.servers.end(),
+        [](const Server& server) { return Runs(server) && server.node().role() == Role::kLeader; });
+    if (has_leader) led_until_ = sim.now;
+    if (has_leader || reported_no_leader_) return;
     // Where slow disks have ended the last leadership, the stall began with their writes.
     Micros since = led_until_;
     if (NeedsSlowDisks(sim)) {
@@ -436,8 +437,8 @@ void StallDetector::CheckNoProgress(Simulation& sim, Micros grace_period) {
         CheckCommitProgress(sim, *leader, limit);
         // A client may have to wait for an election, and then try one server after another.
         const auto servers = static_cast<Micros>(sim.servers.size());
-        const Micros search = servers * sim.options.node.election_timeout_max;
-        CheckClientProgress(sim, *leader, std::max(grace_period, limit) + search);
+        const Micros search_time = servers * sim.options.node.election_timeout_max;
+        CheckClientProgress(sim, *leader, std::max(grace_period, limit) + search_time);
     }
     lags_.resize(sim.servers.size());
     for (const Server& follower : sim.servers) CheckFollowerProgress(sim, *leader, follower, limit);
@@ -494,19 +495,21 @@ void StallDetector::CheckFollowerProgress(Simulation& sim, const Server& leader,
     Lag& lag = lags_[Number(follower.id()) - 1];
     const Progress* const progress = leader.node().leading()->Of(follower.id());
     const Index committed = leader.node().commit_index();
-    const Index has = std::min(follower.node().commit_index(), follower.node().saved_index());
-    if (progress == nullptr || has >= committed || !ReachesCluster(sim, follower.id(), leader)) {
+    const Index follower_index =
+        std::min(follower.node().commit_index(), follower.node().saved_index());
+    if (progress == nullptr || follower_index >= committed ||
+        !ReachesCluster(sim, follower.id(), leader)) {
         lag = {};
         return;
     }
     const bool installing = progress->state == ProgressState::kSnapshot;
-    if (lag.target == 0 || (has >= lag.target && !installing)) {
+    if (lag.target == 0 || (follower_index >= lag.target && !installing)) {
         // A follower that stays this far behind is one stall, however many targets it passes.
-        const bool goes_on = lag.reported && sim.now - lag.since >= limit;
-        lag = {committed, sim.now, committed - has};
-        lag.reported = goes_on;
+        const bool continues = lag.reported && sim.now - lag.since >= limit;
+        lag = {committed, sim.now, committed - follower_index};
+        lag.reported = continues;
     }
-    if (lag.Advance(*progress, committed - has)) lag.since = sim.now;
+    if (lag.Advance(*progress, committed - follower_index)) lag.since = sim.now;
     if (lag.reported) return;
     // Frequent samples tell a snapshot loop from snapshots that happen to coincide with samples.
     if (installing) next_check_at_ = std::min(next_check_at_, sim.now + limit / 16);

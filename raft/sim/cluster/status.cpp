@@ -6,8 +6,8 @@
 
 namespace raft::sim {
 
-LocalizedText About(NodeId server, const MsgId& words) {
-    return FormatText(words, {{"server", PrintServer(server)}});
+LocalizedText About(NodeId server, const MsgId& text) {
+    return FormatText(text, {{"server", PrintServer(server)}});
 }
 
 FormatArg VerbatimArg(std::string_view gap, std::string text) {
@@ -20,8 +20,8 @@ Status DurationTooLong() {
     return Refused(_("time can advance by at most one hour per command"));
 }
 
-Status TooManySteps(std::uint32_t most) {
-    return Refused(FormatText(_("a command can take at most {most} steps"), {{"most", most}}));
+Status TooManySteps(std::uint32_t max_steps) {
+    return Refused(FormatText(_("a command can take at most {most} steps"), {{"most", max_steps}}));
 }
 
 Status NothingDue(bool moved) {

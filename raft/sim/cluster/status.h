@@ -42,12 +42,12 @@ class Status {
     } while (false)
 
 // Returns an error with code `kRefused`.
-[[nodiscard]] inline Status Refused(LocalizedText why) {
-    return {Status::Code::kRefused, std::move(why)};
+[[nodiscard]] inline Status Refused(LocalizedText reason) {
+    return {Status::Code::kRefused, std::move(reason)};
 }
 
-// Formats `words`, replacing {server} with the server's name.
-[[nodiscard]] LocalizedText About(NodeId server, const MsgId& words);
+// Formats `text`, replacing {server} with the server's name.
+[[nodiscard]] LocalizedText About(NodeId server, const MsgId& text);
 // Returns a format argument for text that the user can type back in. The text appears in full, up
 // to 2,000 bytes.
 [[nodiscard]] FormatArg VerbatimArg(std::string_view gap, std::string text);
@@ -55,7 +55,7 @@ class Status {
 // ---- Errors of commands that advance time ----
 
 [[nodiscard]] Status DurationTooLong();
-[[nodiscard]] Status TooManySteps(std::uint32_t most);
+[[nodiscard]] Status TooManySteps(std::uint32_t max_steps);
 // The target of a `step` was not reached: the event queue is empty, or a limit was hit.
 [[nodiscard]] Status NothingDue(bool moved);
 [[nodiscard]] Status NotReached(std::uint32_t events);

@@ -136,9 +136,9 @@ class EventQueue {
         }
         // Most items belong among the next few, at an unpredictable index. To avoid branch
         // mispredictions, count the earlier items and always shift a whole window.
-        std::size_t sooner = 0;
-        for (std::size_t i = 1; i < kWindow; ++i) sooner += (position - i)->at <= at ? 1 : 0;
-        position -= sooner;
+        std::size_t earlier = 0;
+        for (std::size_t i = 1; i < kWindow; ++i) earlier += (position - i)->at <= at ? 1 : 0;
+        position -= earlier;
         for (std::size_t i = kWindow - 1; i > 0; --i) position[i] = position[i - 1];
         return position;
     }

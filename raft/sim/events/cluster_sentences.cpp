@@ -67,9 +67,9 @@ constexpr DescriptionTemplate kStaleRead = {
       "write was already committed."),
     kNoRule, Tone::kBad};
 
-DescriptionTemplate WordingOfCommand(const RequestEvent& event) {
-    DescriptionTemplate wording = SpecOf(event.step).Description();
-    if (event.step == RequestStep::kAnswered) wording = SpecOf(event.status).Description();
+DescriptionTemplate CommandTemplate(const RequestEvent& event) {
+    DescriptionTemplate description = SpecOf(event.step).Description();
+    if (event.step == RequestStep::kAnswered) description = SpecOf(event.status).Description();
     if (event.step == RequestStep::kAnswered && event.duplicate) {
         return {_("{client}'s \"{command}\" succeeded: {server} skipped entry {index} as a "
                   "duplicate and returned the session's saved result{value}."),
@@ -78,28 +78,28 @@ DescriptionTemplate WordingOfCommand(const RequestEvent& event) {
 
     const bool refused =
         event.step == RequestStep::kAnswered && event.status == RequestStatus::kRefused;
-    if (refused && !event.leader) wording.text = kRejectedWithoutHint;
+    if (refused && !event.leader) description.text = kRejectedWithoutHint;
     if (event.step == RequestStep::kAnswered && event.status == RequestStatus::kFailed &&
         event.leader) {
-        wording.text =
+        description.text =
             _("{client} got an error for \"{command}\" because {leader} stepped down. The entry "
               "may still be committed.");
     }
-    return wording;
+    return description;
 }
 
 // Returns the description of a read, which names its mode if the row has a text for reads.
 template <class Verdict>
-DescriptionTemplate WordingOfRead(const VerdictSpec<Verdict>& spec) {
+DescriptionTemplate ReadTemplate(const VerdictSpec<Verdict>& spec) {
     return {spec.extras.read.empty() ? spec.text : spec.extras.read, kNoRule, spec.tone};
 }
 
-DescriptionTemplate WordingOfRead(const RequestEvent& event) {
-    DescriptionTemplate wording = WordingOfRead(SpecOf(event.step));
+DescriptionTemplate ReadTemplate(const RequestEvent& event) {
+    DescriptionTemplate description = ReadTemplate(SpecOf(event.step));
     if (event.step == RequestStep::kAnswered)
-        wording = event.stale ? kStaleRead : WordingOfRead(SpecOf(event.status));
-    wording.source = SourceOf(*event.read);
-    return wording;
+        description = event.stale ? kStaleRead : ReadTemplate(SpecOf(event.status));
+    description.source = SourceOf(*event.read);
+    return description;
 }
 
 }  // namespace
@@ -111,7 +111,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const RequestEven
     const std::string found = event.value ? formatter.FormatText(kFound, {{"value", *event.value}})
                                           : std::string(formatter.In(kNotFound));
     return formatter.Say(
-        event.read ? WordingOfRead(event) : WordingOfCommand(event),
+        event.read ? ReadTemplate(event) : CommandTemplate(event),
         {{"client", PrintClient(event.client)},
          {"command", event.command},
          {"mode", event.read ? NameOf(*event.read) : ""},
@@ -275,8 +275,8 @@ struct ContentOf {
     std::string operator()(const TimeoutNow& /*request*/) const {
         return formatter.In(kCampaignNow);
     }
-    std::string operator()(const ReadIndex& asked) const {
-        return formatter.FormatText(kReadIndexRequest, {{"read", asked.read}});
+    std::string operator()(const ReadIndex& request) const {
+        return formatter.FormatText(kReadIndexRequest, {{"read", request.read}});
     }
     std::string operator()(const ReadIndexReply& reply) const {
         return formatter.FormatText(kReadIndexReply,
@@ -355,8 +355,8 @@ struct SummaryOf {
     Lines operator()(const TimeoutNow& /*request*/) const {
         return {_("leadership transfer: start an election now")};
     }
-    Lines operator()(const ReadIndex& asked) const {
-        return {FormatText(_("requests a readIndex for read {read}"), {{"read", asked.read}})};
+    Lines operator()(const ReadIndex& request) const {
+        return {FormatText(_("requests a readIndex for read {read}"), {{"read", request.read}})};
     }
     Lines operator()(const ReadIndexReply& reply) const {
         return {FormatText(_("readIndex {index} for read {read}"),
@@ -383,24 +383,24 @@ std::string EventFormatter::Content(const Message& message) const {
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const MessageEvent& event) {
-    DescriptionTemplate wording = SpecOf(event.fate).Description();
+    DescriptionTemplate description = SpecOf(event.fate).Description();
     if (event.fate == MessageFate::kLost) {
-        wording.text = SpecOf(event.loss).text;
+        description.text = SpecOf(event.loss).text;
     }
     if (event.fate == MessageFate::kSent) {
-        wording.source = IsHeartbeat(event.message) ? SpecOf(Timer::kHeartbeat).source
-                                                    : SourceOf(TypeOf(event.message));
+        description.source = IsHeartbeat(event.message) ? SpecOf(Timer::kHeartbeat).source
+                                                        : SourceOf(TypeOf(event.message));
     }
     const std::string due =
         event.due_at ? formatter.FormatText(kDueAt, {{"due_at", PrintDuration(*event.due_at)}})
                      : "";
     const std::string content = event.raw ? ": " + *event.raw : formatter.Content(event.message);
-    return formatter.Say(wording, {{"from", PrintServer(event.message.from)},
-                                   {"to", PrintServer(event.message.to)},
-                                   {"message", formatter.Named(event)},
-                                   {"content", content},
-                                   {"original", event.original},
-                                   {"due", due}});
+    return formatter.Say(description, {{"from", PrintServer(event.message.from)},
+                                       {"to", PrintServer(event.message.to)},
+                                       {"message", formatter.Named(event)},
+                                       {"content", content},
+                                       {"original", event.original},
+                                       {"due", due}});
 }
 
 // ---- Disks, timers, servers, links, violations ----
@@ -480,7 +480,7 @@ constexpr DescriptionTemplate kNotLinearizable = {
     Tone::kBad};
 constexpr MsgId kConflictingEvent = _(" (conflicts with event {clash})");
 
-constexpr DescriptionTemplate kSaid = {_("{text}"), kNoRule, Tone::kNotable};
+constexpr DescriptionTemplate kSay = {_("{text}"), kNoRule, Tone::kNotable};
 
 std::string PropertyName(const EventFormatter& formatter, const ViolationEvent& event) {
     for (std::size_t i = 0; i < kProperties; ++i) {
@@ -508,18 +508,18 @@ EventDescription DescribeBody(const EventFormatter& formatter, const PersistEven
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const AppliedEvent& event) {
-    DescriptionTemplate wording = event.restored ? kRestored : kApplied;
+    DescriptionTemplate description = event.restored ? kRestored : kApplied;
     if (event.skipped()) {
-        wording = {event.verdict == ApplyVerdict::kRepeated
-                       ? _("{server} skipped entry {index} as a duplicate: it repeats serial "
-                           "number {serial} of its client's session.")
-                   : event.verdict == ApplyVerdict::kSuperseded
-                       ? _("{server} skipped entry {index}: its session has already executed a "
-                           "command later than serial number {serial}.")
-                       : _("{server} skipped entry {index}: its session is not open."),
-                   SessionsRule(), Tone::kNotable};
+        description = {event.verdict == ApplyVerdict::kRepeated
+                           ? _("{server} skipped entry {index} as a duplicate: it repeats serial "
+                               "number {serial} of its client's session.")
+                       : event.verdict == ApplyVerdict::kSuperseded
+                           ? _("{server} skipped entry {index}: its session has already executed a "
+                               "command later than serial number {serial}.")
+                           : _("{server} skipped entry {index}: its session is not open."),
+                       SessionsRule(), Tone::kNotable};
     }
-    return formatter.Say(wording,
+    return formatter.Say(description,
                          {{"index", event.index}, {"term", event.term}, {"serial", event.serial}});
 }
 
@@ -527,9 +527,9 @@ EventDescription DescribeBody(const EventFormatter& formatter, const LifecycleEv
     if (event.graceful)
         return formatter.Say({_("{server} was shut down gracefully."), kNoRule, Tone::kNotable},
                              {});
-    DescriptionTemplate wording = SpecOf(event.change).Description();
-    if (event.change == LifecycleChange::kCrashed && event.stage) wording.text = kCrashedAt;
-    return formatter.Say(wording, {{"stage", event.stage ? NameOf(*event.stage) : ""}});
+    DescriptionTemplate description = SpecOf(event.change).Description();
+    if (event.change == LifecycleChange::kCrashed && event.stage) description.text = kCrashedAt;
+    return formatter.Say(description, {{"stage", event.stage ? NameOf(*event.stage) : ""}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const EditEvent& event) {
@@ -572,7 +572,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent&
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event) {
-    return formatter.Say(kSaid, {{"text", formatter.In(event.text)}});
+    return formatter.Say(kSay, {{"text", formatter.In(event.text)}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEvent& event) {

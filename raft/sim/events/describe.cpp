@@ -13,7 +13,7 @@ namespace raft::sim {
 
 namespace {
 
-constexpr MsgId kNobodyWord = _("nobody");
+constexpr MsgId kNobody = _("nobody");
 constexpr MsgId kEntry = _("(term {term}, index {index})");
 constexpr MsgId kEndedAt = _("ended at {entry}");
 constexpr MsgId kWasEmpty = _("was empty");
@@ -23,7 +23,7 @@ constexpr MsgId kEntries = _("{count} entries");
 constexpr MsgId kSingleEntry = _("entry {first}");
 constexpr MsgId kEntryRange = _("entries {first} to {last}");
 
-MsgId WordsOf(Role role) {
+MsgId RoleText(Role role) {
     switch (role) {
         case Role::kFollower:
             return _("follower");
@@ -49,16 +49,17 @@ std::string EventFormatter::FormatText(const MsgId& text, FormatArgs args) const
     return FormatPattern(In(text), language_, lookup);
 }
 
-EventDescription EventFormatter::Say(const DescriptionTemplate& wording, FormatArgs args) const {
-    return {.text = FormatText(wording.text, args),
-            .rule = In(wording.source.rule),
-            .paper = wording.source.paper,
-            .dissertation = wording.source.dissertation,
-            .tone = wording.tone};
+EventDescription EventFormatter::Say(const DescriptionTemplate& description,
+                                     FormatArgs args) const {
+    return {.text = FormatText(description.text, args),
+            .rule = In(description.source.rule),
+            .paper = description.source.paper,
+            .dissertation = description.source.dissertation,
+            .tone = description.tone};
 }
 
 std::string EventFormatter::Server(std::optional<NodeId> id) const {
-    return id ? PrintServer(*id) : In(kNobodyWord);
+    return id ? PrintServer(*id) : In(kNobody);
 }
 
 std::string EventFormatter::Entry(EntryId id) const {
@@ -83,7 +84,7 @@ std::string EventFormatter::EntryRange(Index first, Index last) const {
 }
 
 std::string EventFormatter::RoleName(Role role) const {
-    return In(WordsOf(role));
+    return In(RoleText(role));
 }
 
 namespace {
@@ -252,10 +253,11 @@ EventClass ClassifyEvent(const LeaseTaken& event) {
 EventClass ClassifyEvent(const MessageEvent& event) {
     const bool fault = event.fate == MessageFate::kLost || event.fate == MessageFate::kDropped;
     const auto* const reply = std::get_if<AppendEntriesReply>(&event.message.body);
-    const auto* const stored = std::get_if<InstallSnapshotReply>(&event.message.body);
-    const bool agreed =
-        (reply != nullptr && reply->success) || (stored != nullptr && stored->success);
-    const bool routine = event.fate == MessageFate::kSent && (agreed || IsHeartbeat(event.message));
+    const auto* const snapshot_reply = std::get_if<InstallSnapshotReply>(&event.message.body);
+    const bool success = (reply != nullptr && reply->success) ||
+                         (snapshot_reply != nullptr && snapshot_reply->success);
+    const bool routine =
+        event.fate == MessageFate::kSent && (success || IsHeartbeat(event.message));
     return {NameOf(event.fate), routine ? kDetail : SpecOf(event.fate).importance,
             fault ? EventIcon::kFault : EventIcon::kMessage};
 }
@@ -267,10 +269,10 @@ EventClass ClassifyEvent(const AppliedEvent& event) {
     return {Kind("applied"), event.skipped() ? kNormal : kDetail, EventIcon::kCommit};
 }
 EventClass ClassifyEvent(const LifecycleEvent& event) {
-    const bool back =
+    const bool recovers =
         event.change == LifecycleChange::kRestarted || event.change == LifecycleChange::kResumed;
     return {NameOf(event.change), SpecOf(event.change).importance,
-            back ? EventIcon::kRestart : EventIcon::kCrash};
+            recovers ? EventIcon::kRestart : EventIcon::kCrash};
 }
 EventClass ClassifyEvent(const RequestEvent& event) {
     const bool answered = event.step == RequestStep::kAnswered;
@@ -299,8 +301,8 @@ EventClass ClassifyEvent(const SayEvent&) {
     return {Kind("say"), kHeadline, EventIcon::kUser};
 }
 EventClass ClassifyEvent(const ObservedEvent& event) {
-    const bool small = !event.state || *event.state < ObservedServerState::kLeader;
-    return {Kind("seen"), small ? kNormal : kHeadline, EventIcon::kRole};
+    const bool minor = !event.state || *event.state < ObservedServerState::kLeader;
+    return {Kind("seen"), minor ? kNormal : kHeadline, EventIcon::kRole};
 }
 EventClass ClassifyEvent(const EditEvent&) {
     return {Kind("edit"), kHeadline, EventIcon::kDisk};
@@ -310,8 +312,9 @@ EventClass ClassifyEvent(const EditEvent&) {
 
 EventClass ClassifyEvent(const Event& event) {
     EventClass result = VisitBody(event, [](const auto& body) { return ClassifyEvent(body); });
-    const auto* const inside = std::get_if<raft::NodeEvent>(&event.body);
-    const auto* const leader = inside == nullptr ? nullptr : std::get_if<LeaderChanged>(inside);
+    const auto* const node_event = std::get_if<raft::NodeEvent>(&event.body);
+    const auto* const leader =
+        node_event == nullptr ? nullptr : std::get_if<LeaderChanged>(node_event);
     // The new leader's own event is a detail: its role change reports the win.
     if (leader != nullptr && leader->leader == event.server) result.weight = kDetail;
     return result;

@@ -92,12 +92,13 @@ class EventFormatter {
     EventFormatter(const Event& event, Language language) : event_(event), language_(language) {}
 
     [[nodiscard]] const Event& event() const { return event_; }
-    [[nodiscard]] const char* In(const MsgId& words) const { return words.In(language_); }
-    [[nodiscard]] std::string In(const LocalizedText& phrase) const { return phrase.In(language_); }
+    [[nodiscard]] const char* In(const MsgId& text) const { return text.In(language_); }
+    [[nodiscard]] std::string In(const LocalizedText& text) const { return text.In(language_); }
 
     // Substitutes `args` for the placeholders in `text`. {server} defaults to the event's server.
     [[nodiscard]] std::string FormatText(const MsgId& text, FormatArgs args) const;
-    [[nodiscard]] EventDescription Say(const DescriptionTemplate& wording, FormatArgs args) const;
+    [[nodiscard]] EventDescription Say(const DescriptionTemplate& description,
+                                       FormatArgs args) const;
 
     [[nodiscard]] std::string Server(std::optional<NodeId> id) const;  // "S1", or "nobody".
     [[nodiscard]] std::string Entry(EntryId id) const;                 // "(term 2, index 3)"

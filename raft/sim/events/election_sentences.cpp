@@ -61,7 +61,7 @@ constexpr DescriptionTemplate kFollows = {
 constexpr DescriptionTemplate kNoLeader = {_("{server} had no known leader in term {term}."),
                                            kKnownLeaderRule, Tone::kPlain};
 
-DescriptionTemplate RoleWording(const RoleChanged& event) {
+DescriptionTemplate RoleTemplate(const RoleChanged& event) {
     if (event.voters_outgoing != 0) {
         return {_("{server} became leader of term {term}: it won {old_votes} of {old_voters} votes "
                   "in the old configuration and {votes} of {voters} in the new."),
@@ -82,13 +82,13 @@ DescriptionTemplate RoleWording(const RoleChanged& event) {
 }  // namespace
 
 EventDescription DescribeBody(const EventFormatter& formatter, const RoleChanged& event) {
-    return formatter.Say(RoleWording(event), {{"from", formatter.RoleName(event.from)},
-                                              {"to", formatter.RoleName(event.to)},
-                                              {"term", event.term},
-                                              {"votes", event.votes},
-                                              {"voters", event.voters},
-                                              {"old_votes", event.votes_outgoing},
-                                              {"old_voters", event.voters_outgoing}});
+    return formatter.Say(RoleTemplate(event), {{"from", formatter.RoleName(event.from)},
+                                               {"to", formatter.RoleName(event.to)},
+                                               {"term", event.term},
+                                               {"votes", event.votes},
+                                               {"voters", event.voters},
+                                               {"old_votes", event.votes_outgoing},
+                                               {"old_voters", event.voters_outgoing}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const TermChanged& event) {
@@ -100,10 +100,10 @@ EventDescription DescribeBody(const EventFormatter& formatter, const TermChanged
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const LeaderChanged& event) {
-    const DescriptionTemplate& wording = !event.leader                              ? kNoLeader
-                                         : event.leader == formatter.event().server ? kLeads
-                                                                                    : kFollows;
-    return formatter.Say(wording,
+    const DescriptionTemplate& description = !event.leader                              ? kNoLeader
+                                             : event.leader == formatter.event().server ? kLeads
+                                                                                        : kFollows;
+    return formatter.Say(description,
                          {{"leader", formatter.Server(event.leader)}, {"term", event.term}});
 }
 
@@ -205,48 +205,48 @@ std::string LogsCompared(const EventFormatter& formatter, const VoteJudged& even
                                  {"own", by_term ? own.term : own.index}});
 }
 
-DescriptionTemplate VoteWording(VoteVerdict verdict, bool pre) {
+DescriptionTemplate VoteTemplate(VoteVerdict verdict, bool pre) {
     const auto& spec = SpecOf(verdict);
     if (!pre) return spec.Description();
     return {spec.extras.pre_vote, spec.extras.pre_vote_source, spec.tone};
 }
 
-DescriptionTemplate VoteWording(const VoteJudged& event) {
-    DescriptionTemplate wording = VoteWording(event.verdict, event.pre);
+DescriptionTemplate VoteTemplate(const VoteJudged& event) {
+    DescriptionTemplate description = VoteTemplate(event.verdict, event.pre);
     const bool granted = event.verdict == VoteVerdict::kGranted;
     const EntryId theirs = event.candidacy.last_log;
     const EntryId own = event.ballot.last_log;
     if (granted && theirs < own) {
-        wording = kVoteUnchecked;
-        if (theirs.index >= own.index) wording.source = kGrantedByLengthBug;
-        if (event.pre) wording.text = kVoteUncheckedPre;
-        return wording;
+        description = kVoteUnchecked;
+        if (theirs.index >= own.index) description.source = kGrantedByLengthBug;
+        if (event.pre) description.text = kVoteUncheckedPre;
+        return description;
     }
     if (event.verdict == VoteVerdict::kLogBehind && theirs > own) {
-        return {VoteWording(VoteVerdict::kLogShorter, event.pre).text, kRejectedByLengthBug,
+        return {VoteTemplate(VoteVerdict::kLogShorter, event.pre).text, kRejectedByLengthBug,
                 Tone::kBad};
     }
-    if (!granted || event.pre) return wording;
+    if (!granted || event.pre) return description;
     const std::optional<NodeId> voted_for = event.ballot.voted_for;
     if (voted_for.has_value() && voted_for != event.candidacy.candidate_id) return kSecondVote;
     if (voted_for.has_value()) return kVoteAgain;
-    return event.overridden ? kVoteOverridden : wording;
+    return event.overridden ? kVoteOverridden : description;
 }
 
-DescriptionTemplate VoteWording(const VoteCounted& event, std::optional<NodeId> server) {
+DescriptionTemplate VoteTemplate(const VoteCounted& event, std::optional<NodeId> server) {
     const auto& spec = SpecOf(event.verdict);
     const bool own = server == event.voter && event.verdict == CountVerdict::kCounted;
-    DescriptionTemplate wording = spec.Description();
+    DescriptionTemplate description = spec.Description();
     if (!event.granted) {
-        wording.text = event.pre ? spec.extras.pre_vote_rejection : spec.extras.rejection;
-        wording.tone = Tone::kPlain;
+        description.text = event.pre ? spec.extras.pre_vote_rejection : spec.extras.rejection;
+        description.tone = Tone::kPlain;
     } else if (own) {
-        wording.text = event.pre ? kOwnPreVoteCounted : kOwnVoteCounted;
+        description.text = event.pre ? kOwnPreVoteCounted : kOwnVoteCounted;
     } else if (event.pre) {
-        wording.text = spec.extras.pre_vote;
+        description.text = spec.extras.pre_vote;
     }
-    if (event.pre) wording.source = kCountPreVotes;
-    return wording;
+    if (event.pre) description.source = kCountPreVotes;
+    return description;
 }
 
 }  // namespace
@@ -254,7 +254,7 @@ DescriptionTemplate VoteWording(const VoteCounted& event, std::optional<NodeId> 
 EventDescription DescribeBody(const EventFormatter& formatter, const VoteJudged& event) {
     const EntryId theirs = event.candidacy.last_log;
     const EntryId own = event.ballot.last_log;
-    return formatter.Say(VoteWording(event),
+    return formatter.Say(VoteTemplate(event),
                          {{"candidate", PrintServer(event.candidacy.candidate_id)},
                           {"term", event.ballot.current_term},
                           {"asked", event.candidacy.term},
@@ -270,17 +270,17 @@ EventDescription DescribeBody(const EventFormatter& formatter, const VotedForSel
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const VoteCounted& event) {
-    const std::string old =
+    const std::string old_configuration_count =
         event.needed_outgoing == 0
             ? ""
             : formatter.FormatText(
                   kOldVoters, {{"votes", event.votes_outgoing}, {"needed", event.needed_outgoing}});
-    return formatter.Say(VoteWording(event, formatter.event().server),
+    return formatter.Say(VoteTemplate(event, formatter.event().server),
                          {{"voter", PrintServer(event.voter)},
                           {"term", event.term},
                           {"votes", event.votes},
                           {"needed", event.needed},
-                          {"old", old}});
+                          {"old", old_configuration_count}});
 }
 
 }  // namespace raft::sim

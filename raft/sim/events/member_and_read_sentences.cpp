@@ -65,7 +65,7 @@ std::string Members(const EventFormatter& formatter, const ConfigurationChanged&
 
 // ---- Automatic changes ----
 
-DescriptionTemplate AutopilotWording(ChangeKind kind) {
+DescriptionTemplate AutopilotTemplate(ChangeKind kind) {
     constexpr RuleCitation kAutopilot{
         _("Raft leaves membership decisions to an operator. With the options evict-after, "
           "rejoin-after, admit-after and auto-join, the leader makes them automatically."),
@@ -87,16 +87,17 @@ DescriptionTemplate AutopilotWording(ChangeKind kind) {
 }  // namespace
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudged& event) {
-    const std::string whom = PrintServer(event.server);
-    if (event.unasked) return formatter.Say(AutopilotWording(event.kind), {{"whom", whom}});
+    const std::string server = PrintServer(event.server);
+    if (event.unasked) return formatter.Say(AutopilotTemplate(event.kind), {{"whom", server}});
     const MsgId& change = SpecOf(event.kind).text;
-    DescriptionTemplate wording = SpecOf(event.verdict).Description();
+    DescriptionTemplate description = SpecOf(event.verdict).Description();
     if (event.overlapping)
-        wording = {kOverlapping, SpecOf(ChangeVerdict::kInProgress).source, Tone::kBad};
-    if (event.early) wording = kTooEarly;
-    return formatter.Say(wording, {{"change", formatter.FormatText(change, {{"whom", whom}})},
-                                   {"whom", whom},
-                                   {"first", event.catch_up ? formatter.In(kCatchesUpFirst) : ""}});
+        description = {kOverlapping, SpecOf(ChangeVerdict::kInProgress).source, Tone::kBad};
+    if (event.early) description = kTooEarly;
+    return formatter.Say(description,
+                         {{"change", formatter.FormatText(change, {{"whom", server}})},
+                          {"whom", server},
+                          {"first", event.catch_up ? formatter.In(kCatchesUpFirst) : ""}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const CatchUpEvent& event) {
@@ -112,16 +113,17 @@ EventDescription DescribeBody(const EventFormatter& formatter, const CatchUpEven
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ConfigurationChanged& event) {
-    DescriptionTemplate wording = SpecOf(event.reason).Description();
+    DescriptionTemplate description = SpecOf(event.reason).Description();
     if (event.when_applied && event.reason == ConfigurationReason::kStarted)
-        wording = SpecOf(ConfigurationReason::kCommitted).Description();
+        description = SpecOf(ConfigurationReason::kCommitted).Description();
     if (event.index == 0 && event.reason == ConfigurationReason::kReturned) {
-        wording.text = kReturnedToFirst;
+        description.text = kReturnedToFirst;
     } else if (event.index == 0) {
-        wording.text = kFirst;
+        description.text = kFirst;
     }
-    if (event.outgoing != 0) wording.source = kJoint;
-    return formatter.Say(wording, {{"index", event.index}, {"members", Members(formatter, event)}});
+    if (event.outgoing != 0) description.source = kJoint;
+    return formatter.Say(description,
+                         {{"index", event.index}, {"members", Members(formatter, event)}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const TransferEvent& event) {
@@ -143,19 +145,19 @@ constexpr Micros kNeverHeld = 3600 * kSecond;
 }  // namespace
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ReadJudged& event) {
-    const bool known = event.other != NodeId{};
+    const bool has_other = event.other != NodeId{};
     const std::string other = PrintServer(event.other);
-    const bool since = event.left < 0 && event.left > -kNeverHeld;
+    const bool expired = event.left < 0 && event.left > -kNeverHeld;
     return formatter.Say(
         SpecOf(event.reason).Description(),
         {{"read", event.read},
          {"index", event.index},
          {"round", event.round},
          {"other", other},
-         {"asker", known ? formatter.FormatText(kAsker, {{"other", other}}) : ""},
+         {"asker", has_other ? formatter.FormatText(kAsker, {{"other", other}}) : ""},
          {"left", PrintDuration(event.left)},
          {"since",
-          since ? formatter.FormatText(kSince, {{"length", PrintDuration(-event.left)}}) : ""}});
+          expired ? formatter.FormatText(kSince, {{"length", PrintDuration(-event.left)}}) : ""}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const LeaseTaken& event) {

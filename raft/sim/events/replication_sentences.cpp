@@ -53,7 +53,7 @@ constexpr DescriptionTemplate kProposalRefused = {
     _("{server} rejected a client command: it was not the leader and did not know of one."),
     kClientsAskLeader, Tone::kNotable};
 
-DescriptionTemplate AppendWording(const AppendJudged& event) {
+DescriptionTemplate AppendTemplate(const AppendJudged& event) {
     if (event.verdict != AppendVerdict::kAccepted) return SpecOf(event.verdict).Description();
     if (event.outdated) return kOldLeaderObeyed;
     if (event.entries == 0) return kHeartbeatAccepted;
@@ -67,17 +67,17 @@ EventDescription DescribeBody(const EventFormatter& formatter, const AppendJudge
     const std::string prev = formatter.PrevLog(event.prev_log);
     const std::string check = formatter.FormatText(
         event.prev_log.index == 0 ? kMatchedAtStart : kLogMatched, {{"prev", prev}});
-    return formatter.Say(AppendWording(event), {{"leader", PrintServer(event.leader)},
-                                                {"term", event.term},
-                                                {"current", event.current_term},
-                                                {"prev", prev},
-                                                {"check", check},
-                                                {"index", event.prev_log.index},
-                                                {"prev_term", event.prev_log.term},
-                                                {"own_term", event.own_term_at_prev},
-                                                {"last", event.own_last},
-                                                {"entries", formatter.EntryCount(event.entries)},
-                                                {"new", event.appended}});
+    return formatter.Say(AppendTemplate(event), {{"leader", PrintServer(event.leader)},
+                                                 {"term", event.term},
+                                                 {"current", event.current_term},
+                                                 {"prev", prev},
+                                                 {"check", check},
+                                                 {"index", event.prev_log.index},
+                                                 {"prev_term", event.prev_log.term},
+                                                 {"own_term", event.own_term_at_prev},
+                                                 {"last", event.own_last},
+                                                 {"entries", formatter.EntryCount(event.entries)},
+                                                 {"new", event.appended}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const LogChanged& event) {
@@ -98,13 +98,13 @@ EventDescription DescribeBody(const EventFormatter& formatter, const MessageIgno
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ProposalJudged& event) {
-    const DescriptionTemplate& wording = event.accepted       ? kProposalAccepted
-                                         : event.transferring ? kProposalInTransfer
-                                         : event.leader       ? kProposalRedirected
-                                                              : kProposalRefused;
-    return formatter.Say(wording, {{"index", event.entry.index},
-                                   {"term", event.entry.term},
-                                   {"leader", formatter.Server(event.leader)}});
+    const DescriptionTemplate& description = event.accepted       ? kProposalAccepted
+                                             : event.transferring ? kProposalInTransfer
+                                             : event.leader       ? kProposalRedirected
+                                                                  : kProposalRefused;
+    return formatter.Say(description, {{"index", event.entry.index},
+                                       {"term", event.entry.term},
+                                       {"leader", formatter.Server(event.leader)}});
 }
 
 // ---- Follower progress and commitment ----
@@ -142,33 +142,33 @@ constexpr MsgId kCommittedJointly =
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ProgressJudged& event) {
     const bool fast = event.reason == ProgressReason::kBackedOff && event.fast;
-    DescriptionTemplate wording = !fast                      ? SpecOf(event.reason).Description()
-                                  : event.conflict_term == 0 ? kBackedOffToEnd
-                                                             : kBackedOffByTerm;
+    DescriptionTemplate description = !fast ? SpecOf(event.reason).Description()
+                                      : event.conflict_term == 0 ? kBackedOffToEnd
+                                                                 : kBackedOffByTerm;
     if (event.reason == ProgressReason::kAccepted && formatter.event().pipelining)
-        wording.text = kAcceptedPipelined;
-    return formatter.Say(wording, {{"follower", PrintServer(event.follower)},
-                                   {"match", event.match_index},
-                                   {"next", event.next_index},
-                                   {"conflict_term", event.conflict_term},
-                                   {"conflict_index", event.conflict_index},
-                                   {"snapshot", event.last_included_index},
-                                   {"stored", event.stored},
-                                   {"total", event.total},
-                                   {"refused", event.rejected_index},
-                                   {"open", event.match_index + 1}});
+        description.text = kAcceptedPipelined;
+    return formatter.Say(description, {{"follower", PrintServer(event.follower)},
+                                       {"match", event.match_index},
+                                       {"next", event.next_index},
+                                       {"conflict_term", event.conflict_term},
+                                       {"conflict_index", event.conflict_index},
+                                       {"snapshot", event.last_included_index},
+                                       {"stored", event.stored},
+                                       {"total", event.total},
+                                       {"refused", event.rejected_index},
+                                       {"open", event.match_index + 1}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const CommitAdvanced& event) {
-    DescriptionTemplate wording = SpecOf(event.reason).Description();
+    DescriptionTemplate description = SpecOf(event.reason).Description();
     if (event.joint) {
-        wording.text = kCommittedJointly;
-        wording.source.paper = "§5.3, §5.4.2, §6";
-        wording.source.dissertation = "§3.5, §3.6.2, §4.3";
+        description.text = kCommittedJointly;
+        description.source.paper = "§5.3, §5.4.2, §6";
+        description.source.dissertation = "§3.5, §3.6.2, §4.3";
     }
-    return formatter.Say(wording, {{"indices", formatter.EntryRange(event.from + 1, event.to)},
-                                   {"index", event.to},
-                                   {"term", event.entry_term}});
+    return formatter.Say(description, {{"indices", formatter.EntryRange(event.from + 1, event.to)},
+                                       {"index", event.to},
+                                       {"term", event.entry_term}});
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const CommitHeldBack& event) {
@@ -205,15 +205,15 @@ EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotTak
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const SnapshotJudged& event) {
-    DescriptionTemplate wording = SpecOf(event.verdict).Description();
-    if (event.verdict == SnapshotVerdict::kInstalled && event.kept_log) wording.text = kKeptLog;
-    return formatter.Say(wording, {{"leader", PrintServer(event.leader)},
-                                   {"term", event.term},
-                                   {"current", event.current_term},
-                                   {"last", formatter.Entry(event.last_included)},
-                                   {"offset", event.offset},
-                                   {"size", event.size},
-                                   {"stored", event.stored}});
+    DescriptionTemplate description = SpecOf(event.verdict).Description();
+    if (event.verdict == SnapshotVerdict::kInstalled && event.kept_log) description.text = kKeptLog;
+    return formatter.Say(description, {{"leader", PrintServer(event.leader)},
+                                       {"term", event.term},
+                                       {"current", event.current_term},
+                                       {"last", formatter.Entry(event.last_included)},
+                                       {"offset", event.offset},
+                                       {"size", event.size},
+                                       {"stored", event.stored}});
 }
 
 }  // namespace raft::sim

@@ -32,8 +32,8 @@ constexpr MsgId kDroppedNote =
 // Returns the body of `event` if it is a protocol event of this type, or else null.
 template <class Body>
 const Body* NodeBodyOf(const Event& event) {
-    const auto* const inside = std::get_if<NodeEvent>(&event.body);
-    return inside == nullptr ? nullptr : std::get_if<Body>(inside);
+    const auto* const node_event = std::get_if<NodeEvent>(&event.body);
+    return node_event == nullptr ? nullptr : std::get_if<Body>(node_event);
 }
 
 // Whether `event` merely accompanies the verdict on an input.
@@ -979,10 +979,11 @@ class BugWitness {
   private:
     using enum Bug;
     // What a server would forget in a crash.
-    struct Known {
+    struct VolatileState {
         Term term = 0;
         Term voted_in = 0;
-        std::uint64_t issued = 0;  // The number of its last disk write, until that is durable.
+        std::uint64_t pending_write =
+            0;  // The number of its last disk write, until that is durable.
     };
 
     void Blame(Bug bug, bool deviated = true) {
@@ -1008,12 +1009,13 @@ class BugWitness {
     void See(const VotedForSelf& event) { server_->voted_in = event.term; }
     void See(const TermChanged& event) { server_->term = event.to; }
     void See(const PersistEvent& event) {
-        if (!event.durable) server_->issued = event.write_number;
-        if (event.durable && server_->issued == event.write_number) server_->issued = 0;
+        if (!event.durable) server_->pending_write = event.write_number;
+        if (event.durable && server_->pending_write == event.write_number)
+            server_->pending_write = 0;
     }
     void See(const LifecycleEvent& event) {
         if (event.change == LifecycleChange::kCrashed)
-            Blame(kAnswerBeforeDisk, std::exchange(server_->issued, 0) != 0);
+            Blame(kAnswerBeforeDisk, std::exchange(server_->pending_write, 0) != 0);
         if (event.change != LifecycleChange::kRestarted) return;
         const bool voted = server_->voted_in != 0 && server_->voted_in == event.hard.term;
         Blame(kForgetVote, voted && !event.hard.vote);
@@ -1067,9 +1069,9 @@ class BugWitness {
     }
 
     const NodeOptions& options_;
-    std::map<NodeId, Known> servers_{};
-    Known* server_ = nullptr;  // That of the current event.
-    BugSet injected_{};        // Likewise.
+    std::map<NodeId, VolatileState> servers_{};
+    VolatileState* server_ = nullptr;  // That of the current event.
+    BugSet injected_{};                // Likewise.
     BugSet acted_{};
 };
 

@@ -51,15 +51,15 @@ void Limit(std::deque<T>& items, std::size_t max) {
 bool IsMajorEvent(const Event& event) {
     if (ImportanceOf(event) == EventImportance::kDetail) return false;
     const auto* message = std::get_if<MessageEvent>(&event.body);
-    const bool swallowed =
+    const bool lost_heartbeat =
         message != nullptr && IsHeartbeatOrReply(message->message) &&
         (message->loss == LossReason::kCut || message->loss == LossReason::kReceiverDown);
-    return !swallowed;
+    return !lost_heartbeat;
 }
 
 void Story::Add(const std::vector<Event>& events) {
     for (const Event& event : events) {
-        happened_ += 1;
+        added_count_ += 1;
         last_ = event.id;
         if (IsMajorEvent(event)) {
             major_events_.push_back(event);
@@ -68,9 +68,9 @@ void Story::Add(const std::vector<Event>& events) {
         }
         const auto* message = std::get_if<MessageEvent>(&event.body);
         if (message == nullptr) continue;
-        const bool died =
+        const bool lost =
             message->fate == MessageFate::kLost || message->fate == MessageFate::kDropped;
-        if (died) lost_messages_.push_back({*message, event.at});
+        if (lost) lost_messages_.push_back({*message, event.at});
     }
     Limit(major_events_, kMaxMajorEvents);
     Limit(details_, kDetailsMax);
@@ -88,21 +88,21 @@ void Story::Load(const std::vector<Event>& events, std::size_t left_out) {
 }
 
 bool Story::GoBack(EventId last, Micros now) {
-    const auto kept = [last](const std::deque<Event>& events) {
-        const auto behind =
+    const auto count_kept = [last](const std::deque<Event>& events) {
+        const auto end =
             std::upper_bound(events.begin(), events.end(), last,
                              [](EventId wanted, const Event& event) { return wanted < event.id; });
-        return static_cast<std::size_t>(behind - events.begin());
+        return static_cast<std::size_t>(end - events.begin());
     };
-    const std::size_t told = kept(major_events_);
-    const std::size_t details = kept(details_);
-    const bool all_there = left_out_ == 0 && happened_ == major_events_.size() + details_.size();
-    const bool enough = told >= kMinMajorEvents && told + details >= kLinesMax;
-    if (!all_there && !enough) return false;
-    turning_points_ = {};
-    everything_ = {};
-    happened_ -= (major_events_.size() - told) + (details_.size() - details);
-    major_events_.resize(told);
+    const std::size_t major = count_kept(major_events_);
+    const std::size_t details = count_kept(details_);
+    const bool complete = left_out_ == 0 && added_count_ == major_events_.size() + details_.size();
+    const bool enough = major >= kMinMajorEvents && major + details >= kLinesMax;
+    if (!complete && !enough) return false;
+    major_lines_ = {};
+    all_lines_ = {};
+    added_count_ -= (major_events_.size() - major) + (details_.size() - details);
+    major_events_.resize(major);
     details_.resize(details);
     while (!lost_messages_.empty() && lost_messages_.back().at > now) lost_messages_.pop_back();
     last_ = last;
@@ -110,40 +110,40 @@ bool Story::GoBack(EventId last, Micros now) {
 }
 
 const Event* Story::Find(EventId id) const {
-    const Event* told = FindIn(major_events_, id);
-    return told != nullptr ? told : FindIn(details_, id);
+    const Event* major = FindIn(major_events_, id);
+    return major != nullptr ? major : FindIn(details_, id);
 }
 
 const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator) {
-    LineCache& reading = all ? everything_ : turning_points_;
-    if (reading.translator != translator) reading = {.translator = translator};
+    LineCache& cache = all ? all_lines_ : major_lines_;
+    if (cache.translator != translator) cache = {.translator = translator};
     // Collect unformatted events from the newest backwards, at most `kLinesMax`.
-    std::vector<const Event*> fresh;
-    auto told = major_events_.rbegin();
+    std::vector<const Event*> unformatted;
+    auto major = major_events_.rbegin();
     auto detail = all ? details_.rbegin() : details_.rend();
-    while (fresh.size() < kLinesMax) {
-        const bool has_told = told != major_events_.rend();
+    while (unformatted.size() < kLinesMax) {
+        const bool has_major = major != major_events_.rend();
         const bool has_detail = detail != details_.rend();
-        if (!has_told && !has_detail) break;
-        const bool take_told = has_told && (!has_detail || told->id > detail->id);
-        const Event& event = take_told ? *told : *detail;
-        if (event.id <= reading.worded) break;
-        fresh.push_back(&event);
-        if (take_told) {
-            ++told;
+        if (!has_major && !has_detail) break;
+        const bool take_major = has_major && (!has_detail || major->id > detail->id);
+        const Event& event = take_major ? *major : *detail;
+        if (event.id <= cache.last_formatted) break;
+        unformatted.push_back(&event);
+        if (take_major) {
+            ++major;
         } else {
             ++detail;
         }
     }
-    if (fresh.size() == kLinesMax) reading.lines.clear();  // There may be a gap before them.
-    for (auto event = fresh.rbegin(); event != fresh.rend(); ++event) {
+    if (unformatted.size() == kLinesMax) cache.lines.clear();  // There may be a gap before them.
+    for (auto event = unformatted.rbegin(); event != unformatted.rend(); ++event) {
         StoryLine line = StoryLineOf(**event, translator);
-        reading.worded = line.event.id;
-        if (all || reading.lines.empty() || !AreOneSend(reading.lines.back().event, **event)) {
-            reading.lines.push_back(std::move(line));
+        cache.last_formatted = line.event.id;
+        if (all || cache.lines.empty() || !AreOneSend(cache.lines.back().event, **event)) {
+            cache.lines.push_back(std::move(line));
             continue;
         }
-        StoryLine& first = reading.lines.back();
+        StoryLine& first = cache.lines.back();
         first.alike.push_back(std::move(line));
         std::string servers;
         for (const StoryLine& one : first.alike) {
@@ -152,18 +152,18 @@ const std::deque<StoryLine>& Story::Lines(bool all, const Translator& translator
         }
         first.others = translator.Say(_(" Also sent to {servers}."), {{"servers", servers}});
     }
-    Limit(reading.lines, kLinesMax);
-    return reading.lines;
+    Limit(cache.lines, kLinesMax);
+    return cache.lines;
 }
 
 std::size_t Story::Earlier(bool all) const {
-    const LineCache& reading = all ? everything_ : turning_points_;
+    const LineCache& cache = all ? all_lines_ : major_lines_;
     // No line is missing.
-    if (left_out_ == 0 && reading.lines.size() < kLinesMax) return 0;
-    const std::size_t happened = left_out_ + happened_;
-    if (reading.lines.empty()) return happened;
-    const EventId since = last_ + 1 - reading.lines.front().event.id;
-    return happened - std::min<std::size_t>(happened, since);
+    if (left_out_ == 0 && cache.lines.size() < kLinesMax) return 0;
+    const std::size_t total = left_out_ + added_count_;
+    if (cache.lines.empty()) return total;
+    const EventId since = last_ + 1 - cache.lines.front().event.id;
+    return total - std::min<std::size_t>(total, since);
 }
 
 const Event* Story::last_major_event() const {

@@ -85,18 +85,18 @@ class Story {
     // The formatted lines for one level of detail.
     struct LineCache {
         std::deque<StoryLine> lines{};
-        EventId worded = 0;  // The last event formatted.
+        EventId last_formatted = 0;  // The last event formatted.
         Translator translator{};
     };
 
     std::deque<Event> major_events_{};  // By ascending id.
     std::deque<Event> details_{};       // Minor events, by ascending id.
     std::deque<LostMessage> lost_messages_{};
-    LineCache turning_points_{};
-    LineCache everything_{};
+    LineCache major_lines_{};
+    LineCache all_lines_{};
     EventId last_ = 0;
-    std::size_t left_out_ = 0;  // Events before the last `Load`.
-    std::size_t happened_ = 0;  // Events added since.
+    std::size_t left_out_ = 0;     // Events before the last `Load`.
+    std::size_t added_count_ = 0;  // Events added since.
 };
 
 // Returns whether `event` is listed even when details are hidden. This follows the event's weight,

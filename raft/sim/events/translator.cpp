@@ -60,25 +60,25 @@ constexpr std::array<MsgId, 9> kPupils{
     _("Grace", "a pupil"), _("Henry", "a pupil"), _("Iris", "a pupil")};
 
 // If one word is a prefix of another, translations must list the longer one first.
-constexpr MsgId kOfClass =
+constexpr MsgId kClassroomWords =
     _("leader=class monitor;leaders=class monitors;leadership=class monitorship;"
       "leaderless=without a class monitor;term=school term;terms=school terms;log=notebook;"
       "logs=notebooks;follower=pupil;followers=pupils;cluster=class;clusters=classes",
       "words of Raft, and what a class calls them");
 
-struct Pair {
+struct WordPair {
     std::string_view word;
-    std::string_view of_class;
+    std::string_view classroom_word;
 };
 
-std::vector<Pair> PairsIn(Language language) {
-    std::vector<Pair> pairs;
-    std::string_view rest = kOfClass.In(language);
+std::vector<WordPair> PairsIn(Language language) {
+    std::vector<WordPair> pairs;
+    std::string_view rest = kClassroomWords.In(language);
     while (!rest.empty()) {
         const std::string_view pair = rest.substr(0, rest.find(';'));
-        const std::size_t sign = pair.find('=');
-        if (sign != std::string_view::npos) {
-            pairs.push_back({pair.substr(0, sign), pair.substr(sign + 1)});
+        const std::size_t equals_sign = pair.find('=');
+        if (equals_sign != std::string_view::npos) {
+            pairs.push_back({pair.substr(0, equals_sign), pair.substr(equals_sign + 1)});
         }
         rest.remove_prefix(std::min(pair.size() + 1, rest.size()));
     }
@@ -123,44 +123,46 @@ std::size_t KeptAtFront(std::string_view text) {
     for (std::size_t i = 0; i < kProperties; ++i) {
         const MsgId name = NamesOf(static_cast<Property>(i));
         for (std::size_t language = 0; language < Languages().size(); ++language) {
-            const std::string_view one = name.In(static_cast<Language>(language));
-            if (text.starts_with(one)) return one.size();
+            const std::string_view translated = name.In(static_cast<Language>(language));
+            if (text.starts_with(translated)) return translated.size();
         }
     }
     return HyphenatedAtFront(text);
 }
 
-std::string Capitalised(std::string_view word, bool capital) {
+std::string Capitalised(std::string_view word, bool capitalize) {
     std::string text(word);
-    if (capital) text[0] = static_cast<char>(text[0] - 'a' + 'A');
+    if (capitalize) text[0] = static_cast<char>(text[0] - 'a' + 'A');
     return text;
 }
 
 // Returns the classroom word for the start of `text` and sets `length`, or nullopt if there is
 // none. Latin words must match whole, capitalized or not; other scripts match as a prefix.
-std::optional<std::string> OfClass(std::string_view text, const std::vector<Pair>& pairs,
-                                   std::size_t& length) {
-    std::size_t whole = 0;
-    while (whole < text.size() && IsWordPart(text[whole])) whole += 1;
-    std::string word(text.substr(0, whole));
-    const bool capital = whole > 0 && word[0] >= 'A' && word[0] <= 'Z';
-    if (capital) word[0] = static_cast<char>(word[0] - 'A' + 'a');
-    for (const Pair& pair : pairs) {
-        if (whole > 0 ? pair.word != word : !text.starts_with(pair.word)) continue;
+std::optional<std::string> ClassroomWordAtFront(std::string_view text,
+                                                const std::vector<WordPair>& pairs,
+                                                std::size_t& length) {
+    std::size_t word_length = 0;
+    while (word_length < text.size() && IsWordPart(text[word_length])) word_length += 1;
+    std::string word(text.substr(0, word_length));
+    const bool capitalize = word_length > 0 && word[0] >= 'A' && word[0] <= 'Z';
+    if (capitalize) word[0] = static_cast<char>(word[0] - 'A' + 'a');
+    for (const WordPair& pair : pairs) {
+        if (word_length > 0 ? pair.word != word : !text.starts_with(pair.word)) continue;
         length = pair.word.size();
-        return Capitalised(pair.of_class, capital);
+        return Capitalised(pair.classroom_word, capitalize);
     }
     return std::nullopt;
 }
 
 // Returns the replacement for the first token of `text`, and sets `length` to the bytes consumed.
-std::string Front(std::string_view text, Language language, const std::vector<Pair>& pairs,
+std::string Front(std::string_view text, Language language, const std::vector<WordPair>& pairs,
                   std::size_t& length) {
     length = KeptAtFront(text);
     if (length > 0) return std::string(text.substr(0, length));
     length = ServerAtFront(text);
     if (length > 0) return PupilOf(text.substr(0, length), language);
-    if (auto own = OfClass(text, pairs, length)) return *std::move(own);
+    if (auto replacement = ClassroomWordAtFront(text, pairs, length))
+        return *std::move(replacement);
     length = raft::FirstUtf8Char(text).bytes.size();
     while (IsWordPart(text.front()) && length < text.size() && IsWordPart(text[length]))
         length += 1;
@@ -190,7 +192,7 @@ std::string WithCustomNames(std::string_view text, const std::vector<std::string
 }  // namespace
 
 std::string RelabelForClass(std::string_view text, Language language) {
-    const std::vector<Pair> pairs = PairsIn(language);
+    const std::vector<WordPair> pairs = PairsIn(language);
     std::string relabelled;
     relabelled.reserve(text.size() + text.size() / 4);
     while (!text.empty()) {
@@ -205,10 +207,11 @@ std::string RelabelForClass(std::string_view text, Language language) {
         // A Latin server name has spaces around it; a Chinese name has none.
         AppendWithCjkSpacing(relabelled, front);
         if (text.starts_with(' ')) {
-            std::string_view behind = text.substr(1);
-            const std::size_t word = ServerAtFront(behind);
-            const bool wide = word > 0 || (!behind.empty() && (behind.front() & 0x80) != 0);
-            if (wide) text = behind;
+            std::string_view after_space = text.substr(1);
+            const std::size_t word = ServerAtFront(after_space);
+            const bool is_cjk =
+                word > 0 || (!after_space.empty() && (after_space.front() & 0x80) != 0);
+            if (is_cjk) text = after_space;
         }
     }
     return relabelled;
@@ -216,41 +219,41 @@ std::string RelabelForClass(std::string_view text, Language language) {
 
 // ---- The translator ----
 
-std::string Translator::Say(const LocalizedText& phrase) const {
-    return Relabel(phrase.In(language_));
+std::string Translator::Say(const LocalizedText& text) const {
+    return Relabel(text.In(language_));
 }
 
-std::string Translator::Say(const MsgId& words) const {
-    return Relabel(words.In(language_));
+std::string Translator::Say(const MsgId& text) const {
+    return Relabel(text.In(language_));
 }
 
-std::string Translator::Say(const MsgId& words, const Placeholders& gaps) const {
+std::string Translator::Say(const MsgId& text, const Placeholders& placeholders) const {
     return FormatPattern(
-        words.In(language_), language_,
+        text.In(language_), language_,
         [&](std::string_view name) -> std::optional<std::string> {
-            for (const auto& [gap, own] : gaps) {
-                if (gap == name) return own;
+            for (const auto& [placeholder, replacement] : placeholders) {
+                if (placeholder == name) return replacement;
             }
             return std::nullopt;
         },
         // Relabel only the text between the placeholders.
-        [&](std::string_view text) { return Relabel(std::string(text)); });
+        [&](std::string_view literal) { return Relabel(std::string(literal)); });
 }
 
 EventDescription Translator::Tell(const Event& event) const {
-    EventDescription sentence = Describe(event, language_);
-    if (!class_names_ && names_ == nullptr) return sentence;
-    sentence.rule = Relabel(std::move(sentence.rule));
+    EventDescription description = Describe(event, language_);
+    if (!class_names_ && names_ == nullptr) return description;
+    description.rule = Relabel(std::move(description.rule));
     // Leave the quoted command unchanged, since it must be typed that way.
     const auto* command = std::get_if<CommandEvent>(&event.body);
-    const std::size_t at = command == nullptr ? 0 : sentence.text.find(command->text);
+    const std::size_t at = command == nullptr ? 0 : description.text.find(command->text);
     if (at == std::string::npos || command == nullptr) {
-        sentence.text = Relabel(std::move(sentence.text));
-        return sentence;
+        description.text = Relabel(std::move(description.text));
+        return description;
     }
-    sentence.text = Relabel(sentence.text.substr(0, at)) + command->text +
-                    Relabel(sentence.text.substr(at + command->text.size()));
-    return sentence;
+    description.text = Relabel(description.text.substr(0, at)) + command->text +
+                       Relabel(description.text.substr(at + command->text.size()));
+    return description;
 }
 
 std::string Translator::Relabel(std::string text) const {
@@ -274,8 +277,9 @@ std::string Translator::Servers(const std::vector<NodeId>& ids) const {
     return text;
 }
 
-std::string Translator::Count(std::size_t number, const MsgId& one, const MsgId& many) const {
-    return Say(number == 1 ? one : many, {{"n", std::to_string(number)}});
+std::string Translator::Count(std::size_t number, const MsgId& singular,
+                              const MsgId& plural) const {
+    return Say(number == 1 ? singular : plural, {{"n", std::to_string(number)}});
 }
 
 }  // namespace raft::sim

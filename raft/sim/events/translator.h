@@ -61,10 +61,10 @@ class Translator {
     [[nodiscard]] bool class_names() const { return class_names_; }
 
     // Returns the text in this language, with classroom names if they are enabled.
-    [[nodiscard]] std::string Say(const LocalizedText& phrase) const;
-    [[nodiscard]] std::string Say(const MsgId& words) const;
+    [[nodiscard]] std::string Say(const LocalizedText& text) const;
+    [[nodiscard]] std::string Say(const MsgId& text) const;
     // Also fills the {named} placeholders. Their values are inserted verbatim.
-    [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps) const;
+    [[nodiscard]] std::string Say(const MsgId& text, const Placeholders& placeholders) const;
     // Describes `event`: its sentence, the rule that it follows and the citations.
     [[nodiscard]] EventDescription Tell(const Event& event) const;
     // Applies the custom server names and, if enabled, `RelabelForClass` to translated text.
@@ -74,7 +74,8 @@ class Translator {
     // Returns the display names as a list, such as "S1 S3".
     [[nodiscard]] std::string Servers(const std::vector<NodeId>& ids) const;
     // Chooses the singular or plural message and fills its {n}: "1 message", "3 messages".
-    [[nodiscard]] std::string Count(std::size_t number, const MsgId& one, const MsgId& many) const;
+    [[nodiscard]] std::string Count(std::size_t number, const MsgId& singular,
+                                    const MsgId& plural) const;
 
     bool operator==(const Translator&) const = default;
 

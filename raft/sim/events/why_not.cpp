@@ -102,8 +102,9 @@ class WhyNotAnalyzer {
     std::vector<Precondition> Analyze(const Goal& goal) {
         switch (goal.kind) {
             case Goal::Kind::kLeader:
-                if (const auto old = RunningLeader(cluster_); old && goal.server == NodeId{})
-                    Replaced(*old);
+                if (const auto old_leader = RunningLeader(cluster_);
+                    old_leader && goal.server == NodeId{})
+                    Replaced(*old_leader);
                 Election(goal.server == NodeId{} ? LikeliestWinner() : goal.server,
                          goal.server != NodeId{});
                 break;
@@ -131,15 +132,17 @@ class WhyNotAnalyzer {
         // Elections that have not deposed the current leader are no reason.
         const bool churning = stalls.LeaderChurnContinues(cluster_.simulation()) ||
                               (stalls.elections() > 2 && !RunningLeader(cluster_));
-        const bool explained = std::ranges::any_of(needs_, [](const Precondition& need) {
-            return std::ranges::any_of(need.obstacles,
-                                       [](const Obstacle& one) { return one.kind <= kRefuses; });
-        });
+        const bool explained =
+            std::ranges::any_of(preconditions_, [](const Precondition& precondition) {
+                return std::ranges::any_of(precondition.obstacles, [](const Obstacle& one) {
+                    return one.kind <= kRefuses;
+                });
+            });
         if (goal.kind == Goal::Kind::kStable ||
             (churning && !explained && goal.kind != Goal::Kind::kVote))
             ExplainDisruption(goal.kind == Goal::Kind::kStable);
         Settings(goal);
-        return std::move(needs_);
+        return std::move(preconditions_);
     }
 
     // Analyzes an imported trace by terms, votes and logs only: it has no timers or leader state.
@@ -151,8 +154,9 @@ class WhyNotAnalyzer {
         } else {
             RecordedCommit(goal.server, goal.index);
         }
-        if (std::ranges::all_of(needs_,
-                                [](const Precondition& need) { return need.obstacles.empty(); })) {
+        if (std::ranges::all_of(preconditions_, [](const Precondition& precondition) {
+                return precondition.obstacles.empty();
+            })) {
             AddPrecondition(_("{a} must receive the relevant message and act on it."),
                             {A(goal.server == NodeId{} ? LikeliestWinner() : goal.server)});
             AddObstacle({kTime},
@@ -160,7 +164,7 @@ class WhyNotAnalyzer {
                           "implementation does not act on it."),
                         {});
         }
-        return std::move(needs_);
+        return std::move(preconditions_);
     }
 
   private:
@@ -180,36 +184,37 @@ class WhyNotAnalyzer {
         return {name, FormatText(_("(term {term}, index {index})"),
                                  {{"term", id.term}, {"index", id.index}})};
     }
-    static FormatArg Majority(const Configuration& members) {
-        const auto of = [](const std::vector<NodeId>& voters) {
+    static FormatArg Majority(const Configuration& configuration) {
+        const auto describe_majority = [](const std::vector<NodeId>& voters) {
             return FormatText(_("{n} of {voters}"),
                               {{"n", MajorityOf(voters.size())}, {"voters", PrintSet(voters)}});
         };
-        if (!members.joint()) return {"majority", of(members.voters)};
-        return {"majority", FormatText(_("{old} and {new}"), {{"old", of(members.outgoing)},
-                                                              {"new", of(members.voters)}})};
+        if (!configuration.joint()) return {"majority", describe_majority(configuration.voters)};
+        return {"majority", FormatText(_("{old} and {new}"),
+                                       {{"old", describe_majority(configuration.outgoing)},
+                                        {"new", describe_majority(configuration.voters)}})};
     }
     [[nodiscard]] FormatArg Since(EventId event) const {
-        const auto noted = history_ == nullptr || event == 0
-                               ? std::nullopt
-                               : history_->FindIndexed(history_->branch(), event);
-        return {"since", noted ? FormatText(_(" (since {time})"), {Time("time", noted->at)})
-                               : LocalizedText()};
+        const auto indexed = history_ == nullptr || event == 0
+                                 ? std::nullopt
+                                 : history_->FindIndexed(history_->branch(), event);
+        return {"since", indexed ? FormatText(_(" (since {time})"), {Time("time", indexed->at)})
+                                 : LocalizedText()};
     }
 
     void AddPrecondition(const MsgId& text, FormatArgs args, const RuleCitation& source = {}) {
-        needs_.push_back({FormatText(text, args), source});
+        preconditions_.push_back({FormatText(text, args), source});
     }
-    void AddObstacle(Obstacle what, const MsgId& text, FormatArgs args,
+    void AddObstacle(Obstacle obstacle, const MsgId& text, FormatArgs args,
                      std::vector<Command> repairs = {}) {
-        what.text = FormatText(text, args);
-        what.repairs = std::move(repairs);
-        needs_.back().obstacles.push_back(std::move(what));
+        obstacle.text = FormatText(text, args);
+        obstacle.repairs = std::move(repairs);
+        preconditions_.back().obstacles.push_back(std::move(obstacle));
     }
-    [[nodiscard]] bool Met() const { return needs_.back().obstacles.empty(); }
+    [[nodiscard]] bool Met() const { return preconditions_.back().obstacles.empty(); }
     // Omits a precondition that is worth mentioning only when it is not met.
     void DropIfMet() {
-        if (Met()) needs_.pop_back();
+        if (Met()) preconditions_.pop_back();
     }
 
     // ---- Servers and links ----
@@ -225,15 +230,16 @@ class WhyNotAnalyzer {
         return Reaches(a, b) && Reaches(b, a);
     }
     template <class Test>
-    [[nodiscard]] bool MajoritySatisfies(NodeId counter, const Test& test) const {
-        return Count(NodeOf(counter).configuration(), [&](NodeId id) {
+    [[nodiscard]] bool MajoritySatisfies(NodeId server, const Test& test) const {
+        return Count(NodeOf(server).configuration(), [&](NodeId id) {
                    return cluster_.Has(id) && test(id) ? Answer::kYes : Answer::kNo;
                }) == Tally::kWon;
     }
-    [[nodiscard]] std::vector<NodeId> VotersFor(NodeId counter) const {
-        const Configuration& members = NodeOf(counter).configuration();
-        std::vector<NodeId> voters = members.Members();
-        std::erase_if(voters, [&](NodeId id) { return !members.IsVoter(id) || !cluster_.Has(id); });
+    [[nodiscard]] std::vector<NodeId> VotersFor(NodeId server) const {
+        const Configuration& configuration = NodeOf(server).configuration();
+        std::vector<NodeId> voters = configuration.Members();
+        std::erase_if(voters,
+                      [&](NodeId id) { return !configuration.IsVoter(id) || !cluster_.Has(id); });
         return voters;
     }
 
@@ -324,14 +330,14 @@ class WhyNotAnalyzer {
     void CheckLink(NodeId from, NodeId to, Traffic traffic = Traffic::kForEntries) {
         if (from == to) return;
         CheckStopped(to);
-        const bool there = network_.IsCut(from, to);
-        const bool back = network_.IsCut(to, from);
-        if (there || back) {
-            const NodeId a = there ? from : to;
-            const NodeId b = there ? to : from;
+        const bool cut_forward = network_.IsCut(from, to);
+        const bool cut_backward = network_.IsCut(to, from);
+        if (cut_forward || cut_backward) {
+            const NodeId a = cut_forward ? from : to;
+            const NodeId b = cut_forward ? to : from;
             AddObstacle({kCut, a, b},
-                        there && back ? _("The link {a} – {b} is cut{since}.")
-                                      : _("The link from {a} to {b} is cut{since}."),
+                        cut_forward && cut_backward ? _("The link {a} – {b} is cut{since}.")
+                                                    : _("The link from {a} to {b} is cut{since}."),
                         {A(a), B(b), Since(network_.CutEvent(a, b))}, {Heal{Cut{from, to}}});
         }
         for (const MessageFilter& hold : network_.holds()) {
@@ -343,9 +349,9 @@ class WhyNotAnalyzer {
             AddObstacle({kHeld, from, to}, _("Messages between {a} and {b} are held."),
                         {A(from), B(to)}, {Release{hold}});
         }
-        const std::size_t named = needs_.back().obstacles.size();
+        const std::size_t named = preconditions_.back().obstacles.size();
         CheckLinkQuality(from, to, traffic == Traffic::kForVotes);
-        if (needs_.back().obstacles.size() > named || options_.reorder) return;
+        if (preconditions_.back().obstacles.size() > named || options_.reorder) return;
         CheckDelayedMessage(from, to);
         CheckDelayedMessage(to, from);
     }
@@ -383,13 +389,13 @@ class WhyNotAnalyzer {
         const auto fsync = [&](NodeId id) {
             return WriteTime(cluster_.simulation(), cluster_.server(id));
         };
-        const Micros way = 2 * own.latency.value_or(options_.latency).high;
+        const Micros round_trip = 2 * own.latency.value_or(options_.latency).high;
         const Micros disks = fsync(to) + (votes ? fsync(from) : 0);
         const Range timeout{options_.node.election_timeout_min, options_.node.election_timeout_max};
         // A slow disk is an obstacle of its own (CheckDisk), and no fault of the link.
         const bool slow_disk = SlowDisk(to) || (votes && SlowDisk(from));
-        if (way + (slow_disk ? 0 : disks) < timeout.low) return;
-        const Micros enough = std::min(2 * (way + disks), kMaxDuration / 2);
+        if (round_trip + (slow_disk ? 0 : disks) < timeout.low) return;
+        const Micros enough = std::min(2 * (round_trip + disks), kMaxDuration / 2);
         std::vector<Command> repairs{
             SetOption{.name = OptionName::kElectionTimeout, .range = {enough, 2 * enough}}};
         if (own.latency && own.latency->high > options_.latency.high)
@@ -398,9 +404,12 @@ class WhyNotAnalyzer {
             {kSlow, from, to},
             _("A round trip to {a} takes up to {way} on the network and {disks} for disk writes; "
               "the election timeout is {timeout}."),
-            {A(to), Time("way", way), Time("disks", disks), {"timeout", PrintRange(timeout)}},
+            {A(to),
+             Time("way", round_trip),
+             Time("disks", disks),
+             {"timeout", PrintRange(timeout)}},
             std::move(repairs));
-        if (votes) needs_.back().source = kNeedsTiming;
+        if (votes) preconditions_.back().source = kNeedsTiming;
     }
 
     void Settings(const Goal& goal) {
@@ -464,21 +473,23 @@ class WhyNotAnalyzer {
 
     void ReportVoteRejection(NodeId voter, const VoteJudged& judged) {
         if (judged.verdict == VoteVerdict::kGranted) return;
-        const Candidacy& asks = judged.candidacy;
+        const Candidacy& candidacy = judged.candidacy;
         std::vector<Command> repairs;
         if (judged.verdict == VoteVerdict::kLogShorter) repairs = {SetOption{OptionName::kVote}};
-        AddObstacle({kRefuses, voter, asks.candidate_id}, SpecOf(judged.verdict).extras.why_not,
+        AddObstacle({kRefuses, voter, candidacy.candidate_id},
+                    SpecOf(judged.verdict).extras.why_not,
                     {A(voter),
-                     B(asks.candidate_id),
+                     B(candidacy.candidate_id),
                      {"term", judged.ballot.current_term},
-                     {"asked", asks.term},
+                     {"asked", candidacy.term},
                      {"vote", PrintServer(judged.ballot.voted_for.value_or(voter))},
                      End("own", judged.ballot.last_log),
-                     End("theirs", asks.last_log),
+                     End("theirs", candidacy.last_log),
                      Time("ago", judged.ago),
                      Time("least", options_.node.election_timeout_min)},
                     std::move(repairs));
-        needs_.back().source = IsLeaderStickiness(judged.verdict) ? kNeedsSilence : kNeedsBallot;
+        preconditions_.back().source =
+            IsLeaderStickiness(judged.verdict) ? kNeedsSilence : kNeedsBallot;
     }
 
     [[nodiscard]] bool LogSuffices(NodeId voter, NodeId candidate) const {
@@ -493,17 +504,18 @@ class WhyNotAnalyzer {
         std::tuple<bool, bool, bool, bool, std::ptrdiff_t, Micros> best_rank{};
         for (const Server& server : cluster_.servers()) {
             const NodeId id = server.id();
-            const auto may = [&](NodeId voter) { return LogSuffices(voter, id); };
-            const auto can = [&](NodeId voter) {
-                return AreConnected(id, voter) && may(voter) && !SlowDisk(id) && !SlowDisk(voter);
+            const auto log_suffices = [&](NodeId voter) { return LogSuffices(voter, id); };
+            const auto can_vote = [&](NodeId voter) {
+                return AreConnected(id, voter) && log_suffices(voter) && !SlowDisk(id) &&
+                       !SlowDisk(voter);
             };
             const bool can_campaign = server.node().election_timer_runs() ||
                                       (server.paused() && server.node().leading() != nullptr);
             const std::tuple rank{can_campaign,
-                                  MajoritySatisfies(id, can),
-                                  MajoritySatisfies(id, may),
+                                  MajoritySatisfies(id, can_vote),
+                                  MajoritySatisfies(id, log_suffices),
                                   !HeardLeader(id),
-                                  std::ranges::count_if(VotersFor(id), can),
+                                  std::ranges::count_if(VotersFor(id), can_vote),
                                   -server.UntilTimer(cluster_.now()).value_or(0)};
             if (rank > best_rank) std::tie(best, best_rank) = std::pair(id, rank);
         }
@@ -513,9 +525,10 @@ class WhyNotAnalyzer {
     // Returns the leader whose heartbeats keep resetting the election timer of `id`, if any.
     [[nodiscard]] std::optional<NodeId> HeardLeader(NodeId id) const {
         const auto leader = NodeOf(id).leader();
-        const bool beats = leader && IsRunning(*leader) && NodeOf(*leader).leading() != nullptr &&
-                           NodeOf(*leader).leading()->Of(id) != nullptr && Reaches(*leader, id);
-        if (!beats) return std::nullopt;
+        const bool sends_heartbeats =
+            leader && IsRunning(*leader) && NodeOf(*leader).leading() != nullptr &&
+            NodeOf(*leader).leading()->Of(id) != nullptr && Reaches(*leader, id);
+        if (!sends_heartbeats) return std::nullopt;
         const bool held = std::ranges::any_of(network_.holds(), [&](const MessageFilter& hold) {
             return IsSubsetOf({MessageType::kAppendEntries, *leader, id}, hold);
         });
@@ -531,9 +544,9 @@ class WhyNotAnalyzer {
                     std::move(repairs));
     }
 
-    void ReportNonVoter(NodeId id, NodeId judge) {
-        const Configuration& members = NodeOf(judge).configuration();
-        const bool waits = members.IsLearner(id) && options_.admit_after != 0;
+    void ReportNonVoter(NodeId id, NodeId observer) {
+        const Configuration& configuration = NodeOf(observer).configuration();
+        const bool waits = configuration.IsLearner(id) && options_.admit_after != 0;
         const MembershipChange change{waits ? ChangeKind::kPromote : ChangeKind::kAdd, id};
         const auto leader = RunningLeader(cluster_);
         Command add = ChangeMembers{change};
@@ -543,11 +556,11 @@ class WhyNotAnalyzer {
                 leader ? options_.node.election_timeout_max : 4 * options_.node.LongestWait();
             add = At{(cluster_.now() + wait) / kMillisecond * kMillisecond, add};
         }
-        AddObstacle({kOutside, id, judge},
-                    members.IsLearner(id)
+        AddObstacle({kOutside, id, observer},
+                    configuration.IsLearner(id)
                         ? _("{a} is only a learner in {b}'s configuration, {members}.")
                         : _("{a} is not in {b}'s configuration, {members}."),
-                    {A(id), B(judge), {"members", PrintConfiguration(members)}}, {add});
+                    {A(id), B(observer), {"members", PrintConfiguration(configuration)}}, {add});
     }
 
     // Returns the latest configuration in the logs that are at least as up-to-date as that of `id`,
@@ -673,19 +686,19 @@ class WhyNotAnalyzer {
                         {A(id), Majority(node.configuration())}, kNeedsVotes);
         std::vector<NodeId> willing;
         for (const NodeId voter : VotersFor(id)) {
-            const std::size_t before = needs_.back().obstacles.size();
+            const std::size_t before = preconditions_.back().obstacles.size();
             CheckLink(id, voter, Traffic::kForVotes);
             if (voter != id) CheckDisk(voter);
             if (AreConnected(id, voter) || !LogSuffices(voter, id))
                 ReportVoteRejection(voter, SimulateFutureVote(voter, id));
-            if (needs_.back().obstacles.size() == before) willing.push_back(voter);
+            if (preconditions_.back().obstacles.size() == before) willing.push_back(voter);
         }
         if (willing.size() < VotersFor(id).size()) SetEmptyVotesAside(id, willing);
         if (!MajoritySatisfies(id, [&](NodeId voter) { return Contains(willing, voter); }))
             return CheckConfiguration(id);
         // Faults are not obstacles if a majority is available despite them.
-        needs_.back().obstacles.clear();
-        needs_.back().source = kNeedsVotes;
+        preconditions_.back().obstacles.clear();
+        preconditions_.back().source = kNeedsVotes;
         if (!IsRunning(id) || SlowDisk(id)) return DropIfMet();
         const auto* const votes = node.candidate();
         AddObstacle(
@@ -695,14 +708,14 @@ class WhyNotAnalyzer {
         const std::uint32_t elections = cluster_.simulation().stalls.elections();
         if (elections < 2 || RunningLeader(cluster_)) return;
         CheckClock(id, /*slow=*/false);  // Its timer may expire before the votes arrive.
-        const Micros least = options_.node.election_timeout_min;
-        const Range timeout{least, options_.node.election_timeout_max};
-        const bool narrow = timeout.high - least < options_.latency.high;
+        const Micros min_timeout = options_.node.election_timeout_min;
+        const Range timeout{min_timeout, options_.node.election_timeout_max};
+        const bool narrow = timeout.high - min_timeout < options_.latency.high;
         AddObstacle({narrow ? kSetting : kTime, id},
                     _("{n} elections in a row had no winner; the election timeout is {timeout}."),
                     {{"n", elections}, {"timeout", PrintRange(timeout)}},
                     {narrow ? Command(SetOption{.name = OptionName::kElectionTimeout,
-                                                .range = {least, 2 * least}})
+                                                .range = {min_timeout, 2 * min_timeout}})
                             : Command(SetFixedTimeout{id})});
     }
 
@@ -721,17 +734,17 @@ class WhyNotAnalyzer {
             CheckConfiguration(id);
             ReportNonVoter(voter, id);
         }
-        const bool asks = node.role() >= Role::kCandidate;
-        const bool unsaved = asks && Granted(voter, id);
+        const bool campaigning = node.role() >= Role::kCandidate;
+        const bool unsaved = campaigning && Granted(voter, id);
         if (!unsaved) CheckLink(id, voter, Traffic::kForVotes);
         AddPrecondition(_("{a} must grant its vote."), {A(voter)}, kNeedsBallot);
-        const bool pre = !asks && options_.node.prevote != PreVote::kOff;
+        const bool pre = !campaigning && options_.node.prevote != PreVote::kOff;
         if (unsaved) {
             AddObstacle({kTime, voter, id},
                         _("{a} has granted its vote, but has not persisted it yet."), {A(voter)});
         } else {
-            ReportVoteRejection(voter,
-                                SimulateVote(voter, id, node.current_term() + (asks ? 0 : 1), pre));
+            ReportVoteRejection(
+                voter, SimulateVote(voter, id, node.current_term() + (campaigning ? 0 : 1), pre));
         }
         if (Met()) {
             AddObstacle({kTime, voter, id},
@@ -741,7 +754,7 @@ class WhyNotAnalyzer {
                         {A(voter), B(id)});
         }
         if (voter != id && CampaignsInVain(voter)) CheckConfiguration(voter);
-        if (!asks && Granted(voter, id)) {
+        if (!campaigning && Granted(voter, id)) {
             AddObstacle({kTime, voter, id},
                         _("{a} voted for {b} in term {term}, but that election is over."),
                         {A(voter), B(id), {"term", node.current_term()}});
@@ -766,15 +779,15 @@ class WhyNotAnalyzer {
 
     // Where leader-disk makes a leader wait for its own slow disk.
     void OwnDisk(NodeId leader, const RuleCitation& source) {
-        if (!SlowDisk(leader) || std::exchange(own_disk_named_, true)) return;
+        if (!SlowDisk(leader) || std::exchange(own_disk_reported_, true)) return;
         AddPrecondition(_("{a} must finish writing to its own disk."), {A(leader)}, source);
         CheckDisk(leader);
     }
 
-    // Returns the leader, preferring `rather`. If there is none, explains the election.
-    std::optional<NodeId> RequireLeader(NodeId rather = {}) {
-        const auto leader = IsRunning(rather) && NodeOf(rather).leading() != nullptr
-                                ? rather
+    // Returns the leader, preferring `preferred`. If there is none, explains the election.
+    std::optional<NodeId> RequireLeader(NodeId preferred = {}) {
+        const auto leader = IsRunning(preferred) && NodeOf(preferred).leading() != nullptr
+                                ? preferred
                                 : RunningLeader(cluster_);
         if (leader) {
             const NodeId newest = *RunningLeader(cluster_);
@@ -851,20 +864,21 @@ class WhyNotAnalyzer {
     // `stable` means that a stable leader is the only goal, so a non-member may be crashed.
     void ExplainDisruption(bool stable) {
         stability_goal_ = true;
-        const auto leads = RunningLeader(cluster_);
-        const NodeId leader = leads ? *leads : LikeliestWinner();
+        const auto current_leader = RunningLeader(cluster_);
+        const NodeId leader = current_leader ? *current_leader : LikeliestWinner();
         AddPrecondition(_("No server may depose {a} with a higher term."), {A(leader)}, kNeedsTerm);
-        const Micros least = options_.node.election_timeout_min;
+        const Micros min_timeout = options_.node.election_timeout_min;
         if (options_.node.heartbeat + options_.latency.high - options_.latency.low >=
-            least + options_.node.suspect_after) {
+            min_timeout + options_.node.suspect_after) {
             AddObstacle(
                 {kSetting},
                 _("Heartbeats are sent every {time} and take {way} to arrive, but a follower can "
                   "time out after only {least}."),
                 {Time("time", options_.node.heartbeat),
                  {"way", PrintRange(options_.latency)},
-                 Time("least", least)},
-                {SetOption{.name = OptionName::kHeartbeat, .range = {least / 3, least / 3}}});
+                 Time("least", min_timeout)},
+                {SetOption{.name = OptionName::kHeartbeat,
+                           .range = {min_timeout / 3, min_timeout / 3}}});
         }
         for (const Server& server : cluster_.servers()) {
             const NodeId id = server.id();
@@ -872,7 +886,7 @@ class WhyNotAnalyzer {
             if (id == leader || !IsRunning(id) || !server.node().election_timer_runs()) continue;
             const bool member = NodeOf(leader).configuration().IsMember(id);
             if (member && Reaches(leader, id)) {
-                if (leads && Reaches(id, leader)) NewerTerm(id, leader);
+                if (current_leader && Reaches(id, leader)) NewerTerm(id, leader);
                 if (Deposes(id, leader)) Diverged(id, leader);
                 if (Reaches(id, leader) || Deposes(id, leader)) CheckLink(leader, id);
             } else if (Deposes(id, leader)) {
@@ -882,7 +896,7 @@ class WhyNotAnalyzer {
                                        .count = static_cast<std::uint32_t>(PreVote::kOn)},
                              SetOption{.name = OptionName::kCheckQuorum, .on = true}});
                 if (!member && stable)
-                    needs_.back().obstacles.back().repairs.emplace_back(Crash{id});
+                    preconditions_.back().obstacles.back().repairs.emplace_back(Crash{id});
                 member ? CheckLink(leader, id) : ReportNonVoter(id, leader);
                 if (!member) CheckConfiguration(id);
             }
@@ -901,20 +915,20 @@ class WhyNotAnalyzer {
     // them.
     template <class Test>
     void Unreached(NodeId leader, bool writes, const Test& answered) {
-        std::vector<NodeId> free;
+        std::vector<NodeId> unblocked;
         for (const NodeId id : VotersFor(leader)) {
-            const std::size_t before = needs_.back().obstacles.size();
+            const std::size_t before = preconditions_.back().obstacles.size();
             if (!answered(id)) CheckLink(leader, id);
             // A follower's replies, even to heartbeats, wait for its disk.
             const bool disk = writes || (id != leader && WaitsForDisk(id));
-            const bool named = id == leader && own_disk_named_;
+            const bool named = id == leader && own_disk_reported_;
             if (!answered(id) && disk && !named) CheckDisk(id);
             if (!answered(id)) Diverged(id, leader);
             if (!answered(id) && AreConnected(leader, id)) NewerTerm(id, leader);
-            if (needs_.back().obstacles.size() == before) free.push_back(id);
+            if (preconditions_.back().obstacles.size() == before) unblocked.push_back(id);
         }
-        if (MajoritySatisfies(leader, [&](NodeId id) { return Contains(free, id); }))
-            needs_.back().obstacles.clear();
+        if (MajoritySatisfies(leader, [&](NodeId id) { return Contains(unblocked, id); }))
+            preconditions_.back().obstacles.clear();
     }
 
     // `writes`: an entry must be saved, too; otherwise heartbeats are enough.
@@ -941,10 +955,11 @@ class WhyNotAnalyzer {
     // either log, returns some index before the later snapshot.
     [[nodiscard]] Index LastAgreement(NodeId id, NodeId leader) const {
         const Log& own = NodeOf(id).log();
-        const Log& leaders = NodeOf(leader).log();
-        const Index first = std::max(own.base().index, leaders.base().index);
-        Index index = std::min(own.last_index(), leaders.last_index());
-        while (index > 0 && index >= first && own.TermAt(index) != leaders.TermAt(index)) --index;
+        const Log& leader_log = NodeOf(leader).log();
+        const Index first = std::max(own.base().index, leader_log.base().index);
+        Index index = std::min(own.last_index(), leader_log.last_index());
+        while (index > 0 && index >= first && own.TermAt(index) != leader_log.TermAt(index))
+            --index;
         return index;
     }
 
@@ -1021,12 +1036,12 @@ class WhyNotAnalyzer {
     void Diverged(NodeId id, NodeId leader) {
         const Node& node = NodeOf(id);
         const Index index = node.commit_index();
-        const auto leaders = NodeOf(leader).log().TermAt(index);
+        const auto leader_term = NodeOf(leader).log().TermAt(index);
         // Anybody else's uncommitted entry is simply outdated.
-        const bool binding = index <= NodeOf(leader).commit_index() ||
-                             (NodeOf(leader).leading() != nullptr &&
-                              node.current_term() <= NodeOf(leader).current_term());
-        if (!binding || !leaders || leaders == node.log().TermAt(index)) return;
+        const bool authoritative = index <= NodeOf(leader).commit_index() ||
+                                   (NodeOf(leader).leading() != nullptr &&
+                                    node.current_term() <= NodeOf(leader).current_term());
+        if (!authoritative || !leader_term || leader_term == node.log().TermAt(index)) return;
         AddObstacle({kDiverged, id, leader, index},
                     _("{a} has committed an entry at index {index} that differs from {b}'s, and "
                       "never deletes a committed entry."),
@@ -1111,8 +1126,8 @@ class WhyNotAnalyzer {
         if (cluster_.simulation().safety.committed().last_index() < index || violations.empty())
             return;
         // Another write would fill the index without restoring the lost entry.
-        needs_.back().obstacles.back().repairs.clear();
-        needs_.back().source = kNeedsDisks;
+        preconditions_.back().obstacles.back().repairs.clear();
+        preconditions_.back().source = kNeedsDisks;
         AddObstacle({kNoEntry, id, {}, index},
                     _("That entry was committed and has been lost: {detail}."),
                     {{"detail", violations.front().detail}});
@@ -1136,11 +1151,11 @@ class WhyNotAnalyzer {
             RequireQuorumContact(leader, kNeedsCopies);
             return ExplainTakeover(leader);
         }
-        const bool old = JudgeCommit(log, node.current_term(), node.commit_index(), index,
-                                     options_.BugsOn(node.id()))
-                             .verdict == CommitVerdict::kOlderTerm;
+        const bool older_term = JudgeCommit(log, node.current_term(), node.commit_index(), index,
+                                            options_.BugsOn(node.id()))
+                                    .verdict == CommitVerdict::kOlderTerm;
         const bool has_own = log.last().term == node.current_term();
-        if (old && has_own) index = log.FirstIndexOfTermAt(log.last_index());
+        if (older_term && has_own) index = log.FirstIndexOfTermAt(log.last_index());
         const auto holds = [&](NodeId id) { return Stored(leader, id) >= index; };
         if (options_.node.leader_disk == LeaderDisk::kFirst && !holds(leader))
             OwnDisk(leader, kNeedsDiskFirst);
@@ -1149,14 +1164,14 @@ class WhyNotAnalyzer {
         AddPrecondition(
             _("{majority} must acknowledge index {index}; so far: {holders}."),
             {Majority(node.configuration()), {"index", index}, {"holders", PrintSet(holders)}},
-            old && has_own ? kNeedsOwnTerm : kNeedsCopies);
+            older_term && has_own ? kNeedsOwnTerm : kNeedsCopies);
         Unreached(leader, true, holds);
         if (Met() && !MajoritySatisfies(leader, holds)) {
             const bool enough = HasCurrentMajority(leader, holds);
             for (const NodeId id : VotersFor(leader))
                 Behind(id, leader, index, !enough && AreConnected(leader, id));
         }
-        if (old) OwnEntry(leader);
+        if (older_term) OwnEntry(leader);
         if (const Micros until = node.leading()->commit_again_at; until != 0) {
             AddPrecondition(_("Every follower that holds a lease must have the entry."), {});
             AddObstacle({kTime, leader}, _("{a} is waiting up to {time} for leases to expire."),
@@ -1247,9 +1262,9 @@ class WhyNotAnalyzer {
         if (MajoritySatisfies(id, voted)) return;
         for (const NodeId voter : VotersFor(id)) {
             if (voted(voter)) continue;
-            const std::size_t before = needs_.back().obstacles.size();
+            const std::size_t before = preconditions_.back().obstacles.size();
             RecordedRejection(voter, id, term);
-            if (needs_.back().obstacles.size() == before)
+            if (preconditions_.back().obstacles.size() == before)
                 AddObstacle({kTime, voter}, _("{a} is allowed to vote for it, but has not."),
                             {A(voter)});
         }
@@ -1262,9 +1277,9 @@ class WhyNotAnalyzer {
         if (!leader) return RecordedElection(LikeliestWinner());
         const Log& log = NodeOf(*leader).log();
         if (index > log.last_index()) return RequireLogEntry(*leader, index);
-        const bool open = NodeOf(*leader).commit_index() < index;
-        if (open) OwnEntry(*leader);
-        if (open && log.last().term == NodeOf(*leader).current_term())
+        const bool uncommitted = NodeOf(*leader).commit_index() < index;
+        if (uncommitted) OwnEntry(*leader);
+        if (uncommitted && log.last().term == NodeOf(*leader).current_term())
             index = std::max(index, log.FirstIndexOfTermAt(log.last_index()));
         const auto holds = [&](NodeId one) {
             return NodeOf(one).log().TermAt(index) == log.TermAt(index);
@@ -1284,17 +1299,17 @@ class WhyNotAnalyzer {
         AddPrecondition(_("The client must retry \"{command}\"."), {{"command", request.command()}},
                         kNeedsClient);
         const ClientId client = request.client;
-        Command again = Register{client};
-        if (request.read) again = GetValue{.key = request.key, .as = client, .mode = *request.read};
+        Command retry = Register{client};
+        if (request.read) retry = GetValue{.key = request.key, .as = client, .mode = *request.read};
         if (const auto* const write = std::get_if<raft::LogCommand>(request.payload.get())) {
             // Only its last command can be repeated under the same serial number.
             const bool last = std::ranges::count(cluster_.clients(), request.id, &Client::last) > 0;
-            again = Retry{client};
+            retry = Retry{client};
             if (!last || request.status == RequestStatus::kExpired)
-                again = ClientCommand{.operation = write->operation, .as = client};
+                retry = ClientCommand{.operation = write->operation, .as = client};
         }
         AddObstacle({kNotAsked, request.server}, SpecOf(request.status).extras.why_not,
-                    {A(request.server)}, {again});
+                    {A(request.server)}, {retry});
     }
 
     void ExplainClientReply(ClientId client) {
@@ -1318,8 +1333,9 @@ class WhyNotAnalyzer {
         const bool late = cluster_.now() - request->asked_at > options_.node.election_timeout_max;
         if (request->once && late && RunningLeader(cluster_) != request->server)
             RequireRetry(*request);
-        if (!std::ranges::all_of(needs_,
-                                 [](const Precondition& need) { return need.obstacles.empty(); }))
+        if (!std::ranges::all_of(preconditions_, [](const Precondition& precondition) {
+                return precondition.obstacles.empty();
+            }))
             return;
         AddPrecondition(_("The request and its reply must be delivered."), {}, kNeedsClient);
         AddObstacle(
@@ -1346,9 +1362,9 @@ class WhyNotAnalyzer {
             if (read.request == request.id && read.index)
                 return ExplainApply(request.server, *read.index);
         }
-        const bool alone = *request.read >= ReadMode::kValidated;
-        if (request.once || alone) RequireRunning(request.server);
-        if (alone && request.attempt <= 1) return;
+        const bool served_locally = *request.read >= ReadMode::kValidated;
+        if (request.once || served_locally) RequireRunning(request.server);
+        if (served_locally && request.attempt <= 1) return;
         const auto leader = RequireLeader(request.once ? request.server : NodeId{});
         if (!leader) return;
         FirstCommit(*leader);
@@ -1414,8 +1430,8 @@ class WhyNotAnalyzer {
     const ClusterOptions& options_ = cluster_.options();
     History* history_;
     bool stability_goal_ = false;  // The question is whether a leader remains stable.
-    bool own_disk_named_ = false;
-    std::vector<Precondition> needs_{};
+    bool own_disk_reported_ = false;
+    std::vector<Precondition> preconditions_{};
 };
 
 Status CheckAnswerable(const Cluster& cluster, const Goal& goal) {
@@ -1436,9 +1452,9 @@ Status CheckAnswerable(const Cluster& cluster, const Goal& goal) {
 }  // namespace
 
 const Obstacle* WhyNotResult::Find(Obstacle::Kind kind) const {
-    for (const Precondition& need : needs) {
-        const auto found = std::ranges::find(need.obstacles, kind, &Obstacle::kind);
-        if (found != need.obstacles.end()) return &*found;
+    for (const Precondition& precondition : needs) {
+        const auto found = std::ranges::find(precondition.obstacles, kind, &Obstacle::kind);
+        if (found != precondition.obstacles.end()) return &*found;
     }
     return nullptr;
 }
@@ -1460,11 +1476,11 @@ WhyNotResult ExplainWhyNot(const Cluster& cluster, const Goal& goal, History* hi
 }
 
 LocalizedText SummarizeWhyNot(const WhyNotResult& analysis) {
-    for (const Precondition& need : analysis.needs) {
-        for (const Obstacle& obstacle : need.obstacles) {
+    for (const Precondition& precondition : analysis.needs) {
+        for (const Obstacle& obstacle : precondition.obstacles) {
             if (obstacle.kind == Obstacle::Kind::kTime || obstacle.repairs.empty()) continue;
             const auto more =
-                std::ranges::count_if(need.obstacles,
+                std::ranges::count_if(precondition.obstacles,
                                       [](const Obstacle& one) { return !one.repairs.empty(); }) -
                 1;
             return FormatText(

@@ -19,8 +19,8 @@ namespace raft::sim {
 
 namespace {
 
-LocalizedText Named(const MsgId& words, const std::string& name) {
-    return FormatText(words, {{"name", PrintName(name)}});
+LocalizedText Named(const MsgId& text, const std::string& name) {
+    return FormatText(text, {{"name", PrintName(name)}});
 }
 
 Status IsThere(const std::string& name) {
@@ -85,9 +85,9 @@ EventId History::LastEventOn(BranchId on, BranchId branch) const {
 // ---- Creating and editing branches ----
 
 std::string History::FreshName() const {
-    const auto there = std::count_if(branches_.begin(), branches_.end(),
-                                     [](const Branch& branch) { return !branch.pruned; });
-    auto number = static_cast<std::size_t>(there) + 1;
+    const auto unpruned = std::count_if(branches_.begin(), branches_.end(),
+                                        [](const Branch& branch) { return !branch.pruned; });
+    auto number = static_cast<std::size_t>(unpruned) + 1;
     while (Find("branch-" + std::to_string(number)).has_value()) number += 1;
     return "branch-" + std::to_string(number);
 }
@@ -172,19 +172,20 @@ bool History::Unprune(BranchId branch) {
 // ---- Bookmarks ----
 
 std::optional<HistoryCursor> History::FindBookmark(const std::string& text) const {
-    const auto on_own = [&](BranchId own, BranchId branch) -> std::optional<HistoryCursor> {
+    const auto find_on_own_part = [&](BranchId own,
+                                      BranchId branch) -> std::optional<HistoryCursor> {
         for (const Bookmark& bookmark : branches_[own].bookmarks) {
-            const bool there = bookmark.position <= EndOn(own, branch);
-            if (there && bookmark.text == text) return HistoryCursor{branch, bookmark.position};
+            const bool on_path = bookmark.position <= EndOn(own, branch);
+            if (on_path && bookmark.text == text) return HistoryCursor{branch, bookmark.position};
         }
         return std::nullopt;
     };
     for (const BranchId own : PathTo(here_.branch)) {
-        if (const auto cursor = on_own(own, here_.branch)) return cursor;
+        if (const auto cursor = find_on_own_part(own, here_.branch)) return cursor;
     }
     for (BranchId own = 0; own < branches_.size(); ++own) {
         if (branches_[own].pruned) continue;
-        if (const auto cursor = on_own(own, own)) return cursor;
+        if (const auto cursor = find_on_own_part(own, own)) return cursor;
     }
     return std::nullopt;
 }
@@ -193,10 +194,10 @@ Status History::DoOne(const SetBookmark& command) {
     if (command.text.empty()) {
         return Refused(_("the bookmark's name must not be empty"));
     }
-    if (const auto there = FindBookmark(command.text)) {
+    if (const auto on_path = FindBookmark(command.text)) {
         return Refused(FormatText(
             _("a bookmark named {text} already exists, at {time}"),
-            {{"text", PrintText(command.text)}, {"time", PrintDuration(there->position.at)}}));
+            {{"text", PrintText(command.text)}, {"time", PrintDuration(on_path->position.at)}}));
     }
     std::size_t count = 0;
     for (const Branch& branch : branches_) count += branch.pruned ? 0 : branch.bookmarks.size();
@@ -204,11 +205,11 @@ Status History::DoOne(const SetBookmark& command) {
         return Refused(FormatText(_("there are already {most} bookmarks; remove one first"),
                                   {{"most", limits_.bookmarks}}));
     }
-    std::vector<Bookmark>& marks = branches_[OwnerOf(cursor())].bookmarks;
+    std::vector<Bookmark>& bookmarks = branches_[OwnerOf(cursor())].bookmarks;
     const auto behind = std::upper_bound(
-        marks.begin(), marks.end(), position(),
+        bookmarks.begin(), bookmarks.end(), position(),
         [](const Position& position, const Bookmark& one) { return position < one.position; });
-    marks.insert(behind, {command.text, position(), here_.cluster.last_event()});
+    bookmarks.insert(behind, {command.text, position(), here_.cluster.last_event()});
     changes_ += 1;
     return Status::Ok();
 }
@@ -307,10 +308,10 @@ void History::Restart(EventId last) {
 void History::IndexNewEvents() {
     EventIndex& event_index = branches_[here_.branch].event_index;
     const std::vector<Event>& events = here_.cluster.events();
-    const EventId fresh = here_.cluster.last_event() - event_index.last();
+    const EventId new_events = here_.cluster.last_event() - event_index.last();
     bool bands = false;
     std::uint64_t work = 0;
-    for (std::size_t i = events.size() - fresh; i < events.size(); ++i) {
+    for (std::size_t i = events.size() - new_events; i < events.size(); ++i) {
         event_index.Add(events[i]);
         work += WorkOf(events[i]);
         bands = bands || ChangesBands(event_index.pages().back().notes.back().kind);
@@ -428,12 +429,12 @@ bool History::AheadIsUndone() const {
     if (!undone_from_.has_value() || *undone_from_ != position()) return false;
     // The part before the fork belongs to the parent.
     if (position() < branches_[here_.branch].fork) return false;
-    const auto lies_ahead = [this](const Position& other) { return other > position(); };
-    const auto& marks = branches_[here_.branch].bookmarks;
-    return std::none_of(marks.begin(), marks.end(),
-                        [&](const Bookmark& one) { return lies_ahead(one.position); }) &&
+    const auto is_ahead = [this](const Position& other) { return other > position(); };
+    const auto& bookmarks = branches_[here_.branch].bookmarks;
+    return std::none_of(bookmarks.begin(), bookmarks.end(),
+                        [&](const Bookmark& one) { return is_ahead(one.position); }) &&
            std::none_of(branches_.begin(), branches_.end(), [&](const Branch& other) {
-               return !other.pruned && other.parent == here_.branch && lies_ahead(other.fork);
+               return !other.pruned && other.parent == here_.branch && is_ahead(other.fork);
            });
 }
 
@@ -447,8 +448,8 @@ void History::TruncateBranch(const Replay& end, EventId last) {
     branch.work = ReplayWork(branch, branch.end);
     std::erase_if(branch.checkpoints,
                   [&](const Checkpoint& one) { return one.position > branch.end; });
-    std::erase_if(branch.actions, [&](const struct HistoryAction& act) {
-        return act.position.actions >= branch.end.actions;
+    std::erase_if(branch.actions, [&](const struct HistoryAction& action) {
+        return action.position.actions >= branch.end.actions;
     });
     event_index.Truncate(last, SendEventsOf(end.cluster.network()));
     RecountRetainedBytes();
@@ -613,33 +614,34 @@ const Checkpoint& History::BeforeFork(const Branch& branch) const {
 // the past, but none above `replay_work`. The very first checkpoint and the one just added are
 // never evicted.
 bool History::EvictCheckpoint() {
-    Branch* thinned = nullptr;
-    std::size_t least = 0;
-    double least_missed = 0;
+    Branch* victim_branch = nullptr;
+    std::size_t victim_index = 0;
+    double lowest_cost = 0;
     const auto every = static_cast<double>(limits_.checkpoint_every);
     for (BranchId id = 0; id < branches_.size(); ++id) {
         Branch& branch = branches_[id];
         const auto& all = branch.checkpoints;
         const std::size_t end = id == here_.branch ? all.size() - 1 : all.size();
         for (std::size_t i = id == 0 ? 1 : 0; i < end; ++i) {
-            const std::uint64_t following = i + 1 < all.size() ? all[i + 1].work : branch.work;
-            if (all[i].work + following > limits_.replay_work) continue;
+            const std::uint64_t next_work = i + 1 < all.size() ? all[i + 1].work : branch.work;
+            if (all[i].work + next_work > limits_.replay_work) continue;
             const Checkpoint& before = i == 0 ? BeforeFork(branch) : all[i - 1];
             const EventId after =
                 i + 1 < all.size() ? all[i + 1].cluster->last_event() : branch.end_event;
             const auto gap = static_cast<double>(after - before.cluster->last_event());
             const auto age = static_cast<double>(branch.end_event - all[i].cluster->last_event());
             const double missed = gap / (1 + std::log2(1 + age / every));
-            if (thinned != nullptr && missed >= least_missed) continue;
-            thinned = &branch;
-            least = i;
-            least_missed = missed;
+            if (victim_branch != nullptr && missed >= lowest_cost) continue;
+            victim_branch = &branch;
+            victim_index = i;
+            lowest_cost = missed;
         }
     }
-    if (thinned == nullptr) return false;
-    auto& all = thinned->checkpoints;
-    (least + 1 < all.size() ? all[least + 1].work : thinned->work) += all[least].work;
-    all.erase(all.begin() + static_cast<std::ptrdiff_t>(least));
+    if (victim_branch == nullptr) return false;
+    auto& all = victim_branch->checkpoints;
+    (victim_index + 1 < all.size() ? all[victim_index + 1].work : victim_branch->work) +=
+        all[victim_index].work;
+    all.erase(all.begin() + static_cast<std::ptrdiff_t>(victim_index));
     return true;
 }
 
@@ -653,11 +655,12 @@ std::size_t History::checkpoints() const {
 
 std::optional<std::size_t> History::PageToEvict(BranchId branch) const {
     const auto& pages = branches_[branch].event_index.pages();
-    const std::size_t fresh = branch == here_.branch ? limits_.fresh_pages : 0;
-    for (std::size_t number = 0; number + fresh < pages.size(); ++number) {
+    const std::size_t protected_pages = branch == here_.branch ? limits_.fresh_pages : 0;
+    for (std::size_t number = 0; number + protected_pages < pages.size(); ++number) {
         if (pages[number].notes.empty()) continue;
-        const auto asked_for = std::find(loaded_.begin(), loaded_.end(), std::pair(branch, number));
-        if (asked_for == loaded_.end()) return number;
+        const auto recently_loaded =
+            std::find(loaded_.begin(), loaded_.end(), std::pair(branch, number));
+        if (recently_loaded == loaded_.end()) return number;
     }
     return std::nullopt;
 }
@@ -668,9 +671,9 @@ void History::TrimSummaries() {
     while (noted() > limits_.notes) {
         std::optional<std::pair<BranchId, std::size_t>> oldest;
         for (BranchId id = 0; id < branches_.size(); ++id) {
-            const bool fuller = !oldest || branches_[id].event_index.noted() >
-                                               branches_[oldest->first].event_index.noted();
-            if (!fuller) continue;
+            const bool has_more = !oldest || branches_[id].event_index.noted() >
+                                                 branches_[oldest->first].event_index.noted();
+            if (!has_more) continue;
             if (const auto page = PageToEvict(id)) oldest = {id, *page};
         }
         if (!oldest) return;
@@ -752,13 +755,13 @@ std::size_t History::CountNewEvents() {
     return 2 * bytes;
 }
 
-bool History::BacklogExceeds(std::size_t most) {
+bool History::BacklogExceeds(std::size_t max_bytes) {
     // Whatever joins the backlog is reported by an event of about its size, or takes a step.
     unmeasured_bytes_ += sizeof(Event);
     if (unmeasured_bytes_ < kBacklogBytesMax / 16) return false;
     const std::size_t bytes = BacklogBytes(here_.cluster.simulation());
     if (bytes <= kBacklogBytesMax) unmeasured_bytes_ = 0;
-    return bytes > most;
+    return bytes > max_bytes;
 }
 
 // The limits are above those for time, so that the user can still act when time has stopped.
@@ -792,15 +795,15 @@ Status History::CheckRoomForBranch() const {
           "\"cluster 5\""));
 }
 
-bool History::CheckMemoryBudget(bool living) {
+bool History::CheckMemoryBudget(bool simulating) {
     CountNewEvents();
     const std::size_t left = limits_.bytes - std::min(retained_bytes_, limits_.bytes);
     // Replaying the past always gets at least a quarter of the budget.
-    const bool fits = event_bytes_ < (living ? left : std::max(left, limits_.bytes / 4));
+    const bool fits = event_bytes_ < (simulating ? left : std::max(left, limits_.bytes / 4));
     // If there is a step budget, exceeding the memory limit exhausts it.
-    if (living || !fits) CountSteps(fits ? 1 : std::numeric_limits<std::uint64_t>::max());
-    congested_ = living && BacklogExceeds(kBacklogBytesMax);
-    if (fits && !(living && full())) return true;
+    if (simulating || !fits) CountSteps(fits ? 1 : std::numeric_limits<std::uint64_t>::max());
+    congested_ = simulating && BacklogExceeds(kBacklogBytesMax);
+    if (fits && !(simulating && full())) return true;
     failure_ = congested_ ? BacklogTooLarge() : TooMuchToHold();
     failed_ = 0;
     return false;

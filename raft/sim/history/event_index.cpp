@@ -78,57 +78,62 @@ SummaryKind SummaryKindOf(const ObservedEvent& event) {
 }
 
 struct Summarizer {
-    EventSummary& note;
+    EventSummary& summary;
 
     void operator()(const raft::NodeEvent& inner) const { std::visit(*this, inner); }
     void operator()(const RoleChanged& event) const {
-        note.kind = SummaryKind::kRole;
-        note.detail = static_cast<std::uint8_t>(event.to);
+        summary.kind = SummaryKind::kRole;
+        summary.detail = static_cast<std::uint8_t>(event.to);
     }
-    void operator()(const TermChanged& /*event*/) const { note.kind = SummaryKind::kTerm; }
+    void operator()(const TermChanged& /*event*/) const { summary.kind = SummaryKind::kTerm; }
     void operator()(const VoteJudged& event) const {
-        note.kind = SummaryKind::kVote;
-        note.detail = event.verdict == VoteVerdict::kGranted ? 1 : 0;
-        note.peer = NodeByte(event.candidacy.candidate_id);
+        summary.kind = SummaryKind::kVote;
+        summary.detail = event.verdict == VoteVerdict::kGranted ? 1 : 0;
+        summary.peer = NodeByte(event.candidacy.candidate_id);
     }
-    void operator()(const LogChanged& /*event*/) const { note.kind = SummaryKind::kLog; }
-    void operator()(const CommitAdvanced& /*event*/) const { note.kind = SummaryKind::kCommit; }
+    void operator()(const LogChanged& /*event*/) const { summary.kind = SummaryKind::kLog; }
+    void operator()(const CommitAdvanced& /*event*/) const { summary.kind = SummaryKind::kCommit; }
     void operator()(const MessageEvent& event) const {
         using Fate = MessageFate;
         const bool starts = event.fate == Fate::kSent || event.fate == Fate::kInjected ||
                             event.fate == Fate::kDuplicated;
-        const bool dies = event.fate == Fate::kLost || event.fate == Fate::kDropped;
-        if (starts) note.kind = SummaryKind::kSent;
-        if (dies) note.kind = SummaryKind::kLost;
-        const bool arrives = event.fate == Fate::kDelivered;
-        if (arrives) note.kind = SummaryKind::kDelivered;
-        note.detail = static_cast<std::uint8_t>(TypeOf(event.message));
-        if (IsEmpty(event.message)) note.detail |= EventSummary::kEmpty;
-        note.server = NodeByte(arrives ? event.message.to : event.message.from);
-        note.peer = NodeByte(arrives ? event.message.from : event.message.to);
+        const bool lost = event.fate == Fate::kLost || event.fate == Fate::kDropped;
+        if (starts) summary.kind = SummaryKind::kSent;
+        if (lost) summary.kind = SummaryKind::kLost;
+        const bool delivered = event.fate == Fate::kDelivered;
+        if (delivered) summary.kind = SummaryKind::kDelivered;
+        summary.detail = static_cast<std::uint8_t>(TypeOf(event.message));
+        if (IsEmpty(event.message)) summary.detail |= EventSummary::kEmpty;
+        summary.server = NodeByte(delivered ? event.message.to : event.message.from);
+        summary.peer = NodeByte(delivered ? event.message.from : event.message.to);
     }
-    void operator()(const AppliedEvent& /*event*/) const { note.kind = SummaryKind::kApplied; }
-    void operator()(const LifecycleEvent& event) const { note.kind = SummaryKindOf(event.change); }
+    void operator()(const AppliedEvent& /*event*/) const { summary.kind = SummaryKind::kApplied; }
+    void operator()(const LifecycleEvent& event) const {
+        summary.kind = SummaryKindOf(event.change);
+    }
     void operator()(const RequestEvent& event) const {
-        note.kind = SummaryKind::kRequest;
-        note.detail = static_cast<std::uint8_t>(event.step);
+        summary.kind = SummaryKind::kRequest;
+        summary.detail = static_cast<std::uint8_t>(event.step);
     }
     void operator()(const LinkEvent& event) const {
-        note.kind = event.change == LinkChange::kCut ? SummaryKind::kCut : SummaryKind::kHeal;
-        note.server = NodeByte(event.from);
-        note.peer = NodeByte(event.to);
+        summary.kind = event.change == LinkChange::kCut ? SummaryKind::kCut : SummaryKind::kHeal;
+        summary.server = NodeByte(event.from);
+        summary.peer = NodeByte(event.to);
     }
-    void operator()(const CommandEvent& /*event*/) const { note.kind = SummaryKind::kCommand; }
-    void operator()(const TimerFired& /*event*/) const { note.kind = SummaryKind::kTimer; }
-    void operator()(const SayEvent& /*event*/) const { note.kind = SummaryKind::kSay; }
-    void operator()(const ViolationEvent& /*event*/) const { note.kind = SummaryKind::kViolation; }
-    void operator()(const StallEvent& /*event*/) const { note.kind = SummaryKind::kStall; }
-    void operator()(const EditEvent& /*event*/) const { note.kind = SummaryKind::kEdit; }
+    void operator()(const CommandEvent& /*event*/) const { summary.kind = SummaryKind::kCommand; }
+    void operator()(const TimerFired& /*event*/) const { summary.kind = SummaryKind::kTimer; }
+    void operator()(const SayEvent& /*event*/) const { summary.kind = SummaryKind::kSay; }
+    void operator()(const ViolationEvent& /*event*/) const {
+        summary.kind = SummaryKind::kViolation;
+    }
+    void operator()(const StallEvent& /*event*/) const { summary.kind = SummaryKind::kStall; }
+    void operator()(const EditEvent& /*event*/) const { summary.kind = SummaryKind::kEdit; }
     void operator()(const ObservedEvent& event) const {
-        note.kind = SummaryKindOf(event);
-        if (note.kind == SummaryKind::kRole) note.detail = static_cast<std::uint8_t>(*event.state);
+        summary.kind = SummaryKindOf(event);
+        if (summary.kind == SummaryKind::kRole)
+            summary.detail = static_cast<std::uint8_t>(*event.state);
         // Real logs rarely show when a term begins, so a new leader is marked as the term change.
-        if (event.state == ObservedServerState::kLeader) note.peer = note.server;
+        if (event.state == ObservedServerState::kLeader) summary.peer = summary.server;
     }
     template <class Other>
     void operator()(const Other& /*event*/) const {}
@@ -175,13 +180,13 @@ InFlight SendEventsOf(const Network& network) {
 }
 
 EventSummary SummarizeEvent(const Event& event, Micros page_from, EventId origin) {
-    EventSummary note;
-    note.after = static_cast<std::uint32_t>(event.at - page_from);
-    note.cause = DistanceBack(event.id, event.cause);
-    note.origin = DistanceBack(event.id, origin);
-    note.server = NodeByte(event.server);
-    std::visit(Summarizer{note}, event.body);
-    return note;
+    EventSummary summary;
+    summary.after = static_cast<std::uint32_t>(event.at - page_from);
+    summary.cause = DistanceBack(event.id, event.cause);
+    summary.origin = DistanceBack(event.id, origin);
+    summary.server = NodeByte(event.server);
+    std::visit(Summarizer{summary}, event.body);
+    return summary;
 }
 
 StateBand BandOf(const Server& server, EventId last, Micros now) {
@@ -217,16 +222,16 @@ void EventIndex::Begin(const std::vector<Server>& servers, EventId last, Micros 
 
 void EventIndex::Add(const Event& event) {
     RAFT_CHECK(event.id == last_ + 1);
-    const bool fresh = pages_.empty() || pages_.back().count >= kPageSize ||
-                       pages_.back().notes.empty() ||
-                       event.at - pages_.back().from > kPageLengthMax;
-    if (fresh) pages_.push_back({.first = event.id, .from = event.at, .to = event.at});
+    const bool needs_new_page = pages_.empty() || pages_.back().count >= kPageSize ||
+                                pages_.back().notes.empty() ||
+                                event.at - pages_.back().from > kPageLengthMax;
+    if (needs_new_page) pages_.push_back({.first = event.id, .from = event.at, .to = event.at});
     Page& page = pages_.back();
     page.notes.push_back(SummarizeEvent(event, page.from, OriginOf(event, in_flight_)));
     page.to = event.at;
     Count(page, page.notes.back().kind);
     last_ = event.id;
-    noted_ += 1;
+    summary_count_ += 1;
 }
 
 void EventIndex::MarkBands(const std::vector<Server>& servers, EventId last, Micros now) {
@@ -241,20 +246,20 @@ void EventIndex::MarkBands(const std::vector<Server>& servers, EventId last, Mic
 void EventIndex::Truncate(EventId last, InFlight in_flight) {
     in_flight_ = std::move(in_flight);
     while (!pages_.empty() && pages_.back().first > last) {
-        noted_ -= pages_.back().notes.size();
+        summary_count_ -= pages_.back().notes.size();
         pages_.pop_back();
     }
     if (!pages_.empty() && last_ > last) {
         Page& page = pages_.back();
         RAFT_CHECK(page.notes.size() == page.count);
         const std::size_t kept = last - page.first + 1;
-        noted_ -= page.notes.size() - std::min(kept, page.notes.size());
+        summary_count_ -= page.notes.size() - std::min(kept, page.notes.size());
         if (page.notes.size() > kept) page.notes.resize(kept);
-        Page sums{.first = page.first, .from = page.from};
-        for (const EventSummary& note : page.notes) Count(sums, note.kind);
-        sums.to = page.from + (page.notes.empty() ? 0 : page.notes.back().after);
-        sums.notes = std::move(page.notes);
-        page = std::move(sums);
+        Page recounted{.first = page.first, .from = page.from};
+        for (const EventSummary& summary : page.notes) Count(recounted, summary.kind);
+        recounted.to = page.from + (page.notes.empty() ? 0 : page.notes.back().after);
+        recounted.notes = std::move(page.notes);
+        page = std::move(recounted);
     }
     last_ = std::min(last_, last);
     for (std::vector<StateBand>& bands : bands_) {
@@ -275,12 +280,12 @@ std::optional<IndexedEvent> EventIndex::Find(EventId id) const {
     if (id < first_ || id > last_) return std::nullopt;
     const Page& page = pages_[PageOf(id)];
     if (page.notes.empty()) return std::nullopt;
-    const EventSummary& note = page.notes[id - page.first];
+    const EventSummary& summary = page.notes[id - page.first];
     return IndexedEvent{.id = id,
-                        .at = page.from + note.after,
-                        .cause = note.cause == 0 ? 0 : id - note.cause,
-                        .origin = note.origin == 0 ? 0 : id - note.origin,
-                        .note = note};
+                        .at = page.from + summary.after,
+                        .cause = summary.cause == 0 ? 0 : id - summary.cause,
+                        .origin = summary.origin == 0 ? 0 : id - summary.origin,
+                        .note = summary};
 }
 
 EventId EventIndex::LastUntil(Micros at) const {
@@ -290,10 +295,10 @@ EventId EventIndex::LastUntil(Micros at) const {
     if (after == pages_.begin()) return first_ - 1;
     const Page& page = *(after - 1);
     if (page.notes.empty() || page.to <= at) return page.first + page.count - 1;
-    const auto note = std::upper_bound(
+    const auto summary = std::upper_bound(
         page.notes.begin(), page.notes.end(), at - page.from,
         [](Micros wanted, const EventSummary& one) { return wanted < Micros{one.after}; });
-    return page.first + static_cast<EventId>(note - page.notes.begin()) - 1;
+    return page.first + static_cast<EventId>(summary - page.notes.begin()) - 1;
 }
 
 std::size_t EventIndex::fixed_bytes() const {
@@ -304,7 +309,7 @@ std::size_t EventIndex::fixed_bytes() const {
 }
 
 void EventIndex::DropSummaries(std::size_t page) {
-    noted_ -= pages_[page].notes.size();
+    summary_count_ -= pages_[page].notes.size();
     pages_[page].notes = std::vector<EventSummary>();
 }
 
@@ -320,7 +325,7 @@ void EventIndex::RestoreSummaries(std::size_t number, std::span<const Event> eve
         page.notes.push_back(SummarizeEvent(event, page.from, origin));
     }
     RAFT_CHECK(page.notes.size() == page.count);
-    noted_ += page.notes.size();
+    summary_count_ += page.notes.size();
 }
 
 }  // namespace raft::sim

@@ -136,7 +136,7 @@ class EventIndex {
 
     // ---- Memory ----
 
-    [[nodiscard]] std::size_t noted() const { return noted_; }  // Summaries in memory.
+    [[nodiscard]] std::size_t noted() const { return summary_count_; }  // Summaries in memory.
     // The estimated memory that remains when all summaries have been dropped.
     [[nodiscard]] std::size_t fixed_bytes() const;
     void DropSummaries(std::size_t page);
@@ -147,7 +147,7 @@ class EventIndex {
   private:
     EventId first_ = 1;
     EventId last_ = 0;
-    std::size_t noted_ = 0;
+    std::size_t summary_count_ = 0;
     std::vector<Page> pages_{};
     std::vector<std::vector<StateBand>> bands_{};
     InFlight in_flight_{};

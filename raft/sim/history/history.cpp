@@ -56,8 +56,8 @@ Status History::Do(const Command& command) {
 namespace {
 
 // The equivalent of `IsStep` for an event summary.
-bool Counts(const EventSummary& note, StepUnit unit) {
-    const SummaryKind kind = note.kind;
+bool Counts(const EventSummary& summary, StepUnit unit) {
+    const SummaryKind kind = summary.kind;
     switch (unit) {
         case StepUnit::kMessage:
             return kind == SummaryKind::kDelivered;
@@ -66,7 +66,7 @@ bool Counts(const EventSummary& note, StepUnit unit) {
         case StepUnit::kCommit:
             return kind == SummaryKind::kCommit;
         case StepUnit::kTerm:
-            return kind == SummaryKind::kTerm || (kind == SummaryKind::kRole && note.peer != 0);
+            return kind == SummaryKind::kTerm || (kind == SummaryKind::kRole && summary.peer != 0);
         case StepUnit::kViolation:
             return kind == SummaryKind::kViolation || kind == SummaryKind::kStall;
         default:
@@ -115,8 +115,9 @@ void History::RunUntil(Micros t) {
         const Micros until = std::min(t, now() + kPiece);
         const EventId last = here_.cluster.last_event();
         // Any number of actions can lie in one slice.
-        if (const HistoryAction* act = NextAction(here_); act && act->position.at <= until) {
-            ReplayAction(here_, *act);
+        if (const HistoryAction* action = NextAction(here_);
+            action && action->position.at <= until) {
+            ReplayAction(here_, *action);
             work_ += here_.cluster.last_event() - last;
             continue;
         }
@@ -146,9 +147,9 @@ bool History::StepStage() {
 
 std::optional<Micros> History::NextDue() const {
     const auto due = here_.cluster.NextDue();
-    const HistoryAction* const act = at_end() ? nullptr : NextAction(here_);
-    if (act == nullptr || (due.has_value() && *due < act->position.at)) return due;
-    return act->position.at;
+    const HistoryAction* const action = at_end() ? nullptr : NextAction(here_);
+    if (action == nullptr || (due.has_value() && *due < action->position.at)) return due;
+    return action->position.at;
 }
 
 bool History::RunTowards(Micros t, EventId last) {
@@ -166,9 +167,9 @@ bool History::RunTowards(Micros t, EventId last) {
 // ---- Commands that advance time ----
 
 bool TakesTime(const Command& command) {
-    const auto* const go = command.As<GoTo>();
+    const auto* const go_to = command.As<GoTo>();
     return KindOf(command) == CommandKind::kTime ||
-           (go != nullptr && go->kind == GoTo::Kind::kTime);
+           (go_to != nullptr && go_to->kind == GoTo::Kind::kTime);
 }
 
 History::IncrementalRun History::Begin(const Command& command) {
@@ -249,9 +250,9 @@ History::IncrementalRun History::PassUntil(const RunUntilHolds& command) {
 
 History::IncrementalRun History::PassSteps(const StepOnce& command) {
     const auto before = std::make_shared<const Mark>(SaveState());
-    const Steps begun{
+    const Steps initial{
         .unit = command.unit, .left = command.count, .deadline = now() + kMaxDuration};
-    return {before, [before, steps = begun](History& history, EventId last) mutable {
+    return {before, [before, steps = initial](History& history, EventId last) mutable {
                 while (steps.left > 0) {
                     if (history.cluster().last_event() >= last) return false;
                     if (Status status = history.StepTowards(steps); !status.ok()) {
@@ -305,13 +306,14 @@ Status History::StepToBookmark() {
 // ---- Stepping backwards ----
 
 Position History::StartOf(BranchId branch) const {
-    const Position begun = branches_.front().fork;
-    Position start = begun;
-    for (const struct HistoryAction& act : branches_.front().actions) {
-        const bool early = act.position.steps == begun.steps && act.position.at == begun.at;
-        if (!early || !SetsUp(act.command)) break;
-        start.actions = act.position.actions + 1;
-        start.stages = act.position.stages;
+    const Position initial = branches_.front().fork;
+    Position start = initial;
+    for (const struct HistoryAction& action : branches_.front().actions) {
+        const bool early =
+            action.position.steps == initial.steps && action.position.at == initial.at;
+        if (!early || !SetsUp(action.command)) break;
+        start.actions = action.position.actions + 1;
+        start.stages = action.position.stages;
     }
     // A branch that forks during setup shares only the setup before its fork.
     const std::vector<BranchId> path = PathTo(branch);
@@ -441,8 +443,8 @@ namespace {
 void Pass(Cluster& cluster, const Position& to) {
     if (cluster.position().steps < to.steps) cluster.RunUntil(to.at - 1);
     while (cluster.position().steps < to.steps) {
-        const bool into_it = !to.quiescent && cluster.position().steps + 1 == to.steps;
-        RAFT_CHECK(into_it ? cluster.StepStage() : cluster.StepEvent());
+        const bool ends_mid_step = !to.quiescent && cluster.position().steps + 1 == to.steps;
+        RAFT_CHECK(ends_mid_step ? cluster.StepStage() : cluster.StepEvent());
     }
     while (cluster.position().stages < to.stages) RAFT_CHECK(cluster.StepStage());
     if (cluster.now() < to.at) cluster.RunUntil(to.at);
@@ -501,9 +503,9 @@ const HistoryAction* History::NextAction(const Replay& replay) const {
     return number < own.actions.size() ? &own.actions[number] : nullptr;
 }
 
-void History::ReplayAction(Replay& replay, const HistoryAction& act) const {
-    Pass(replay.cluster, act.position);
-    RAFT_CHECK(replay.cluster.Do(act.command).ok());
+void History::ReplayAction(Replay& replay, const HistoryAction& action) const {
+    Pass(replay.cluster, action.position);
+    RAFT_CHECK(replay.cluster.Do(action.command).ok());
     replay.actions += 1;
     (void)replay.cluster.TakeFailure();
 }
@@ -516,9 +518,9 @@ void History::ReplayTo(Replay& replay, const Position& to) const {
 }
 
 void History::ReplayUntil(Replay& replay, Micros at) const {
-    const HistoryAction* act = NextAction(replay);
-    for (; act != nullptr && act->position.at <= at; act = NextAction(replay)) {
-        ReplayAction(replay, *act);
+    const HistoryAction* action = NextAction(replay);
+    for (; action != nullptr && action->position.at <= at; action = NextAction(replay)) {
+        ReplayAction(replay, *action);
     }
     const Position& end = branches_[replay.branch].end;
     if (end.at <= at) return ReplayTo(replay, end);
@@ -527,21 +529,21 @@ void History::ReplayUntil(Replay& replay, Micros at) const {
 }
 
 bool History::ReplayOneMove(Replay& replay) const {
-    const HistoryAction* const act = NextAction(replay);
-    const Position& bound = act == nullptr ? branches_[replay.branch].end : act->position;
+    const HistoryAction* const action = NextAction(replay);
+    const Position& bound = action == nullptr ? branches_[replay.branch].end : action->position;
     const Position here = replay.position();
     if (here.steps == bound.steps && here.stages == bound.stages) {
-        if (act != nullptr) {
-            ReplayAction(replay, *act);
+        if (action != nullptr) {
+            ReplayAction(replay, *action);
             return true;
         }
         Pass(replay.cluster, bound);
         return false;
     }
     // The next action, or the end of the branch, can lie in the middle of a step.
-    const bool in_this = bound.steps == here.steps;
-    const bool in_next = here.quiescent && bound.steps == here.steps + 1;
-    if (!bound.quiescent && (in_this || in_next)) {
+    const bool in_this_step = bound.steps == here.steps;
+    const bool in_next_step = here.quiescent && bound.steps == here.steps + 1;
+    if (!bound.quiescent && (in_this_step || in_next_step)) {
         Pass(replay.cluster, bound);
     } else {
         replay.cluster.StepEvent();
@@ -551,8 +553,8 @@ bool History::ReplayOneMove(Replay& replay) const {
 }
 
 bool History::ReplayOneStage(Replay& replay) const {
-    const HistoryAction* const act = NextAction(replay);
-    const Position& bound = act == nullptr ? branches_[replay.branch].end : act->position;
+    const HistoryAction* const action = NextAction(replay);
+    const Position& bound = action == nullptr ? branches_[replay.branch].end : action->position;
     const Position here = replay.position();
     if (here.steps == bound.steps && here.stages == bound.stages) return ReplayOneMove(replay);
     replay.cluster.StepStage();
@@ -624,8 +626,8 @@ HistoryCursor History::CursorAt(BranchId branch, Micros at) {
 }
 
 std::optional<HistoryCursor> History::CursorOf(BranchId branch, EventId event) {
-    const auto noted = FindIndexed(branch, event);
-    if (!noted.has_value()) return std::nullopt;
+    const auto indexed = FindIndexed(branch, event);
+    if (!indexed.has_value()) return std::nullopt;
     Replay replay = StartReplayBeforeEvent(branch, event);
     if (replay.position() < StartOf(branch)) ReplayTo(replay, StartOf(branch));
     ReplayPastEvent(replay, event);

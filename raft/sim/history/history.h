@@ -282,7 +282,7 @@ class History {
     [[nodiscard]] Replay At(BranchId branch, Micros at);
     // The next action on the replay's path; null after the last one.
     [[nodiscard]] const HistoryAction* NextAction(const Replay& replay) const;
-    void ReplayAction(Replay& replay, const HistoryAction& act) const;
+    void ReplayAction(Replay& replay, const HistoryAction& action) const;
     // REQUIRES: `to` lies ahead on the replay's path.
     void ReplayTo(Replay& replay, const Position& to) const;
     void ReplayUntil(Replay& replay, Micros at) const;
@@ -340,13 +340,13 @@ class History {
     void CountCommandWork(std::uint64_t work);
     void CountSteps(std::uint64_t steps) const;  // Deducts from the shared step budget.
     // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
-    // the budget or if `living` (about to simulate new events) and the history is full.
-    bool CheckMemoryBudget(bool living);
+    // the budget or if `simulating` (about to simulate new events) and the history is full.
+    bool CheckMemoryBudget(bool simulating);
     // Adds the events since the last call to `event_bytes_`, and returns by how much that grew.
     std::size_t CountNewEvents();
-    // Returns whether the backlog exceeds `most` bytes. Measures it only if it may have grown much
-    // since it was last within `kBacklogBytesMax`.
-    bool BacklogExceeds(std::size_t most);
+    // Returns whether the backlog exceeds `max_bytes` bytes. Measures it only if it may have grown
+    // much since it was last within `kBacklogBytesMax`.
+    bool BacklogExceeds(std::size_t max_bytes);
     // Return an error if there is no room for another action, or for another branch.
     Status CheckRoomForAction();
     [[nodiscard]] Status CheckRoomForBranch() const;

@@ -22,10 +22,10 @@ bool IsStep(const Event& event, StepUnit unit) {
         return unit == StepUnit::kViolation;
     }
     if (std::holds_alternative<ObservedEvent>(event.body)) {
-        const EventSummary note = SummarizeEvent(event, event.at, 0);
-        if (note.kind == SummaryKind::kCommit) return unit == StepUnit::kCommit;
-        return note.kind == SummaryKind::kRole &&
-               (unit == StepUnit::kRole || (unit == StepUnit::kTerm && note.peer != 0));
+        const EventSummary summary = SummarizeEvent(event, event.at, 0);
+        if (summary.kind == SummaryKind::kCommit) return unit == StepUnit::kCommit;
+        return summary.kind == SummaryKind::kRole &&
+               (unit == StepUnit::kRole || (unit == StepUnit::kTerm && summary.peer != 0));
     }
     const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
     if (inner == nullptr) return false;
@@ -79,29 +79,29 @@ std::vector<WhyStep> JoinMessages(const std::vector<IndexedEvent>& chain) {
 std::vector<IndexedEvent> CauseChainOf(History& history, BranchId branch, EventId event) {
     std::vector<IndexedEvent> chain;
     while (event != 0) {
-        const std::optional<IndexedEvent> noted = history.FindIndexed(branch, event);
-        if (!noted.has_value()) break;
-        chain.push_back(*noted);
-        event = noted->cause;
+        const std::optional<IndexedEvent> indexed = history.FindIndexed(branch, event);
+        if (!indexed.has_value()) break;
+        chain.push_back(*indexed);
+        event = indexed->cause;
     }
     return chain;
 }
 
 CondensedChain CondenseChain(const std::vector<IndexedEvent>& chain, std::size_t head,
                              std::size_t tail) {
-    CondensedChain told;
+    CondensedChain condensed;
     std::vector<WhyStep> steps = JoinMessages(chain);
     const bool is_long = chain.size() > kShort;
     for (std::size_t i = 0; i < steps.size(); ++i) {
-        const bool stays = i < 2 || i + 1 == steps.size() || !IsBookkeeping(steps[i].event);
-        if (stays || !is_long) told.steps.push_back(steps[i]);
+        const bool keep = i < 2 || i + 1 == steps.size() || !IsBookkeeping(steps[i].event);
+        if (keep || !is_long) condensed.steps.push_back(steps[i]);
     }
-    if (told.steps.size() <= head + tail) return told;
-    told.gap = head;
-    told.left_out = told.steps.size() - head - tail;
-    const auto from = told.steps.begin() + static_cast<std::ptrdiff_t>(head);
-    told.steps.erase(from, from + static_cast<std::ptrdiff_t>(told.left_out));
-    return told;
+    if (condensed.steps.size() <= head + tail) return condensed;
+    condensed.gap = head;
+    condensed.left_out = condensed.steps.size() - head - tail;
+    const auto from = condensed.steps.begin() + static_cast<std::ptrdiff_t>(head);
+    condensed.steps.erase(from, from + static_cast<std::ptrdiff_t>(condensed.left_out));
+    return condensed;
 }
 
 // ---- IndexedPath ----
@@ -109,50 +109,50 @@ CondensedChain CondenseChain(const std::vector<IndexedEvent>& chain, std::size_t
 IndexedPath::IndexedPath(const History& history, BranchId branch) {
     for (const BranchId member : history.PathTo(branch)) {
         const EventIndex& own = history.branches()[member].event_index;
-        stretches_.push_back({.branch = member,
-                              .own = &own,
-                              .first = own.first(),
-                              .last = std::min(own.last(), history.LastEventOn(member, branch)),
-                              .until = history.EndOn(member, branch).at});
-        last_ = std::max(last_, stretches_.back().last);
+        segments_.push_back({.branch = member,
+                             .own = &own,
+                             .first = own.first(),
+                             .last = std::min(own.last(), history.LastEventOn(member, branch)),
+                             .until = history.EndOn(member, branch).at});
+        last_ = std::max(last_, segments_.back().last);
     }
 }
 
 bool IndexedPath::IncludesBranch(BranchId branch) const {
-    return std::any_of(stretches_.begin(), stretches_.end(),
-                       [&](const PathSegment& stretch) { return stretch.branch == branch; });
+    return std::any_of(segments_.begin(), segments_.end(),
+                       [&](const PathSegment& segment) { return segment.branch == branch; });
 }
 
 IndexedPath::Found IndexedPath::Find(EventId id) const {
-    for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
-        if (id < stretch->first || id > stretch->last) continue;
-        const auto& pages = stretch->own->pages();
+    for (auto segment = segments_.rbegin(); segment != segments_.rend(); ++segment) {
+        if (id < segment->first || id > segment->last) continue;
+        const auto& pages = segment->own->pages();
         // Nearly all pages are full, so try to compute the page number before searching.
-        std::size_t number = (id - stretch->first) / EventIndex::kPageSize;
-        const bool there = number < pages.size() && pages[number].first <= id &&
-                           id < pages[number].first + pages[number].count;
-        if (!there) number = stretch->own->PageOf(id);
+        std::size_t number = (id - segment->first) / EventIndex::kPageSize;
+        const bool guessed_right = number < pages.size() && pages[number].first <= id &&
+                                   id < pages[number].first + pages[number].count;
+        if (!guessed_right) number = segment->own->PageOf(id);
         const EventIndex::Page& page = pages[number];
         if (page.notes.empty()) return {};
-        const EventSummary& note = page.notes[id - page.first];
-        return {page.from + note.after, &note};
+        const EventSummary& summary = page.notes[id - page.first];
+        return {page.from + summary.after, &summary};
     }
     return {};
 }
 
 EventId IndexedPath::LastUntil(Micros at) const {
-    for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
-        if (stretch->first > stretch->last) continue;
-        const EventId last = std::min(stretch->own->LastUntil(at), stretch->last);
-        if (last >= stretch->first) return last;
+    for (auto segment = segments_.rbegin(); segment != segments_.rend(); ++segment) {
+        if (segment->first > segment->last) continue;
+        const EventId last = std::min(segment->own->LastUntil(at), segment->last);
+        if (last >= segment->first) return last;
     }
     return 0;
 }
 
 const StateBand* IndexedPath::BandAt(std::size_t server, Micros at) const {
-    for (auto stretch = stretches_.rbegin(); stretch != stretches_.rend(); ++stretch) {
-        if (server >= stretch->own->bands().size()) continue;
-        const std::vector<StateBand>& bands = stretch->own->bands()[server];
+    for (auto segment = segments_.rbegin(); segment != segments_.rend(); ++segment) {
+        if (server >= segment->own->bands().size()) continue;
+        const std::vector<StateBand>& bands = segment->own->bands()[server];
         const auto after =
             std::upper_bound(bands.begin(), bands.end(), at,
                              [](Micros wanted, const StateBand& band) { return wanted < band.at; });
@@ -171,11 +171,12 @@ std::optional<HistoryAction> ActionOn(const History& history, BranchId branch,
                                       std::uint64_t number) {
     for (const BranchId member : history.PathTo(branch)) {
         const std::vector<HistoryAction>& actions = history.branches()[member].actions;
-        const auto act =
+        const auto action =
             std::find_if(actions.begin(), actions.end(),
                          [&](const HistoryAction& one) { return one.position.actions == number; });
-        const bool on_path = act != actions.end() && act->position < history.EndOn(member, branch);
-        if (on_path) return *act;
+        const bool on_path =
+            action != actions.end() && action->position < history.EndOn(member, branch);
+        if (on_path) return *action;
     }
     return std::nullopt;
 }
@@ -206,23 +207,25 @@ Divergence DivergenceOf(const History& history, BranchId left, BranchId right) {
     const std::vector<BranchId> right_path = history.PathTo(right);
     const auto [left_rest, right_rest] =
         std::mismatch(left_path.begin(), left_path.end(), right_path.begin(), right_path.end());
-    Divergence parting;
-    parting.on = *(left_rest - 1);
-    parting.position = std::min(history.EndOn(parting.on, left), history.EndOn(parting.on, right));
-    if (left == right) return parting;
-    const auto done_on = [&](BranchId branch) {
-        constexpr std::size_t kMost = 20;
+    Divergence divergence;
+    divergence.on = *(left_rest - 1);
+    divergence.position =
+        std::min(history.EndOn(divergence.on, left), history.EndOn(divergence.on, right));
+    if (left == right) return divergence;
+    const auto actions_on = [&](BranchId branch) {
+        constexpr std::size_t kActionsMax = 20;
         std::vector<HistoryAction> actions;
-        while (actions.size() < kMost) {
-            const auto act = ActionOn(history, branch, parting.position.actions + actions.size());
-            if (!act) break;
-            actions.push_back(*act);
+        while (actions.size() < kActionsMax) {
+            const auto action =
+                ActionOn(history, branch, divergence.position.actions + actions.size());
+            if (!action) break;
+            actions.push_back(*action);
         }
         return actions;
     };
-    parting.left = done_on(left);
-    parting.right = done_on(right);
-    return parting;
+    divergence.left = actions_on(left);
+    divergence.right = actions_on(right);
+    return divergence;
 }
 
 Index LogsDifferFrom(const Log& left, const Log& right) {
@@ -252,7 +255,7 @@ std::vector<ServerDiff> Differences(const Cluster& left, const Cluster& right) {
 // ---- Parsing query arguments ----
 
 BranchPair ReadBranchPair(TokenReader& reader, const History& history) {
-    std::vector<BranchId> two;
+    std::vector<BranchId> branch_ids;
     do {
         const std::size_t at = reader.Offset();
         const std::string name = reader.TakeName(_("a branch name"));
@@ -264,11 +267,11 @@ BranchPair ReadBranchPair(TokenReader& reader, const History& history) {
                         SyntaxError::Code::kUnknown);
             return {};
         }
-        two.push_back(*branch);
-    } while (two.size() < 2 && !reader.AtEnd());
+        branch_ids.push_back(*branch);
+    } while (branch_ids.size() < 2 && !reader.AtEnd());
     reader.TakeEnd();
-    if (two.size() == 1) two.insert(two.begin(), history.branch());
-    return {two[0], two[1]};
+    if (branch_ids.size() == 1) branch_ids.insert(branch_ids.begin(), history.branch());
+    return {branch_ids[0], branch_ids[1]};
 }
 
 EventId ReadEvent(TokenReader& reader, History& history) {

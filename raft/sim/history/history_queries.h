@@ -68,7 +68,7 @@ class IndexedPath {
 
     IndexedPath(const History& history, BranchId branch);
 
-    [[nodiscard]] const std::vector<PathSegment>& stretches() const { return stretches_; }
+    [[nodiscard]] const std::vector<PathSegment>& stretches() const { return segments_; }
     [[nodiscard]] bool IncludesBranch(BranchId branch) const;
     [[nodiscard]] EventId last() const { return last_; }
     // The result's `note` is null if the event is not on the path or its page has no summaries.
@@ -87,32 +87,32 @@ class IndexedPath {
     void Each(EventId first, EventId last, Look&& look) const;
 
   private:
-    std::vector<PathSegment> stretches_{};
+    std::vector<PathSegment> segments_{};
     EventId last_ = 0;
 };
 
 template <class Look>
 void IndexedPath::EachPage(EventId first, EventId last, Look&& look) const {
-    for (const PathSegment& stretch : stretches_) {
-        const EventId from = std::max(first, stretch.first);
-        const EventId to = std::min(last, stretch.last);
+    for (const PathSegment& segment : segments_) {
+        const EventId from = std::max(first, segment.first);
+        const EventId to = std::min(last, segment.last);
         if (from > to) continue;
-        const auto& pages = stretch.own->pages();
-        const std::size_t end = stretch.own->PageOf(to);
-        for (std::size_t i = stretch.own->PageOf(from); i <= end; ++i) look(stretch, i, pages[i]);
+        const auto& pages = segment.own->pages();
+        const std::size_t end = segment.own->PageOf(to);
+        for (std::size_t i = segment.own->PageOf(from); i <= end; ++i) look(segment, i, pages[i]);
     }
 }
 
 template <class Look>
 void IndexedPath::Each(EventId first, EventId last, Look&& look) const {
     EachPage(
-        first, last, [&](const PathSegment& stretch, std::size_t /*number*/, const auto& page) {
+        first, last, [&](const PathSegment& segment, std::size_t /*number*/, const auto& page) {
             if (page.notes.empty()) return;
-            const EventId from = std::max({first, stretch.first, page.first});
-            const EventId to = std::min({last, stretch.last, page.first + page.notes.size() - 1});
+            const EventId from = std::max({first, segment.first, page.first});
+            const EventId to = std::min({last, segment.last, page.first + page.notes.size() - 1});
             for (EventId id = from; id <= to; ++id) {
-                const EventSummary& note = page.notes[id - page.first];
-                look(id, page.from + note.after, note);
+                const EventSummary& summary = page.notes[id - page.first];
+                look(id, page.from + summary.after, summary);
             }
         });
 }

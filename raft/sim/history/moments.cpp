@@ -19,7 +19,7 @@ constexpr EventId kSearchMaxUnderLoad = 1000;
 
 // The overloads of `MomentRank`. Ranks only compete among the events of one input.
 struct Ranker {
-    const Event& whole;
+    const Event& enclosing;
 
     int operator()(const RoleChanged& event) const {
         if (event.reason == RoleReason::kStarted || event.reason == RoleReason::kGiven) return 0;
@@ -30,7 +30,7 @@ struct Ranker {
     int operator()(const VoteJudged& /*event*/) const { return 6; }
     int operator()(const VoteCounted& event) const {
         const bool counts = event.verdict == CountVerdict::kCounted && event.granted;
-        return counts && event.voter != whole.server ? 3 : 0;
+        return counts && event.voter != enclosing.server ? 3 : 0;
     }
     int operator()(const AppendJudged& event) const {
         const bool accepted = event.verdict == AppendVerdict::kAccepted ||
@@ -91,7 +91,7 @@ struct Ranker {
     int operator()(const CommandEvent& event) const {
         const bool sets_up = event.text.starts_with("set ") || event.text.starts_with("like ") ||
                              event.text.starts_with("seed ");
-        return sets_up && whole.at == 0 ? 0 : 1;
+        return sets_up && enclosing.at == 0 ? 0 : 1;
     }
     int operator()(const AppliedEvent& event) const { return event.skipped() ? 5 : 0; }
     int operator()(const LifecycleEvent& /*event*/) const { return 9; }
@@ -120,8 +120,8 @@ constexpr bool kIsOneOf = (std::is_same_v<Type, Types> || ...);
 
 // Whether `event` is of a kind that a stream of client requests causes over and over.
 bool ServesRequests(const Event& event) {
-    const auto* inner = std::get_if<NodeEvent>(&event.body);
-    if (inner == nullptr) {
+    const auto* node_event = std::get_if<NodeEvent>(&event.body);
+    if (node_event == nullptr) {
         return std::holds_alternative<RequestEvent>(event.body) ||
                std::holds_alternative<AppliedEvent>(event.body) ||
                std::holds_alternative<MessageEvent>(event.body);
@@ -131,7 +131,7 @@ bool ServesRequests(const Event& event) {
             return kIsOneOf<Body, AppendJudged, ProgressJudged, CommitAdvanced, CommitHeldBack,
                             ProposalJudged, ReadJudged, MessageIgnored, SnapshotTaken>;
         },
-        *inner);
+        *node_event);
 }
 
 bool IsHeartbeatRound(const Event& event) {

@@ -42,8 +42,8 @@ double ToDouble(Speed speed) {
 std::string SpeedText(Speed speed) {
     if (speed < kThousand) {
         // Show speeds below real time as 1/N, with N rounded to the nearest integer.
-        const std::int64_t whole = (kThousand + speed / 2) / speed;
-        return "1/" + std::to_string(whole) + "×";
+        const std::int64_t divisor = (kThousand + speed / 2) / speed;
+        return "1/" + std::to_string(divisor) + "×";
     }
     return Thousandths(speed) + "×";
 }
@@ -57,10 +57,10 @@ void Playback::SetSpeed(Speed speed) {
     speed_ = std::clamp(speed, kSpeedMin, kSpeedMax);
 }
 
-Micros Playback::Take(Micros real) {
-    RAFT_CHECK(real >= 0);
+Micros Playback::Take(Micros real_time) {
+    RAFT_CHECK(real_time >= 0);
     if (!playing_) return 0;
-    const std::int64_t total = real * speed_ + rest_;
+    const std::int64_t total = real_time * speed_ + rest_;
     rest_ = total % kThousand;
     return total / kThousand;
 }
@@ -91,8 +91,8 @@ Micros MeanLatency(const Cluster& cluster) {
 
 // The messages that are moving.
 struct Traffic {
-    Micros latency = 0;    // Of the fastest ones; 0 if there are none.
-    bool matters = false;  // One that is not routine will arrive.
+    Micros latency = 0;            // Of the fastest ones; 0 if there are none.
+    bool has_non_routine = false;  // One that is not routine will arrive.
 };
 
 Traffic TrafficOf(const Cluster& cluster) {
@@ -104,11 +104,12 @@ Traffic TrafficOf(const Cluster& cluster) {
         if (traffic.latency == 0 || latency < traffic.latency) traffic.latency = latency;
         const bool arrives = !cluster.network().IsCut(flight->link) && cluster.Has(message.to) &&
                              cluster.server(message.to).up();
-        traffic.matters = traffic.matters || (arrives && !IsRoutine(message));
+        traffic.has_non_routine = traffic.has_non_routine || (arrives && !IsRoutine(message));
     }
     // Random latency must not make the speed jitter.
-    const Range usual = cluster.options().latency;
-    if (traffic.latency > 0 && traffic.latency >= usual.low && traffic.latency <= usual.high)
+    const Range configured = cluster.options().latency;
+    if (traffic.latency > 0 && traffic.latency >= configured.low &&
+        traffic.latency <= configured.high)
         traffic.latency = MeanLatency(cluster);
     return traffic;
 }
@@ -120,10 +121,10 @@ Micros IdleTime(const Cluster& cluster, const Traffic& traffic, Micros length) {
     const Micros waiting = cluster.leader()
                                ? std::min(MulDiv(length, kHeartbeatPeriod, node.heartbeat), slowest)
                                : MulDiv(length, kLeaderlessTimeout, node.election_timeout_min);
-    const Micros flying = MulDiv(length, kRoutineFlight, traffic.latency);
+    const Micros flight_time = MulDiv(length, kRoutineFlight, traffic.latency);
     // Under load some message is always in flight, and timeouts would never elapse.
     return std::max(std::min(waiting, kLongestSilence),
-                    IsUnderLoad(cluster) ? std::min(flying, slowest) : flying);
+                    IsUnderLoad(cluster) ? std::min(flight_time, slowest) : flight_time);
 }
 
 // Simulates a copy of `cluster`. Returns the time of its next moment, or at most `limit`. `find`
@@ -154,26 +155,27 @@ Micros WriteStepTime(const Event& moment) {
     constexpr Micros kStep = 800 * kMillisecond;
     constexpr Micros kCommit = 1500 * kMillisecond;
     if (const auto* const request = std::get_if<RequestEvent>(&moment.body)) {
-        const bool usual =
+        const bool ordinary =
             request->step == RequestStep::kAsked || request->status == RequestStatus::kDone;
-        return usual && !request->read && !request->duplicate ? kStep : 0;
+        return ordinary && !request->read && !request->duplicate ? kStep : 0;
     }
-    const auto* const inner = std::get_if<NodeEvent>(&moment.body);
-    if (const auto* const proposal = std::get_if<ProposalJudged>(inner))
+    const auto* const node_event = std::get_if<NodeEvent>(&moment.body);
+    if (const auto* const proposal = std::get_if<ProposalJudged>(node_event))
         return proposal->accepted ? kStep : 0;
-    if (const auto* const append = std::get_if<AppendJudged>(inner))
+    if (const auto* const append = std::get_if<AppendJudged>(node_event))
         return append->appended == 1 ? kStep : 0;
-    if (const auto* const progress = std::get_if<ProgressJudged>(inner))
+    if (const auto* const progress = std::get_if<ProgressJudged>(node_event))
         return progress->reason == ProgressReason::kAccepted ? kStep : 0;
-    const auto* const commit = std::get_if<CommitAdvanced>(inner);
+    const auto* const commit = std::get_if<CommitAdvanced>(node_event);
     return commit != nullptr && commit->reason == CommitReason::kMajority ? kCommit : 0;
 }
 
 // A number that is equal for moments whose captions look alike.
 std::size_t LikenessOf(const Event& event) {
-    const auto* inner = std::get_if<NodeEvent>(&event.body);
-    const std::size_t type =
-        inner != nullptr ? std::variant_size_v<AnyEventBody> + inner->index() : event.body.index();
+    const auto* node_event = std::get_if<NodeEvent>(&event.body);
+    const std::size_t type = node_event != nullptr
+                                 ? std::variant_size_v<AnyEventBody> + node_event->index()
+                                 : event.body.index();
     return type * 16 + static_cast<std::size_t>(MomentRank(event));
 }
 
@@ -189,10 +191,10 @@ Speed TypicalAutoSpeed(const Cluster& cluster) {
                       kSpeedMax);
 }
 
-void Pacer::BeginFrame(Micros real) {
-    RAFT_CHECK(real >= 0);
+void Pacer::BeginFrame(Micros real_time) {
+    RAFT_CHECK(real_time >= 0);
     // A frame that ends at a moment leaves time over. A slow machine must not pile it up.
-    budget_ = std::min(budget_, kSecond / 2) + real;
+    budget_ = std::min(budget_, kSecond / 2) + real_time;
 }
 
 std::optional<Pacer::Stride> Pacer::Next(const History& history, const FindEvent& find,
@@ -209,18 +211,18 @@ std::optional<Pacer::Stride> Pacer::Next(const History& history, const FindEvent
     if (!leg_ || leg_->reached != history.now() || leg_->due != due)
         leg_ = Plan(history.cluster(), due, next);
     Leg& leg = *leg_;
-    if (budget_ == 0 && leg.passed < leg.real) return std::nullopt;
-    const Micros spent = std::min(budget_, leg.real - leg.passed);
+    if (budget_ == 0 && leg.elapsed < leg.real_time) return std::nullopt;
+    const Micros spent = std::min(budget_, leg.real_time - leg.elapsed);
     budget_ -= spent;
-    owed_ -= std::min(owed_, spent);
-    leg.passed += spent;
-    if (leg.passed < leg.real) {
-        const Micros at = leg.from + MulDiv(leg.to - leg.from, leg.passed, leg.real);
+    time_until_next_ -= std::min(time_until_next_, spent);
+    leg.elapsed += spent;
+    if (leg.elapsed < leg.real_time) {
+        const Micros at = leg.from + MulDiv(leg.to - leg.from, leg.elapsed, leg.real_time);
         leg.reached = std::max(leg.from, std::min(at, leg.to - 1));
         return Stride{leg.reached};
     }
     const Stride last = leg.to == due ? Stride{leg.to - 1, true} : Stride{leg.to};
-    if (leg.to >= next_at_) owed_ = 0;
+    if (leg.to >= next_at_) time_until_next_ = 0;
     leg_.reset();
     return last;
 }
@@ -235,41 +237,44 @@ bool Pacer::TakeNewEvents(const History& history, const FindEvent& find) {
     const EventId before = std::exchange(seen_, last);
     if (before == last) return false;
     leg_.reset();
-    Micros dwell = 0;
+    Micros display_time = 0;
     for (EventId id = last; id > before; --id) {
         const Event* event = find(id);
         if (event == nullptr || event->at < cluster.now()) break;
         if (std::holds_alternative<CommandEvent>(event->body)) repeats_.clear();
-        if (const auto* said = std::get_if<SayEvent>(&event->body); said && !said->text.empty())
-            dwell = std::max(dwell, ReadingTime(said->text));
+        if (const auto* say = std::get_if<SayEvent>(&event->body); say && !say->text.empty())
+            display_time = std::max(display_time, ReadingTime(say->text));
     }
     if (const EventId moment =
             LastMoment(find, before, last, cluster.now(), PlaybackDetail(cluster))) {
         if (moment_at_ && cluster.now() - *moment_at_ > FocusDuration(cluster)) repeats_.clear();
         moment_at_ = cluster.now();
-        dwell = std::max(dwell, Dwell(*find(moment)));
+        display_time = std::max(display_time, DisplayTime(*find(moment)));
     }
-    if (dwell == 0) return false;
-    owed_ = dwell;
+    if (display_time == 0) return false;
+    time_until_next_ = display_time;
     next_at_ = NextMomentAt(cluster, find, cluster.now() + FocusDuration(cluster));
     return true;
 }
 
-Micros Pacer::Dwell(const Event& moment) {
+Micros Pacer::DisplayTime(const Event& moment) {
     constexpr int kMajorRank = 8;
     constexpr int kMinorRank = 3;
-    constexpr int kTediousAfter = 8;
+    constexpr int kRepetitiveAfter = 8;
     const int rank = MomentRank(moment);
     // Whatever follows a won election or a fault is news again.
     if (rank > kMajorRank) repeats_.clear();
     const int repeats = repeats_[LikenessOf(moment)]++;
-    tedious_ = repeats >= kTediousAfter;
+    repetitive_ = repeats >= kRepetitiveAfter;
     const Micros by_rank = rank >= kMajorRank ? 2400 : rank > kMinorRank ? 1800 : 1200;
     const Micros in_write = WriteStepTime(moment);
     const Micros first = in_write > 0 ? in_write : by_rank * kMillisecond;
     // A caption that differs from an earlier one only in a name or number is read at a glance.
-    const Micros share = repeats == 0 ? 100 : !tedious_ ? 40 : repeats < 3 * kTediousAfter ? 15 : 5;
-    return first * share / 100;
+    const Micros percent = repeats == 0                     ? 100
+                           : !repetitive_                   ? 40
+                           : repeats < 3 * kRepetitiveAfter ? 15
+                                                            : 5;
+    return first * percent / 100;
 }
 
 Pacer::Leg Pacer::Plan(const Cluster& cluster, std::optional<Micros> due, Micros next) const {
@@ -279,29 +284,31 @@ Pacer::Leg Pacer::Plan(const Cluster& cluster, std::optional<Micros> due, Micros
             .to = due.value_or(now + options.node.election_timeout_min),
             .reached = now,
             .due = due};
-    if (owed_ > 0 && next_at_ > now) leg.to = std::min(leg.to, next_at_);
+    if (time_until_next_ > 0 && next_at_ > now) leg.to = std::min(leg.to, next_at_);
 
     // Follow whatever the latest moment has sent, which includes heartbeats that confirm a read and
     // messages to and from clients.
     const Traffic traffic = TrafficOf(cluster);
     Micros latency = 0;
-    if (moment_at_ && !tedious_) {
+    if (moment_at_ && !repetitive_) {
         const Micros arrived = *moment_at_ + options.latency.high;
         if (now < arrived) {
             leg.to = std::min(leg.to, arrived);
             latency = traffic.latency > 0 ? std::min(traffic.latency, MeanLatency(cluster))
                                           : MeanLatency(cluster);
-        } else if (traffic.matters && !IsUnderLoad(cluster) &&
+        } else if (traffic.has_non_routine && !IsUnderLoad(cluster) &&
                    now < *moment_at_ + FocusDuration(cluster)) {
             latency = traffic.latency;
         }
     }
     const Micros length = leg.to - now;
-    leg.real =
+    leg.real_time =
         std::max(IdleTime(cluster, traffic, length), MulDiv(length, kFollowedFlight, latency));
 
     // Spread the time that is owed evenly up to the next moment.
-    leg.real = std::max(leg.real, leg.to >= next ? owed_ : MulDiv(owed_, length, next - now));
+    leg.real_time =
+        std::max(leg.real_time,
+                 leg.to >= next ? time_until_next_ : MulDiv(time_until_next_, length, next - now));
     return leg;
 }
 

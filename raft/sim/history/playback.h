@@ -42,9 +42,9 @@ class Playback {
     // Clamps `speed` to the valid range. Keeps the accumulated fraction of a virtual microsecond.
     void SetSpeed(Speed speed);
 
-    // Returns the virtual time that passes in `real` microseconds, carrying the remainder over to
-    // the next call. Returns 0 while paused. REQUIRES: `real` >= 0.
-    [[nodiscard]] Micros Take(Micros real);
+    // Returns the virtual time that passes in `real_time` microseconds, carrying the remainder over
+    // to the next call. Returns 0 while paused. REQUIRES: `real_time` >= 0.
+    [[nodiscard]] Micros Take(Micros real_time);
 
   private:
     bool playing_ = false;
@@ -75,8 +75,8 @@ class Pacer {
         bool step = false;
     };
 
-    // Adds `real` microseconds to spend. REQUIRES: `real` >= 0.
-    void BeginFrame(Micros real);
+    // Adds `real_time` microseconds to spend. REQUIRES: `real_time` >= 0.
+    void BeginFrame(Micros real_time);
     // Returns nullopt when the frame's time is spent, or at a new moment, so that each moment is
     // drawn at least once. `line_due` is the time of the next script line, if there is one.
     [[nodiscard]] std::optional<Stride> Next(const History& history, const FindEvent& find,
@@ -87,8 +87,8 @@ class Pacer {
     struct Leg {
         Micros from = 0;
         Micros to = 0;
-        Micros real = 0;    // How long it takes.
-        Micros passed = 0;  // How much of `real` has passed.
+        Micros real_time = 0;  // How long it takes.
+        Micros elapsed = 0;    // How much of `real_time` has passed.
         // The state that it was planned for. A command or a step by the user invalidates it.
         Micros reached = 0;
         std::optional<Micros> due{};
@@ -97,7 +97,7 @@ class Pacer {
     // Examines the events since the last call. Returns true if they include a moment or narration.
     bool TakeNewEvents(const History& history, const FindEvent& find);
     // The real time for which `moment` is shown. Also counts it as a repetition of its kind.
-    Micros Dwell(const Event& moment);
+    Micros DisplayTime(const Event& moment);
     // `due` is the time of the next step, and `next` that of the next moment.
     [[nodiscard]] Leg Plan(const Cluster& cluster, std::optional<Micros> due, Micros next) const;
 
@@ -108,10 +108,10 @@ class Pacer {
 
     std::optional<Micros> moment_at_{};  // The time of the latest moment.
     Micros next_at_ = 0;  // When the next one is expected, or else when the latest leaves focus.
-    Micros owed_ = 0;     // Real time that must pass before `next_at_`.
+    Micros time_until_next_ = 0;  // Real time that must pass before `next_at_`.
     // How often each kind of moment has been shown in the current burst of activity.
     std::map<std::size_t, int> repeats_{};
-    bool tedious_ = false;  // The latest moment is one of a long series.
+    bool repetitive_ = false;  // The latest moment is one of a long series.
 };
 
 // ---- Speed presets: a 1-2-5 series from 0.001 to 10 virtual seconds per real second ----

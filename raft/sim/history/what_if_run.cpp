@@ -53,8 +53,8 @@ Status WhatIfRun::Fork() {
     RAFT_RETURN_IF_ERROR(second_.Do(MakeBranch{name}));
     for (const BranchId on : first_.PathTo(fork_.branch)) {
         const Position end = first_.EndOn(on, fork_.branch);
-        for (const HistoryAction& act : first_.branches()[on].actions) {
-            if (act.position >= fork_.position && act.after <= end) later_.push_back(act);
+        for (const HistoryAction& action : first_.branches()[on].actions) {
+            if (action.position >= fork_.position && action.after <= end) later_.push_back(action);
         }
     }
     return Status::Ok();
@@ -150,14 +150,14 @@ void WhatIfRun::RepeatActionsAt(Micros at) {
     // Several events can be due in one microsecond; keep the action's order among them.
     std::uint64_t steps = first_.position().steps;
     for (; !later_.empty() && later_.front().position.at == at; later_.pop_front()) {
-        const HistoryAction& act = later_.front();
-        for (; steps < act.position.steps; ++steps) {
+        const HistoryAction& action = later_.front();
+        for (; steps < action.position.steps; ++steps) {
             if (second_.NextDue() == at) second_.StepEvent();
         }
         if (second_.now() < at) second_.RunUntil(at);
         // May fail, e.g. crashing a server that is down.
-        static_cast<void>(second_.Do(act.command));
-        steps = act.after.steps;
+        static_cast<void>(second_.Do(action.command));
+        steps = action.after.steps;
     }
 }
 
