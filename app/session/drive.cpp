@@ -171,7 +171,7 @@ JsonDriver::JsonDriver(raft::sim::History& history, Act act)
 
 std::optional<Json> JsonDriver::AnswerQuery(TokenReader& reader) {
     const auto* row = raft::sim::FindCommand(reader.TakeAnyWord());
-    if (row == nullptr || row->parse != nullptr) return std::nullopt;
+    if (row == nullptr || !row->is_query()) return std::nullopt;
     const std::string_view word = row->word;
     if (word == "help") return HelpAnswer(reader);
     if (word == "compare") return Compare(reader);

@@ -39,6 +39,8 @@ raftarium_library(raft_sim
     history/playback.cpp
     history/script_runner.cpp
     history/what_if_run.cpp
+    script/argument_types.cpp
+    script/arguments.cpp
     script/bug_table.cpp
     script/client_commands.cpp
     script/command_table.cpp

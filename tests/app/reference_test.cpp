@@ -79,10 +79,10 @@ std::string Commands() {
             continue;
         }
         const raft::sim::CommandSpec& row = *raft::sim::FindCommand(raft::SplitWords(line).front());
-        text += std::string("\n### ") + row.word + "\n\n" + row.sentence.english() + "\n";
-        const std::string parts =
-            row.parts.empty() ? "" : row.parts.In(kEnglish) + std::string("\n\n");
-        text += Block("text", row.usage + ("\n\n" + parts) + "Example: " + row.example);
+        text += std::string("\n### ") + row.word + "\n\n" + row.summary.english() + "\n";
+        const std::string details =
+            row.details.empty() ? "" : row.details.In(kEnglish) + std::string("\n\n");
+        text += Block("text", UsageOf(row, "\n") + "\n\n" + details + "Example: " + row.example);
     }
     return text;
 }

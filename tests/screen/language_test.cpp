@@ -71,7 +71,7 @@ bool IsName(const std::string& word) {
         const auto add = [&](const char* text) {
             for (std::string& each : LatinWords(text)) names.insert(std::move(each));
         };
-        for (const auto& row : raft::sim::CommandSpecs()) add(row.usage);
+        for (const auto& row : raft::sim::CommandSpecs()) add(UsageOf(row).c_str());
         for (const auto& profile : raft::sim::Profiles()) {
             add(profile.name);
             add(profile.title);

@@ -275,13 +275,13 @@ TEST_CASE("chinese: the help explains every command and every option") {
         CAPTURE(row.word);
         const auto help = Help(row.word, kChinese);
         REQUIRE(help.has_value());
-        CHECK(help->starts_with(row.usage));
-        CHECK(all.find(row.sentence.In(kChinese)) != std::string::npos);
-        CHECK(help->find(row.sentence.In(kChinese)) != std::string::npos);
-        CHECK(std::string(row.sentence.In(kChinese)).ends_with("。"));
+        CHECK(help->starts_with(UsageOf(row, "\n")));
+        CHECK(all.find(row.summary.In(kChinese)) != std::string::npos);
+        CHECK(help->find(row.summary.In(kChinese)) != std::string::npos);
+        CHECK(std::string(row.summary.In(kChinese)).ends_with("。"));
         CHECK_FALSE(LacksCjkSpacing(*help));
-        CheckChinese(row.sentence);
-        if (!row.parts.empty()) CheckChinese(row.parts);
+        CheckChinese(row.summary);
+        if (!row.details.empty()) CheckChinese(row.details);
         CHECK(help->find(std::string("示例：") + row.example) != std::string::npos);
     }
     for (const OptionSpec& row : kOptions) {

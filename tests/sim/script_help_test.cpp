@@ -36,12 +36,12 @@ TEST_CASE("help: every command is listed, explained, and shown in an example tha
         const auto help = Help(word);
         REQUIRE(help);
         CHECK(help->starts_with(word));
-        CHECK(Contains(*help, row.sentence.english()));
+        CHECK(Contains(*help, row.summary.english()));
         CHECK(Contains(*help, std::string("Example: ") + row.example));
-        CHECK(std::string(row.usage).starts_with(word));
-        CHECK(std::string(row.sentence.english()).ends_with('.'));
+        CHECK(UsageOf(row).starts_with(word));
+        CHECK(std::string(row.summary.english()).ends_with('.'));
 
-        if (row.parse == nullptr) continue;
+        if (row.is_query()) continue;
         const auto parsed = ParseLine(row.example);
         REQUIRE(parsed);
         REQUIRE(std::holds_alternative<Command>(*parsed));
@@ -149,13 +149,13 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     REQUIRE(crash.size() >= 1);
     CHECK(crash[0].line == "crash ");
     CHECK(crash[0].shown == "crash SERVER [at STAGE]");
-    CHECK(crash[0].about == FindCommand("crash")->sentence);
+    CHECK(crash[0].about == FindCommand("crash")->summary);
 
     const auto server = Suggest("crash S3");
     CHECK(server.empty());
     CHECK(Suggest("crash ")[2].line == "crash S3 ");
     CHECK(Suggest("crash ")[2].shown == "crash S3");
-    CHECK(Suggest("crash ")[2].about == FindCommand("crash")->sentence);
+    CHECK(Suggest("crash ")[2].about == FindCommand("crash")->summary);
     CHECK(Suggest("crash S3 at pers")[0].line == "crash S3 at persist");
     CHECK(Suggest("und")[0].line == "undo");
 
@@ -238,7 +238,7 @@ TEST_CASE("help: every rule that can be broken is named") {
 
 TEST_CASE("completion: no completion is itself a syntax error") {
     for (const CommandSpec& row : CommandSpecs()) {
-        if (row.parse == nullptr) continue;
+        if (row.is_query()) continue;
         const std::string head = std::string(row.word) + " ";
         for (const std::string& line : Complete(head)) {
             CAPTURE(line);

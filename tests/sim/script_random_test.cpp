@@ -332,7 +332,7 @@ TEST_CASE("script: whatever is printed parses to the same, and prints the same a
     // Commands without a generator above are tested only with their example.
     CHECK(kinds.size() >= 78);
     for (const CommandSpec& row : CommandSpecs()) {
-        if (row.parse == nullptr) continue;
+        if (row.is_query()) continue;
         const Command example = std::get<Command>(*ParseLine(row.example));
         CHECK_MESSAGE(std::get<Command>(*ParseLine(Print(example))) == example, row.example);
     }

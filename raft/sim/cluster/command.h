@@ -31,11 +31,12 @@ enum class CommandKind : std::uint8_t {
 // Holds any one command, which is a struct with these members:
 //
 //     static constexpr CommandKind kKind;
-//     std::string Text() const;               one line that parses to an equal command
 //     Status Do(Simulation& sim) const;       optional: its effect on the cluster
 //     static constexpr bool kNotAFault;       optional: does not restart the stall grace period
 //     static constexpr bool kAllowedOnTrace;  optional: may modify an imported trace
 //     bool operator==(...) const;
+//
+// Its syntax is an argument list in the command table; see raft/sim/script/arguments.h.
 //
 // It is not a `std::variant`, so that a source file compiles only the commands it uses. Copies
 // share the struct, which is immutable.
@@ -46,75 +47,78 @@ class Command {
         CommandKind kind;
         bool disturbs;
         bool allowed_on_trace;
-        std::string (*text)(const void* one);
-        Status (*act)(const void* one, Simulation& sim);
-        bool (*equal)(const void* one, const void* other);
-        void (*destroy)(const void* one);
+        Status (*act)(const void* value, Simulation& sim);
+        bool (*equal)(const void* value, const void* other);
+        void (*destroy)(const void* value);
     };
 
     // A no-op command with empty text.
     Command();
-    template <class One>
-    requires std::is_same_v<decltype(One::kKind), const CommandKind> Command(One one)
-        : Command(kTypeOf<One>, new One(std::move(one))) {}
-    // Wraps `one` without allocating, for callers that execute millions of commands. REQUIRES:
-    // `one` outlives the result and all its copies.
-    template <class One>
-    [[nodiscard]] static Command Borrowed(const One& one) {
-        return Command(kTypeOf<One>, std::shared_ptr<const void>(std::shared_ptr<void>(), &one));
+    template <class Struct>
+    requires std::is_same_v<decltype(Struct::kKind), const CommandKind> Command(Struct value)
+        : Command(kTypeOf<Struct>, new Struct(std::move(value))) {}
+    // Wraps `value` without allocating, for callers that execute millions of commands. REQUIRES:
+    // `value` outlives the result and all its copies.
+    template <class Struct>
+    [[nodiscard]] static Command Borrowed(const Struct& value) {
+        return Command(kTypeOf<Struct>,
+                       std::shared_ptr<const void>(std::shared_ptr<void>(), &value));
     }
     // There are no move operations, so a `Command` is never empty.
     Command(const Command& other) noexcept;
     Command& operator=(const Command& other) noexcept;
     ~Command();
 
-    // Whether it holds one of the types `Ones`.
-    template <class... Ones>
+    // Whether it holds one of the types `Structs`.
+    template <class... Structs>
     [[nodiscard]] bool Is() const {
-        return ((type_ == &kTypeOf<Ones>) || ...);
+        return ((type_ == &kTypeOf<Structs>) || ...);
     }
     // Returns null if it holds another type.
-    template <class One>
-    [[nodiscard]] const One* As() const {
-        return Is<One>() ? static_cast<const One*>(one_.get()) : nullptr;
+    template <class Struct>
+    [[nodiscard]] const Struct* As() const {
+        return Is<Struct>() ? static_cast<const Struct*>(value_.get()) : nullptr;
     }
     // The same object for all commands of one type.
     [[nodiscard]] const Type& type() const { return *type_; }
+    template <class Struct>
+    [[nodiscard]] static constexpr const Type& TypeOf() {
+        return kTypeOf<Struct>;
+    }
     // Applies only the command's own effect; `Simulation::Do` adds the steps common to all
     // commands.
     Status DoOn(Simulation& sim) const;
 
     bool operator==(const Command& other) const;
-    friend std::string Print(const Command& command);
 
   private:
     Command(const Type& type, const void* owned);
-    Command(const Type& type, std::shared_ptr<const void> one)
-        : type_(&type), one_(std::move(one)) {}
+    Command(const Type& type, std::shared_ptr<const void> value)
+        : type_(&type), value_(std::move(value)) {}
 
-    template <class One>
+    template <class Struct>
     struct Calls {
-        static constexpr bool kDisturbs = !requires { One::kNotAFault; };
-        static constexpr bool kAllowedOnTrace = requires { One::kAllowedOnTrace; };
-        static const One& Of(const void* one) { return *static_cast<const One*>(one); }
-        static std::string Text(const void* one) { return Of(one).Text(); }
-        static Status Execute([[maybe_unused]] const void* one, [[maybe_unused]] Simulation& sim) {
-            if constexpr (requires { &One::Do; }) return Of(one).Do(sim);
+        static constexpr bool kDisturbs = !requires { Struct::kNotAFault; };
+        static constexpr bool kAllowedOnTrace = requires { Struct::kAllowedOnTrace; };
+        static const Struct& Of(const void* value) { return *static_cast<const Struct*>(value); }
+        static Status Execute([[maybe_unused]] const void* value,
+                              [[maybe_unused]] Simulation& sim) {
+            if constexpr (requires { &Struct::Do; }) return Of(value).Do(sim);
             return Status::Ok();
         }
-        static bool Equal(const void* one, const void* other) { return Of(one) == Of(other); }
-        static void Destroy(const void* one) { delete &Of(one); }
+        static bool Equal(const void* value, const void* other) { return Of(value) == Of(other); }
+        static void Destroy(const void* value) { delete &Of(value); }
     };
-    template <class One>
+    template <class Struct>
     static constexpr Type kTypeOf{
-        One::kKind,           Calls<One>::kDisturbs, Calls<One>::kAllowedOnTrace, &Calls<One>::Text,
-        &Calls<One>::Execute, &Calls<One>::Equal,    &Calls<One>::Destroy};
+        Struct::kKind,           Calls<Struct>::kDisturbs, Calls<Struct>::kAllowedOnTrace,
+        &Calls<Struct>::Execute, &Calls<Struct>::Equal,    &Calls<Struct>::Destroy};
 
     const Type* type_;
-    std::shared_ptr<const void> one_;
+    std::shared_ptr<const void> value_;
 };
 
-// Returns one script line that parses to an equal command.
+// Returns one script line that parses to an equal command. Defined with the command table.
 [[nodiscard]] std::string Print(const Command& command);
 
 [[nodiscard]] inline CommandKind KindOf(const Command& command) {

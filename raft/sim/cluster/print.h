@@ -1,7 +1,6 @@
 // Formats simulation values in script syntax, so that the command parser can read them back.
 #pragma once
 
-#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -46,9 +45,6 @@ namespace raft::sim {
 inline constexpr Index kIndexRangeMax = 200;
 
 // ---- Keywords ----
-
-// The keywords that `goto` accepts besides times and bookmarks.
-inline constexpr std::array<const char*, 3> kGotoKeywords = {"start", "end", "event"};
 
 // The event kinds, as named in JSON and by the `events` query.
 // clang-format off

@@ -1,7 +1,8 @@
-// Assembles the command table, defines the entries for queries, and dispatches parsing by keyword.
+// Assembles the command table, defines the entries for queries, and parses and prints commands.
 
 #include "raft/sim/script/command_table.h"
 
+#include <algorithm>
 #include <array>
 #include <string>
 
@@ -13,130 +14,226 @@ namespace raft::sim {
 
 namespace {
 
+constexpr CommandSpec kBranchesQuery{
+    .word = "branches",
+    .category = CommandCategory::kQuery,
+    .summary = _("Lists all branches and their bookmarks."),
+    .example = "branches",
+    .query_usage = "branches",
+};
+
+constexpr CommandSpec kCompareQuery{
+    .word = "compare",
+    .category = CommandCategory::kQuery,
+    .summary = _("Shows where two branches diverge and how they differ."),
+    .example = "compare main what-if",
+    .details = _("With one name, compares that branch with the current one."),
+    .query_usage = "compare NAME [NAME]",
+};
+
+constexpr CommandSpec kExploreQuery{
+    .word = "explore",
+    .category = CommandCategory::kQuery,
+    .summary = _("Runs the model checker: searches all runs from this state, within bounds, for a "
+                 "condition."),
+    .example = "explore two leaders",
+    .details =
+        _("CONDITION: two leaders, two leaders in one term, entry 2 lost, S5 leads, violation, or "
+          "any\ncondition on a server that expect accepts. \"break BUG\" searches a new, small "
+          "cluster with that bug\nfor a violation, and \"fix BUG\" searches the same cluster "
+          "without it."),
+    .query_usage = "explore [CONDITION] | explore break|fix BUG",
+};
+
+constexpr CommandSpec kWhyQuery{
+    .word = "why",
+    .category = CommandCategory::kQuery,
+    .summary = _("Explains what caused an event, or what prevents one."),
+    .example = "why 1234",
+    .details =
+        _("EVENT is an event number. GOAL: leader, S1 leader, stable (a lasting leader), S1 "
+          "commit 3,\nS3 applied 2, S2 vote S4, answered C1, S6 member. A script may contain "
+          "\"why not\": raftarium run\nprints the answer, and the window shows it beside the "
+          "texts that directly follow it."),
+    .forms = {Form<WhyNotArguments>()},
+    .query_usage = "why EVENT",
+};
+
+constexpr CommandSpec kExperimentQuery{
+    .word = "experiment",
+    .category = CommandCategory::kQuery,
+    .summary = _("Measures times and rates over many runs of new clusters."),
+    .example = "experiment failover loss 0%,20% runs 100",
+    .details =
+        _("MEASURE: failover, split-votes, commit-latency, read-latency, throughput, messages "
+          "(per commit),\ntraffic (messages per second), advice (a recommended timeout), "
+          "figure-16 (of the paper).\nNAME is an option of set, or one of the following. Each "
+          "value of a NAME gives one curve.\n  like etcd, break equal-timeouts, load 100/s: as "
+          "the commands of the same name\n  servers 5; down 1 (followers); logs equal|unequal; "
+          "read lease; leader-latency 4ms\n  heartbeat 1/2 (of the minimum election timeout); "
+          "crashes 2 (per month, for advice)\n  stall 200ms (each disk), pause 200ms (each "
+          "process): once every 10s\n  clock-drift 0.01% (how much each clock may run fast or "
+          "slow)\n\"vs\" starts another variant, which differs from the first only in the options "
+          "that follow it.\nThe value \"default\" resets an option.\nAlso: runs 1000; medians "
+          "(with their spread); linear (no logarithmic axis); paper (its curves)."),
+    .query_usage = "experiment MEASURE [NAME VALUE[,VALUE ...]] ... [vs NAME VALUE ...]",
+};
+
+constexpr CommandSpec kHelpQuery{
+    .word = "help",
+    .category = CommandCategory::kQuery,
+    .summary = _("Lists the commands, or describes one command or option."),
+    .example = "help crash",
+    .query_usage = "help [WORD]",
+};
+
+constexpr CommandSpec kStateQuery{
+    .word = "state",
+    .category = CommandCategory::kDriveQuery,
+    .summary = _("Prints the state of the cluster, or of selected servers and entries."),
+    .example = "state S3 log 100..200",
+    .details = _("If servers are named, omits the other servers, messages, requests and branches."),
+    .query_usage = "state [SERVER ...] [log FIRST..LAST|none]",
+};
+
+constexpr CommandSpec kEventsQuery{
+    .word = "events",
+    .category = CommandCategory::kDriveQuery,
+    .summary = _("Selects the events that drive includes in its replies."),
+    .example = "events role commit last 100",
+    .details =
+        _("An event must match any of the kinds and any of the servers. \"last N\" keeps only the "
+          "last N\nmatches. The field left_out counts the omitted events. KIND is one of:"),
+    .query_usage = "events all|none | events [KIND ...] [SERVER ...] [last N]",
+};
+
 std::vector<CommandSpec> QuerySpecs() {
-    return {
-        {"branches", CommandCategory::kQuery, "branches",
-         _("Lists all branches and their bookmarks."), "branches"},
-        {"compare", CommandCategory::kQuery, "compare NAME [NAME]",
-         _("Shows where two branches diverge and how they differ."), "compare main what-if",
-         _("With one name, compares that branch with the current one.")},
-        {"explore", CommandCategory::kQuery, "explore [CONDITION] | explore break|fix BUG",
-         _("Runs the model checker: searches all runs from this state, within bounds, for a "
-           "condition."),
-         "explore two leaders",
-         _("CONDITION: two leaders, two leaders in one term, entry 2 lost, S5 leads, violation, or "
-           "any\ncondition on a server that expect accepts. \"break BUG\" searches a new, small "
-           "cluster with that bug\nfor a violation, and \"fix BUG\" searches the same cluster "
-           "without it.")},
-        {"why", CommandCategory::kQuery, "why EVENT | why not GOAL",
-         _("Explains what caused an event, or what prevents one."), "why 1234",
-         _("EVENT is an event number. GOAL: leader, S1 leader, stable (a lasting leader), S1 "
-           "commit 3,\nS3 applied 2, S2 vote S4, answered C1, S6 member. A script may contain "
-           "\"why not\": raftarium run\nprints the answer, and the window shows it beside the "
-           "texts that directly follow it.")},
-        {"experiment", CommandCategory::kQuery,
-         "experiment MEASURE [NAME VALUE[,VALUE ...]] ... [vs NAME VALUE ...]",
-         _("Measures times and rates over many runs of new clusters."),
-         "experiment failover loss 0%,20% runs 100",
-         _("MEASURE: failover, split-votes, commit-latency, read-latency, throughput, messages "
-           "(per commit),\ntraffic (messages per second), advice (a recommended timeout), "
-           "figure-16 (of the paper).\nNAME is an option of set, or one of the following. Each "
-           "value of a NAME gives one curve.\n  like etcd, break equal-timeouts, load 100/s: as "
-           "the commands of the same name\n  servers 5; down 1 (followers); logs equal|unequal; "
-           "read lease; leader-latency 4ms\n  heartbeat 1/2 (of the minimum election timeout); "
-           "crashes 2 (per month, for advice)\n  stall 200ms (each disk), pause 200ms (each "
-           "process): once every 10s\n  clock-drift 0.01% (how much each clock may run fast or "
-           "slow)\n\"vs\" starts another variant, which differs from the first only in the options "
-           "that follow it.\nThe value \"default\" resets an option.\nAlso: runs 1000; medians "
-           "(with their spread); linear (no logarithmic axis); paper (its curves).")},
-        {"help", CommandCategory::kQuery, "help [WORD]",
-         _("Lists the commands, or describes one command or option."), "help crash"},
-        {"state", CommandCategory::kDriveQuery, "state [SERVER ...] [log FIRST..LAST|none]",
-         _("Prints the state of the cluster, or of selected servers and entries."),
-         "state S3 log 100..200",
-         _("If servers are named, omits the other servers, messages, requests and branches.")},
-        {"events", CommandCategory::kDriveQuery,
-         "events all|none | events [KIND ...] [SERVER ...] [last N]",
-         _("Selects the events that drive includes in its replies."), "events role commit last 100",
-         _("An event must match any of the kinds and any of the servers. \"last N\" keeps only the "
-           "last N\nmatches. The field left_out counts the omitted events. KIND is one of:")},
-    };
+    return {kBranchesQuery,   kCompareQuery, kExploreQuery, kWhyQuery,
+            kExperimentQuery, kHelpQuery,    kStateQuery,   kEventsQuery};
+}
+
+// Returns the elements of `spec.forms` that are in use.
+std::span<const CommandForm> FormsOf(const CommandSpec& spec) {
+    return {spec.forms.begin(), std::ranges::find(spec.forms, nullptr, &CommandForm::type)};
 }
 
 }  // namespace
 
 std::span<const CommandSpec> CommandSpecs() {
-    static const std::vector<CommandSpec> kRows = [] {
-        std::vector<CommandSpec> rows;
+    static const std::vector<CommandSpec> kSpecs = [] {
+        std::vector<CommandSpec> specs;
         for (const auto category :
              {SetupCommandSpecs, TraceCommandSpecs, TimeCommandSpecs, HistoryCommandSpecs,
               FaultCommandSpecs, ManualCommandSpecs, MessageCommandSpecs, ClientCommandSpecs,
               ProtocolCommandSpecs, ExpectCommandSpecs, LessonCommandSpecs, FigureCommandSpecs,
               QuerySpecs}) {
-            for (const CommandSpec& row : category()) rows.push_back(row);
+            for (const CommandSpec& spec : category()) specs.push_back(spec);
         }
-        return rows;
+        return specs;
     }();
-    return kRows;
+    return kSpecs;
+}
+
+std::string UsageOf(const CommandSpec& spec, std::string_view separator) {
+    std::string usage = spec.query_usage;
+    for (const CommandForm& form : FormsOf(spec)) {
+        if (!usage.empty()) usage += separator;
+        usage += spec.word;
+        AppendUsage(usage, form);
+    }
+    return usage;
 }
 
 const CommandSpec* FindCommand(std::string_view word) {
-    if (EqualsIgnoreCase(word, "mend")) word = "fix";  // The former name, in existing scripts.
-    for (const CommandSpec& row : CommandSpecs()) {
-        if (EqualsIgnoreCase(row.word, word)) return &row;
+    for (const CommandSpec& spec : CommandSpecs()) {
+        if (EqualsIgnoreCase(spec.word, word)) return &spec;
     }
     return nullptr;
 }
 
 std::optional<std::string> NearestCommand(std::string_view word) {
     std::vector<const char*> words;
-    for (const CommandSpec& row : CommandSpecs()) words.push_back(row.word);
+    for (const CommandSpec& spec : CommandSpecs()) words.push_back(spec.word);
     return ClosestMatch(words, word);
 }
 
-MsgId WhyNotInteractive(const CommandSpec& row) {
-    if (row.category == CommandCategory::kDriveQuery) {
+MsgId WhyNotInteractive(const CommandSpec& spec) {
+    if (spec.category == CommandCategory::kDriveQuery) {
         return _("\"{word}\" is available only in raftarium drive");
     }
-    if (row.category != CommandCategory::kTeaching || EqualsIgnoreCase(row.word, "say")) return {};
+    if (spec.category != CommandCategory::kTeaching || EqualsIgnoreCase(spec.word, "say"))
+        return {};
     return _("\"{word}\" is available only in scripts");
 }
 
-MsgId WhyNotSchedulable(const CommandSpec& row) {
-    if (row.category == CommandCategory::kHistory) {
+MsgId WhyNotSchedulable(const CommandSpec& spec) {
+    if (spec.category == CommandCategory::kHistory) {
         return _("\"{word}\" cannot be scheduled with \"at\", because it operates on the history");
     }
     const bool moves =
-        row.category == CommandCategory::kTime && !EqualsIgnoreCase(row.word, "cancel");
-    if (!moves && !EqualsIgnoreCase(row.word, "cluster")) return {};
+        spec.category == CommandCategory::kTime && !EqualsIgnoreCase(spec.word, "cancel");
+    if (!moves && !EqualsIgnoreCase(spec.word, "cluster")) return {};
     return _("\"{word}\" cannot be scheduled with \"at\", because it changes the time");
 }
 
-Command ParseCommand(TokenReader& reader, bool later) {
-    for (const CommandSpec& row : CommandSpecs()) {
-        const bool waits = row.parse != nullptr && WhyNotSchedulable(row).empty();
-        if (WhyNotInteractive(row).empty() && (waits || !later)) reader.AddCompletion(row.word);
+static void OfferCommands(TokenReader& reader, bool scheduled) {
+    for (const CommandSpec& spec : CommandSpecs()) {
+        const bool schedulable = !spec.is_query() && WhyNotSchedulable(spec).empty();
+        if (WhyNotInteractive(spec).empty() && (schedulable || !scheduled))
+            reader.AddCompletion(spec.word);
     }
+}
+
+// Whether the next word selects a form of the query `spec` that may appear in a script.
+static bool NextSelectsForm(TokenReader& reader, const CommandSpec& spec) {
+    return std::ranges::any_of(FormsOf(spec), [&](const CommandForm& form) {
+        return reader.NextIsWord(LeadingKeyword(form));
+    });
+}
+
+Command ParseCommand(TokenReader& reader, bool scheduled) {
+    if (reader.NextIs(TokenReader::kCursor)) OfferCommands(reader, scheduled);
     const std::size_t at = reader.Offset();
     const std::string word(reader.TakeAnyWord());
-    const CommandSpec* row = FindCommand(word);
+    const CommandSpec* spec = FindCommand(word);
     if (word.empty()) {
         reader.FailExpected(_("a command"));
-    } else if (row == nullptr) {
+    } else if (spec == nullptr) {
         const std::optional<std::string> nearest = NearestCommand(word);
         const MsgId help = _("; \"help\" lists the commands");
         reader.Fail(at,
                     FormatText(_("unknown command \"{word}\"{hint}"),
                                {{"word", word}, {"hint", nearest ? DidYouMean(nearest) : help}}));
-    } else if (!later && EqualsIgnoreCase(word, "why") && reader.TakeWord("not")) {
-        return AskWhyNot{ReadGoal(reader)};
-    } else if (row->parse == nullptr) {
+    } else if (spec->is_query() && (scheduled || !NextSelectsForm(reader, *spec))) {
         reader.Fail(at, FormatText(_("\"{word}\" is a query and cannot be used in a script"),
                                    {{"word", word}}));
     } else {
-        return row->parse(reader);
+        return ParseForm(reader, FormsOf(*spec));
     }
     return {};
+}
+
+std::string Print(const Command& command) {
+    const CommandSpec* best_spec = nullptr;
+    const CommandForm* best_form = nullptr;
+    FormMatch best_match = FormMatch::kNone;
+    for (const CommandSpec& spec : CommandSpecs()) {
+        for (const CommandForm& form : spec.forms) {
+            if (form.type == nullptr) break;
+            const FormMatch match = MatchForm(form, command);
+            if (match <= best_match) continue;
+            best_spec = &spec;
+            best_form = &form;
+            best_match = match;
+        }
+    }
+    if (best_form == nullptr) {
+        RAFT_CHECK(command == Command());  // Any other struct needs a form in the table.
+        return {};
+    }
+    std::string line = best_spec->word;
+    AppendArguments(line, *best_form, command);
+    return line;
 }
 
 // ---- Shared helpers ----
@@ -165,25 +262,8 @@ Bug ReadBug(TokenReader& reader) {
     return *bug;
 }
 
-bool BeginsWithDigit(std::string_view word) {
-    return !word.empty() && word.front() >= '0' && word.front() <= '9';
-}
-
 std::string PrintLink(NodeId from, NodeId to, bool one_way) {
     return PrintServer(from) + (one_way ? " -> " : " ") + PrintServer(to);
-}
-
-std::string PrintOptionalServer(const char* word, const std::optional<NodeId>& server) {
-    return server ? std::string(" ") + word + " " + PrintServer(*server) : "";
-}
-
-std::string PrintSteps(const char* word, StepUnit unit, std::uint32_t count) {
-    std::string text = word;
-    if (unit != StepUnit::kEvent) {
-        text += std::string(" ") + NameOf(unit);
-    }
-    if (count != 1) text += " " + std::to_string(count);
-    return text;
 }
 
 }  // namespace raft::sim

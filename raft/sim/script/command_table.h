@@ -1,6 +1,7 @@
-// The command table: each command's keyword, help text and parser, and helpers that parsers share.
+// The command table: each command's keyword, help text and forms, and helpers that parsers share.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -8,7 +9,7 @@
 #include <vector>
 
 #include "raft/sim/cluster/command.h"
-#include "raft/sim/script/token_reader.h"
+#include "raft/sim/script/arguments.h"
 
 namespace raft::sim {
 
@@ -30,19 +31,22 @@ enum class CommandCategory : std::uint8_t {
     kDriveQuery,  // Answered only by `drive`.
 };
 
-// Parses a command's arguments. The keyword has already been consumed.
-using ParseFunction = Command (*)(TokenReader& reader);
-
-// One entry of the command table. `word` is the keyword and `sentence` the one-line description.
+// One entry of the command table.
 struct CommandSpec {
-    const char* word;
+    const char* word;  // The first word of the line.
     CommandCategory category;
-    const char* usage;
-    MsgId sentence;
-    const char* example;
-    MsgId parts{};                  // Further help on the arguments; may be empty.
-    ParseFunction parse = nullptr;  // Null for a query.
+    MsgId summary;        // One sentence.
+    const char* example;  // In the form in which `Print` writes it.
+    MsgId details{};      // Further help on the arguments; may be empty.
+    // Its argument lists; usually one. A query has them only for what may appear in a script.
+    std::array<CommandForm, 5> forms{};
+    const char* query_usage = "";  // For a query, whose arguments the caller parses.
+
+    [[nodiscard]] bool is_query() const { return category >= CommandCategory::kQuery; }
 };
+
+// Returns the syntax of all forms, joined by `separator`: "run DURATION | run until CONDITION ...".
+[[nodiscard]] std::string UsageOf(const CommandSpec& spec, std::string_view separator = " | ");
 
 // The table entries that each source file defines, in help order.
 [[nodiscard]] std::vector<CommandSpec> SetupCommandSpecs();
@@ -58,9 +62,6 @@ struct CommandSpec {
 [[nodiscard]] std::vector<CommandSpec> LessonCommandSpecs();
 [[nodiscard]] std::vector<CommandSpec> FigureCommandSpecs();
 
-// Like `ReadObjectRefs`, but fails if there are none.
-ScreenTargets ReadRequiredObjectRefs(TokenReader& reader);
-
 // Returns the whole table, including queries.
 [[nodiscard]] std::span<const CommandSpec> CommandSpecs();
 // Returns the entry for `word`, ignoring case, or null.
@@ -69,9 +70,9 @@ ScreenTargets ReadRequiredObjectRefs(TokenReader& reader);
 [[nodiscard]] std::optional<std::string> NearestCommand(std::string_view word);
 // Returns why the command cannot be typed in the GUI, or an empty message if it can. The message
 // has a {word} placeholder.
-[[nodiscard]] MsgId WhyNotInteractive(const CommandSpec& row);
+[[nodiscard]] MsgId WhyNotInteractive(const CommandSpec& spec);
 // Likewise, returns why the command cannot be scheduled with `at`.
-[[nodiscard]] MsgId WhyNotSchedulable(const CommandSpec& row);
+[[nodiscard]] MsgId WhyNotSchedulable(const CommandSpec& spec);
 
 // ---- Options ----
 
@@ -80,62 +81,27 @@ ScreenTargets ReadRequiredObjectRefs(TokenReader& reader);
 // Returns an enumerated option's keywords in value order; empty for a numeric option.
 [[nodiscard]] std::span<const char* const> ValueWords(OptionKind kind);
 
-// Parses "NAME VALUE". Always returns a `SetOption`, even if the reader fails.
-Command ParseSet(TokenReader& reader);
+struct SetOption;
+struct UseProfile;
+extern const ArgumentType<SetOption> kOptionAndValueArg;  // heartbeat 50ms
+// Reads the name of a system profile.
+UseProfile ReadProfile(TokenReader& reader);
 
 // Reads the argument of `help`; for "like etcd" that is the profile's name, and for "break BUG" the
 // bug's. Empty if there is none.
 std::string_view ReadHelpTopic(TokenReader& reader);
 
-// Parses a keyword and its arguments, without checking for the end of the line. `later` is true for
-// the command after `at`.
-Command ParseCommand(TokenReader& reader, bool later = false);
+// Parses a keyword and its arguments, without checking for the end of the line. `scheduled` is true
+// for the command after `at`.
+Command ParseCommand(TokenReader& reader, bool scheduled = false);
 
 // ---- Shared helpers ----
 
 Bug ReadBug(TokenReader& reader);
-[[nodiscard]] bool BeginsWithDigit(std::string_view word);
 // Returns "S1 S2" or "S1 -> S2".
 [[nodiscard]] std::string PrintLink(NodeId from, NodeId to, bool one_way);
-// Returns, for example, " to S2" if `word` is "to"; empty if `server` is nullopt.
-[[nodiscard]] std::string PrintOptionalServer(const char* word,
-                                              const std::optional<NodeId>& server);
-// Returns, for example, "step" or "back role 2". Omits a default unit and count.
-[[nodiscard]] std::string PrintSteps(const char* word, StepUnit unit, std::uint32_t count);
 
-// Parses a command whose only argument is a server, a message selector or a message filter.
-template <class OneThing>
-Command ParseSingleArgument(TokenReader& reader) {
-    OneThing command;
-    if constexpr (requires { command.server; }) {
-        command.server = ReadServer(reader);
-    } else if constexpr (requires { command.which; }) {
-        command.which = ReadSelector(reader);
-    } else {
-        command.filter = ReadFilter(reader);
-    }
-    return command;
-}
-
-// Parses the optional unit and count of `step` and `back`.
-template <class Steps>
-Steps ReadSteps(TokenReader& reader) {
-    Steps steps;
-    if (const auto unit = reader.TakeOptionalEnum<StepUnit>()) {
-        steps.unit = *unit;
-        steps.count = ReadCountOrOne(reader);
-        return steps;
-    }
-    if (reader.AtEnd()) return steps;
-    if (BeginsWithDigit(reader.PeekWord())) {
-        steps.count = ReadCount(reader, kANumber);
-    } else {
-        reader.TakeEnum<StepUnit>(_("a number, or what to step to"));
-    }
-    return steps;
-}
-
-inline constexpr MsgId kConditionParts = _(
+inline constexpr MsgId kConditionDetails = _(
     "CONDITION: leader, leader S1, no leader, S1 "
     "follower|precandidate|candidate|leader|learner|\ncrashed, term N, S1 term N, S1 commit N, S1 "
     "applied N, commit N (on every running member),\nS2 voted S1, S2 timer TIME (at least TIME is "
@@ -147,7 +113,7 @@ inline constexpr MsgId kConditionParts = _(
     "Safety, Leader\nAppend-Only, Log Matching, Leader Completeness, State Machine Safety, "
     "Linearizability, or\nLiveness (a stall). Without NAME, any property except Liveness matches.");
 
-inline constexpr MsgId kStepParts =
+inline constexpr MsgId kStepDetails =
     _("stage: one processing stage of one server. message: a message arrives. role, commit, "
       "term:\na server's role, commitIndex or term changes. violation: a property is violated, or "
       "a stall occurs.");

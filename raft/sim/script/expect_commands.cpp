@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of the expect commands.
+// Arguments, help and execution of the expect commands.
 
 #include "raft/sim/script/expect_commands.h"
 
@@ -8,6 +8,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
@@ -16,65 +17,69 @@ namespace raft::sim {
 
 namespace {
 
-// "x=1", or "x=none" for a key without a value.
-struct ExpectedValue {
-    std::string key{};
-    std::optional<std::string> value{};
-};
+// The fields `key` and `value`: "x=1", or "x=none" for a key without a value.
+template <class Struct>
+constexpr ArgumentType<Struct> kKeyAndValueArg{
+    "KEY=VALUE",
+    [](TokenReader& reader, Struct& expect) {
+        expect.key = reader.TakeName(_("a key and its value, like x=1 or x=none"));
+        if (!reader.TakeAdjacent('=')) {
+            reader.FailExpected(_("= and a value, or =none for no value"));
+        }
+        const bool quoted = reader.NextIs('"');
+        std::string value = reader.TakeName(_("a value, or none"));
+        if (quoted || value != "none") expect.value = std::move(value);
+    },
+    [](const Struct& expect) {
+        return PrintName(expect.key) + "=" + PrintStoredValue(expect.value);
+    }};
 
-ExpectedValue ReadKeyAndValue(TokenReader& reader) {
-    ExpectedValue read{.key = reader.TakeName(_("a key and its value, like x=1 or x=none"))};
-    if (!reader.TakeAdjacent('=')) {
-        reader.FailExpected(_("= and a value, or =none for no value"));
-    }
-    const bool quoted = reader.NextIs('"');
-    std::string value = reader.TakeName(_("a value, or none"));
-    if (quoted || value != "none") read.value = std::move(value);
-    return read;
+constexpr ArgumentType<Configuration> kConfigurationArg{
+    "{SERVER ...}",
+    [](TokenReader& reader, Configuration& configuration) {
+        configuration = ReadConfiguration(reader, /*may_be_empty=*/true);
+    },
+    [](const Configuration& configuration) { return PrintConfiguration(configuration); }};
+
+// The sender of an injected vote request need not exist.
+constexpr ArgumentType<NodeId> kCandidateArg{
+    "CANDIDATE", [](TokenReader& reader, NodeId& candidate) { candidate = ReadAnyServer(reader); },
+    [](const NodeId& candidate) { return PrintServer(candidate); }};
+
+constexpr ArgumentType<VoteVerdict> kRejectionArg{
+    "REASON",
+    [](TokenReader& reader, VoteVerdict& verdict) {
+        static_assert(VoteVerdict{} == VoteVerdict::kGranted);
+        const std::vector<const char*> names = AllEnumNames<VoteVerdict>();
+        verdict = static_cast<VoteVerdict>(1 + reader.TakeOneOf(std::span(names).subspan(1)));
+    },
+    [](const VoteVerdict& verdict) { return std::string(NameOf(verdict)); }};
+
+Arguments ExpectConditionArguments(ExpectCondition& expect) {
+    return {Required(expect.condition, kConditionArg)
+                .Expecting(_("log, state, members, refused, read or a condition like S1 leader"))};
 }
 
-// "x=1", "x=none".
-std::string KeyAndValue(const std::string& key, const std::optional<std::string>& value) {
-    return PrintName(key) + "=" + PrintStoredValue(value);
+Arguments ExpectStateArguments(ExpectState& expect) {
+    return {Keyword("state"), Required(expect.server, kServerArg),
+            Required(expect, kKeyAndValueArg<ExpectState>)};
 }
 
-ExpectState ReadExpectState(TokenReader& reader) {
-    const NodeId server = ReadServer(reader);
-    auto [key, value] = ReadKeyAndValue(reader);
-    return {server, std::move(key), std::move(value)};
+Arguments ExpectMembersArguments(ExpectMembers& expect) {
+    return {Keyword("members"), Required(expect.server, kServerArg),
+            Required(expect.configuration, kConfigurationArg)};
 }
 
-ExpectRead ReadExpectRead(TokenReader& reader) {
-    const ClientId client = ReadClient(reader);
-    auto [key, value] = ReadKeyAndValue(reader);
-    return {client, std::move(key), std::move(value)};
+Arguments ExpectRefusedArguments(ExpectVoteRejected& expect) {
+    return {Keyword("refused"), Required(expect.voter, kServerArg).Named("VOTER"),
+            Required(expect.candidate, kCandidateArg),
+            Required("because", expect.because, kRejectionArg)
+                .Expecting(_("because term, vote, log, lease, leads or restart"))};
 }
 
-ExpectVoteRejected ReadExpectVoteRejected(TokenReader& reader) {
-    ExpectVoteRejected expect;
-    expect.voter = ReadServer(reader);
-    expect.candidate = ReadAnyServer(reader);
-    if (!reader.TakeWord("because")) {
-        reader.FailExpected(_("because term, vote, log, lease, leads or restart"));
-    }
-    static_assert(VoteVerdict{} == VoteVerdict::kGranted);
-    const std::vector<const char*> verdicts = AllEnumNames<VoteVerdict>();
-    expect.because = static_cast<VoteVerdict>(1 + reader.TakeOneOf(std::span(verdicts).subspan(1)));
-    return expect;
-}
-
-Command ParseExpect(TokenReader& reader) {
-    if (reader.TakeWord("state")) return ReadExpectState(reader);
-    if (reader.TakeWord("members")) {
-        const NodeId server = ReadServer(reader);
-        return ExpectMembers{server, ReadConfiguration(reader, true)};
-    }
-    if (reader.TakeWord("refused")) return ReadExpectVoteRejected(reader);
-    if (reader.TakeWord("read")) return ReadExpectRead(reader);
-    if (reader.AtEnd()) {
-        reader.FailExpected(_("log, state, members, refused, read or a condition like S1 leader"));
-    }
-    return ExpectCondition{ReadCondition(reader)};
+Arguments ExpectReadArguments(ExpectRead& expect) {
+    return {Keyword("read"), Required(expect.client, kClientArg),
+            Required(expect, kKeyAndValueArg<ExpectRead>)};
 }
 
 MsgId FoundRefusal(VoteVerdict verdict) {
@@ -110,10 +115,9 @@ Status NotExpected(LocalizedText found) {
 constexpr CommandSpec kExpectCommand{
     .word = "expect",
     .category = CommandCategory::kChecks,
-    .usage = "expect CONDITION | expect log|state|members|refused|read ...",
-    .sentence = _("Asserts a condition, and reports the actual state if it does not hold."),
+    .summary = _("Asserts a condition, and reports the actual state if it does not hold."),
     .example = "expect log S1 [1 2 4]",
-    .parts =
+    .details =
         _("expect CONDITION\nexpect log S1 [1 2 4] compares terms; [1:x=1 2:noop] also compares "
           "the commands\n    (see \"help given\" for the syntax of entries)\nexpect state S1 x=1, "
           "or x=none for a key without a value\nexpect members S1 {S1 S2 S3}\nexpect refused VOTER "
@@ -121,12 +125,10 @@ constexpr CommandSpec kExpectCommand{
           "from a leader; leads: it was the leader; restart: it had just\n    restarted and may "
           "have granted a lease before; lease also matches the last two)\nexpect read C1 x=1 "
           "checks the client's last read; x=none stands for a key without a value"),
-    .parse = &ParseExpect,
+    .forms = {Form<ExpectConditionArguments>(), Form<ExpectStateArguments>(),
+              Form<ExpectMembersArguments>(), Form<ExpectRefusedArguments>(),
+              Form<ExpectReadArguments>()},
 };
-
-std::string ExpectCondition::Text() const {
-    return "expect " + PrintCondition(condition);
-}
 
 Status ExpectCondition::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(CheckServersExist(sim, condition));
@@ -139,10 +141,6 @@ Status ExpectCondition::Do(Simulation& sim) const {
                                        {"found", DescribeActual(sim, fact)}}));
     }
     return Status::Ok();
-}
-
-std::string ExpectState::Text() const {
-    return "expect state " + PrintServer(server) + " " + KeyAndValue(key, value);
 }
 
 Status ExpectState::Do(Simulation& sim) const {
@@ -158,10 +156,6 @@ Status ExpectState::Do(Simulation& sim) const {
                                    VerbatimArg("value", PrintStoredValue(held))}));
 }
 
-std::string ExpectMembers::Text() const {
-    return "expect members " + PrintServer(server) + " " + PrintConfiguration(configuration);
-}
-
 Status ExpectMembers::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     const Configuration& found = sim.servers[server].node().configuration();
@@ -169,10 +163,6 @@ Status ExpectMembers::Do(Simulation& sim) const {
     return NotExpected(FormatText(
         _("the configuration of {server} is {members}"),
         {{"server", PrintServer(server)}, VerbatimArg("members", PrintConfiguration(found))}));
-}
-
-std::string ExpectVoteRejected::Text() const {
-    return "expect refused " + PrintLink(voter, candidate, false) + " because " + NameOf(because);
 }
 
 Status ExpectVoteRejected::Do(Simulation& sim) const {
@@ -189,10 +179,6 @@ Status ExpectVoteRejected::Do(Simulation& sim) const {
         (*refused == VoteVerdict::kLeads || *refused == VoteVerdict::kRestarted);
     if (*refused == because || for_leader) return Status::Ok();
     return NotExpected(FormatText(FoundRefusal(*refused), {who, whom}));
-}
-
-std::string ExpectRead::Text() const {
-    return "expect read " + PrintClient(client) + " " + KeyAndValue(key, value);
 }
 
 Status ExpectRead::Do(Simulation& sim) const {

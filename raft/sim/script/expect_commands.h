@@ -17,7 +17,6 @@ struct ExpectCondition {
     Condition condition{};
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const ExpectCondition&) const = default;
 };
@@ -30,7 +29,6 @@ struct ExpectState {
     std::optional<std::string> value{};
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const ExpectState&) const = default;
 };
@@ -41,7 +39,6 @@ struct ExpectMembers {
     Configuration configuration{};
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const ExpectMembers&) const = default;
 };
@@ -56,7 +53,6 @@ struct ExpectVoteRejected {
     VoteVerdict because = VoteVerdict::kStaleTerm;
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const ExpectVoteRejected&) const = default;
 };
@@ -69,7 +65,6 @@ struct ExpectRead {
     std::optional<std::string> value{};
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const ExpectRead&) const = default;
 };

@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each fault-injection command.
+// Arguments, help and execution of each fault-injection command.
 
 #include "raft/sim/script/fault_commands.h"
 
@@ -6,6 +6,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
@@ -21,7 +22,7 @@ Status ValidateLink(const Simulation& sim, NodeId from, NodeId to) {
     return Status::Ok();
 }
 
-void CutOne(Simulation& sim, NodeId from, NodeId to) {
+void CutDirection(Simulation& sim, NodeId from, NodeId to) {
     if (from == to || !sim.network.Cut(from, to)) return;
     sim.stalls.WatchFault(sim, sim.servers[from]);
     sim.stalls.WatchFault(sim, sim.servers[to]);
@@ -29,39 +30,43 @@ void CutOne(Simulation& sim, NodeId from, NodeId to) {
         from, to, sim.Emit(std::nullopt, sim.root, LinkEvent{LinkChange::kCut, from, to}));
 }
 
-void HealOne(Simulation& sim, NodeId from, NodeId to) {
+void HealDirection(Simulation& sim, NodeId from, NodeId to) {
     if (!sim.network.Heal(from, to)) return;
     sim.Emit(std::nullopt, sim.root, LinkEvent{LinkChange::kHealed, from, to});
 }
+
+// The fields `from` and `to` of a command that applies to both directions of a link.
+template <class Struct>
+constexpr ArgumentType<Struct> kLinkArg{
+    "S1 S2",
+    [](TokenReader& reader, Struct& command) {
+        const ServerPair pair = ReadPair(reader, /*arrow_allowed=*/false);
+        command.from = pair.from;
+        command.to = pair.to;
+    },
+    [](const Struct& command) { return PrintLink(command.from, command.to, /*one_way=*/false); }};
 
 }  // namespace
 
 // ---- crash ----
 
-static Command ParseCrash(TokenReader& reader) {
-    Crash crash{.server = ReadServer(reader)};
-    if (reader.TakeWord("at")) {
-        crash.at = reader.TakeEnum<Stage>(_("a stage"));
-    }
-    return crash;
+constexpr MsgId kAStage = _("a stage");
+constexpr auto kStageArg = EnumArg<Stage, kAStage>("STAGE");
+
+static Arguments CrashArguments(Crash& crash) {
+    return {Required(crash.server, kServerArg), Optional("at", crash.at, kStageArg)};
 }
 
 constexpr CommandSpec kCrashCommand{
     .word = "crash",
     .category = CommandCategory::kFaults,
-    .usage = "crash SERVER [at STAGE]",
-    .sentence =
+    .summary =
         _("Crashes a server. It loses its volatile state, and messages in flight to it are lost."),
     .example = "crash S3",
-    .parts = _("STAGE: take, step, persist, send, apply or advance. The server crashes when it "
-               "next reaches\nthat stage."),
-    .parse = &ParseCrash,
+    .details = _("STAGE: take, step, persist, send, apply or advance. The server crashes when it "
+                 "next reaches\nthat stage."),
+    .forms = {Form<CrashArguments>()},
 };
-
-std::string Crash::Text() const {
-    std::string line = "crash " + PrintServer(server);
-    return at ? line + " at " + NameOf(*at) : line;
-}
 
 Status Crash::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -79,16 +84,11 @@ Status Crash::Do(Simulation& sim) const {
 constexpr CommandSpec kStopCommand{
     .word = "stop",
     .category = CommandCategory::kFaults,
-    .usage = "stop SERVER",
-    .sentence = _("Shuts a server down gracefully. With the option hand-over, a leader first "
-                  "transfers leadership."),
+    .summary = _("Shuts a server down gracefully. With the option hand-over, a leader first "
+                 "transfers leadership."),
     .example = "stop S1",
-    .parse = &ParseSingleArgument<StopServer>,
+    .forms = {Form<ServerArgument<StopServer>>()},
 };
-
-std::string StopServer::Text() const {
-    return "stop " + PrintServer(server);
-}
 
 Status StopServer::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -101,15 +101,10 @@ Status StopServer::Do(Simulation& sim) const {
 constexpr CommandSpec kRestartCommand{
     .word = "restart",
     .category = CommandCategory::kFaults,
-    .usage = "restart SERVER",
-    .sentence = _("Restarts a crashed server from its persistent state."),
+    .summary = _("Restarts a crashed server from its persistent state."),
     .example = "restart S3",
-    .parse = &ParseSingleArgument<Restart>,
+    .forms = {Form<ServerArgument<Restart>>()},
 };
-
-std::string Restart::Text() const {
-    return "restart " + PrintServer(server);
-}
 
 Status Restart::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
@@ -126,16 +121,11 @@ Status Restart::Do(Simulation& sim) const {
 constexpr CommandSpec kPauseCommand{
     .word = "pause",
     .category = CommandCategory::kFaults,
-    .usage = "pause SERVER",
-    .sentence =
+    .summary =
         _("Pauses a server's process, as a long garbage collection would. It keeps its state."),
     .example = "pause S2",
-    .parse = &ParseSingleArgument<Pause>,
+    .forms = {Form<ServerArgument<Pause>>()},
 };
-
-std::string Pause::Text() const {
-    return "pause " + PrintServer(server);
-}
 
 Status Pause::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -152,15 +142,10 @@ Status Pause::Do(Simulation& sim) const {
 constexpr CommandSpec kResumeCommand{
     .word = "resume",
     .category = CommandCategory::kFaults,
-    .usage = "resume SERVER",
-    .sentence = _("Resumes a paused server."),
+    .summary = _("Resumes a paused server."),
     .example = "resume S2",
-    .parse = &ParseSingleArgument<Resume>,
+    .forms = {Form<ServerArgument<Resume>>()},
 };
-
-std::string Resume::Text() const {
-    return "resume " + PrintServer(server);
-}
 
 Status Resume::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -174,70 +159,63 @@ Status Resume::Do(Simulation& sim) const {
 
 // ---- cut ----
 
-static Command ParseCut(TokenReader& reader) {
-    const ServerPair pair = ReadPair(reader, true);
-    return Cut{pair.from, pair.to, pair.one_way};
+constexpr ArgumentType<Cut> kDirectedLinkArg{
+    "S1 [->] S2",
+    [](TokenReader& reader, Cut& link) {
+        const ServerPair pair = ReadPair(reader, /*arrow_allowed=*/true);
+        link = {pair.from, pair.to, pair.one_way};
+    },
+    [](const Cut& link) { return PrintLink(link.from, link.to, link.one_way); }};
+
+static Arguments CutArguments(Cut& cut) {
+    return {Required(cut, kDirectedLinkArg)};
 }
 
 constexpr CommandSpec kCutCommand{
     .word = "cut",
     .category = CommandCategory::kFaults,
-    .usage = "cut S1 S2 | cut S1 -> S2",
-    .sentence = _("Cuts a link in one or both directions."),
+    .summary = _("Cuts a link in one or both directions."),
     .example = "cut S1 -> S2",
-    .parts = _("A message is lost if the link is cut when it is due to arrive."),
-    .parse = &ParseCut,
+    .details = _("A message is lost if the link is cut when it is due to arrive."),
+    .forms = {Form<CutArguments>()},
 };
-
-std::string Cut::Text() const {
-    return "cut " + PrintLink(from, to, one_way);
-}
 
 Status Cut::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(ValidateLink(sim, from, to));
-    CutOne(sim, from, to);
-    if (!one_way) CutOne(sim, to, from);
+    CutDirection(sim, from, to);
+    if (!one_way) CutDirection(sim, to, from);
     return Status::Ok();
 }
 
 // ---- heal ----
 
-static Command ParseHeal(TokenReader& reader) {
-    if (reader.AtEnd()) return Heal{};
-    const ServerPair pair = ReadPair(reader, true);
-    return Heal{Cut{pair.from, pair.to, pair.one_way}};
+static Arguments HealArguments(Heal& heal) {
+    return {Optional(heal.link, kDirectedLinkArg)};
 }
 
 constexpr CommandSpec kHealCommand{
     .word = "heal",
     .category = CommandCategory::kFaults,
-    .usage = "heal [S1 S2 | S1 -> S2]",
-    .sentence = _("Heals one link, one direction of a link, or all links."),
+    .summary = _("Heals one link, one direction of a link, or all links."),
     .example = "heal S1 S2",
-    .parse = &ParseHeal,
+    .forms = {Form<HealArguments>()},
 };
-
-std::string Heal::Text() const {
-    if (!link) return "heal";
-    return "heal " + PrintLink(link->from, link->to, link->one_way);
-}
 
 Status Heal::Do(Simulation& sim) const {
     if (!link.has_value()) {
-        for (const Network::Direction& cut : sim.network.cuts()) HealOne(sim, cut.from, cut.to);
+        for (const Network::Direction& cut : sim.network.cuts())
+            HealDirection(sim, cut.from, cut.to);
         return Status::Ok();
     }
-    const Cut& one = *link;
-    RAFT_RETURN_IF_ERROR(ValidateLink(sim, one.from, one.to));
-    HealOne(sim, one.from, one.to);
-    if (!one.one_way) HealOne(sim, one.to, one.from);
+    RAFT_RETURN_IF_ERROR(ValidateLink(sim, link->from, link->to));
+    HealDirection(sim, link->from, link->to);
+    if (!link->one_way) HealDirection(sim, link->to, link->from);
     return Status::Ok();
 }
 
 // ---- partition ----
 
-static Command ParsePartition(TokenReader& reader) {
-    Partition partition;
+static void ReadPartitionSides(TokenReader& reader, Partition& partition) {
     std::vector<NodeId> seen;
     do {
         const std::size_t at = reader.Offset();
@@ -249,27 +227,25 @@ static Command ParsePartition(TokenReader& reader) {
             seen.push_back(id);
         }
     } while (!reader.AtEnd());
-    return partition;
+}
+
+constexpr ArgumentType<Partition> kSidesArg{
+    "{SERVER ...} {SERVER ...} ...", ReadPartitionSides,
+    [](const Partition& partition) { return PrintEach(partition.sides, PrintSet); }};
+
+static Arguments PartitionArguments(Partition& partition) {
+    return {Required(partition, kSidesArg)};
 }
 
 constexpr CommandSpec kPartitionCommand{
     .word = "partition",
     .category = CommandCategory::kFaults,
-    .usage = "partition {SERVER ...} {SERVER ...} ...",
-    .sentence = _("Partitions the network into groups that cannot reach each other."),
+    .summary = _("Partitions the network into groups that cannot reach each other."),
     .example = "partition {S1 S2} {S3 S4 S5}",
-    .parts = _("Links within a group are healed in both directions, and all other links are "
-               "cut.\nA server that is in no group is isolated."),
-    .parse = &ParsePartition,
+    .details = _("Links within a group are healed in both directions, and all other links are "
+                 "cut.\nA server that is in no group is isolated."),
+    .forms = {Form<PartitionArguments>()},
 };
-
-std::string Partition::Text() const {
-    std::string line = "partition";
-    for (const std::vector<NodeId>& side : sides) {
-        line += " " + PrintSet(side);
-    }
-    return line;
-}
 
 Status Partition::Do(Simulation& sim) const {
     constexpr std::size_t kAlone = 1000;
@@ -288,7 +264,8 @@ Status Partition::Do(Simulation& sim) const {
     for (const Server& from : sim.servers) {
         for (const Server& to : sim.servers) {
             const bool together = side_of[Number(from.id()) - 1] == side_of[Number(to.id()) - 1];
-            together ? HealOne(sim, from.id(), to.id()) : CutOne(sim, from.id(), to.id());
+            together ? HealDirection(sim, from.id(), to.id())
+                     : CutDirection(sim, from.id(), to.id());
         }
     }
     return Status::Ok();
@@ -299,44 +276,34 @@ Status Partition::Do(Simulation& sim) const {
 constexpr CommandSpec kIsolateCommand{
     .word = "isolate",
     .category = CommandCategory::kFaults,
-    .usage = "isolate SERVER",
-    .sentence = _("Cuts all links of a server."),
+    .summary = _("Cuts all links of a server."),
     .example = "isolate S1",
-    .parse = &ParseSingleArgument<Isolate>,
+    .forms = {Form<ServerArgument<Isolate>>()},
 };
-
-std::string Isolate::Text() const {
-    return "isolate " + PrintServer(server);
-}
 
 Status Isolate::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     for (const Server& other : sim.servers) {
-        CutOne(sim, server, other.id());
-        CutOne(sim, other.id(), server);
+        CutDirection(sim, server, other.id());
+        CutDirection(sim, other.id(), server);
     }
     return Status::Ok();
 }
 
 // ---- latency ----
 
-static Command ParseLatency(TokenReader& reader) {
-    const ServerPair pair = ReadPair(reader, false);
-    return SetLinkLatency{pair.from, pair.to, ReadRange(reader)};
+static Arguments LatencyArguments(SetLinkLatency& command) {
+    return {Required(command, kLinkArg<SetLinkLatency>),
+            Required(command.latency, kDurationRangeArg)};
 }
 
 constexpr CommandSpec kLatencyCommand{
     .word = "latency",
     .category = CommandCategory::kFaults,
-    .usage = "latency S1 S2 DURATION[..DURATION]",
-    .sentence = _("Sets the latency of one link, in both directions."),
+    .summary = _("Sets the latency of one link, in both directions."),
     .example = "latency S1 S2 20ms..40ms",
-    .parse = &ParseLatency,
+    .forms = {Form<LatencyArguments>()},
 };
-
-std::string SetLinkLatency::Text() const {
-    return "latency " + PrintLink(from, to, false) + " " + PrintRange(latency);
-}
 
 Status SetLinkLatency::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(ValidateLink(sim, from, to));
@@ -347,23 +314,17 @@ Status SetLinkLatency::Do(Simulation& sim) const {
 
 // ---- loss ----
 
-static Command ParseLoss(TokenReader& reader) {
-    const ServerPair pair = ReadPair(reader, false);
-    return SetLinkLoss{pair.from, pair.to, ReadPercentage(reader)};
+static Arguments LossArguments(SetLinkLoss& command) {
+    return {Required(command, kLinkArg<SetLinkLoss>), Required(command.loss, kPercentArg)};
 }
 
 constexpr CommandSpec kLossCommand{
     .word = "loss",
     .category = CommandCategory::kFaults,
-    .usage = "loss S1 S2 PERCENT",
-    .sentence = _("Sets the message loss rate of one link, in both directions."),
+    .summary = _("Sets the message loss rate of one link, in both directions."),
     .example = "loss S1 S2 10%",
-    .parse = &ParseLoss,
+    .forms = {Form<LossArguments>()},
 };
-
-std::string SetLinkLoss::Text() const {
-    return "loss " + PrintLink(from, to, false) + " " + PrintPercent(loss);
-}
 
 Status SetLinkLoss::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(ValidateLink(sim, from, to));
@@ -374,24 +335,22 @@ Status SetLinkLoss::Do(Simulation& sim) const {
 
 // ---- clock ----
 
-static Command ParseClock(TokenReader& reader) {
-    const NodeId server = ReadServer(reader);
-    return SetClockRate{server, ReadRate(reader)};
+constexpr ArgumentType<PartsPerMillion> kClockRateArg{
+    "RATE", [](TokenReader& reader, PartsPerMillion& rate) { rate = ReadRate(reader); },
+    [](const PartsPerMillion& rate) { return PrintRate(rate); }};
+
+static Arguments ClockArguments(SetClockRate& command) {
+    return {Required(command.server, kServerArg), Required(command.rate, kClockRateArg)};
 }
 
 constexpr CommandSpec kClockCommand{
     .word = "clock",
     .category = CommandCategory::kFaults,
-    .usage = "clock SERVER RATE",
-    .sentence = _("Sets the rate of a server's clock, to simulate clock drift."),
+    .summary = _("Sets the rate of a server's clock, to simulate clock drift."),
     .example = "clock S2 1.5",
-    .parts = _("The rate is from 0.001 to 1000. A clock with rate 1.5 runs 50% fast."),
-    .parse = &ParseClock,
+    .details = _("The rate is from 0.001 to 1000. A clock with rate 1.5 runs 50% fast."),
+    .forms = {Form<ClockArguments>()},
 };
-
-std::string SetClockRate::Text() const {
-    return "clock " + PrintServer(server) + " " + PrintRate(rate);
-}
 
 Status SetClockRate::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
@@ -405,23 +364,17 @@ Status SetClockRate::Do(Simulation& sim) const {
 
 // ---- fsync ----
 
-static Command ParseFsync(TokenReader& reader) {
-    const NodeId server = ReadServer(reader);
-    return SetServerFsync{server, ReadRange(reader)};
+static Arguments FsyncArguments(SetServerFsync& command) {
+    return {Required(command.server, kServerArg), Required(command.fsync, kDurationRangeArg)};
 }
 
 constexpr CommandSpec kFsyncCommand{
     .word = "fsync",
     .category = CommandCategory::kFaults,
-    .usage = "fsync SERVER DURATION[..DURATION]",
-    .sentence = _("Sets the disk write latency of one server."),
+    .summary = _("Sets the disk write latency of one server."),
     .example = "fsync S2 20ms",
-    .parse = &ParseFsync,
+    .forms = {Form<FsyncArguments>()},
 };
-
-std::string SetServerFsync::Text() const {
-    return "fsync " + PrintServer(server) + " " + PrintRange(fsync);
-}
 
 Status SetServerFsync::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
@@ -434,19 +387,14 @@ Status SetServerFsync::Do(Simulation& sim) const {
 constexpr CommandSpec kWipeCommand{
     .word = "wipe",
     .category = CommandCategory::kFaults,
-    .usage = "wipe SERVER",
-    .sentence = _("Erases a server's disk."),
+    .summary = _("Erases a server's disk."),
     .example = "wipe S2",
-    .parts =
+    .details =
         _("A running server crashes first, and \"restart\" starts it with an empty state. It has "
           "also lost its\nvote, so it can vote twice in a term. To recover safely, \"remove\" it "
           "and \"add\" it again, so that\nit votes only after it has caught up."),
-    .parse = &ParseSingleArgument<Wipe>,
+    .forms = {Form<ServerArgument<Wipe>>()},
 };
-
-std::string Wipe::Text() const {
-    return "wipe " + PrintServer(server);
-}
 
 Status Wipe::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));

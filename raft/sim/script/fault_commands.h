@@ -2,7 +2,6 @@
 #pragma once
 
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "raft/sim/cluster/cluster_event.h"
@@ -18,7 +17,6 @@ struct Crash {
     std::optional<Stage> at{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Crash&) const = default;
 };
@@ -28,7 +26,6 @@ struct Restart {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Restart&) const = default;
 };
@@ -39,7 +36,6 @@ struct StopServer {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const StopServer&) const = default;
 };
@@ -49,7 +45,6 @@ struct Pause {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Pause&) const = default;
 };
@@ -59,7 +54,6 @@ struct Resume {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Resume&) const = default;
 };
@@ -72,7 +66,6 @@ struct Cut {
     bool one_way = false;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Cut&) const = default;
 };
@@ -82,7 +75,6 @@ struct Heal {
     std::optional<Cut> link{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Heal&) const = default;
 };
@@ -93,7 +85,6 @@ struct Partition {
     std::vector<std::vector<NodeId>> sides{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Partition&) const = default;
 };
@@ -103,7 +94,6 @@ struct Isolate {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Isolate&) const = default;
 };
@@ -115,7 +105,6 @@ struct SetLinkLatency {
     Range latency{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetLinkLatency&) const = default;
 };
@@ -127,7 +116,6 @@ struct SetLinkLoss {
     PartsPerMillion loss = 0;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetLinkLoss&) const = default;
 };
@@ -138,7 +126,6 @@ struct SetClockRate {
     PartsPerMillion rate = kRatioOne;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetClockRate&) const = default;
 };
@@ -149,7 +136,6 @@ struct SetServerFsync {
     Range fsync{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetServerFsync&) const = default;
 };
@@ -160,7 +146,6 @@ struct Wipe {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Wipe&) const = default;
 };

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "raft/base/i18n.h"
@@ -27,7 +26,6 @@ struct Annotation {
     LocalizedText text{};  // May be empty, except for a note.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Annotation&) const = default;
 };
 
@@ -43,7 +41,6 @@ struct Footnote {
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     static constexpr bool kAllowedOnTrace = true;
     static constexpr bool kNotAFault = true;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Footnote&) const = default;
 };
 
@@ -53,7 +50,6 @@ struct NameServer {
     LocalizedText name{};  // One line, not empty.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const NameServer&) const = default;
 };
 
@@ -69,7 +65,6 @@ struct Hide {
     ScreenTargets things{};  // If `what` is unset: servers or messages.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Hide&) const = default;
 };
 
@@ -101,7 +96,6 @@ struct SelectFields {
     std::vector<RpcField> fields{};  // In display order; empty for `fields none`.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const SelectFields&) const = default;
 };
 

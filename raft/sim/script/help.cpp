@@ -110,10 +110,10 @@ std::string FieldsList() {
 }
 
 std::string HelpOn(const CommandSpec& row, Language language) {
-    const std::string parts = row.parts.In(language);
-    std::string text = std::string(row.usage) + "\n" + row.sentence.In(language) + "\n";
-    if (!parts.empty()) text += parts + "\n";
-    if (row.parse == &ParseSet) text += OptionsList(language);
+    const std::string details = row.details.In(language);
+    std::string text = UsageOf(row, "\n") + "\n" + row.summary.In(language) + "\n";
+    if (!details.empty()) text += details + "\n";
+    if (EqualsIgnoreCase(row.word, "set")) text += OptionsList(language);
     if (EqualsIgnoreCase(row.word, "events")) text += KindsList();
     if (EqualsIgnoreCase(row.word, "inject")) text += FieldsList();
     text += std::string(kExample.In(language)) + row.example + "\n";
@@ -154,7 +154,7 @@ std::string Help(Language language) {
             text +=
                 std::string(text.empty() ? "" : "\n") + TitleOf(row.category).In(language) + "\n";
         }
-        text += Padded("  " + std::string(row.word), kWidth) + row.sentence.In(language) + "\n";
+        text += Padded("  " + std::string(row.word), kWidth) + row.summary.In(language) + "\n";
     }
     return text + kClosing.In(language);
 }
@@ -163,7 +163,7 @@ std::string_view ReadHelpTopic(TokenReader& reader) {
     const std::string_view word = reader.TakeAnyWord();
     if (EqualsIgnoreCase(word, "break") && !reader.AtEnd()) return BugName(ReadBug(reader));
     if (!EqualsIgnoreCase(word, "like") || reader.AtEnd()) return word;
-    return Profiles()[FindCommand(word)->parse(reader).As<UseProfile>()->profile].name;
+    return Profiles()[ReadProfile(reader).profile].name;
 }
 
 std::optional<std::string> Help(std::string_view word, Language language) {
@@ -213,7 +213,7 @@ List WordsAfterQuery(const List& said, ParseContext names) {
 List NextWords(const std::string& head, const List& said, ParseContext names) {
     const CommandSpec* const row = said.empty() ? nullptr : FindCommand(said.front());
     if (row != nullptr && !WhyNotInteractive(*row).empty()) return {};
-    if (row != nullptr && row->parse == nullptr && !EqualsIgnoreCase(row->word, "why"))
+    if (row != nullptr && row->is_query() && !EqualsIgnoreCase(row->word, "why"))
         return WordsAfterQuery(said, names);
     List words;
     const std::string line = head + TokenReader::kCursor;
@@ -297,8 +297,8 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
     const List said = WithoutAt(partial.said);
     const std::string_view first = said.empty() ? std::string_view(word) : said.front();
     if (const CommandSpec* const row = FindCommand(first)) {
-        one.about = row->sentence;
-        if (said.empty()) one.shown = partial.head + row->usage;
+        one.about = row->summary;
+        if (said.empty()) one.shown = partial.head + UsageOf(*row);
     }
     const bool second = said.size() == 1;
     if (const OptionSpec* const row = FindOption(word);
@@ -308,7 +308,7 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
     }
     if (second && EqualsIgnoreCase(first, "help")) {
         const CommandSpec* const explained = FindCommand(word);
-        one.about = explained != nullptr ? explained->sentence : FindOption(word)->sentence;
+        one.about = explained != nullptr ? explained->summary : FindOption(word)->sentence;
     }
     const bool takes_bug =
         second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "fix"));

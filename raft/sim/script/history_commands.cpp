@@ -1,25 +1,36 @@
-// Parser, help entry and formatting of each history command.
+// Arguments and help of each history command.
 
 #include "raft/sim/script/history_commands.h"
 
+#include <array>
 #include <vector>
 
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
 
 namespace {
 
-constexpr MsgId kABranch = _("a branch name");
+constexpr MsgId kNameLengthDetails = _("A name may have up to 60 characters.");
 
-constexpr MsgId kTitleParts = _("A name may have up to 60 characters.");
+constexpr ArgumentType<std::string> kBranchNameArg{
+    "NAME",
+    [](TokenReader& reader, std::string& name) {
+        name = ReadBranchName(reader, _("a branch name"));
+    },
+    [](const std::string& name) { return PrintName(name); }};
 
-// Adds the branch names as completions, quoted where necessary.
-void OfferBranches(TokenReader& reader) {
-    for (const std::string& branch : reader.names().branches)
-        reader.AddCompletion(PrintName(branch));
-}
+// The same, with the existing branches as completions.
+constexpr ArgumentType<std::string> kExistingBranchArg{
+    "NAME",
+    [](TokenReader& reader, std::string& name) {
+        for (const std::string& branch : reader.names().branches)
+            reader.AddCompletion(PrintName(branch));
+        kBranchNameArg.read(reader, name);
+    },
+    [](const std::string& name) { return PrintName(name); }};
 
 void OfferBookmarks(TokenReader& reader) {
     for (const std::string& text : reader.names().bookmarks) reader.AddCompletion(PrintText(text));
@@ -29,234 +40,187 @@ void OfferBookmarks(TokenReader& reader) {
 
 // ---- back ----
 
-static Command ParseBack(TokenReader& reader) {
-    return ReadSteps<GoBack>(reader);
+static Arguments BackArguments(GoBack& back) {
+    return {Required(back.unit, kStepUnitArg), Optional(back.count, kCountArg)};
 }
 
 constexpr CommandSpec kBackCommand{
     .word = "back",
     .category = CommandCategory::kHistory,
-    .usage = "back [N] | back stage|message|role|commit|term|violation|bookmark [N]",
-    .sentence = _("Steps back by one event, by N events, or to before the last event of a kind."),
+    .summary = _("Steps back by one event, by N events, or to before the last event of a kind."),
     .example = "back role",
-    .parts = kStepParts,
-    .parse = &ParseBack,
+    .details = kStepDetails,
+    .forms = {Form<BackArguments>()},
 };
-
-std::string GoBack::Text() const {
-    return PrintSteps("back", unit, count);
-}
 
 // ---- goto ----
 
-static Command ParseGoTo(TokenReader& reader) {
-    GoTo command;
+static void ReadTimeOrBookmark(TokenReader& reader, GoTo& command) {
+    constexpr std::array kKeywords = {"start", "end", "event"};
     if (reader.NextIs('"')) {
         command.kind = GoTo::Kind::kBookmark;
         command.bookmark = ReadBookmark(reader, _("a bookmark"));
-    } else if (reader.TakeWord("start")) {
-        command.kind = GoTo::Kind::kStart;
-    } else if (reader.TakeWord("end")) {
-        command.kind = GoTo::Kind::kEnd;
-    } else if (reader.TakeWord("event")) {
-        command.kind = GoTo::Kind::kEvent;
-        command.event = ReadNumber(reader, _("an event number"));
     } else if (BeginsWithDigit(reader.PeekWord())) {
-        command.at = ReadDuration(reader, 0, kScriptTimeMax);
+        kTimeArg.read(reader, command.at);
     } else {
         OfferBookmarks(reader);
         reader.FailExpected(_("a time like 412.6ms, start, end, event N or a bookmark in quotes"),
-                            DidYouMean(ClosestMatch(kGotoKeywords, reader.PeekWord())));
+                            DidYouMean(ClosestMatch(kKeywords, reader.PeekWord())));
     }
-    return command;
+}
+
+constexpr ArgumentType<GoTo> kTimeOrBookmarkArg{
+    "TIME|\"BOOKMARK\"", ReadTimeOrBookmark, [](const GoTo& command) {
+        return command.kind == GoTo::Kind::kBookmark ? PrintText(command.bookmark)
+                                                     : PrintDuration(command.at);
+    }};
+
+static Arguments GotoArguments(GoTo& command) {
+    return {Required(command, kTimeOrBookmarkArg)};
+}
+
+static Arguments GotoStartArguments(GoTo& command) {
+    return {Fixed<GoTo::Kind::kStart>(command.kind), Keyword("start")};
+}
+
+static Arguments GotoEndArguments(GoTo& command) {
+    return {Fixed<GoTo::Kind::kEnd>(command.kind), Keyword("end")};
+}
+
+static Arguments GotoEventArguments(GoTo& command) {
+    return {Fixed<GoTo::Kind::kEvent>(command.kind), Keyword("event"),
+            Required(command.event, kNumberArg).Expecting(_("an event number"))};
 }
 
 constexpr CommandSpec kGotoCommand{
     .word = "goto",
     .category = CommandCategory::kHistory,
-    .usage = "goto TIME | goto start|end | goto event N | goto \"BOOKMARK\"",
-    .sentence = _("Goes to a time, an event or a bookmark without changing the history."),
+    .summary = _("Goes to a time, an event or a bookmark without changing the history."),
     .example = "goto 412.6ms",
-    .parts = _("At TIME, everything due up to and including that time has happened. \"start\" is "
-               "just after the\nsetup, and \"end\" is the furthest point simulated on this branch. "
-               "\"event N\" includes the events that\noccurred together with it. A bookmark on "
-               "another branch switches to that branch."),
-    .parse = &ParseGoTo,
+    .details =
+        _("At TIME, everything due up to and including that time has happened. \"start\" is "
+          "just after the\nsetup, and \"end\" is the furthest point simulated on this branch. "
+          "\"event N\" includes the events that\noccurred together with it. A bookmark on "
+          "another branch switches to that branch."),
+    .forms = {Form<GotoArguments>(), Form<GotoStartArguments>(), Form<GotoEndArguments>(),
+              Form<GotoEventArguments>()},
 };
-
-std::string GoTo::Text() const {
-    switch (kind) {
-        case Kind::kTime:
-            return "goto " + PrintDuration(at);
-        case Kind::kStart:
-            return "goto start";
-        case Kind::kEnd:
-            return "goto end";
-        case Kind::kBookmark:
-            return "goto " + PrintText(bookmark);
-        case Kind::kEvent:
-            return "goto event " + std::to_string(event);
-    }
-    return "";
-}
 
 // ---- branch ----
 
-static Command ParseBranch(TokenReader& reader) {
-    return MakeBranch{ReadBranchName(reader, _("a name for the branch"))};
+static Arguments BranchArguments(MakeBranch& command) {
+    return {Required(command.name, kBranchNameArg).Expecting(_("a name for the branch"))};
 }
 
 constexpr CommandSpec kBranchCommand{
     .word = "branch",
     .category = CommandCategory::kHistory,
-    .usage = "branch NAME",
-    .sentence = _("Starts a new branch here and switches to it. The existing branch is kept."),
+    .summary = _("Starts a new branch here and switches to it. The existing branch is kept."),
     .example = "branch what-if",
-    .parts = _("An action in the past starts a branch automatically, with a name like branch-2. A "
-               "name may have\nup to 60 characters."),
-    .parse = &ParseBranch,
+    .details =
+        _("An action in the past starts a branch automatically, with a name like branch-2. A "
+          "name may have\nup to 60 characters."),
+    .forms = {Form<BranchArguments>()},
 };
-
-std::string MakeBranch::Text() const {
-    return "branch " + PrintName(name);
-}
 
 // ---- switch ----
 
-static Command ParseSwitch(TokenReader& reader) {
-    OfferBranches(reader);
-    return SwitchBranch{ReadBranchName(reader, kABranch)};
+static Arguments SwitchArguments(SwitchBranch& command) {
+    return {Required(command.name, kExistingBranchArg)};
 }
 
 constexpr CommandSpec kSwitchCommand{
     .word = "switch",
     .category = CommandCategory::kHistory,
-    .usage = "switch NAME",
-    .sentence = _("Switches to another branch."),
+    .summary = _("Switches to another branch."),
     .example = "switch main",
-    .parts = _("Goes to the position last visited on that branch, or else to its end."),
-    .parse = &ParseSwitch,
+    .details = _("Goes to the position last visited on that branch, or else to its end."),
+    .forms = {Form<SwitchArguments>()},
 };
-
-std::string SwitchBranch::Text() const {
-    return "switch " + PrintName(name);
-}
 
 // ---- rename ----
 
-static Command ParseRename(TokenReader& reader) {
-    return RenameBranch{ReadBranchName(reader, _("a new name for this branch"))};
+static Arguments RenameArguments(RenameBranch& command) {
+    return {Required(command.name, kBranchNameArg).Expecting(_("a new name for this branch"))};
 }
 
 constexpr CommandSpec kRenameCommand{
     .word = "rename",
     .category = CommandCategory::kHistory,
-    .usage = "rename NAME",
-    .sentence = _("Renames the current branch."),
+    .summary = _("Renames the current branch."),
     .example = "rename no-heartbeats",
-    .parts = kTitleParts,
-    .parse = &ParseRename,
+    .details = kNameLengthDetails,
+    .forms = {Form<RenameArguments>()},
 };
-
-std::string RenameBranch::Text() const {
-    return "rename " + PrintName(name);
-}
 
 // ---- prune ----
 
-static Command ParsePrune(TokenReader& reader) {
-    OfferBranches(reader);
-    return PruneBranch{ReadBranchName(reader, kABranch)};
+static Arguments PruneArguments(PruneBranch& command) {
+    return {Required(command.name, kExistingBranchArg)};
 }
 
 constexpr CommandSpec kPruneCommand{
     .word = "prune",
     .category = CommandCategory::kHistory,
-    .usage = "prune NAME",
-    .sentence = _("Deletes a branch that has no child branches."),
+    .summary = _("Deletes a branch that has no child branches."),
     .example = "prune what-if",
-    .parse = &ParsePrune,
+    .forms = {Form<PruneArguments>()},
 };
-
-std::string PruneBranch::Text() const {
-    return "prune " + PrintName(name);
-}
 
 // ---- bookmark ----
 
-static Command ParseBookmark(TokenReader& reader) {
-    return SetBookmark{ReadBookmark(reader, _("a string in quotes"))};
+static Arguments BookmarkArguments(SetBookmark& command) {
+    return {Required(command.text, kQuotedNameArg)};
 }
 
 constexpr CommandSpec kBookmarkCommand{
     .word = "bookmark",
     .category = CommandCategory::kHistory,
-    .usage = "bookmark TEXT",
-    .sentence = _("Adds a bookmark at the current position."),
+    .summary = _("Adds a bookmark at the current position."),
     .example = "bookmark \"the split vote\"",
-    .parts = kTitleParts,
-    .parse = &ParseBookmark,
+    .details = kNameLengthDetails,
+    .forms = {Form<BookmarkArguments>()},
 };
-
-std::string SetBookmark::Text() const {
-    return "bookmark " + PrintText(text);
-}
 
 // ---- unmark ----
 
-static Command ParseUnmark(TokenReader& reader) {
-    OfferBookmarks(reader);
-    return RemoveBookmark{ReadBookmark(reader, _("a bookmark in quotes"))};
+constexpr ArgumentType<std::string> kExistingBookmarkArg{
+    "TEXT",
+    [](TokenReader& reader, std::string& text) {
+        OfferBookmarks(reader);
+        text = ReadBookmark(reader, _("a bookmark in quotes"));
+    },
+    [](const std::string& text) { return PrintText(text); }};
+
+static Arguments UnmarkArguments(RemoveBookmark& command) {
+    return {Required(command.text, kExistingBookmarkArg)};
 }
 
 constexpr CommandSpec kUnmarkCommand{
     .word = "unmark",
     .category = CommandCategory::kHistory,
-    .usage = "unmark TEXT",
-    .sentence = _("Deletes a bookmark."),
+    .summary = _("Deletes a bookmark."),
     .example = "unmark \"the split vote\"",
-    .parse = &ParseUnmark,
+    .forms = {Form<UnmarkArguments>()},
 };
 
-std::string RemoveBookmark::Text() const {
-    return "unmark " + PrintText(text);
-}
-
 // ---- undo, redo ----
-
-static Command ParseUndo(TokenReader& /*reader*/) {
-    return Undo{};
-}
-
-static Command ParseRedo(TokenReader& /*reader*/) {
-    return Redo{};
-}
 
 constexpr CommandSpec kUndoCommand{
     .word = "undo",
     .category = CommandCategory::kHistory,
-    .usage = "undo",
-    .sentence = _("Undoes the last action by going to the position just before it."),
+    .summary = _("Undoes the last action by going to the position just before it."),
     .example = "undo",
-    .parse = &ParseUndo,
+    .forms = {Form<NoArguments<Undo>>()},
 };
 
 constexpr CommandSpec kRedoCommand{
     .word = "redo",
     .category = CommandCategory::kHistory,
-    .usage = "redo",
-    .sentence = _("Redoes the action that was last undone."),
+    .summary = _("Redoes the action that was last undone."),
     .example = "redo",
-    .parse = &ParseRedo,
+    .forms = {Form<NoArguments<Redo>>()},
 };
-
-std::string Undo::Text() const {
-    return "undo";
-}
-
-std::string Redo::Text() const {
-    return "redo";
-}
 
 // ---- Command table entries ----
 

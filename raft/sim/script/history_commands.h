@@ -18,7 +18,6 @@ struct GoBack {
     std::uint32_t count = 1;
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const GoBack&) const = default;
 };
 
@@ -39,7 +38,6 @@ struct GoTo {
     EventId event = 0;
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const GoTo&) const = default;
 };
 
@@ -48,7 +46,6 @@ struct MakeBranch {
     std::string name{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const MakeBranch&) const = default;
 };
 
@@ -57,7 +54,6 @@ struct SwitchBranch {
     std::string name{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const SwitchBranch&) const = default;
 };
 
@@ -66,7 +62,6 @@ struct RenameBranch {
     std::string name{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const RenameBranch&) const = default;
 };
 
@@ -75,7 +70,6 @@ struct PruneBranch {
     std::string name{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const PruneBranch&) const = default;
 };
 
@@ -84,7 +78,6 @@ struct SetBookmark {
     std::string text{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const SetBookmark&) const = default;
 };
 
@@ -93,7 +86,6 @@ struct RemoveBookmark {
     std::string text{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const RemoveBookmark&) const = default;
 };
 
@@ -101,13 +93,11 @@ struct RemoveBookmark {
 // playback.
 struct Undo {
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Undo&) const = default;
 };
 
 struct Redo {
     static constexpr CommandKind kKind = CommandKind::kHistory;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Redo&) const = default;
 };
 

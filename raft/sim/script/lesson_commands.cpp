@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each lesson command.
+// Arguments, help and execution of each lesson command.
 
 #include "raft/sim/script/lesson_commands.h"
 
@@ -6,42 +6,30 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
 
-ScreenTargets ReadRequiredObjectRefs(TokenReader& reader) {
-    ScreenTargets things = ReadObjectRefs(reader);
-    if (things.empty()) {
-        reader.FailExpected(
-            _("servers like S1 S3, entries like log S1 2, or messages like "
-              "AppendEntries S1 -> S3"));
-    }
-    return things;
+// The argument list of a command that takes only a text.
+template <class Struct>
+static Arguments TextArgument(Struct& command) {
+    return {Required(command.text, kLocalizedArg)};
 }
 
 // ---- say ----
 
-static Command ParseSay(TokenReader& reader) {
-    return Say{ReadLocalizedText(reader)};
-}
-
 constexpr CommandSpec kSayCommand{
     .word = "say",
     .category = CommandCategory::kTeaching,
-    .usage = "say TEXT [zh TEXT]",
-    .sentence = _("Shows a caption or a lesson step."),
+    .summary = _("Shows a caption or a lesson step."),
     .example = "say \"S1 will time out first.\"",
-    .parts =
+    .details =
         _("A string after a language code, such as zh, is the translation into that language."),
-    .parse = &ParseSay,
+    .forms = {Form<TextArgument<Say>>()},
 };
-
-std::string Say::Text() const {
-    return "say " + PrintPhrase(text);
-}
 
 Status Say::Do(Simulation& sim) const {
     sim.Emit(std::nullopt, sim.root, SayEvent{text});
@@ -50,123 +38,82 @@ Status Say::Do(Simulation& sim) const {
 
 // ---- pause-here ----
 
-static Command ParsePauseHere(TokenReader&) {
-    return PauseHere{};
-}
-
 constexpr CommandSpec kPauseHereCommand{
     .word = "pause-here",
     .category = CommandCategory::kTeaching,
-    .usage = "pause-here",
-    .sentence = _("Pauses playback."),
+    .summary = _("Pauses playback."),
     .example = "pause-here",
-    .parse = &ParsePauseHere,
+    .forms = {Form<NoArguments<PauseHere>>()},
 };
-
-std::string PauseHere::Text() const {
-    return "pause-here";
-}
 
 // ---- show ----
 
-static Command ParseShow(TokenReader& reader) {
-    Show show;
-    do {
-        const std::size_t at = reader.Offset();
-        const auto part = reader.TakeEnum<ScreenPart>(_("a part of the screen"));
-        const auto& parts = show.parts;
-        if (reader.failed()) break;
-        if (std::find(parts.begin(), parts.end(), part) != parts.end()) {
-            reader.FailDuplicate(at, NameOf(part));
-        }
-        show.parts.push_back(part);
-    } while (!reader.AtEnd());
-    return show;
+constexpr ArgumentType<std::vector<ScreenPart>> kScreenPartListArg{
+    "PART ...",
+    [](TokenReader& reader, std::vector<ScreenPart>& parts) {
+        parts = ReadEnumList<ScreenPart>(reader, _("a part of the screen"));
+    },
+    [](const std::vector<ScreenPart>& parts) {
+        return PrintEach(parts, [](ScreenPart part) { return NameOf(part); });
+    }};
+
+static Arguments ShowArguments(Show& show) {
+    return {Required(show.parts, kScreenPartListArg)};
 }
 
 constexpr CommandSpec kShowCommand{
     .word = "show",
     .category = CommandCategory::kTeaching,
-    .usage = "show PART ...",
-    .sentence = _("Shows these parts of the lesson screen and hides all others."),
+    .summary = _("Shows these parts of the lesson screen and hides all others."),
     .example = "show ring timers",
-    .parts =
+    .details =
         _("PART: ring (the servers), logs, clients; timers, links, votes, terms, commit, "
           "progress;\nvalues (the state machines) and disks (disk against memory), which also "
           "work outside lessons;\nfutures (the logs at the end of the first branch, beside the "
           "current logs);\nwaiting (the trade-off of election timeouts, with sliders)."),
-    .parse = &ParseShow,
+    .forms = {Form<ShowArguments>()},
 };
-
-std::string Show::Text() const {
-    std::string line = "show";
-    for (const ScreenPart part : parts) {
-        line += std::string(" ") + NameOf(part);
-    }
-    return line;
-}
 
 // ---- focus ----
 
-static Command ParseFocus(TokenReader& reader) {
-    return Focus{ReadRequiredObjectRefs(reader)};
+static Arguments FocusArguments(Focus& focus) {
+    return {Required(focus.things, kTargetsArg)};
 }
 
 constexpr CommandSpec kFocusCommand{
     .word = "focus",
     .category = CommandCategory::kTeaching,
-    .usage = "focus THING ...",
-    .sentence = _("Highlights servers, entries or messages until the next step."),
+    .summary = _("Highlights servers, entries or messages until the next step."),
     .example = "focus S3",
-    .parts = _("THING: servers, like S1 S3; entries, like log S1 2; messages, like AppendEntries "
-               "S1 -> S3."),
-    .parse = &ParseFocus,
+    .details = _("THING: servers, like S1 S3; entries, like log S1 2; messages, like AppendEntries "
+                 "S1 -> S3."),
+    .forms = {Form<FocusArguments>()},
 };
-
-std::string Focus::Text() const {
-    return "focus " + PrintScreenTargets(things);
-}
 
 // ---- link ----
 
-static Command ParseLessonLink(TokenReader& reader) {
-    LessonLink link{.text = ReadLocalizedText(reader)};
-    if (!reader.TakeWord("types")) reader.FailExpected(LocalizedText("types"));
-    link.line = reader.TakeText(_("a command in quotes"));
-    return link;
+static Arguments LessonLinkArguments(LessonLink& link) {
+    return {Required(link.text, kLocalizedArg), Keyword("types"),
+            Required(link.line, kQuotedArg).Named("\"LINE\"").Expecting(_("a command in quotes"))};
 }
 
 constexpr CommandSpec kLessonLinkCommand{
     .word = "link",
     .category = CommandCategory::kTeaching,
-    .usage = "link TEXT [zh TEXT] types \"LINE\"",
-    .sentence = _("Adds a link below the next step. Clicking it runs the given command."),
+    .summary = _("Adds a link below the next step. Clicking it runs the given command."),
     .example = "link \"What is a crash?\" types \"help crash\"",
-    .parse = &ParseLessonLink,
+    .forms = {Form<LessonLinkArguments>()},
 };
 
-std::string LessonLink::Text() const {
-    return "link " + PrintPhrase(text) + " types " + PrintText(line);
-}
-
 // ---- ask ----
-
-static Command ParseAsk(TokenReader& reader) {
-    return Question{ReadLocalizedText(reader)};
-}
 
 constexpr CommandSpec kAskCommand{
     .word = "ask",
     .category = CommandCategory::kTeaching,
-    .usage = "ask TEXT [zh TEXT]",
-    .sentence = _("Asks a question. Its choices follow."),
+    .summary = _("Asks a question. Its choices follow."),
     .example = "ask \"Who wins?\"",
-    .parse = &ParseAsk,
+    .forms = {Form<TextArgument<Question>>()},
 };
-
-std::string Question::Text() const {
-    return "ask " + PrintPhrase(text);
-}
 
 Status Question::Do(Simulation& sim) const {
     return Say{text}.Do(sim);
@@ -186,119 +133,120 @@ static const char* NameOf(Choice::Verdict verdict) {
     return nullptr;
 }
 
-static Command ParseChoice(TokenReader& reader) {
-    Choice choice;
-    if (reader.NextIs('"')) {
-        choice.text = ReadLocalizedText(reader);
-    } else if (!reader.TakeWord("other")) {
-        choice.things = ReadObjectRefs(reader);
-        if (choice.things.empty()) {
+// The fields `text` and `things`.
+constexpr ArgumentType<Choice> kChosenArg{
+    "TEXT [zh TEXT]|THING ...|other",
+    [](TokenReader& reader, Choice& choice) {
+        if (reader.NextIs('"')) {
+            choice.text = ReadLocalizedText(reader);
+        } else if (!reader.TakeWord("other")) {
+            choice.things = ReadScreenTargets(reader);
+            if (!choice.things.empty()) return;
             reader.FailExpected(
                 _("a string in double quotes; servers, entries or messages to click; or other"));
         }
-    }
-    if (reader.TakeWord("breaks")) {
+    },
+    [](const Choice& choice) {
+        if (!choice.text.empty()) return PrintPhrase(choice.text);
+        return choice.things.empty() ? std::string("other") : PrintScreenTargets(choice.things);
+    }};
+
+// The fields `verdict` and `breaks`.
+constexpr ArgumentType<Choice> kGradeArg{
+    "right|half|wrong|breaks BUG",
+    [](TokenReader& reader, Choice& choice) {
+        if (!reader.TakeWord("breaks")) {
+            choice.verdict = reader.TakeEnum<Choice::Verdict>();
+            return;
+        }
         choice.breaks = ReadBug(reader);
         choice.verdict = Choice::Verdict::kWrong;
-        return choice;
-    }
-    choice.verdict = reader.TakeEnum<Choice::Verdict>();
-    if (reader.TakeWord("shows")) choice.scene = reader.TakeText(_("a scene name"));
-    if (reader.TakeWord("says")) choice.says = ReadLocalizedText(reader);
-    return choice;
+        reader.TakeEnd();  // An ungraded choice has neither a scene nor feedback.
+    },
+    [](const Choice& choice) {
+        return choice.breaks ? std::string("breaks ") + BugName(*choice.breaks)
+                             : NameOf(choice.verdict);
+    }};
+
+static Arguments ChoiceArguments(Choice& choice) {
+    return {Required(choice, kChosenArg), Required(choice, kGradeArg),
+            Optional("shows", choice.scene, kQuotedArg).Named("SCENE").Expecting(_("a scene name")),
+            Optional("says", choice.says, kLocalizedArg)};
 }
 
 constexpr CommandSpec kChoiceCommand{
     .word = "choice",
     .category = CommandCategory::kTeaching,
-    .usage =
-        "choice TEXT [zh TEXT]|THING ...|other right|half|wrong [shows SCENE] [says TEXT [zh "
-        "TEXT]] | "
-        "choice TEXT [zh TEXT] breaks BUG",
-    .sentence = _("Adds a choice to the preceding question: text, or something to click."),
+    .summary = _("Adds a choice to the preceding question: text, or something to click."),
     .example = "choice \"Yes\" wrong shows \"say yes\"",
-    .parts = _("The lesson continues after a right choice, or after a wrong one without a scene. "
-               "Otherwise the\nquestion is asked again after the scene or text. \"other\" matches "
-               "any other click. A choice with\n\"breaks\" is not marked: it injects that bug into "
-               "the student's own Raft, which is fuzzed at the end."),
-    .parse = &ParseChoice,
+    .details =
+        _("The lesson continues after a right choice, or after a wrong one without a scene. "
+          "Otherwise the\nquestion is asked again after the scene or text. \"other\" matches "
+          "any other click. A choice with\n\"breaks\" is not marked: it injects that bug into "
+          "the student's own Raft, which is fuzzed at the end."),
+    .forms = {Form<ChoiceArguments>()},
 };
-
-std::string Choice::Text() const {
-    std::string line = "choice ";
-    line += !text.empty()    ? PrintPhrase(text)
-            : things.empty() ? "other"
-                             : PrintScreenTargets(things);
-    if (breaks) return line + " breaks " + BugName(*breaks);
-    line += std::string(" ") + NameOf(verdict);
-    if (!scene.empty()) line += " shows " + PrintText(scene);
-    return says.empty() ? line : line + " says " + PrintPhrase(says);
-}
 
 // ---- build ----
 
-static const char* NameOf(BuildAnswer::Kind kind) {
-    switch (kind) {
-        case BuildAnswer::Kind::kOrder:
-            return "order";
-        case BuildAnswer::Kind::kSteps:
-            return "steps";
-        case BuildAnswer::Kind::kLog:
-            return "log";
-        case BuildAnswer::Kind::kCommit:
-            return "commit";
-    }
-    return nullptr;
+constexpr MsgId kAnAnswer = _("\"like\" and a correct answer");
+
+constexpr ArgumentType<std::vector<std::size_t>> kAnswerArg{
+    "N ...",
+    [](TokenReader& reader, std::vector<std::size_t>& answer) {
+        do {
+            answer.push_back(ReadCount(reader, kANumber));
+        } while (BeginsWithDigit(reader.PeekWord()) && answer.size() < kAnswerPartsMax);
+    },
+    [](const std::vector<std::size_t>& answer) {
+        return PrintEach(answer, [](std::size_t number) { return std::to_string(number); });
+    }};
+
+static Arguments BuildOrderArguments(BuildAnswer& build) {
+    return {Fixed<BuildAnswer::Kind::kOrder>(build.kind), Keyword("order"),
+            Required("like", build.answer, kAnswerArg).Expecting(kAnAnswer),
+            Required("until", build.until, kConditionArg)};
 }
 
-static Command ParseBuild(TokenReader& reader) {
-    BuildAnswer build{.kind = reader.TakeEnum<BuildAnswer::Kind>()};
-    if (!build.uses_pieces()) build.server = ReadServer(reader);
-    if (build.kind == BuildAnswer::Kind::kCommit) return build;
-    if (!reader.TakeWord("like")) reader.FailExpected(_("\"like\" and a correct answer"));
-    do {
-        build.answer.push_back(ReadCount(reader, kANumber));
-    } while (BeginsWithDigit(reader.PeekWord()) && build.answer.size() < kAnswerPartsMax);
-    if (!build.uses_pieces()) return build;
-    if (!reader.TakeWord("until")) reader.FailExpected(_("until CONDITION"));
-    build.until = ReadCondition(reader);
-    return build;
+static Arguments BuildStepsArguments(BuildAnswer& build) {
+    return {Fixed<BuildAnswer::Kind::kSteps>(build.kind), Keyword("steps"),
+            Required("like", build.answer, kAnswerArg).Expecting(kAnAnswer),
+            Required("until", build.until, kConditionArg)};
+}
+
+static Arguments BuildLogArguments(BuildAnswer& build) {
+    return {Fixed<BuildAnswer::Kind::kLog>(build.kind), Keyword("log"),
+            Required(build.server, kServerArg),
+            Required("like", build.answer, kAnswerArg).Named("TERM ...").Expecting(kAnAnswer)};
+}
+
+static Arguments BuildCommitArguments(BuildAnswer& build) {
+    return {Fixed<BuildAnswer::Kind::kCommit>(build.kind), Keyword("commit"),
+            Required(build.server, kServerArg)};
 }
 
 constexpr CommandSpec kBuildCommand{
     .word = "build",
     .category = CommandCategory::kTeaching,
-    .usage =
-        "build order|steps like N ... until CONDITION | build log SERVER like TERM ... | build "
-        "commit SERVER",
-    .sentence = _("Lets the student construct the answer to the preceding question, and checks it "
-                  "by simulation."),
+    .summary = _("Lets the student construct the answer to the preceding question, and checks it "
+                 "by simulation."),
     .example = "build order like 2 1 until leader",
-    .parts = _(
+    .details = _(
         "order: use each of the following pieces once. steps: use any pieces, but no more than the "
         "answer\nafter \"like\" does. log: give a crashed server a log that cannot coexist with "
         "the others.\ncommit: drag the server's commitIndex. An answer has at most eight parts."),
-    .parse = &ParseBuild,
+    .forms = {Form<BuildOrderArguments>(), Form<BuildStepsArguments>(), Form<BuildLogArguments>(),
+              Form<BuildCommitArguments>()},
 };
-
-std::string BuildAnswer::Text() const {
-    std::string line = std::string("build ") + NameOf(kind);
-    if (!uses_pieces()) line += " " + PrintServer(server);
-    if (!answer.empty()) line += " like";
-    for (const std::size_t number : answer) line += " " + std::to_string(number);
-    return uses_pieces() ? line + " until " + PrintCondition(until) : line;
-}
 
 // ---- piece ----
 
-static Command ParsePiece(TokenReader& reader) {
-    AnswerPiece piece{.text = ReadLocalizedText(reader)};
-    if (!reader.TakeWord("does")) reader.FailExpected(LocalizedText("does"));
+static void ReadPieceCommands(TokenReader& reader, std::vector<Command>& commands) {
     do {
         const std::size_t at = reader.Offset();
         const std::string line = reader.TakeText(_("a command in quotes"));
         TokenReader inner(line, reader.names());
-        const CommandKind kind = KindOf(piece.does.emplace_back(ParseCommand(inner)));
+        const CommandKind kind = KindOf(commands.emplace_back(ParseCommand(inner)));
         inner.TakeEnd();
         if (inner.failed()) reader.Fail(at, inner.error()->text);
         if (kind != CommandKind::kAction && kind != CommandKind::kTime &&
@@ -306,47 +254,41 @@ static Command ParsePiece(TokenReader& reader) {
             reader.Fail(at, _("a piece may only perform actions, advance time or use expect"));
         }
     } while (!reader.AtEnd());
-    return piece;
+}
+
+constexpr ArgumentType<std::vector<Command>> kPieceCommandsArg{
+    "\"COMMAND\" ...", ReadPieceCommands, [](const std::vector<Command>& commands) {
+        return PrintEach(commands,
+                         [](const Command& command) { return PrintText(Print(command)); });
+    }};
+
+static Arguments PieceArguments(AnswerPiece& piece) {
+    return {Required(piece.text, kLocalizedArg), Required("does", piece.does, kPieceCommandsArg)};
 }
 
 constexpr CommandSpec kPieceCommand{
     .word = "piece",
     .category = CommandCategory::kTeaching,
-    .usage = "piece TEXT [zh TEXT] does \"COMMAND\" ...",
-    .sentence = _("Adds a button to the preceding build, with the commands that it runs."),
+    .summary = _("Adds a button to the preceding build, with the commands that it runs."),
     .example = "piece \"S1 crashes\" does \"crash S1\" \"run 1s\"",
-    .parse = &ParsePiece,
+    .forms = {Form<PieceArguments>()},
 };
-
-std::string AnswerPiece::Text() const {
-    std::string line = "piece " + PrintPhrase(text) + " does";
-    for (const Command& command : does) line += " " + PrintText(Print(command));
-    return line;
-}
 
 // ---- task ----
 
-static Command ParseTask(TokenReader& reader) {
-    Task task{.text = ReadLocalizedText(reader)};
-    if (!reader.TakeWord("until")) reader.FailExpected(_("until CONDITION"));
-    task.until = ReadCondition(reader);
-    return task;
+static Arguments TaskArguments(Task& task) {
+    return {Required(task.text, kLocalizedArg), Required("until", task.until, kConditionArg)};
 }
 
 constexpr CommandSpec kTaskCommand{
     .word = "task",
     .category = CommandCategory::kTeaching,
-    .usage = "task TEXT [zh TEXT] until CONDITION",
-    .sentence =
+    .summary =
         _("Lets the student act until a condition holds. The lines up to done are the solution."),
     .example = "task \"Make S5 the leader.\" until leader S5",
-    .parts = kConditionParts,
-    .parse = &ParseTask,
+    .details = kConditionDetails,
+    .forms = {Form<TaskArguments>()},
 };
-
-std::string Task::Text() const {
-    return "task " + PrintPhrase(text) + " until " + PrintCondition(until);
-}
 
 Status Task::Do(Simulation& sim) const {
     return Say{text}.Do(sim);
@@ -354,127 +296,84 @@ Status Task::Do(Simulation& sim) const {
 
 // ---- hint ----
 
-static Command ParseHint(TokenReader& reader) {
-    return Hint{ReadLocalizedText(reader)};
-}
-
 constexpr CommandSpec kHintCommand{
     .word = "hint",
     .category = CommandCategory::kTeaching,
-    .usage = "hint TEXT [zh TEXT]",
-    .sentence = _("Adds a hint to the preceding task, shown on request."),
+    .summary = _("Adds a hint to the preceding task, shown on request."),
     .example = "hint \"Whose time runs out first?\"",
-    .parse = &ParseHint,
+    .forms = {Form<TextArgument<Hint>>()},
 };
-
-std::string Hint::Text() const {
-    return "hint " + PrintPhrase(text);
-}
 
 // ---- offer ----
 
-static Command ParseOffer(TokenReader& reader) {
-    OptionButton offer{.text = ReadLocalizedText(reader)};
-    if (!reader.TakeWord("set")) reader.FailExpected(_("set NAME VALUE"));
-    const Command set = ParseSet(reader);
-    offer.option = *set.As<SetOption>();
-    return offer;
+static Arguments OfferArguments(OptionButton& offer) {
+    return {Required(offer.text, kLocalizedArg), Required("set", offer.option, kOptionAndValueArg)};
 }
 
 constexpr CommandSpec kOfferCommand{
     .word = "offer",
     .category = CommandCategory::kTeaching,
-    .usage = "offer TEXT [zh TEXT] set NAME VALUE",
-    .sentence = _("Adds a button to the preceding task that changes one option."),
+    .summary = _("Adds a button to the preceding task that changes one option."),
     .example = "offer \"Wait longer\" set election-timeout 1s..2s",
-    .parse = &ParseOffer,
+    .forms = {Form<OfferArguments>()},
 };
 
-std::string OptionButton::Text() const {
-    return "offer " + PrintPhrase(text) + " " + option.Text();
-}
-
 // ---- be ----
-
-static Command ParseBe(TokenReader& reader) {
-    return PlayAsServer{ReadServer(reader)};
-}
 
 constexpr CommandSpec kBeCommand{
     .word = "be",
     .category = CommandCategory::kTeaching,
-    .usage = "be SERVER",
-    .sentence = _("Lets the student reply to each message on behalf of a server, up to done."),
+    .summary = _("Lets the student reply to each message on behalf of a server, up to done."),
     .example = "be S3",
-    .parse = &ParseBe,
+    .forms = {Form<ServerArgument<PlayAsServer>>()},
 };
 
-std::string PlayAsServer::Text() const {
-    return "be " + PrintServer(server);
-}
-
 // ---- done ----
-
-static Command ParseDone(TokenReader& /*reader*/) {
-    return EndOfTask{};
-}
 
 constexpr CommandSpec kDoneCommand{
     .word = "done",
     .category = CommandCategory::kTeaching,
-    .usage = "done",
-    .sentence = _("Ends a task or be block. The task's condition must hold here."),
+    .summary = _("Ends a task or be block. The task's condition must hold here."),
     .example = "done",
-    .parse = &ParseDone,
+    .forms = {Form<NoArguments<EndOfTask>>()},
 };
-
-std::string EndOfTask::Text() const {
-    return "done";
-}
 
 // ---- render ----
 
-static Command ParseRender(TokenReader& reader) {
-    return RenderCommand{reader.TakeText(_("a file name and options, in quotes"))};
+static Arguments RenderArguments(RenderCommand& render) {
+    return {Required(render.call, kQuotedArg)
+                .Named("FILE-AND-OPTIONS")
+                .Expecting(_("a file name and options, in quotes"))};
 }
 
 constexpr CommandSpec kRenderCommand{
     .word = "render",
     .category = CommandCategory::kTeaching,
-    .usage = "render FILE-AND-OPTIONS",
-    .sentence = _(
+    .summary = _(
         "Exports an image or a video at this point when the script is passed to raftarium render."),
     .example = "render \"logs.pdf --figure logs --width 88.9mm\"",
-    .parts = _("See raftarium render --help for the options. Put 'single quotes' around values "
-               "with spaces.\nThe file name may not contain a folder."),
-    .parse = &ParseRender,
+    .details = _("See raftarium render --help for the options. Put 'single quotes' around values "
+                 "with spaces.\nThe file name may not contain a folder."),
+    .forms = {Form<RenderArguments>()},
 };
-
-std::string RenderCommand::Text() const {
-    return "render " + PrintText(call);
-}
 
 // ---- scene ----
 
-static Command ParseScene(TokenReader& reader) {
-    return Scene{ReadBookmark(reader, _("a scene name in quotes"))};
+static Arguments SceneArguments(Scene& scene) {
+    return {
+        Required(scene.name, kQuotedNameArg).Named("NAME").Expecting(_("a scene name in quotes"))};
 }
 
 constexpr CommandSpec kSceneCommand{
     .word = "scene",
     .category = CommandCategory::kTeaching,
-    .usage = "scene NAME",
-    .sentence = _("Starts a scene, which plays only if a choice refers to it. Scenes go at the end "
-                  "of a script."),
+    .summary = _("Starts a scene, which plays only if a choice refers to it. Scenes go at the end "
+                 "of a script."),
     .example = "scene \"say yes\"",
-    .parts = _("A scene continues from the question's state, unless it starts with cluster. "
-               "Afterwards, the\nquestion is asked again."),
-    .parse = &ParseScene,
+    .details = _("A scene continues from the question's state, unless it starts with cluster. "
+                 "Afterwards, the\nquestion is asked again."),
+    .forms = {Form<SceneArguments>()},
 };
-
-std::string Scene::Text() const {
-    return "scene " + PrintText(name);
-}
 
 // ---- Command table entries ----
 

@@ -20,7 +20,6 @@ struct Say {
 
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     static constexpr bool kAllowedOnTrace = true;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Say&) const = default;
 };
@@ -28,7 +27,6 @@ struct Say {
 // `pause-here`: pauses playback.
 struct PauseHere {
     static constexpr CommandKind kKind = CommandKind::kQuestion;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const PauseHere&) const = default;
 };
 
@@ -38,7 +36,6 @@ struct Show {
     std::vector<ScreenPart> parts{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Show&) const = default;
 };
 
@@ -47,7 +44,6 @@ struct Focus {
     ScreenTargets things{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Focus&) const = default;
 };
 
@@ -58,7 +54,6 @@ struct LessonLink {
     std::string line{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const LessonLink&) const = default;
 };
 
@@ -67,7 +62,6 @@ struct Question {
     LocalizedText text{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Question&) const = default;
 };
@@ -86,7 +80,6 @@ struct Choice {
     std::optional<Bug> breaks{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Choice&) const = default;
 };
 
@@ -108,7 +101,6 @@ struct BuildAnswer {
     [[nodiscard]] bool uses_pieces() const { return kind == Kind::kOrder || kind == Kind::kSteps; }
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const BuildAnswer&) const = default;
 };
 // Maximum length of a constructed answer, and maximum number of pieces to choose from.
@@ -121,7 +113,6 @@ struct AnswerPiece {
     std::vector<Command> does{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const AnswerPiece&) const = default;
 };
 
@@ -132,7 +123,6 @@ struct Task {
     Condition until{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Task&) const = default;
 };
@@ -142,7 +132,6 @@ struct Hint {
     LocalizedText text{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Hint&) const = default;
 };
 
@@ -152,7 +141,6 @@ struct OptionButton {
     SetOption option{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const OptionButton&) const = default;
 };
 
@@ -161,14 +149,12 @@ struct PlayAsServer {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const PlayAsServer&) const = default;
 };
 
 // `done`: ends a `task` or `be` block.
 struct EndOfTask {
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const EndOfTask&) const = default;
 };
 
@@ -178,7 +164,6 @@ struct RenderCommand {
     std::string call{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const RenderCommand&) const = default;
 };
 
@@ -188,7 +173,6 @@ struct Scene {
     std::string name{};
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const Scene&) const = default;
 };
 

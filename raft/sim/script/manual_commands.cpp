@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each manual-control command.
+// Arguments, help and execution of each manual-control command.
 
 #include "raft/sim/script/manual_commands.h"
 
@@ -12,40 +12,26 @@
 #include "raft/sim/cluster/memory.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
 
-namespace {
-
-template <class Counted>
-Command ParseCounted(TokenReader& reader) {
-    const NodeId server = ReadServer(reader);
-    return Counted{server, ReadCountOrOne(reader)};
+template <class Struct>
+static Arguments ServerAndCountArguments(Struct& command) {
+    return {Required(command.server, kServerArg), Optional(command.count, kCountArg)};
 }
-
-std::string Counted(const char* word, NodeId server, std::uint32_t count) {
-    const std::string text = std::string(word) + " " + PrintServer(server);
-    return count == 1 ? text : text + " " + std::to_string(count);
-}
-
-}  // namespace
 
 // ---- tick ----
 
 constexpr CommandSpec kTickCommand{
     .word = "tick",
     .category = CommandCategory::kManualControl,
-    .usage = "tick SERVER [N]",
-    .sentence = _("Advances a server's clock by N ticks; requires \"set clock manual\"."),
+    .summary = _("Advances a server's clock by N ticks; requires \"set clock manual\"."),
     .example = "tick S1 12",
-    .parts = _("\"set tick 1ms\" sets the duration of a tick."),
-    .parse = &ParseCounted<TickServer>,
+    .details = _("\"set tick 1ms\" sets the duration of a tick."),
+    .forms = {Form<ServerAndCountArguments<TickServer>>()},
 };
-
-std::string TickServer::Text() const {
-    return Counted("tick", server, count);
-}
 
 Status TickServer::Do(Simulation& sim) const {
     constexpr std::uint32_t kTicksMax = 100'000;
@@ -85,29 +71,27 @@ Status TickServer::Do(Simulation& sim) const {
 
 // ---- timer ----
 
-static Command ParseTimer(TokenReader& reader) {
-    SetFixedTimeout timer{.server = ReadServer(reader)};
-    if (reader.TakeWord("random")) return timer;
-    if (reader.AtEnd()) {
-        reader.FailExpected(_("a duration like 12ms, or random"));
-    }
-    timer.length = ReadDuration(reader, kTimerMin);
-    return timer;
+constexpr ArgumentType<std::optional<Micros>> kFixedTimeoutArg{
+    "DURATION|random",
+    [](TokenReader& reader, std::optional<Micros>& length) {
+        if (!reader.TakeWord("random")) length = ReadDuration(reader, kTimerMin);
+    },
+    [](const std::optional<Micros>& length) { return length ? PrintDuration(*length) : "random"; }};
+
+static Arguments TimerArguments(SetFixedTimeout& timer) {
+    return {
+        Required(timer.server, kServerArg),
+        Required(timer.length, kFixedTimeoutArg).Expecting(_("a duration like 12ms, or random"))};
 }
 
 constexpr CommandSpec kTimerCommand{
     .word = "timer",
     .category = CommandCategory::kManualControl,
-    .usage = "timer SERVER DURATION|random",
-    .sentence = _(
+    .summary = _(
         "Fixes a server's election timeout without resetting its timer; \"random\" reverts this."),
     .example = "timer S1 12ms",
-    .parse = &ParseTimer,
+    .forms = {Form<TimerArguments>()},
 };
-
-std::string SetFixedTimeout::Text() const {
-    return "timer " + PrintServer(server) + " " + (length ? PrintDuration(*length) : "random");
-}
 
 Status SetFixedTimeout::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
@@ -124,15 +108,10 @@ Status SetFixedTimeout::Do(Simulation& sim) const {
 constexpr CommandSpec kPersistCommand{
     .word = "persist",
     .category = CommandCategory::kManualControl,
-    .usage = "persist SERVER",
-    .sentence = _("Completes a server's pending disk writes; for use with \"set persist manual\"."),
+    .summary = _("Completes a server's pending disk writes; for use with \"set persist manual\"."),
     .example = "persist S1",
-    .parse = &ParseSingleArgument<PersistNow>,
+    .forms = {Form<ServerArgument<PersistNow>>()},
 };
-
-std::string PersistNow::Text() const {
-    return "persist " + PrintServer(server);
-}
 
 Status PersistNow::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -149,15 +128,10 @@ Status PersistNow::Do(Simulation& sim) const {
 constexpr CommandSpec kApplyCommand{
     .word = "apply",
     .category = CommandCategory::kManualControl,
-    .usage = "apply SERVER [N]",
-    .sentence = _("Applies N committed entries; for use with \"set apply manual\"."),
+    .summary = _("Applies N committed entries; for use with \"set apply manual\"."),
     .example = "apply S1 2",
-    .parse = &ParseCounted<ApplyNow>,
+    .forms = {Form<ServerAndCountArguments<ApplyNow>>()},
 };
-
-std::string ApplyNow::Text() const {
-    return Counted("apply", server, count);
-}
 
 Status ApplyNow::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -180,24 +154,24 @@ Status ApplyNow::Do(Simulation& sim) const {
 //
 // Dissertation §3.8 (persistent state) and Figure 3.6 (possible logs).
 
-static Command ParseEdit(TokenReader& reader) {
-    Edit edit{.server = ReadServer(reader)};
-    bool term = false, vote = false;
-    do {
-        if (reader.TakeOnce("term", term)) {
-            edit.term = ReadNumber(reader, kATerm);
-        } else if (reader.TakeOnce("vote", vote)) {
-            edit.vote.emplace();
-            if (!reader.TakeWord("none")) edit.vote = ReadServer(reader);
-        } else if (reader.TakeOnce("log", edit.has_log)) {
-            edit.log = ReadEntries(reader);
-        } else if (term || vote || edit.has_log) {
-            reader.FailExpected(_("term N, vote S1, vote none, log [...] or the end of the line"));
-        } else {
-            reader.FailExpected(_("term N, vote S1, vote none or log [...]"));
-        }
-    } while (!reader.AtEnd());
-    return edit;
+// The fields `has_log` and `log`.
+constexpr ArgumentType<Edit> kEditedLogArg{
+    "[ENTRY ...]",
+    [](TokenReader& reader, Edit& edit) {
+        edit.has_log = true;
+        edit.log = ReadEntries(reader);
+    },
+    [](const Edit& edit) { return edit.has_log ? PrintEntries(edit.log) : ""; }};
+
+static LocalizedText WhyEditIsEmpty(const Edit& edit) {
+    if (edit.term.has_value() || edit.vote.has_value() || edit.has_log) return {};
+    return _("specify at least one of term, vote and log");
+}
+
+static Arguments EditArguments(Edit& edit) {
+    return {Required(edit.server, kServerArg), Optional("term", edit.term, kTermArg),
+            Optional("vote", edit.vote, kVoteArg), Optional("log", edit, kEditedLogArg),
+            Validated<WhyEditIsEmpty>(edit)};
 }
 
 // Returns `disk` with the command's changes applied.
@@ -257,23 +231,16 @@ static void RecordForgedCommands(Simulation& sim, NodeId id, const Log& log) {
 constexpr CommandSpec kEditCommand{
     .word = "edit",
     .category = CommandCategory::kManualControl,
-    .usage = "edit SERVER [term N] [vote S1|none] [log [ENTRY ...]]",
-    .sentence = _("Edits the persistent state of a paused or crashed server, and discards its "
-                  "volatile state."),
+    .summary = _("Edits the persistent state of a paused or crashed server, and discards its "
+                 "volatile state."),
     .example = "edit S3 term 4 vote S1 log [1:x=1 2:x=2]",
-    .parts = _("Give at least one field; the others are unchanged. The server stays paused or "
-               "crashed, with the\nstate that a restart would load. \"log\" is the whole log from "
-               "index 1, or from the entry after the\nsnapshot, which is kept. See \"help given\" "
-               "for the syntax of entries."),
-    .parse = &ParseEdit,
+    .details =
+        _("Give at least one field; the others are unchanged. The server stays paused or "
+          "crashed, with the\nstate that a restart would load. \"log\" is the whole log from "
+          "index 1, or from the entry after the\nsnapshot, which is kept. See \"help given\" "
+          "for the syntax of entries."),
+    .forms = {Form<EditArguments>()},
 };
-
-std::string Edit::Text() const {
-    std::string line = "edit " + PrintServer(server);
-    if (term) line += " term " + std::to_string(*term);
-    if (vote) line += " vote " + (*vote ? PrintServer(**vote) : "none");
-    return has_log ? line + " log " + PrintEntries(log) : line;
-}
 
 Status Edit::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
@@ -283,9 +250,7 @@ Status Edit::Do(Simulation& sim) const {
         return Refused(
             FormatText(_("{server} is running; pause or crash it first"), {{"server", name}}));
     }
-    if (!term.has_value() && !vote.has_value() && !has_log) {
-        return Refused(_("specify at least one of term, vote and log"));
-    }
+    if (LocalizedText why = WhyEditIsEmpty(*this); !why.empty()) return Refused(std::move(why));
     const std::optional<NodeId> voted = vote.value_or(std::nullopt);
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(voted));
     DiskState disk = Edited(target.disk().durable(), *this);
@@ -332,14 +297,14 @@ static void ReadInto(TokenReader& reader, const MessageField& field) {
 }
 
 static void ReadField(TokenReader& reader, const std::vector<MessageField>& fields,
-                      std::vector<bool>& said) {
+                      std::vector<bool>& given) {
     const std::size_t at = reader.Offset();
     std::vector<const char*> names;
     for (const MessageField& field : fields) names.push_back(field.name);
     const std::size_t which = reader.TakeOneOf(names, _("a field of this message, like term=4"));
     if (reader.failed()) return;
-    if (said.at(which)) reader.FailDuplicate(at, names.at(which));
-    said.at(which) = true;
+    if (given.at(which)) reader.FailDuplicate(at, names.at(which));
+    given.at(which) = true;
     if (!reader.TakeAdjacent('=')) {
         reader.FailExpected(_("= and a value directly after the name"));
     }
@@ -348,20 +313,27 @@ static void ReadField(TokenReader& reader, const std::vector<MessageField>& fiel
 
 void ReadFields(TokenReader& reader, Message& message, bool in_braces) {
     const std::vector<MessageField> fields = FieldsOf(message);
-    std::vector<bool> said(fields.size());
+    std::vector<bool> given(fields.size());
     while (!reader.failed() && !(in_braces ? reader.TakeSymbol("}") : reader.AtEnd()))
-        ReadField(reader, fields, said);
+        ReadField(reader, fields, given);
 }
 
-static Command ParseInject(TokenReader& reader) {
-    Inject inject;
-    Message& message = inject.message;
-    message.body = EmptyBody(ReadMessageType(reader));
-    message.from = ReadAnyServer(reader);
-    if (!reader.TakeSymbol("->")) reader.FailExpected(kAnArrow);
-    message.to = ReadServer(reader);
-    ReadFields(reader, message, false);
-    return inject;
+constexpr ArgumentType<Message> kMessageArg{
+    "TYPE FROM -> TO [FIELD=VALUE ...]",
+    [](TokenReader& reader, Message& message) {
+        message.body = EmptyBody(ReadMessageType(reader));
+        message.from = ReadAnyServer(reader);
+        if (!reader.TakeSymbol("->")) reader.FailExpected(kAnArrow);
+        message.to = ReadServer(reader);
+        ReadFields(reader, message, /*in_braces=*/false);
+    },
+    [](const Message& message) {
+        return std::string(NameOf(TypeOf(message))) + " " +
+               PrintLink(message.from, message.to, /*one_way=*/true) + PrintFields(message);
+    }};
+
+static Arguments InjectArguments(Inject& inject) {
+    return {Required(inject.message, kMessageArg)};
 }
 
 // Formats a field's value, or returns nullopt if it has its default value.
@@ -431,19 +403,14 @@ bool Inject::operator==(const Inject& other) const {
 constexpr CommandSpec kInjectCommand{
     .word = "inject",
     .category = CommandCategory::kManualControl,
-    .usage = "inject TYPE FROM -> TO [FIELD=VALUE ...]",
-    .sentence = _("Injects a handwritten message into a link."),
+    .summary = _("Injects a handwritten message into a link."),
     .example = "inject AppendEntries S3 -> S1 term=2 prev_index=1 prev_term=1 entries=[2:x=1]",
-    .parts = _("The sender need not be a server. The message is held until \"deliver\". Times are "
-               "in microseconds.\nOmitted fields are 0, false or empty, except done=true. The "
-               "fields besides term are:"),
-    .parse = &ParseInject,
+    .details =
+        _("The sender need not be a server. The message is held until \"deliver\". Times are "
+          "in microseconds.\nOmitted fields are 0, false or empty, except done=true. The "
+          "fields besides term are:"),
+    .forms = {Form<InjectArguments>()},
 };
-
-std::string Inject::Text() const {
-    return std::string("inject ") + NameOf(TypeOf(message)) + " " +
-           PrintLink(message.from, message.to, true) + PrintFields(message);
-}
 
 Status Inject::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(message.to));

@@ -20,7 +20,6 @@ struct TickServer {
     std::uint32_t count = 1;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const TickServer&) const = default;
 };
@@ -31,7 +30,6 @@ struct SetFixedTimeout {
     std::optional<Micros> length{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetFixedTimeout&) const = default;
 };
@@ -41,7 +39,6 @@ struct PersistNow {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const PersistNow&) const = default;
 };
@@ -52,7 +49,6 @@ struct ApplyNow {
     std::uint32_t count = 1;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const ApplyNow&) const = default;
 };
@@ -67,7 +63,6 @@ struct Edit {
     std::vector<Entry> log{};  // If `has_log`, replaces all entries after the snapshot.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Edit&) const = default;
 };
@@ -78,7 +73,6 @@ struct Inject {
     Message message{};  // The sender need not exist.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Inject& other) const;
 };

@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each message command.
+// Arguments, help and execution of each message command.
 
 #include "raft/sim/script/message_commands.h"
 
@@ -9,22 +9,37 @@
 #include "raft/sim/cluster/memory.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
 
 namespace {
 
-constexpr MsgId kMessageParts = _(
+constexpr MsgId kMessageDetails = _(
     "MSG is an id like #17, or a filter: TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or "
     "nothing.\nIf several messages match, the oldest is used, unless \"last\" or \"all\" follows.");
 
-constexpr MsgId kFilterParts =
+constexpr MsgId kFilterDetails =
     _("FILTER is TYPE, S1 -> S3, -> S3, S1 ->, TYPE S1 -> S3, or nothing for every message.");
 
-// Returns `word`, followed by a space and `rest` unless that is empty.
-std::string With(const char* word, const std::string& rest) {
-    return rest.empty() ? word : std::string(word) + " " + rest;
+// Both may be empty, and then match every message.
+constexpr ArgumentType<MessageSelector> kSelectorArg{
+    "[MSG]",
+    [](TokenReader& reader, MessageSelector& selector) { selector = ReadSelector(reader); },
+    PrintSelector};
+constexpr ArgumentType<MessageFilter> kFilterArg{
+    "[FILTER]", [](TokenReader& reader, MessageFilter& filter) { filter = ReadFilter(reader); },
+    PrintFilter};
+
+template <class Struct>
+Arguments SelectorArgument(Struct& command) {
+    return {Required(command.which, kSelectorArg)};
+}
+
+template <class Struct>
+Arguments FilterArgument(Struct& command) {
+    return {Required(command.filter, kFilterArg)};
 }
 
 Status SelectMessages(const Simulation& sim, const MessageSelector& which,
@@ -81,27 +96,21 @@ static Status DeliverAll(Simulation& sim, const MessageFilter& filter) {
     return TooManyEventsAtOnce();
 }
 
-static Command ParseDeliver(TokenReader& reader) {
-    if (!reader.TakeWord("request")) return ParseSingleArgument<Deliver>(reader);
-    const std::uint64_t request = ReadNumber(reader, _("the number of a client request"));
-    if (!reader.TakeWord("to")) reader.FailExpected(_("to S2"));
-    return DeliverRequest{request, ReadServer(reader)};
+static Arguments DeliverRequestArguments(DeliverRequest& deliver) {
+    return {Keyword("request"),
+            Required(deliver.request, kNumberArg).Expecting(_("the number of a client request")),
+            Required("to", deliver.to, kServerArg)};
 }
 
 constexpr CommandSpec kDeliverCommand{
     .word = "deliver",
     .category = CommandCategory::kMessages,
-    .usage = "deliver [MSG] | deliver request N to SERVER",
-    .sentence = _("Delivers a message now, even a held one. With \"set requests manual\", delivers "
-                  "client request N."),
+    .summary = _("Delivers a message now, even a held one. With \"set requests manual\", delivers "
+                 "client request N."),
     .example = "deliver #17",
-    .parts = kMessageParts,
-    .parse = &ParseDeliver,
+    .details = kMessageDetails,
+    .forms = {Form<SelectorArgument<Deliver>>(), Form<DeliverRequestArguments>()},
 };
-
-std::string Deliver::Text() const {
-    return With("deliver", PrintSelector(which));
-}
 
 Status Deliver::Do(Simulation& sim) const {
     const bool all = which.which == MessageSelector::Which::kAll;
@@ -110,10 +119,6 @@ Status Deliver::Do(Simulation& sim) const {
     if (all && !which.id.has_value()) return DeliverAll(sim, which.filter);
     for (const Network::Slot slot : slots) DeliverNow(sim, slot);
     return Status::Ok();
-}
-
-std::string DeliverRequest::Text() const {
-    return "deliver request " + std::to_string(request) + " to " + PrintServer(to);
 }
 
 Status DeliverRequest::Do(Simulation& sim) const {
@@ -125,16 +130,11 @@ Status DeliverRequest::Do(Simulation& sim) const {
 constexpr CommandSpec kDropCommand{
     .word = "drop",
     .category = CommandCategory::kMessages,
-    .usage = "drop [MSG]",
-    .sentence = _("Drops a message."),
+    .summary = _("Drops a message."),
     .example = "drop AppendEntries S1 -> S3 all",
-    .parts = kMessageParts,
-    .parse = &ParseSingleArgument<Drop>,
+    .details = kMessageDetails,
+    .forms = {Form<SelectorArgument<Drop>>()},
 };
-
-std::string Drop::Text() const {
-    return With("drop", PrintSelector(which));
-}
 
 Status Drop::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
@@ -153,16 +153,11 @@ Status Drop::Do(Simulation& sim) const {
 constexpr CommandSpec kDuplicateCommand{
     .word = "duplicate",
     .category = CommandCategory::kMessages,
-    .usage = "duplicate [MSG]",
-    .sentence = _("Duplicates a message."),
+    .summary = _("Duplicates a message."),
     .example = "duplicate #17",
-    .parts = kMessageParts,
-    .parse = &ParseSingleArgument<Duplicate>,
+    .details = kMessageDetails,
+    .forms = {Form<SelectorArgument<Duplicate>>()},
 };
-
-std::string Duplicate::Text() const {
-    return With("duplicate", PrintSelector(which));
-}
 
 Status Duplicate::Do(Simulation& sim) const {
     // Each `duplicate all` doubles the messages in flight.
@@ -189,24 +184,18 @@ Status Duplicate::Do(Simulation& sim) const {
 
 // ---- delay ----
 
-static Command ParseDelay(TokenReader& reader) {
-    MessageSelector which = ReadSelector(reader);
-    return Delay{which, ReadDuration(reader)};
+static Arguments DelayArguments(Delay& delay) {
+    return {Required(delay.which, kSelectorArg), Required(delay.by, kDurationArg)};
 }
 
 constexpr CommandSpec kDelayCommand{
     .word = "delay",
     .category = CommandCategory::kMessages,
-    .usage = "delay [MSG] DURATION",
-    .sentence = _("Delays a message by the given duration."),
+    .summary = _("Delays a message by the given duration."),
     .example = "delay S1 -> S3 50ms",
-    .parts = kMessageParts,
-    .parse = &ParseDelay,
+    .details = kMessageDetails,
+    .forms = {Form<DelayArguments>()},
 };
-
-std::string Delay::Text() const {
-    return With("delay", PrintSelector(which)) + " " + PrintDuration(by);
-}
 
 Status Delay::Do(Simulation& sim) const {
     std::vector<Network::Slot> slots;
@@ -224,16 +213,11 @@ Status Delay::Do(Simulation& sim) const {
 constexpr CommandSpec kHoldCommand{
     .word = "hold",
     .category = CommandCategory::kMessages,
-    .usage = "hold [FILTER]",
-    .sentence = _("Holds current and future messages that match a filter."),
+    .summary = _("Holds current and future messages that match a filter."),
     .example = "hold AppendEntries S1 -> S3",
-    .parts = kFilterParts,
-    .parse = &ParseSingleArgument<Hold>,
+    .details = kFilterDetails,
+    .forms = {Form<FilterArgument<Hold>>()},
 };
-
-std::string Hold::Text() const {
-    return With("hold", PrintFilter(filter));
-}
 
 Status Hold::Do(Simulation& sim) const {
     for (const Network::Slot slot : sim.network.Hold(filter)) {
@@ -247,16 +231,11 @@ Status Hold::Do(Simulation& sim) const {
 constexpr CommandSpec kReleaseCommand{
     .word = "release",
     .category = CommandCategory::kMessages,
-    .usage = "release [FILTER]",
-    .sentence = _("Releases every hold that the filter covers."),
+    .summary = _("Releases every hold that the filter covers."),
     .example = "release S1 -> S3",
-    .parts = kFilterParts,
-    .parse = &ParseSingleArgument<Release>,
+    .details = kFilterDetails,
+    .forms = {Form<FilterArgument<Release>>()},
 };
-
-std::string Release::Text() const {
-    return With("release", PrintFilter(filter));
-}
 
 Status Release::Do(Simulation& sim) const {
     const auto released = sim.network.Release(filter, sim.now);

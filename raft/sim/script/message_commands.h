@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/command_args.h"
@@ -17,7 +16,6 @@ struct Deliver {
     MessageSelector which{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Deliver&) const = default;
 };
@@ -28,7 +26,6 @@ struct DeliverRequest {
     NodeId to{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const DeliverRequest&) const = default;
 };
@@ -38,7 +35,6 @@ struct Drop {
     MessageSelector which{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Drop&) const = default;
 };
@@ -48,7 +44,6 @@ struct Duplicate {
     MessageSelector which{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Duplicate&) const = default;
 };
@@ -59,7 +54,6 @@ struct Delay {
     Micros by = 0;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Delay&) const = default;
 };
@@ -69,7 +63,6 @@ struct Hold {
     MessageFilter filter{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Hold&) const = default;
 };
@@ -79,7 +72,6 @@ struct Release {
     MessageFilter filter{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Release&) const = default;
 };

@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each protocol command.
+// Arguments, help and execution of each protocol command.
 
 #include "raft/sim/script/protocol_commands.h"
 
@@ -11,6 +11,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 
@@ -18,18 +19,9 @@ namespace raft::sim {
 
 namespace {
 
-constexpr MsgId kViaParts =
+constexpr MsgId kViaDetails =
     _("\"via S1\" sends the request to that server. The default is the leader with the highest "
       "term.");
-
-// "[via S1]", at the end of a line.
-std::optional<NodeId> ReadVia(TokenReader& reader) {
-    if (reader.TakeWord("via")) return ReadServer(reader);
-    if (!reader.AtEnd()) {
-        reader.FailExpected(_("via S1 or the end of the line"));
-    }
-    return std::nullopt;
-}
 
 // Sets `asked` to `via`, or else to the leader with the highest term. Fails if there is no such
 // server or it is down.
@@ -47,15 +39,10 @@ Status ResolveLeader(const Simulation& sim, const std::optional<NodeId>& via, No
 constexpr CommandSpec kTimeoutCommand{
     .word = "timeout",
     .category = CommandCategory::kProtocol,
-    .usage = "timeout SERVER",
-    .sentence = _("Makes a server's election timeout expire now."),
+    .summary = _("Makes a server's election timeout expire now."),
     .example = "timeout S2",
-    .parse = &ParseSingleArgument<FireTimeout>,
+    .forms = {Form<ServerArgument<FireTimeout>>()},
 };
-
-std::string FireTimeout::Text() const {
-    return "timeout " + PrintServer(server);
-}
 
 Status FireTimeout::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -75,15 +62,10 @@ Status FireTimeout::Do(Simulation& sim) const {
 constexpr CommandSpec kHeartbeatCommand{
     .word = "heartbeat",
     .category = CommandCategory::kProtocol,
-    .usage = "heartbeat SERVER",
-    .sentence = _("Makes a leader send heartbeats now."),
+    .summary = _("Makes a leader send heartbeats now."),
     .example = "heartbeat S1",
-    .parse = &ParseSingleArgument<SendHeartbeats>,
+    .forms = {Form<ServerArgument<SendHeartbeats>>()},
 };
-
-std::string SendHeartbeats::Text() const {
-    return "heartbeat " + PrintServer(server);
-}
 
 Status SendHeartbeats::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -101,9 +83,8 @@ Status SendHeartbeats::Do(Simulation& sim) const {
 // so that a rejection is reported immediately with its reason. An accepted request is then queued
 // like any other input.
 
-static Command ParseTransfer(TokenReader& reader) {
-    const NodeId target = ReadServer(reader);
-    return TransferLeadershipCommand{target, ReadVia(reader)};
+static Arguments TransferArguments(TransferLeadershipCommand& command) {
+    return {Required(command.target, kServerArg), Optional("via", command.via, kServerArg)};
 }
 
 // Returns why `node` rejects the transfer, or an empty text if it accepts.
@@ -135,16 +116,11 @@ static LocalizedText WhyNot(TransferReason reason, const Node& node, NodeId targ
 constexpr CommandSpec kTransferCommand{
     .word = "transfer",
     .category = CommandCategory::kProtocol,
-    .usage = "transfer SERVER [via SERVER]",
-    .sentence = _("Transfers leadership to a server."),
+    .summary = _("Transfers leadership to a server."),
     .example = "transfer S3",
-    .parts = kViaParts,
-    .parse = &ParseTransfer,
+    .details = kViaDetails,
+    .forms = {Form<TransferArguments>()},
 };
-
-std::string TransferLeadershipCommand::Text() const {
-    return "transfer " + PrintServer(target) + PrintOptionalServer("via", via);
-}
 
 Status TransferLeadershipCommand::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(target));
@@ -159,26 +135,19 @@ Status TransferLeadershipCommand::Do(Simulation& sim) const {
 
 // ---- snapshot ----
 
-static Command ParseSnapshot(TokenReader& reader) {
-    TakeSnapshot command{.server = ReadServer(reader)};
-    if (!reader.AtEnd()) command.index = ReadNumber(reader, _("an index or the end of the line"));
-    return command;
+static Arguments SnapshotArguments(TakeSnapshot& command) {
+    return {Required(command.server, kServerArg),
+            Optional(command.index, kIndexArg).Expecting(_("an index or the end of the line"))};
 }
 
 constexpr CommandSpec kSnapshotCommand{
     .word = "snapshot",
     .category = CommandCategory::kProtocol,
-    .usage = "snapshot SERVER [INDEX]",
-    .sentence = _("Takes a snapshot on a server and compacts its log."),
+    .summary = _("Takes a snapshot on a server and compacts its log."),
     .example = "snapshot S2 5",
-    .parts = _("The snapshot covers the entries up to INDEX (default: all applied entries)."),
-    .parse = &ParseSnapshot,
+    .details = _("The snapshot covers the entries up to INDEX (default: all applied entries)."),
+    .forms = {Form<SnapshotArguments>()},
 };
-
-std::string TakeSnapshot::Text() const {
-    const std::string line = "snapshot " + PrintServer(server);
-    return index ? line + " " + std::to_string(*index) : line;
-}
 
 Status TakeSnapshot::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckRunning(server));
@@ -219,34 +188,51 @@ Status TakeSnapshot::Do(Simulation& sim) const {
 
 // ---- add, promote, demote, remove, change ----
 
-static Command ParseAdd(TokenReader& reader) {
-    ChangeMembers command{.change = {.server = ReadServer(reader, ServerScope::kExistingOrNext)}};
-    if (reader.TakeWord("learner")) {
-        command.change.kind = ChangeKind::kAddLearner;
-    } else if (reader.TakeWord("now")) {
-        command.change.kind = ChangeKind::kAddNow;
-    } else if (!reader.AtEnd() && !EqualsIgnoreCase(reader.PeekWord(), "via")) {
-        reader.AddCompletion("via");
-        reader.FailExpected(_("learner, now, via S1 or the end of the line"));
-    }
-    command.via = ReadVia(reader);
-    return command;
+constexpr ArgumentType<NodeId> kJoiningServerArg{
+    "SERVER",
+    [](TokenReader& reader, NodeId& server) {
+        server = ReadServer(reader, ServerScope::kExistingOrNext);
+    },
+    [](const NodeId& server) { return PrintServer(server); }};
+
+constexpr ArgumentType<ChangeKind> kAddKindArg{
+    "[learner|now]",
+    [](TokenReader& reader, ChangeKind& kind) {
+        if (reader.TakeWord("learner")) {
+            kind = ChangeKind::kAddLearner;
+        } else if (reader.TakeWord("now")) {
+            kind = ChangeKind::kAddNow;
+        } else if (!reader.AtEnd() && !reader.NextIsWord("via")) {
+            reader.FailExpected(_("learner, now, via S1 or the end of the line"));
+        }
+    },
+    [](const ChangeKind& kind) {
+        if (kind == ChangeKind::kAddLearner) return std::string("learner");
+        return std::string(kind == ChangeKind::kAddNow ? "now" : "");
+    }};
+
+constexpr ArgumentType<std::vector<NodeId>> kNewVotersArg{
+    "{SERVER ...}",
+    [](TokenReader& reader, std::vector<NodeId>& voters) {
+        voters = ReadSet(reader, /*may_be_empty=*/false, ServerScope::kExistingOrNext);
+    },
+    [](const std::vector<NodeId>& voters) { return PrintSet(voters); }};
+
+static Arguments AddArguments(ChangeMembers& command) {
+    return {Required(command.change.server, kJoiningServerArg),
+            Required(command.change.kind, kAddKindArg), Optional("via", command.via, kServerArg)};
 }
 
 template <ChangeKind kChange>
-static Command ParseChangeOf(TokenReader& reader) {
-    ChangeMembers command{.change = {.kind = kChange, .server = ReadServer(reader)}};
-    command.via = ReadVia(reader);
-    return command;
+static Arguments ChangeOneMemberArguments(ChangeMembers& command) {
+    return {Fixed<kChange>(command.change.kind), Required(command.change.server, kServerArg),
+            Optional("via", command.via, kServerArg)};
 }
 
-static Command ParseChange(TokenReader& reader) {
-    ChangeMembers command{.change = {
-                              .kind = ChangeKind::kReplace,
-                          }};
-    command.change.voters = ReadSet(reader, false, ServerScope::kExistingOrNext);
-    command.via = ReadVia(reader);
-    return command;
+static Arguments ChangeArguments(ChangeMembers& command) {
+    return {Fixed<ChangeKind::kReplace>(command.change.kind),
+            Required(command.change.voters, kNewVotersArg),
+            Optional("via", command.via, kServerArg)};
 }
 
 // Returns why the server rejects the change, or an empty message if it accepts.
@@ -284,64 +270,49 @@ static MsgId ChangeRejectionText(ChangeVerdict verdict) {
 constexpr CommandSpec kAddCommand{
     .word = "add",
     .category = CommandCategory::kProtocol,
-    .usage = "add SERVER [learner|now] [via SERVER]",
-    .sentence = _("Adds a server as a learner, and promotes it to a voter once it has caught up."),
+    .summary = _("Adds a server as a learner, and promotes it to a voter once it has caught up."),
     .example = "add S6",
-    .parts = _("With \"learner\" it stays a learner. With \"now\" it becomes a voter without "
-               "catching up.\n\"via S1\" sends the request to that server. The default is the "
-               "leader with the highest term."),
-    .parse = &ParseAdd,
+    .details = _("With \"learner\" it stays a learner. With \"now\" it becomes a voter without "
+                 "catching up.\n\"via S1\" sends the request to that server. The default is the "
+                 "leader with the highest term."),
+    .forms = {Form<AddArguments>()},
 };
 
 constexpr CommandSpec kPromoteCommand{
     .word = "promote",
     .category = CommandCategory::kProtocol,
-    .usage = "promote SERVER [via SERVER]",
-    .sentence = _("Promotes a learner to a voter once it has caught up."),
+    .summary = _("Promotes a learner to a voter once it has caught up."),
     .example = "promote S6",
-    .parts = kViaParts,
-    .parse = &ParseChangeOf<ChangeKind::kPromote>,
+    .details = kViaDetails,
+    .forms = {Form<ChangeOneMemberArguments<ChangeKind::kPromote>>()},
 };
 
 constexpr CommandSpec kDemoteCommand{
     .word = "demote",
     .category = CommandCategory::kProtocol,
-    .usage = "demote SERVER [via SERVER]",
-    .sentence = _("Demotes a voter to a learner."),
+    .summary = _("Demotes a voter to a learner."),
     .example = "demote S6 via S1",
-    .parts = kViaParts,
-    .parse = &ParseChangeOf<ChangeKind::kDemote>,
+    .details = kViaDetails,
+    .forms = {Form<ChangeOneMemberArguments<ChangeKind::kDemote>>()},
 };
 
 constexpr CommandSpec kRemoveCommand{
     .word = "remove",
     .category = CommandCategory::kProtocol,
-    .usage = "remove SERVER [via SERVER]",
-    .sentence = _("Removes a server from the configuration."),
+    .summary = _("Removes a server from the configuration."),
     .example = "remove S2",
-    .parts = kViaParts,
-    .parse = &ParseChangeOf<ChangeKind::kRemove>,
+    .details = kViaDetails,
+    .forms = {Form<ChangeOneMemberArguments<ChangeKind::kRemove>>()},
 };
 
 constexpr CommandSpec kChangeCommand{
     .word = "change",
     .category = CommandCategory::kProtocol,
-    .usage = "change {SERVER ...} [via SERVER]",
-    .sentence = _("Changes the voters to the given set by joint consensus."),
+    .summary = _("Changes the voters to the given set by joint consensus."),
     .example = "change {S1 S4 S5}",
-    .parts = kViaParts,
-    .parse = &ParseChange,
+    .details = kViaDetails,
+    .forms = {Form<ChangeArguments>()},
 };
-
-std::string ChangeMembers::Text() const {
-    const bool replaces = change.kind == ChangeKind::kReplace;
-    const bool adds = change.kind == ChangeKind::kAddLearner || change.kind == ChangeKind::kAddNow;
-    std::string line = std::string(adds ? "add" : NameOf(change.kind)) + " " +
-                       (replaces ? PrintSet(change.voters) : PrintServer(change.server));
-    if (change.kind == ChangeKind::kAddLearner) line += " learner";
-    if (change.kind == ChangeKind::kAddNow) line += " now";
-    return line + PrintOptionalServer("via", via);
-}
 
 Status ChangeMembers::Do(Simulation& sim) const {
     // A joining server may be new, provided that it takes the next unused id.
@@ -377,7 +348,7 @@ Status ChangeMembers::Do(Simulation& sim) const {
 
 // ---- Bug injection ----
 
-constexpr MsgId kBugParts =
+constexpr MsgId kBugDetails =
     _("BUG: count-old-terms, vote-without-log-check, forget-vote, answer-before-disk,\n"
       "always-truncate, ignore-heartbeats, equal-timeouts, noop-as-heartbeat, switch-at-once,\n"
       "read-own-state, lease-without-drift-bound, change-before-commit, apply-when-appended,\n"
@@ -386,37 +357,36 @@ constexpr MsgId kBugParts =
       "refusal-restarts-timer, obey-old-leader, forget-term, overlapping-changes.\n"
       "\"help forget-term\" describes one bug, and names the real systems known to have it.");
 
-template <bool kEnabled>
-static Command ParseBug(TokenReader& reader) {
-    SetBug command{ReadBug(reader), kEnabled};
-    if (kEnabled && reader.TakeWord("on")) command.server = ReadServer(reader);
-    return command;
+constexpr ArgumentType<Bug> kBugArg{"BUG",
+                                    [](TokenReader& reader, Bug& bug) { bug = ReadBug(reader); },
+                                    [](const Bug& bug) { return std::string(BugName(bug)); }};
+
+static Arguments BreakArguments(SetBug& command) {
+    return {Fixed<true>(command.enabled), Required(command.bug, kBugArg),
+            Optional("on", command.server, kServerArg)};
+}
+
+static Arguments FixArguments(SetBug& command) {
+    return {Fixed<false>(command.enabled), Required(command.bug, kBugArg)};
 }
 
 constexpr CommandSpec kInjectBugCommand{
     .word = "break",
     .category = CommandCategory::kBugs,
-    .usage = "break BUG [on SERVER]",
-    .sentence = _("Injects a protocol bug into all servers or one, to show why a rule is needed."),
+    .summary = _("Injects a protocol bug into all servers or one, to show why a rule is needed."),
     .example = "break count-old-terms",
-    .parts = kBugParts,
-    .parse = &ParseBug<true>,
+    .details = kBugDetails,
+    .forms = {Form<BreakArguments>()},
 };
 
 constexpr CommandSpec kRemoveBugCommand{
     .word = "fix",
     .category = CommandCategory::kBugs,
-    .usage = "fix BUG",
-    .sentence = _("Removes an injected bug."),
+    .summary = _("Removes an injected bug."),
     .example = "fix count-old-terms",
-    .parts = kBugParts,
-    .parse = &ParseBug<false>,
+    .details = kBugDetails,
+    .forms = {Form<FixArguments>()},
 };
-
-std::string SetBug::Text() const {
-    return std::string(enabled ? "break " : "fix ") + BugName(bug) +
-           PrintOptionalServer("on", server);
-}
 
 Status SetBug::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <optional>
-#include <string>
 
 #include "raft/protocol/bugs.h"
 #include "raft/protocol/node.h"
@@ -15,7 +14,6 @@ struct FireTimeout {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const FireTimeout&) const = default;
 };
@@ -25,7 +23,6 @@ struct SendHeartbeats {
     NodeId server{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SendHeartbeats&) const = default;
 };
@@ -37,7 +34,6 @@ struct TransferLeadershipCommand {
     std::optional<NodeId> via{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const TransferLeadershipCommand&) const = default;
 };
@@ -49,7 +45,6 @@ struct TakeSnapshot {
     std::optional<Index> index{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const TakeSnapshot&) const = default;
 };
@@ -62,7 +57,6 @@ struct ChangeMembers {
     std::optional<NodeId> via{};
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const ChangeMembers&) const = default;
 };
@@ -75,7 +69,6 @@ struct SetBug {
     std::optional<NodeId> server{};  // Only if `enabled`.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetBug&) const = default;
 };

@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each setup command.
+// Arguments, help and execution of each setup command.
 
 #include "raft/sim/script/setup_commands.h"
 
@@ -13,6 +13,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -21,48 +22,33 @@ namespace raft::sim {
 
 // ---- cluster ----
 
-static Command ParseCluster(TokenReader& reader) {
-    ClusterShape shape;
-    const std::size_t at = reader.Offset();
-    shape.voters = ReadCount(reader, _("the number of voters"));
-    bool learners = false;
-    bool spare = false;
-    bool simple = false;
-    while (!reader.AtEnd()) {
-        if (reader.TakeOnce("learners", learners)) {
-            shape.learners = ReadCount(reader, _("the number of learners"), 0);
-        } else if (reader.TakeOnce("spare", spare)) {
-            shape.spare = ReadCount(reader, _("the number of spare servers"), 0);
-        } else if (!reader.TakeOnce("simple", simple)) {
-            reader.FailExpected(_("learners N, spare N, simple or the end of the line"));
-        }
-    }
-    if (shape.servers() > kServersMax) {
-        reader.Fail(at, FormatText(_("{servers} servers are too many; the maximum is {most}"),
-                                   {{"servers", shape.servers()}, {"most", kServersMax}}));
-    }
-    return MakeCluster{shape, simple};
+static LocalizedText WhyClusterIsTooLarge(const ClusterShape& shape) {
+    if (shape.servers() <= kServersMax) return {};
+    return FormatText(_("{servers} servers are too many; the maximum is {most}"),
+                      {{"servers", shape.servers()}, {"most", kServersMax}});
+}
+
+static Arguments ClusterArguments(MakeCluster& cluster) {
+    ClusterShape& shape = cluster.shape;
+    return {
+        Required(shape.voters, kCountArg).Named("VOTERS").Expecting(_("the number of voters")),
+        Optional("learners", shape.learners, kCountOrZeroArg)
+            .Expecting(_("the number of learners")),
+        Optional("spare", shape.spare, kCountOrZeroArg).Expecting(_("the number of spare servers")),
+        OptionalFlag("simple", cluster.simple), Validated<WhyClusterIsTooLarge>(shape)};
 }
 
 constexpr CommandSpec kClusterCommand{
     .word = "cluster",
     .category = CommandCategory::kSetUp,
-    .usage = "cluster VOTERS [learners N] [spare N] [simple]",
-    .sentence =
+    .summary =
         _("Creates a new cluster. Voters are numbered from S1, then learners, then spare servers."),
     .example = "cluster 5",
-    .parts = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
-               "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
-               "client-retry off, inflight 1."),
-    .parse = &ParseCluster,
+    .details = _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
+                 "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
+                 "client-retry off, inflight 1."),
+    .forms = {Form<ClusterArguments>()},
 };
-
-std::string MakeCluster::Text() const {
-    std::string line = "cluster " + std::to_string(shape.voters);
-    if (shape.learners > 0) line += " learners " + std::to_string(shape.learners);
-    if (shape.spare > 0) line += " spare " + std::to_string(shape.spare);
-    return simple ? line + " simple" : line;
-}
 
 Status MakeCluster::Do(Simulation& sim) const {
     if (shape.voters < 1) {
@@ -84,23 +70,18 @@ Status MakeCluster::Do(Simulation& sim) const {
 
 // ---- seed ----
 
-static Command ParseSeed(TokenReader& reader) {
-    return SetSeed{ReadNumber(reader, _("a seed (a whole number)"))};
+static Arguments SeedArguments(SetSeed& command) {
+    return {Required(command.seed, kNumberArg).Expecting(_("a seed (a whole number)"))};
 }
 
 constexpr CommandSpec kSeedCommand{
     .word = "seed",
     .category = CommandCategory::kSetUp,
-    .usage = "seed N",
-    .sentence = _("Sets the random seed."),
+    .summary = _("Sets the random seed."),
     .example = "seed 42",
-    .parts = _("After the first event, it applies only to the next cluster."),
-    .parse = &ParseSeed,
+    .details = _("After the first event, it applies only to the next cluster."),
+    .forms = {Form<SeedArguments>()},
 };
-
-std::string SetSeed::Text() const {
-    return "seed " + std::to_string(seed);
-}
 
 Status SetSeed::Do(Simulation& sim) const {
     sim.seed = seed;
@@ -285,7 +266,7 @@ void StoreOptionValue(ClusterOptions& options, SetOption value) {
     std::visit(Copy<true>{value, row.kind}, row.field(options));
 }
 
-Command ParseSet(TokenReader& reader) {
+static SetOption ReadOptionAndValue(TokenReader& reader) {
     const std::size_t at = reader.Offset();
     for (const OptionSpec& each : kOptions) reader.AddCompletion(each.name);
     const std::string name(reader.PeekWord());
@@ -311,18 +292,24 @@ Command ParseSet(TokenReader& reader) {
     return option;
 }
 
+constexpr ArgumentType<SetOption> kOptionAndValueArg{
+    "OPTION VALUE",
+    [](TokenReader& reader, SetOption& option) { option = ReadOptionAndValue(reader); },
+    [](const SetOption& option) {
+        return std::string(RowOf(option.name).name) + " " + PrintOptionValue(option);
+    }};
+
+static Arguments SetArguments(SetOption& option) {
+    return {Required(option, kOptionAndValueArg)};
+}
+
 constexpr CommandSpec kSetCommand{
     .word = "set",
     .category = CommandCategory::kSetUp,
-    .usage = "set OPTION VALUE",
-    .sentence = _("Sets an option. Most options can be changed at any time."),
+    .summary = _("Sets an option. Most options can be changed at any time."),
     .example = "set election-timeout 150ms..300ms",
-    .parse = &ParseSet,
+    .forms = {Form<SetArguments>()},
 };
-
-std::string SetOption::Text() const {
-    return std::string("set ") + RowOf(name).name + " " + PrintOptionValue(*this);
-}
 
 // Whether a session has been requested, or written into a log or snapshot by hand.
 static bool HasSessions(const Simulation& sim) {
@@ -375,7 +362,7 @@ Status SetOption::Do(Simulation& sim) const {
 
 // ---- like ----
 
-static Command ParseLike(TokenReader& reader) {
+UseProfile ReadProfile(TokenReader& reader) {
     if (const auto profile = FindProfile(reader.PeekWord())) {
         reader.TakeAnyWord();
         return UseProfile{*profile};
@@ -388,23 +375,27 @@ static Command ParseLike(TokenReader& reader) {
     return UseProfile{};
 }
 
+constexpr ArgumentType<UseProfile> kProfileArg{
+    "SYSTEM[-VERSION]", [](TokenReader& reader, UseProfile& like) { like = ReadProfile(reader); },
+    [](const UseProfile& like) { return std::string(Profiles()[like.profile].name); }};
+
+static Arguments LikeArguments(UseProfile& like) {
+    return {Required(like, kProfileArg)};
+}
+
 constexpr CommandSpec kLikeCommand{
     .word = "like",
     .category = CommandCategory::kSetUp,
-    .usage = "like SYSTEM[-VERSION]",
-    .sentence = _("Sets the options to match the measured behavior of a real system."),
+    .summary = _("Sets the options to match the measured behavior of a real system."),
     .example = "like nomad-1.11",
-    .parts = _("SYSTEM: vault, nomad, consul, seaweedfs, etcd, ovsdb, rabbitmq, mongodb or nats; "
-               "\"paper\" restores\nthe defaults. Without a version, it is the newest release "
-               "measured; the older ones are etcd-3.4,\novsdb-3.1, rabbitmq-4.2 and nats-2.9. Use "
-               "it after cluster.\n"
-               "\"help like etcd\" lists what a profile sets and omits."),
-    .parse = &ParseLike,
+    .details =
+        _("SYSTEM: vault, nomad, consul, seaweedfs, etcd, ovsdb, rabbitmq, mongodb or nats; "
+          "\"paper\" restores\nthe defaults. Without a version, it is the newest release "
+          "measured; the older ones are etcd-3.4,\novsdb-3.1, rabbitmq-4.2 and nats-2.9. Use "
+          "it after cluster.\n"
+          "\"help like etcd\" lists what a profile sets and omits."),
+    .forms = {Form<LikeArguments>()},
 };
-
-std::string UseProfile::Text() const {
-    return std::string("like ") + Profiles()[profile].name;
-}
 
 Status UseProfile::Do(Simulation& sim) const {
     sim.options = OptionsLike(profile, sim.options);
@@ -416,30 +407,16 @@ Status UseProfile::Do(Simulation& sim) const {
 
 // ---- given ----
 
-static Command ParseGiven(TokenReader& reader) {
-    SetInitialState given;
-    bool term = false, vote = false, log = false, commit = false, role = false, snapshot = false;
-    given.server = ReadServer(reader);
-    while (!reader.AtEnd()) {
-        if (reader.TakeOnce("term", term)) {
-            given.term = ReadNumber(reader, kATerm);
-        } else if (reader.TakeOnce("vote", vote)) {
-            if (!reader.TakeWord("none")) given.vote = ReadServer(reader);
-        } else if (reader.TakeOnce("log", log)) {
-            given.log = ReadEntries(reader);
-        } else if (reader.TakeOnce("commit", commit)) {
-            given.commit = ReadNumber(reader, kAnIndex);
-        } else if (reader.TakeOnce("role", role)) {
-            given.role = reader.TakeEnum<Role>();
-        } else if (reader.TakeOnce("snapshot", snapshot)) {
-            given.snapshot = ReadNumber(reader, kAnIndex);
-        } else {
-            reader.FailExpected(
-                _("term N, vote S1, vote none, log [...], commit N, snapshot N, role ROLE or the "
-                  "end of the line"));
-        }
-    }
-    return given;
+constexpr auto kRoleArg = EnumArg<Role>("ROLE");
+
+static Arguments GivenArguments(SetInitialState& given) {
+    return {Required(given.server, kServerArg),
+            Optional("term", given.term, kTermArg).AlwaysPrinted(),
+            Optional("vote", given.vote, kVoteArg).AlwaysPrinted(),
+            Optional("log", given.log, kEntriesArg).AlwaysPrinted(),
+            Optional("commit", given.commit, kIndexArg).Named("N").AlwaysPrinted(),
+            Optional("snapshot", given.snapshot, kIndexArg).Named("N"),
+            Optional("role", given.role, kRoleArg)};
 }
 
 // Returns why `given` is not a valid state, or an empty text if it is.
@@ -477,12 +454,9 @@ static LocalizedText ValidateInitialState(const GivenServer& given) {
 constexpr CommandSpec kGivenCommand{
     .word = "given",
     .category = CommandCategory::kSetUp,
-    .usage =
-        "given SERVER [term N] [vote S1|none] [log [ENTRY ...]] [commit N] [snapshot N] [role "
-        "ROLE]",
-    .sentence = _("Sets the initial state of a server, before the first event."),
+    .summary = _("Sets the initial state of a server, before the first event."),
     .example = "given S1 term 4 vote S1 log [1:x=1 2:x=2] commit 1",
-    .parts = _(
+    .details = _(
         "Fields, in any order: term N, vote S1|none, log [ENTRY ...] from index 1, commit N, "
         "snapshot N\n(the first N entries are committed and compacted), role "
         "follower|precandidate|candidate|leader.\nOmitted fields are 0, none or empty.\nENTRY: "
@@ -491,18 +465,8 @@ constexpr CommandSpec kGivenCommand{
         "S2}->{S2 S3}. 1:session@C1 registers C1's session; 1:x=1@C1/7 has serial number 7.\n"
         "If sessions can expire, a command also needs the index that registered its session: "
         "1:x=1@C1/7@2."),
-    .parse = &ParseGiven,
+    .forms = {Form<GivenArguments>()},
 };
-
-std::string SetInitialState::Text() const {
-    std::string line = "given " + PrintServer(server) + " term " + std::to_string(term);
-    line += " vote " + (vote ? PrintServer(*vote) : "none");
-    line += " log " + PrintEntries(log);
-    line += " commit " + std::to_string(commit);
-    if (snapshot > 0) line += " snapshot " + std::to_string(snapshot);
-    if (role == Role::kFollower) return line;
-    return line + " role " + NameOf(role);
-}
 
 Status SetInitialState::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));

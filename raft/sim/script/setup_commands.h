@@ -17,7 +17,6 @@ struct MakeCluster {
     bool simple = false;  // Start with `SimpleOptions()` instead of the default options.
 
     static constexpr CommandKind kKind = CommandKind::kNewCluster;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const MakeCluster&) const = default;
 };
@@ -28,7 +27,6 @@ struct SetSeed {
     std::uint64_t seed = 0;
 
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetSeed&) const = default;
 };
@@ -46,7 +44,6 @@ struct SetOption {
     bool on = false;
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetOption&) const = default;
 };
@@ -64,7 +61,6 @@ struct UseProfile {
     std::uint8_t profile = 0;  // Index into `Profiles()`; see `FindProfile`.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const UseProfile&) const = default;
 };
@@ -73,7 +69,6 @@ struct UseProfile {
 // the state is inconsistent (for example, terms decrease along the log).
 struct SetInitialState : GivenServer {
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const SetInitialState&) const = default;
 };

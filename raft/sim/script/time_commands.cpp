@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of each command that advances or schedules time.
+// Arguments, help and execution of each command that advances or schedules time.
 
 #include "raft/sim/script/time_commands.h"
 
@@ -8,6 +8,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/lesson_commands.h"
 
@@ -32,32 +33,24 @@ Status RollBackOnFailure(Simulation& sim, Simulation before) {
 
 // ---- run ----
 
-static Command ParseRun(TokenReader& reader) {
-    if (reader.TakeWord("until")) {
-        RunUntilHolds run;
-        run.condition = ReadCondition(reader);
-        if (reader.TakeWord("within")) run.within = ReadDuration(reader);
-        return run;
-    }
-    if (reader.AtEnd()) {
-        reader.FailExpected(_("a duration like 300ms, or until CONDITION"));
-    }
-    return RunFor{ReadDuration(reader)};
+static Arguments RunForArguments(RunFor& run) {
+    return {Required(run.length, kDurationArg)
+                .Expecting(_("a duration like 300ms, or until CONDITION"))};
+}
+
+static Arguments RunUntilArguments(RunUntilHolds& run) {
+    return {Required("until", run.condition, kConditionArg),
+            Optional("within", run.within, kDurationArg)};
 }
 
 constexpr CommandSpec kRunCommand{
     .word = "run",
     .category = CommandCategory::kTime,
-    .usage = "run DURATION | run until CONDITION [within DURATION]",
-    .sentence = _("Advances virtual time by a duration, or until a condition holds."),
+    .summary = _("Advances virtual time by a duration, or until a condition holds."),
     .example = "run until leader within 5s",
-    .parts = kConditionParts,
-    .parse = &ParseRun,
+    .details = kConditionDetails,
+    .forms = {Form<RunForArguments>(), Form<RunUntilArguments>()},
 };
-
-std::string RunFor::Text() const {
-    return "run " + PrintDuration(length);
-}
 
 Status RunFor::Do(Simulation& sim) const {
     if (length > kMaxDuration) return DurationTooLong();
@@ -68,12 +61,6 @@ Status RunFor::Do(Simulation& sim) const {
     Simulation before = sim.SaveState();
     sim.RunUntil(sim.now + length);
     return RollBackOnFailure(sim, std::move(before));
-}
-
-std::string RunUntilHolds::Text() const {
-    std::string line = "run until " + PrintCondition(condition);
-    if (within != RunUntilHolds{}.within) line += " within " + PrintDuration(within);
-    return line;
 }
 
 Status RunUntilHolds::Do(Simulation& sim) const {
@@ -104,8 +91,8 @@ Status RunUntilHolds::Do(Simulation& sim) const {
 
 // ---- step ----
 
-static Command ParseStep(TokenReader& reader) {
-    return ReadSteps<StepOnce>(reader);
+static Arguments StepArguments(StepOnce& step) {
+    return {Required(step.unit, kStepUnitArg), Optional(step.count, kCountArg)};
 }
 
 static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
@@ -147,17 +134,12 @@ static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
 constexpr CommandSpec kStepCommand{
     .word = "step",
     .category = CommandCategory::kTime,
-    .usage = "step [N] | step stage|message|role|commit|term|violation|bookmark [N]",
-    .sentence = _(
+    .summary = _(
         "Advances by one event, by N events, by one server stage, or to the next event of a kind."),
     .example = "step message",
-    .parts = kStepParts,
-    .parse = &ParseStep,
+    .details = kStepDetails,
+    .forms = {Form<StepArguments>()},
 };
-
-std::string StepOnce::Text() const {
-    return PrintSteps("step", unit, count);
-}
 
 Status StepOnce::Do(Simulation& sim) const {
     if (count > kStepsMax) return TooManySteps(kStepsMax);
@@ -174,15 +156,19 @@ Status StepOnce::Do(Simulation& sim) const {
 
 // ---- at ----
 
-static Command ParseAt(TokenReader& reader) {
-    At at;
-    at.time = ReadDuration(reader, 0, kScriptTimeMax);
-    const std::size_t where = reader.Offset();
-    const CommandSpec* const row = FindCommand(reader.PeekWord());
-    const MsgId why_not = row == nullptr ? MsgId() : WhyNotSchedulable(*row);
-    if (!why_not.empty()) reader.Fail(where, FormatText(why_not, {{"word", row->word}}));
-    at.command = ParseCommand(reader, true);
-    return at;
+constexpr ArgumentType<Command> kScheduledCommandArg{
+    "COMMAND",
+    [](TokenReader& reader, Command& command) {
+        const std::size_t at = reader.Offset();
+        const CommandSpec* const spec = FindCommand(reader.PeekWord());
+        const MsgId why_not = spec == nullptr ? MsgId() : WhyNotSchedulable(*spec);
+        if (!why_not.empty()) reader.Fail(at, FormatText(why_not, {{"word", spec->word}}));
+        command = ParseCommand(reader, /*scheduled=*/true);
+    },
+    [](const Command& command) { return Print(command); }};
+
+static Arguments AtArguments(At& at) {
+    return {Required(at.time, kTimeArg), Required(at.command, kScheduledCommandArg)};
 }
 
 // Returns true if `at` can schedule `command`. It must not advance time or reset the cluster.
@@ -195,17 +181,12 @@ static bool IsSchedulable(const Command& command) {
 constexpr CommandSpec kAtCommand{
     .word = "at",
     .category = CommandCategory::kTime,
-    .usage = "at TIME COMMAND",
-    .sentence = _("Schedules a command for a virtual time."),
+    .summary = _("Schedules a command for a virtual time."),
     .example = "at 250ms crash S3",
-    .parts = _("Any command can be scheduled, except cluster and those that move time or operate "
-               "on the history.\nThe \"at\" command itself does not advance time."),
-    .parse = &ParseAt,
+    .details = _("Any command can be scheduled, except cluster and those that move time or operate "
+                 "on the history.\nThe \"at\" command itself does not advance time."),
+    .forms = {Form<AtArguments>()},
 };
-
-std::string At::Text() const {
-    return "at " + PrintDuration(time) + " " + Print(command);
-}
 
 Status At::Do(Simulation& sim) const {
     if (time < sim.now) {
@@ -230,22 +211,17 @@ Status At::Do(Simulation& sim) const {
 
 // ---- cancel ----
 
-static Command ParseCancel(TokenReader& reader) {
-    return Cancel{ReadNumber(reader, _("the number of a scheduled command"))};
+static Arguments CancelArguments(Cancel& cancel) {
+    return {Required(cancel.number, kNumberArg).Expecting(_("the number of a scheduled command"))};
 }
 
 constexpr CommandSpec kCancelCommand{
     .word = "cancel",
     .category = CommandCategory::kTime,
-    .usage = "cancel N",
-    .sentence = _("Cancels the Nth command that was scheduled with \"at\"."),
+    .summary = _("Cancels the Nth command that was scheduled with \"at\"."),
     .example = "cancel 1",
-    .parse = &ParseCancel,
+    .forms = {Form<CancelArguments>()},
 };
-
-std::string Cancel::Text() const {
-    return "cancel " + std::to_string(number);
-}
 
 Status Cancel::Do(Simulation& sim) const {
     const auto is_meant = [&](const ScheduledCommand& s) { return s.number == number; };

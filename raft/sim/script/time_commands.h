@@ -5,7 +5,6 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
 
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/command_args.h"
@@ -18,7 +17,6 @@ struct RunFor {
     Micros length = 0;
 
     static constexpr CommandKind kKind = CommandKind::kTime;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const RunFor&) const = default;
 };
@@ -30,7 +28,6 @@ struct RunUntilHolds {
     Micros within = 60 * kSecond;
 
     static constexpr CommandKind kKind = CommandKind::kTime;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const RunUntilHolds&) const = default;
 };
@@ -41,7 +38,6 @@ struct StepOnce {
     std::uint32_t count = 1;
 
     static constexpr CommandKind kKind = CommandKind::kTime;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const StepOnce&) const = default;
 };
@@ -54,7 +50,6 @@ struct At {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const At&) const = default;
 };
@@ -64,7 +59,6 @@ struct Cancel {
     std::uint64_t number = 0;
 
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Cancel&) const = default;
 };

@@ -72,7 +72,13 @@ void TokenReader::FailExpected(const LocalizedText& what, const LocalizedText& h
             found = FormatText(kQuoted, {{"what", "#" + std::string(TakeMessageId())}});
         }
     }
-    Fail(at, FormatText(kExpected, {{"what", what}, {"found", found}, {"hint", hint}}));
+    const LocalizedText expected = !expected_.empty() && at == expected_at_ ? expected_ : what;
+    Fail(at, FormatText(kExpected, {{"what", expected}, {"found", found}, {"hint", hint}}));
+}
+
+void TokenReader::Expect(const MsgId& what) {
+    expected_ = what;
+    expected_at_ = Offset();
 }
 
 void TokenReader::FailDuplicate(std::size_t at, std::string_view word) {
@@ -112,20 +118,24 @@ void TokenReader::AddCompletion(std::string word) {
     if (!there) completions_->push_back(std::move(word));
 }
 
-bool TokenReader::TakeWord(std::string_view word) {
+bool TokenReader::NextIsWord(std::string_view word) {
     if (word.find(' ') == std::string_view::npos) AddCompletion(std::string(word));
     const std::string_view next = PeekWord();
-    if (next.empty() || !EqualsIgnoreCase(next, word)) return false;
-    at_ += next.size();
+    return !next.empty() && EqualsIgnoreCase(next, word);
+}
+
+bool TokenReader::TakeWord(std::string_view word) {
+    if (!NextIsWord(word)) return false;
+    at_ += word.size();
     return true;
 }
 
-bool TokenReader::TakeOnce(std::string_view word, bool& said) {
+bool TokenReader::TakeOnce(std::string_view word, bool& given) {
     const std::size_t at = Offset();
-    if (said && NextIs(kCursor)) return false;
+    if (given && NextIs(kCursor)) return false;
     if (!TakeWord(word)) return false;
-    if (said) FailDuplicate(at, word);
-    said = true;
+    if (given) FailDuplicate(at, word);
+    given = true;
     return true;
 }
 
@@ -399,6 +409,10 @@ std::string ValidateName(TokenReader& reader, std::string title, std::size_t at)
 
 }  // namespace
 
+bool BeginsWithDigit(std::string_view word) {
+    return !word.empty() && IsDigit(word.front());
+}
+
 std::uint64_t ReadNumber(TokenReader& reader, const MsgId& what, std::uint64_t max) {
     const std::size_t at = reader.Offset();
     const std::string_view word = reader.PeekWord();
@@ -421,10 +435,6 @@ std::uint32_t ReadCount(TokenReader& reader, const MsgId& what, std::uint32_t mi
                                    {{"count", count}, {"least", min}}));
     }
     return count;
-}
-
-std::uint32_t ReadCountOrOne(TokenReader& reader) {
-    return reader.AtEnd() ? 1 : ReadCount(reader, kANumber);
 }
 
 std::int64_t ReadSignedInteger(TokenReader& reader) {
@@ -570,10 +580,10 @@ bool NextIsServer(TokenReader& reader) {
     return !DigitsIn(reader.PeekWord(), 'S').empty();
 }
 
-NodeId ReadServer(TokenReader& reader, ServerScope may) {
+NodeId ReadServer(TokenReader& reader, ServerScope scope) {
     OfferServers(reader);
     const std::uint32_t next = reader.names().servers + 1;
-    const bool grows = may == ServerScope::kExistingOrNext && next <= kServersMax;
+    const bool grows = scope == ServerScope::kExistingOrNext && next <= kServersMax;
     if (grows) reader.AddCompletion(PrintServer(NodeId{next}));
     const std::size_t at = reader.Offset();
     const std::string_view digits = DigitsIn(reader.PeekWord(), 'S');
@@ -642,7 +652,7 @@ ClientId ReadClient(TokenReader& reader) {
     return ClientId{number};
 }
 
-std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty, ServerScope may) {
+std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty, ServerScope scope) {
     if (!reader.TakeSymbol("{")) {
         reader.FailExpected(_("a set of servers like {S1 S2}"));
         return {};
@@ -654,7 +664,7 @@ std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty, ServerScope 
         }
         const std::size_t at = reader.Offset();
         if (reader.AtEnd()) reader.FailExpected(_("}"));
-        const NodeId id = ReadServer(reader, may);
+        const NodeId id = ReadServer(reader, scope);
         if (IsIn(set, id)) {
             reader.Fail(at, About(id, _("{server} is already in this set")));
         }
@@ -840,8 +850,8 @@ std::string ReadProperty(TokenReader& reader) {
     const std::string text = reader.TakeText(_("the name of a property"));
     for (std::size_t language = 0; language < Languages().size(); ++language) {
         for (std::size_t i = 0; i < kProperties; ++i) {
-            const MsgId said = NamesOf(static_cast<Property>(i));
-            if (EqualsIgnoreCase(said.In(static_cast<Language>(language)), text))
+            const MsgId name = NamesOf(static_cast<Property>(i));
+            if (EqualsIgnoreCase(name.In(static_cast<Language>(language)), text))
                 return names.at(i);
         }
     }
@@ -1027,21 +1037,21 @@ static std::pair<Index, Index> ReadIndexRange(TokenReader& reader) {
     return reader.failed() ? std::pair<Index, Index>() : range;
 }
 
-ScreenTargets ReadObjectRefs(TokenReader& reader) {
-    ScreenTargets things;
-    while (NextIsServer(reader)) things.servers.push_back(ReadServer(reader));
-    if (!things.servers.empty()) return things;
+ScreenTargets ReadScreenTargets(TokenReader& reader) {
+    ScreenTargets targets;
+    while (NextIsServer(reader)) targets.servers.push_back(ReadServer(reader));
+    if (!targets.servers.empty()) return targets;
     while (reader.TakeWord("log")) {
         const NodeId server = ReadServer(reader);
         const auto [first, last] = ReadIndexRange(reader);
-        for (Index i = 0; i <= last - first; ++i) things.entries.push_back({server, first + i});
+        for (Index i = 0; i <= last - first; ++i) targets.entries.push_back({server, first + i});
     }
-    if (!things.entries.empty()) return things;
+    if (!targets.entries.empty()) return targets;
     if (const auto type = TakeMessageType(reader)) {
-        things.messages = ReadFilter(reader);
-        things.messages->type = type;
+        targets.messages = ReadFilter(reader);
+        targets.messages->type = type;
     }
-    return things;
+    return targets;
 }
 
 LocalizedText ReadLocalizedText(TokenReader& reader) {

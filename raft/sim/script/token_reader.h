@@ -53,6 +53,9 @@ class TokenReader {
               SyntaxError::Code code = SyntaxError::Code::kSyntax);
     // Fails with "expected WHAT, found ..." about the next token, followed verbatim by `hint`.
     void FailExpected(const LocalizedText& what, const LocalizedText& hint = {});
+    // Makes `FailExpected` say `what` if it fails at the next token. An empty message restores the
+    // default.
+    void Expect(const MsgId& what);
     void FailDuplicate(std::size_t at, std::string_view word);
     [[nodiscard]] const std::optional<Error>& error() const { return error_; }
     [[nodiscard]] bool failed() const { return error_.has_value(); }
@@ -66,12 +69,14 @@ class TokenReader {
     // Returns the next word without consuming it; empty if the next token is not a word.
     [[nodiscard]] std::string_view PeekWord();
     [[nodiscard]] bool NextIs(char sign);
+    // Ignores case, and offers `word` as a completion.
+    [[nodiscard]] bool NextIsWord(std::string_view word);
 
     // ---- Consuming; on a mismatch these return false or empty and consume nothing ----
 
     bool TakeWord(std::string_view word);  // Ignores case.
-    // Like `TakeWord`, for a keyword that may occur once. Sets `said`; fails if it was set.
-    bool TakeOnce(std::string_view word, bool& said);
+    // Like `TakeWord`, for a keyword that may occur once. Sets `given`; fails if it was set.
+    bool TakeOnce(std::string_view word, bool& given);
     std::string_view TakeAnyWord();
     bool TakeSymbol(std::string_view sign);  // For example "->", "{" or "=".
     // Consumes `sign` only if it directly follows the previous token, without whitespace.
@@ -111,6 +116,8 @@ class TokenReader {
     ParseContext names_;
     std::size_t at_ = 0;
     std::optional<Error> error_{};
+    MsgId expected_{};  // Set by `Expect`, for the token at `expected_at_`.
+    std::size_t expected_at_ = 0;
     std::vector<std::string>* completions_ = nullptr;
 };
 
@@ -151,11 +158,10 @@ inline constexpr MsgId kAnArrow = _("-> after the sender");
 
 // ---- Numbers ----
 
+[[nodiscard]] bool BeginsWithDigit(std::string_view word);
 std::uint64_t ReadNumber(TokenReader& reader, const MsgId& what, std::uint64_t max = kNumberMax);
 // Reads an integer in [min, kCountMax].
 std::uint32_t ReadCount(TokenReader& reader, const MsgId& what, std::uint32_t min = 1);
-// Like `ReadCount`, but returns 1 at the end of the line.
-std::uint32_t ReadCountOrOne(TokenReader& reader);
 // Reads an integer that may be negative.
 std::int64_t ReadSignedInteger(TokenReader& reader);
 // Reads "250us", "12.5ms", "2s" or "0".
@@ -185,7 +191,7 @@ enum class ServerScope : std::uint8_t {
     kExistingOnly,
     kExistingOrNext,  // Also the next unused id, which is then valid for the rest of the line.
 };
-NodeId ReadServer(TokenReader& reader, ServerScope may = ServerScope::kExistingOnly);
+NodeId ReadServer(TokenReader& reader, ServerScope scope = ServerScope::kExistingOnly);
 // Accepts any server id, because the sender of an injected message need not exist.
 NodeId ReadAnyServer(TokenReader& reader);
 // Two distinct servers: "S1 S2" or "S1 -> S2".
@@ -198,7 +204,7 @@ ServerPair ReadPair(TokenReader& reader, bool arrow_allowed);
 ClientId ReadClient(TokenReader& reader);
 // Reads "{S1 S2}" and returns the ids in ascending order. A duplicate is an error.
 std::vector<NodeId> ReadSet(TokenReader& reader, bool may_be_empty = false,
-                            ServerScope may = ServerScope::kExistingOnly);
+                            ServerScope scope = ServerScope::kExistingOnly);
 // Reads "{S1 S2}", with learners "{S1 S2}+{S3}", or joint "{S1 S2}->{S2 S3}" (old, then new).
 Configuration ReadConfiguration(TokenReader& reader, bool may_be_empty = false);
 
@@ -227,7 +233,7 @@ MessageSelector ReadSelector(TokenReader& reader);
 Condition ReadCondition(TokenReader& reader);
 // Reads references to servers ("S1 S3"), entries ("log S1 2 log S2 2") or messages ("AppendEntries
 // S1 -> S3"). Returns an empty value, without failing, if there are none.
-ScreenTargets ReadObjectRefs(TokenReader& reader);
+ScreenTargets ReadScreenTargets(TokenReader& reader);
 // Reads an English text and its optional translations: "a text" zh "the same in Chinese".
 LocalizedText ReadLocalizedText(TokenReader& reader);
 

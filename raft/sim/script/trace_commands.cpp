@@ -1,4 +1,4 @@
-// Parser, help entry, formatting and execution of the commands that replay an imported trace.
+// Arguments, help and execution of the commands that replay an imported trace.
 #include "raft/sim/script/trace_commands.h"
 
 #include <algorithm>
@@ -11,6 +11,7 @@
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
@@ -56,42 +57,40 @@ static Micros ReadWallClock(TokenReader& reader) {
     return time;
 }
 
-static Command ParseRecorded(TokenReader& reader) {
-    BeginTrace begin{.logs = reader.TakeWord("logs")};
-    begin.messages = reader.TakeWord("messages");
-    begin.unchecked = reader.TakeWord("unchecked");
-    begin.incomplete = reader.TakeWord("incomplete");
-    if (reader.TakeWord("start")) begin.start = ReadWallClock(reader);
-    while (!reader.AtEnd()) begin.names.push_back(reader.TakeText(_("a server's name in quotes")));
-    return begin;
+constexpr ArgumentType<Micros> kWallClockArg{
+    "\"DATE-AND-TIME\"", [](TokenReader& reader, Micros& time) { time = ReadWallClock(reader); },
+    [](const Micros& time) { return PrintText(PrintWallClock(time)); }};
+
+constexpr ArgumentType<std::vector<std::string>> kServerNamesArg{
+    "\"NAME\"...",
+    [](TokenReader& reader, std::vector<std::string>& names) {
+        while (!reader.AtEnd()) names.push_back(reader.TakeText(_("a server's name in quotes")));
+    },
+    [](const std::vector<std::string>& names) { return PrintEach(names, PrintText); }};
+
+static Arguments RecordedArguments(BeginTrace& trace) {
+    return {OptionalFlag("logs", trace.logs),
+            OptionalFlag("messages", trace.messages),
+            OptionalFlag("unchecked", trace.unchecked),
+            OptionalFlag("incomplete", trace.incomplete),
+            Optional("start", trace.start, kWallClockArg),
+            Optional(trace.names, kServerNamesArg)};
 }
 
 constexpr CommandSpec kRecordedCommand{
     .word = "recorded",
     .category = CommandCategory::kSetUp,
-    .usage =
-        "recorded [logs] [messages] [unchecked] [incomplete] [start \"DATE-AND-TIME\"] "
-        "[\"NAME\"...]",
-    .sentence = _("Marks this script as an imported trace of a real cluster, as written by "
-                  "raftarium explain."),
+    .summary = _("Marks this script as an imported trace of a real cluster, as written by "
+                 "raftarium explain."),
     .example = "recorded \"db1\" \"db2\" \"db3\"",
-    .parts = _("Nothing is simulated; only \"seen\" lines take effect. With \"logs\", entries and "
-               "commits are known too.\n\"start\" gives the wall-clock time of time 0, like "
-               "\"2026-12-23T05:49:51.210\", for the axes of figures.\nWith \"messages\", "
-               "all messages are known. With \"unchecked\", the trace brings its own verdict.\n"
-               "With \"incomplete\", some of its lines were left out."),
-    .parse = &ParseRecorded,
+    .details =
+        _("Nothing is simulated; only \"seen\" lines take effect. With \"logs\", entries and "
+          "commits are known too.\n\"start\" gives the wall-clock time of time 0, like "
+          "\"2026-12-23T05:49:51.210\", for the axes of figures.\nWith \"messages\", "
+          "all messages are known. With \"unchecked\", the trace brings its own verdict.\n"
+          "With \"incomplete\", some of its lines were left out."),
+    .forms = {Form<RecordedArguments>()},
 };
-
-std::string BeginTrace::Text() const {
-    std::string line = logs ? "recorded logs" : "recorded";
-    if (messages) line += " messages";
-    if (unchecked) line += " unchecked";
-    if (incomplete) line += " incomplete";
-    if (start) line += " start " + PrintText(PrintWallClock(*start));
-    for (const std::string& name : names) line += " " + PrintText(name);
-    return line;
-}
 
 Status BeginTrace::Do(Simulation& sim) const {
     if (sim.begun || sim.now > 0 || !sim.scheduled.empty() || !sim.givens.empty()) {
@@ -124,6 +123,14 @@ static Observation::Sent ReadSeenSent(TokenReader& reader, NodeId from) {
     return sent;
 }
 
+static std::string PrintSeenSent(const Observation::Sent& sent) {
+    std::string text = std::string(NameOf(sent.type)) + " " + PrintServer(sent.to) + " " +
+                       PrintDuration(sent.takes);
+    if (sent.whole) text += " {" + PrintFields(sent.whole->message).erase(0, 1) + "}";
+    if (sent.lost) text += " lost";
+    return sent.raw.empty() ? text : text + " as " + PrintText(sent.raw);
+}
+
 static Property ReadViolatedProperty(TokenReader& reader) {
     constexpr MsgId kWanted = _("a property like \"Election Safety\"");
     const std::size_t at = reader.Offset();
@@ -135,72 +142,100 @@ static Property ReadViolatedProperty(TokenReader& reader) {
     return {};
 }
 
-static Command ParseSeen(TokenReader& reader) {
-    Observation seen{.server = ReadServer(reader)};
-    seen.state = reader.TakeOptionalEnum<ObservedServerState>();
-    if (reader.TakeWord("term")) seen.term = ReadNumber(reader, kATerm);
-    if (reader.TakeWord("vote"))
-        seen.vote = reader.TakeWord("none") ? NodeId{} : ReadServer(reader);
-    if (reader.TakeWord("log")) {
+constexpr ArgumentType<std::optional<ObservedServerState>> kSeenStateArg{
+    "[STATE]",
+    [](TokenReader& reader, std::optional<ObservedServerState>& state) {
+        state = reader.TakeOptionalEnum<ObservedServerState>();
+    },
+    [](const std::optional<ObservedServerState>& state) {
+        return std::string(state ? NameOf(*state) : "");
+    }};
+
+constexpr ArgumentType<NodeId> kSeenVoteArg{
+    "SERVER|none",
+    [](TokenReader& reader, NodeId& vote) {
+        if (!reader.TakeWord("none")) vote = ReadServer(reader);
+    },
+    [](const NodeId& vote) { return vote == NodeId{} ? "none" : PrintServer(vote); }};
+
+constexpr ArgumentType<Observation> kSeenLogArg{
+    "INDEX [ENTRY ...]",
+    [](TokenReader& reader, Observation& seen) {
         seen.first = ReadCount(reader, kAnIndex);
         seen.entries = ReadEntries(reader);
-    }
-    if (reader.TakeWord("commit")) seen.commit = ReadNumber(reader, kAnIndex);
-    if (reader.TakeWord("applied")) seen.applied = ReadNumber(reader, kAnIndex);
-    if (reader.TakeWord("reaches")) seen.reaches = ReadSet(reader, /*may_be_empty=*/true);
-    while (reader.TakeWord("sends")) seen.sent.push_back(ReadSeenSent(reader, seen.server));
-    const bool has_cause = reader.TakeWord("because");
-    seen.because_delivery = has_cause && reader.TakeWord("delivery");
-    if (has_cause && !seen.because_delivery) {
+    },
+    [](const Observation& seen) {
+        return seen.first == 0 ? "" : std::to_string(seen.first) + " " + PrintEntries(seen.entries);
+    }};
+
+constexpr ArgumentType<std::vector<NodeId>> kReachedArg{
+    "{SERVER ...}",
+    [](TokenReader& reader, std::vector<NodeId>& servers) {
+        servers = ReadSet(reader, /*may_be_empty=*/true);
+    },
+    [](const std::vector<NodeId>& servers) { return PrintSet(servers); }};
+
+// Each further message repeats the keyword.
+constexpr ArgumentType<Observation> kSendsArg{
+    "TYPE SERVER TIME ...",
+    [](TokenReader& reader, Observation& seen) {
+        do {
+            seen.sent.push_back(ReadSeenSent(reader, seen.server));
+        } while (reader.TakeWord("sends"));
+    },
+    [](const Observation& seen) {
+        std::string text;
+        for (const Observation::Sent& sent : seen.sent)
+            text += (text.empty() ? "" : " sends ") + PrintSeenSent(sent);
+        return text;
+    }};
+
+constexpr ArgumentType<Observation> kBecauseArg{
+    "N|delivery",
+    [](TokenReader& reader, Observation& seen) {
+        seen.because_delivery = reader.TakeWord("delivery");
+        if (seen.because_delivery) return;
         seen.because =
             static_cast<std::uint32_t>(ReadNumber(reader, kANumber, Observation::kBecauseMax));
-    }
-    if (reader.TakeWord("violates")) seen.violates = ReadViolatedProperty(reader);
-    seen.fails = reader.TakeWord("fails");
-    if (!reader.AtEnd()) seen.text = ReadLocalizedText(reader);
-    return seen;
+    },
+    [](const Observation& seen) {
+        return seen.because_delivery ? "delivery" : std::to_string(seen.because);
+    }};
+
+constexpr ArgumentType<Property> kPropertyArg{
+    "\"PROPERTY\"",
+    [](TokenReader& reader, Property& property) { property = ReadViolatedProperty(reader); },
+    [](const Property& property) { return PrintText(NameOf(property)); }};
+
+static Arguments SeenArguments(Observation& seen) {
+    return {Required(seen.server, kServerArg),
+            Required(seen.state, kSeenStateArg),
+            Optional("term", seen.term, kTermArg),
+            Optional("vote", seen.vote, kSeenVoteArg),
+            Optional("log", seen, kSeenLogArg),
+            Optional("commit", seen.commit, kIndexArg),
+            Optional("applied", seen.applied, kIndexArg),
+            Optional("reaches", seen.reaches, kReachedArg),
+            Optional("sends", seen, kSendsArg),
+            Optional("because", seen, kBecauseArg),
+            Optional("violates", seen.violates, kPropertyArg),
+            OptionalFlag("fails", seen.fails),
+            Optional(seen.text, kLocalizedArg)};
 }
 
 constexpr CommandSpec kSeenCommand{
     .word = "seen",
     .category = CommandCategory::kSetUp,
-    .usage = "seen S1 [STATE] [term N] [vote S2|none] [log INDEX [ENTRIES]] [commit N] \"TEXT\"",
-    .sentence = _("In an imported trace, records what a server logged at this time."),
+    .summary = _("In an imported trace, records what a server logged at this time."),
     .example = "seen S1 leader term 4 \"S1 won (db1.log:412).\"",
-    .parts =
+    .details =
         _("STATE: follower, precandidate, candidate, leader, down, up, paused, unknown, cut, "
-          "healed.\nTerm 0 means unknown. The text may be preceded by \"sends TYPE S2 TIME\", for "
-          "a message with that\nlatency, and by \"because N\", for a cause N such lines earlier. "
-          "The message's fields may follow\nTIME, as in inject: {term=2 granted=true}, and then "
-          "\"lost\" and "
-          "as \"RAW FIELDS\".\nOther parts, in this order: applied N, reaches {S2 S3}, sends, "
-          "because N or because delivery,\nviolates \"PROPERTY\", fails. Without a text, the "
-          "line is not shown as an event."),
-    .parse = &ParseSeen,
+          "healed.\nTerm 0 means unknown. \"sends\" records a message with the latency TIME, and "
+          "may be repeated. The\nmessage's fields may follow TIME, as in inject: {term=2 "
+          "granted=true}, and then \"lost\" and\nas \"RAW FIELDS\". \"because N\" names a cause N "
+          "such lines earlier. Without a text, the line is not\nshown as an event."),
+    .forms = {Form<SeenArguments>()},
 };
-
-std::string Observation::Text() const {
-    std::string line = "seen " + PrintServer(server);
-    if (state) line.append(" ").append(NameOf(*state));
-    if (term) line += " term " + std::to_string(*term);
-    line += vote == NodeId{} ? " vote none" : PrintOptionalServer("vote", vote);
-    if (first > 0) line += " log " + std::to_string(first) + " " + PrintEntries(entries);
-    if (commit) line += " commit " + std::to_string(*commit);
-    if (applied) line += " applied " + std::to_string(*applied);
-    if (reaches) line += " reaches " + PrintSet(*reaches);
-    for (const Sent& one : sent) {
-        line += " sends" + PrintOptionalServer(NameOf(one.type), one.to) + " " +
-                PrintDuration(one.takes);
-        if (one.whole) line += " {" + PrintFields(one.whole->message).erase(0, 1) + "}";
-        if (one.lost) line += " lost";
-        if (!one.raw.empty()) line += " as " + PrintText(one.raw);
-    }
-    if (because > 0) line += " because " + std::to_string(because);
-    if (because_delivery) line += " because delivery";
-    if (violates) line += " violates " + PrintText(NameOf(*violates));
-    if (fails) line += " fails";
-    return text.empty() ? line : line + " " + PrintPhrase(text);
-}
 
 static GivenState StateAfter(const Observation& seen, const Node& node) {
     GivenState state{{{seen.term.value_or(node.current_term()), seen.vote}, node.log()},

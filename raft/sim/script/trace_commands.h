@@ -28,7 +28,6 @@ struct BeginTrace {
     bool unchecked = false;   // Only `seen ... violates` reports a violation.
     bool incomplete = false;  // Some lines of the trace were left out.
 
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const BeginTrace&) const = default;
 };
@@ -70,7 +69,6 @@ struct Observation {
     bool fails = false;  // A failure that is not the violation of a safety property.
     LocalizedText text{};
 
-    [[nodiscard]] std::string Text() const;
     Status Do(Simulation& sim) const;
     bool operator==(const Observation&) const = default;
 };

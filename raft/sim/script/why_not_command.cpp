@@ -3,8 +3,7 @@
 #include "raft/sim/script/why_not_command.h"
 
 #include "raft/base/check.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/script/token_reader.h"
+#include "raft/sim/script/argument_types.h"
 
 namespace raft::sim {
 
@@ -38,25 +37,33 @@ Goal ReadGoal(TokenReader& reader) {
     return goal;
 }
 
-std::string AskWhyNot::Text() const {
-    const std::string head = "why not " + PrintServer(goal.server);
+static std::string PrintGoal(const Goal& goal) {
+    const std::string server = PrintServer(goal.server);
     switch (goal.kind) {
         case Goal::Kind::kLeader:
-            return goal.server == NodeId{} ? "why not leader" : head + " leader";
+            return goal.server == NodeId{} ? "leader" : server + " leader";
         case Goal::Kind::kStable:
-            return "why not stable";
+            return "stable";
         case Goal::Kind::kCommit:
-            return head + " commit " + std::to_string(goal.index);
+            return server + " commit " + std::to_string(goal.index);
         case Goal::Kind::kApplied:
-            return head + " applied " + std::to_string(goal.index);
+            return server + " applied " + std::to_string(goal.index);
         case Goal::Kind::kVote:
-            return head + " vote " + PrintServer(goal.candidate);
+            return server + " vote " + PrintServer(goal.candidate);
         case Goal::Kind::kAnswered:
-            return "why not answered " + PrintClient(goal.client);
+            return "answered " + PrintClient(goal.client);
         case Goal::Kind::kMember:
-            return head + " member";
+            return server + " member";
     }
     RAFT_CHECK(false);
+}
+
+constexpr ArgumentType<Goal> kGoalArg{
+    "GOAL", [](TokenReader& reader, Goal& goal) { goal = ReadGoal(reader); },
+    [](const Goal& goal) { return PrintGoal(goal); }};
+
+Arguments WhyNotArguments(AskWhyNot& question) {
+    return {Required("not", question.goal, kGoalArg)};
 }
 
 }  // namespace raft::sim

@@ -1,7 +1,7 @@
 // The `why not` command, the only query that may also appear in a script.
 #pragma once
 
-#include <string>
+#include <vector>
 
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/goal.h"
@@ -9,6 +9,7 @@
 namespace raft::sim {
 
 class TokenReader;
+struct Argument;
 
 // Asks why `goal` has not been reached. It has no effect on the cluster; the caller computes the
 // answer with raft/sim/events/why_not.h.
@@ -16,11 +17,12 @@ struct AskWhyNot {
     Goal goal{};
 
     static constexpr CommandKind kKind = CommandKind::kQuestion;
-    [[nodiscard]] std::string Text() const;
     bool operator==(const AskWhyNot&) const = default;
 };
 
 // Parses the rest of the line after "why not".
 [[nodiscard]] Goal ReadGoal(TokenReader& reader);
+// The argument list after "why".
+[[nodiscard]] std::vector<Argument> WhyNotArguments(AskWhyNot& question);
 
 }  // namespace raft::sim

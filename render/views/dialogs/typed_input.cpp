@@ -70,10 +70,10 @@ TypedInput ParseTypedInput(const View& view, std::string_view text) {
         reader.Fail(at, raft::FormatText(why_not, {{"word", row->word}}));
         return {.error = sim::ToSyntaxError(reader)};
     }
-    if (row != nullptr && row->parse == nullptr) {
+    if (row != nullptr && row->is_query()) {
         Intent wish = ReadQuestion(view, reader, row->word);
         if (reader.failed()) return {.error = sim::ToSyntaxError(reader)};
-        return {.wish = std::move(wish), .shown = std::string(text), .about = row->sentence};
+        return {.wish = std::move(wish), .shown = std::string(text), .about = row->summary};
     }
     const auto parsed = sim::ParseLine(text, there.names());
     if (!parsed) return {};
@@ -82,7 +82,7 @@ TypedInput ParseTypedInput(const View& view, std::string_view text) {
         typed.error = *error;
     } else {
         typed.shown = sim::Print(std::get<sim::Command>(*parsed));
-        typed.about = row->sentence;
+        typed.about = row->summary;
     }
     return typed;
 }
