@@ -239,7 +239,7 @@ class TraceWriter {
     }
 
     void Add(const Observation& seen) {
-        text_ += seen.Text() + "\n";
+        text_ += raft::sim::Print(seen) + "\n";
         lines_ += 1;
     }
 

@@ -156,7 +156,7 @@ class JsonlScriptWriter {
         const char* const view = begin.messages ? "diagram" : entries ? "logs" : "terms";
         text_ = "# title: " + (trace_.group.empty() ? trace_.product : trace_.group) +
                 "\n# view: " + view + "\ncluster " + std::to_string(names_.size()) + "\n" +
-                begin.Text() + "\n";
+                sim::Print(begin) + "\n";
         std::string who;
         for (const NodeId id : trace_.ids()) {
             if (PrintServer(id) != trace_[id].name)
@@ -243,7 +243,7 @@ class JsonlScriptWriter {
         if (event.Is(LogEventKind::kCampaigns)) campaign_lines_[event.server] = lines_;
         if (change == changes_.end()) return;
         const LocalizedText what = InEveryLanguage(words_.Describe(*change->second, false));
-        text_ += sim::Footnote{event.server, event.at + trace_.zone, what}.Text() + "\n";
+        text_ += sim::Print(sim::Footnote{event.server, event.at + trace_.zone, what}) + "\n";
     }
 
     [[nodiscard]] LocalizedText Describe(const LogEvent& event) const {
@@ -290,7 +290,7 @@ class JsonlScriptWriter {
             seen.because_delivery = false;
         }
         if (!seen.text.empty()) seen.text = InEveryLanguage(seen.text);
-        text_ += seen.Text() + "\n";
+        text_ += sim::Print(seen) + "\n";
         lines_ += 1;
         last_server_ = seen.server;
         if (!seen.term) return;

@@ -244,7 +244,7 @@ class ReplayScriptWriter {
             who += (who.empty() ? "" : ", ") + reporter_.Name(id) + " = " + trace_[id].name;
         }
         text_ = "# title: " + reporter_.Title().english() + "\n# view: terms\ncluster " +
-                std::to_string(begin.names.size()) + "\n" + begin.Text() + "\n";
+                std::to_string(begin.names.size()) + "\n" + sim::Print(begin) + "\n";
         Say(FormatText(
             trace_.has_timestamps
                 ? _("From the logs of {who}, which stay on this machine. Time 0 is {time}.")
@@ -293,7 +293,7 @@ class ReplayScriptWriter {
             const LeaderTerm& to = step.told->to;
             const NodeId server = to.leader != kNobody ? to.leader : step.told->from;
             if (server != kNobody)
-                text_ += sim::Footnote{server, to.at - start_, InEveryLanguage(what)}.Text() + "\n";
+                text_ += sim::Print(sim::Footnote{server, to.at - start_, InEveryLanguage(what)}) + "\n";
             return Say(time.empty() ? what
                                     : FormatText(_("{source}: {sentence}"),
                                                  {{"source", time}, {"sentence", what}}));
@@ -320,7 +320,7 @@ class ReplayScriptWriter {
 
     void WriteSeen(Observation& seen) {
         seen.text = InEveryLanguage(seen.text);
-        text_ += seen.Text() + "\n";
+        text_ += sim::Print(seen) + "\n";
         lines_ += 1;
         if (seen.state && *seen.state < ObservedServerState::kCut)
             states_[seen.server] = seen.state;

@@ -1233,7 +1233,7 @@ void NoteSuspects(const std::vector<Bug>& bugs, Language language, RuleTrace& tr
 
 void RuleTracer::operator()(const CommandEvent& event) {
     for (const RuleEdit& edit : RuleEdits()) {
-        if ((event.text + " ").starts_with(SetBug{edit.bug}.Text() + " ")) {
+        if ((event.text + " ").starts_with(Print(SetBug{edit.bug}) + " ")) {
             return Note(HandlerOf(edit.rule).id, _("The injected bug alters these rules."));
         }
     }

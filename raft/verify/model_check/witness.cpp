@@ -99,19 +99,19 @@ ScriptLines LinesOfInput(const sim::Cluster& cluster, const Workload& workload, 
                     PrintClient(workload.ReaderAt(move.number)) + " mode " +
                     NameOf(ReadModeUnder(cluster.options().node))};
         case Move::Kind::kRequest:
-            return {sim::DeliverRequest{workload.waiting()[move.number].request.id, id}.Text()};
+            return {sim::Print(sim::DeliverRequest{workload.waiting()[move.number].request.id, id})};
         case Move::Kind::kChange:
             if (const auto change = ChangeTo(cluster.server(id).node(), move.number))
-                return {sim::ChangeMembers{*change, id}.Text()};
+                return {sim::Print(sim::ChangeMembers{*change, id})};
             return {};
         case Move::Kind::kCrash:
             return {"crash " + server, "restart " + server};
         case Move::Kind::kWait:
             return LinesOfWait(cluster, move.number);
         case Move::Kind::kSnapshot:
-            return {sim::TakeSnapshot{id, move.number}.Text()};
+            return {sim::Print(sim::TakeSnapshot{id, move.number})};
         case Move::Kind::kTransfer:
-            return {sim::TransferLeadershipCommand{NodeId{move.number + 1}, id}.Text()};
+            return {sim::Print(sim::TransferLeadershipCommand{NodeId{move.number + 1}, id})};
         case Move::Kind::kAbort:
             return LinesOfAbort(cluster, cluster.server(id));
         case Move::Kind::kRestart:
@@ -209,7 +209,7 @@ std::optional<Witness> ReplayMoves(const sim::Cluster& start, const StateSpace& 
         if (new_request && run.end.options().requests == sim::DriveMode::kManual) {
             const sim::RequestId next =
                 run.end.requests().empty() ? 1 : run.end.requests().back().id + 1;
-            lines.push_back(sim::DeliverRequest{next, NodeId{move.server + 1U}}.Text());
+            lines.push_back(sim::Print(sim::DeliverRequest{next, NodeId{move.server + 1U}}));
         }
         if (move.torn) {
             const std::string server = PrintServer(NodeId{move.server + 1U});

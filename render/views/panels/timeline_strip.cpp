@@ -81,9 +81,9 @@ const std::vector<LeaderSpan>& CachedLeaderSpans(const View& view) {
 // Returns the script line of `command`, without the recipient and options of a client request.
 std::string BriefText(const raft::sim::Command& command) {
     if (const auto* write = command.As<raft::sim::ClientCommand>())
-        return raft::sim::ClientCommand{.operation = write->operation}.Text();
+        return raft::sim::Print(raft::sim::ClientCommand{.operation = write->operation});
     if (const auto* read = command.As<raft::sim::GetValue>())
-        return raft::sim::GetValue{.key = read->key}.Text();
+        return raft::sim::Print(raft::sim::GetValue{.key = read->key});
     return raft::sim::Print(command);
 }
 
