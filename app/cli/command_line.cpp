@@ -18,10 +18,9 @@ namespace {
 constexpr std::size_t kHelpColumn = 26;  // Where the description of a flag starts.
 constexpr std::size_t kHelpWidth = 100;
 
-CLI::Option* AddToParser(CLI::App& parser, const Flag& flag, bool with_old_name) {
+CLI::Option* AddToParser(CLI::App& parser, const Flag& flag) {
     std::string names = flag.name;
     if (!flag.short_name.empty()) names += "," + flag.short_name;
-    if (!flag.old_name.empty() && with_old_name) names += "," + flag.old_name;
     if (flag.placeholder.empty()) return parser.add_flag(names)->take_all();
     return parser.add_option(names)->take_all()->option_text(flag.placeholder);
 }
@@ -98,7 +97,7 @@ raft::LocalizedText CommandLine::Tokenize() {
     parser.set_help_flag();
     // Operands are left over as extras, because a positional option would split "[a,b]".
     parser.allow_extras();
-    for (const Flag& flag : flags_) AddToParser(parser, flag, true);
+    for (const Flag& flag : flags_) AddToParser(parser, flag);
 
     // CLI11 ignores the empty value of "--name=" and would take the next word instead.
     std::vector<std::string> words;
@@ -140,9 +139,7 @@ raft::LocalizedText CommandLine::Tokenize() {
 raft::LocalizedText CommandLine::UnknownFlag(const std::string& word) const {
     const std::string name = word.substr(0, word.find('='));
     std::vector<const char*> names;
-    for (const Flag& flag : flags_) {
-        if (!flag.help.empty()) names.push_back(flag.name.c_str());
-    }
+    for (const Flag& flag : flags_) names.push_back(flag.name.c_str());
     const auto completion = std::ranges::find_if(
         names, [&](std::string_view known) { return known.starts_with(name); });
     const auto nearest =
@@ -184,8 +181,7 @@ std::string CommandLine::Help() const {
     CLI::App parser;
     parser.set_help_flag();
     for (const Flag& flag : flags_) {
-        if (flag.help.empty()) continue;
-        AddToParser(parser, flag, false)
+        AddToParser(parser, flag)
             ->description(WrapDescription(flag.help.In(language())))
             ->group((flag.group.empty() ? _("Options") : flag.group).In(language()));
     }

@@ -102,12 +102,10 @@ std::string InputPath(const std::string& word) {
     return word == "-" ? kStandardInput : word;
 }
 
-Flag& AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help) {
+void AddOutputFlag(CommandLine& args, std::string& path, const MsgId& help) {
     const auto parse = [](const std::string& word) { return word == "-" ? kStandardOutput : word; };
-    Flag& flag = args.Add("--output", ValueSyntax<std::string>{"FILE", parse, {}, ""}, path, help);
-    flag.short_name = "-o";
-    flag.old_name = "--out";
-    return flag;
+    args.Add("--output", ValueSyntax<std::string>{"FILE", parse, {}, ""}, path, help).short_name =
+        "-o";
 }
 
 Result<Done> CheckOutput(const std::string& path, const std::vector<std::string>& inputs,
@@ -257,8 +255,7 @@ void ScriptFlags::AddTo(CommandLine& args) {
 void ScriptFlags::AddWithPartialTo(CommandLine& args) {
     AddTo(args);
     offers_partial = true;
-    args.Add("--partial", partial, _("If FILE is damaged, use the part before the damage"))
-        .old_name = "--good-part";
+    args.Add("--partial", partial, _("If FILE is damaged, use the part before the damage"));
 }
 
 Result<session::LoadedScript> ScriptFlags::Load(const std::string& source,
@@ -361,18 +358,8 @@ void CampaignOptions::AddTo(CommandLine& args, const MsgId& seeds_help, const Ms
     args.Add("--failures", CountSyntax(0, UINT32_MAX, "1"), failures_max,
              _("Stop after this many failures; 0 for no limit (default: 1)"));
     args.Add("--json", json, _("Print one line of JSON for each failure, and a summary"));
-    AddOutputFlag(args, out, _("Write the script of the failure to FILE")).old_name = "";
+    AddOutputFlag(args, out, _("Write the script of the failure to FILE"));
     args.Add("--out-dir", "DIR", out_dir, out_dir_help);
-    // --out used to name the directory here, and a file in other subcommands. It accepts both.
-    const auto store = [this](const std::string& path) {
-        if (path == "-") {
-            out = kStandardOutput;
-        } else {
-            (path.ends_with(".raft") ? out : out_dir) = path;
-        }
-        return raft::LocalizedText();
-    };
-    args.Add({.name = "--out", .placeholder = "PATH", .store = store});
 }
 
 Result<Done> CampaignOptions::Prepare(const CommandLine& args,
@@ -380,15 +367,13 @@ Result<Done> CampaignOptions::Prepare(const CommandLine& args,
     language = args.language();
     if (time && !args.Given("--seeds") && !args.Given("--seed")) last_seed = UINT64_MAX - 1;
     if (const auto seed = FirstSeedOfShard(args, *this); !seed.ok()) return Error{seed.error()};
-    for (const auto& [one, other] :
-         {std::pair("--output", "--out-dir"), {"--output", "--out"}, {"--out", "--out-dir"}}) {
-        if (auto error = args.Conflict(one, other)) return *error;
-    }
+    if (auto error = args.Conflict("--output", "--out-dir")) return *error;
     std::error_code problem;
-    // -o also used to name the directory.
     if ((!out.empty() && !std::filesystem::path(out).has_filename()) ||
-        std::filesystem::is_directory(out, problem))
-        out.swap(out_dir);
+        std::filesystem::is_directory(out, problem)) {
+        return Error{raft::FormatText(_("{path} is a directory; use --out-dir instead of --output"),
+                                      {{"path", out}})};
+    }
     if (json && out == kStandardOutput) out.clear();  // The JSON contains the scripts.
     if (!out.empty() && out != kStandardOutput && failures_max != 1)
         return Error{_("-o FILE holds only one failure; use --out-dir DIR with --failures")};

@@ -56,8 +56,7 @@ Result<int> ExportMain(CommandLine& args) {
     AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
     args.Add("--branch", "NAME", branch,
              _("Export up to the end of this branch (default: the current position)"));
-    args.Add("--all-branches", all_branches, _("Export all branches and bookmarks, as a session"))
-        .old_name = "--whole";
+    args.Add("--all-branches", all_branches, _("Export all branches and bookmarks, as a session"));
     script.AddWithPartialTo(args);
     if (auto early = args.Parse(kExportUsage)) return *early;
     if (auto error = args.Conflict("--branch", "--all-branches")) return *error;

@@ -151,8 +151,7 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
         "VIEW", views::FindViewById, raft::FormatText(_("one of: {names}"), {ViewNamesArg()}),
         "logs"};
     args.Add("--main-view", view, options.stage,
-             raft::FormatText(_("Main view, one of: {names}"), {ViewNamesArg()}))
-        .old_name = "--stage";
+             raft::FormatText(_("Main view, one of: {names}"), {ViewNamesArg()}));
     args.Add("--view", view, options.view,
              raft::FormatText(_("View in the side panel, one of: {names}"), {ViewNamesArg()}));
     args.Add("--alone", options.alone, _("Draw only the main view"));
@@ -385,8 +384,7 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
     RenderFlags flags;
     AddOutputFlag(args, options.out, _("File to write"));
     args.Add("--out-dir", "DIR", options.out_dir,
-             _("Directory for the files of the script's render commands"))
-        .old_name = "--into";
+             _("Directory for the files of the script's render commands"));
     AddTimeFlags(args, flags);
     AddLayoutFlags(args, options, flags);
     options.script.AddWithPartialTo(args);

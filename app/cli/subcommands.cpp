@@ -15,15 +15,14 @@ namespace {
 struct SubcommandSpec {
     std::string_view name;
     Result<int> (*main)(CommandLine& args);  // Null if it needs the `WindowRunner`.
-    std::string_view old_name{};             // Accepted, but not shown in --help.
 };
 
 constexpr SubcommandSpec kSubcommands[] = {
-    {"drive", DriveMain},        {"exam", ExamMain},          {"experiment", nullptr},
-    {"explain", ExplainMain},    {"explore", ExploreMain},    {"export", ExportMain},
-    {"fuzz", FuzzMain, "check"}, {"grade", GradeMain},        {"link", LinkMain},
-    {"list", ListMain},          {"render", RenderMain},      {"run", RunMain},
-    {"slides", SlidesMain},      {"test", TestMain, "storm"},
+    {"drive", DriveMain},     {"exam", ExamMain},       {"experiment", nullptr},
+    {"explain", ExplainMain}, {"explore", ExploreMain}, {"export", ExportMain},
+    {"fuzz", FuzzMain},       {"grade", GradeMain},     {"link", LinkMain},
+    {"list", ListMain},       {"render", RenderMain},   {"run", RunMain},
+    {"slides", SlidesMain},   {"test", TestMain},
 };
 
 }  // namespace
@@ -31,7 +30,7 @@ constexpr SubcommandSpec kSubcommands[] = {
 CommandLine FindSubcommand(std::vector<std::string> words) {
     for (auto word = words.begin(); word != words.end() && !word->empty(); ++word) {
         for (const SubcommandSpec& spec : kSubcommands) {
-            if (*word != spec.name && *word != spec.old_name) continue;
+            if (*word != spec.name) continue;
             words.erase(word);
             return {std::string(spec.name), std::move(words)};
         }

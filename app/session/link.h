@@ -46,8 +46,6 @@ struct Link {
     std::size_t until_page = 0;  // 0: "until=" names no page.
     std::optional<raft::sim::Micros> until{};
     bool bare = false;
-    // The link named a position in a lesson that has since been rewritten. The position is dropped.
-    bool outdated = false;
 
     // Whether the link names a point in the run, other than by a page.
     [[nodiscard]] bool NamesMoment() const { return at || after || !actions.empty(); }

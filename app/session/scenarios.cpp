@@ -21,7 +21,6 @@
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
 #include "raft/course/review_state.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -103,7 +102,7 @@ struct SessionParser {
                     saved.error.Write(static_cast<raft::Language>(i), std::string(rest));
             }
         } else if (Takes(line, kScenario, rest)) {
-            saved.scenario = raft::course::CurrentScenarioId(rest);
+            saved.scenario = rest;
         } else if (Takes(line, kBranch, rest)) {
             saved.rests.push_back({.branch = std::string(rest)});
         } else if (Takes(line, kThen, rest)) {
@@ -137,32 +136,7 @@ struct SessionParser {
     }
 };
 
-// A session's commands always name the version of a profile. If they do not, it was saved before
-// profiles had versions: returns its text with the profiles that it meant. Otherwise returns
-// nullopt.
-std::optional<std::string> WithLegacyProfiles(std::string_view text) {
-    const auto pin = [](std::string_view lines) {
-        return raft::sim::PinProfiles(lines, raft::sim::UnversionedName::kLegacy);
-    };
-    const bool possible =
-        text.starts_with(raft::course::kSessionFileHeader) && text.find("like ") != text.npos;
-    if (!possible || pin(text) == text) return std::nullopt;
-    std::string pinned;
-    while (!text.empty()) {
-        const std::string_view line =
-            text.substr(0, std::min(text.find('\n'), text.size() - 1) + 1);
-        text.remove_prefix(line.size());
-        // These comments hold script lines.
-        const bool nested = line.starts_with(kThen) || line.starts_with("# did: ") ||
-                            line.starts_with("# here: ") || line.starts_with("# text: ");
-        pinned += nested ? "#" + pin(line.substr(1)) : pin(line);
-    }
-    return pinned;
-}
-
 std::optional<SessionParser> Read(std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
     if (TakeLine(text) != raft::course::kSessionFileHeader) return std::nullopt;
     SessionParser reading;
     for (int number = 2; !text.empty(); ++number) reading.Take(TakeLine(text), number);
@@ -199,6 +173,7 @@ std::string WriteSession(const LoadedScript& script, bool acted,
     std::string text;
     text.reserve(size);
     text.append(raft::course::kSessionFileHeader).append("\n");
+    text.append(raft::sim::kFormatLine).append("\n");
     text.append(FieldLines("title", script.title));
     if (script.class_names) text.append(kNames).append("\n");
     if (const std::string scenario = ScenarioOf(script); !scenario.empty()) {
@@ -248,7 +223,7 @@ std::vector<Scenario> ReadScenarios() {
 }  // namespace
 
 std::optional<std::string_view> FindScenario(std::string_view id) {
-    return FindAsset("scenarios/" + raft::course::CurrentScenarioId(id) + ".raft");
+    return FindAsset("scenarios/" + std::string(id) + ".raft");
 }
 
 const std::vector<Scenario>& Scenarios() {
@@ -361,8 +336,6 @@ raft::LocalizedText HowMuch(std::size_t lines, bool ends_early) {
 }  // namespace
 
 Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
     auto parsed = raft::sim::ParseScript(text);
     auto saved = ParseSavedSession(text);
     const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
@@ -392,8 +365,6 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
-    const auto legacy = WithLegacyProfiles(text);
-    if (legacy) text = *legacy;
     auto whole = LoadScriptText(source, text);
     if (whole.ok()) return std::move(whole.value());
     const auto parsed = raft::sim::ParseScript(text);
@@ -477,8 +448,7 @@ std::span<const raft::course::SystemsGuideSection> FieldGuide() {
 }
 
 Result<LoadedScript> LoadBuiltin(const std::string& id) {
-    if (const auto scenario = FindScenario(id))
-        return LoadScriptText(raft::course::CurrentScenarioId(id), *scenario);
+    if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
     if (const auto exercise = ExerciseNamed(id)) return LoadScriptText(id, *exercise);
     if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
         if (const auto scenario = raft::course::SystemsGuideScript(FieldGuide(), id))

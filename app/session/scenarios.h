@@ -25,6 +25,7 @@ using raft::course::Homework;
 // ---- The saved-session format ----
 //
 //     # raftarium session
+//     # format: 1
 //     # title: A leader crashes
 //     # title-zh: 领导者崩溃
 //     # names: class
@@ -71,7 +72,7 @@ constexpr const char* kDefaultScenario = "first-election";
 // Returns all built-in scenarios: the default one first, the rest sorted by id.
 [[nodiscard]] const std::vector<Scenario>& Scenarios();
 
-// Returns the text of the built-in scenario with this current or former id, or nullopt.
+// Returns the text of the built-in scenario with this id, or nullopt.
 [[nodiscard]] std::optional<std::string_view> FindScenario(std::string_view id);
 
 // Returns the scenarios grouped by topic, in teaching order. Each appears once, under the first

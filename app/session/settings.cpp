@@ -130,6 +130,7 @@ std::string SettingsPath() {
 
 std::string SettingsText(const UiState& ui) {
     Json settings = Json::object();
+    settings["format"] = 1;  // Lets a later release recognize and convert this layout.
     settings["theme"] = render::NameOf(ui.theme);
     settings["language"] = raft::CodeOf(ui.language);
     settings["size"] = ui.size_factor;
@@ -179,7 +180,6 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     ForLengths(ui,
                [&](const char* key, float& value) { take(key, NumberWithin(0, kLongest), value); });
     take("opened", WordList, ui.opened);
-    for (std::string& id : ui.opened) id = raft::course::CurrentScenarioId(id);
     take("answers", WordList, ui.answers);
     take("rules", WordList, ui.knowledge.rules);
     take("mistakes", WordList, ui.knowledge.mistakes);

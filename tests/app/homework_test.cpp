@@ -326,16 +326,4 @@ TEST_CASE("homework: answers to generated questions count under their former wor
     for (const auto& item : all[0].items) CHECK(item.mark != raft::course::Mark::kOpen);
 }
 
-TEST_CASE("homework: former lesson ids work in settings and links, but their positions do not") {
-    views::UiState ui;
-    CHECK(session::ApplySettings(R"({"opened": ["lesson-06-short-beats-long"]})", ui).empty());
-    CHECK(ui.opened == std::vector<std::string>{"lesson-08-election-restriction"});
-    session::Session session = Told();
-    session::OpenLink(session, ui, "#lesson-10-on-a-majority-and-gone&page=5&do=30-40");
-    session.FinishWork();
-    CHECK(session.script().source == "lesson-10-figure-8");
-    CHECK(session.narration().page == 1);
-    CHECK(ui.told.starts_with("This lesson has been rewritten"));
-}
-
 }  // namespace app::homework_test

@@ -203,7 +203,7 @@ constexpr ArgumentType<ChangeKind> kAddKindArg{
         } else if (reader.TakeWord("now")) {
             kind = ChangeKind::kAddNow;
         } else if (!reader.AtEnd() && !reader.NextIsWord("via")) {
-            reader.FailExpected(_("learner, now, via S1 or the end of the line"));
+            reader.FailExpected(_("learner, now, via SERVER or the end of the line"));
         }
     },
     [](const ChangeKind& kind) {

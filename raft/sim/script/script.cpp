@@ -160,6 +160,17 @@ std::uint32_t ServersAfter(const Command& command, std::uint32_t servers) {
 
 }  // namespace
 
+LocalizedText WhyFormatIsUnsupported(std::string_view line) {
+    constexpr std::string_view kPrefix = kFormatLine.substr(0, kFormatLine.rfind(' ') + 1);
+    line = Trim(line);
+    if (!line.starts_with(kPrefix) || line == kFormatLine) return {};
+    const auto version = ParseExactNumber<std::uint32_t>(line.substr(kPrefix.size()));
+    if (!version) return {};  // An ordinary comment.
+    return FormatText(_("this file has format {version}, which this version of Raftarium cannot "
+                        "read; install a newer one"),
+                      {{"version", *version}});
+}
+
 std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
     if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
 
@@ -170,6 +181,8 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
     std::map<std::string, std::uint32_t> asked;
     for (int number = 1; !text.empty(); ++number) {
         const std::string_view line = TakeUpTo(text, '\n');
+        if (const LocalizedText why = WhyFormatIsUnsupported(line); !why.empty())
+            return ErrorAt(line, number, {0, why});
         std::optional<ParseResult> parsed = ParseLineAt(line, number, names);
         if (!parsed) continue;
         if (const auto* error = std::get_if<SyntaxError>(&*parsed)) return *error;

@@ -378,8 +378,7 @@ struct CourseStep {
 CourseStep NextCourseStep(const View& view) {
     const UiState& ui = view.ui;
     const auto& all = view.app_state.scenarios;
-    const auto reading =
-        std::ranges::find(all, raft::course::CurrentScenarioId(ui.reading), &Scenario::id);
+    const auto reading = std::ranges::find(all, ui.reading, &Scenario::id);
     if (reading != all.end() && ui.reading_page > 1)
         return {_("Continue the course"), &*reading, {ui.reading, ui.reading_page}};
     const auto next = std::ranges::find_if(
