@@ -11,6 +11,7 @@
 #include "app/os/subprocess.h"
 #include "raft/base/i18n.h"
 #include "raft/base/minimize.h"
+#include "raft/sim/script/script.h"
 
 namespace app::blackbox {
 
@@ -188,6 +189,7 @@ class LabShrinker {
 
 std::string LabPlanText(const LabPlan& plan) {
     std::ostringstream text;
+    text << raft::sim::kFormatLine << '\n';
     text << "# lab-plan: " << NameOf(plan.stage) << ' ' << plan.seed << ' ' << plan.servers << ' '
          << plan.timing << '\n';
     for (const std::string& step : *plan.steps) text << "# lab-step: " << step << '\n';
@@ -201,6 +203,8 @@ Result<LabPlan> ReadLabPlan(const std::string& script) {
     std::istringstream lines(script);
     std::string line;
     for (int number = 1; std::getline(lines, line); ++number) {
+        if (const auto why = raft::sim::WhyFormatIsUnsupported(line); !why.empty())
+            return Error{why};
         std::istringstream words(line.substr(line.find(':') + 1));
         std::string word;
         bool valid = true;

@@ -118,18 +118,11 @@ std::string ProfilesList() {
 }
 
 std::string HelpOn(const CommandSpec& row, Language language) {
-<<<<<<< HEAD
     const std::string details = row.details.In(language);
     std::string text = UsageOf(row, "\n") + "\n" + row.summary.In(language) + "\n";
     if (!details.empty()) text += details + "\n";
     if (EqualsIgnoreCase(row.word, "set")) text += OptionsList(language);
-=======
-    const std::string parts = row.parts.In(language);
-    std::string text = std::string(row.usage) + "\n" + row.sentence.In(language) + "\n";
-    if (!parts.empty()) text += parts + "\n";
-    if (row.parse == &ParseSet) text += OptionsList(language);
     if (EqualsIgnoreCase(row.word, "like")) text += ProfilesList();
->>>>>>> next
     if (EqualsIgnoreCase(row.word, "events")) text += KindsList();
     if (EqualsIgnoreCase(row.word, "inject")) text += FieldsList();
     text += std::string(kExample.In(language)) + row.example + "\n";

@@ -388,20 +388,11 @@ constexpr CommandSpec kLikeCommand{
     .category = CommandCategory::kSetUp,
     .summary = _("Sets the options to match the measured behavior of a real system."),
     .example = "like nomad-1.11",
-<<<<<<< HEAD
     .details =
-        _("SYSTEM: vault, nomad, consul, seaweedfs, etcd, ovsdb, rabbitmq, mongodb or nats; "
-          "\"paper\" restores\nthe defaults. Without a version, it is the newest release "
-          "measured; the older ones are etcd-3.4,\novsdb-3.1, rabbitmq-4.2 and nats-2.9. Use "
-          "it after cluster.\n"
-          "\"help like etcd\" lists what a profile sets and omits."),
+        _("Use it after cluster. Without a version, SYSTEM is the newest release measured.\n"
+          "\"like paper\" restores the defaults. \"help like etcd\" lists what a profile sets "
+          "and omits."),
     .forms = {Form<LikeArguments>()},
-=======
-    .parts = _("Use it after cluster. Without a version, SYSTEM is the newest release measured.\n"
-               "\"like paper\" restores the defaults. \"help like etcd\" lists what a profile sets "
-               "and omits."),
-    .parse = &ParseLike,
->>>>>>> next
 };
 
 Status UseProfile::Do(Simulation& sim) const {
