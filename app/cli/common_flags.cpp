@@ -67,9 +67,11 @@ ValueSyntax<double> SpeedSyntax() {
     const auto parse = [](const std::string& text) -> std::optional<double> {
         if (text == "auto") return kAutoSpeed;
         const std::size_t slash = text.find('/');
-        const auto above = ParseDecimal(text.substr(0, slash));
-        const auto below = slash == std::string::npos ? 1.0 : ParseDecimal(text.substr(slash + 1));
-        const auto speed = above && below > 0 ? std::optional(*above / *below) : std::nullopt;
+        const auto numerator = ParseDecimal(text.substr(0, slash));
+        const auto denominator =
+            slash == std::string::npos ? 1.0 : ParseDecimal(text.substr(slash + 1));
+        const auto speed =
+            numerator && denominator > 0 ? std::optional(*numerator / *denominator) : std::nullopt;
         return speed >= 0.001 && speed <= 10 ? speed : std::nullopt;
     };
     return {"SPEED", parse, _("auto, or simulated seconds per second, from 1/1000 to 10"), "1/20"};
@@ -189,8 +191,8 @@ void ClusterFlags::AddTo(CommandLine& args) {
 
     const auto store = [this](const std::string& text) {
         settings.push_back(text);
-        raft::sim::Cluster trial;
-        const auto status = raft::verify::ExecuteLines(trial, Lines());
+        raft::sim::Cluster scratch;
+        const auto status = raft::verify::ExecuteLines(scratch, Lines());
         if (status.ok()) return raft::LocalizedText();
         return raft::FormatText(_("{file}: {sentence}"), {{"file", Lines().back().insert(0, "--")},
                                                           {"sentence", status.error()}});

@@ -56,7 +56,7 @@ Result<int> DriveMain(CommandLine& args) {
     ClusterFlags cluster;
     args.Add("--seed", SeedSyntax(), seed, _("Random seed of the initial cluster (default: 1)"));
     cluster.AddTo(args);
-    if (auto early = args.Parse(kDriveUsage)) return *early;
+    if (auto early_exit = args.Parse(kDriveUsage)) return *early_exit;
 
     session::JsonDriver drive;
     const auto discard = [](std::string_view) {};

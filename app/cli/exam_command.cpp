@@ -85,10 +85,10 @@ std::optional<std::vector<raft::course::Exercise>> ParseExamTopics(const std::st
 }
 
 std::string PrintExamTopics(const std::vector<raft::course::Exercise>& topics,
-                            const char* between) {
+                            const char* separator) {
     std::string text;
     for (const auto topic : topics)
-        text.append(text.empty() ? "" : between).append(RowOf(topic).id);
+        text.append(text.empty() ? "" : separator).append(RowOf(topic).id);
     return text;
 }
 
@@ -175,13 +175,13 @@ std::optional<Error> CompleteExamOutput(const CommandLine& args, ExamOptions& op
                                                                     {".zip", ExamFormat::kQti},
                                                                     {".json", ExamFormat::kJson}};
     const std::string lower = out == kStandardOutput ? ".json" : raft::ToLower(out);
-    const auto* const known = std::ranges::find_if(
+    const auto* const match = std::ranges::find_if(
         kFormats, [&](const auto& format) { return lower.ends_with(format.first); });
-    if (known == std::end(kFormats)) {
+    if (match == std::end(kFormats)) {
         return Error{raft::FormatText(_("cannot write {out}; the supported formats are {formats}"),
                                       {{"out", out}, {"formats", ".pdf, .xml, .zip, .json"}})};
     }
-    options.format = known->second;
+    options.format = match->second;
     for (const char* const flag : {"--key", "--paper"}) {
         if (options.format == ExamFormat::kPdf || !args.Given(flag)) continue;
         return Error{
@@ -201,16 +201,16 @@ std::optional<Error> CompleteExamOutput(const CommandLine& args, ExamOptions& op
                 {{"character", glyph}})};
         }
     }
-    return CheckExamFiles(options, "new" + std::string(known->first));
+    return CheckExamFiles(options, "new" + std::string(match->first));
 }
 
 // Returns the version, and the command that generates the same questions in that version.
 std::string ExamCommand(const ExamPlan& plan) {
-    const bool all = plan.topics == ExamPlan().topics;
+    const bool all_topics = plan.topics == ExamPlan().topics;
     return "raftarium exam -o exam.pdf --seed " + std::to_string(plan.seed) + " --count " +
            std::to_string(plan.questions) + " --variants " + std::to_string(plan.variants) +
            " --level " + std::to_string(plan.level) +
-           (all ? "" : " --topics " + PrintExamTopics(plan.topics, ",")) +
+           (all_topics ? "" : " --topics " + PrintExamTopics(plan.topics, ",")) +
            " # version " RAFTARIUM_VERSION;
 }
 
@@ -238,7 +238,7 @@ Result<int> ExamMain(CommandLine& args) {
     ExamOptions options;
     const ExamPlan& plan = options.plan;
     AddExamFlags(args, options);
-    if (auto early = args.Parse(kExamUsage)) return *early;
+    if (auto early_exit = args.Parse(kExamUsage)) return *early_exit;
     if (auto error = CompleteExamPlan(args, options.plan)) return *error;
     if (auto error = CompleteExamOutput(args, options)) return *error;
 

@@ -59,28 +59,28 @@ struct ExperimentOptions : SeedOptions {
     raft::Language language = raft::Language::kEnglish;
 };
 
-std::string StudyTable(const raft::verify::ExperimentRunner& study, raft::Language language) {
+std::string ResultsTable(const raft::verify::ExperimentRunner& runner, raft::Language language) {
     std::vector<std::vector<std::string>> rows;
     std::size_t groups = 0;
-    for (const raft::verify::Series& series : study.series()) {
-        std::vector<std::string> head{"  " + series.varied};
+    for (const raft::verify::Series& series : runner.series()) {
+        std::vector<std::string> header{"  " + series.varied};
         std::vector<std::string> row{"  " + series.value};
-        for (const auto& [name, text] : StatisticsOf(study, series)) {
-            head.emplace_back(name.In(language));
+        for (const auto& [name, text] : StatisticsOf(runner, series)) {
+            header.emplace_back(name.In(language));
             row.push_back(text);
         }
         if (series.group == groups) {
-            const std::string label = GroupLabel(study, groups++).In(language);
+            const std::string label = GroupLabel(runner, groups++).In(language);
             rows.push_back({label.empty() ? "" : "\n" + label});
-            rows.push_back(head);
+            rows.push_back(header);
         }
         rows.push_back(row);
     }
-    const raft::verify::MetricSpec& measure = RowOf(study.plan().measure);
-    const std::vector<raft::LocalizedText> advice = AdviceOf(study);
+    const raft::verify::MetricSpec& metric = RowOf(runner.plan().measure);
+    const std::vector<raft::LocalizedText> advice = AdviceOf(runner);
     std::string text =
-        (advice.empty() ? measure.axis : measure.name).In(language) + ("\n" + FormatTable(rows));
-    for (const auto& sentences : {advice, CaveatsOf(study)}) {
+        (advice.empty() ? metric.axis : metric.name).In(language) + ("\n" + FormatTable(rows));
+    for (const auto& sentences : {advice, CaveatsOf(runner)}) {
         for (const raft::LocalizedText& sentence : sentences)
             text += "\n" + sentence.In(language) + "\n";
     }
@@ -88,35 +88,35 @@ std::string StudyTable(const raft::verify::ExperimentRunner& study, raft::Langua
 }
 
 // The result of every run, by series. Times are in microseconds; null marks a run that timed out.
-std::string StudyJson(const raft::verify::ExperimentRunner& study) {
-    const raft::verify::MetricSpec& measure = RowOf(study.plan().measure);
-    const bool is_time = measure.is_time || study.plan().measure == raft::verify::Metric::kAdvice;
+std::string ResultsJson(const raft::verify::ExperimentRunner& runner) {
+    const raft::verify::MetricSpec& metric = RowOf(runner.plan().measure);
+    const bool is_time = metric.is_time || runner.plan().measure == raft::verify::Metric::kAdvice;
     const char* const unit = is_time ? "_us" : "";
     const auto number = [](double value) {
         return value == raft::verify::kTimedOutValue ? Json() : Json(value);
     };
-    Json all = Json::array();
-    for (const raft::verify::Series& series : study.series()) {
+    Json all_series = Json::array();
+    for (const raft::verify::Series& series : runner.series()) {
         Json runs = Json::array();
         for (const raft::verify::TrialResult& run : series.runs)
             runs.push_back({{"seed", run.seed}, {std::string("value") + unit, number(run.value)}});
-        all.push_back({{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
-                       {std::string("median") + unit, number(series.Median())},
-                       {"runs", std::move(runs)}});
+        all_series.push_back({{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
+                              {std::string("median") + unit, number(series.Median())},
+                              {"runs", std::move(runs)}});
     }
-    return Line({{"measure", measure.word}, {"series", std::move(all)}}) + "\n";
+    return Line({{"measure", metric.word}, {"series", std::move(all_series)}}) + "\n";
 }
 
-std::string StudyFile(const raft::verify::ExperimentRunner& study,
-                      const ExperimentOptions& options) {
-    if (options.out.ends_with(".csv")) return CsvOf(study);
-    if (options.out.ends_with(".json")) return StudyJson(study);
+std::string ResultsFile(const raft::verify::ExperimentRunner& runner,
+                        const ExperimentOptions& options) {
+    if (options.out.ends_with(".csv")) return CsvOf(runner);
+    if (options.out.ends_with(".json")) return ResultsJson(runner);
     if (options.out.ends_with(".raft")) {
-        const raft::verify::Series& first = study.series().front();
-        return ScriptOfRun(study, first, WorstRun(study.plan().measure, first));
+        const raft::verify::Series& first = runner.series().front();
+        return ScriptOfRun(runner, first, WorstRun(runner.plan().measure, first));
     }
     return exports::EncodeFigure(
-        exports::DrawFigure(study, options.language, options.width, options.serif),
+        exports::DrawFigure(runner, options.language, options.width, options.serif),
         options.out.ends_with(".pdf")   ? exports::FigureFormat::kPdf
         : options.out.ends_with(".png") ? exports::FigureFormat::kPng
                                         : exports::FigureFormat::kSvg);
@@ -162,20 +162,20 @@ Result<int> RunExperiment(const CommandLine& args, const raft::verify::Experimen
     const auto writable = CheckOutput(options.out, {}, "new" + extension);
     if (!writable.ok()) return Error{writable.error()};
 
-    raft::verify::ExperimentRunner study(
+    raft::verify::ExperimentRunner runner(
         plan, nullptr,
         {static_cast<std::uint32_t>(first.value()), static_cast<std::uint32_t>(options.shards)});
-    study.FinishWith([&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); });
+    runner.FinishWith([&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); });
     if (options.json) {
-        Print(StudyJson(study));
+        Print(ResultsJson(runner));
     } else if (options.csv || options.shards > 1) {
-        const std::string csv = CsvOf(study);
+        const std::string csv = CsvOf(runner);
         Print(options.shard == 1 % options.shards ? csv : csv.substr(csv.find('\n') + 1));
     } else {
-        Print(StudyTable(study, options.language));
+        Print(ResultsTable(runner, options.language));
     }
     if (options.out.empty()) return 0;
-    const auto written = WriteFileAtomically(options.out, StudyFile(study, options));
+    const auto written = WriteFileAtomically(options.out, ResultsFile(runner, options));
     return written.ok() ? Result<int>(0) : Error{written.error()};
 }
 
@@ -191,7 +191,7 @@ Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window) {
     options.cluster.AddTo(args);
     AddSeedRangeFlags(args, options, _("Seeds to run (default: from 1 to the number of runs)"));
     AddParallelFlags(args, options);
-    if (auto early = args.Parse(kExperimentUsage)) return *early;
+    if (auto early_exit = args.Parse(kExperimentUsage)) return *early_exit;
     if (args.operands().empty() && !options.in_window) {
         Print(args.Help());
         return 0;

@@ -55,7 +55,7 @@ struct ExploreOptions : SeedOptions {
 
     std::string file{};  // Search from the end of this script. Empty: from a new cluster.
     ScriptFlags script{};
-    std::string sought{};  // The target predicate. Empty: any violation.
+    std::string target{};  // The target predicate. Empty: any violation.
     raft::BugSet bugs{};
     std::optional<std::uint32_t> servers{};
     std::vector<Bound> bounds{};  // Bounds given on the command line.
@@ -95,7 +95,7 @@ void AddBoundFlags(CommandLine& args, std::vector<ExploreOptions::Bound>& bounds
             };
         }
         args.AddCallback(std::string("--") + spec.name, syntax, help->second,
-                         [&](std::uint32_t most) { bounds.emplace_back(spec.bound, most); });
+                         [&](std::uint32_t limit) { bounds.emplace_back(spec.bound, limit); });
     }
 }
 
@@ -104,7 +104,7 @@ constexpr std::uint32_t kBlocksAtOnce = 32;
 
 struct ExploreStart {
     raft::verify::ModelCheckQuery query{};
-    std::string way{};  // The script that leads to the initial state.
+    std::string setup_script{};  // The script that leads to the initial state.
 };
 
 Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
@@ -126,72 +126,72 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
 }
 
 ExploreStart StartFromNewCluster(const ExploreOptions& options) {
-    raft::verify::SearchCase one = raft::verify::CaseFor(options.bugs);
-    one.servers = options.servers.value_or(one.servers);
-    raft::verify::ModelCheckQuery query = QueryOfCase(one, options.bugs);
+    raft::verify::SearchCase search_case = raft::verify::CaseFor(options.bugs);
+    search_case.servers = options.servers.value_or(search_case.servers);
+    raft::verify::ModelCheckQuery query = QueryOfCase(search_case, options.bugs);
     if (const auto seed = options.script.seed)
         query.set_up.insert(query.set_up.begin() + 1, "seed " + std::to_string(*seed));
     const std::vector<std::string> lines = options.script.cluster.Lines();
     query.set_up.insert(query.set_up.end(), lines.begin(), lines.end());
-    raft::sim::Cluster trial;
-    (void)raft::verify::ExecuteLines(trial, lines);  // The flags have been validated.
-    if (raft::DependsOnClocks(trial.options().node)) query.bounds.waits = 1;
+    raft::sim::Cluster cluster;
+    (void)raft::verify::ExecuteLines(cluster, lines);  // The flags have been validated.
+    if (raft::DependsOnClocks(cluster.options().node)) query.bounds.waits = 1;
     return ExploreStart{std::move(query),
                         raft::course::HeaderComments("title", _("Model checker counterexample"))};
 }
 
 // Returns false if a signal interrupted the search.
-bool SearchToEnd(ModelCheckJob& check_job, const ExploreOptions& options) {
+bool SearchToEnd(ModelCheckJob& job, const ExploreOptions& options) {
     using std::chrono::steady_clock;
     const TerminationSignals signals;
     ProgressLine progress(!options.json);
-    const auto began = steady_clock::now();
-    while (!check_job.Step()) {
+    const auto start_time = steady_clock::now();
+    while (!job.Step()) {
         const auto now = steady_clock::now();
         if (signals.received() ||
-            (options.time && now - began >= std::chrono::microseconds(*options.time)))
-            check_job.Cancel();
-        progress.Update([&] { return check_job.Headline().In(options.language); });
+            (options.time && now - start_time >= std::chrono::microseconds(*options.time)))
+            job.Cancel();
+        progress.Update([&] { return job.Headline().In(options.language); });
     }
     return !signals.received();
 }
 
-void PrintModelCheckResult(const ModelCheckJob& check_job, const std::string& way,
+void PrintModelCheckResult(const ModelCheckJob& job, const std::string& setup_script,
                            const ExploreOptions& options) {
     if (options.json) {
-        Json json = session::ModelCheckJson(check_job);
+        Json json = session::ModelCheckJson(job);
         json["shard"] = std::to_string(options.shard) + "/" + std::to_string(options.shards);
         json["cpu_ms"] = std::clock() / (CLOCKS_PER_SEC / 1000);
-        if (check_job.found()) json["script"] = check_job.found()->ScriptText(way, false);
+        if (job.found()) json["script"] = job.found()->ScriptText(setup_script, false);
         return Print(Line(json) + "\n");
     }
-    const auto say = [&](const raft::LocalizedText& text) {
+    const auto print_line = [&](const raft::LocalizedText& text) {
         Print(text.In(options.language) + "\n");
     };
-    say(raft::FormatText(
-        options.sought.empty() ? _("Is a violation reachable?") : _("Is this reachable: {what}?"),
-        {{"what", options.sought}}));
-    say(check_job.Headline());
-    for (const std::string& line : check_job.ScopeNotes(options.language)) Print(line + "\n");
-    if (!check_job.found()) return;
-    Print("\n" + check_job.found()->Text(options.language) + "\n");
+    print_line(raft::FormatText(
+        options.target.empty() ? _("Is a violation reachable?") : _("Is this reachable: {what}?"),
+        {{"what", options.target}}));
+    print_line(job.Headline());
+    for (const std::string& line : job.ScopeNotes(options.language)) Print(line + "\n");
+    if (!job.found()) return;
+    Print("\n" + job.found()->Text(options.language) + "\n");
     if (!options.out.empty())
-        return say(raft::FormatText(_("To watch it, step by step: raftarium {file}"),
-                                    {{"file", raft::LocalizedText(options.out)}}));
-    say(_("As a script (-o FILE.raft writes it with captions, for the window):"));
-    Print("\n" + check_job.found()->ScriptText(way, false));
+        return print_line(raft::FormatText(_("To watch it, step by step: raftarium {file}"),
+                                           {{"file", raft::LocalizedText(options.out)}}));
+    print_line(_("As a script (-o FILE.raft writes it with captions, for the window):"));
+    Print("\n" + job.found()->ScriptText(setup_script, false));
 }
 
 Result<int> RunExplore(const ExploreOptions& options) {
     constexpr int kUndecided = 3;
     auto start = options.file.empty() ? StartFromNewCluster(options) : StartAfterFile(options);
     if (!start.ok()) return Error{start.error()};
-    auto& [query, way] = start.value();
-    const auto writable = CheckOutput(options.out, {options.file}, "found.raft", way);
+    auto& [query, setup_script] = start.value();
+    const auto writable = CheckOutput(options.out, {options.file}, "found.raft", setup_script);
     if (!writable.ok()) return Error{writable.error()};
-    for (const auto& [bound, most] : options.bounds) query.bounds.*bound = most;
-    if (!options.sought.empty()) query.sought = options.sought;
-    query.cycles = query.cycles && options.sought.empty();
+    for (const auto& [bound, limit] : options.bounds) query.bounds.*bound = limit;
+    if (!options.target.empty()) query.sought = options.target;
+    query.cycles = query.cycles && options.target.empty();
     query.retry_with_fewer_messages = false;
     query.shard = {options.shard, options.shards};
     query.memory = std::uint64_t{options.megabytes} << 20U;
@@ -199,26 +199,26 @@ Result<int> RunExplore(const ExploreOptions& options) {
     raft::ForEachTask for_each;
     if (options.jobs != 1)
         for_each = [&](std::size_t n, const auto& task) { ParallelFor(options.jobs, n, task); };
-    ModelCheckJob check_job(std::move(query), kBlocksAtOnce, for_each);
-    if (check_job.answer() == ModelCheckJob::Answer::kRefused) return Error{check_job.Headline()};
-    const bool whole = SearchToEnd(check_job, options);
-    if (check_job.found() && !options.out.empty()) {
+    ModelCheckJob job(std::move(query), kBlocksAtOnce, for_each);
+    if (job.answer() == ModelCheckJob::Answer::kRefused) return Error{job.Headline()};
+    const bool completed = SearchToEnd(job, options);
+    if (job.found() && !options.out.empty()) {
         const auto written =
-            WriteFileAtomically(options.out, check_job.found()->ScriptText(way, true));
+            WriteFileAtomically(options.out, job.found()->ScriptText(setup_script, true));
         if (!written.ok()) return Error{written.error()};
     }
-    if (!check_job.found() || options.json || !IsStandardOutput(options.out))
-        PrintModelCheckResult(check_job, way, options);
-    if (!whole) return kExitInterrupted;
-    if (check_job.answer() == ModelCheckJob::Answer::kUndecided) return kUndecided;
-    return check_job.answer() == ModelCheckJob::Answer::kYes ? 1 : 0;
+    if (!job.found() || options.json || !IsStandardOutput(options.out))
+        PrintModelCheckResult(job, setup_script, options);
+    if (!completed) return kExitInterrupted;
+    if (job.answer() == ModelCheckJob::Answer::kUndecided) return kUndecided;
+    return job.answer() == ModelCheckJob::Answer::kYes ? 1 : 0;
 }
 
 }  // namespace
 
 Result<int> ExploreMain(CommandLine& args) {
     ExploreOptions options;
-    args.Add("--for", "CONDITION", options.sought,
+    args.Add("--for", "CONDITION", options.target,
              _("Search for a condition instead, such as 'two leaders', 'entry 2 lost' or 'S1 "
                "commit 2 and S2 leader'"));
     args.Add("--servers", CountSyntax(1, raft::verify::kExploredServersMax, "3"), options.servers,
@@ -232,7 +232,7 @@ Result<int> ExploreMain(CommandLine& args) {
     args.Add("--json", options.json, _("Print the result as one JSON object"));
     AddOutputFlag(args, options.out, _("Write the run that is found as an annotated script"));
     AddBoundFlags(args, options.bounds);
-    if (auto early = args.Parse(kExploreUsage)) return *early;
+    if (auto early_exit = args.Parse(kExploreUsage)) return *early_exit;
 
     options.language = args.language();
     if (!args.operands().empty()) options.file = InputPath(args.operands().front());

@@ -39,8 +39,8 @@ Result<raft::sim::HistoryCursor> CursorToExport(const raft::sim::History& histor
     if (const auto branch = history.Find(name))
         return raft::sim::HistoryCursor{*branch, history.branches()[*branch].end};
     std::string names;
-    for (const auto& one : history.branches()) {
-        if (!one.pruned) names += (names.empty() ? "" : ", ") + one.name;
+    for (const auto& branch : history.branches()) {
+        if (!branch.pruned) names += (names.empty() ? "" : ", ") + branch.name;
     }
     return Error{raft::FormatText(_("there is no branch {branch}; the branches are: {names}"),
                                   {{"branch", name}, {"names", names}})};
@@ -58,7 +58,7 @@ Result<int> ExportMain(CommandLine& args) {
              _("Export up to the end of this branch (default: the current position)"));
     args.Add("--all-branches", all_branches, _("Export all branches and bookmarks, as a session"));
     script.AddWithPartialTo(args);
-    if (auto early = args.Parse(kExportUsage)) return *early;
+    if (auto early_exit = args.Parse(kExportUsage)) return *early_exit;
     if (auto error = args.Conflict("--branch", "--all-branches")) return *error;
 
     const std::string file = InputPath(args.operands().front());

@@ -63,15 +63,15 @@ std::vector<std::string> InjectedBugNames(const FuzzCommandOptions& options) {
 
 // Returns the command line that reproduces this seed.
 std::string ReproCommand(const FuzzCommandOptions& options, std::uint64_t seed) {
-    std::string call = "raftarium fuzz --seeds " + std::to_string(seed);
-    if (options.servers.has_value()) call += " --servers " + std::to_string(*options.servers);
-    for (const std::string& bug : InjectedBugNames(options)) call += " --break " + bug;
-    if (const auto like = options.cluster.like.value_or(0); like != 0)
-        call.append(" --like ").append(raft::sim::Profiles()[like].name);
+    std::string command = "raftarium fuzz --seeds " + std::to_string(seed);
+    if (options.servers.has_value()) command += " --servers " + std::to_string(*options.servers);
+    for (const std::string& bug : InjectedBugNames(options)) command += " --break " + bug;
+    if (const auto profile = options.cluster.like.value_or(0); profile != 0)
+        command.append(" --like ").append(raft::sim::Profiles()[profile].name);
     for (const std::string& setting : options.cluster.settings)
-        call += setting.find(' ') == std::string::npos ? " --set " + setting
-                                                       : " --set '" + setting + "'";
-    return call;
+        command += setting.find(' ') == std::string::npos ? " --set " + setting
+                                                          : " --set '" + setting + "'";
+    return command;
 }
 
 // Shrinks a failing seed and returns the failure with its script.
@@ -80,8 +80,8 @@ Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
     const auto shrunk = raft::verify::Shrink(result.script, *result.failure);
     std::string detail = shrunk.failure.detail;
     std::replace(detail.begin(), detail.end(), '\n', ' ');
-    const std::string real = raft::verify::KnownDeviationBehind(shrunk.script);
-    if (!real.empty()) detail += " (" + real + ")";
+    const std::string deviation = raft::verify::KnownDeviationBehind(shrunk.script);
+    if (!deviation.empty()) detail += " (" + deviation + ")";
     std::string script = "# " + shrunk.failure.name + ": " + detail +
                          "\n# Found by: " + ReproCommand(options, seed) + "\n";
     for (const raft::sim::Command& command : shrunk.commands) {
@@ -159,10 +159,11 @@ class FuzzCampaign {
         const std::scoped_lock lock(mutex_);
         if (options_.failures_max == 0) return true;
         uncounted_[seed].failed = true;
-        std::uint64_t rank = failures_;
-        for (const auto& [other, run] : uncounted_) rank += other <= seed && run.failed ? 1 : 0;
-        if (rank >= options_.failures_max) runner_.Stop();
-        return rank <= options_.failures_max;
+        std::uint64_t failure_number = failures_;
+        for (const auto& [other, run] : uncounted_)
+            failure_number += other <= seed && run.failed ? 1 : 0;
+        if (failure_number >= options_.failures_max) runner_.Stop();
+        return failure_number <= options_.failures_max;
     }
 
     // Counts and reports runs in the order of their seeds, so that the output does not depend on
@@ -206,7 +207,7 @@ class FuzzCampaign {
                                {"interrupted", runner_.interrupted()}}) +
                          "\n");
         }
-        const std::string found =
+        const std::string outcome =
             failures_ == 0
                 ? translator_.Say(_("nothing found"))
                 : translator_.Say(_("{n} failed"), {{"n", raft::sim::GroupDigits(failures_)}});
@@ -217,10 +218,10 @@ class FuzzCampaign {
                             {{"runs", raft::sim::GroupDigits(runs_)},
                              {"events", raft::sim::GroupDigits(events_)},
                              {"length", length.data()},
-                             {"found", found}});
-        const std::string before =
+                             {"found", outcome}});
+        const std::string prefix =
             runner_.interrupted() ? translator_.Say(_("Interrupted: ")) : std::string();
-        options_.Report(before + text + "\n");
+        options_.Report(prefix + text + "\n");
     }
 
     // REQUIRES: `mutex_` is held.
@@ -230,14 +231,14 @@ class FuzzCampaign {
         const std::uint64_t seed = failure.at("seed");
         const std::string script = failure.value("script", "");
         if (options_.json) Print(Line(failure) + "\n");
-        std::string shown = script;
+        std::string script_or_path = script;
         if (!options_.out.empty() || !options_.out_dir.empty()) {
             const std::string path = options_.PathFor(FileNameOf(options_, seed));
             const auto written = WriteFileAtomically(path, script);
-            if (written.ok()) shown = path;
+            if (written.ok()) script_or_path = path;
             if (!written.ok()) problem_ = written.error();
         }
-        if (!options_.json && options_.out != kStandardOutput) Print(shown + "\n");
+        if (!options_.json && options_.out != kStandardOutput) Print(script_or_path + "\n");
         // Show the failure now. A write error is reported at exit.
         (void)FlushStdout();
     }
@@ -264,7 +265,7 @@ Result<int> FuzzMain(CommandLine& args) {
                   _("Write the script of each failure to a file in DIR"));
     options.cluster.AddTo(args);
     AddBreakFlag(args, options.bugs);
-    if (auto early = args.Parse(kFuzzUsage)) return *early;
+    if (auto early_exit = args.Parse(kFuzzUsage)) return *early_exit;
     if (const auto ready = options.Prepare(args, {}); !ready.ok()) return Error{ready.error()};
     return FuzzCampaign(options).Run();
 }

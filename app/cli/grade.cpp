@@ -104,78 +104,79 @@ bool MayBeSubmission(const files::path& path) {
     return beginning.find(raft::course::kSessionFileHeader) != std::string::npos;
 }
 
-// Recurses, since course systems export a directory per student. `left` is the remaining budget of
-// entries.
-void FindIn(const std::string& folder, std::size_t& left, std::vector<FoundFile>& all) {
-    std::error_code problem;
+// Recurses, since course systems export a directory per student. `entries_left` is the remaining
+// budget of entries.
+void FindIn(const std::string& folder, std::size_t& entries_left, std::vector<FoundFile>& found) {
+    std::error_code error;
     std::vector<files::directory_entry> entries;
-    files::directory_iterator next(folder, problem);
-    for (const files::directory_iterator end; !problem && next != end && left > 0;
-         next.increment(problem)) {
+    files::directory_iterator next(folder, error);
+    for (const files::directory_iterator end; !error && next != end && entries_left > 0;
+         next.increment(error)) {
         entries.push_back(*next);
-        left -= 1;
+        entries_left -= 1;
     }
     std::sort(entries.begin(), entries.end());
     for (const files::directory_entry& entry : entries) {
         const std::string name = entry.path().filename().string();
         // Skip hidden files and archive metadata.
         if (name.starts_with('.') || name == "__MACOSX") continue;
-        if (!entry.is_directory(problem)) {
-            if (MayBeSubmission(entry.path())) all.push_back({.path = entry.path().string()});
-        } else if (!entry.is_symlink(problem)) {  // A link could form a cycle.
-            const std::size_t known = all.size();
-            FindIn(entry.path().string(), left, all);
-            if (known < all.size()) continue;
-            all.push_back(
+        if (!entry.is_directory(error)) {
+            if (MayBeSubmission(entry.path())) found.push_back({.path = entry.path().string()});
+        } else if (!entry.is_symlink(error)) {  // A link could form a cycle.
+            const std::size_t found_before = found.size();
+            FindIn(entry.path().string(), entries_left, found);
+            if (found_before < found.size()) continue;
+            found.push_back(
                 {.path = entry.path().string(), .problem = _("no submission was found there")});
         }
     }
 }
 
 // Expands directories to the files in them.
-std::vector<FoundFile> FilesIn(const std::vector<std::string>& named) {
+std::vector<FoundFile> FilesIn(const std::vector<std::string>& paths) {
     constexpr std::size_t kFilesMax = 100'000;
-    std::vector<FoundFile> all;
-    for (const std::string& name : named) {
+    std::vector<FoundFile> found;
+    for (const std::string& name : paths) {
         std::error_code problem;
         if (!files::is_directory(name, problem)) {
-            all.push_back({.path = name});
+            found.push_back({.path = name});
             continue;
         }
-        std::size_t left = kFilesMax;
-        const std::size_t before = all.size();
-        FindIn(name, left, all);
-        for (std::size_t i = before; i < all.size(); ++i) {
-            const files::path folder = files::path(all[i].path).parent_path();
-            all[i].own_folder = !files::equivalent(folder, name, problem);
+        std::size_t entries_left = kFilesMax;
+        const std::size_t found_before = found.size();
+        FindIn(name, entries_left, found);
+        for (std::size_t i = found_before; i < found.size(); ++i) {
+            const files::path folder = files::path(found[i].path).parent_path();
+            found[i].own_folder = !files::equivalent(folder, name, problem);
         }
-        if (left == 0) {
-            all.push_back(
+        if (entries_left == 0) {
+            found.push_back(
                 {.path = name,
                  .problem = raft::FormatText(_("the folder contains more than {most} files; name "
                                                "the folder that holds the submissions"),
                                              {{"most", kFilesMax}})});
         }
     }
-    for (FoundFile& one : all) {
-        const bool below = named.size() == 1 && one.path != named[0];
-        const files::path path(one.path);
-        one.shown = below ? path.lexically_relative(named[0]).generic_string() : one.path;
+    for (FoundFile& file : found) {
+        const bool in_only_folder = paths.size() == 1 && file.path != paths[0];
+        const files::path path(file.path);
+        file.shown =
+            in_only_folder ? path.lexically_relative(paths[0]).generic_string() : file.path;
     }
     // Remove duplicates, as when a directory and a file in it are both given.
-    std::set<std::string> known;
-    std::erase_if(all, [&](const FoundFile& one) {
+    std::set<std::string> seen;
+    std::erase_if(found, [&](const FoundFile& file) {
         std::error_code problem;
-        const std::string path = files::canonical(one.path, problem).string();
-        return !problem && !known.insert(path).second;
+        const std::string path = files::canonical(file.path, problem).string();
+        return !problem && !seen.insert(path).second;
     });
-    return all;
+    return found;
 }
 
 // ---- Grading one file ----
 
 // The questions and tasks of a lesson, found by playing it through.
-struct Asked {
+struct LessonItems {
     std::vector<raft::course::AnswerRecord> items{};
     raft::LocalizedText problem{};  // Why the lesson could not be played through.
 };
@@ -186,18 +187,18 @@ class Grader {
     bool TakeLesson(const std::string& file);
     void Take(const FoundFile& file);
     // Flags copied submissions and returns all grades. Call it after the last `Take`.
-    std::vector<GradedSubmission> Compared() {
-        FlagCopiedSubmissions(all_);
-        return std::move(all_);
+    std::vector<GradedSubmission> Finish() {
+        FlagCopiedSubmissions(submissions_);
+        return std::move(submissions_);
     }
 
   private:
     void Read(const std::string& file, GradedSubmission& graded);
-    const Asked& AskedBy(const session::LoadedScript& lesson);
+    const LessonItems& ItemsOf(const session::LoadedScript& lesson);
 
-    std::map<std::string, std::string> given_{};  // Reference lesson texts, by title.
-    std::map<std::string, Asked> asked_{};        // By the lesson's text.
-    std::vector<GradedSubmission> all_{};
+    std::map<std::string, std::string> reference_lessons_{};  // Reference lesson texts, by title.
+    std::map<std::string, LessonItems> items_by_lesson_{};    // By the lesson's text.
+    std::vector<GradedSubmission> submissions_{};
 };
 
 bool Grader::TakeLesson(const std::string& file) {
@@ -205,85 +206,88 @@ bool Grader::TakeLesson(const std::string& file) {
     if (!text.ok() || session::ParsePartialSession(text.value())) return false;
     const auto lesson = session::LoadScriptText(file, text.value());
     if (!lesson.ok() || lesson.value().homework.lesson.empty()) return false;
-    given_[lesson.value().title.english()] = lesson.value().homework.lesson;
+    reference_lessons_[lesson.value().title.english()] = lesson.value().homework.lesson;
     return true;
 }
 
-const Asked& Grader::AskedBy(const session::LoadedScript& lesson) {
-    const auto [known, fresh] = asked_.try_emplace(lesson.homework.lesson);
-    Asked& asked = known->second;
-    if (!fresh) return asked;
+const LessonItems& Grader::ItemsOf(const session::LoadedScript& lesson) {
+    const auto [cached, inserted] = items_by_lesson_.try_emplace(lesson.homework.lesson);
+    LessonItems& lesson_items = cached->second;
+    if (!inserted) return lesson_items;
     const raft::sim::HistoryLimits limits = raft::course::GradingLimits();
     session::Session session(lesson, limits);
     session.GoToPage(session::kLinkLastPage);
-    asked.items = session.lesson().narrator().answered();
+    lesson_items.items = session.lesson().narrator().answered();
     if (*limits.steps == 0 || session.history().full()) {
-        asked.problem = raft::course::LimitExceededNote();
+        lesson_items.problem = raft::course::LimitExceededNote();
     } else if (session.document().problem()) {
-        asked.problem = raft::FormatText(_("its lesson cannot be replayed: {sentence}"),
-                                         {{"sentence", session.document().problem()->sentence}});
-    } else if (asked.items.empty()) {
-        asked.problem = _("its lesson has no questions or tasks to grade");
+        lesson_items.problem =
+            raft::FormatText(_("its lesson cannot be replayed: {sentence}"),
+                             {{"sentence", session.document().problem()->sentence}});
+    } else if (lesson_items.items.empty()) {
+        lesson_items.problem = _("its lesson has no questions or tasks to grade");
     }
-    return asked;
+    return lesson_items;
 }
 
 void Grader::Read(const std::string& file, GradedSubmission& graded) {
-    const auto note = [&](const raft::LocalizedText& what) { graded.notes.push_back(what); };
+    const auto note = [&](const raft::LocalizedText& text) { graded.notes.push_back(text); };
     std::error_code problem;
     if (IsArchive(file)) return note(_("this is an archive; extract it and name the folder"));
     if (files::is_regular_file(file, problem) &&
         files::file_size(file, problem) > kHomeworkBytesMax) {
         return note(_("too large to be a submission"));
     }
-    const auto read = session::ReadScriptFile(file);
-    if (!read.ok()) return note(read.error());
-    const std::string text = raft::course::UndoMailWrapping(read.value());
+    const auto contents = session::ReadScriptFile(file);
+    if (!contents.ok()) return note(contents.error());
+    const std::string text = raft::course::UndoMailWrapping(contents.value());
     const auto saved = session::ParsePartialSession(text);
     if (!saved || saved->homework.lesson.empty()) {
         return note(_("not a submission; students create one with “Hand in”"));
     }
-    const raft::course::Homework& work = saved->homework;
-    const std::string name = OnOneLine(work.name);
+    const raft::course::Homework& homework = saved->homework;
+    const std::string name = OnOneLine(homework.name);
     if (!name.empty()) graded.name = name;
-    graded.handed_in = work.handed_in;
-    graded.origin = {work.number, ActionFingerprint(work), raft::course::HasValidChecksum(text)};
-    const auto lesson = session::LoadScriptText(saved->scenario, work.lesson);
+    graded.handed_in = homework.handed_in;
+    graded.origin = {homework.number, ActionFingerprint(homework),
+                     raft::course::HasValidChecksum(text)};
+    const auto lesson = session::LoadScriptText(saved->scenario, homework.lesson);
     if (!graded.origin.whole) note(_("modified after submission, or incomplete"));
     if (!lesson.ok()) return note(lesson.error());
     graded.lesson = lesson.value().title;
-    const auto given = given_.find(graded.lesson.english());
-    const auto shipped = session::LoadBuiltin(saved->scenario);
-    const bool known = given != given_.end() || shipped.ok();
-    if (known &&
-        work.lesson != (given != given_.end() ? given->second : shipped.value().homework.lesson)) {
+    const auto reference = reference_lessons_.find(graded.lesson.english());
+    const auto builtin = session::LoadBuiltin(saved->scenario);
+    const bool has_original = reference != reference_lessons_.end() || builtin.ok();
+    if (has_original && homework.lesson != (reference != reference_lessons_.end()
+                                                ? reference->second
+                                                : builtin.value().homework.lesson)) {
         note(_("made with another version of the lesson, and graded against that version"));
     }
-    const Asked& asked = AskedBy(lesson.value());
-    if (!asked.problem.empty()) note(asked.problem);
-    GradeHomework(lesson.value().script, asked.items, work, graded);
+    const LessonItems& lesson_items = ItemsOf(lesson.value());
+    if (!lesson_items.problem.empty()) note(lesson_items.problem);
+    GradeHomework(lesson.value().script, lesson_items.items, homework, graded);
 }
 
 void Grader::Take(const FoundFile& file) {
-    all_.push_back({.file = file.path,
-                    .shown = OnOneLine(file.shown),
-                    .name = OnOneLine(files::path(file.path).stem().string())});
-    if (file.problem.empty()) return Read(file.path, all_.back());
-    all_.back().notes.push_back(file.problem);
+    submissions_.push_back({.file = file.path,
+                            .shown = OnOneLine(file.shown),
+                            .name = OnOneLine(files::path(file.path).stem().string())});
+    if (file.problem.empty()) return Read(file.path, submissions_.back());
+    submissions_.back().notes.push_back(file.problem);
 }
 
 }  // namespace
 
 std::vector<GradedSubmission> GradeFiles(const std::vector<std::string>& files) {
     Grader grader;
-    std::vector<FoundFile> handed_in = FilesIn(files);
-    std::erase_if(handed_in, [&](const FoundFile& file) {
+    std::vector<FoundFile> found = FilesIn(files);
+    std::erase_if(found, [&](const FoundFile& file) {
         // Standard input can be read only once, so it is always taken to be a submission.
         return file.problem.empty() && !file.own_folder && file.path != kStandardInput &&
                grader.TakeLesson(file.path);
     });
-    for (const FoundFile& file : handed_in) grader.Take(file);
-    return grader.Compared();
+    for (const FoundFile& file : found) grader.Take(file);
+    return grader.Finish();
 }
 
 // ---- Output formats ----
@@ -310,9 +314,9 @@ MsgId WordFor(const GradedItem& item) {
     return item.task && item.mark == Mark::kRight ? kDone : WordsOf(item.mark);
 }
 
-std::string NotesOf(const GradedSubmission& one, const raft::sim::Translator& translator) {
+std::string NotesOf(const GradedSubmission& submission, const raft::sim::Translator& translator) {
     std::string text;
-    for (const raft::LocalizedText& note : one.notes) {
+    for (const raft::LocalizedText& note : submission.notes) {
         text += (text.empty() ? "" : "; ") + translator.Say(note);
     }
     return text;
@@ -324,16 +328,17 @@ std::string CsvField(const std::string& text) {
     constexpr std::array<std::string_view, 8> kFormulas{"=", "+", "-", "@", "＝", "＋", "－", "＠"};
     const std::string line = OnOneLine(text);
     std::string field;
-    bool begins = true;
+    bool at_field_start = true;
     for (std::size_t at = 0; at < line.size(); ++at) {
         const std::string_view rest = std::string_view(line).substr(at);
-        const bool formula =
-            begins && std::any_of(kFormulas.begin(), kFormulas.end(),
-                                  [&](std::string_view sign) { return rest.starts_with(sign); });
+        const bool formula = at_field_start && std::any_of(kFormulas.begin(), kFormulas.end(),
+                                                           [&](std::string_view symbol) {
+                                                               return rest.starts_with(symbol);
+                                                           });
         if (formula) field += '\'';
         field.append(line[at] == '"' ? 2 : 1, line[at]);
-        const bool parts = std::string_view(",;\"").find(line[at]) != std::string_view::npos;
-        begins = parts || (begins && line[at] == ' ');
+        const bool is_separator = std::string_view(",;\"").find(line[at]) != std::string_view::npos;
+        at_field_start = is_separator || (at_field_start && line[at] == ' ');
     }
     return field.find_first_of(",;\"") == std::string::npos ? field : "\"" + field + "\"";
 }
@@ -349,10 +354,10 @@ std::string CsvLine(const std::vector<std::string>& fields) {
 using Column = std::pair<std::string, int>;
 
 // The keys are in English, whatever the output language.
-std::vector<Column> ColumnsOf(const GradedSubmission& one) {
+std::vector<Column> ColumnsOf(const GradedSubmission& submission) {
     std::vector<Column> columns;
-    for (const GradedItem& item : one.items) {
-        Column column{one.lesson.english() + ": " + item.prompt.english(), 1};
+    for (const GradedItem& item : submission.items) {
+        Column column{submission.lesson.english() + ": " + item.prompt.english(), 1};
         while (std::find(columns.begin(), columns.end(), column) != columns.end())
             column.second += 1;
         columns.push_back(std::move(column));
@@ -360,37 +365,40 @@ std::vector<Column> ColumnsOf(const GradedSubmission& one) {
     return columns;
 }
 
-std::string OfAll(std::size_t count, std::size_t all, const raft::sim::Translator& translator) {
+std::string CountOfTotal(std::size_t count, std::size_t total,
+                         const raft::sim::Translator& translator) {
     return translator.Say(_("{n} of {all}", "questions"),
-                          {{"n", std::to_string(count)}, {"all", std::to_string(all)}});
+                          {{"n", std::to_string(count)}, {"all", std::to_string(total)}});
 }
 
 // Converts a UTC timestamp to local time, as in "2026-12-23 16:18"; "" if it is invalid.
 std::string LocalTime(const std::string& utc) {
-    const auto moment = ParseUtc(utc);
-    return moment ? FormatUtc(ToLocalTime(*moment), "%Y-%m-%d %H:%M") : "";
+    const auto time = ParseUtc(utc);
+    return time ? FormatUtc(ToLocalTime(*time), "%Y-%m-%d %H:%M") : "";
 }
 
 // Returns the student's name, with the file name added if that is ambiguous.
-std::string NameAmong(const GradedSubmission& one, const std::vector<GradedSubmission>& all) {
-    const auto same = std::count_if(all.begin(), all.end(), [&](const GradedSubmission& other) {
-        return other.name == one.name && other.lesson == one.lesson;
-    });
-    return same > 1 ? one.name + " (" + one.shown + ")" : one.name;
+std::string NameAmong(const GradedSubmission& submission,
+                      const std::vector<GradedSubmission>& submissions) {
+    const auto namesakes =
+        std::count_if(submissions.begin(), submissions.end(), [&](const GradedSubmission& other) {
+            return other.name == submission.name && other.lesson == submission.lesson;
+        });
+    return namesakes > 1 ? submission.name + " (" + submission.shown + ")" : submission.name;
 }
 
 // Returns one table per lesson, after the errors for files that could not be graded.
-std::string GradesAsText(const std::vector<GradedSubmission>& all,
+std::string GradesAsText(const std::vector<GradedSubmission>& submissions,
                          const raft::sim::Translator& translator) {
     std::vector<std::string> lessons;
     std::vector<std::vector<std::string>> rows;
-    for (const GradedSubmission& one : all) {
-        const std::string lesson = translator.Say(one.lesson);
-        if (one.items.empty()) {
+    for (const GradedSubmission& submission : submissions) {
+        const std::string lesson = translator.Say(submission.lesson);
+        if (submission.items.empty()) {
             // I/O errors already name the file.
-            const std::string notes = NotesOf(one, translator);
-            const bool named = notes.find(one.file) != std::string::npos;
-            rows.push_back({named ? notes : one.shown + ": " + notes});
+            const std::string notes = NotesOf(submission, translator);
+            const bool names_file = notes.find(submission.file) != std::string::npos;
+            rows.push_back({names_file ? notes : submission.shown + ": " + notes});
         } else if (std::find(lessons.begin(), lessons.end(), lesson) == lessons.end()) {
             lessons.push_back(lesson);
         }
@@ -403,37 +411,40 @@ std::string GradesAsText(const std::vector<GradedSubmission>& all,
                         translator.Say(_("open", "a question or a task")),
                         translator.Say(_("time for tasks")), translator.Say(_("handed in")),
                         translator.Say(_("notes"))});
-        for (const GradedSubmission& one : all) {
-            if (one.items.empty() || translator.Say(one.lesson) != lesson) continue;
-            const auto both = [&](Mark mark) {
-                return std::to_string(one.Count(false, mark) + one.Count(true, mark));
+        for (const GradedSubmission& submission : submissions) {
+            if (submission.items.empty() || translator.Say(submission.lesson) != lesson) continue;
+            const auto count_text = [&](Mark mark) {
+                return std::to_string(submission.Count(false, mark) + submission.Count(true, mark));
             };
-            rows.push_back({NameAmong(one, all),
-                            OfAll(one.Count(false, Mark::kRight), one.All(false), translator),
-                            OfAll(one.Count(true, Mark::kRight), one.All(true), translator),
-                            both(Mark::kShown), both(Mark::kOpen), raft::sim::TimeText(one.time),
-                            LocalTime(one.handed_in), NotesOf(one, translator)});
+            rows.push_back({NameAmong(submission, submissions),
+                            CountOfTotal(submission.Count(false, Mark::kRight),
+                                         submission.All(false), translator),
+                            CountOfTotal(submission.Count(true, Mark::kRight), submission.All(true),
+                                         translator),
+                            count_text(Mark::kShown), count_text(Mark::kOpen),
+                            raft::sim::TimeText(submission.time), LocalTime(submission.handed_in),
+                            NotesOf(submission, translator)});
         }
     }
     return FormatTable(rows);
 }
 
-Json GradesAsJson(const std::vector<GradedSubmission>& all) {
+Json GradesAsJson(const std::vector<GradedSubmission>& submissions) {
     Json array = Json::array();
-    for (const GradedSubmission& one : all) {
+    for (const GradedSubmission& submission : submissions) {
         Json items = Json::array();
-        for (const GradedItem& item : one.items) {
+        for (const GradedItem& item : submission.items) {
             items.push_back({{"kind", item.task ? "task" : "question"},
                              {"text", item.prompt.english()},
                              {"mark", WordFor(item).english()}});
         }
         Json notes = Json::array();
-        for (const raft::LocalizedText& note : one.notes) notes.push_back(note.english());
-        array.push_back({{"file", one.file},
-                         {"name", one.name},
-                         {"lesson", one.lesson.english()},
-                         {"handed_in", one.handed_in},
-                         {"time_us", one.time},
+        for (const raft::LocalizedText& note : submission.notes) notes.push_back(note.english());
+        array.push_back({{"file", submission.file},
+                         {"name", submission.name},
+                         {"lesson", submission.lesson.english()},
+                         {"handed_in", submission.handed_in},
+                         {"time_us", submission.time},
                          {"items", std::move(items)},
                          {"remarks", std::move(notes)}});
     }
@@ -442,42 +453,43 @@ Json GradesAsJson(const std::vector<GradedSubmission>& all) {
 
 }  // namespace
 
-std::string GradesAsCsv(const std::vector<GradedSubmission>& all, raft::Language language) {
+std::string GradesAsCsv(const std::vector<GradedSubmission>& submissions, raft::Language language) {
     const raft::sim::Translator translator(language);
     std::vector<Column> columns;
-    std::vector<std::string> head;
+    std::vector<std::string> header;
     for (const MsgId& word :
          {_("name"), _("file"), _("lesson"), _("right on first try"), _("questions"),
           _("tasks done"), _("tasks"), _("handed in"), _("notes")}) {
-        head.push_back(translator.Say(word));
+        header.push_back(translator.Say(word));
     }
-    const std::size_t fixed = head.size();
-    for (const GradedSubmission& one : all) {
-        const std::vector<Column> own = ColumnsOf(one);
-        for (std::size_t i = 0; i < own.size(); ++i) {
-            if (std::find(columns.begin(), columns.end(), own[i]) != columns.end()) continue;
-            columns.push_back(own[i]);
-            head.push_back(translator.Say(one.items[i].prompt));
+    const std::size_t fixed_columns = header.size();
+    for (const GradedSubmission& submission : submissions) {
+        const std::vector<Column> own_columns = ColumnsOf(submission);
+        for (std::size_t i = 0; i < own_columns.size(); ++i) {
+            if (std::find(columns.begin(), columns.end(), own_columns[i]) != columns.end())
+                continue;
+            columns.push_back(own_columns[i]);
+            header.push_back(translator.Say(submission.items[i].prompt));
         }
     }
     // The byte order mark tells spreadsheets that the file is UTF-8.
-    std::string text = "\xEF\xBB\xBF" + CsvLine(head);
-    for (const GradedSubmission& one : all) {
-        std::vector<std::string> row{one.name,
-                                     one.shown,
-                                     translator.Say(one.lesson),
-                                     std::to_string(one.Count(false, Mark::kRight)),
-                                     std::to_string(one.All(false)),
-                                     std::to_string(one.Count(true, Mark::kRight)),
-                                     std::to_string(one.All(true)),
-                                     LocalTime(one.handed_in),
-                                     NotesOf(one, translator)};
-        row.resize(head.size());
-        const std::vector<Column> own = ColumnsOf(one);
-        for (std::size_t i = 0; i < own.size(); ++i) {
-            const auto column = std::find(columns.begin(), columns.end(), own[i]);
+    std::string text = "\xEF\xBB\xBF" + CsvLine(header);
+    for (const GradedSubmission& submission : submissions) {
+        std::vector<std::string> row{submission.name,
+                                     submission.shown,
+                                     translator.Say(submission.lesson),
+                                     std::to_string(submission.Count(false, Mark::kRight)),
+                                     std::to_string(submission.All(false)),
+                                     std::to_string(submission.Count(true, Mark::kRight)),
+                                     std::to_string(submission.All(true)),
+                                     LocalTime(submission.handed_in),
+                                     NotesOf(submission, translator)};
+        row.resize(header.size());
+        const std::vector<Column> own_columns = ColumnsOf(submission);
+        for (std::size_t i = 0; i < own_columns.size(); ++i) {
+            const auto column = std::find(columns.begin(), columns.end(), own_columns[i]);
             const auto position = static_cast<std::size_t>(column - columns.begin());
-            row[fixed + position] = translator.Say(WordFor(one.items[i]));
+            row[fixed_columns + position] = translator.Say(WordFor(submission.items[i]));
         }
         text += CsvLine(row);
     }
@@ -493,19 +505,20 @@ Result<int> GradeMain(CommandLine& args) {
     AddOutputFlag(args, out,
                   _("Write CSV with a column for each question and task, or JSON if "
                     "FILE ends in .json"));
-    if (auto early = args.Parse(kGradeUsage)) return *early;
+    if (auto early_exit = args.Parse(kGradeUsage)) return *early_exit;
     if (auto error = args.Conflict("--csv", "--json")) return *error;
 
     std::vector<std::string> inputs;
     for (const std::string& word : args.operands()) inputs.push_back(InputPath(word));
-    const std::vector<GradedSubmission> all = GradeFiles(inputs);
-    if (all.empty()) return Error{_("no submission: the file does not exist")};
+    const std::vector<GradedSubmission> submissions = GradeFiles(inputs);
+    if (submissions.empty()) return Error{_("no submission: the file does not exist")};
     const auto table = [&](bool as_json) {
-        return as_json ? Line(GradesAsJson(all)) + "\n" : GradesAsCsv(all, args.language());
+        return as_json ? Line(GradesAsJson(submissions)) + "\n"
+                       : GradesAsCsv(submissions, args.language());
     };
     if (!out.empty() && out != kStandardOutput) {
         const bool as_json = out.ends_with(".json");
-        for (const GradedSubmission& one : all) inputs.push_back(one.file);
+        for (const GradedSubmission& submission : submissions) inputs.push_back(submission.file);
         auto written =
             WriteOutput(out, table(as_json), inputs, as_json ? "class.json" : "class.csv");
         if (!written.ok()) return written;
@@ -513,10 +526,12 @@ Result<int> GradeMain(CommandLine& args) {
     if (json || csv || out == kStandardOutput) {
         Print(table(json));
     } else if (out.empty()) {
-        Print(GradesAsText(all, raft::sim::Translator(args.language())));
+        Print(GradesAsText(submissions, raft::sim::Translator(args.language())));
     }
-    const auto has_notes = [](const GradedSubmission& one) { return !one.notes.empty(); };
-    return std::ranges::any_of(all, has_notes) ? 1 : 0;
+    const auto has_notes = [](const GradedSubmission& submission) {
+        return !submission.notes.empty();
+    };
+    return std::ranges::any_of(submissions, has_notes) ? 1 : 0;
 }
 
 }  // namespace app::cli

@@ -21,7 +21,7 @@ using raft::course::Mark;
 [[nodiscard]] std::vector<GradedSubmission> GradeFiles(const std::vector<std::string>& files);
 
 // Returns CSV with one row per submission and one column per question and task.
-[[nodiscard]] std::string GradesAsCsv(const std::vector<GradedSubmission>& all,
+[[nodiscard]] std::string GradesAsCsv(const std::vector<GradedSubmission>& submissions,
                                       raft::Language language);
 
 }  // namespace app::cli

@@ -37,7 +37,7 @@ Result<int> LinkMain(CommandLine& args) {
     args.Add("--base", "URL", base, _("Address of the web app that the link opens"));
     args.Add("--json", json, _("Print the result as one JSON object"));
     AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
-    if (auto early = args.Parse(kLinkUsage)) return *early;
+    if (auto early_exit = args.Parse(kLinkUsage)) return *early_exit;
 
     const std::string file = InputPath(args.operands().front());
     const auto link = session::EmbeddedScriptLink(file, base);

@@ -89,7 +89,7 @@ Result<int> ListMain(CommandLine& args) {
     std::string out;
     args.Add("--json", json, _("Print the result as a JSON array"));
     AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
-    if (auto early = args.Parse(kListUsage)) return *early;
+    if (auto early_exit = args.Parse(kListUsage)) return *early_exit;
 
     if (json) return WriteOutput(out, ScenariosAsJson(), {}, "list.json");
     const raft::sim::Translator translator(args.language());

@@ -308,9 +308,10 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
 
 // Whether a --panel flag opens a part that only the layout of the full window has.
 bool OpensWindowPanel(const RenderOptions& options) {
-    return std::ranges::any_of(options.panels, [](const PanelSwitch& one) {
-        return one.open && (one.panel == nullptr || one.panel == &views::UiState::timeline_open ||
-                            one.panel == &views::UiState::risk_open);
+    return std::ranges::any_of(options.panels, [](const PanelSwitch& panel) {
+        return panel.open &&
+               (panel.panel == nullptr || panel.panel == &views::UiState::timeline_open ||
+                panel.panel == &views::UiState::risk_open);
     });
 }
 
@@ -322,8 +323,8 @@ bool IsSlide(const RenderOptions& options) {
 // Returns an error if a flag has no effect on the layout of this screenshot or video.
 std::optional<Error> CheckLayoutFlags(const CommandLine& args, const RenderOptions& options) {
     if (auto error = args.Conflict("--alone", "--view")) return error;
-    const bool opens_dock = std::ranges::any_of(options.panels, [](const PanelSwitch& one) {
-        return one.open && one.panel == &views::UiState::dock_open;
+    const bool opens_dock = std::ranges::any_of(options.panels, [](const PanelSwitch& panel) {
+        return panel.open && panel.panel == &views::UiState::dock_open;
     });
     if (options.alone && (opens_dock || OpensWindowPanel(options)))
         return Error{_("--alone draws only the main view, so --panel cannot open another part")};
@@ -390,7 +391,7 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
     options.script.AddWithPartialTo(args);
     AddFigureOnlyFlags(args, options, flags.figure);
     AddVideoFlags(args, flags);
-    if (auto early = args.Parse(kRenderUsage)) return early;
+    if (auto early_exit = args.Parse(kRenderUsage)) return early_exit;
     if (auto error = args.Conflict("--output", "--out-dir")) return *error;
 
     options.file = InputPath(args.operands().front());
@@ -433,8 +434,8 @@ namespace {
 // Returns the tab that --view, --panel or --select asks for, in that order of priority.
 std::optional<views::ViewKind> RequestedTab(const RenderOptions& options) {
     if (options.view || IsSlide(options)) return options.view;
-    for (const PanelSwitch& one : options.panels) {
-        if (one.panel == nullptr && one.open) return one.tab;
+    for (const PanelSwitch& panel : options.panels) {
+        if (panel.panel == nullptr && panel.open) return panel.tab;
     }
     if (options.select.kind == raft::course::TargetKind::kNone) return std::nullopt;
     return views::FindViewById("inspector");
@@ -444,11 +445,11 @@ std::optional<views::ViewKind> RequestedTab(const RenderOptions& options) {
 void RemoveClosingPrompt(session::LoadedScript& script) {
     if (!script.lesson.empty() || !session::FindScenario(script.source)) return;
     auto& lines = script.script.lines;
-    const auto invitation = std::ranges::adjacent_find(
-        lines, [](const raft::sim::Script::Line& one, const raft::sim::Script::Line& next) {
-            return one.command.Is<raft::sim::Say>() && next.command.Is<raft::sim::PauseHere>();
+    const auto prompt = std::ranges::adjacent_find(
+        lines, [](const raft::sim::Script::Line& line, const raft::sim::Script::Line& next) {
+            return line.command.Is<raft::sim::Say>() && next.command.Is<raft::sim::PauseHere>();
         });
-    if (invitation != lines.end()) lines.erase(invitation);
+    if (prompt != lines.end()) lines.erase(prompt);
 }
 
 }  // namespace
@@ -466,8 +467,8 @@ views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScr
         ui.caption_open = options.video || options.page;
         if (options.video) exports::ScaleForVideo(ui, options.size, script);
     }
-    for (const PanelSwitch& one : options.panels) {
-        if (one.panel != nullptr) ui.*one.panel = one.open;
+    for (const PanelSwitch& panel : options.panels) {
+        if (panel.panel != nullptr) ui.*panel.panel = panel.open;
     }
     if (const auto tab = RequestedTab(options)) ui.dock_view = *tab;
     // If the dock shows the requested view, swap the two.
@@ -514,9 +515,9 @@ Result<bool> WriteFigure(session::Session& session, views::UiState& ui,
                                          : options.text_as_paths
                                              ? exports::FigureFormat::kSvgOfPaths
                                              : exports::FigureFormat::kSvg;
-    const auto drawn = exports::DrawFigure(session, ui, *options.figure);
-    if (!drawn.ok()) return Error{drawn.error()};
-    const exports::Figure& figure = drawn.value();
+    const auto figure_bytes = exports::DrawFigure(session, ui, *options.figure);
+    if (!figure_bytes.ok()) return Error{figure_bytes.error()};
+    const exports::Figure& figure = figure_bytes.value();
     std::string bytes = exports::EncodeFigure(figure, format);
     if (pending != nullptr) {
         pending->push_back({options.out, std::move(bytes)});
@@ -545,11 +546,11 @@ bool RunWithProgress(raft::Job& job, const TerminationSignals& signals, Language
         const double done = job.progress().value_or(0);
         if (done <= 0) continue;
         line.Update([&] {
-            const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - begin;
-            const double left = passed.count() * (1 - done) / done;
+            const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - begin;
+            const double seconds_left = elapsed.count() * (1 - done) / done;
             return raft::FormatText(_("recording: {percent}%, {seconds} s left"),
                                     {{"percent", static_cast<std::size_t>(done * 100)},
-                                     {"seconds", static_cast<std::size_t>(left) + 1}})
+                                     {"seconds", static_cast<std::size_t>(seconds_left) + 1}})
                 .In(language);
         });
     }
@@ -590,11 +591,11 @@ Result<bool> WriteVideo(session::Session& session, const views::UiState& ui,
 // page, its summary, after the last text.
 raft::LocalizedText CheckPageNumber(const session::Session& session, std::size_t texts,
                                     const RenderOptions& options) {
-    const bool ends = !session.script().lesson.empty();
-    if (*options.page > 0 && *options.page <= texts + (ends ? 1 : 0)) return {};
+    const bool has_summary = !session.script().lesson.empty();
+    if (*options.page > 0 && *options.page <= texts + (has_summary ? 1 : 0)) return {};
     return raft::FormatText(
-        ends ? _("there is no page {page}: {file} has {n} texts, and page {end} is its end")
-             : _("there is no page {page}: {file} has {n} texts"),
+        has_summary ? _("there is no page {page}: {file} has {n} texts, and page {end} is its end")
+                    : _("there is no page {page}: {file} has {n} texts"),
         {{"page", *options.page}, {"file", options.file}, {"n", texts}, {"end", texts + 1}});
 }
 
@@ -616,12 +617,12 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     if (options.video || (options.figure && !options.figure->moments.empty())) {
         // These seek by themselves.
     } else if (options.page) {
-        const raft::LocalizedText none =
+        const raft::LocalizedText page_error =
             CheckPageNumber(session, session.GoToPage(*options.page), options);
-        if (!none.empty()) return Error{none};
+        if (!page_error.empty()) return Error{page_error};
     } else if (options.at) {
-        const auto there = session::GoToTime(session, *options.at);
-        if (!there.ok()) return Error{there.error()};
+        const auto arrived = session::GoToTime(session, *options.at);
+        if (!arrived.ok()) return Error{arrived.error()};
         // The script's latest text describes an earlier instant.
         if (!session.document().problem()) session.document().OutdateNotice();
     } else if (!session.script().saved) {
@@ -667,9 +668,10 @@ Result<RenderOptions> ParseRenderLine(const std::string& line, const RenderOptio
     words[2] = (std::filesystem::path(options.out_dir) / name).string();
     CommandLine args("render", std::move(words));
     RenderOptions parsed;
-    const EarlyExit early = ParseRenderOptions(args, parsed);
-    if (!early) return parsed;
-    return early->ok() ? Error{_("--help cannot be used in a script")} : Error{early->error()};
+    const EarlyExit early_exit = ParseRenderOptions(args, parsed);
+    if (!early_exit) return parsed;
+    return early_exit->ok() ? Error{_("--help cannot be used in a script")}
+                            : Error{early_exit->error()};
 }
 
 // Like `RenderOne`, but appends the output files to `pending` instead of writing them.
@@ -678,7 +680,7 @@ Result<int> RenderPending(session::LoadedScript script, RenderOptions options,
     if (options.figure) return RenderOne(std::move(script), options, &pending);
     // Video encoders need a file, and a video has companion files.
     const exports::TemporaryFolder folder;
-    if (const auto made = folder.Check(); !made.ok()) return Error{made.error()};
+    if (const auto checked = folder.Check(); !checked.ok()) return Error{checked.error()};
     const std::filesystem::path out = options.out;
     options.out = folder.PathOf(out.filename().string());
     auto status = RenderOne(std::move(script), options);
@@ -710,9 +712,9 @@ Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& 
         }
         Print(parsed.value().out + ":\n");
         (void)FlushStdout();  // The names serve as a progress display.
-        session::LoadedScript until_here = script;
-        until_here.script.lines.resize(i);
-        auto status = RenderPending(std::move(until_here), parsed.value(), pending);
+        session::LoadedScript script_prefix = script;
+        script_prefix.script.lines.resize(i);
+        auto status = RenderPending(std::move(script_prefix), parsed.value(), pending);
         if (!status.ok() || status.value() != 0) return status;
         constexpr std::size_t kPendingBytesMax = std::size_t{512} << 20U;
         std::size_t bytes = 0;
@@ -738,7 +740,7 @@ Result<int> RenderAll(const session::LoadedScript& script, const RenderOptions& 
 
 Result<int> RenderMain(CommandLine& args) {
     RenderOptions options;
-    if (auto early = ParseRenderOptions(args, options)) return *early;
+    if (auto early_exit = ParseRenderOptions(args, options)) return *early_exit;
     auto loaded = options.script.Load(options.file, options.language);
     if (!loaded.ok()) return Error{loaded.error()};
     if (options.out.empty()) return RenderAll(loaded.value(), options);

@@ -75,10 +75,10 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
 
 std::string AnswerWhyNot(raft::sim::History& history, const raft::sim::Goal& goal,
                          Language language) {
-    const auto absence = ExplainWhyNot(history.cluster(), goal, &history);
-    raft::verify::FixSearch search(history.cluster(), goal, absence);
+    const auto explanation = ExplainWhyNot(history.cluster(), goal, &history);
+    raft::verify::FixSearch search(history.cluster(), goal, explanation);
     search.Finish();
-    return "\n" + FormatWhyNotResult(absence, search, language) + "\n";
+    return "\n" + FormatWhyNotResult(explanation, search, language) + "\n";
 }
 
 bool AsksWhyNot(const raft::sim::Script::Line& line) {
@@ -100,16 +100,16 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     raft::sim::History history;
     raft::sim::ScriptRunner runner(script);
     auto stop = Stop::kWaits;
-    const bool asks = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
+    const bool has_why_not = !options.json && std::ranges::any_of(script.lines, AsksWhyNot);
     while (FlushStdout() && stop != Stop::kFinished && stop != Stop::kProblem) {
         // Run in slices, so that a long run streams its output and buffers few events.
-        stop = runner.RunSlice(history, asks);
+        stop = runner.RunSlice(history, has_why_not);
         emit(TakeEventsAsText(history, options));
         if (stop == Stop::kArrives && !options.json) emit(JumpSeparator(history, options.language));
         if (stop != Stop::kNarrated) continue;
-        const auto& told = script.lines[runner.next_line(history) - 1].command;
-        if (const auto* asked = told.As<raft::sim::AskWhyNot>())
-            emit(AnswerWhyNot(history, asked->goal, options.language));
+        const auto& command = script.lines[runner.next_line(history) - 1].command;
+        if (const auto* why_not = command.As<raft::sim::AskWhyNot>())
+            emit(AnswerWhyNot(history, why_not->goal, options.language));
     }
     auto problem = runner.TakeProblem();
     if (stop == Stop::kFinished) problem = raft::sim::CheckScenes(script);
@@ -126,21 +126,21 @@ Result<int> RunMain(CommandLine& args) {
     args.Add("--json", options.json, _("Print every event as one line of JSON"));
     AddOutputFlag(args, out, _("Write to FILE instead of standard output"));
     script.AddWithPartialTo(args);
-    if (auto early = args.Parse(kRunUsage)) return *early;
+    if (auto early_exit = args.Parse(kRunUsage)) return *early_exit;
 
     options.language = args.language();
     const std::string file = InputPath(args.operands().front());
     const auto loaded = script.Load(file, options.language);
     if (!loaded.ok()) return Error{loaded.error()};
-    const bool streams = out.empty() || out == kStandardOutput;
+    const bool to_stdout = out.empty() || out == kStandardOutput;
     std::string text;
     const auto problem = RunScript(loaded.value().script, options, [&](std::string_view more) {
-        if (streams) return Print(more);
+        if (to_stdout) return Print(more);
         text += more;
     });
     if (!problem.empty()) PrintError(file + ": " + problem.In(options.language) + "\n");
     const int status = problem.empty() ? 0 : 1;
-    if (streams) return status;
+    if (to_stdout) return status;
     return WriteOutput(out, text, {file}, options.json ? "events.jsonl" : "events.txt", status);
 }
 

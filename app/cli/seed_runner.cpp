@@ -53,11 +53,11 @@ void ParallelFor(std::size_t jobs, std::size_t count,
 }
 
 bool NthSeed(const SeedOptions& options, std::uint64_t n, std::uint64_t& seed) {
-    const std::uint64_t rest = options.first_seed % options.shards;
-    const std::uint64_t ahead = (options.shard + options.shards - rest) % options.shards;
+    const std::uint64_t remainder = options.first_seed % options.shards;
+    const std::uint64_t offset = (options.shard + options.shards - remainder) % options.shards;
     const std::uint64_t span = options.last_seed - options.first_seed;
-    if (ahead > span || n > (span - ahead) / options.shards) return false;
-    seed = options.first_seed + ahead + n * options.shards;
+    if (offset > span || n > (span - offset) / options.shards) return false;
+    seed = options.first_seed + offset + n * options.shards;
     return true;
 }
 
@@ -71,10 +71,10 @@ void SeedRunner::Run(const std::function<void()>& worker) {
 
 std::optional<std::uint64_t> SeedRunner::Next() {
     const std::uint64_t n = taken_++;
-    const bool late =
+    const bool out_of_time =
         n > 0 && options_.time && seconds() * raft::kSecond >= static_cast<double>(*options_.time);
     std::uint64_t seed = 0;
-    if (late || stopped() || !NthSeed(options_, n, seed)) return std::nullopt;
+    if (out_of_time || stopped() || !NthSeed(options_, n, seed)) return std::nullopt;
     return current_seed = seed;
 }
 

@@ -66,7 +66,7 @@ EarlyExit ParseSlidesOptions(CommandLine& args, SlidesOptions& options) {
     args.Add("--notes", options.notes,
              _("In a PDF, put the speaker notes beside each slide, for pdfpc or Pympress"));
     AddViewFlags(args, options.views, options.deck.without);
-    if (auto early = args.Parse(kSlidesUsage)) return early;
+    if (auto early_exit = args.Parse(kSlidesUsage)) return early_exit;
     if (auto error = args.Conflict("--output", "--out-dir")) return *error;
     options.deck.language = args.language();
     const bool pdf = options.out.ends_with(".pdf") || options.out == kStandardOutput;
@@ -148,7 +148,7 @@ Result<int> WriteDeck(const exports::Deck& deck, const SlidesOptions& options,
 
 Result<int> SlidesMain(CommandLine& args) {
     SlidesOptions options;
-    if (auto early = ParseSlidesOptions(args, options)) return *early;
+    if (auto early_exit = ParseSlidesOptions(args, options)) return *early_exit;
     std::vector<exports::DeckPart> parts;
     std::vector<std::string> inputs;
     for (const std::string& word : args.operands()) {

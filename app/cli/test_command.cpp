@@ -290,10 +290,10 @@ class StageRunner {
         std::uint64_t seed = 0;
         std::string text{};
 
-        void Add(std::uint64_t its_seed, const std::string& its_text) {
-            if (its_text.empty() || count++ > 0) return;
-            seed = its_seed;
-            text = its_text;
+        void Add(std::uint64_t failed_seed, const std::string& description) {
+            if (description.empty() || count++ > 0) return;
+            seed = failed_seed;
+            text = description;
         }
         [[nodiscard]] std::string Describe(const MsgId& heading, Language language) const {
             if (count == 0) return "";
@@ -354,8 +354,8 @@ class StageRunner {
         failures_ += 1;
         progress_.Clear();
         runs_.Report(runs_.json ? Line(failure.json) + "\n" : failure.json.value("text", ""));
-        const bool asked = !runs_.out.empty() || !runs_.out_dir.empty();
-        if (!asked && (runs_.json || !options_.replay.empty())) return;
+        const bool output_requested = !runs_.out.empty() || !runs_.out_dir.empty();
+        if (!output_requested && (runs_.json || !options_.replay.empty())) return;
         const auto save = [this](const std::string& path, const std::string& text) {
             if (const auto written = WriteFileAtomically(path, text); !written.ok())
                 problem_ = written.error();
@@ -465,7 +465,7 @@ Result<int> TestMain(CommandLine& args) {
     options.runs.AddTo(args,
                        _("Seeds to run per stage (default: 1..500, or unlimited with --time)"),
                        _("Directory for the scripts of failures (default: the current one)"));
-    if (auto early = args.Parse(kTestUsage)) return *early;
+    if (auto early_exit = args.Parse(kTestUsage)) return *early_exit;
     options.program = args.operands();
     options.replay = InputPath(options.replay);
     if (const auto ready = options.runs.Prepare(args, {options.replay}); !ready.ok())

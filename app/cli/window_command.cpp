@@ -67,7 +67,7 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     args.Add("--theme", ThemeSyntax(), options.theme, _("Color theme"));
     // app/run relies on subcommands rejecting this flag.
     args.Add("--version", version, _("Print the version"));
-    if (auto early = args.Parse(kWindowUsage)) return *early;
+    if (auto early_exit = args.Parse(kWindowUsage)) return *early_exit;
 
     if (version) {
         Print("Raftarium " RAFTARIUM_VERSION "\n");

@@ -71,25 +71,25 @@ class Writer {
 Writer::Writer(const Cluster& first) {
     const Cluster fresh;
     const bool simple = first.options() == SimpleOptions();
-    const bool usual = simple || first.options() == fresh.options();
+    const bool default_options = simple || first.options() == fresh.options();
     const bool same = first.shape() == fresh.shape() && first.seed() == fresh.seed() &&
                       first.last_event() == fresh.last_event();
-    if (usual && same && !simple) return;
+    if (default_options && same && !simple) return;
     const std::string cluster = Print(MakeCluster{first.shape(), simple});
     const std::string seed = Print(SetSeed{first.seed()});
-    if (usual && first.seed() != fresh.seed()) Say(seed);
+    if (default_options && first.seed() != fresh.seed()) Say(seed);
     Say(cluster);
-    if (usual) return;
+    if (default_options) return;
     SayOptions(first.options());
     Say(seed);  // Setting the seed recreates the nodes with these options.
 }
 
 void Writer::SayOptions(const ClusterOptions& options) {
     if (options.like != 0) Say(Print(UseProfile{options.like}));
-    const ClusterOptions said = OptionsLike(options.like);
+    const ClusterOptions profile_options = OptionsLike(options.like);
     for (const OptionSpec& row : kOptions) {
         const SetOption value = ValueOf(options, row.which);
-        if (!(value == ValueOf(said, row.which))) Say(Print(value));
+        if (!(value == ValueOf(profile_options, row.which))) Say(Print(value));
     }
     for (const Bug bug : options.node.bugs.List())
         Say(Print(SetBug{bug, true, options.OnlyServerWith(bug)}));
@@ -179,12 +179,12 @@ class TreeWriter {
     const History& history_;
     const std::vector<Branch>& branches_;
     Writer writer_;
-    BranchId on_ = 0;
+    BranchId current_branch_ = 0;
     std::vector<std::vector<Point>> points_;  // Per branch, on its own part.
     std::set<std::string> texts_{};           // Bookmark names in use.
     std::vector<Where> fork_{};               // Per branch.
     // Last visited position; empty if the script ends up there anyway.
-    std::vector<Where> stood_{};
+    std::vector<Where> last_visited_{};
     std::vector<Position> left_at_;  // Where the script leaves each branch before returning to it.
 };
 
@@ -201,16 +201,16 @@ void TreeWriter::CollectBookmarks() {
 
 TreeWriter::Where TreeWriter::WordFor(const HistoryCursor& cursor, const std::string& text) {
     if (cursor.position == branches_[cursor.branch].end) return "end";
-    std::string free = text;
-    while (!texts_.insert(free).second) free += "*";
+    std::string unique_name = text;
+    while (!texts_.insert(unique_name).second) unique_name += "*";
     points_[history_.OwnerOf(cursor)].push_back(
-        {cursor.position, false, Print(SetBookmark{free}), cursor.position});
-    return PrintText(free);
+        {cursor.position, false, Print(SetBookmark{unique_name}), cursor.position});
+    return PrintText(unique_name);
 }
 
 void TreeWriter::Plan() {
     fork_.resize(branches_.size());
-    stood_.resize(branches_.size());
+    last_visited_.resize(branches_.size());
     // Number the branches as they will be after loading, without the pruned ones.
     std::vector<std::string> number(branches_.size());
     std::size_t written = 0;
@@ -226,22 +226,23 @@ void TreeWriter::Plan() {
     for (BranchId id = 0; id < branches_.size(); ++id) {
         const Branch& branch = branches_[id];
         const bool here = id == history_.branch();
-        const Position stood = here ? history_.position() : std::min(branch.visited, branch.end);
-        if (branch.pruned || stood == left_at_[id]) continue;
-        stood_[id] = WordFor({id, stood}, here ? "here" : "left " + number[id]);
+        const Position last_position =
+            here ? history_.position() : std::min(branch.visited, branch.end);
+        if (branch.pruned || last_position == left_at_[id]) continue;
+        last_visited_[id] = WordFor({id, last_position}, here ? "here" : "left " + number[id]);
     }
     for (BranchId id = 0; id < branches_.size(); ++id) {
-        for (const struct HistoryAction& act : branches_[id].actions) {
-            points_[id].push_back({act.position, true, LineOf(act.command), act.after});
+        for (const struct HistoryAction& action : branches_[id].actions) {
+            points_[id].push_back({action.position, true, LineOf(action.command), action.after});
         }
         std::stable_sort(points_[id].begin(), points_[id].end(), Earlier);
     }
 }
 
 void TreeWriter::SwitchTo(BranchId branch) {
-    if (branch == on_) return;
+    if (branch == current_branch_) return;
     writer_.Say(Print(SwitchBranch{branches_[branch].name}));
-    on_ = branch;
+    current_branch_ = branch;
 }
 
 void TreeWriter::GoTo(const Where& where) {
@@ -250,11 +251,11 @@ void TreeWriter::GoTo(const Where& where) {
 }
 
 void TreeWriter::Begin(BranchId branch) {
-    const Branch& begun = branches_[branch];
-    SwitchTo(*begun.parent);
+    const Branch& new_branch = branches_[branch];
+    SwitchTo(*new_branch.parent);
     GoTo(fork_[branch]);
-    writer_.Say(Print(MakeBranch{begun.name}));
-    on_ = branch;
+    writer_.Say(Print(MakeBranch{new_branch.name}));
+    current_branch_ = branch;
 }
 
 void TreeWriter::Live(BranchId branch) {
@@ -265,7 +266,7 @@ void TreeWriter::Live(BranchId branch) {
 
 void TreeWriter::GoBack(BranchId branch) {
     SwitchTo(branch);
-    if (!stood_[branch].empty()) GoTo(stood_[branch]);
+    if (!last_visited_[branch].empty()) GoTo(last_visited_[branch]);
 }
 
 std::vector<std::string> TreeWriter::Write() {
@@ -279,7 +280,7 @@ std::vector<std::string> TreeWriter::Write() {
         Live(id);
     }
     for (BranchId id = 0; id < branches_.size(); ++id) {
-        if (id != history_.branch() && !stood_[id].empty()) GoBack(id);
+        if (id != history_.branch() && !last_visited_[id].empty()) GoBack(id);
     }
     GoBack(history_.branch());
     return writer_.Take();
@@ -291,11 +292,11 @@ std::vector<const HistoryAction*> ActionsTo(const History& history, const Histor
     std::vector<const HistoryAction*> actions;
     for (const BranchId on : history.PathTo(cursor.branch)) {
         const Position end = std::min(history.EndOn(on, cursor.branch), cursor.position);
-        for (const struct HistoryAction& act : history.branches()[on].actions) {
-            const bool on_the_way =
-                act.position.actions < cursor.position.actions && act.position < end;
-            if (!on_the_way) break;
-            actions.push_back(&act);
+        for (const struct HistoryAction& action : history.branches()[on].actions) {
+            const bool before_cursor =
+                action.position.actions < cursor.position.actions && action.position < end;
+            if (!before_cursor) break;
+            actions.push_back(&action);
         }
     }
     RAFT_CHECK(actions.size() == cursor.position.actions);
@@ -308,10 +309,10 @@ std::vector<std::string> ScriptTo(const History& history, const HistoryCursor& c
     const Position first = from.value_or(Position{});
     std::vector<Point> points;
     std::set<std::string> texts;
-    for (const struct HistoryAction* act : ActionsTo(history, cursor)) {
-        if (act->position.actions < first.actions) continue;
-        const std::string line = from ? Print(act->command) : LineOf(act->command);
-        points.push_back({act->position, true, line, act->after});
+    for (const struct HistoryAction* action : ActionsTo(history, cursor)) {
+        if (action->position.actions < first.actions) continue;
+        const std::string line = from ? Print(action->command) : LineOf(action->command);
+        points.push_back({action->position, true, line, action->after});
     }
     for (const BranchId on : history.PathTo(cursor.branch)) {
         const Position end = std::min(history.EndOn(on, cursor.branch), cursor.position);

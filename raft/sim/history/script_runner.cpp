@@ -35,63 +35,63 @@ bool JumpsInHistory(const Command& command) {
 
 // Returns the target time of a `goto` beyond the end of the branch; otherwise nullopt.
 static std::optional<Micros> SeekTarget(const Command& command, const History& history) {
-    const auto* const go = command.As<GoTo>();
-    if (go == nullptr || go->kind != GoTo::Kind::kTime) return std::nullopt;
+    const auto* const go_to = command.As<GoTo>();
+    if (go_to == nullptr || go_to->kind != GoTo::Kind::kTime) return std::nullopt;
     const Micros end = history.branches()[history.branch()].end.at;
-    const bool beyond = go->at > end && go->at <= end + kMaxDuration;
-    return beyond ? std::optional(go->at) : std::nullopt;
+    const bool beyond = go_to->at > end && go_to->at <= end + kMaxDuration;
+    return beyond ? std::optional(go_to->at) : std::nullopt;
 }
 
 ScriptRunner::ScriptRunner(Script script) {
     Track track;
     track.state.script = std::make_shared<const Script>(std::move(script));
-    track.marks.push_back({Position{}, track.state});
+    track.saved_states.push_back({Position{}, track.state});
     tracks_.push_back(std::move(track));
 }
 
-ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool tells) {
+ScriptRunner::Stop ScriptRunner::GoOn(History& history, Micros limit, bool narrating) {
     Follow(history, std::nullopt);
     while (!problem_) {
         if (finished(history)) return Stop::kFinished;
-        if (!IsAtScript(history)) PassAlong(history, limit);
+        if (!IsAtScript(history)) ReplayToScript(history, limit);
         if (!IsAtScript(history)) return Stop::kWaits;
-        State& state = Here(history).state;
+        State& state = CurrentTrack(history).state;
         if (!state.idle()) {
             const Script::Line& line = state.current_line();
-            const bool done = PassTime(history, limit);
-            Settle(history);
+            const bool done = WaitForLine(history, limit);
+            MoveScriptToCursor(history);
             // A command scheduled with `at` failed in the meantime.
             if (const auto status = history.TakeFailure(); !status.ok())
                 Fail(history, line, status.error());
             if (!done && !problem_) return Stop::kWaits;
-            Here(history).state.wait = std::monostate{};
+            CurrentTrack(history).state.wait = std::monostate{};
             if (JumpsInHistory(line.command) && !problem_) return Stop::kArrives;
             continue;
         }
         if (!state.has_line()) return Stop::kFinished;
         const Script::Line& line = state.script->lines[state.next];
         // A narrating caller needs a chance to save the history before a new cluster replaces it.
-        const bool new_cluster = tells && state.next > 0 && history.position() != Position{} &&
+        const bool new_cluster = narrating && state.next > 0 && history.position() != Position{} &&
                                  line.command.Is<MakeCluster>();
-        const bool leaves = new_cluster || JumpsInHistory(line.command);
-        if (leaves && !std::exchange(state.leaving, true)) return Stop::kAboutToJump;
-        state.leaving = false;
+        const bool jumps = new_cluster || JumpsInHistory(line.command);
+        if (jumps && !std::exchange(state.jump_announced, true)) return Stop::kAboutToJump;
+        state.jump_announced = false;
         state.next += 1;
         Begin(history, line);
-        if (leaves && !problem_ && Here(history).state.idle()) return Stop::kArrives;
+        if (jumps && !problem_ && CurrentTrack(history).state.idle()) return Stop::kArrives;
         if (line.command.Is<PauseHere>()) return Stop::kPauseHere;
-        if (tells && !problem_ && IsNarration(line)) return Stop::kNarrated;
+        if (narrating && !problem_ && IsNarration(line)) return Stop::kNarrated;
     }
     return Stop::kProblem;
 }
 
-ScriptRunner::Stop ScriptRunner::RunSlice(History& history, bool tells) {
-    constexpr Micros kPiece = 100;
+ScriptRunner::Stop ScriptRunner::RunSlice(History& history, bool narrating) {
+    constexpr Micros kSliceLength = 100;
     auto stop = Stop::kWaits;
     const std::uint64_t last = history.work() + kEventsPerSlice;
     while (stop == Stop::kWaits && history.work() < last) {
-        const Micros next = history.now() + kPiece;
-        stop = GoOn(history, std::max(next, history.NextDue().value_or(next + kSecond)), tells);
+        const Micros next = history.now() + kSliceLength;
+        stop = GoOn(history, std::max(next, history.NextDue().value_or(next + kSecond)), narrating);
     }
     return stop;
 }
@@ -99,7 +99,7 @@ ScriptRunner::Stop ScriptRunner::RunSlice(History& history, bool tells) {
 // ---- Executing one line ----
 
 void ScriptRunner::Begin(History& history, const Script::Line& line) {
-    State& state = Here(history).state;
+    State& state = CurrentTrack(history).state;
     if (const auto* run = line.command.As<RunFor>()) {
         state.wait = history.now() + run->length;
     } else if (const auto* until = line.command.As<RunUntilHolds>()) {
@@ -110,25 +110,25 @@ void ScriptRunner::Begin(History& history, const Script::Line& line) {
         state.wait = Until{.watch = {until->condition, history.cluster().last_event()},
                            .deadline = history.now() + until->within,
                            .within = until->within};
-    } else if (const auto leap = SeekTarget(line.command, history)) {
+    } else if (const auto seek = SeekTarget(line.command, history)) {
         history.Go({history.branch(), history.branches()[history.branch()].end});
-        Settle(history);
-        state.wait = Seek{*leap};
+        MoveScriptToCursor(history);
+        state.wait = Seek{*seek};
     } else if (JumpsInHistory(line.command)) {  // NOLINT(bugprone-branch-clone): precedes StepOnce.
         DoLine(history, line);
     } else if (const auto* step = line.command.As<StepOnce>()) {
         state.wait = Steps{step->unit, step->count, history.position().steps};
     } else if (line.command.Is<PauseHere>()) {
-        Here(history).pauses.push_back(history.position());
+        CurrentTrack(history).pauses.push_back(history.position());
     } else {
         DoLine(history, line);
     }
-    MakeMark(history);
+    SaveState(history);
 }
 
 void ScriptRunner::DoLine(History& history, const Script::Line& line) {
     const BranchId before = history.branch();
-    if (const auto* task = TaskThatEnds(Here(history).state)) {
+    if (const auto* task = TaskThatEnds(CurrentTrack(history).state)) {
         const auto status = history.Do(ExpectCondition{task->until});
         if (!status.ok()) return Fail(history, line, status.error());
     }
@@ -148,7 +148,7 @@ void ScriptRunner::DoLine(History& history, const Script::Line& line) {
     if (line.command.Is<MakeCluster>()) {
         // The history has started over, so the old tracks are obsolete.
         Track track{.state = std::move(tracks_[before].state)};
-        track.marks.push_back({Position{}, track.state});
+        track.saved_states.push_back({Position{}, track.state});
         tracks_.clear();
         tracks_.push_back(std::move(track));
         return;
@@ -156,24 +156,25 @@ void ScriptRunner::DoLine(History& history, const Script::Line& line) {
     Follow(history, before);
     if (history.branch() != before) {
         // The script moves to the new branch.
-        Here(history).state = tracks_[before].state;
+        CurrentTrack(history).state = tracks_[before].state;
         Abandon(before);
     }
-    Settle(history);
+    MoveScriptToCursor(history);
 }
 
 void ScriptRunner::Fail(const History& history, const Script::Line& line,
                         const LocalizedText& sentence) {
-    if (Here(history).state.ignore_failures && !history.full()) return;
-    LocalizedText there = line.line > 0 ? FormatText(_("line {line}: {sentence}"),
-                                                     {{"line", line.line}, {"sentence", sentence}})
-                                        : sentence;
-    problem_ = ScriptProblem{line.line, line.text, std::move(there)};
+    if (CurrentTrack(history).state.ignore_failures && !history.full()) return;
+    LocalizedText message = line.line > 0
+                                ? FormatText(_("line {line}: {sentence}"),
+                                             {{"line", line.line}, {"sentence", sentence}})
+                                : sentence;
+    problem_ = ScriptProblem{line.line, line.text, std::move(message)};
     Abandon(history.branch());
 }
 
 void ScriptRunner::RefuseNextLine(const History& history, const LocalizedText& sentence) {
-    State& state = Here(history).state;
+    State& state = CurrentTrack(history).state;
     state.ignore_failures = false;
     Fail(history, state.script->lines[state.next], sentence);
 }
@@ -196,9 +197,9 @@ std::optional<Micros> ScriptRunner::Deadline(const State& state) {
 
 std::optional<Micros> ScriptRunner::NextLineDue(const History& history) {
     Follow(history, std::nullopt);
-    if (const auto ahead = Ahead(history)) return ahead->at;
+    if (const auto ahead = ScriptPositionAhead(history)) return ahead->at;
     if (finished(history) || !IsAtScript(history)) return std::nullopt;
-    const State& state = Here(history).state;
+    const State& state = CurrentTrack(history).state;
     return state.idle() ? history.now() : Deadline(state);
 }
 
@@ -209,57 +210,57 @@ bool ScriptRunner::StepOne(History& history, Stop* stop) {
         return true;
     };
     Follow(history, std::nullopt);
-    if (finished(history) || !IsAtScript(history)) return StepAlong(history);
-    State& state = Here(history).state;
+    if (finished(history) || !IsAtScript(history)) return StepTowardsScript(history);
+    State& state = CurrentTrack(history).state;
     if (state.idle()) return run_lines(history.now());
     const auto due = history.NextDue();
     const auto deadline = Deadline(state);
     if (deadline && (!due || *deadline < *due)) return run_lines(*deadline);
     if (!due) return false;
     if (auto* steps = std::get_if<Steps>(&state.wait)) {
-        PassStep(history, *steps);
+        CountOneStep(history, *steps);
     } else {
         history.StepEvent();
-        if (auto* until = std::get_if<Until>(&state.wait)) until->between = false;
+        if (auto* until = std::get_if<Until>(&state.wait)) until->held_between_events = false;
     }
-    Settle(history);
+    MoveScriptToCursor(history);
     return run_lines(history.now());
 }
 
 // ---- Advancing time for the current line ----
 
-bool ScriptRunner::PassTime(History& history, Micros limit) {
-    const Wait& wait = Here(history).state.wait;
+bool ScriptRunner::WaitForLine(History& history, Micros limit) {
+    const Wait& wait = CurrentTrack(history).state.wait;
     if (const auto* end = std::get_if<Micros>(&wait)) {
         // While paused, leave the events due at the current time for the next step.
         if (*end > limit && limit <= history.now()) return false;
         history.RunUntil(std::min(*end, limit));
         return *end <= limit;
     }
-    if (const auto* leap = std::get_if<Seek>(&wait)) {
-        return history.RunTowards(leap->to, history.cluster().last_event() + kEventsPerSlice);
+    if (const auto* seek = std::get_if<Seek>(&wait)) {
+        return history.RunTowards(seek->to, history.cluster().last_event() + kEventsPerSlice);
     }
-    if (std::holds_alternative<Steps>(wait)) return PassSteps(history, limit);
-    return PassUntil(history, limit);
+    if (std::holds_alternative<Steps>(wait)) return WaitForSteps(history, limit);
+    return WaitForCondition(history, limit);
 }
 
-bool ScriptRunner::PassUntil(History& history, Micros limit) {
-    State& state = Here(history).state;
+bool ScriptRunner::WaitForCondition(History& history, Micros limit) {
+    State& state = CurrentTrack(history).state;
     auto& until = std::get<Until>(state.wait);
     const Micros end = std::min(until.deadline, limit);
-    while (until.between || !until.watch.Holds(history.cluster().simulation())) {
+    while (until.held_between_events || !until.watch.Holds(history.cluster().simulation())) {
         if (until.deadline > limit && limit <= history.now()) return false;
         const auto due = history.NextDue();
         if (due && *due <= end) {
             if (!history.StepEvent()) return true;  // `GoOn` reports the history's failure.
-            until.between = false;
+            until.held_between_events = false;
             continue;
         }
         history.RunUntil(end);
         // A stall is detected between events, and its event may be cleared before the next call.
-        until.between = until.watch.Holds(history.cluster().simulation());
+        until.held_between_events = until.watch.Holds(history.cluster().simulation());
         if (until.deadline > limit) return false;
-        if (until.between) return true;  // It came true exactly at the deadline.
+        if (until.held_between_events) return true;  // It came true exactly at the deadline.
         const Status status =
             ConditionTimeoutError(until.watch, until.within, history.cluster().simulation());
         Fail(history, state.current_line(), status.error());
@@ -268,21 +269,21 @@ bool ScriptRunner::PassUntil(History& history, Micros limit) {
     return true;
 }
 
-bool ScriptRunner::PassStep(History& history, Steps& steps) {
+bool ScriptRunner::CountOneStep(History& history, Steps& steps) {
     const EventId before = history.cluster().last_event();
     const bool stepped = steps.unit == Unit::kStage ? history.StepStage() : history.StepEvent();
     if (!stepped) return false;
-    const bool each = steps.unit == Unit::kEvent || steps.unit == Unit::kStage;
+    const bool every_step_counts = steps.unit == Unit::kEvent || steps.unit == Unit::kStage;
     const auto& events = history.cluster().events();
     const bool found = std::any_of(events.rbegin(), events.rend(), [&](const Event& event) {
         return event.id > before && IsStep(event, steps.unit);
     });
-    if (each || found) steps.left -= 1;
+    if (every_step_counts || found) steps.left -= 1;
     return true;
 }
 
-bool ScriptRunner::PassSteps(History& history, Micros limit) {
-    State& state = Here(history).state;
+bool ScriptRunner::WaitForSteps(History& history, Micros limit) {
+    State& state = CurrentTrack(history).state;
     auto& steps = std::get<Steps>(state.wait);
     while (steps.left > 0) {
         const auto due = history.NextDue();
@@ -291,7 +292,7 @@ bool ScriptRunner::PassSteps(History& history, Micros limit) {
             return false;
         }
         if (due && limit <= history.now()) return false;
-        if (PassStep(history, steps)) continue;
+        if (CountOneStep(history, steps)) continue;
         if (due) return true;  // `GoOn` reports the history's failure.
         Fail(history, state.current_line(), _("no more events are scheduled"));
         return true;
@@ -315,7 +316,7 @@ bool ScriptRunner::is_seeking(const History& history) const {
 std::optional<Micros> ScriptRunner::EndOfLine(const History& history) const {
     if (!IsAtScript(history)) return std::nullopt;
     const State& state = tracks_[history.branch()].state;
-    if (const auto* leap = std::get_if<Seek>(&state.wait)) return leap->to;
+    if (const auto* seek = std::get_if<Seek>(&state.wait)) return seek->to;
     return Deadline(state);
 }
 
@@ -339,70 +340,73 @@ HistoryCursor ScriptRunner::ScriptCursor(const History& history) const {
     return {history.branch(), PositionOf(history, history.branch())};
 }
 
-void ScriptRunner::Settle(const History& history) {
-    Track& track = Here(history);
+void ScriptRunner::MoveScriptToCursor(const History& history) {
+    Track& track = CurrentTrack(history);
     track.at.reset();
     if (!history.at_end()) track.at = history.position();
 }
 
 // ---- Replaying towards the script's position ----
 
-std::optional<Position> ScriptRunner::Ahead(const History& history) const {
+std::optional<Position> ScriptRunner::ScriptPositionAhead(const History& history) const {
     if (finished(history)) return std::nullopt;
     const Position position = PositionOf(history, history.branch());
     if (position <= history.position()) return std::nullopt;
     return position;
 }
 
-bool ScriptRunner::StepAlong(History& history) {
-    const auto to = Ahead(history);
+bool ScriptRunner::StepTowardsScript(History& history) {
+    const auto to = ScriptPositionAhead(history);
     const auto due = history.NextDue();
     if (!to || (due && *due <= to->at)) return history.StepEvent();
     history.RunUntil(to->at);
     return true;
 }
 
-void ScriptRunner::PassAlong(History& history, Micros limit) {
+void ScriptRunner::ReplayToScript(History& history, Micros limit) {
     if (limit <= history.now()) return;
-    const auto to = Ahead(history);
+    const auto to = ScriptPositionAhead(history);
     if (!to || limit < to->at) return history.RunUntil(limit);
     // Stop exactly there: other events can be due at the same time, and the script comes first.
     if (history.now() + 1 < to->at) history.RunUntil(to->at - 1);
-    while (!IsAtScript(history) && Ahead(history) && StepAlong(history)) continue;
+    while (!IsAtScript(history) && ScriptPositionAhead(history) && StepTowardsScript(history))
+        continue;
 }
 
 // ---- Branches ----
 
-void ScriptRunner::Follow(const History& history, std::optional<BranchId> stood) {
+void ScriptRunner::Follow(const History& history, std::optional<BranchId> script_branch) {
     const auto& branches = history.branches();
     if (tracks_.size() > branches.size()) tracks_.resize(branches.size());
     while (tracks_.size() < branches.size()) {
         const Branch& branch = branches[tracks_.size()];
         Track track;
-        if (stood) {
-            track.state = tracks_[*stood].state;
+        if (script_branch) {
+            track.state = tracks_[*script_branch].state;
         } else if (branch.parent) {
             track.state = StateAt(*branch.parent, branch.fork);
         }
-        track.marks.push_back({branch.fork, track.state});
+        track.saved_states.push_back({branch.fork, track.state});
         track.cuts = branch.cuts;
         tracks_.push_back(std::move(track));
     }
     const Branch& here = branches[history.branch()];
-    Track& track = Here(history);
+    Track& track = CurrentTrack(history);
     if (track.cuts == here.cuts) return;
     track.state = StateAt(history.branch(), here.cut);
-    std::erase_if(track.marks, [&](const Mark& mark) { return mark.position > here.cut; });
+    std::erase_if(track.saved_states,
+                  [&](const SavedState& saved) { return saved.position > here.cut; });
     std::erase_if(track.pauses, [&](const Position& position) { return position > here.cut; });
     track.at.reset();
     track.cuts = here.cuts;
 }
 
 ScriptRunner::State ScriptRunner::StateAt(BranchId branch, const Position& position) const {
-    const auto& marks = tracks_[branch].marks;
-    const auto after = std::partition_point(
-        marks.begin(), marks.end(), [&](const Mark& mark) { return mark.position <= position; });
-    if (after == marks.begin()) return {};
+    const auto& saved_states = tracks_[branch].saved_states;
+    const auto after =
+        std::partition_point(saved_states.begin(), saved_states.end(),
+                             [&](const SavedState& saved) { return saved.position <= position; });
+    if (after == saved_states.begin()) return {};
     State state = (after - 1)->state;
     if (auto* steps = std::get_if<Steps>(&state.wait)) {
         // Progress is known only for event steps; for other units the line counts as finished.
@@ -414,23 +418,24 @@ ScriptRunner::State ScriptRunner::StateAt(BranchId branch, const Position& posit
     return state;
 }
 
-void ScriptRunner::MakeMark(const History& history) {
+void ScriptRunner::SaveState(const History& history) {
     // Marks are recorded only at the end of the branch, not after the script has gone back.
-    Track& track = Here(history);
+    Track& track = CurrentTrack(history);
     if (track.at || problem_) return;
     const Position position = history.position();
-    if (!track.marks.empty() && track.marks.back().position == position) track.marks.pop_back();
-    track.marks.push_back({position, track.state});
+    if (!track.saved_states.empty() && track.saved_states.back().position == position)
+        track.saved_states.pop_back();
+    track.saved_states.push_back({position, track.state});
 }
 
 void ScriptRunner::Jump(const History& history, std::size_t line) {
     Follow(history, std::nullopt);
-    State& state = Here(history).state;
+    State& state = CurrentTrack(history).state;
     state.next = line;
     state.wait = std::monostate{};
-    state.leaving = false;
-    Settle(history);
-    MakeMark(history);
+    state.jump_announced = false;
+    MoveScriptToCursor(history);
+    SaveState(history);
 }
 
 std::size_t ScriptRunner::next_line(const History& history) const {
@@ -456,10 +461,10 @@ std::optional<ScriptProblem> ScriptRunner::TakeProblem() {
 std::vector<Position> ScriptRunner::Pauses(const History& history,
                                            const HistoryCursor& cursor) const {
     std::vector<Position> pauses;
-    for (const BranchId on : history.PathTo(cursor.branch)) {
-        if (on >= tracks_.size()) break;
-        const Position end = std::min(history.EndOn(on, cursor.branch), cursor.position);
-        for (const Position& position : tracks_[on].pauses) {
+    for (const BranchId branch : history.PathTo(cursor.branch)) {
+        if (branch >= tracks_.size()) break;
+        const Position end = std::min(history.EndOn(branch, cursor.branch), cursor.position);
+        for (const Position& position : tracks_[branch].pauses) {
             if (position <= end) pauses.push_back(position);
         }
     }
@@ -475,7 +480,7 @@ void ScriptRunner::Resume(const History& history, BranchId branch, Script rest,
     track.state = State{.script = std::make_shared<const Script>(std::move(rest)),
                         .ignore_failures = ignore_failures};
     track.at.reset();
-    track.marks.push_back({history.branches()[branch].end, track.state});
+    track.saved_states.push_back({history.branches()[branch].end, track.state});
 }
 
 std::vector<std::string> ScriptRunner::RemainingLines(const History& history,
@@ -491,8 +496,8 @@ std::vector<std::string> ScriptRunner::RemainingLines(const History& history,
             RunUntilHolds{until->watch.Remaining(), std::max<Micros>(until->deadline - now, 0)}));
     } else if (const auto* steps = std::get_if<Steps>(&state.wait)) {
         lines.push_back(Print(StepOnce{steps->unit, steps->left}));
-    } else if (const auto* leap = std::get_if<Seek>(&state.wait)) {
-        lines.push_back(Print(GoTo{.at = leap->to}));
+    } else if (const auto* seek = std::get_if<Seek>(&state.wait)) {
+        lines.push_back(Print(GoTo{.at = seek->to}));
     }
     for (std::size_t i = state.next; state.script != nullptr && i < state.script->lines.size();
          ++i) {
@@ -519,11 +524,13 @@ std::optional<ScriptProblem> CheckScenes(const Script& script, EventId events_ma
     for (std::size_t i = 0; i < script.lines.size(); ++i) {
         const auto* choice = script.lines[i].command.As<Choice>();
         if (choice == nullptr || choice->scene.empty()) continue;
-        const auto scene = std::find_if(script.scenes.begin(), script.scenes.end(),
-                                        [&](const auto& one) { return one.name == choice->scene; });
-        Script way{.lines = {script.lines.begin(), script.lines.begin() + static_cast<long>(i)}};
-        way.lines.insert(way.lines.end(), scene->lines.begin(), scene->lines.end());
-        if (auto problem = CheckScript(way, events_max)) return problem;
+        const auto scene =
+            std::find_if(script.scenes.begin(), script.scenes.end(),
+                         [&](const auto& candidate) { return candidate.name == choice->scene; });
+        Script combined{
+            .lines = {script.lines.begin(), script.lines.begin() + static_cast<long>(i)}};
+        combined.lines.insert(combined.lines.end(), scene->lines.begin(), scene->lines.end());
+        if (auto problem = CheckScript(combined, events_max)) return problem;
     }
     return std::nullopt;
 }

@@ -52,13 +52,13 @@ class ScriptRunner {
         kProblem,   // See `problem()`. The rest of the script is skipped.
     };
 
-    // Executes lines and advances time, at most to the virtual time `limit`. `tells` is for
+    // Executes lines and advances time, at most to the virtual time `limit`. `narrating` is for
     // narrating callers: it also stops after each narration line, and before `cluster` replaces a
     // run.
-    Stop GoOn(History& history, Micros limit, bool tells = false);
+    Stop GoOn(History& history, Micros limit, bool narrating = false);
     // Like `GoOn` without a time limit, but returns `kWaits` after about `kEventsPerSlice` events,
-    // so that the caller stays responsive. `tells` is as for `GoOn`.
-    Stop RunSlice(History& history, bool tells = false);
+    // so that the caller stays responsive. `narrating` is as for `GoOn`.
+    Stop RunSlice(History& history, bool narrating = false);
 
     // Advances by one event, or executes the lines that come before it. Returns false if neither an
     // event nor a line is left. If lines ran, `stop` receives the reason why they stopped.
@@ -71,8 +71,9 @@ class ScriptRunner {
     // The current branch if the cursor is at its script's position; otherwise nullopt.
     [[nodiscard]] std::optional<BranchId> BranchAtScript(const History& history) const;
     // Call after a user action. Gives new branches their script state, and rewinds the script if
-    // the action overwrote an undone future. `stood` is `BranchAtScript()` from before the action.
-    void Follow(const History& history, std::optional<BranchId> stood);
+    // the action overwrote an undone future. `script_branch` is `BranchAtScript()` from before the
+    // action.
+    void Follow(const History& history, std::optional<BranchId> script_branch);
     // From now on, skips the lines on `branch` that fail, because the user's actions may have
     // invalidated the script's expectations.
     void IgnoreFailures(BranchId branch);
@@ -116,7 +117,7 @@ class ScriptRunner {
         Micros deadline = 0;
         Micros within = 0;
         // It became true between two events; the next event ends the wait.
-        bool between = false;
+        bool held_between_events = false;
     };
     struct Steps {
         StepUnit unit{};
@@ -133,7 +134,7 @@ class ScriptRunner {
         std::shared_ptr<const Script> script{};
         std::size_t next = 0;  // Index of the line after the current one.
         Wait wait{};
-        bool leaving = false;  // `kAboutToJump` has been returned for the next line.
+        bool jump_announced = false;  // `kAboutToJump` has been returned for the next line.
         bool ignore_failures = false;
 
         [[nodiscard]] bool idle() const { return std::holds_alternative<std::monostate>(wait); }
@@ -143,7 +144,7 @@ class ScriptRunner {
         [[nodiscard]] const Script::Line& current_line() const { return script->lines[next - 1]; }
     };
     // The script's state just after a line began, from which forks resume.
-    struct Mark {
+    struct SavedState {
         Position position{};
         State state{};
     };
@@ -151,33 +152,33 @@ class ScriptRunner {
     struct Track {
         State state{};
         std::optional<Position> at{};  // The script's position; nullopt at the branch's end.
-        std::vector<Mark> marks{};     // Sorted by position.
+        std::vector<SavedState> saved_states{};  // Sorted by position.
         std::vector<Position> pauses{};
         std::uint32_t cuts = 0;  // The last value of `Branch::cuts` that was handled.
     };
 
-    [[nodiscard]] Track& Here(const History& history) { return tracks_[history.branch()]; }
+    [[nodiscard]] Track& CurrentTrack(const History& history) { return tracks_[history.branch()]; }
     [[nodiscard]] bool IsAtScript(const History& history) const;
     [[nodiscard]] Position PositionOf(const History& history, BranchId branch) const;
     // The script's state at an earlier position of `branch`.
     [[nodiscard]] State StateAt(BranchId branch, const Position& position) const;
     // Sets the script's position to the cursor.
-    void Settle(const History& history);
-    void MakeMark(const History& history);  // Only at the end of the branch.
+    void MoveScriptToCursor(const History& history);
+    void SaveState(const History& history);  // Only at the end of the branch.
 
     // Replays towards the script's position, if that lies ahead of the cursor.
-    void PassAlong(History& history, Micros limit);
-    bool StepAlong(History& history);
+    void ReplayToScript(History& history, Micros limit);
+    bool StepTowardsScript(History& history);
     // The script's position if it is unfinished and lies ahead of the cursor; otherwise nullopt.
-    [[nodiscard]] std::optional<Position> Ahead(const History& history) const;
+    [[nodiscard]] std::optional<Position> ScriptPositionAhead(const History& history) const;
 
     // Return true when the line is done or has failed (see `problem_`), false if `limit` came
     // first.
-    bool PassTime(History& history, Micros limit);
-    bool PassUntil(History& history, Micros limit);
-    bool PassSteps(History& history, Micros limit);
+    bool WaitForLine(History& history, Micros limit);
+    bool WaitForCondition(History& history, Micros limit);
+    bool WaitForSteps(History& history, Micros limit);
     // Takes one step and counts it against `steps` if it matches. Returns false if nothing is due.
-    static bool PassStep(History& history, Steps& steps);
+    static bool CountOneStep(History& history, Steps& steps);
     void Begin(History& history, const Script::Line& line);
     // Executes a line that does not wait, following it if it changes the branch.
     void DoLine(History& history, const Script::Line& line);

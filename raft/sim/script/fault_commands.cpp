@@ -216,15 +216,15 @@ Status Heal::Do(Simulation& sim) const {
 // ---- partition ----
 
 static void ReadPartitionSides(TokenReader& reader, Partition& partition) {
-    std::vector<NodeId> seen;
+    std::vector<NodeId> listed;
     do {
         const std::size_t at = reader.Offset();
         partition.sides.push_back(ReadSet(reader));
         for (const NodeId id : partition.sides.back()) {
-            if (std::find(seen.begin(), seen.end(), id) != seen.end()) {
+            if (std::find(listed.begin(), listed.end(), id) != listed.end()) {
                 reader.Fail(at, About(id, _("{server} is already in another group")));
             }
-            seen.push_back(id);
+            listed.push_back(id);
         }
     } while (!reader.AtEnd());
 }
@@ -254,11 +254,11 @@ Status Partition::Do(Simulation& sim) const {
     for (std::size_t side = 0; side < sides.size(); ++side) {
         for (const NodeId id : sides[side]) {
             RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(id));
-            std::size_t& known = side_of[Number(id) - 1];
-            if (known < kAlone && known != side) {
+            std::size_t& assigned_side = side_of[Number(id) - 1];
+            if (assigned_side < kAlone && assigned_side != side) {
                 return Refused(About(id, _("{server} cannot be in two groups of a partition")));
             }
-            known = side;
+            assigned_side = side;
         }
     }
     for (const Server& from : sim.servers) {

@@ -47,7 +47,7 @@ Status TickServer::Do(Simulation& sim) const {
     constexpr std::size_t kQueuedMax = 1000;
     if (sim.stepping_by_stages || sim.servers[server].paused()) {
         std::size_t queued = count;
-        for (const Server& each : sim.servers.all()) queued += each.queued();
+        for (const Server& other : sim.servers.all()) queued += other.queued();
         if (queued > kQueuedMax) {
             return Refused(FormatText(_("more than {most} inputs would be waiting; let the servers "
                                         "process theirs first"),
@@ -219,12 +219,12 @@ static bool IsIn(const Log& log, Index index, const Entry& entry) {
 static void RecordForgedCommands(Simulation& sim, NodeId id, const Log& log) {
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const Entry& entry = log.At(index);
-        const bool known =
+        const bool in_some_log =
             entry.command() == nullptr ||
             std::any_of(sim.servers.begin(), sim.servers.end(), [&](const Server& server) {
                 return IsIn(server.node().log(), index, entry);
             });
-        if (!known) sim.clients.RecordInjectedCommand(sim, id, *entry.command());
+        if (!in_some_log) sim.clients.RecordInjectedCommand(sim, id, *entry.command());
     }
 }
 

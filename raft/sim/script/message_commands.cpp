@@ -42,32 +42,32 @@ Arguments FilterArgument(Struct& command) {
     return {Required(command.filter, kFilterArg)};
 }
 
-Status SelectMessages(const Simulation& sim, const MessageSelector& which,
-                      std::vector<Network::Slot>& slots, bool held_too) {
+Status SelectMessages(const Simulation& sim, const MessageSelector& selector,
+                      std::vector<Network::Slot>& slots, bool include_held) {
     using Which = MessageSelector::Which;
-    if (which.id.has_value()) {
-        const auto slot = sim.network.SlotOf(*which.id);
+    if (selector.id.has_value()) {
+        const auto slot = sim.network.SlotOf(*selector.id);
         if (!slot.has_value()) {
             return {Status::Code::kUnknown,
-                    FormatText(_("no message #{id} is in flight"), {{"id", *which.id}})};
+                    FormatText(_("no message #{id} is in flight"), {{"id", *selector.id}})};
         }
         slots.push_back(*slot);
         return Status::Ok();
     }
-    // An empty filter skips held messages, unless `held_too` is set.
-    const bool any = which.filter == MessageFilter{};
-    for (const Network::Slot slot : sim.network.Matching(which.filter)) {
-        if (!any || held_too || !sim.network.at(slot).held) slots.push_back(slot);
+    // An empty filter skips held messages, unless `include_held` is set.
+    const bool empty_filter = selector.filter == MessageFilter{};
+    for (const Network::Slot slot : sim.network.Matching(selector.filter)) {
+        if (!empty_filter || include_held || !sim.network.at(slot).held) slots.push_back(slot);
     }
     // "all" succeeds even if nothing matches.
-    if (slots.empty() && which.which != Which::kAll) {
-        if (any) return Refused(_("no message is in flight"));
+    if (slots.empty() && selector.which != Which::kAll) {
+        if (empty_filter) return Refused(_("no message is in flight"));
         return Refused(FormatText(_("no message {filter} is in flight"),
-                                  {{"filter", PrintFilter(which.filter)}}));
+                                  {{"filter", PrintFilter(selector.filter)}}));
     }
     if (slots.empty()) return Status::Ok();
-    if (which.which == Which::kFirst) slots = {slots.front()};
-    if (which.which == Which::kLast) slots = {slots.back()};
+    if (selector.which == Which::kFirst) slots = {slots.front()};
+    if (selector.which == Which::kLast) slots = {slots.back()};
     return Status::Ok();
 }
 
@@ -81,11 +81,11 @@ static Status DeliverAll(Simulation& sim, const MessageFilter& filter) {
     // Each delivery searches all messages for the oldest.
     constexpr std::uint64_t kSearchedMax = 200'000'000;
     std::uint64_t searched = 0;
-    const bool held_too = filter != MessageFilter{};
+    const bool include_held = filter != MessageFilter{};
     Simulation before = sim.SaveState();
     EventBudget budget(sim);
     for (int delivered = 0; delivered < kDeliveriesMax; ++delivered) {
-        const auto slot = sim.network.Oldest(filter, held_too);
+        const auto slot = sim.network.Oldest(filter, include_held);
         if (!slot.has_value()) return Status::Ok();
         DeliverNow(sim, *slot);
         sim.servers.Drain(sim);
@@ -240,8 +240,8 @@ constexpr CommandSpec kReleaseCommand{
 Status Release::Do(Simulation& sim) const {
     const auto released = sim.network.Release(filter, sim.now);
     if (!released.has_value()) {
-        const bool any = filter == MessageFilter{};
-        if (any) return Refused(_("no hold is active", "an error"));
+        const bool empty_filter = filter == MessageFilter{};
+        if (empty_filter) return Refused(_("no hold is active", "an error"));
         return Refused(
             FormatText(_("{filter} covers no active hold"), {{"filter", PrintFilter(filter)}}));
     }

@@ -34,8 +34,8 @@ SyntaxError ErrorAt(std::string_view line, int number, const TokenReader::Error&
 }
 
 std::optional<ParseResult> ParseLineAt(std::string_view line, int number, ParseContext names) {
-    if (const std::optional<std::size_t> bad = FindInvalidUtf8(line)) {
-        return ErrorAt(line, number, {*bad, _("the text is not valid UTF-8")});
+    if (const std::optional<std::size_t> invalid_at = FindInvalidUtf8(line)) {
+        return ErrorAt(line, number, {*invalid_at, _("the text is not valid UTF-8")});
     }
     TokenReader reader(line, names);
     if (reader.AtEnd()) return std::nullopt;
@@ -90,15 +90,15 @@ std::optional<LocalizedText> ValidateQuestion(const std::vector<Script::Line>& l
     }
     if (!lines[at].command.Is<Question>()) return std::nullopt;
     if (at + 1 < lines.size() && lines[at + 1].command.Is<BuildAnswer>()) return std::nullopt;
-    int right = 0;
+    int right_choices = 0;
     while (++at < lines.size()) {
         const auto* const choice = lines[at].command.As<Choice>();
         if (choice == nullptr) break;
-        right += choice->verdict == Choice::Verdict::kRight ? 1 : 0;
+        right_choices += choice->verdict == Choice::Verdict::kRight ? 1 : 0;
     }
-    if (right == 1) return std::nullopt;
-    return right == 0 ? _("this question has no right choice")
-                      : _("this question has several right choices, but needs exactly one");
+    if (right_choices == 1) return std::nullopt;
+    return right_choices == 0 ? _("this question has no right choice")
+                              : _("this question has several right choices, but needs exactly one");
 }
 
 // Returns true for a `say`, `ask` or `task` with an empty text.
@@ -114,34 +114,34 @@ bool HasEmptyText(const Script::Line& line) {
 // Returns the first structural error in `lines`, each of which is valid by itself.
 std::optional<SyntaxError> ValidateLesson(const Script& script,
                                           const std::vector<Script::Line>& lines) {
-    const Script::Line* open = nullptr;  // The task that has not reached its `done`.
+    const Script::Line* open_task = nullptr;  // The task that has not reached its `done`.
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const Script::Line& line = lines[i];
         if (HasEmptyText(line)) return ErrorInLine(line, _("this text is empty"));
-        const bool begins = line.command.Is<Task, PlayAsServer>();
-        const bool ends = line.command.Is<EndOfTask>();
-        const bool helps = line.command.Is<Hint, OptionButton>();
-        if (ends && open == nullptr) {
+        const bool begins_task = line.command.Is<Task, PlayAsServer>();
+        const bool ends_task = line.command.Is<EndOfTask>();
+        const bool needs_task = line.command.Is<Hint, OptionButton>();
+        if (ends_task && open_task == nullptr) {
             return ErrorInLine(line, _("done has no matching task or be"));
         }
-        if (helps && open == nullptr)
+        if (needs_task && open_task == nullptr)
             return ErrorInLine(line, _("this command must be inside a task"));
-        if (begins && open != nullptr) {
+        if (begins_task && open_task != nullptr) {
             return ErrorInLine(line, _("the previous task has no done"));
         }
-        if (begins || ends) open = begins ? &line : nullptr;
-        if (const auto wrong = ValidateBuild(lines, i)) return ErrorInLine(line, *wrong);
-        if (const auto wrong = ValidateQuestion(lines, i)) return ErrorInLine(line, *wrong);
+        if (begins_task || ends_task) open_task = begins_task ? &line : nullptr;
+        if (const auto invalid = ValidateBuild(lines, i)) return ErrorInLine(line, *invalid);
+        if (const auto invalid = ValidateQuestion(lines, i)) return ErrorInLine(line, *invalid);
         const auto* const choice = line.command.As<Choice>();
         if (choice == nullptr || choice->scene.empty()) continue;
-        const bool there =
+        const bool scene_exists =
             std::any_of(script.scenes.begin(), script.scenes.end(),
                         [&](const auto& scene) { return scene.name == choice->scene; });
-        if (there) continue;
+        if (scene_exists) continue;
         return ErrorInLine(
             line, FormatText(_("there is no scene named \"{name}\""), {{"name", choice->scene}}));
     }
-    if (open != nullptr) return ErrorInLine(*open, _("this task has no done"));
+    if (open_task != nullptr) return ErrorInLine(*open_task, _("this task has no done"));
     return std::nullopt;
 }
 
@@ -178,7 +178,7 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
     ParseContext names{.servers = ClusterShape{}.servers()};
     std::uint32_t servers = 0;  // Server count at the end of the main script.
     // Server count at the choice that leads to a scene.
-    std::map<std::string, std::uint32_t> asked;
+    std::map<std::string, std::uint32_t> servers_at_choice;
     for (int number = 1; !text.empty(); ++number) {
         const std::string_view line = TakeUpTo(text, '\n');
         if (const LocalizedText why = WhyFormatIsUnsupported(line); !why.empty())
@@ -190,19 +190,19 @@ std::variant<Script, SyntaxError> ParseScript(std::string_view text) {
         names.servers = ServersAfter(command, names.servers);
         if (const auto* scene = command.As<Scene>()) {
             if (script.scenes.empty()) servers = names.servers;
-            const auto question = asked.find(scene->name);
-            names.servers = question != asked.end() ? question->second : servers;
+            const auto question = servers_at_choice.find(scene->name);
+            names.servers = question != servers_at_choice.end() ? question->second : servers;
             script.scenes.push_back({scene->name, {}});
             continue;
         }
         const auto* const choice = command.As<Choice>();
-        if (choice != nullptr) asked.emplace(choice->scene, names.servers);
+        if (choice != nullptr) servers_at_choice.emplace(choice->scene, names.servers);
         auto& lines = script.scenes.empty() ? script.lines : script.scenes.back().lines;
         lines.push_back({number, std::string(Trim(line)), command});
     }
-    if (auto wrong = ValidateLesson(script, script.lines)) return *wrong;
+    if (auto invalid = ValidateLesson(script, script.lines)) return *invalid;
     for (const Script::NamedScene& scene : script.scenes) {
-        if (auto wrong = ValidateLesson(script, scene.lines)) return *wrong;
+        if (auto invalid = ValidateLesson(script, scene.lines)) return *invalid;
     }
     return script;
 }

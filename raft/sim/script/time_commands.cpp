@@ -21,9 +21,10 @@ Status RollBackOnFailure(Simulation& sim, Simulation before) {
     Status status = sim.TakeFailure();
     if (status.ok()) return status;
     // Discard the failed command; otherwise time could never advance past it.
-    std::vector<ScheduledCommand> left = std::move(before.scheduled);
-    std::erase_if(left, [&](const ScheduledCommand& s) { return s.number == sim.failed; });
-    before.scheduled = std::move(left);
+    std::vector<ScheduledCommand> remaining = std::move(before.scheduled);
+    std::erase_if(remaining,
+                  [&](const ScheduledCommand& pending) { return pending.number == sim.failed; });
+    before.scheduled = std::move(remaining);
     sim.RollBackTo(std::move(before));
     sim.Settle();
     return status;
@@ -67,8 +68,8 @@ Status RunUntilHolds::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(CheckServersExist(sim, condition));
     if (within > kMaxDuration) return DurationTooLong();
     const Micros deadline = sim.now + within;
-    const bool recorded = std::exchange(sim.record_events, true);
-    const std::size_t kept = sim.events.size();
+    const bool was_recording = std::exchange(sim.record_events, true);
+    const std::size_t events_before = sim.events.size();
     ConditionWatch watch(condition, sim.last_event);
     Simulation before = sim.SaveState();
     bool holds = watch.Holds(sim);
@@ -78,9 +79,9 @@ Status RunUntilHolds::Do(Simulation& sim) const {
         sim.StepEvent();
         holds = watch.Holds(sim);
     }
-    before.record_events = recorded;
-    sim.record_events = recorded;
-    if (!recorded) sim.events.resize(kept);
+    before.record_events = was_recording;
+    sim.record_events = was_recording;
+    if (!was_recording) sim.events.resize(events_before);
     if (!sim.failure.ok()) return RollBackOnFailure(sim, std::move(before));
     if (holds) return Status::Ok();
 
@@ -99,7 +100,7 @@ static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
     if (unit == StepUnit::kBookmark) {
         return Refused(_("this cluster has no history, so it has no bookmarks"));
     }
-    const auto counted = [&]() -> std::uint64_t {
+    const auto occurrences = [&]() -> std::uint64_t {
         switch (unit) {
             case StepUnit::kMessage:
                 return sim.delivered;
@@ -115,7 +116,7 @@ static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
                 return 0;
         }
     };
-    const std::uint64_t before = counted();
+    const std::uint64_t before = occurrences();
     for (std::uint32_t events = 0; events < kStepsMax; ++events) {
         const auto due = sim.NextDue();
         if (!due.has_value()) return NothingDue(events > 0);
@@ -125,7 +126,7 @@ static Status StepToNext(Simulation& sim, StepUnit unit, Micros deadline) {
             return Status::Ok();
         }
         sim.StepEvent();
-        if (unit == StepUnit::kEvent || counted() != before) return Status::Ok();
+        if (unit == StepUnit::kEvent || occurrences() != before) return Status::Ok();
         if (!sim.failure.ok()) return Status::Ok();
     }
     return NotReached(kStepsMax);
@@ -224,8 +225,10 @@ constexpr CommandSpec kCancelCommand{
 };
 
 Status Cancel::Do(Simulation& sim) const {
-    const auto is_meant = [&](const ScheduledCommand& s) { return s.number == number; };
-    if (std::erase_if(sim.scheduled, is_meant) > 0) return Status::Ok();
+    const auto has_number = [&](const ScheduledCommand& pending) {
+        return pending.number == number;
+    };
+    if (std::erase_if(sim.scheduled, has_number) > 0) return Status::Ok();
     return Status{Status::Code::kUnknown,
                   FormatText(_("scheduled command {number} is not pending"), {{"number", number}})};
 }

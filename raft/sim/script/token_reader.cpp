@@ -64,8 +64,8 @@ void TokenReader::FailExpected(const LocalizedText& what, const LocalizedText& h
     LocalizedText found = kEndOfLine;
     if (!AtEnd()) {
         const std::string_view word = PeekWord();
-        const std::size_t sign = line_.substr(at, 2) == "->" ? 2 : 1;
-        const std::string_view next = word.empty() ? line_.substr(at, sign) : word;
+        const std::size_t symbol = line_.substr(at, 2) == "->" ? 2 : 1;
+        const std::string_view next = word.empty() ? line_.substr(at, symbol) : word;
         found = FormatText(kQuoted, {{"what", next}});
         if (line_[at] == '"') found = kTextInQuotes;
         if (line_[at] == '#') {
@@ -107,15 +107,15 @@ std::string_view TokenReader::PeekWord() {
     return line_.substr(at_, WordLength(line_, at_));
 }
 
-bool TokenReader::NextIs(char sign) {
-    return !AtEnd() && line_[at_] == sign;
+bool TokenReader::NextIs(char symbol) {
+    return !AtEnd() && line_[at_] == symbol;
 }
 
 void TokenReader::AddCompletion(std::string word) {
     if (completions_ == nullptr || !NextIs(kCursor)) return;
-    const bool there =
+    const bool listed =
         std::find(completions_->begin(), completions_->end(), word) != completions_->end();
-    if (!there) completions_->push_back(std::move(word));
+    if (!listed) completions_->push_back(std::move(word));
 }
 
 bool TokenReader::NextIsWord(std::string_view word) {
@@ -145,19 +145,19 @@ std::string_view TokenReader::TakeAnyWord() {
     return next;
 }
 
-bool TokenReader::TakeSymbol(std::string_view sign) {
-    if (sign == "->" || sign == "{" || sign == "[") AddCompletion(std::string(sign));
-    if (AtEnd() || line_.substr(at_, sign.size()) != sign) return false;
-    at_ += sign.size();
+bool TokenReader::TakeSymbol(std::string_view symbol) {
+    if (symbol == "->" || symbol == "{" || symbol == "[") AddCompletion(std::string(symbol));
+    if (AtEnd() || line_.substr(at_, symbol.size()) != symbol) return false;
+    at_ += symbol.size();
     return true;
 }
 
-bool TokenReader::AdjacentIs(char sign) const {
-    return !failed() && at_ < line_.size() && line_[at_] == sign;
+bool TokenReader::AdjacentIs(char symbol) const {
+    return !failed() && at_ < line_.size() && line_[at_] == symbol;
 }
 
-bool TokenReader::TakeAdjacent(char sign) {
-    if (!AdjacentIs(sign)) return false;
+bool TokenReader::TakeAdjacent(char symbol) {
+    if (!AdjacentIs(symbol)) return false;
     ++at_;
     return true;
 }
@@ -313,9 +313,10 @@ Scaled Scale(std::string_view text, std::int64_t scale, std::int64_t max) {
     const std::string_view rest = dot < text.size() ? text.substr(dot + 1) : std::string_view("0");
     if (!AllDigits(whole) || !AllDigits(rest)) return {Scaled::Fault::kNoNumber, 0};
 
-    const std::uint64_t wholes = DigitsValue(whole, static_cast<std::uint64_t>(max));
-    if (wholes > static_cast<std::uint64_t>(max / scale)) return {Scaled::Fault::kTooLarge, 0};
-    std::int64_t value = static_cast<std::int64_t>(wholes) * scale;
+    const std::uint64_t integer_part = DigitsValue(whole, static_cast<std::uint64_t>(max));
+    if (integer_part > static_cast<std::uint64_t>(max / scale))
+        return {Scaled::Fault::kTooLarge, 0};
+    std::int64_t value = static_cast<std::int64_t>(integer_part) * scale;
     std::int64_t unit = scale;
     for (const char c : rest) {
         if (unit == 1 && c != '0') return {Scaled::Fault::kTooFine, 0};
@@ -393,18 +394,20 @@ void RequireAtLeast(TokenReader& reader, Micros value, Micros min, std::size_t a
     }
 }
 
-// Returns `title`. Fails at offset `at` if it has no visible character or is too long.
-std::string ValidateName(TokenReader& reader, std::string title, std::size_t at) {
-    const auto seen = [](char c) { return static_cast<unsigned char>(c) > 0x20 && c != 0x7f; };
-    if (std::none_of(title.begin(), title.end(), seen)) {
+// Returns `name`. Fails at offset `at` if it has no visible character or is too long.
+std::string ValidateName(TokenReader& reader, std::string name, std::size_t at) {
+    const auto is_visible = [](char c) {
+        return static_cast<unsigned char>(c) > 0x20 && c != 0x7f;
+    };
+    if (std::none_of(name.begin(), name.end(), is_visible)) {
         reader.Fail(at, _("a name needs at least one visible character"));
     }
-    const auto length = static_cast<std::size_t>(ColumnAt(title, title.size()) - 1);
+    const auto length = static_cast<std::size_t>(ColumnAt(name, name.size()) - 1);
     if (length > kNameLengthMax) {
         reader.Fail(at, FormatText(_("this name has {length} characters; the maximum is {most}"),
                                    {{"length", length}, {"most", kNameLengthMax}}));
     }
-    return title;
+    return name;
 }
 
 }  // namespace
@@ -583,8 +586,8 @@ bool NextIsServer(TokenReader& reader) {
 NodeId ReadServer(TokenReader& reader, ServerScope scope) {
     OfferServers(reader);
     const std::uint32_t next = reader.names().servers + 1;
-    const bool grows = scope == ServerScope::kExistingOrNext && next <= kServersMax;
-    if (grows) reader.AddCompletion(PrintServer(NodeId{next}));
+    const bool may_be_new = scope == ServerScope::kExistingOrNext && next <= kServersMax;
+    if (may_be_new) reader.AddCompletion(PrintServer(NodeId{next}));
     const std::size_t at = reader.Offset();
     const std::string_view digits = DigitsIn(reader.PeekWord(), 'S');
     if (digits.empty()) {
@@ -595,17 +598,18 @@ NodeId ReadServer(TokenReader& reader, ServerScope scope) {
     const std::string name = "S" + std::string(digits);
     const std::uint32_t number = IdFrom(digits);
     reader.TakeAnyWord();
-    if (grows && number == next) {
+    if (may_be_new && number == next) {
         reader.AddServer();
         return NodeId{number};
     }
     if (number == 0 || number >= next) {
-        reader.Fail(at,
-                    FormatText(grows ? _("there is no server {name}; this cluster has {servers}, "
-                                         "and a new server gets the next number")
-                                     : _("there is no server {name}; this cluster has {servers}"),
-                               {{"name", name}, {"servers", DescribeServerRange(reader.names())}}),
-                    SyntaxError::Code::kUnknown);
+        reader.Fail(
+            at,
+            FormatText(may_be_new ? _("there is no server {name}; this cluster has {servers}, "
+                                      "and a new server gets the next number")
+                                  : _("there is no server {name}; this cluster has {servers}"),
+                       {{"name", name}, {"servers", DescribeServerRange(reader.names())}}),
+            SyntaxError::Code::kUnknown);
         return {};
     }
     return NodeId{number};
@@ -635,7 +639,7 @@ ServerPair ReadPair(TokenReader& reader, bool arrow_allowed) {
 }
 
 ClientId ReadClient(TokenReader& reader) {
-    for (const char* const usual : {"C1", "C2", "C3"}) reader.AddCompletion(usual);
+    for (const char* const client_name : {"C1", "C2", "C3"}) reader.AddCompletion(client_name);
     const std::size_t at = reader.Offset();
     const std::string_view digits = DigitsIn(reader.PeekWord(), 'C');
     if (digits.empty()) {
@@ -718,13 +722,13 @@ Owner ReadOwner(TokenReader& reader) {
     const std::size_t slash = std::min(word.find('/'), word.size());
     TokenReader client(word.substr(0, slash), reader.names());
     Owner owner{.client = ReadClient(client)};
-    bool wrong = client.failed();
+    bool invalid = client.failed();
     if (slash < word.size()) {
         TokenReader serial(word.substr(slash + 1), reader.names());
         owner.serial = ReadNumber(serial, _("a serial number"));
-        wrong = wrong || owner.serial == 0;
+        invalid = invalid || owner.serial == 0;
     }
-    if (wrong) {
+    if (invalid) {
         reader.Fail(at, _("expected a client like C1 or C1/7 after @"));
     }
     return owner;
@@ -1056,12 +1060,12 @@ ScreenTargets ReadScreenTargets(TokenReader& reader) {
 
 LocalizedText ReadLocalizedText(TokenReader& reader) {
     constexpr MsgId kText = _("a string in double quotes");
-    LocalizedText phrase(reader.TakeText(kText));
+    LocalizedText text(reader.TakeText(kText));
     for (std::size_t i = 1; i < Languages().size(); ++i) {
         if (!reader.TakeWord(Languages()[i])) continue;
-        phrase.Write(static_cast<Language>(i), reader.TakeText(kText));
+        text.Write(static_cast<Language>(i), reader.TakeText(kText));
     }
-    return phrase;
+    return text;
 }
 
 Condition ReadCondition(TokenReader& reader) {

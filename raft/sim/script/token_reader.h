@@ -68,7 +68,7 @@ class TokenReader {
     [[nodiscard]] std::size_t Offset();
     // Returns the next word without consuming it; empty if the next token is not a word.
     [[nodiscard]] std::string_view PeekWord();
-    [[nodiscard]] bool NextIs(char sign);
+    [[nodiscard]] bool NextIs(char symbol);
     // Ignores case, and offers `word` as a completion.
     [[nodiscard]] bool NextIsWord(std::string_view word);
 
@@ -78,10 +78,10 @@ class TokenReader {
     // Like `TakeWord`, for a keyword that may occur once. Sets `given`; fails if it was set.
     bool TakeOnce(std::string_view word, bool& given);
     std::string_view TakeAnyWord();
-    bool TakeSymbol(std::string_view sign);  // For example "->", "{" or "=".
-    // Consumes `sign` only if it directly follows the previous token, without whitespace.
-    bool TakeAdjacent(char sign);
-    [[nodiscard]] bool AdjacentIs(char sign) const;
+    bool TakeSymbol(std::string_view symbol);  // For example "->", "{" or "=".
+    // Consumes `symbol` only if it directly follows the previous token, without whitespace.
+    bool TakeAdjacent(char symbol);
+    [[nodiscard]] bool AdjacentIs(char symbol) const;
     // Consumes a message id such as "#17" and returns its digits.
     std::string_view TakeMessageId();
     // Returns a quoted string or a bare word. Otherwise fails; `what` describes what was expected.
