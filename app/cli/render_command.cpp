@@ -101,10 +101,13 @@ std::optional<raft::course::Target> ParseSelection(std::string_view text) {
 std::optional<PanelSwitch> ParsePanel(const std::string& text) {
     using views::UiState;
     constexpr std::pair<std::string_view, bool UiState::*> kPanels[] = {
-        {"dock", &UiState::dock_open},     {"timeline", &UiState::timeline_open},
-        {"lost", &UiState::risk_open},     {"caption", &UiState::caption_open},
-        {"legend", &UiState::legend_open}, {"values", &UiState::show_state_machines},
-        {"disks", &UiState::show_disks},   {"everything", &UiState::story_shows_all}};
+        {"dock", &UiState::dock_open},
+        {"timeline", &UiState::timeline_open},
+        {"caption", &UiState::caption_open},
+        {"legend", &UiState::legend_open},
+        {"values", &UiState::show_state_machines},
+        {"disks", &UiState::show_disks},
+        {"everything", &UiState::story_shows_all}};
     for (const std::string name : {"story", "inspector"}) {
         if (text != name + "=on" && text != name + "=off") continue;
         return PanelSwitch{nullptr, text.ends_with("=on"), *views::FindViewById(name)};
@@ -159,11 +162,11 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
     args.AddRepeatable(
         "--panel",
         ValueSyntax<PanelSwitch>{"NAME=on|off", ParsePanel,
-                                 _("dock, timeline, lost, caption or everything, with =on or =off"),
+                                 _("dock, timeline, caption or everything, with =on or =off"),
                                  "story=off"},
         options.panels,
         _("Show or hide a part (repeatable): dock (the side panel), timeline, caption, legend, "
-          "values (state machines), disks, lost (risk over time) or everything (minor events)"));
+          "values (state machines), disks or everything (minor events)"));
     args.Add("--select",
              ValueSyntax<raft::course::Target>{
                  "ID", ParseSelection, _("a server from S1 to S99, or a message like '#17'"), "S3"},
@@ -310,8 +313,7 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
 // Whether a --panel flag opens a part that only the layout of the full window has.
 bool OpensWindowPanel(const RenderOptions& options) {
     return std::ranges::any_of(options.panels, [](const PanelSwitch& one) {
-        return one.open && (one.panel == nullptr || one.panel == &views::UiState::timeline_open ||
-                            one.panel == &views::UiState::risk_open);
+        return one.open && (one.panel == nullptr || one.panel == &views::UiState::timeline_open);
     });
 }
 

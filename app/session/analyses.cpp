@@ -20,10 +20,6 @@ bool Analyses::Apply(const views::Intent& intent, raft::sim::History& history) {
     } else if (const auto* const fixes = std::get_if<views::SearchForFixes>(&intent)) {
         const auto analysis = ExplainWhyNot(cluster, fixes->goal, &history);
         fix_search_ = std::make_unique<raft::verify::FixSearch>(cluster, fixes->goal, analysis);
-    } else if (const auto* const risk = std::get_if<views::EstimateRisk>(&intent)) {
-        risk_request_ = *risk;
-    } else if (const auto* const point = std::get_if<views::FindTurningPoint>(&intent)) {
-        if (risk_) risk_->FindTurningPoint(point->between);
     } else if (const auto* const steer = std::get_if<views::SteerWhatIf>(&intent)) {
         if (what_if_) Steer(*steer);
     } else {
@@ -43,11 +39,6 @@ void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState
     // Fixes become outdated while the simulation runs.
     if (playing || !ui.why_not) fix_search_.reset();
     if (fix_search_) step(*fix_search_);
-    if (const auto request = std::exchange(risk_request_, std::nullopt)) {
-        if (!risk_) risk_ = std::make_unique<raft::verify::RiskAnalysis>();
-        risk_->Follow(history, request->failure_kind, request->range);
-        step(*risk_);
-    }
     if (!ui.experiment_open || ui.start_open) return;
     if (!experiment_ || ui.experiment != experiment_line_) RestartExperiment(ui);
     // The page covers the cluster, so the experiment may take most of the frame.
@@ -108,13 +99,11 @@ void Analyses::RestartExperiment(views::UiState& ui) {
 void Analyses::ForgetHistory() {
     model_check_.reset();
     fix_search_.reset();
-    risk_.reset();
-    risk_request_.reset();
     what_if_.reset();
 }
 
 views::AnalysisJobs Analyses::jobs() const {
-    return {model_check_.get(), fix_search_.get(), risk_.get(), experiment_, what_if_.get()};
+    return {model_check_.get(), fix_search_.get(), experiment_, what_if_.get()};
 }
 
 }  // namespace app::session

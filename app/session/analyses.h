@@ -2,14 +2,12 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <string>
 
 #include "raft/sim/history/what_if_run.h"
 #include "raft/verify/experiment/experiment_runner.h"
 #include "raft/verify/fuzz/fix_search.h"
 #include "raft/verify/model_check/model_check_job.h"
-#include "raft/verify/model_check/risk_marks.h"
 #include "render/views/app_state.h"
 #include "render/views/ui_state.h"
 
@@ -17,9 +15,8 @@ namespace app::session {
 
 namespace views = render::views;
 
-// Owns the jobs behind the model checker dialog, the "why not?" card, the risk strip, and the
-// what-if and experiments pages. They work on copies of the cluster, and run only while their view
-// is open.
+// Owns the jobs behind the model checker dialog, the "why not?" card, and the what-if and
+// experiments pages. They work on copies of the cluster, and run only while their view is open.
 class Analyses {
   public:
     // Starts or cancels a job for the current position of `history`. Returns false if `intent` is
@@ -45,8 +42,6 @@ class Analyses {
 
     std::unique_ptr<raft::verify::ModelCheckJob> model_check_{};
     std::unique_ptr<raft::verify::FixSearch> fix_search_{};
-    std::unique_ptr<raft::verify::RiskAnalysis> risk_{};
-    std::optional<views::EstimateRisk> risk_request_{};  // Posted in the previous frame.
     std::shared_ptr<raft::verify::ExperimentRunner> experiment_{};
     std::string experiment_line_{};  // The text that `experiment_` was built from.
     std::unique_ptr<raft::sim::WhatIfRun> what_if_{};

@@ -9,7 +9,6 @@ raftarium_library(raft_verify
     fuzz/fix_search.cpp
     fuzz/fuzzer.cpp
     fuzz/replay.cpp
-    fuzz/rollouts.cpp
     fuzz/shrinker.cpp
     model_check/bounds.cpp
     model_check/counterexample.cpp
@@ -20,7 +19,6 @@ raftarium_library(raft_verify
     model_check/model_check_job.cpp
     model_check/omissions.cpp
     model_check/replica.cpp
-    model_check/risk_marks.cpp
     model_check/search_target.cpp
     model_check/state_space.cpp
     model_check/witness.cpp)

@@ -41,7 +41,6 @@ raftarium_library(render_views
     panels/bars.cpp
     panels/caption.cpp
     panels/inspector.cpp
-    panels/risk_strip.cpp
     panels/rules_panel.cpp
     panels/story_panel.cpp
     panels/timeline.cpp

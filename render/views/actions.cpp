@@ -285,11 +285,6 @@ std::vector<ActionSpec> ToolActions() {
     return {
         what_if,
         Within(ActionScope::kSandbox,
-               Named(Action::kRisk,
-                     Panel(_("Risk over time"),
-                           _("Estimate how likely a failure was at each moment of this run."),
-                           &UiState::risk_open))),
-        Within(ActionScope::kSandbox,
                DialogAction(_("Model checker"),
                             _("Search all runs within given bounds for a state or a violation."),
                             {}, &UiState::search_open, Action::kModelChecker)),

@@ -61,7 +61,6 @@ enum class Action : std::uint8_t {
     kCopyLink,
     kRecord,
     kWhatIf,
-    kRisk,
     kModelChecker,
     kFuzz,
     kExperiments,

@@ -25,15 +25,8 @@ struct Annotation;
 
 namespace raft::verify {
 class FixSearch;
-}
-
-namespace raft::verify {
 class ModelCheckJob;
-}
-
-namespace raft::verify {
-class RiskAnalysis;
-}
+}  // namespace raft::verify
 
 namespace render::views {
 
@@ -91,7 +84,6 @@ struct JobStatus {
 struct AnalysisJobs {
     const raft::verify::ModelCheckJob* model_check = nullptr;
     const raft::verify::FixSearch* fix_search = nullptr;
-    const raft::verify::RiskAnalysis* risk = nullptr;
     std::shared_ptr<const raft::verify::ExperimentRunner>
         experiment{};  // Of `UiState::experiment`.
     raft::sim::WhatIfRun* what_if =

@@ -20,7 +20,6 @@
 namespace raft::verify {
 class ExperimentRunner;
 struct ModelCheckQuery;
-enum class FailureKind : std::uint8_t;
 }  // namespace raft::verify
 
 namespace render::views {
@@ -253,21 +252,6 @@ struct SearchForFixes {
     bool operator==(const SearchForFixes&) const = default;
 };
 
-// Continues `AnalysisJobs::risk` for one frame, on this time range of the current branch.
-struct EstimateRisk {
-    raft::verify::FailureKind failure_kind{};
-    raft::sim::Range range{};
-
-    bool operator==(const EstimateRisk&) const = default;
-};
-
-// Searches for the event that changes the risk between two samples. Nullopt discards the result.
-struct FindTurningPoint {
-    std::optional<raft::sim::Range> between{};
-
-    bool operator==(const FindTurningPoint&) const = default;
-};
-
 // Controls `AnalysisJobs::what_if`; see the methods of `WhatIfRun`.
 struct SteerWhatIf {
     enum class Kind : std::uint8_t { kBack, kForward, kSeek, kDo };
@@ -354,10 +338,9 @@ using AnyIntent =
                  ToggleVideoRecording, CopyLink, ResolveDamagedFile, OpenScenario, Restart,
                  CancelJob, StartFuzzing, OpenFailingRun, ChangeAnswer, NarratorRequest, GiveAnswer,
                  ReplayWithoutRule, WatchRun, OpenModelChecker, StartModelCheck, CancelModelCheck,
-                 SearchForFixes, EstimateRisk, FindTurningPoint, SteerWhatIf, GuessMissingRule,
-                 ToggleDemoServer, Quit, Select, AskWhy, ShowBranches, CompareBranches, Explain,
-                 EditDisk, ToggleTheme, ShowExperiment, StepForward, StepBack, SetAutoSpeed,
-                 ReturnToSandbox>;
+                 SearchForFixes, SteerWhatIf, GuessMissingRule, ToggleDemoServer, Quit, Select,
+                 AskWhy, ShowBranches, CompareBranches, Explain, EditDisk, ToggleTheme,
+                 ShowExperiment, StepForward, StepBack, SetAutoSpeed, ReturnToSandbox>;
 
 // Any one intent. A struct, so that the variant's special members are compiled only once.
 struct Intent : AnyIntent {

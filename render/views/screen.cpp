@@ -239,7 +239,7 @@ ScreenLayout LayOutFor(const View& view, Vec2 size) {
         .narration = NarrationHeight(view),
         .action_bar = [&](float width) { return ActionBarHeight(view, width); }};
     if (ui.presenting) return LayOutPresentation(size, TopBarHeight(size, options.scale), options);
-    return LayOutScreen({size.x, size.y - RiskStripHeight(view, size)}, options);
+    return LayOutScreen(size, options);
 }
 
 void DrawPanels(const View& view, const ScreenLayout& layout) {
@@ -373,8 +373,6 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         return intents;
     }
     FollowWhyNot(context);
-    // Rollouts would simulate an imported trace.
-    if (context.cluster.recorded()) ui.risk_open = false;
     if (ui.start_open || context.InLesson()) ui.presenting = false;
     if (ui.start_open || context.InLesson() || ui.presenting) ui.speed_open = false;
     const ScreenLayout layout = ui.layout = LayOutFor(context, size);
@@ -391,8 +389,6 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
             if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
             if (ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);
             DrawPanels(view, layout);
-            const Rect strip{{0, size.y - RiskStripHeight(view, size)}, size};
-            if (Open(strip)) DrawRiskStrip(view, strip);
         });
     }
     HandleKeys(context);

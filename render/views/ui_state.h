@@ -158,7 +158,6 @@ struct UiState {
     bool menu_shown = false;                     // False until that menu has been opened.
     std::optional<std::uint64_t> asked_event{};  // The event that the "why?" card explains.
     std::optional<raft::sim::Goal> why_not{};    // Its card replaces the tabbed panel.
-    bool risk_open = false;                      // The risk strip.
     bool still = false;  // Taking a screenshot: finish incremental work within the frame.
     std::optional<CutDrag> cut{};
 

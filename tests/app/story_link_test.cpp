@@ -98,7 +98,7 @@ TEST_CASE("story link: without a window, a link to a moment is the way there") {
           StateOf(PlayedToEnd("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").cluster()));
 }
 
-TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can be run") {
+TEST_CASE("symptoms: while a text waits, a suggested fix can be run") {
     const NullBackend screen(1280, 720);
     views::UiState ui;
     ui.still = true;
@@ -117,25 +117,6 @@ TEST_CASE("symptoms: while a text waits, a suggested fix and a good rollout can 
     click(two, 900, 626);  // The suggested fix.
     CHECK(two.history().Find("helped") == two.history().branch());
     CHECK(two.cluster().leader());
-
-    for (const bool told : {true, false}) {
-        INFO(told);
-        session::Session gone(session::LoadScript("symptom-done-and-gone").value());
-        told ? void(gone.GoToPage(4)) : gone.document().FinishScript();
-        ui.risk_open = true;
-        click(gone, 653, 652);   // The second jump,
-        click(gone, 1240, 695);  // and the link below it.
-        const auto branch = gone.history().Find("saved");
-        REQUIRE(branch == gone.history().branch());
-        CHECK(gone.playing());
-        const auto end = gone.history().branches()[*branch].end.at;
-        CHECK(gone.cluster().now() + raft::kSecond < end);
-        for (int i = 0; i < 20'000 && gone.cluster().now() < end; ++i) gone.Advance(kFrame);
-        CHECK(gone.cluster().now() >= end);
-        CHECK(branch == gone.history().branch());
-        CHECK(gone.cluster().violations().empty());
-        CHECK_FALSE(gone.document().problem());
-    }
 }
 
 TEST_CASE("drive: why not answers with needs and with what helps") {

@@ -65,46 +65,4 @@ TEST_CASE("why not: opens from the cluster, a client, an entry, an empty slot or
     CHECK(screen.ui.why_not == Goal{kStable});
 }
 
-TEST_CASE("risk strip: fills incrementally, stops when closed, and explains a jump") {
-    constexpr Rect kStrip{{0, 624}, {1280, 720}};
-    HeadlessScreen screen;
-    screen.Play(
-        "cluster 3\nisolate S3\ntimeout S1\nrun 100ms\ncrash S1\nheal\nrun 21ms\nwipe S2\nrun "
-        "9ms\n");
-    const auto show = [&](bool open) {
-        screen.ui.risk_open = open;
-        screen.Frame();
-        screen.Frame();
-    };
-    // Nothing has gone wrong yet, so nothing is simulated until the user asks.
-    show(true);
-    CHECK(screen.ShowsText("no safety violation or stall"));
-    CHECK(screen.app_state.analyses.risk == nullptr);
-    ClickItem(screen, kStrip, {"###risk-anyway"});
-    CHECK(screen.ui.wants_frame);
-    show(false);
-    CHECK_FALSE(screen.ui.wants_frame);
-    show(true);
-    ClickItem(screen, kStrip, {"###risk-anyway"});
-    CHECK(Settle(screen) > 50);
-    CHECK_FALSE(screen.ui.wants_frame);
-    ClickItem(screen, kStrip, {"122880", "###jump"});
-    Settle(screen);
-    CHECK(screen.ShowsText("121.0 ms"));
-    const auto intents = ClickItem(screen, kStrip, {"###saved"});
-    REQUIRE(intents.size() > 4);
-    CHECK(intents.back() == Intent(Play{}));
-}
-
-TEST_CASE("risk strip: a stall offers it, and it starts at once") {
-    HeadlessScreen screen;
-    screen.Play("cluster 3\ncrash S1\ncrash S2\nrun 5s\n");
-    screen.Frame();
-    screen.ui.why_not = raft::sim::OverdueGoal(screen.history.cluster());
-    screen.Frame();
-    ClickItem(screen, screen.Layout().dock, {"###risk"});
-    screen.Frame();
-    CHECK(screen.app_state.analyses.risk != nullptr);
-}
-
 }  // namespace render::views::why_not_test

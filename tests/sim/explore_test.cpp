@@ -15,7 +15,6 @@
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/model_check/model_check_job.h"
-#include "raft/verify/model_check/risk_marks.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::explore_test {
@@ -655,28 +654,6 @@ TEST_CASE("explore: symmetry reduction does not merge a server that the goal nam
 TEST_CASE("explore: the answer is undecided if memory runs out") {
     CHECK(Asked({.set_up = {"cluster 3"}, .bounds = {.terms = 7}, .memory = 1U << 20U}).answer() ==
           Answer::kUndecided);
-}
-
-TEST_CASE("risk marks: the search finds both marks earlier than the rollouts do") {
-    Cluster cluster =
-        After({"cluster 3", "isolate S3", "timeout S1", "run 50ms", "put y 1", "run 100ms"});
-    std::map<Micros, verify::RiskSample> moments;
-    for (const char* line : {"crash S1", "wipe S2", "drop all", "wipe S1", "heal"}) {
-        REQUIRE(verify::ExecuteLines(cluster, {"drop all", line}).ok());
-        moments.emplace(std::ssize(moments), verify::RiskSample{cluster});
-    }
-    moments.at(4).failures = 1;
-    verify::RiskMarks marks;
-    while (!marks.Work(moments)) continue;
-    CHECK(marks.can_be_lost() == 1);
-    CHECK(marks.cannot_be_saved() == 3);
-
-    // The search knows nothing of a scheduled command, so it cannot rule out progress.
-    for (auto& [at, moment] : moments)
-        REQUIRE(verify::ExecuteLines(moment.cluster, {"at 9s heal"}).ok());
-    verify::RiskMarks unsure;
-    while (!unsure.Work(moments)) continue;
-    CHECK(unsure.cannot_be_saved() == std::nullopt);
 }
 
 }  // namespace raft::sim::explore_test

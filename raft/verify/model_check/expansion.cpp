@@ -32,9 +32,8 @@ class StateSpace::Expansion {
     Expansion(const StateSpace& space, const std::uint32_t* row, const Arrival& arrival,
               Successors& out)
         : space_(space), row_(row), last_move_(arrival.move), out_(out) {
-        // Pruning is unsound if states are truncated or skipped: the other order may be missing.
-        const bool whole = bounds_.in_flight == kNoBound &&
-                           space.search_target_.kind != SearchTarget::Kind::kProgress;
+        // Pruning is unsound if states are truncated: the other order may be missing.
+        const bool whole = bounds_.in_flight == kNoBound;
         if (whole && space.reductions_.prune_commuting && arrival.before != kNone &&
             last_move_.kind != kWait)
             last_effect_ = EffectOf(arrival.before, last_move_);
@@ -279,7 +278,6 @@ class StateSpace::Expansion {
     }
 
     void Finish(const Move& move) {
-        if (violated_ != 0 && space_.search_target_.kind == SearchTarget::Kind::kProgress) return;
         PutMessages(move);
         const std::uint32_t length = next_[0];
         const bool sought = IsTarget();

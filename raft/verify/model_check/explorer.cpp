@@ -21,8 +21,7 @@ Explorer::Explorer(const sim::Cluster& start, const Bounds& bounds, const Search
     const std::uint64_t fingerprint = space_.StateFingerprint(space_.first().data());
     visited_[ShardOf(fingerprint)].Add(fingerprint);
     Enqueue(space_.first().data(), {}, {}, 0);
-    const bool spoilt = sought.kind == SearchTarget::Kind::kProgress && !start.violations().empty();
-    if (steps_max_ == 0 || spoilt) status_ = Status::kNone;
+    if (steps_max_ == 0) status_ = Status::kNone;
     if (sought.HoldsIn(start)) status_ = Status::kFound;
 }
 

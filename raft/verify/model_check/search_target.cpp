@@ -109,11 +109,9 @@ ViolationMask ViolationMaskOf(const SafetyMonitor& monitor) {
 }
 
 std::uint32_t SearchTarget::ContributionOf(const Node& node, bool up) const {
-    const bool commits = node.commit_index() >= entry.index;
-    if (kind == Kind::kProgress) return commits ? 1 : 0;
     if (kind == Kind::kLost) {
         if (entry.index < node.log().base().index || node.log().Matches(entry)) return kHoldsEntry;
-        return commits ? kCommitsOther : 0;
+        return node.commit_index() >= entry.index ? kCommitsOther : 0;
     }
     std::uint32_t share = 0;
     for (std::size_t i = 0; i < facts.size(); ++i) {
@@ -128,7 +126,6 @@ bool SearchTarget::Holds(std::span<const std::uint32_t> shares, ViolationMask do
         return static_cast<std::uint64_t>(
             std::ranges::count_if(shares, [&](std::uint32_t share) { return (share & bit) != 0; }));
     };
-    if (kind == Kind::kProgress) return done == 0 && count(1) > 0;
     if (kind == Kind::kLost) return count(kHoldsEntry) == 0 || count(kCommitsOther) > 0;
     for (std::size_t i = 0; i < facts.size(); ++i) {
         const std::uint64_t servers = count(1U << i);

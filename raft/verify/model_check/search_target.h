@@ -25,7 +25,6 @@ struct SearchTarget {
         kViolation,  // One of the properties in `violated` is violated.
         kFacts,      // All `facts` hold.
         kLost,  // No log contains `entry`, or a server has committed another entry at its index.
-        kProgress,  // A server commits `entry.index` without any violation on the way.
     };
     Kind kind = Kind::kViolation;
     ViolationMask violated = kAnyViolation;

@@ -313,14 +313,6 @@ void DrawEvidenceContent(TextColumn& column, Property property) {
     DrawEvidenceVerdict(column, property);
     const bool violated = DrawViolations(column, property) > 0;
     const auto& recorded = view.cluster.recorded();
-    if (violated && !recorded) {
-        const Rect button{column.at, column.at + Vec2{170, 32} * theme.scale};
-        if (TextButton(view, "###when-lost", view.Say(_("Risk over time")), button)) {
-            view.ui.risk_open = true;
-            view.ui.evidence_of.clear();
-        }
-        column.at.y = button.max.y + theme.space.small;
-    }
     const bool about_logs =
         property >= Property::kLeaderAppendOnly && property <= Property::kStateMachineSafety;
     if (violated && about_logs && (!recorded || recorded->logs)) DrawClashingLogs(column);

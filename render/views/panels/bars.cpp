@@ -348,7 +348,7 @@ struct TopMenuState {
 std::vector<Action> TopMenuActions(const View& view) {
     using enum Action;
     if (view.ui.tools_open) {
-        return {kWhatIf, kRisk, kModelChecker, kFuzz, kExperiments, kRealSystems};
+        return {kWhatIf, kModelChecker, kFuzz, kExperiments, kRealSystems};
     }
     std::vector<Action> rows;
     if (!view.ViewState<TopBarState>().navigation) {

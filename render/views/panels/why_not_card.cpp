@@ -169,13 +169,6 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
     if (IconButton(view, "###why-not-cross", Icon::kCross, {cross, cross + Vec2{side, side}},
                    {.bare = true}))
         view.ui.why_not.reset();
-    if (!view.ui.risk_open && !view.cluster.recorded() && OverdueGoal(view.cluster)) {
-        const TextStyle link{theme.accent, theme.type.small, FontKind::kSemiBold};
-        view.ui.risk_open = TextLink(view, "###risk", view.Say(_("Risk over time")),
-                                     head.at + Vec2{0, link.size / 2}, link)
-                                .clicked;
-        head.at.y += link.size + theme.space.tight;
-    }
     // The suggested fixes stay visible however long the analysis is.
     const float foot = analysis.needs.empty() || view.cluster.recorded()
                            ? 0

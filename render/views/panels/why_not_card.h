@@ -1,4 +1,4 @@
-// The "why not?" card, which explains why something has not happened, and the risk strip.
+// The "why not?" card, which explains why something has not happened.
 #pragma once
 
 #include <optional>
@@ -27,10 +27,5 @@ struct StallSummary {
 // Creates a branch at the current position and runs the commands `way` on it. A number is appended
 // to `name` if it is taken.
 void DoInBranch(const View& view, const std::string& name, std::span<const raft::sim::Command> way);
-
-// The "Risk over time" strip below the timeline. Its height is 0 while it is hidden.
-[[nodiscard]] float RiskStripHeight(const View& view, Vec2 screen);
-// When newly opened, also shows the whole run in the timeline and resets the turning point.
-void DrawRiskStrip(const View& view, const Rect& area);
 
 }  // namespace render::views
