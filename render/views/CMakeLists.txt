@@ -1,11 +1,11 @@
 # Everything that the window shows.
 raftarium_library(render_views
     actions.cpp
-    bands.cpp
     cluster_actions.cpp
     cluster_display.cpp
     annotations.cpp
     intent.cpp
+    lanes.cpp
     layout.cpp
     log_row.cpp
     presenter.cpp

@@ -11,6 +11,7 @@
 #include <array>
 #include <numeric>
 #include <set>
+#include <utility>
 
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
@@ -91,6 +92,28 @@ std::size_t Messages(const TimelineData& data) {
 
 }  // namespace
 
+TEST_CASE("lanes: they cover the path without gaps, up to now or to the end of the branch") {
+    TimelineDataFixture one(
+        "cluster 3\ntimeout S1\nrun 100ms\ncrash S1\nrun 100ms\ngoto 50ms\npause S1\nrun 30ms\n"
+        "crash S1\nrun 20ms\ngoto 60ms\n");
+    using enum DisplayRole;
+    const auto roles = [&](Lanes::Until until, double from, double end) {
+        std::vector<DisplayRole> found;
+        for (const LaneSpan& span : Lanes(one.history, until).Spans(0, from, kSecond)) {
+            CHECK(span.from == std::exchange(from, span.to));
+            if (span.to > span.from) found.push_back(span.role);
+        }
+        CHECK(from == end);
+        return found;
+    };
+    CHECK(roles(Lanes::Until::kNow, 0, 60 * kMillisecond) ==
+          std::vector{kCandidate, kLeader, kPaused});
+    CHECK(roles(Lanes::Until::kEndOfBranch, 55 * kMillisecond, 100 * kMillisecond) ==
+          std::vector{kPaused, kDown});
+    one.Do("goto 40ms\n");
+    CHECK(roles(Lanes::Until::kNow, 0, 40 * kMillisecond) == std::vector{kCandidate, kLeader});
+}
+
 TEST_CASE("timeline data: bands are the roles and terms that the servers went through") {
     TimelineDataFixture one(
         "run until leader\nrun 50ms\ncrash S5\nrun 50ms\nrestart S5\nrun 10ms\n");
@@ -110,7 +133,7 @@ TEST_CASE("timeline data: bands are the roles and terms that the servers went th
     CHECK(own.back().term == one.history.cluster().server(*leader).node().current_term());
     const auto down =
         std::find_if(data.lanes[4].begin(), data.lanes[4].end(),
-                     [](const TimelineBand& band) { return band.role == DisplayRole::kDown; });
+                     [](const LaneSpan& band) { return band.role == DisplayRole::kDown; });
     REQUIRE(down != data.lanes[4].end());
     CHECK(down->to - down->from == doctest::Approx(50'000));
 }

@@ -357,11 +357,11 @@ class TimelinePanel {
     template <class Look>
     void EachBand(Look&& look) const {
         for (std::size_t lane = 0; lane < data_->lanes.size(); ++lane) {
-            for (const TimelineBand& band : data_->lanes[lane]) look(band, LaneY(lane + 1));
+            for (const LaneSpan& band : data_->lanes[lane]) look(band, LaneY(lane + 1));
         }
     }
 
-    [[nodiscard]] Rect BoxOf(const TimelineBand& band, float y) const {
+    [[nodiscard]] Rect BoxOf(const LaneSpan& band, float y) const {
         const BandHeight& height = BandHeightOf(band.role);
         const float half =
             std::max(std::min(pitch_ * height.fraction, height.most * theme_.scale), 1.0F) / 2;
@@ -370,7 +370,7 @@ class TimelinePanel {
         return {{left, y - half}, {std::max(XAt(band.to), left + 1), y + half}};
     }
 
-    void DrawBand(const TimelineBand& band, float y) {
+    void DrawBand(const LaneSpan& band, float y) {
         if (band.to <= band.from) return;
         const Rect box = BoxOf(band, y);
         const TermHue& hue = theme_.Term(HueOf(band.term));
@@ -408,7 +408,7 @@ class TimelinePanel {
     }
 
     // Labels a leader's or candidate's band if it fits, on a background that hides crossing lines.
-    void DrawTerm(const TimelineBand& band, float y) {
+    void DrawTerm(const LaneSpan& band, float y) {
         if (band.role != DisplayRole::kLeader && band.role != DisplayRole::kCandidate) return;
         const Rect box = BoxOf(band, y);
         const bool leads = band.role == DisplayRole::kLeader;

@@ -413,42 +413,23 @@ class TimelineDataMaker {
     }
 
     void AddLanes() {
-        const auto is_before = [](double moment, const StateBand& band) {
-            return moment < static_cast<double>(band.at);
-        };
+        const Lanes lanes(history_, Lanes::Until::kEndOfBranch);
         data_.lanes.resize(history_.cluster().servers().size());
         for (std::size_t server = 0; server < data_.lanes.size(); ++server) {
-            for (const IndexedPath::PathSegment& stretch : path_.stretches()) {
-                if (server >= stretch.own->bands().size()) continue;
-                const std::vector<StateBand>& bands = stretch.own->bands()[server];
-                auto band = std::upper_bound(bands.begin(), bands.end(), range_.from, is_before);
-                if (band != bands.begin()) --band;
-                const auto until = static_cast<double>(stretch.until);
-                for (; band != bands.end() && band->event <= stretch.last; ++band) {
-                    const auto from = static_cast<double>(band->at);
-                    if (from > range_.to || from > until) break;
-                    const auto next = band + 1;
-                    const bool last = next == bands.end() || next->event > stretch.last;
-                    const double to = last ? until : std::min(until, static_cast<double>(next->at));
-                    AddBand(from, to, *band, data_.lanes[server]);
-                }
-            }
+            for (const LaneSpan& span : lanes.Spans(server, range_.from, range_.to))
+                AddSpan(span, data_.lanes[server]);
         }
     }
 
-    void AddBand(double from, double to, const StateBand& band,
-                 std::vector<TimelineBand>& lane) const {
-        from = std::max(from, range_.from);
-        to = std::min(to, range_.to);
-        if (to < from || (to == from && to != range_.from)) return;
-        const TimelineBand added{from, to, band.state, band.term};
-        if (lane.empty() || pixel_columns_.Of(lane.back().from) != pixel_columns_.Of(to)) {
+    void AddSpan(const LaneSpan& added, std::vector<LaneSpan>& lane) const {
+        if (added.to == added.from && added.to != range_.from) return;
+        if (lane.empty() || pixel_columns_.Of(lane.back().from) != pixel_columns_.Of(added.to)) {
             lane.push_back(added);
             return;
         }
-        // The previous band began on the pixel where this one ends, so merge them.
-        TimelineBand& shared = lane.back();
-        shared.to = to;
+        // The previous span began on the pixel where this one ends, so merge them.
+        LaneSpan& shared = lane.back();
+        shared.to = added.to;
         if (RankOf(added.role) <= RankOf(shared.role)) return;
         shared.role = added.role;
         shared.term = added.term;

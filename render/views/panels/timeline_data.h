@@ -12,6 +12,7 @@
 #include "raft/protocol/message.h"
 #include "raft/sim/history/history.h"
 #include "render/views/cluster_display.h"
+#include "render/views/lanes.h"
 #include "render/views/shapes.h"
 #include "render/views/view.h"
 
@@ -49,14 +50,6 @@ struct TimelineRange {
 // Formats a tick as "0", "40 ms", "412.650 ms", "1.2 s", "3:20" or "1:02:30", with enough digits to
 // distinguish ticks `step` apart. The label does not depend on the range, so panning keeps it.
 [[nodiscard]] std::string TickLabel(double moment, double step);
-
-// An interval in which a server had one role and one term.
-struct TimelineBand {
-    double from = 0;
-    double to = 0;
-    DisplayRole role = DisplayRole::kFollower;
-    raft::Term term = 0;
-};
 
 // A message from its sender's lane to its receiver's, or several merged messages.
 struct TimelineLine {
@@ -98,7 +91,7 @@ struct TimelineMark {
 
 // Everything that the timeline draws for one range.
 struct TimelineData {
-    std::vector<std::vector<TimelineBand>> lanes{};  // S1 first; sorted and disjoint.
+    std::vector<std::vector<LaneSpan>> lanes{};  // S1 first; sorted and disjoint.
     std::vector<TimelineLine> lines{};
     // Replaces the lines when there are too many: the message count in each interval of
     // `density_step` microseconds from the start of the range, relative to the busiest interval.

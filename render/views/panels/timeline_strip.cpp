@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
+#include "render/views/lanes.h"
 #include "render/views/panels/timeline_data.h"
 #include "render/views/views.h"
 
@@ -28,25 +28,17 @@ struct LeaderSpan {
 };
 
 std::vector<LeaderSpan> LeaderSpans(const raft::sim::History& history) {
-    const raft::sim::IndexedPath path(history, history.branch());
+    const Lanes lanes(history, Lanes::Until::kEndOfBranch);
     std::vector<LeaderSpan> all;
-    // The current cluster lacks the servers that are added later in the run.
-    std::size_t servers = 0;
-    for (const auto& stretch : path.stretches())
-        servers = std::max(servers, stretch.own->bands().size());
-    for (std::size_t slot = 0; slot < servers; ++slot) {
+    for (std::size_t slot = 0; slot < lanes.size(); ++slot) {
         bool leads = false;
-        for (const auto& stretch : path.stretches()) {
-            if (slot >= stretch.own->bands().size()) continue;
-            for (const raft::sim::StateBand& band : stretch.own->bands()[slot]) {
-                if (band.event > stretch.last) break;
-                const bool leader = band.state == raft::sim::StateBand::State::kLeader;
-                if (leads && leader && all.back().term == band.term) continue;
-                if (leads) all.back().to = band.at;
-                if (leader)
-                    all.push_back({.from = band.at, .term = band.term, .server = NodeAt(slot)});
-                leads = leader;
-            }
+        for (const LaneSpan& span : lanes.Spans(slot, -HUGE_VAL, HUGE_VAL)) {
+            const auto from = static_cast<Micros>(span.from);
+            const bool leader = span.role == DisplayRole::kLeader;
+            if (leads && leader && all.back().term == span.term) continue;
+            if (leads) all.back().to = from;
+            if (leader) all.push_back({.from = from, .term = span.term, .server = NodeAt(slot)});
+            leads = leader;
         }
     }
     std::stable_sort(all.begin(), all.end(),

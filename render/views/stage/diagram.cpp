@@ -13,8 +13,8 @@
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/script.h"
 #include "render/views/annotations.h"
-#include "render/views/bands.h"
 #include "render/views/cluster_display.h"
+#include "render/views/lanes.h"
 #include "render/views/panels/timeline_data.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
@@ -255,44 +255,38 @@ class Diagram {
     }
 
     void DrawBands() {
-        std::vector<std::vector<sim::StateBand>> bands(view_.cluster.servers().size());
-        BandReader().Read(
-            view_.app_state.history,
-            [&](std::size_t server, const sim::StateBand& band) { bands[server].push_back(band); });
-        const auto now = static_cast<double>(view_.cluster.now());
-        for (std::size_t lane = 0; lane < bands.size(); ++lane) {
+        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
+        for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
             if (IsHidden(view_, NodeAt(lane))) continue;
-            for (std::size_t i = 0; i < bands[lane].size(); ++i) {
-                const sim::StateBand& band = bands[lane][i];
-                const double from = std::max(static_cast<double>(band.at), range_.from);
-                const double end =
-                    i + 1 < bands[lane].size() ? static_cast<double>(bands[lane][i + 1].at) : now;
-                const double to = std::min(end, range_.to);
-                if (to >= from) DrawBand(lane, band, X(from), X(to));
+            // Start a microsecond early, to tell the spans that begin within the range.
+            for (const LaneSpan& span : lanes.Spans(lane, range_.from - 1, range_.to)) {
+                if (span.to >= range_.from) DrawBand(lane, span);
             }
         }
     }
 
-    void DrawBand(std::size_t lane, const sim::StateBand& band, float from, float to) {
+    void DrawBand(std::size_t lane, const LaneSpan& band) {
+        const float from = X(std::max(band.from, range_.from));
+        const float to = X(band.to);
         const float y = Y(lane);
-        const bool begins = static_cast<double>(band.at) >= range_.from;
+        const bool begins = band.from >= range_.from;
         const Stroke line{theme_.ink, theme_.line};
-        if (band.state == DisplayRole::kUnknown)
+        if (band.role == DisplayRole::kUnknown)
             return DrawUnknownInterval(canvas_, theme_, from, to, y);
         const bool recorded = view_.cluster.recorded().has_value();
-        if (band.state == DisplayRole::kDown || band.state == DisplayRole::kPaused) {
+        if (band.role == DisplayRole::kDown || band.role == DisplayRole::kPaused) {
             canvas_.Line({from, y}, {to, y}, {theme_.ink_soft.WithAlpha(0.35F), theme_.thin});
-            if (!begins || band.at == 0) return;
-            const bool down = band.state == DisplayRole::kDown;
+            if (!begins || band.from == 0) return;
+            const bool down = band.role == DisplayRole::kDown;
             if (down) DrawIcon(canvas_, Icon::kCross, {from, y}, 11 * theme_.scale, theme_.alarm);
             happenings_.emplace_back(Vec2{from, y}, view_.Say(!down      ? _("paused")
                                                               : recorded ? _("stopped")
                                                                          : _("crash")));
             return;
         }
-        const bool leads = band.state == DisplayRole::kLeader;
+        const bool leads = band.role == DisplayRole::kLeader;
         const bool stands =
-            band.state == DisplayRole::kCandidate || band.state == DisplayRole::kPreCandidate;
+            band.role == DisplayRole::kCandidate || band.role == DisplayRole::kPreCandidate;
         if (!leads && !stands) return canvas_.Line({from, y}, {to, y}, line);
         const Rect box{{from, y - HalfBand()}, {std::max(to, from + 2), y + HalfBand()}};
         const TermHue& hue = theme_.Term(HueOf(band.term));
@@ -302,21 +296,20 @@ class Diagram {
         canvas_.StrokeRect(box, 0, {hue.rim, theme_.line});
         taken_.push_back(box);
         boxes_.push_back(box);
-        if (leads) WriteTerm(band, box);
+        if (leads) WriteTerm(band.term, box);
         if (stands && begins && !recorded)
             happenings_.emplace_back(Vec2{from, y}, view_.Say(_("timeout")));
     }
 
     // Labels a leader's band with the longest text that fits.
-    void WriteTerm(const sim::StateBand& band, const Rect& box) {
-        const Placeholders term{{"term", TermNumber(view_, band.term)}};
+    void WriteTerm(raft::Term term, const Rect& box) {
+        const std::string number = TermNumber(view_, term);
         const TextStyle style{theme_.ink_on_accent, theme_.type.tiny, FontKind::kSemiBold};
         for (const MsgId& words : {_("term {term}, leader"), _("term {term}")}) {
-            const std::string text = view_.translator.Say(words, term);
+            const std::string text = view_.translator.Say(words, {{"term", number}});
             if (canvas_.MeasureText(text, style).x > box.width() - theme_.space.small) continue;
             return canvas_.Text({box.min.x + theme_.space.tight, box.center().y}, text, style);
         }
-        const std::string& number = term[0].second;
         const float half = canvas_.MeasureText(number, style).x / 2;
         if (view_.cluster.recorded() && 2 * half < box.width())
             canvas_.Text(box.center() - Vec2{half, 0}, number, style);

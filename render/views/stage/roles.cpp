@@ -5,8 +5,8 @@
 #include <cmath>
 #include <string>
 
-#include "render/views/bands.h"
 #include "render/views/cluster_display.h"
+#include "render/views/lanes.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 

@@ -5,10 +5,9 @@
 #include <span>
 #include <string>
 
-#include "raft/sim/history/history_queries.h"
 #include "render/views/annotations.h"
-#include "render/views/bands.h"
 #include "render/views/cluster_display.h"
+#include "render/views/lanes.h"
 #include "render/views/shapes.h"
 #include "render/views/views.h"
 
@@ -20,8 +19,8 @@ using raft::sim::StateBand;
 
 // More terms never fit at a readable width.
 constexpr std::size_t kTermsMax = 48;
-// A server's row omits bands older than this many.
-constexpr std::ptrdiff_t kTermPiecesMax = 20'000;
+// A server's row omits spans older than this many.
+constexpr std::ptrdiff_t kTermSpansMax = 20'000;
 // Dragging by this many pixels scrolls by one term.
 constexpr float kTermDragStep = 48;
 
@@ -51,12 +50,12 @@ void NoteTerm(TermsPast& past, std::size_t server, const StateBand& band) {
         term = past.terms.insert(term, {.began = band});
     }
     if (band.at < term->began.at) term->began = band;
-    if (band.state == StateBand::State::kCandidate && past.stood_last[server] != band.term) {
+    if (band.state == DisplayRole::kCandidate && past.stood_last[server] != band.term) {
         past.stood_last[server] = band.term;
         term->candidates += 1;
     }
     std::vector<TermLeader>& leaders = term->leaders;
-    if (band.state != StateBand::State::kLeader ||
+    if (band.state != DisplayRole::kLeader ||
         std::ranges::count(leaders, server, &TermLeader::server) > 0)
         return;
     leaders.push_back({server, band});
@@ -151,12 +150,6 @@ class TermStrip {
         double to = 0;
 
         [[nodiscard]] bool merged() const { return first < last; }
-    };
-    // An interval in which a server had one role and one term.
-    struct Piece {
-        double from = 0;
-        double to = 0;
-        StateBand band{};
     };
     // A phase of a term: its end time, its minimum width, and its weight for spare width.
     struct Part {
@@ -556,8 +549,7 @@ class TermStrip {
         ImguiCanvas canvas = WindowCanvas(view_);
         const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
         ImGui::Dummy({1, std::max(pitch * count - 1, 1.0F)});
-        const raft::sim::IndexedPath path(view_.app_state.history,
-                                          view_.app_state.history.branch());
+        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
         for (std::size_t slot = 0, row = 0; slot < servers.size(); ++slot) {
             if (IsHidden(view_, NodeAt(slot))) continue;
             const float y = start.y + pitch * (static_cast<float>(row++) + 0.5F);
@@ -567,83 +559,54 @@ class TermStrip {
             view_.AnchorAt({{start.x, y - Px(6)}, {start.x + names_, y + Px(6)}}, NodeAt(slot));
             std::optional<raft::Term> before;
             std::optional<raft::Term> written;
-            for (const Piece& piece : PiecesOf(path, slot)) {
-                DrawPiece(canvas, piece, y, before != piece.band.term);
-                if (written != piece.band.term && WriteTerm(canvas, piece, y))
-                    written = piece.band.term;
-                before = piece.band.term;
+            for (const LaneSpan& span : VisibleSpans(lanes, slot)) {
+                DrawSpan(canvas, span, y, before != span.term);
+                if (written != span.term && WriteTerm(canvas, span, y)) written = span.term;
+                before = span.term;
             }
         }
         EndPanel();
     }
 
-    [[nodiscard]] std::vector<Piece> PiecesOf(const raft::sim::IndexedPath& path,
-                                              std::size_t server) const {
-        const double from = blocks_.front().from;
-        const double to = blocks_.back().to;
-        const raft::sim::EventId until = view_.cluster.last_event();
-        std::vector<Piece> pieces;
-        for (const auto& stretch : path.stretches()) {
-            if (server >= stretch.own->bands().size()) continue;
-            const std::vector<StateBand>& bands = stretch.own->bands()[server];
-            const auto end = std::partition_point(
-                bands.begin(), bands.end(),
-                [&](const StateBand& band) { return band.event <= std::min(stretch.last, until); });
-            const auto until_moment = [&](auto begin, double moment) {
-                return std::partition_point(begin, end, [&](const StateBand& band) {
-                    return static_cast<double>(band.at) <= moment;
-                });
-            };
-            auto band = until_moment(bands.begin(), from);
-            if (band != bands.begin()) --band;
-            const auto beyond = until_moment(band, to);
-            band = std::max(band, beyond - std::min(beyond - band, kTermPiecesMax));
-            const double stop = until <= stretch.last ? to : static_cast<double>(stretch.until);
-            for (; band != beyond; ++band) {
-                const auto next = band + 1;
-                const double ends = next == end ? stop : static_cast<double>(next->at);
-                AddPiece(pieces, {std::max(static_cast<double>(band->at), from), std::min(ends, to),
-                                  *band});
+    // Returns a server's spans within the terms that are laid out. A span that is too short to see
+    // is merged into the next one, but a brief leader stays visible.
+    [[nodiscard]] std::vector<LaneSpan> VisibleSpans(const Lanes& lanes, std::size_t server) const {
+        const auto too_short = [&](const LaneSpan& span) {
+            return span.to - span.from < 2 * pixel_;
+        };
+        std::vector<LaneSpan> visible;
+        for (const LaneSpan& span :
+             lanes.Spans(server, blocks_.front().from, blocks_.back().to, kTermSpansMax)) {
+            if (visible.empty() || !too_short(visible.back())) {
+                visible.push_back(span);
+            } else if (visible.back().role == DisplayRole::kLeader && too_short(span)) {
+                visible.back().to = span.to;
+            } else {
+                visible.back() = {visible.back().from, span.to, span.role, span.term};
             }
-            if (until <= stretch.last) break;
         }
-        return pieces;
-    }
-
-    // Merges a piece that is too short to see into the next one, but keeps a brief leader visible.
-    void AddPiece(std::vector<Piece>& pieces, Piece piece) const {
-        if (piece.to < blocks_.front().from || piece.from > blocks_.back().to) return;
-        if (!pieces.empty() && pieces.back().to - pieces.back().from < 2 * pixel_) {
-            if (pieces.back().band.state == StateBand::State::kLeader &&
-                piece.to - piece.from < 2 * pixel_) {
-                pieces.back().to = piece.to;
-                return;
-            }
-            piece.from = pieces.back().from;
-            pieces.pop_back();
-        }
-        pieces.push_back(piece);
+        return visible;
     }
 
     // Thick for a leader, hatched for a candidate, and faint while the server is down.
-    void DrawPiece(Canvas& canvas, const Piece& piece, float y, bool new_term) const {
-        const float from = std::max(XOf(piece.from), strip_.min.x);
-        const float to = XOf(piece.to);
-        if (to < from || (to == from && piece.to > piece.from)) return;
-        const Color rim = theme_.Term(HueOf(piece.band.term)).rim;
-        switch (piece.band.state) {
-            case StateBand::State::kLeader:
+    void DrawSpan(Canvas& canvas, const LaneSpan& span, float y, bool new_term) const {
+        const float from = std::max(XOf(span.from), strip_.min.x);
+        const float to = XOf(span.to);
+        if (to < from || (to == from && span.to > span.from)) return;
+        const Color rim = theme_.Term(HueOf(span.term)).rim;
+        switch (span.role) {
+            case DisplayRole::kLeader:
                 canvas.FillRect({{from, y - Px(3.5F)}, {std::max(to, from + 1), y + Px(3.5F)}}, 0,
                                 rim);
                 break;
-            case StateBand::State::kCandidate:
-            case StateBand::State::kPreCandidate:
+            case DisplayRole::kCandidate:
+            case DisplayRole::kPreCandidate:
                 Hatch(canvas, {{from, y - Px(3.5F)}, {to, y + Px(3.5F)}}, Px(4),
                       {rim, theme_.line});
                 break;
-            case StateBand::State::kUnknown:
+            case DisplayRole::kUnknown:
                 return DrawUnknownInterval(canvas, theme_, from, to, y);
-            case StateBand::State::kDown:
+            case DisplayRole::kDown:
                 canvas.Line({from, y}, {to, y}, {theme_.ink_soft.WithAlpha(0.3F), theme_.thin});
                 return;
             default:
@@ -655,15 +618,14 @@ class TermStrip {
         canvas.Line({from, y - Px(5)}, {from, y + Px(5)}, {rim, theme_.line});
     }
 
-    // Returns false if the piece is too short for the term number.
-    bool WriteTerm(Canvas& canvas, const Piece& piece, float y) const {
-        const float from = std::max(XOf(piece.from), strip_.min.x);
+    // Returns false if the span is too short for the term number.
+    bool WriteTerm(Canvas& canvas, const LaneSpan& span, float y) const {
+        const float from = std::max(XOf(span.from), strip_.min.x);
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
-        if (piece.band.state == StateBand::State::kUnknown) return false;
-        const std::string term = TermNumber(view_, piece.band.term);
+        if (span.role == DisplayRole::kUnknown) return false;
+        const std::string term = TermNumber(view_, span.term);
         const float wide = canvas.MeasureText(term, style).x;
-        if (piece.band.state == StateBand::State::kDown || wide + Px(10) > XOf(piece.to) - from)
-            return false;
+        if (span.role == DisplayRole::kDown || wide + Px(10) > XOf(span.to) - from) return false;
         const Vec2 corner{from + Px(3), y - theme_.type.tiny * 0.55F};
         canvas.FillRect({corner, corner + Vec2{wide + Px(4), theme_.type.tiny * 1.1F}}, 0,
                         theme_.panel);
