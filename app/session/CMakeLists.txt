@@ -23,6 +23,7 @@ raftarium_library(app_session
     scenarios.cpp
     session.cpp
     session_file.cpp
+    session_intents.cpp
     settings.cpp
     time_spec.cpp
     undo_stack.cpp)

@@ -9,23 +9,44 @@
 
 namespace app::session {
 
-bool Analyses::Apply(const views::Intent& intent, raft::sim::History& history) {
-    const raft::sim::Cluster& cluster = history.cluster();
-    if (const auto* const check = std::get_if<views::StartModelCheck>(&intent)) {
+struct Analyses::IntentHandler {
+    Analyses& analyses;
+    raft::sim::History& history;
+
+    void operator()(const views::StartModelCheck& start) const {
         // The states of larger clusters take longer to expand.
-        const std::size_t blocks = check->query->cluster.servers().size() > 3 ? 6 : 24;
-        model_check_ = std::make_unique<raft::verify::ModelCheckJob>(*check->query, blocks);
-    } else if (std::holds_alternative<views::CancelModelCheck>(intent)) {
-        if (model_check_) model_check_->Cancel();
-    } else if (const auto* const fixes = std::get_if<views::SearchForFixes>(&intent)) {
-        const auto analysis = ExplainWhyNot(cluster, fixes->goal, &history);
-        fix_search_ = std::make_unique<raft::verify::FixSearch>(cluster, fixes->goal, analysis);
-    } else if (const auto* const steer = std::get_if<views::SteerWhatIf>(&intent)) {
-        if (what_if_) Steer(*steer);
-    } else {
-        return false;
+        const std::size_t blocks = start.query->cluster.servers().size() > 3 ? 6 : 24;
+        analyses.model_check_ = std::make_unique<raft::verify::ModelCheckJob>(*start.query, blocks);
     }
-    return true;
+    void operator()(views::CancelModelCheck /*intent*/) const {
+        if (analyses.model_check_) analyses.model_check_->Cancel();
+    }
+    void operator()(const views::SearchForFixes& search) const {
+        const raft::sim::Cluster& cluster = history.cluster();
+        analyses.fix_search_ = std::make_unique<raft::verify::FixSearch>(
+            cluster, search.goal, ExplainWhyNot(cluster, search.goal, &history));
+    }
+    void operator()(const views::SteerWhatIf& request) const {
+        raft::sim::WhatIfRun* const runs = analyses.what_if();
+        if (runs == nullptr) return;
+        switch (request.kind) {
+            case views::SteerWhatIf::Kind::kBack:
+                return runs->Back(request.stops);
+            case views::SteerWhatIf::Kind::kForward:
+                return runs->Forward(request.stops);
+            case views::SteerWhatIf::Kind::kSeek:
+                if (!runs->diverged()) runs->first().GoUntil(request.at_us);
+                return;
+            case views::SteerWhatIf::Kind::kDo:
+                if (const auto status = runs->Do(request.command); !status.ok())
+                    analyses.what_if_error_ = status.error();
+                return;
+        }
+    }
+};
+
+void Analyses::Apply(const views::AnalysisIntent& intent, raft::sim::History& history) {
+    std::visit(IntentHandler{*this, history}, intent);
 }
 
 void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState& ui) {
@@ -66,22 +87,6 @@ void Analyses::AdvanceWhatIf(const raft::sim::History& history, views::UiState& 
     if (!what_if_error_.empty()) ui.told = std::exchange(what_if_error_, {}).In(ui.language);
     if (!ui.menu_shown) what_if_->Advance(ImGui::GetIO().DeltaTime);
     while (ui.still && what_if_->playing()) what_if_->Advance(1);
-}
-
-void Analyses::Steer(const views::SteerWhatIf& request) {
-    switch (request.kind) {
-        case views::SteerWhatIf::Kind::kBack:
-            return what_if_->Back(request.stops);
-        case views::SteerWhatIf::Kind::kForward:
-            return what_if_->Forward(request.stops);
-        case views::SteerWhatIf::Kind::kSeek:
-            if (!what_if_->diverged()) what_if_->first().GoUntil(request.at_us);
-            return;
-        case views::SteerWhatIf::Kind::kDo:
-            if (const auto status = what_if_->Do(request.command); !status.ok())
-                what_if_error_ = status.error();
-            return;
-    }
 }
 
 void Analyses::RestartExperiment(views::UiState& ui) {

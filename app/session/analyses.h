@@ -19,9 +19,8 @@ namespace views = render::views;
 // experiments pages. They work on copies of the cluster, and run only while their view is open.
 class Analyses {
   public:
-    // Starts or cancels a job for the current position of `history`. Returns false if `intent` is
-    // not about an analysis.
-    bool Apply(const views::Intent& intent, raft::sim::History& history);
+    // Starts, steers or cancels a job for the current position of `history`.
+    void Apply(const views::AnalysisIntent& intent, raft::sim::History& history);
     // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.still` is set.
     // If `ui.experiment` is invalid, restores its previous value and puts the error in `ui.told`.
     void Advance(raft::sim::History& history, bool playing, views::UiState& ui);
@@ -34,11 +33,12 @@ class Analyses {
     [[nodiscard]] views::AnalysisJobs jobs() const;
 
   private:
+    struct IntentHandler;
+
     // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets `ui.told`.
     void RestartExperiment(views::UiState& ui);
     // Creates and plays `what_if_` while its page is open, and discards it once it is outdated.
     void AdvanceWhatIf(const raft::sim::History& history, views::UiState& ui);
-    void Steer(const views::SteerWhatIf& request);
 
     std::unique_ptr<raft::verify::ModelCheckJob> model_check_{};
     std::unique_ptr<raft::verify::FixSearch> fix_search_{};

@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "app/os/terminal.h"
@@ -190,7 +191,7 @@ std::vector<views::JsonField> FieldsOf(const Json& json) {
 }
 
 // Builds the views' interface to the session.
-views::AppState ProgramOf(Session& session, const views::UiState& ui, const Platform& platform) {
+views::AppState AppStateOf(Session& session, const views::UiState& ui, const Platform& platform) {
     Document& document = session.document();
     const Session* const at_work = session.at_work();
     const FuzzJob* const fuzz_job = session.fuzz_job();
@@ -291,40 +292,53 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     const bool input =
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
     demo->Advance(real, input, ui.reduced_motion);
-    views::AppState state = ProgramOf(demo->session(), ui, platform);
+    views::AppState state = AppStateOf(demo->session(), ui, platform);
     // The views then draw it as for a lesson's question: large, and a click only selects.
     state.narration = {.state = raft::course::Narration::State::kAsks, .lesson = "demo"};
     return state;
 }
 
-// Passes `intent` to the platform, the analyses, the UI state or the session.
-void Dispatch(Session& session, views::UiState& ui, const Platform& platform,
-              const views::Intent& intent) {
-    Session& front = session.front();
-    const auto* const select = std::get_if<views::Select>(&intent);
-    if (select != nullptr && front.lesson().AnswerByClick(select->target)) return;
-    if (session.analyses().Apply(intent, front.history())) return;
-    if (const auto* const figure = std::get_if<views::SaveFigure>(&intent)) {
-        if (platform.save_figure) platform.save_figure(front, ui, *figure);
-    } else if (std::holds_alternative<views::ShowFigureFolder>(intent)) {
-        if (platform.show_folder_of) platform.show_folder_of(ui.figure_file);
-    } else if (const auto* const toggle = std::get_if<views::ToggleVideoRecording>(&intent)) {
-        // The recording of a lesson continues across its scenes.
-        Session& recorded = session.lesson().InLesson() ? session : front;
-        if (platform.toggle_recording) platform.toggle_recording(recorded, *toggle);
-    } else if (const auto* const hand_in = std::get_if<views::HandIn>(&intent)) {
-        HandInAs(session, ui, hand_in->name);
-    } else if (const auto* const demo = std::get_if<views::ToggleDemoServer>(&intent)) {
-        DemoOf(ui)->Toggle(raft::NodeId{static_cast<std::uint32_t>(demo->server + 1)});
-    } else if (std::holds_alternative<views::CopyLink>(intent)) {
-        CopyLink(session, ui);
-    } else if (const auto* const request = std::get_if<views::OpenScenario>(&intent)) {
+// Passes each group of intents to its owner, and carries out the app's own.
+struct Dispatcher {
+    Session& session;
+    views::UiState& ui;
+    const Platform& platform;
+
+    void operator()(const views::SessionIntent& intent) const {
+        const auto* const request = std::get_if<views::OpenScenario>(&intent);
+        if (request == nullptr) return session.Apply(intent);
         const views::OpenScenario open = ForStudent(*request, ui);
         IsLink(open.path) ? OpenLink(session, ui, open.path) : session.Apply(open);
-    } else if (!views::ApplyToUiState(ui, intent)) {
-        session.Apply(intent);
     }
-}
+    void operator()(const views::AnalysisIntent& intent) const {
+        session.analyses().Apply(intent, session.front().history());
+    }
+    void operator()(const views::UiIntent& intent) const {
+        const auto* const select = std::get_if<views::Select>(&intent);
+        if (select != nullptr && session.front().lesson().AnswerByClick(select->target)) return;
+        views::ApplyToUiState(ui, intent);
+    }
+    void operator()(const views::AppIntent& intent) const {
+        std::visit([this](const auto& one) { Handle(one); }, intent);
+    }
+
+    void Handle(const views::HandIn& hand_in) const { HandInAs(session, ui, hand_in.name); }
+    void Handle(const views::SaveFigure& figure) const {
+        if (platform.save_figure) platform.save_figure(session.front(), ui, figure);
+    }
+    void Handle(views::ShowFigureFolder /*intent*/) const {
+        if (platform.show_folder_of) platform.show_folder_of(ui.figure_file);
+    }
+    void Handle(const views::ToggleVideoRecording& toggle) const {
+        // The recording of a lesson continues across its scenes.
+        Session& recorded = session.lesson().InLesson() ? session : session.front();
+        if (platform.toggle_recording) platform.toggle_recording(recorded, toggle);
+    }
+    void Handle(views::CopyLink /*intent*/) const { CopyLink(session, ui); }
+    void Handle(const views::ToggleDemoServer& toggle) const {
+        DemoOf(ui)->Toggle(views::NodeAt(toggle.server));
+    }
+};
 
 }  // namespace
 
@@ -396,7 +410,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     analyses.Advance(session.front().history(), session.front().playing(), ui);
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
-    views::AppState app_state = ProgramOf(session.front(), ui, platform);
+    views::AppState app_state = AppStateOf(session.front(), ui, platform);
     AddFigureCommands(session.front(), ui, app_state);
     app_state.analyses = analyses.jobs();
     app_state.sandbox_kept = session.sandbox_kept();
@@ -404,12 +418,13 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     if (demo) app_state.demo = &*demo;
     const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.
-    for (const views::Intent& intent : intents) Dispatch(session, ui, platform, intent);
+    for (const views::AnyIntent& intent : intents)
+        std::visit(Dispatcher{session, ui, platform}, intent);
 }
 
 std::string CaptionOf(Session& session, views::UiState& ui) {
     const Platform none;
-    views::AppState app_state = ProgramOf(session.front(), ui, none);
+    views::AppState app_state = AppStateOf(session.front(), ui, none);
     AddFigureCommands(session.front(), ui, app_state);
     const render::Theme theme = render::MakeTheme(ui.theme);
     const render::UiFonts fonts;
@@ -427,7 +442,7 @@ void RunFigureView(Session& session, views::UiState& ui, const render::UiContext
                    views::FigurePanel& panel, views::DrawView draw, const render::Rect& area) {
     render::ApplyStyle(ui_context.theme);
     const Platform none;
-    views::DrawViewForFigure(ui_context, ProgramOf(session.front(), ui, none), ui, panel, draw,
+    views::DrawViewForFigure(ui_context, AppStateOf(session.front(), ui, none), ui, panel, draw,
                              area);
 }
 

@@ -3,7 +3,6 @@
 #include "app/session/lesson_player.h"
 
 #include <utility>
-#include <variant>
 
 #include "app/session/session.h"
 #include "raft/sim/script/history_commands.h"
@@ -89,23 +88,12 @@ void LessonPlayer::Follow(const views::NarratorRequest& request) {
     if (request.wish == Wish::kFreely || request.wish == Wish::kAgain) document_.Pause();
 }
 
-bool LessonPlayer::ApplyToPage(const views::Intent& intent) {
-    const bool plays = std::holds_alternative<views::Play>(intent);
-    if (const auto* answer = std::get_if<views::GiveAnswer>(&intent)) {
-        WithNarrator([&] { narrator_.Answer(run(), answer->choice); });
-    } else if (narrator_.on() && std::holds_alternative<views::StepEvents>(intent)) {
-        // Step without running script lines, which belong to the transition to the next page.
-        WithNarrator([&] { narrator_.Step(run()); });
-    } else if (narrator_.on() && std::holds_alternative<views::StepForward>(intent)) {
-        StepForward(std::get<views::StepForward>(intent).coarse);
-    } else if (narrator_.on() && std::holds_alternative<views::StepBack>(intent)) {
-        StepBack(std::get<views::StepBack>(intent).coarse);
-    } else if (narrator_.on() && (plays || std::holds_alternative<views::Pause>(intent))) {
-        narrator_.SetRunning(plays);
-    } else {
-        return false;
-    }
-    return true;
+void LessonPlayer::Answer(std::size_t choice) {
+    WithNarrator([&] { narrator_.Answer(run(), choice); });
+}
+
+void LessonPlayer::StepOneEvent() {
+    WithNarrator([&] { narrator_.Step(run()); });
 }
 
 void LessonPlayer::StepForward(bool coarse) {
@@ -113,7 +101,7 @@ void LessonPlayer::StepForward(bool coarse) {
     if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kOn});
     document_.StepForward(coarse, [this] {
         const raft::sim::Position before = document_.history().position();
-        WithNarrator([&] { narrator_.Step(run()); });
+        StepOneEvent();
         return document_.history().position() != before;
     });
 }
@@ -262,33 +250,25 @@ raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
 
 // ---- Games and scenes ----
 
-bool LessonPlayer::ApplyToGame(const views::Intent& intent) {
-    if (const auto* const named = std::get_if<views::GuessMissingRule>(&intent)) {
-        referee_.Name(named->bug, document_.cluster());
-        return true;
-    }
-    if (const auto* const without = std::get_if<views::ReplayWithoutRule>(&intent)) {
-        document_.Pause();
-        const auto found = referee_.Stopped(without->which);
-        if (!found) return true;
-        const LoadedScript scene{.title = document_.script().title,
-                                 .lesson = std::string(kChallengeId),
-                                 .script = raft::course::SceneOf(*found)};
-        BeginScene(scene, found->from);
-        return true;
-    }
-    if (const auto* const found = std::get_if<views::WatchRun>(&intent)) {
-        document_.Pause();
-        LoadedScript scene{.title = _("Model checker counterexample"),
-                           .lesson = std::string(raft::course::kFoundId)};
-        for (const Command& command : found->commands)
-            scene.script.lines.push_back({0, raft::sim::Print(command), command});
-        BeginScene(std::move(scene), found->from_here
-                                         ? std::make_shared<raft::sim::Cluster>(document_.cluster())
-                                         : nullptr);
-        return true;
-    }
-    return false;
+void LessonPlayer::BeginScene(const views::ReplayWithoutRule& replay) {
+    document_.Pause();
+    const auto found = referee_.Stopped(replay.which);
+    if (!found) return;
+    const LoadedScript scene{.title = document_.script().title,
+                             .lesson = std::string(kChallengeId),
+                             .script = raft::course::SceneOf(*found)};
+    BeginScene(scene, found->from);
+}
+
+void LessonPlayer::BeginScene(const views::WatchRun& watch) {
+    document_.Pause();
+    LoadedScript scene{.title = _("Model checker counterexample"),
+                       .lesson = std::string(raft::course::kFoundId)};
+    for (const Command& command : watch.commands)
+        scene.script.lines.push_back({0, raft::sim::Print(command), command});
+    BeginScene(std::move(scene), watch.from_here
+                                     ? std::make_shared<raft::sim::Cluster>(document_.cluster())
+                                     : nullptr);
 }
 
 void LessonPlayer::PlayScene(raft::sim::Script scene) {

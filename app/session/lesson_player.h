@@ -40,8 +40,15 @@ class LessonPlayer {
     void NextPage();
     // Handles a page-navigation request, such as next, back or hint, in the innermost scene.
     void Follow(const views::NarratorRequest& request);
-    // Handles answers and, during narration, play, pause and step. Returns false for other intents.
-    bool ApplyToPage(const views::Intent& intent);
+    // Answers the current question with an index into `Narration::choices`.
+    void Answer(std::size_t choice);
+    // Step and Back: between moments during a task, and otherwise between pages. REQUIRES: the
+    // narrator is on.
+    void StepForward(bool coarse);
+    void StepBack(bool coarse);
+    // Simulates one event without running script lines, which belong to the transition to the next
+    // page. REQUIRES: the narrator is on.
+    void StepOneEvent();
     // Submits a clicked object as the answer to the current question. Returns false if it is none.
     bool AnswerByClick(const raft::course::Target& target);
     // Aborts the simulation that leads to the next page, if one is running.
@@ -76,8 +83,9 @@ class LessonPlayer {
     // ---- Games, and scenes: nested sessions, such as one that follows up a wrong answer ----
 
     [[nodiscard]] raft::course::Referee& referee() { return referee_; }
-    // Handles a guess in a game, and requests to watch a run. Returns false for other intents.
-    bool ApplyToGame(const views::Intent& intent);
+    // Start the scenes that these intents describe.
+    void BeginScene(const views::ReplayWithoutRule& replay);
+    void BeginScene(const views::WatchRun& watch);
     // Starts a scene that runs `script` on the cluster `from`, or on a new one if that is null.
     void BeginScene(LoadedScript script, std::shared_ptr<const raft::sim::Cluster> from);
     // Ends the scene, if there is one, with any scenes inside it.
@@ -92,9 +100,6 @@ class LessonPlayer {
     [[nodiscard]] bool is_scene() const { return is_scene_; }
 
   private:
-    // Step and Back while narrating: between moments during a task, and otherwise between pages.
-    void StepForward(bool coarse);
-    void StepBack(bool coarse);
     // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
     void WithNarrator(const std::function<void()>& action);
     // Adds the user's runs in the scene to `closed_scenes_`. REQUIRES: there is a scene.

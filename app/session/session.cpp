@@ -1,4 +1,4 @@
-// Dispatches intents, steps the jobs between frames, and opens scripts.
+// Executes commands, steps the jobs between frames, and opens scripts.
 
 #include "app/session/session.h"
 
@@ -15,12 +15,10 @@
 #include "raft/logs/trace_scripts.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace app::session {
 
 using raft::sim::Command;
-using raft::sim::GoTo;
 using raft::sim::Micros;
 
 // Yields once the time that background work may use per frame has passed.
@@ -119,127 +117,7 @@ std::size_t Session::GoToPage(std::size_t page) {
     return std::max(texts, narration().pages);
 }
 
-// ---- Intents ----
-
-void Session::Apply(const views::Intent& intent) {
-    KeepWhatIfRun();
-    if (const auto* request = std::get_if<views::NarratorRequest>(&intent)) {
-        lesson_->Follow(*request);
-        return KeepClosedScenes();
-    }
-    if (std::holds_alternative<views::ReturnToSandbox>(intent)) return ReturnToSandbox();
-    const bool ends_session = std::holds_alternative<views::OpenScenario>(intent) ||
-                              std::holds_alternative<views::Restart>(intent) ||
-                              std::holds_alternative<views::Quit>(intent);
-    if (ends_session) return ApplyNow(intent);
-    const auto* const command = std::get_if<Command>(&intent);
-    if (command != nullptr && OpensSandbox(*command)) LeaveScenes();
-    if (Session* const scene = lesson_->scene()) return scene->Apply(intent);
-    if (lesson_->ApplyToGame(intent) || ApplyToJobs(intent)) return;
-    if (jobs_->done()) return ApplyNow(intent);
-    deferred_.push_back(intent);
-}
-
-static bool StepsOrSeeks(const views::Intent& intent) {
-    return std::holds_alternative<views::StepForward>(intent) ||
-           std::holds_alternative<views::StepBack>(intent) ||
-           std::holds_alternative<views::StepEvents>(intent) ||
-           std::holds_alternative<views::StepToNext>(intent) ||
-           std::holds_alternative<views::GoToTime>(intent);
-}
-
-void Session::ApplyNow(const views::Intent& intent) {
-    if (StepsOrSeeks(intent)) lesson_->DiscardUndoneFuture();
-    if (lesson_->ApplyToPage(intent)) return;
-    if (const auto* command = std::get_if<raft::sim::Command>(&intent)) {
-        Act(*command);
-    } else if (const auto* run = std::get_if<views::RunCommandText>(&intent)) {
-        if (const auto typed = jobs_->Parse(run->text)) Act(*typed);
-    } else if (std::holds_alternative<views::Play>(intent)) {
-        document_->Play();
-    } else if (std::holds_alternative<views::Pause>(intent)) {
-        document_->Pause();
-    } else if (const auto* forward = std::get_if<views::StepForward>(&intent)) {
-        document_->StepForward(forward->coarse, [this] { return document_->StepOne(); });
-    } else if (const auto* back = std::get_if<views::StepBack>(&intent)) {
-        document_->StepBack(back->coarse);
-    } else if (std::holds_alternative<views::SetAutoSpeed>(intent)) {
-        document_->SetAutoSpeed();
-    } else if (const auto* steps = std::get_if<views::StepEvents>(&intent)) {
-        document_->Pause();
-        document_->OutdateNotice();
-        int done = 0;
-        while (done < steps->count && document_->StepOne()) done += 1;
-        if (done > 0)
-            document_->SetLastCommand(done == 1 ? "step" : "step " + std::to_string(done));
-    } else if (const auto* step = std::get_if<views::StepToNext>(&intent)) {
-        if (lesson_->InLesson()) return Act(raft::sim::StepOnce{step->unit, 1});
-        document_->Pause();
-        document_->OutdateNotice();
-        jobs_->StepTo(step->unit);
-        RunInitialSlices();
-    } else if (const auto* moment = std::get_if<views::GoToTime>(&intent)) {
-        if (lesson_->InLesson()) return Act(GoTo{.at = std::max<Micros>(moment->at_us, 0)});
-        document_->Scrub(moment->at_us);
-    } else if (const auto* event = std::get_if<views::GoToEvent>(&intent)) {
-        Act(GoTo{.kind = GoTo::Kind::kEvent, .event = event->event_id});
-    } else if (const auto* speed = std::get_if<views::SetSpeed>(&intent)) {
-        document_->SetSpeed(raft::sim::SpeedFrom(speed->speed));
-    } else if (const auto* open = std::get_if<views::OpenScenario>(&intent)) {
-        if (!open->text.empty()) return Open(OpenScriptText(open->path, open->text));
-        OpenChosen(open->path, open->page);
-    } else if (std::holds_alternative<views::Restart>(intent)) {
-        Restart();
-    } else if (const auto* save = std::get_if<views::SaveScript>(&intent)) {
-        document_->SaveAs(save->path);
-    } else if (const auto* answer = std::get_if<views::ResolveDamagedFile>(&intent)) {
-        files_.damaged.reset();
-        auto good = std::exchange(files_.good_part, std::nullopt);
-        if (answer->open && good && good->saved) {
-            Open(OpenedScript(std::move(*good)));
-        } else if (answer->open && good) {
-            OtherRun replaced = CopyRun();
-            const bool keeps = document_->worth_saving();
-            if (document_->starts_midway()) *document_ = Document(document_->limits(), nullptr);
-            Begin(std::move(*good));
-            if (keeps) KeepRun(std::move(replaced), OpenStep(script()));
-            RunInitialSlices();
-        }
-    } else if (std::holds_alternative<views::Quit>(intent)) {
-        quit_ = true;
-    }
-}
-
-bool Session::ApplyToJobs(const views::Intent& intent) {
-    if (std::holds_alternative<views::CancelJob>(intent)) {
-        CancelJob();
-        return true;
-    }
-    if (std::holds_alternative<views::ChangeAnswer>(intent) && fuzz_job_) {
-        const auto blamed = fuzz_job_->runs().blamed;
-        fuzz_job_.reset();
-        if (!blamed.empty()) lesson_->narrator().AskAgain(lesson_->run(), blamed.front());
-        return true;
-    }
-    if (std::holds_alternative<views::OpenFailingRun>(intent) && fuzz_job_) {
-        OpenFailingRun();
-        return true;
-    }
-    const auto* const request = std::get_if<views::StartFuzzing>(&intent);
-    if (request == nullptr) return false;
-    document_->Pause();
-    if (cluster().options().hidden_bug != 0) {
-        document_->ReportError(
-            _("fuzzing is disabled here, because it would reveal the hidden bug"));
-        return true;
-    }
-    // With three servers, a wrong rule causes a violation soonest and the run is easy to follow.
-    const auto servers = static_cast<std::uint32_t>(cluster().servers().size());
-    fuzz_job_.emplace(request->yours ? 3 : servers,
-                      request->yours.value_or(cluster().options().node.bugs), request->runs,
-                      request->yours.has_value(), cluster().options().like);
-    return true;
-}
+// ---- Commands ----
 
 void Session::Act(const Command& command) {
     const bool redo = command.Is<raft::sim::Redo>();
@@ -307,7 +185,7 @@ const Session* Session::at_work() const {
 void Session::StepJobs(const raft::ShouldYield& should_yield) {
     (next_ ? next_->jobs_ : jobs_)->Step({.should_yield = should_yield});
     while (!deferred_.empty() && at_work() == nullptr) {
-        const views::Intent intent = std::move(deferred_.front());
+        const views::SessionIntent intent = std::move(deferred_.front());
         deferred_.pop_front();
         ApplyNow(intent);
     }
@@ -429,6 +307,19 @@ void Session::OfferValidPrefix(DamagedScript damaged) {
     document_->Pause();
     files_.damaged = {.sentence = damaged.sentence, .good = damaged.how_much};
     files_.good_part = std::move(damaged.good);
+}
+
+void Session::ResolveDamagedFile(bool open) {
+    files_.damaged.reset();
+    auto prefix = std::exchange(files_.good_part, std::nullopt);
+    if (!open || !prefix) return;
+    if (prefix->saved) return Open(OpenedScript(std::move(*prefix)));
+    OtherRun replaced = CopyRun();
+    const bool worth_keeping = document_->worth_saving();
+    if (document_->starts_midway()) *document_ = Document(document_->limits(), nullptr);
+    Begin(std::move(*prefix));
+    if (worth_keeping) KeepRun(std::move(replaced), OpenStep(script()));
+    RunInitialSlices();
 }
 
 void Session::AppendToError(const raft::LocalizedText& more) {

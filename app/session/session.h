@@ -84,9 +84,8 @@ class Session {
     // Advances playback and pending jobs by `real`, the wall-clock time since the last call.
     // REQUIRES: real >= 0.
     void Advance(raft::sim::Micros real);
-    // Carries out a user intent, or defers it until the job queue is empty. Ignores intents for the
-    // display, the analyses and the platform.
-    void Apply(const views::Intent& intent);
+    // Carries out a user intent, or defers it until the job queue is empty.
+    void Apply(const views::SessionIntent& intent);
     // Executes one command immediately. If it is rejected, returns the reason and shows it as the
     // notice.
     raft::sim::Status Do(const raft::sim::Command& command);
@@ -161,10 +160,10 @@ class Session {
     void Begin(LoadedScript script, bool same_id = false);
     void Save() const;  // Calls the save callback, if there is one.
 
-    // Applies `intent` without deferring it. REQUIRES: no job is pending, or it ends the session.
-    void ApplyNow(const views::Intent& intent);
-    // Handles cancelling and the intents about fuzzing. Returns false for others.
-    bool ApplyToJobs(const views::Intent& intent);
+    struct IntentHandler;  // In session_intents.cpp.
+
+    // Applies `intent` to this session, without deferring it.
+    void ApplyNow(const views::SessionIntent& intent);
     // Executes a user's command, if the lesson allows it.
     void Act(const raft::sim::Command& command);
     // Executes a `cluster` command and keeps the run that it replaces.
@@ -192,6 +191,8 @@ class Session {
     void OpenChosen(const std::string& chosen, std::size_t page = 0);
     // Pauses, and keeps the prefix until the user decides.
     void OfferValidPrefix(DamagedScript damaged);
+    // Discards the prefix, after opening it if `open` is set.
+    void ResolveDamagedFile(bool open);
     // Reloads the script, or its deferred new contents at the current page. For a saved session,
     // reopens its scenario or, if that is unknown, seeks to the start.
     void Restart();
@@ -246,8 +247,8 @@ class Session {
     std::unique_ptr<JobQueue> jobs_;
     std::unique_ptr<Analyses> analyses_;
     std::optional<FuzzJob> fuzz_job_{};
-    std::deque<views::Intent> deferred_{};  // Applied when `jobs_` is done.
-    std::unique_ptr<Session> next_{};       // Being loaded; will replace this session.
+    std::deque<views::SessionIntent> deferred_{};  // Applied when `jobs_` is done.
+    std::unique_ptr<Session> next_{};              // Being loaded; will replace this session.
     Files files_{};
     // The runs that undo and redo lead to; in both, the nearest is last.
     std::vector<OtherRun> earlier_runs_{};

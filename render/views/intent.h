@@ -41,13 +41,18 @@ using raft::course::TargetKind;
 //
 // Every change to the cluster is a command, so a click, a key and a script line take the same path.
 // The other intents control playback, files and what is open.
+//
+// Each intent belongs to one of four groups, by the part of the app that carries it out. That part
+// visits the group's variant, so an intent without a handler does not compile.
 
 // Intents of the same type without fields are equal.
-template <class Wish>
-requires std::is_empty_v<Wish>
-constexpr bool operator==(const Wish& /*one*/, const Wish& /*other*/) {
+template <class Empty>
+requires std::is_empty_v<Empty>
+constexpr bool operator==(const Empty& /*one*/, const Empty& /*other*/) {
     return true;
 }
+
+// ---- Intents for the session (app/session/session_intents.cpp) ----
 
 // Parses and runs one line of the command language.
 struct RunCommandText {
@@ -109,54 +114,6 @@ struct SaveScript {
 
     bool operator==(const SaveScript&) const = default;
 };
-
-// Saves the student's work in this lesson as a file for the teacher, under the student's `name`.
-struct HandIn {
-    std::string name{};
-
-    bool operator==(const HandIn&) const = default;
-};
-
-// Describes a figure to export: normally a single view.
-struct FigureRequest {
-    ViewKind view{};
-    double width = 0;       // In millimetres.
-    std::int64_t from = 0;  // Time range in microseconds, for views with a time axis.
-    std::int64_t to = 0;
-    // Instead of `view`: the figure of the rule with this id, or the whole review page.
-    std::string rule{};
-    bool knowledge = false;
-    std::shared_ptr<const raft::verify::ExperimentRunner> study{};  // Or an experiment's charts.
-    bool slides = false;  // Or a deck with one slide per step. Needs `AppState::writes_pdf`.
-
-    bool operator==(const FigureRequest&) const = default;
-};
-
-// Writes the figure to `path` once for each of the file extensions.
-struct SaveFigure {
-    FigureRequest figure{};
-    std::string path{};
-    // ".svg", ".pdf", ".png"; ".csv" for experiments. For slides: ".pdf", ".pptx", and "" for a
-    // folder of SVG and Markdown files.
-    std::vector<std::string> endings{};
-
-    bool operator==(const SaveFigure&) const = default;
-};
-
-// Opens the folder that contains `UiState::figure_file`.
-struct ShowFigureFolder {};
-
-// Starts or stops recording the stage as a video, with the window's view, theme and language.
-struct ToggleVideoRecording {
-    ViewKind stage{};
-    ThemeKind theme{};
-    raft::Language language{};
-
-    bool operator==(const ToggleVideoRecording&) const = default;
-};
-
-// Copies a URL that opens the current position to the clipboard.
-struct CopyLink {};
 
 // Answers the damaged-file dialog: opens the readable part if `open` is set, else cancels.
 struct ResolveDamagedFile {
@@ -230,12 +187,30 @@ struct WatchRun {
     bool operator==(const WatchRun&) const = default;
 };
 
-// Opens the model checker dialog; `text` holds the arguments of `explore`. Changes only `UiState`.
-struct OpenModelChecker {
-    std::string text{};
+// In the missing-rule game, guesses that `bug` is the hidden one.
+struct GuessMissingRule {
+    raft::Bug bug{};
 
-    bool operator==(const OpenModelChecker&) const = default;
+    bool operator==(const GuessMissingRule&) const = default;
 };
+
+// Opens the failing run that the fuzzer found as the current script.
+struct OpenFailingRun {};
+
+// Returns to the question whose answer caused the failure that the fuzzer found.
+struct ChangeAnswer {};
+
+struct Quit {};
+
+// `Command` is a parsed command; `RunCommandText` is one that the user typed.
+using SessionIntent =
+    std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
+                 StepToNext, GoToTime, GoToEvent, SaveScript, ResolveDamagedFile, SetAutoSpeed,
+                 SetSpeed, OpenScenario, Restart, ReturnToSandbox, CancelJob, StartFuzzing,
+                 NarratorRequest, GiveAnswer, ReplayWithoutRule, WatchRun, GuessMissingRule,
+                 OpenFailingRun, ChangeAnswer, Quit>;
+
+// ---- Intents for the analyses (app/session/analyses.cpp) ----
 
 // Starts `AnalysisJobs::model_check`, which runs until the model checker dialog is closed.
 struct StartModelCheck {
@@ -263,29 +238,10 @@ struct SteerWhatIf {
     bool operator==(const SteerWhatIf&) const = default;
 };
 
-// In the missing-rule game, guesses that `bug` is the hidden one.
-struct GuessMissingRule {
-    raft::Bug bug{};
+using AnalysisIntent = std::variant<StartModelCheck, CancelModelCheck, SearchForFixes, SteerWhatIf>;
 
-    bool operator==(const GuessMissingRule&) const = default;
-};
+// ---- Intents that change only `UiState` (render/views/ui_state.cpp) ----
 
-// Opens the failing run that the fuzzer found as the current script.
-struct OpenFailingRun {};
-
-// Returns to the question whose answer caused the failure that the fuzzer found.
-struct ChangeAnswer {};
-
-// Crashes or restarts a server of `AppState::demo`.
-struct ToggleDemoServer {
-    Slot server = 0;
-
-    bool operator==(const ToggleDemoServer&) const = default;
-};
-
-struct Quit {};
-
-// The remaining intents change only `UiState`; see `ApplyToUiState` in render/views/ui_state.h.
 struct Select {
     Target target{};  // `kNone` clears the selection.
 
@@ -297,6 +253,13 @@ struct AskWhy {
     std::uint64_t event_id = 0;
 
     bool operator==(const AskWhy&) const = default;
+};
+
+// Opens the "why not?" card, which explains why `goal` has not been reached.
+struct ShowWhyNot {
+    raft::sim::Goal goal{};
+
+    bool operator==(const ShowWhyNot&) const = default;
 };
 
 // Open the list of branches, or the what-if page with two named branches.
@@ -315,6 +278,13 @@ struct Explain {
     bool operator==(const Explain&) const = default;
 };
 
+// Opens the model checker dialog; `text` holds the arguments of `explore`.
+struct OpenModelChecker {
+    std::string text{};
+
+    bool operator==(const OpenModelChecker&) const = default;
+};
+
 // Opens the experiments page.
 struct ShowExperiment {
     std::string line{};  // Arguments of `experiment`, such as "failover loss 5%".
@@ -331,18 +301,75 @@ struct EditDisk {
 
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
-// `Command` is a parsed command; `RunCommandText` is one that the user typed.
-using AnyIntent =
-    std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepEvents, StepToNext, SetSpeed,
-                 GoToTime, GoToEvent, SaveScript, HandIn, SaveFigure, ShowFigureFolder,
-                 ToggleVideoRecording, CopyLink, ResolveDamagedFile, OpenScenario, Restart,
-                 CancelJob, StartFuzzing, OpenFailingRun, ChangeAnswer, NarratorRequest, GiveAnswer,
-                 ReplayWithoutRule, WatchRun, OpenModelChecker, StartModelCheck, CancelModelCheck,
-                 SearchForFixes, SteerWhatIf, GuessMissingRule, ToggleDemoServer, Quit, Select,
-                 AskWhy, ShowBranches, CompareBranches, Explain, EditDisk, ToggleTheme,
-                 ShowExperiment, StepForward, StepBack, SetAutoSpeed, ReturnToSandbox>;
+using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, CompareBranches, Explain,
+                              OpenModelChecker, ShowExperiment, EditDisk, ToggleTheme>;
 
-// Any one intent. A struct, so that the variant's special members are compiled only once.
+// ---- Intents for the app itself: exports and the start page (app/session/frame.cpp) ----
+
+// Saves the student's work in this lesson as a file for the teacher, under the student's `name`.
+struct HandIn {
+    std::string name{};
+
+    bool operator==(const HandIn&) const = default;
+};
+
+// Describes a figure to export: normally a single view.
+struct FigureRequest {
+    ViewKind view{};
+    double width = 0;       // In millimetres.
+    std::int64_t from = 0;  // Time range in microseconds, for views with a time axis.
+    std::int64_t to = 0;
+    // Instead of `view`: the figure of the rule with this id, or the whole review page.
+    std::string rule{};
+    bool knowledge = false;
+    std::shared_ptr<const raft::verify::ExperimentRunner> study{};  // Or an experiment's charts.
+    bool slides = false;  // Or a deck with one slide per step. Needs `AppState::writes_pdf`.
+
+    bool operator==(const FigureRequest&) const = default;
+};
+
+// Writes the figure to `path` once for each of the file extensions.
+struct SaveFigure {
+    FigureRequest figure{};
+    std::string path{};
+    // ".svg", ".pdf", ".png"; ".csv" for experiments. For slides: ".pdf", ".pptx", and "" for a
+    // folder of SVG and Markdown files.
+    std::vector<std::string> endings{};
+
+    bool operator==(const SaveFigure&) const = default;
+};
+
+// Opens the folder that contains `UiState::figure_file`.
+struct ShowFigureFolder {};
+
+// Starts or stops recording the stage as a video, with the window's view, theme and language.
+struct ToggleVideoRecording {
+    ViewKind stage{};
+    ThemeKind theme{};
+    raft::Language language{};
+
+    bool operator==(const ToggleVideoRecording&) const = default;
+};
+
+// Copies a URL that opens the current position to the clipboard.
+struct CopyLink {};
+
+// Crashes or restarts a server of `AppState::demo`.
+struct ToggleDemoServer {
+    Slot server = 0;
+
+    bool operator==(const ToggleDemoServer&) const = default;
+};
+
+using AppIntent = std::variant<HandIn, SaveFigure, ShowFigureFolder, ToggleVideoRecording, CopyLink,
+                               ToggleDemoServer>;
+
+// ---- Any intent ----
+
+using AnyIntent = std::variant<SessionIntent, AnalysisIntent, UiIntent, AppIntent>;
+
+// Every intent converts to this type. A struct, so that the variants' special members are compiled
+// only once.
 struct Intent : AnyIntent {
     using AnyIntent::AnyIntent;
     Intent();
@@ -353,6 +380,24 @@ struct Intent : AnyIntent {
     ~Intent();
 
     bool operator==(const Intent& other) const;
+
+    // Returns the intent if its type is `One`, and otherwise null.
+    template <class One>
+    [[nodiscard]] const One* As() const {
+        if constexpr (std::is_constructible_v<SessionIntent, One>) {
+            return std::get_if<One>(std::get_if<SessionIntent>(this));
+        } else if constexpr (std::is_constructible_v<AnalysisIntent, One>) {
+            return std::get_if<One>(std::get_if<AnalysisIntent>(this));
+        } else if constexpr (std::is_constructible_v<UiIntent, One>) {
+            return std::get_if<One>(std::get_if<UiIntent>(this));
+        } else {
+            return std::get_if<One>(std::get_if<AppIntent>(this));
+        }
+    }
+    template <class One>
+    [[nodiscard]] bool Is() const {
+        return As<One>() != nullptr;
+    }
 };
 
 }  // namespace render::views

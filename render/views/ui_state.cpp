@@ -3,7 +3,6 @@
 
 #include <variant>
 
-#include "raft/sim/script/why_not_command.h"
 #include "render/views/views.h"
 
 namespace render::views {
@@ -37,66 +36,56 @@ void Ask(UiState& ui, std::uint64_t event) {
     }
 }
 
-}  // namespace
+struct UiIntentHandler {
+    UiState& ui;
 
-bool ApplyToUiState(UiState& ui, const Intent& intent) {
-    if (const auto* select = std::get_if<Select>(&intent)) {
-        ui.selected = select->target;
+    void operator()(const Select& select) const {
+        ui.selected = select.target;
         // Selecting replaces any earlier "why?" question; selecting an event asks about it.
         ui.asked_event.reset();
-        if (select->target.kind == TargetKind::kEvent) Ask(ui, select->target.first);
+        if (select.target.kind == TargetKind::kEvent) Ask(ui, select.target.first);
         // An entry has no menu, so its fields are the only response to a click.
-        if (select->target.kind == TargetKind::kEntry && !Shows(ui, ViewById("inspector"))) {
+        if (select.target.kind == TargetKind::kEntry && !Shows(ui, ViewById("inspector"))) {
             ui.dock_view = ViewById("inspector");
         }
-        return true;
     }
-    if (const auto* ask = std::get_if<AskWhy>(&intent)) {
-        Ask(ui, ask->event_id);
+    void operator()(const AskWhy& ask) const {
+        Ask(ui, ask.event_id);
         ui.story_to_asked = true;
-        return true;
     }
-    const auto* const command = std::get_if<raft::sim::Command>(&intent);
-    if (command != nullptr && command->Is<raft::sim::AskWhyNot>()) {
-        ui.why_not = command->As<raft::sim::AskWhyNot>()->goal;
+    void operator()(const ShowWhyNot& show) const {
+        ui.why_not = show.goal;
         ui.presenting = false;
-        return true;
     }
-    if (std::holds_alternative<ShowBranches>(intent)) {
-        ui.branches_open = true;
-        return true;
-    }
-    if (const auto* search = std::get_if<OpenModelChecker>(&intent)) {
-        ui.search_open = true;
-        ui.search_text = search->text;
-        return true;
-    }
-    if (const auto* two = std::get_if<CompareBranches>(&intent)) {
-        ui.compare_left = two->left;
-        ui.compare_with = two->right;
+    void operator()(ShowBranches /*intent*/) const { ui.branches_open = true; }
+    void operator()(const CompareBranches& branches) const {
+        ui.compare_left = branches.left;
+        ui.compare_with = branches.right;
         ui.what_if_open = true;
-        return true;
     }
-    if (const auto* explain = std::get_if<Explain>(&intent)) {
-        ui.palette_text = explain->text;
+    void operator()(const Explain& explain) const {
+        ui.palette_text = explain.text;
         ui.palette_open = true;
-        return true;
     }
-    if (const auto* show = std::get_if<ShowExperiment>(&intent)) {
-        ui.experiment = show->line;
+    void operator()(const OpenModelChecker& open) const {
+        ui.search_open = true;
+        ui.search_text = open.text;
+    }
+    void operator()(const ShowExperiment& show) const {
+        ui.experiment = show.line;
         ui.experiment_open = true;
         ui.start_open = ui.what_if_open = false;
-        return true;
     }
-    if (const auto* edit = std::get_if<EditDisk>(&intent)) {
-        ui.editing = edit->server;
-        return true;
-    }
-    if (std::holds_alternative<ToggleTheme>(intent)) {
+    void operator()(const EditDisk& edit) const { ui.editing = edit.server; }
+    void operator()(ToggleTheme /*intent*/) const {
         ui.theme = static_cast<ThemeKind>((static_cast<int>(ui.theme) + 1) % 3);
-        return true;
     }
-    return false;
+};
+
+}  // namespace
+
+void ApplyToUiState(UiState& ui, const UiIntent& intent) {
+    std::visit(UiIntentHandler{ui}, intent);
 }
 
 }  // namespace render::views

@@ -201,7 +201,6 @@ struct UiState {
 // Returns whether `view` is visible in the current layout.
 [[nodiscard]] bool Shows(const UiState& ui, ViewKind view);
 
-// Applies `intent` if it affects only `ui`. Returns false if the caller must handle it.
-bool ApplyToUiState(UiState& ui, const Intent& intent);
+void ApplyToUiState(UiState& ui, const UiIntent& intent);
 
 }  // namespace render::views

@@ -24,7 +24,7 @@ using raft::sim::Micros;
 // Something that the user does after so many tenths of a real second.
 struct Deed {
     int tenth = 0;
-    views::Intent intent{};
+    views::SessionIntent intent{};
 };
 
 const std::vector<Deed>& Deeds() {

@@ -34,7 +34,7 @@ std::vector<std::vector<Choice>> Questions() {
     return questions;
 }
 
-void GoOn(session::Session& session, const views::Intent& intent) {
+void GoOn(session::Session& session, const views::SessionIntent& intent) {
     session.Apply(intent);
     while (session.narration().state == State::kMoves) session.Advance(kFrame);
 }

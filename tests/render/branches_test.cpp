@@ -46,7 +46,7 @@ Rect Bar(const HeadlessScreen& screen) {
 double MomentAt(HeadlessScreen& screen, float share) {
     const Rect bar = Bar(screen);
     for (const Intent& intent : screen.Click({60.5F + share * 1206, bar.max.y + 8})) {
-        if (const auto* to = std::get_if<GoToTime>(&intent)) {
+        if (const auto* to = intent.As<GoToTime>()) {
             return static_cast<double>(to->at_us) / 1'000;
         }
     }

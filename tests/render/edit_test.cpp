@@ -37,7 +37,7 @@ void Retype(HeadlessScreen& screen, const char* field, const char* text) {
 // Returns the text of the single command in `intents`, or "".
 std::string CommandIn(const std::vector<Intent>& intents) {
     if (intents.size() != 1) return "";
-    const auto* command = std::get_if<raft::sim::Command>(&intents[0]);
+    const auto* command = intents[0].As<raft::sim::Command>();
     return command == nullptr ? "" : raft::sim::Print(*command);
 }
 

@@ -50,7 +50,7 @@ TEST_CASE("evidence: a violation shows its events, the conflicting logs and the 
               raft::sim::Command(raft::sim::SetBug{raft::Bug::kVoteWithoutLogCheck, false})});
     const auto intents = ClickItem(screen, kScreen, {"case0", "###why"});
     REQUIRE(intents.size() == 1);
-    CHECK(std::holds_alternative<AskWhy>(intents[0]));
+    CHECK(intents[0].Is<AskWhy>());
     CHECK(screen.ui.evidence_of.empty());
 }
 

@@ -18,6 +18,12 @@ namespace render::views {
 
 HeadlessScreen::HeadlessScreen(Vec2 size) : size_(size), backend_(size.x, size.y) {}
 
+static void ApplyUiIntents(UiState& ui, const std::vector<Intent>& intents) {
+    for (const Intent& intent : intents) {
+        if (const auto* const change = std::get_if<UiIntent>(&intent)) ApplyToUiState(ui, *change);
+    }
+}
+
 void HeadlessScreen::Play(std::string_view script) {
     const auto parsed = raft::sim::ParseScript(script);
     REQUIRE(std::holds_alternative<raft::sim::Script>(parsed));
@@ -40,9 +46,13 @@ std::vector<Intent> HeadlessScreen::Frame() {
     std::vector<Intent> intents = DrawScreen({theme, fonts}, app_state, ui);
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
-    std::erase_if(intents, [&](const Intent& intent) { return analyses.Apply(intent, history); });
+    std::erase_if(intents, [&](const Intent& intent) {
+        const auto* const request = std::get_if<AnalysisIntent>(&intent);
+        if (request != nullptr) analyses.Apply(*request, history);
+        return request != nullptr;
+    });
     app_state.analyses = analyses.jobs();
-    for (const Intent& intent : intents) ApplyToUiState(ui, intent);
+    ApplyUiIntents(ui, intents);
     return intents;
 }
 
@@ -136,7 +146,7 @@ std::vector<Intent> HeadlessScreen::Run(std::string_view title) {
         Perform(view, *row);
         all = view.intents;
     });
-    for (const Intent& intent : all) ApplyToUiState(ui, intent);
+    ApplyUiIntents(ui, all);
     Append(all, 2);
     return all;
 }

@@ -44,7 +44,7 @@ struct Sandbox : HeadlessScreen {
     std::string Run(const std::vector<Intent>& intents) {
         std::string text;
         for (const Intent& intent : intents) {
-            const auto* const command = std::get_if<raft::sim::Command>(&intent);
+            const auto* const command = intent.As<raft::sim::Command>();
             if (command == nullptr) continue;
             REQUIRE(history.Do(*command).ok());
             text += Print(*command);

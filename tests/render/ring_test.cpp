@@ -73,7 +73,7 @@ std::string TallyBeside(HeadlessScreen& screen, Slot slot) {
 std::vector<std::string> ToScriptCommands(const std::vector<Intent>& intents) {
     std::vector<std::string> texts;
     for (const Intent& intent : intents) {
-        if (const auto* command = std::get_if<raft::sim::Command>(&intent)) {
+        if (const auto* command = intent.As<raft::sim::Command>()) {
             texts.push_back(raft::sim::Print(*command));
         }
     }

@@ -32,9 +32,8 @@ struct Busy : HeadlessScreen {
 
 template <typename T>
 std::size_t CountOf(const Intents& intents) {
-    return static_cast<std::size_t>(
-        std::count_if(intents.begin(), intents.end(),
-                      [](const Intent& intent) { return std::holds_alternative<T>(intent); }));
+    return static_cast<std::size_t>(std::count_if(
+        intents.begin(), intents.end(), [](const Intent& intent) { return intent.Is<T>(); }));
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ std::vector<T> ClicksDown(HeadlessScreen& screen, float from_left) {
     const Rect stage = screen.Layout().stage;
     for (float y = stage.min.y + 60; y < stage.max.y; y += 7) {
         for (const Intent& intent : screen.Click({stage.min.x + from_left, y})) {
-            const T* found = std::get_if<T>(&intent);
+            const T* found = intent.As<T>();
             if (found != nullptr && (all.empty() || !(all.back() == *found))) all.push_back(*found);
         }
         screen.ui.asked_event = asked;
@@ -82,7 +82,7 @@ TEST_CASE("event list: a click on a line asks why, on the stage and in the panel
         const Rect panel = enlarged ? screen.Layout().stage : screen.Layout().dock;
         const auto intents = screen.Click({panel.center().x, panel.min.y + 90});
         REQUIRE(intents.size() == 1);
-        CHECK(std::holds_alternative<Select>(intents[0]));
+        CHECK(intents[0].Is<Select>());
         CHECK(screen.ui.asked_event.has_value());
     }
 }

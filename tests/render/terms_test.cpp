@@ -48,7 +48,7 @@ void PointAtLast(HeadlessScreen& screen, Vec2 strip) {
 
 std::optional<std::int64_t> WentTo(const std::vector<Intent>& intents) {
     for (const Intent& intent : intents) {
-        if (const auto* go = std::get_if<GoToTime>(&intent)) return go->at_us;
+        if (const auto* go = intent.As<GoToTime>()) return go->at_us;
     }
     return std::nullopt;
 }

@@ -25,7 +25,7 @@ template <typename T>
 std::vector<T> AllOf(const std::vector<Intent>& intents) {
     std::vector<T> out;
     for (const Intent& intent : intents) {
-        if (const T* found = std::get_if<T>(&intent)) out.push_back(*found);
+        if (const T* found = intent.As<T>()) out.push_back(*found);
     }
     return out;
 }

@@ -30,7 +30,8 @@ TEST_CASE("why not: the badge of a stall says why, and a suggested fix runs in a
     Settle(screen);
     CHECK(screen.ShowsText("The link S1"));
     for (const Intent& intent : ClickItem(screen, screen.Layout().dock, {"###restart S2"})) {
-        CHECK(screen.history.Do(std::get<raft::sim::Command>(intent)).ok());
+        CHECK(
+            screen.history.Do(std::get<raft::sim::Command>(std::get<SessionIntent>(intent))).ok());
     }
     Settle(screen);
     CHECK(screen.history.Find("helped") == screen.history.branch());
@@ -60,7 +61,8 @@ TEST_CASE("why not: opens from the cluster, a client, an entry, an empty slot or
     screen.Click(first + Vec2{75, 48});
     CHECK(screen.ui.why_not == Goal{kApplied, raft::NodeId{2}, 2});
     screen.Draw([](const View& view) {
-        ApplyToUiState(view.ui, ParseTypedInput(view, "why not stable").wish.value());
+        ApplyToUiState(view.ui,
+                       std::get<UiIntent>(ParseTypedInput(view, "why not stable").wish.value()));
     });
     CHECK(screen.ui.why_not == Goal{kStable});
 }

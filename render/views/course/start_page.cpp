@@ -520,7 +520,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     DrawCaption(inner, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption}});
     EndPanel();
     for (const Intent& intent : intents) {
-        const auto* const select = std::get_if<Select>(&intent);
+        const auto* const select = intent.As<Select>();
         if (select != nullptr && select->target.kind == TargetKind::kServer)
             view.PostIntent(ToggleDemoServer{static_cast<Slot>(select->target.first)});
     }

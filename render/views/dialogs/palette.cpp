@@ -156,7 +156,7 @@ class PaletteSearch {
         const Language language = view_.ui.language;
         TypedInput typed = ParseTypedInput(view_, text);
         const bool whole = typed.wish && !typed.error;
-        if (whole && std::holds_alternative<Explain>(*typed.wish)) {
+        if (whole && typed.wish->Is<Explain>()) {
             AddExplained(text);
         } else if (whole) {
             Add(1000, {.kind = PaletteKind::kRun,
@@ -263,14 +263,14 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     ui.palette_open = false;
     if (row.action != nullptr) return Perform(view, *row.action);
     std::string text = row.kind == PaletteKind::kRun ? row.title : "";
-    if (const auto* typed = std::get_if<RunCommandText>(&*row.intent)) text = typed->text;
-    if (const auto* command = std::get_if<raft::sim::Command>(&*row.intent)) {
+    if (const auto* typed = row.intent->As<RunCommandText>()) text = typed->text;
+    if (const auto* command = row.intent->As<raft::sim::Command>()) {
         text = raft::sim::Print(*command);
     }
     std::vector<std::string>& history = ui.command_history;
     if (!text.empty()) history.push_back(std::move(text));
     if (history.size() > kRememberedMax) history.erase(history.begin());
-    if (std::holds_alternative<OpenScenario>(*row.intent)) CloseDialogs(ui);
+    if (row.intent->Is<OpenScenario>()) CloseDialogs(ui);
     ui.start_open = false;
     view.PostIntent(*row.intent);
 }

@@ -349,8 +349,8 @@ void DrawWhatIfControls(const View& view, WhatIfRun& runs, const WhatIfPage& pag
 
 // Redirects commands to the second run, so that they never reach the session.
 void RedirectToWhatIf(const View& view, const Intent& intent) {
-    if (std::holds_alternative<ToggleTheme>(intent)) return view.PostIntent(intent);
-    const auto* const command = std::get_if<raft::sim::Command>(&intent);
+    if (intent.Is<ToggleTheme>()) return view.PostIntent(intent);
+    const auto* const command = intent.As<raft::sim::Command>();
     if (command == nullptr || KindOf(*command) > raft::sim::CommandKind::kSilentAction) {
         view.ui.told = view.Say(_("This is not available on the what-if page."));
         return;

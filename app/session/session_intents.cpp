@@ -1,0 +1,160 @@
+// When and how a `Session` carries out each of its intents.
+
+#include <algorithm>
+#include <string>
+#include <variant>
+
+#include "app/session/session.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace app::session {
+
+template <class... Types>
+static bool IsOneOf(const views::SessionIntent& intent) {
+    return (std::holds_alternative<Types>(intent) || ...);
+}
+
+void Session::Apply(const views::SessionIntent& intent) {
+    KeepWhatIfRun();
+    // These concern the outermost session, even while a scene is playing or a job is pending.
+    if (IsOneOf<views::NarratorRequest, views::ReturnToSandbox, views::OpenScenario, views::Restart,
+                views::Quit>(intent)) {
+        return ApplyNow(intent);
+    }
+    const auto* const command = std::get_if<raft::sim::Command>(&intent);
+    if (command != nullptr && OpensSandbox(*command)) LeaveScenes();
+    if (Session* const scene = lesson_->scene()) return scene->Apply(intent);
+    // The intents about jobs and games do not wait for the job queue.
+    const bool immediate =
+        IsOneOf<views::CancelJob, views::StartFuzzing, views::OpenFailingRun, views::ChangeAnswer,
+                views::GuessMissingRule, views::ReplayWithoutRule, views::WatchRun>(intent);
+    if (immediate || jobs_->done()) return ApplyNow(intent);
+    deferred_.push_back(intent);
+}
+
+// Has one overload for each alternative of `views::SessionIntent`.
+struct Session::IntentHandler {
+    using GoTo = raft::sim::GoTo;
+
+    Session& session;
+    Document& document = session.document();
+    LessonPlayer& lesson = session.lesson();
+
+    [[nodiscard]] bool narrating() const { return lesson.narrator().on(); }
+
+    // ---- Commands ----
+
+    void operator()(const raft::sim::Command& command) const { session.Act(command); }
+    void operator()(const views::RunCommandText& run) const {
+        if (const auto command = session.jobs().Parse(run.text)) session.Act(*command);
+    }
+
+    // ---- Playback ----
+
+    void operator()(views::Play /*intent*/) const {
+        narrating() ? lesson.narrator().SetRunning(true) : document.Play();
+    }
+    void operator()(views::Pause /*intent*/) const {
+        narrating() ? lesson.narrator().SetRunning(false) : document.Pause();
+    }
+    void operator()(views::SetAutoSpeed /*intent*/) const { document.SetAutoSpeed(); }
+    void operator()(const views::SetSpeed& set) const {
+        document.SetSpeed(raft::sim::SpeedFrom(set.speed));
+    }
+    void operator()(const views::StepForward& step) const {
+        lesson.DiscardUndoneFuture();
+        if (narrating()) return lesson.StepForward(step.coarse);
+        document.StepForward(step.coarse, [this] { return document.StepOne(); });
+    }
+    void operator()(const views::StepBack& step) const {
+        lesson.DiscardUndoneFuture();
+        if (narrating()) return lesson.StepBack(step.coarse);
+        document.StepBack(step.coarse);
+    }
+    void operator()(const views::StepEvents& step) const {
+        lesson.DiscardUndoneFuture();
+        if (narrating()) return lesson.StepOneEvent();
+        document.Pause();
+        document.OutdateNotice();
+        int done = 0;
+        while (done < step.count && document.StepOne()) done += 1;
+        if (done > 0) document.SetLastCommand(done == 1 ? "step" : "step " + std::to_string(done));
+    }
+    void operator()(const views::StepToNext& step) const {
+        lesson.DiscardUndoneFuture();
+        if (lesson.InLesson()) return session.Act(raft::sim::StepOnce{step.unit, 1});
+        document.Pause();
+        document.OutdateNotice();
+        session.jobs().StepTo(step.unit);
+        session.RunInitialSlices();
+    }
+    void operator()(const views::GoToTime& seek) const {
+        lesson.DiscardUndoneFuture();
+        if (!lesson.InLesson()) return document.Scrub(seek.at_us);
+        session.Act(GoTo{.at = std::max<raft::sim::Micros>(seek.at_us, 0)});
+    }
+    void operator()(const views::GoToEvent& seek) const {
+        session.Act(GoTo{.kind = GoTo::Kind::kEvent, .event = seek.event_id});
+    }
+
+    // ---- Opening and saving ----
+
+    void operator()(const views::OpenScenario& open) const {
+        if (open.text.empty()) return session.OpenChosen(open.path, open.page);
+        session.Open(OpenScriptText(open.path, open.text));
+    }
+    void operator()(const views::ResolveDamagedFile& answer) const {
+        session.ResolveDamagedFile(answer.open);
+    }
+    void operator()(const views::SaveScript& save) const { document.SaveAs(save.path); }
+    void operator()(views::Restart /*intent*/) const { session.Restart(); }
+    void operator()(views::ReturnToSandbox /*intent*/) const { session.ReturnToSandbox(); }
+    void operator()(views::Quit /*intent*/) const { session.quit_ = true; }
+
+    // ---- Lessons and games ----
+
+    void operator()(const views::NarratorRequest& request) const {
+        lesson.Follow(request);
+        session.KeepClosedScenes();
+    }
+    void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice); }
+    void operator()(const views::GuessMissingRule& guess) const {
+        lesson.referee().Name(guess.bug, document.cluster());
+    }
+    void operator()(const views::ReplayWithoutRule& replay) const { lesson.BeginScene(replay); }
+    void operator()(const views::WatchRun& watch) const { lesson.BeginScene(watch); }
+
+    // ---- Jobs ----
+
+    void operator()(views::CancelJob /*intent*/) const { session.CancelJob(); }
+    void operator()(const views::StartFuzzing& request) const {
+        document.Pause();
+        const auto& options = document.cluster().options();
+        if (options.hidden_bug != 0) {
+            return document.ReportError(
+                _("fuzzing is disabled here, because it would reveal the hidden bug"));
+        }
+        // With three servers, a wrong rule causes a violation soonest and the run is easy to
+        // follow.
+        const auto servers = static_cast<std::uint32_t>(document.cluster().servers().size());
+        session.fuzz_job_.emplace(request.yours ? 3 : servers,
+                                  request.yours.value_or(options.node.bugs), request.runs,
+                                  request.yours.has_value(), options.like);
+    }
+    void operator()(views::OpenFailingRun /*intent*/) const {
+        if (session.fuzz_job_) session.OpenFailingRun();
+    }
+    void operator()(views::ChangeAnswer /*intent*/) const {
+        if (!session.fuzz_job_) return;
+        const auto blamed = session.fuzz_job_->runs().blamed;
+        session.fuzz_job_.reset();
+        if (!blamed.empty()) lesson.narrator().AskAgain(lesson.run(), blamed.front());
+    }
+};
+
+void Session::ApplyNow(const views::SessionIntent& intent) {
+    std::visit(IntentHandler{*this}, intent);
+}
+
+}  // namespace app::session
