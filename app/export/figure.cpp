@@ -20,7 +20,7 @@
 #include "render/views/annotations.h"
 #include "render/views/cluster_display.h"
 #include "render/views/course/review_page.h"
-#include "render/views/dialogs/experiment_charts.h"
+#include "render/views/pages/experiment_charts.h"
 #include "render/views/screen.h"
 #include "render/widgets/svg_canvas.h"
 

@@ -1,9 +1,9 @@
 # Everything that the window shows.
 raftarium_library(render_views
     actions.cpp
+    annotations.cpp
     cluster_actions.cpp
     cluster_display.cpp
-    annotations.cpp
     intent.cpp
     lanes.cpp
     layout.cpp
@@ -22,12 +22,9 @@ raftarium_library(render_views
     course/start_page.cpp
     course/timeout_tradeoff.cpp
     dialogs/branches_dialog.cpp
-    dialogs/compare.cpp
     dialogs/context_menu.cpp
     dialogs/edit_disk_dialog.cpp
-    dialogs/evidence.cpp
-    dialogs/experiment_charts.cpp
-    dialogs/experiment_page.cpp
+    dialogs/evidence_dialog.cpp
     dialogs/figure_dialog.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
@@ -36,10 +33,13 @@ raftarium_library(render_views
     dialogs/palette.cpp
     dialogs/settings_dialog.cpp
     dialogs/typed_input.cpp
-    dialogs/what_if.cpp
+    pages/experiment_charts.cpp
+    pages/experiment_page.cpp
+    pages/what_if_page.cpp
     panels/action_bar.cpp
     panels/bars.cpp
     panels/caption.cpp
+    panels/futures_panel.cpp
     panels/inspector.cpp
     panels/rules_panel.cpp
     panels/story_panel.cpp

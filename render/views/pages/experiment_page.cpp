@@ -14,7 +14,7 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/experiment_report.h"
-#include "render/views/dialogs/experiment_charts.h"
+#include "render/views/pages/experiment_charts.h"
 #include "render/views/views.h"
 
 namespace render::views {
