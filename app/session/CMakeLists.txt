@@ -20,6 +20,7 @@ raftarium_library(app_session
     other_runs.cpp
     packed_text.cpp
     parse_values.cpp
+    saved_session.cpp
     scenarios.cpp
     session.cpp
     session_file.cpp

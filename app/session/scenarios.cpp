@@ -1,4 +1,4 @@
-// Loads scripts from assets, files and links, and reads and writes the saved-session format.
+// Loads scripts from assets, files and links.
 
 #include "app/session/scenarios.h"
 
@@ -16,7 +16,6 @@
 #include "app/os/system.h"
 #include "app/session/assets.h"
 #include "app/session/link.h"
-#include "app/session/parse_values.h"
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/course/referee.h"
@@ -25,174 +24,6 @@
 #include "raft/sim/script/token_reader.h"
 
 namespace app::session {
-
-// ---- The saved-session format ----
-
-namespace {
-
-constexpr std::string_view kNames = "# names: class";
-constexpr std::string_view kScenario = "# scenario: ";
-constexpr std::string_view kActed = "# acted: yes";
-constexpr std::string_view kPage = "# page: ";  // The current page of a scenario.
-constexpr std::string_view kBranch = "# branch: ";
-constexpr std::string_view kThen = "# then: ";
-constexpr std::string_view kEnd = "# end";
-
-// Removes the first line from `text` and returns it without its line ending.
-std::string_view TakeLine(std::string_view& text) {
-    std::string_view line = raft::TakeUpTo(text, '\n');
-    if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
-    return line;
-}
-
-bool Takes(std::string_view line, std::string_view mark, std::string_view& rest) {
-    if (!line.starts_with(mark)) return false;
-    rest = line.substr(mark.size());
-    return true;
-}
-
-// Replaces line breaks with spaces.
-std::string OneLine(std::string text) {
-    for (char& c : text) {
-        if (c == '\n' || c == '\r') c = ' ';
-    }
-    return text;
-}
-
-// Returns how the comment line of a translated field begins: "# title: ", "# title-zh: ".
-std::string MarkOf(const char* field, std::size_t language) {
-    const std::string code = language == 0 ? "" : "-" + std::string(raft::Languages()[language]);
-    return "# " + (field + code) + ": ";
-}
-
-// Returns the comment lines for `value` in English, and in each language in which it differs.
-std::string FieldLines(const char* field, const raft::LocalizedText& value) {
-    std::string lines;
-    for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-        const std::string own = value.In(static_cast<raft::Language>(i));
-        if (i == 0 || own != value.english()) lines += MarkOf(field, i) + OneLine(own) + "\n";
-    }
-    return lines;
-}
-
-// Returns a source that reopens the session's original script from any working directory.
-std::string ScenarioOf(const LoadedScript& script) {
-    if (script.saved) return script.saved->scenario;
-    std::error_code problem;
-    if (!std::filesystem::exists(script.source, problem)) return script.source;
-    // A lesson is saved in full, and a submission should not reveal the student's paths.
-    if (!script.lesson.empty()) return std::filesystem::path(script.source).filename().string();
-    return ResolvePath(script.source);
-}
-
-struct SessionParser {
-    SavedSession saved{};
-    bool ended = false;
-    raft::LocalizedText error{};
-
-    void Take(std::string_view line, int number) {
-        std::string_view rest;
-        if (line == kEnd) {
-            ended = true;
-        } else if (line == kActed) {
-            saved.acted = true;
-        } else if (line.starts_with("# error")) {
-            for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-                if (Takes(line, MarkOf("error", i), rest))
-                    saved.error.Write(static_cast<raft::Language>(i), std::string(rest));
-            }
-        } else if (Takes(line, kScenario, rest)) {
-            saved.scenario = raft::course::CurrentScenarioId(rest);
-        } else if (Takes(line, kBranch, rest)) {
-            saved.rests.push_back({.branch = std::string(rest)});
-        } else if (Takes(line, kThen, rest)) {
-            TakeThen(rest, number);
-        } else if (Takes(line, kPage, rest)) {
-            saved.homework.page = ParseExactNumber<std::size_t>(rest).value_or(0);
-        } else if (raft::course::ParseHomeworkLine(line, saved.homework)) {
-            return;
-        } else if (!line.empty() && line.front() != '#') {
-            ended = false;  // "# end" counts only if no command follows it.
-        }
-    }
-
-    void TakeThen(std::string_view text, int number) {
-        const auto there = [&](const raft::LocalizedText& what) {
-            return raft::FormatText(_("line {line}, after \"# then:\", {what}"),
-                                    {{"line", number}, {"what", what}});
-        };
-        if (saved.rests.empty()) {
-            error = there(_("this line does not belong to a branch"));
-            return;
-        }
-        const auto parsed = raft::sim::ParseLine(text);
-        if (!parsed) return;
-        if (const auto* wrong = std::get_if<raft::sim::SyntaxError>(&*parsed)) {
-            if (error.empty()) error = there(wrong->error);
-            return;
-        }
-        saved.rests.back().script.lines.push_back(
-            {.line = 0, .text = std::string(text), .command = std::get<0>(*parsed)});
-    }
-};
-
-std::optional<SessionParser> Read(std::string_view text) {
-    if (TakeLine(text) != raft::course::kSessionFileHeader) return std::nullopt;
-    SessionParser reading;
-    for (int number = 2; !text.empty(); ++number) reading.Take(TakeLine(text), number);
-    return reading;
-}
-
-// Returns nullopt if `text` is not a saved session, and an error if it is a damaged one.
-Result<std::optional<SavedSession>> ParseSavedSession(std::string_view text) {
-    auto reading = Read(text);
-    if (!reading) return std::optional<SavedSession>();
-    if (!reading->ended) {
-        return Error{_("the session is truncated: its last line, \"# end\", is missing")};
-    }
-    if (!reading->error.empty()) return Error{reading->error};
-    return std::optional<SavedSession>(std::move(reading->saved));
-}
-
-}  // namespace
-
-std::optional<SavedSession> ParsePartialSession(std::string_view text) {
-    auto reading = Read(text);
-    if (!reading) return std::nullopt;
-    // Pending script lines are usable only if they are complete.
-    if (!reading->ended || !reading->error.empty()) reading->saved.rests.clear();
-    return std::move(reading->saved);
-}
-
-std::string WriteSession(const LoadedScript& script, bool acted,
-                         const std::vector<std::string>& lines,
-                         const std::vector<PendingLines>& rests, const Homework& homework,
-                         const raft::LocalizedText& error) {
-    std::size_t size = 1000;
-    for (const std::string& line : lines) size += line.size() + 1;
-    std::string text;
-    text.reserve(size);
-    text.append(raft::course::kSessionFileHeader).append("\n");
-    text.append(FieldLines("title", script.title));
-    if (script.class_names) text.append(kNames).append("\n");
-    if (const std::string scenario = ScenarioOf(script); !scenario.empty()) {
-        text.append(kScenario).append(scenario).append("\n");
-    }
-    if (acted) text.append(kActed).append("\n");
-    if (!error.empty()) text.append(FieldLines("error", error));
-    for (const std::string& line : lines) text.append(line).append("\n");
-    for (const PendingLines& rest : rests) {
-        if (rest.lines.empty()) continue;
-        text.append(kBranch).append(OneLine(rest.branch)).append("\n");
-        for (const std::string& line : rest.lines) text.append(kThen).append(line).append("\n");
-    }
-    if (homework.number != 0) {
-        raft::course::AppendHomework(text, homework);
-    } else if (homework.page > 0) {
-        text.append(kPage).append(std::to_string(homework.page)).append("\n");
-    }
-    return text.append(kEnd).append("\n");
-}
 
 // ---- Scenarios and files ----
 

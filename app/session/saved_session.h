@@ -1,0 +1,68 @@
+// The saved-session format: a script whose comment lines hold the rest of the session.
+//
+//     # raftarium session
+//     # title: A leader crashes
+//     # title-zh: 领导者崩溃
+//     # names: class
+//     # scenario: leader-crash
+//     # acted: yes
+//     # error: line 9: ...     why the script stopped early; translated like the title
+//     seed 7
+//     ...                      all branches, then the commands that restore the position
+//
+//     # branch: main
+//     # then: run 2s           a script line not yet executed on that branch
+//     # end
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/os/result.h"
+#include "raft/course/homework.h"
+#include "raft/sim/script/script.h"
+
+namespace app::session {
+
+using raft::course::AnswerRecord;
+using raft::course::Homework;
+
+struct LoadedScript;  // Defined in app/session/scenarios.h.
+
+// The script lines that have not been executed yet on one branch.
+struct PendingScript {
+    std::string branch{};
+    raft::sim::Script script{};
+};
+
+// The metadata of a saved session, which is stored in its comment lines.
+struct SavedSession {
+    std::string scenario{};       // The scenario or file that it started from; empty: unknown.
+    bool acted = false;           // The user did something that was not in the scenario.
+    raft::LocalizedText error{};  // Why the script stopped early; empty if it did not.
+    std::vector<PendingScript> rests{};
+    Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
+};
+
+// Parses the metadata of a saved session. Returns nullopt if `text` is not a saved session, and an
+// error if it is a damaged one.
+[[nodiscard]] Result<std::optional<SavedSession>> ParseSavedSession(std::string_view text);
+// Parses the metadata of a saved session, even a truncated one (`rests` is then empty). Returns
+// nullopt if `text` is not a saved session.
+[[nodiscard]] std::optional<SavedSession> ParsePartialSession(std::string_view text);
+
+// Like `PendingScript`, but as lines of text.
+struct PendingLines {
+    std::string branch{};
+    std::vector<std::string> lines{};
+};
+// Returns the text of a saved session. `lines` are the commands that rebuild all its branches.
+[[nodiscard]] std::string WriteSession(const LoadedScript& script, bool acted,
+                                       const std::vector<std::string>& lines,
+                                       const std::vector<PendingLines>& rests,
+                                       const Homework& homework = {},
+                                       const raft::LocalizedText& error = {});
+
+}  // namespace app::session
