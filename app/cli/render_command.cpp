@@ -459,7 +459,7 @@ void RemoveClosingPrompt(session::LoadedScript& script) {
 
 views::UiState UiStateFor(const RenderOptions& options, const session::LoadedScript& script) {
     views::UiState ui;
-    ui.still = !options.video;
+    ui.screenshot = !options.video;
     ui.theme = options.theme;
     ui.language = options.language;
     ui.class_names = options.class_names || script.class_names;

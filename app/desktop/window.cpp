@@ -36,9 +36,9 @@ namespace app::desktop {
 namespace views = render::views;
 
 long Overlap(const Area& a, const Area& b) {
-    const long wide = std::min(a.x + a.width, b.x + b.width) - std::max(a.x, b.x);
-    const long tall = std::min(a.y + a.height, b.y + b.height) - std::max(a.y, b.y);
-    return std::max(wide, 0L) * std::max(tall, 0L);
+    const long width = std::min(a.x + a.width, b.x + b.width) - std::max(a.x, b.x);
+    const long height = std::min(a.y + a.height, b.y + b.height) - std::max(a.y, b.y);
+    return std::max(width, 0L) * std::max(height, 0L);
 }
 
 namespace {
@@ -146,12 +146,13 @@ session::Surface SurfaceOf(GLFWwindow* window) {
     int width = 0;
     int height = 0;
     glfwGetWindowSize(window, &width, &height);
-    int wide = 0;
-    int tall = 0;
-    glfwGetFramebufferSize(window, &wide, &tall);
-    const float system = width > 0 ? static_cast<float>(wide) / static_cast<float>(width) : 1;
+    int pixel_width = 0;
+    int pixel_height = 0;
+    glfwGetFramebufferSize(window, &pixel_width, &pixel_height);
+    const float system =
+        width > 0 ? static_cast<float>(pixel_width) / static_cast<float>(width) : 1;
     return {.size = {static_cast<float>(width), static_cast<float>(height)},
-            .pixels = {static_cast<float>(wide), static_cast<float>(tall)},
+            .pixels = {static_cast<float>(pixel_width), static_cast<float>(pixel_height)},
             .density = std::clamp(content / std::max(system, 0.5F), 0.75F, 4.0F)};
 }
 
@@ -159,15 +160,15 @@ GLFWmonitor* MonitorOf(const Area& window) {
     int count = 0;
     GLFWmonitor** monitors = glfwGetMonitors(&count);
     GLFWmonitor* best = glfwGetPrimaryMonitor();
-    long most = 0;
+    long largest_overlap = 0;
     for (int i = 0; i < count; ++i) {
         const GLFWvidmode* mode = glfwGetVideoMode(monitors[i]);
         if (mode == nullptr) continue;
         Area position{0, 0, mode->width, mode->height};
         glfwGetMonitorPos(monitors[i], &position.x, &position.y);
         const long shared = Overlap(window, position);
-        if (shared <= most) continue;
-        most = shared;
+        if (shared <= largest_overlap) continue;
+        largest_overlap = shared;
         best = monitors[i];
     }
     return best;
@@ -180,11 +181,11 @@ void Wake(GLFWwindow* window) {
 }
 
 // Wakes the loop and reports the input to its `InputSequencer`.
-void Note(GLFWwindow* window, void (session::InputSequencer::*what)()) {
+void Note(GLFWwindow* window, void (session::InputSequencer::*notify)()) {
     auto* loop = static_cast<session::MainLoop*>(glfwGetWindowUserPointer(window));
     if (loop == nullptr) return;
     loop->Wake();
-    (loop->order().*what)();
+    (loop->order().*notify)();
 }
 
 void TakeDropped(GLFWwindow* window, int count, const char** paths) {
@@ -217,10 +218,10 @@ void ListenForInput(GLFWwindow* window) {
 
 class FullScreen {
   public:
-    // Enters or leaves full-screen mode to match `wished`.
-    void Follow(GLFWwindow* window, bool wished) {
-        if (wished == on_) return;
-        if (!wished) {
+    // Enters or leaves full-screen mode to match `fullscreen`.
+    void Follow(GLFWwindow* window, bool fullscreen) {
+        if (fullscreen == on_) return;
+        if (!fullscreen) {
             glfwSetWindowMonitor(window, nullptr, before_.x, before_.y, before_.width,
                                  before_.height, GLFW_DONT_CARE);
             on_ = false;
@@ -263,24 +264,24 @@ class ScriptReloader {
 
     // Whether there is a file to poll every `FileWatcher::kEvery`.
     [[nodiscard]] bool follows() const {
-        std::error_code problem;
+        std::error_code error;
         return !session_.script().saved &&
-               std::filesystem::is_regular_file(session_.script().source, problem);
+               std::filesystem::is_regular_file(session_.script().source, error);
     }
     // Polls the file. Returns true if a redraw is needed.
     bool Follow() {
         const std::string path = session_.script().saved ? "" : session_.script().source;
         if (!watch_.Changed(path, clock_.Lap())) return false;
         auto loaded = session::LoadScript(path);
-        ui_.told = loaded.ok() ? "" : loaded.error().In(ui_.language);
+        ui_.toast = loaded.ok() ? "" : loaded.error().In(ui_.language);
         if (loaded.ok()) Show(path, std::move(loaded.value()));
         return true;
     }
 
   private:
     void Show(const std::string& path, session::LoadedScript script) {
-        const auto tell = [&](const raft::LocalizedText& what) {
-            ui_.told = what.In(ui_.language);
+        const auto report = [&](const raft::LocalizedText& message) {
+            ui_.toast = message.In(ui_.language);
         };
         std::optional<raft::sim::ScriptProblem> problem;
         if (!script.lesson.empty()) {
@@ -289,14 +290,14 @@ class ScriptReloader {
                 problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
         }
         if (!session_.ReloadScript(std::move(script))) {
-            return tell(raft::FormatText(
+            return report(raft::FormatText(
                 _("{file} has changed. Press {keys} to reload it and discard your actions."),
                 {{"file", path},
                  {"keys", views::ShortcutLabel(views::Action::kRestart, ui_.language)}}));
         }
         if (!problem) return;
-        tell(raft::FormatText(_("{file}: {sentence}"),
-                              {{"file", path}, {"sentence", problem->sentence}}));
+        report(raft::FormatText(_("{file}: {sentence}"),
+                                {{"file", path}, {"sentence", problem->sentence}}));
     }
 
     session::Session& session_;

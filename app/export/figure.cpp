@@ -550,7 +550,7 @@ static Result<Figure> DrawRule(const raft::course::RuleCard& card, raft::Languag
     session::Session session = session::SessionAt(card);
     const auto parts = session.narration().parts.value_or(std::vector<raft::sim::ScreenPart>());
     // Use the sandbox's smaller cells, but only the marks that the lesson shows.
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
     views::UiState ui{.language = language, .sandbox = true};
     FigureOptions options{.views = {*views::FindViewById(card.view)}, .width = 84};
     // Five logs are so tall that the figure is scaled down anyway; voter lists need the width.
@@ -612,7 +612,7 @@ static Result<Figure> DrawKnowledge(const views::UiState& ui) {
 
 Result<Figure> DrawFigure(session::Session& session, const views::UiState& window,
                           const views::FigureRequest& wish) {
-    if (wish.study) return DrawFigure(*wish.study, window.language, wish.width, false);
+    if (wish.experiment) return DrawFigure(*wish.experiment, window.language, wish.width, false);
     if (wish.knowledge) return DrawKnowledge(window);
     if (const auto* const card = raft::course::FindCard(wish.rule))
         return DrawRule(*card, window.language);
@@ -656,8 +656,10 @@ Figure DrawFigure(const raft::verify::ExperimentRunner& study, raft::Language la
     const render::UiContext ui_context{theme, imgui.fonts()};
     imgui.Frame([&] {
         const Rect area{
-            {}, {wide, views::StudyHeight(ui_context, study, language, wide - 2 * kMargin)}};
-        views::DrawStudy(ui_context, *figure.drawing, study, language, area.Inset(kMargin));
+            {},
+            {wide, views::ExperimentChartsHeight(ui_context, study, language, wide - 2 * kMargin)}};
+        views::DrawExperimentCharts(ui_context, *figure.drawing, study, language,
+                                    area.Inset(kMargin));
         figure.drawing->set_area(area);
     });
     return figure;

@@ -21,9 +21,9 @@ constexpr const char* kOpener = "xdg-open";
 #endif
 
 // The shell starts the program in the background and exits at once, so waiting is brief.
-void StartInBackground(std::vector<std::string> words) {
-    words.insert(words.begin(), {"sh", "-c", "\"$@\" &", "sh"});
-    Subprocess shell({.arguments = words});
+void StartInBackground(std::vector<std::string> arguments) {
+    arguments.insert(arguments.begin(), {"sh", "-c", "\"$@\" &", "sh"});
+    Subprocess shell({.arguments = arguments});
     if (!shell.start_error()) shell.Wait();
 }
 

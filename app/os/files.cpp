@@ -35,9 +35,9 @@ std::string Numbered(const std::string& path, int number) {
 // ---- Whole files ----
 
 Result<std::string> ReadWholeFile(const std::string& path) {
-    const auto error = [&](const raft::MsgId& words) {
+    const auto error = [&](const raft::MsgId& wording) {
         return Error{raft::FormatText(
-            words,
+            wording,
             {{"path", path}, {"why", std::strerror(errno)}, {"most", kInputBytesMax >> 20U}})};
     };
     std::string text;
@@ -50,8 +50,8 @@ Result<std::string> ReadWholeFile(const std::string& path) {
     if (text.size() > kInputBytesMax) {
         return error(_("{path} is too large for a script; the limit is {most} MB"));
     }
-    std::error_code problem;
-    if (text.empty() && files::is_fifo(path, problem)) {
+    std::error_code error_code;
+    if (text.empty() && files::is_fifo(path, error_code)) {
         return error(
             _("no data arrived from the pipe {path}; start the program that writes to it first"));
     }
@@ -59,8 +59,8 @@ Result<std::string> ReadWholeFile(const std::string& path) {
 }
 
 std::string ReadFileHead(const std::string& path) {
-    std::error_code problem;
-    if (!files::is_regular_file(path, problem)) return "";
+    std::error_code error;
+    if (!files::is_regular_file(path, error)) return "";
     std::array<char, 1000> bytes{};
     const int count = OpenForReading(path).Read(bytes);
     return {bytes.data(), static_cast<std::size_t>(std::max(count, 0))};
@@ -68,10 +68,9 @@ std::string ReadFileHead(const std::string& path) {
 
 std::vector<std::string> ScriptsIn(const std::string& folder) {
     std::vector<std::string> scripts;
-    std::error_code problem;
-    files::directory_iterator entries(folder, problem);
-    for (const files::directory_iterator end; !problem && entries != end;
-         entries.increment(problem)) {
+    std::error_code error;
+    files::directory_iterator entries(folder, error);
+    for (const files::directory_iterator end; !error && entries != end; entries.increment(error)) {
         if (entries->path().extension() == ".raft") scripts.push_back(entries->path().string());
     }
     std::sort(scripts.begin(), scripts.end());
@@ -88,17 +87,17 @@ Result<Done> CheckWritable(const std::string& path) {
 
 // ---- Watching a file ----
 
-bool FileWatcher::Changed(const std::string& path, raft::Micros real) {
+bool FileWatcher::Changed(const std::string& path, raft::Micros elapsed) {
     if (path != path_) {
         path_ = path;
         known_ = last_ = FileVersionOf(path);
     }
-    since_ += real;
+    since_ += elapsed;
     if (since_ < kEvery) return false;
     since_ = 0;
     const FileVersion now = FileVersionOf(path);
-    const bool still = now == std::exchange(last_, now);
-    if (!still || now == known_ || now.file == 0) return false;
+    const bool unchanged = now == std::exchange(last_, now);
+    if (!unchanged || now == known_ || now.file == 0) return false;
     known_ = now;
     return true;
 }
@@ -107,8 +106,8 @@ bool FileWatcher::Changed(const std::string& path, raft::Micros real) {
 
 LockedFile::LockedFile(const std::string& path) : path_(path) {
     if (path.empty()) return;
-    std::error_code problem;
-    files::create_directories(files::path(path).parent_path(), problem);
+    std::error_code error;
+    files::create_directories(files::path(path).parent_path(), error);
     for (int number = 1;; ++number) {
         const std::string candidate = Numbered(path, number);
         lock_ = native::TryLock(candidate + ".lock");

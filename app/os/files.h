@@ -92,10 +92,10 @@ inline constexpr const char* kStandardOutput = "/dev/stdout";
 // Detects changes to a file by polling its size and modification time.
 class FileWatcher {
   public:
-    // Returns true once per change, after the file has been stable for `kEvery`. `real` is the
+    // Returns true once per change, after the file has been stable for `kEvery`. `elapsed` is the
     // wall-clock time since the last call. A different `path` restarts the watch; "" watches
     // nothing.
-    bool Changed(const std::string& path, raft::Micros real);
+    bool Changed(const std::string& path, raft::Micros elapsed);
     // The polling interval.
     static constexpr raft::Micros kEvery = 120 * raft::kMillisecond;
 

@@ -69,9 +69,9 @@ bool WriteThrough(const std::string& path, bool is_output, std::string_view byte
 
 // Follows a chain of symbolic links; the target need not exist. REQUIRES: there is no cycle.
 fs::path ResolveSymlinks(fs::path path) {
-    std::error_code problem;
-    while (fs::is_symlink(path, problem)) {
-        path = path.parent_path() / fs::read_symlink(path, problem);
+    std::error_code error;
+    while (fs::is_symlink(path, error)) {
+        path = path.parent_path() / fs::read_symlink(path, error);
     }
     return path;
 }
@@ -181,26 +181,26 @@ bool IsStandardOutput(const std::string& path) {
 bool native::WriteAtomically(const std::string& path, std::string_view bytes) {
     const bool is_output = IsStandardOutput(path);
     struct stat old {};
-    const bool there = stat(path.c_str(), &old) == 0;
-    if (is_output || (there && !S_ISREG(old.st_mode))) return WriteThrough(path, is_output, bytes);
-    if (!there && errno != ENOENT) return false;
-    return ReplaceFile(ResolveSymlinks(path), there ? &old : nullptr, bytes);
+    const bool exists = stat(path.c_str(), &old) == 0;
+    if (is_output || (exists && !S_ISREG(old.st_mode))) return WriteThrough(path, is_output, bytes);
+    if (!exists && errno != ENOENT) return false;
+    return ReplaceFile(ResolveSymlinks(path), exists ? &old : nullptr, bytes);
 }
 
 std::string ResolvePath(const std::string& path) {
-    std::error_code problem;
-    const fs::path absolute = fs::absolute(path, problem);
-    if (problem) return path;
-    const fs::path resolved = fs::weakly_canonical(absolute, problem);
-    return (problem ? absolute : resolved).string();
+    std::error_code error;
+    const fs::path absolute = fs::absolute(path, error);
+    if (error) return path;
+    const fs::path resolved = fs::weakly_canonical(absolute, error);
+    return (error ? absolute : resolved).string();
 }
 
 bool IsWritable(const std::string& path) {
-    const bool there = access(path.c_str(), F_OK) == 0;
-    if (!there && errno != ENOENT) return false;
+    const bool exists = access(path.c_str(), F_OK) == 0;
+    if (!exists && errno != ENOENT) return false;
     const fs::path target = ResolveSymlinks(path);
     const fs::path folder = target.has_parent_path() ? target.parent_path() : fs::path(".");
-    return access(there ? target.c_str() : folder.c_str(), W_OK) == 0;
+    return access(exists ? target.c_str() : folder.c_str(), W_OK) == 0;
 }
 
 FileWatcher::FileVersion FileWatcher::FileVersionOf(const std::string& path) {

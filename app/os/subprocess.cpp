@@ -57,11 +57,12 @@ std::vector<std::string> ChangedEnvironment(const std::vector<std::string>& chan
     return all;
 }
 
-// Returns pointers into `words`, followed by null.
-std::vector<char*> NullTerminated(const std::vector<std::string>& words) {
+// Returns pointers into `arguments`, followed by null.
+std::vector<char*> NullTerminated(const std::vector<std::string>& arguments) {
     std::vector<char*> pointers;
-    pointers.reserve(words.size() + 1);
-    for (const std::string& word : words) pointers.push_back(const_cast<char*>(word.c_str()));
+    pointers.reserve(arguments.size() + 1);
+    for (const std::string& argument : arguments)
+        pointers.push_back(const_cast<char*>(argument.c_str()));
     pointers.push_back(nullptr);
     return pointers;
 }

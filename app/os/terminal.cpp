@@ -48,11 +48,11 @@ void Write(std::string_view text, std::FILE* file) {
 
 spdlog::logger& Logger() {
     static const std::shared_ptr<spdlog::logger> logger = [] {
-        auto made = std::make_shared<spdlog::logger>(
+        auto created = std::make_shared<spdlog::logger>(
             "raftarium", std::make_shared<spdlog::sinks::stderr_sink_st>());
-        made->set_pattern("%n: %v");
-        made->set_level(spdlog::level::warn);
-        return made;
+        created->set_pattern("%n: %v");
+        created->set_level(spdlog::level::warn);
+        return created;
     }();
     return *logger;
 }

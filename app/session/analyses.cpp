@@ -51,7 +51,7 @@ void Analyses::Apply(const views::AnalysisIntent& intent, raft::sim::History& hi
 
 void Analyses::Advance(raft::sim::History& history, bool playing, views::UiState& ui) {
     const auto step = [&](raft::Job& job, const raft::Budget& budget = {}) {
-        if (ui.still) return job.Finish();
+        if (ui.screenshot) return job.Finish();
         job.Step(budget);
     };
     AdvanceWhatIf(history, ui);
@@ -84,16 +84,16 @@ void Analyses::AdvanceWhatIf(const raft::sim::History& history, views::UiState& 
         what_if_ = std::make_unique<raft::sim::WhatIfRun>(history, left, *right);
     }
     if (!what_if_) what_if_ = std::make_unique<raft::sim::WhatIfRun>(history);
-    if (!what_if_error_.empty()) ui.told = std::exchange(what_if_error_, {}).In(ui.language);
+    if (!what_if_error_.empty()) ui.toast = std::exchange(what_if_error_, {}).In(ui.language);
     if (!ui.menu_shown) what_if_->Advance(ImGui::GetIO().DeltaTime);
-    while (ui.still && what_if_->playing()) what_if_->Advance(1);
+    while (ui.screenshot && what_if_->playing()) what_if_->Advance(1);
 }
 
 void Analyses::RestartExperiment(views::UiState& ui) {
     raft::sim::TokenReader reader(ui.experiment, {});
     raft::verify::ExperimentPlan plan = raft::verify::ReadPlan(reader);
     if (reader.failed()) {
-        ui.told = reader.error()->text.In(ui.language);
+        ui.toast = reader.error()->text.In(ui.language);
         ui.experiment = experiment_line_;
         plan = raft::verify::ParseValidPlan(experiment_line_);
     }

@@ -21,8 +21,9 @@ class Analyses {
   public:
     // Starts, steers or cancels a job for the current position of `history`.
     void Apply(const views::AnalysisIntent& intent, raft::sim::History& history);
-    // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.still` is set.
-    // If `ui.experiment` is invalid, restores its previous value and puts the error in `ui.told`.
+    // Call before drawing a frame. Runs one slice of each job, or all of it if `ui.screenshot` is
+    // set. If `ui.experiment` is invalid, restores its previous value and puts the error in
+    // `ui.toast`.
     void Advance(raft::sim::History& history, bool playing, views::UiState& ui);
     // Discards all results that depend on the history. The experiment does not.
     void ForgetHistory();
@@ -35,7 +36,8 @@ class Analyses {
   private:
     struct IntentHandler;
 
-    // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets `ui.told`.
+    // Builds `experiment_` from `ui.experiment`; if that is invalid, reverts it and sets
+    // `ui.toast`.
     void RestartExperiment(views::UiState& ui);
     // Creates and plays `what_if_` while its page is open, and discards it once it is outdated.
     void AdvanceWhatIf(const raft::sim::History& history, views::UiState& ui);

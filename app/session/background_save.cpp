@@ -10,8 +10,8 @@
 
 namespace app::session {
 
-bool BackgroundSave::Due(raft::Micros real) {
-    since_ = std::min(since_ + real, kEvery);
+bool BackgroundSave::Due(raft::Micros elapsed) {
+    since_ = std::min(since_ + elapsed, kEvery);
     if (since_ < kEvery) return false;
     if (pending_.valid() &&
         pending_.wait_for(std::chrono::seconds(0)) == std::future_status::timeout) {

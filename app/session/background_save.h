@@ -18,9 +18,9 @@ class BackgroundSave {
     static constexpr raft::Micros kEvery = 500 * raft::kMillisecond;
 
     // Returns true when the next save may start: `kEvery` has passed and none is in progress.
-    // `real` is the wall-clock time since the last call. On true, it has also collected the
+    // `elapsed` is the wall-clock time since the last call. On true, it has also collected the
     // previous save's result, as `Finish` does, and restarted the interval.
-    [[nodiscard]] bool Due(raft::Micros real);
+    [[nodiscard]] bool Due(raft::Micros elapsed);
     // Starts `save`. REQUIRES: `Due` returned true, or `Finish` was called.
     void Begin(Save save);
     // Retries the last save. REQUIRES: as for `Begin`, and that save failed.

@@ -24,7 +24,7 @@ bool ClickToNextPage(Session& session, const Link& link) {
     const bool busy = session.lesson().scene() != nullptr || !narration.reply.empty() ||
                       narration.state == Narration::State::kMoves;
     if (at_end && !busy) return false;
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kOn});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
     return true;
 }
 
@@ -76,18 +76,19 @@ bool ClickForward(Session& session, const Link& link, const ClickerStop& start) 
 }
 
 bool ClickBack(Session& session, const ClickerStop& start) {
-    using Wish = views::NarratorRequest::Wish;
+    using Navigation = views::NarratorRequest::Kind;
     session.FinishWork();
     const Narration narration = session.front().narration();
     if (session.lesson().scene() != nullptr) {
-        session.Apply(views::NarratorRequest{narration.can_go_back ? Wish::kBack : Wish::kLeave});
+        session.Apply(
+            views::NarratorRequest{narration.can_go_back ? Navigation::kBack : Navigation::kLeave});
         return true;
     }
     if (session.lesson().narrator().on()) {
         const bool busy = narration.state == Narration::State::kMoves || !narration.reply.empty();
         if (!narration.can_go_back || (!busy && CurrentStop(session).page <= start.page))
             return false;
-        session.Apply(views::NarratorRequest{Wish::kBack});
+        session.Apply(views::NarratorRequest{Navigation::kBack});
         return true;
     }
     raft::sim::History& history = session.history();

@@ -16,9 +16,9 @@ class DemoCluster {
 
     DemoCluster();
 
-    // Plays for `real` microseconds of wall-clock time. `input` is whether the user was active in
-    // that time. With `reduced_motion` it stays paused, and jumps to the outcome of each change.
-    void Advance(raft::sim::Micros real, bool input, bool reduced_motion);
+    // Plays for `elapsed` microseconds of wall-clock time. `input` is whether the user was active
+    // in that time. With `reduced_motion` it stays paused, and jumps to the outcome of each change.
+    void Advance(raft::sim::Micros elapsed, bool input, bool reduced_motion);
     // Crashes the server if it is running, and otherwise restarts it. REQUIRES: it exists.
     void Toggle(raft::NodeId server);
 

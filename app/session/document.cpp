@@ -59,19 +59,19 @@ void Document::ClearEventsAndUndo() {
 
 // ---- Playback ----
 
-void Document::Advance(Micros real) {
+void Document::Advance(Micros elapsed) {
     // Limit the events per frame; a busy cluster then plays more slowly.
     constexpr EventId kEventsMax = 10'000;
     if (playback_.playing() && !notice_.outdated) {
-        notice_.played += real;
+        notice_.played += elapsed;
         notice_.outdated = notice_.played > raft::sim::ReadingTime(notice_.text);
     }
     if (pauses_) {
         playback_.SetSpeed(speed());
         speed_of_ = default_speed();
     }
-    if (paced()) return AdvancePaced(real);
-    Micros length = playback_.Take(real);
+    if (paced()) return AdvancePaced(elapsed);
+    Micros length = playback_.Take(elapsed);
     // Video frames are not drawn in real time, so they need no limit.
     if (!pauses_ && length > 0) return static_cast<void>(Run(length));
     const std::uint64_t last = history_.work() + kEventsMax;
@@ -83,11 +83,11 @@ void Document::Advance(Micros real) {
     }
 }
 
-void Document::AdvancePaced(Micros real) {
+void Document::AdvancePaced(Micros elapsed) {
     // Limits the work per frame; a busy cluster then plays more slowly.
     constexpr int kStridesMax = 2000;
-    if (!playback_.playing() || real == 0) return;
-    pacer_.BeginFrame(real);
+    if (!playback_.playing() || elapsed == 0) return;
+    pacer_.BeginFrame(elapsed);
     const raft::sim::FindEvent find = Finder();
     const std::uint64_t last = history_.work() + raft::sim::kWorkPerFrameMax;
     for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
@@ -303,9 +303,9 @@ bool Document::RestoreSavedPosition() {
     playback_.Pause();
     const bool whole = !problem_.has_value();
     runner_ = raft::sim::ScriptRunner();
-    for (const PendingScript& rest : script_.saved->rests) {
-        const auto branch = history_.Find(rest.branch);
-        if (branch && whole) runner_.Resume(history_, *branch, rest.script, modified_);
+    for (const PendingScript& pending_branch : script_.saved->pending) {
+        const auto branch = history_.Find(pending_branch.branch);
+        if (branch && whole) runner_.Resume(history_, *branch, pending_branch.script, modified_);
     }
     feed_.Clear();
     feed_.IgnoreJumps(history_);
@@ -397,19 +397,19 @@ void Document::ReportError(raft::LocalizedText sentence) {
     notice_ = {std::move(sentence), raft::sim::Tone::kBad, true};
 }
 
-std::string Document::SuggestedPath(const std::string& ending) const {
-    const bool known = ending == ".raft" && !saved_as_.empty();
-    return known ? saved_as_ : UnusedPath(script_.title.english(), ExportFolder(), ending);
+std::string Document::SuggestedPath(const std::string& extension) const {
+    const bool known = extension == ".raft" && !saved_as_.empty();
+    return known ? saved_as_ : UnusedPath(script_.title.english(), ExportFolder(), extension);
 }
 
 bool Document::MayWrite(const std::string& path) {
-    std::error_code problem;
+    std::error_code error;
     const std::string example = "new" + std::filesystem::path(path).extension().string();
     if (const auto stays = CheckSafeToOverwrite(path, {}, example, ""); !stays.ok()) {
         ReportError(stays.error());
         return false;
     }
-    if (std::exchange(may_replace_, path) == path || !std::filesystem::exists(path, problem))
+    if (std::exchange(may_replace_, path) == path || !std::filesystem::exists(path, error))
         return true;
     ReportError(
         raft::FormatText(_("{path} already exists; save under this name again to replace it"),

@@ -35,8 +35,8 @@ class Document {
 
     // ---- Playback ----
 
-    // Plays for `real` microseconds of wall-clock time, unless paused. REQUIRES: real >= 0.
-    void Advance(raft::sim::Micros real);
+    // Plays for `elapsed` microseconds of wall-clock time, unless paused. REQUIRES: real >= 0.
+    void Advance(raft::sim::Micros elapsed);
     void Play() { playback_.Play(); }
     void Pause() { playback_.Pause(); }
     // Plays without stopping at the script's pauses; for video recording.
@@ -113,8 +113,8 @@ class Document {
     // The user's last action, as a command: "crash S3".
     [[nodiscard]] const std::string& last_command() const { return last_command_; }
     void SetLastCommand(std::string text) { last_command_ = std::move(text); }
-    // The default path for saving this run, with the file extension `ending`.
-    [[nodiscard]] std::string SuggestedPath(const std::string& ending = ".raft") const;
+    // The default path for saving this run, with the file extension `extension`.
+    [[nodiscard]] std::string SuggestedPath(const std::string& extension = ".raft") const;
     // Whether `path` may be written. An existing file may be replaced only if the same path is
     // requested twice in a row. On false, the notice says why.
     bool MayWrite(const std::string& path);
@@ -172,7 +172,7 @@ class Document {
     [[nodiscard]] raft::sim::FindEvent Finder() {
         return [this](raft::sim::EventId id) { return Find(id); };
     }
-    void AdvancePaced(raft::sim::Micros real);
+    void AdvancePaced(raft::sim::Micros elapsed);
     // Pauses and shows the error of a scheduled command or a memory limit, if there is one.
     void ReportHistoryFailure();
     // Runs the cluster and the script for `length` of simulated time, or up to a pause. Returns

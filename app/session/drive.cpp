@@ -75,18 +75,18 @@ Json WhyNotAnswer(TokenReader& reader, raft::sim::History& history) {
     }
     raft::verify::FixSearch search(history.cluster(), goal, absence);
     search.Finish();
-    Json helps = Json::array();
+    Json fixes = Json::array();
     for (const raft::verify::SuggestedFix& fix : search.found()) {
         Json actions = Json::array();
         for (const Command& act : fix.actions)
             actions.push_back(WithLegacyBugId(raft::sim::Print(act)));
-        helps.push_back({{"acts", actions}, {"after_us", fix.after}});
+        fixes.push_back({{"acts", actions}, {"after_us", fix.after}});
     }
     return {{"ok", true},
             {"now_us", history.now()},
             {"reached", absence.reached},
             {"needs", needs},
-            {"helps", helps}};
+            {"helps", fixes}};
 }
 
 Json ExploreAnswer(TokenReader& reader, const raft::sim::Cluster& cluster) {
@@ -128,13 +128,13 @@ EventFilter ParseEventFilter(TokenReader& reader) {
 Json ExperimentAnswer(TokenReader& reader) {
     const raft::verify::ExperimentPlan plan = raft::verify::ReadPlan(reader);
     if (reader.failed()) return nullptr;
-    raft::verify::ExperimentRunner study(plan);
-    study.Finish();
+    raft::verify::ExperimentRunner experiment(plan);
+    experiment.Finish();
     const auto number = [](double value) {
         return value == raft::verify::kTimedOutValue ? Json() : Json(value);
     };
     Json all = Json::array();
-    for (const raft::verify::Series& series : study.series()) {
+    for (const raft::verify::Series& series : experiment.series()) {
         Json one = {{"setting", series.setting.TextRelativeTo({}).erase(0, 1)},
                     {"values", Json::array()}};
         for (const raft::verify::TrialResult& run : series.runs)
@@ -158,7 +158,8 @@ bool EventFilter::Accepts(const raft::sim::Event& event) const {
            holds(servers, event.server.value_or(raft::NodeId{}));
 }
 
-JsonDriver::JsonDriver() : own_(std::make_shared<raft::sim::History>()), history_(own_.get()) {
+JsonDriver::JsonDriver()
+    : owned_history_(std::make_shared<raft::sim::History>()), history_(owned_history_.get()) {
     act_ = [history = history_, trail = UndoStack()](const Command& command) mutable {
         return trail.Do(*history, command);
     };
@@ -273,9 +274,9 @@ Json JsonDriver::Begin(std::string_view line) {
     resimulated_.clear();
     const raft::sim::ParseContext names{static_cast<std::uint32_t>(cluster().servers().size())};
     TokenReader reader(line, names);
-    auto own = AnswerQuery(reader);
-    if (own && !reader.failed()) return *std::move(own);
-    if (own) {
+    auto query_reply = AnswerQuery(reader);
+    if (query_reply && !reader.failed()) return *std::move(query_reply);
+    if (query_reply) {
         const TokenReader::Error& error = *reader.error();
         return Failure(CodeName(error.code), error.text.english(),
                        raft::sim::ColumnAt(line, error.at));

@@ -63,7 +63,7 @@ class JsonDriver {
     // Builds an "ok" response, and appends the events that pass `filter_` to `reported_`.
     [[nodiscard]] Json Success(bool with_branch);
 
-    std::shared_ptr<raft::sim::History> own_{};
+    std::shared_ptr<raft::sim::History> owned_history_{};
     raft::sim::History* history_;
     Act act_;
     std::optional<EventFilter> filter_{};  // nullopt: report all events.

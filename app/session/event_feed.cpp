@@ -38,8 +38,8 @@ std::size_t ToldCount(const std::vector<Event>& events) {
 }
 
 void UpdateNotice(const Event& event, raft::sim::Notice& notice) {
-    if (const auto* said = std::get_if<raft::sim::SayEvent>(&event.body)) {
-        notice = {said->text, raft::sim::Tone::kPlain};
+    if (const auto* say = std::get_if<raft::sim::SayEvent>(&event.body)) {
+        notice = {say->text, raft::sim::Tone::kPlain};
     }
     if (const auto* violation = std::get_if<raft::sim::ViolationEvent>(&event.body)) {
         notice = {raft::FormatText(
@@ -103,8 +103,8 @@ void EventFeed::Rebuild(History& history, raft::sim::Notice& notice) {
     }
     // Restore the last notice before this position.
     notice = {};
-    const auto& told = story_.told();
-    for (auto event = told.rbegin(); event != told.rend() && notice.text.empty(); ++event) {
+    const auto& events = story_.told();
+    for (auto event = events.rbegin(); event != events.rend() && notice.text.empty(); ++event) {
         UpdateNotice(*event, notice);
         notice.outdated = event->at < history.now();
     }
@@ -132,7 +132,7 @@ void EventFeed::Load(History& history) {
 }
 
 const Event* EventFeed::Find(History& history, EventId id) {
-    if (const Event* told = story_.Find(id)) return told;
+    if (const Event* event = story_.Find(id)) return event;
     return pages_.Find(history, id);
 }
 

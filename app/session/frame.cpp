@@ -114,30 +114,30 @@ void FollowSession(Session& session, views::UiState& ui) {
     const bool known = FindScenario(source) || source == kChallengeId;
     if (chosen && !seen && !lesson && known) ui.opened.push_back(source);
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
-    const std::string& wish = session.script().view;
-    if (const auto view = views::FindViewById(lesson && wish.empty() ? "logs" : wish);
+    const std::string& view_id = session.script().view;
+    if (const auto view = views::FindViewById(lesson && view_id.empty() ? "logs" : view_id);
         view && *view != ui.stage_view && !ui.slide) {
         ui.dock_view = *view;
     }
     // The start page has its own message for this.
     if (lesson && session.document().continued() && !ui.start_open && !ui.slide) {
-        ui.told =
+        ui.toast =
             raft::FormatText(_("Resumed where you left off. Press {key} to restart the lesson."),
                              {{"key", views::ShortcutLabel(views::Action::kRestart, ui.language)}})
                 .In(ui.language);
     }
     // Moving from one lesson to the next needs no reminder.
-    if (chosen && ui.told.empty() && session.undo_restores_work() && !ui.slide && !source.empty() &&
-        !session.document().continued()) {
-        ui.told =
+    if (chosen && ui.toast.empty() && session.undo_restores_work() && !ui.slide &&
+        !source.empty() && !session.document().continued()) {
+        ui.toast =
             raft::FormatText(_("Your previous run is kept. Press {key} to return to it."),
                              {{"key", views::ShortcutLabel(views::Action::kUndo, ui.language)}})
                 .In(ui.language);
     }
-    const bool wished = session.script().class_names;
-    if (wished && !ui.class_names) {
+    const bool class_names = session.script().class_names;
+    if (class_names && !ui.class_names) {
         ui.class_names = ui.class_names_from_scenario = true;
-    } else if (!wished && ui.class_names_from_scenario) {
+    } else if (!class_names && ui.class_names_from_scenario) {
         ui.class_names = ui.class_names_from_scenario = false;
     }
 }
@@ -147,21 +147,21 @@ void KeepWhatIfRun(Session& session, views::UiState& ui) {
     const std::string branch = session.KeepWhatIfRun();
     // A lesson does not show its branches.
     if (branch.empty() || session.front().lesson().InLesson()) return;
-    ui.told =
+    ui.toast =
         raft::FormatText(_("The what-if run is kept as the branch {name}."), {{"name", branch}})
             .In(ui.language);
 }
 
 void HandInAs(const Session& session, views::UiState& ui, const std::string& name) {
     const auto path = HandIn(session, name);
-    const raft::LocalizedText told =
+    const raft::LocalizedText message =
         path.ok()
             ? raft::FormatText(_("Your work was saved as {path}. Send this file to your teacher."),
                                {{"path", raft::LocalizedText(path.value())}})
             : path.error();
-    if (path.ok()) ui.handed_in = told;
+    if (path.ok()) ui.handed_in = message;
     const bool ends = session.narration().state == raft::course::Narration::State::kEnds;
-    if (!path.ok() || !ends) ui.told = told.In(ui.language);
+    if (!path.ok() || !ends) ui.toast = message.In(ui.language);
 }
 
 Json JsonOf(const Session& session, const raft::course::Target& target) {
@@ -177,8 +177,8 @@ Json JsonOf(const Session& session, const raft::course::Target& target) {
         views::ServerAt(cluster, {raft::course::TargetKind::kServer, target.first, 0});
     if (server == nullptr) return {};
     const raft::Log& log = server->node().log();
-    const bool there = target.second >= log.first_index() && target.second <= log.last_index();
-    return there ? EntryJson(target.second, log.At(target.second)) : Json();
+    const bool in_log = target.second >= log.first_index() && target.second <= log.last_index();
+    return in_log ? EntryJson(target.second, log.At(target.second)) : Json();
 }
 
 std::vector<views::JsonField> FieldsOf(const Json& json) {
@@ -197,56 +197,56 @@ views::AppState AppStateOf(Session& session, const views::UiState& ui, const Pla
     const FuzzJob* const fuzz_job = session.fuzz_job();
     const auto& damage = session.damaged();
     const bool paced = document.paced() && !session.lesson().narrator().on();
-    return {.history = session.history(),
-            .story = document.story(),
-            .find = [&](raft::sim::EventId id) { return document.Find(id); },
-            .choose_file = platform.choose_file,
-            .open_documentation = platform.open_documentation,
-            .json =
-                [&session](const raft::course::Target& target) {
-                    const Json json = JsonOf(session, target);
-                    return json.is_null()
-                               ? std::string()
-                               : json.dump(2, ' ', false, Json::error_handler_t::replace);
-                },
-            .fields =
-                [&session](const raft::course::Target& target) {
-                    return FieldsOf(JsonOf(session, target));
-                },
-            .save_as = [&](const std::string& ending) { return document.SuggestedPath(ending); },
-            .figure = [&](const views::FigureRequest& wish) -> views::FigurePreview {
-                if (!platform.preview_figure) return {};
-                return platform.preview_figure(session, ui, wish);
+    return {
+        .history = session.history(),
+        .story = document.story(),
+        .find = [&](raft::sim::EventId id) { return document.Find(id); },
+        .choose_file = platform.choose_file,
+        .open_documentation = platform.open_documentation,
+        .json =
+            [&session](const raft::course::Target& target) {
+                const Json json = JsonOf(session, target);
+                return json.is_null() ? std::string()
+                                      : json.dump(2, ' ', false, Json::error_handler_t::replace);
             },
-            .writes_pdf = platform.writes_pdf,
-            .shows_folders = platform.show_folder_of != nullptr,
-            .title = session.script().title,
-            .source = session.script().source,
-            .modified = document.modified(),
-            .continued = document.continued(),
-            .unsaved = session.unsaved(),
-            .script_error = document.script_error(),
-            .playing = session.playing(),
-            .auto_speed = document.auto_speed(),
-            .speed = paced ? TypicalAutoSpeed(session.cluster()) : session.speed(),
-            .at_end = document.at_end(),
-            .focus = document.Focus(!session.playing()),
-            .notice = document.notice(),
-            .narration = session.narration(),
-            .undo = session.undo_text(),
-            .redo = session.redo_text(),
-            .damage = damage ? &damage->sentence : nullptr,
-            .good_part = damage ? &damage->good : nullptr,
-            .at_work = at_work != nullptr ? &at_work->cluster() : nullptr,
-            .work = at_work != nullptr ? at_work->jobs().status() : views::JobStatus(),
-            .fuzz_progress = fuzz_job != nullptr ? &fuzz_job->runs() : nullptr,
-            .job_progress = at_work != nullptr    ? at_work->jobs().progress()
-                            : fuzz_job != nullptr ? fuzz_job->progress()
-                                                  : std::nullopt,
-            .game = session.lesson().referee().told(),
-            .scenarios = Scenarios(),
-            .course = Course(),
-            .field_guide = &FieldGuide};
+        .fields =
+            [&session](const raft::course::Target& target) {
+                return FieldsOf(JsonOf(session, target));
+            },
+        .save_as = [&](const std::string& extension) { return document.SuggestedPath(extension); },
+        .figure = [&](const views::FigureRequest& request) -> views::FigurePreview {
+            if (!platform.preview_figure) return {};
+            return platform.preview_figure(session, ui, request);
+        },
+        .writes_pdf = platform.writes_pdf,
+        .shows_folders = platform.show_folder_of != nullptr,
+        .title = session.script().title,
+        .source = session.script().source,
+        .modified = document.modified(),
+        .continued = document.continued(),
+        .unsaved = session.unsaved(),
+        .script_error = document.script_error(),
+        .playing = session.playing(),
+        .auto_speed = document.auto_speed(),
+        .speed = paced ? TypicalAutoSpeed(session.cluster()) : session.speed(),
+        .at_end = document.at_end(),
+        .focus = document.Focus(!session.playing()),
+        .notice = document.notice(),
+        .narration = session.narration(),
+        .undo = session.undo_text(),
+        .redo = session.redo_text(),
+        .damage = damage ? &damage->sentence : nullptr,
+        .good_part = damage ? &damage->good : nullptr,
+        .at_work = at_work != nullptr ? &at_work->cluster() : nullptr,
+        .work = at_work != nullptr ? at_work->jobs().status() : views::JobStatus(),
+        .fuzz_progress = fuzz_job != nullptr ? &fuzz_job->runs() : nullptr,
+        .job_progress = at_work != nullptr    ? at_work->jobs().progress()
+                        : fuzz_job != nullptr ? fuzz_job->progress()
+                                              : std::nullopt,
+        .game = session.lesson().referee().told(),
+        .scenarios = Scenarios(),
+        .course = Course(),
+        .field_guide = &FieldGuide};
 }
 
 // What the views take from the figure commands of the script that was shown last.
@@ -259,7 +259,7 @@ struct ScriptFigure {
 
 // Adds the script's names, hidden servers and notes to `app_state`.
 void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& app_state) {
-    ScriptFigure& figure = ui.own.Of<ScriptFigure>();
+    ScriptFigure& figure = ui.view_state.Of<ScriptFigure>();
     if (figure.document != session.document().id() || figure.language != ui.language) {
         const raft::sim::Script& script = session.script().script;
         figure = {session.document().id(), ui.language,
@@ -276,12 +276,12 @@ void AddFigureCommands(Session& session, views::UiState& ui, views::AppState& ap
 
 // Returns the start page's live cluster, which is null while that page is not visible.
 std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
-    return ui.own.Of<std::shared_ptr<DemoCluster>>();
+    return ui.view_state.Of<std::shared_ptr<DemoCluster>>();
 }
 
 // Creates, plays or discards the live cluster. Returns its state for the views, if there is one.
 std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
-                                           raft::sim::Micros real) {
+                                           raft::sim::Micros elapsed) {
     std::shared_ptr<DemoCluster>& demo = DemoOf(ui);
     if (!ui.start_open || ui.review_open || ui.real_systems_page) {
         demo.reset();
@@ -291,7 +291,7 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     const ImGuiIO& io = ImGui::GetIO();
     const bool input =
         ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
-    demo->Advance(real, input, ui.reduced_motion);
+    demo->Advance(elapsed, input, ui.reduced_motion);
     views::AppState state = AppStateOf(demo->session(), ui, platform);
     // The views then draw it as for a lesson's question: large, and a click only selects.
     state.narration = {.state = raft::course::Narration::State::kAsks, .lesson = "demo"};
@@ -400,10 +400,10 @@ void Gui::Draw(int width, int height) {
 }
 
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
-              const Platform& platform, raft::sim::Micros real) {
+              const Platform& platform, raft::sim::Micros elapsed) {
     session.front().lesson().narrator().SetAutoAdvance(ui.auto_advance);
     // Time is paused while the start page, the what-if comparison or the experiments page is open.
-    session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : real);
+    session.Advance(ui.start_open || ui.what_if_open || ui.experiment_open ? 0 : elapsed);
     FollowSession(session, ui);
     if (!ui.what_if_open || ui.start_open || ui.compare_with) KeepWhatIfRun(session, ui);
     Analyses& analyses = session.analyses();
@@ -414,7 +414,7 @@ void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts
     AddFigureCommands(session.front(), ui, app_state);
     app_state.analyses = analyses.jobs();
     app_state.sandbox_kept = session.sandbox_kept();
-    const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, real);
+    const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, elapsed);
     if (demo) app_state.demo = &*demo;
     const auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
     // Intents are applied after drawing, so that each frame shows a consistent state.

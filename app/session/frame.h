@@ -53,10 +53,10 @@ class Gui {
     bool ok_ = false;
 };
 
-// Advances the session by `real`, the wall-clock time since the last frame, steps its analyses,
+// Advances the session by `elapsed`, the wall-clock time since the last frame, steps its analyses,
 // builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and `Render`.
 void RunFrame(Session& session, views::UiState& ui, const render::UiFonts& fonts,
-              const Platform& platform, raft::sim::Micros real);
+              const Platform& platform, raft::sim::Micros elapsed);
 
 // Returns the caption that the next frame would show. Needs no ImGui context.
 [[nodiscard]] std::string CaptionOf(Session& session, views::UiState& ui);

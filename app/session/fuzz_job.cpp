@@ -20,7 +20,7 @@ void FuzzJob::RunSlice(std::int64_t /*events*/) {
     runs_.done += 1;
     const auto result = raft::verify::RunFuzzer(runs_.done, options_);
     runs_.events += result.events;
-    runs_.lived += result.script.ends_at;
+    runs_.simulated += result.script.ends_at;
     if (result.failure) Keep(runs_.done, result);
 }
 

@@ -239,9 +239,9 @@ void JobQueue::StepTo(StepUnit unit) {
                 document_.SetNotice({NoFurther(unit), raft::sim::Tone::kNotable});
                 return true;
             }
-            const bool there = unit == StepUnit::kBookmark ? BookmarkCount(history_) > marked
-                                                           : PassedStep(document_, before, unit);
-            if (!there) continue;
+            const bool reached = unit == StepUnit::kBookmark ? BookmarkCount(history_) > marked
+                                                             : PassedStep(document_, before, unit);
+            if (!reached) continue;
             document_.SetLastCommand(raft::sim::Print(command));
             return true;
         }
@@ -271,10 +271,10 @@ bool JobQueue::SeekPageSlice(std::size_t page) {
     using State = raft::course::Narration::State;
     const raft::course::Narration now = lesson_.narration();
     if (now.state == State::kEnds || now.state == State::kNothing) return true;
-    const bool there = now.page >= page && now.state != State::kMoves;
-    if (!there) PrependAction([this] { lesson_.Follow({}); });
+    const bool reached = now.page >= page && now.state != State::kMoves;
+    if (!reached) PrependAction([this] { lesson_.Follow({}); });
     if (now.state == State::kTask) PrependCommands(lesson_.narrator().SavedSolution());
-    return there;
+    return reached;
 }
 
 void JobQueue::PrependCommands(const std::vector<std::string>& lines) {

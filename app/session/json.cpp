@@ -383,8 +383,8 @@ struct AddBody {
     void operator()(const raft::sim::SayEvent& event) const {
         json["text"] = event.text.english();
         for (std::size_t i = 1; i < raft::Languages().size(); ++i) {
-            const std::string* const own = event.text.LiteralIn(static_cast<raft::Language>(i));
-            if (own != nullptr) json["text_" + std::string(raft::Languages()[i])] = *own;
+            const std::string* const literal = event.text.LiteralIn(static_cast<raft::Language>(i));
+            if (literal != nullptr) json["text_" + std::string(raft::Languages()[i])] = *literal;
         }
     }
 };
@@ -451,10 +451,10 @@ Json VotesJson(const raft::Node& node) {
 
 Json RequestJson(const Request& request) {
     const bool appended = request.entry.index != 0;
-    const bool asked = raft::Number(request.server) != 0;
+    const bool has_server = raft::Number(request.server) != 0;
     Json json = {{"id", request.id},
                  {"client", raft::PrintClient(request.client)},
-                 {"server", asked ? NameJson(request.server) : Json(nullptr)},
+                 {"server", has_server ? NameJson(request.server) : Json(nullptr)},
                  {"command", request.command()}};
     if (request.read) {
         json["mode"] = raft::NameOf(*request.read);
@@ -504,19 +504,20 @@ Side SideOf(History& history, BranchId branch) {
 }
 
 Json BranchJson(const History& history, BranchId branch, Micros at) {
-    const raft::sim::Branch& own = history.branches()[branch];
-    return {{"branch", own.name}, {"at_us", at}, {"end_us", own.end.at}};
+    const raft::sim::Branch& record = history.branches()[branch];
+    return {{"branch", record.name}, {"at_us", at}, {"end_us", record.end.at}};
 }
 
 }  // namespace
 
 std::string WithLegacyBugId(const std::string& line) {
-    const auto words = raft::SplitWords(line);
+    const auto tokens = raft::SplitWords(line);
     const std::size_t verb = line.starts_with("at ") ? 2 : 0;
-    if (words.size() != verb + 2 || (words[verb] != "break" && words[verb] != "fix")) return line;
-    const auto bug = raft::sim::BugNamed(words.back());
+    if (tokens.size() != verb + 2 || (tokens[verb] != "break" && tokens[verb] != "fix"))
+        return line;
+    const auto bug = raft::sim::BugNamed(tokens.back());
     if (!bug) return line;
-    return line.substr(0, line.find(words[verb])) + (words[verb] == "fix" ? "mend " : "break ") +
+    return line.substr(0, line.find(tokens[verb])) + (tokens[verb] == "fix" ? "mend " : "break ") +
            raft::sim::LegacyBugId(*bug);
 }
 
@@ -680,10 +681,11 @@ Json StateJson(const raft::sim::History& history, const LogIndexRange& part) {
 }
 
 Json WhyJson(History& history, EventId event) {
-    auto told = raft::sim::CondenseChain(raft::sim::CauseChainOf(history, history.branch(), event));
-    if (!told.steps.empty()) told.steps.erase(told.steps.begin());
+    auto chain =
+        raft::sim::CondenseChain(raft::sim::CauseChainOf(history, history.branch(), event));
+    if (!chain.steps.empty()) chain.steps.erase(chain.steps.begin());
     Json links = Json::array();
-    for (const raft::sim::WhyStep& step : told.steps) {
+    for (const raft::sim::WhyStep& step : chain.steps) {
         Json link = DescribedEventJson(history, step.event.id);
         if (step.sent != 0) link["sent_us"] = step.sent_at;
         links.push_back(std::move(link));
@@ -693,7 +695,7 @@ Json WhyJson(History& history, EventId event) {
             {"branch", history.branches()[history.branch()].name},
             {"event", DescribedEventJson(history, event)},
             {"chain", std::move(links)},
-            {"left_out", told.left_out}};
+            {"left_out", chain.left_out}};
 }
 
 Json CompareJson(History& history, BranchId left, BranchId right) {
@@ -710,23 +712,23 @@ Json CompareJson(History& history, BranchId left, BranchId right) {
               diff.logs_differ_from == 0 ? Json(nullptr) : Json(diff.logs_differ_from)}});
     }
     const raft::sim::Divergence parting = raft::sim::DivergenceOf(history, left, right);
-    Json parted = {{"branch", history.branches()[parting.on].name},
-                   {"at_us", parting.position.at},
-                   {"left", ActJson(parting.left)},
-                   {"right", ActJson(parting.right)}};
+    Json divergence = {{"branch", history.branches()[parting.on].name},
+                       {"at_us", parting.position.at},
+                       {"left", ActJson(parting.left)},
+                       {"right", ActJson(parting.right)}};
     return {{"ok", true},
             {"now_us", history.now()},
             {"left", BranchJson(history, left, one.at)},
             {"right", BranchJson(history, right, other.at)},
-            {"parted", std::move(parted)},
+            {"parted", std::move(divergence)},
             {"servers", std::move(servers)}};
 }
 
 Json ModelCheckJson(const raft::verify::ModelCheckJob& check_job) {
     Json bounds = Json::object();
     for (const raft::verify::BoundSpec& row : raft::verify::BoundSpecs()) {
-        const std::uint32_t most = check_job.query().bounds.*row.bound;
-        bounds[row.name] = most == raft::verify::kNoBound ? Json() : Json(most);
+        const std::uint32_t maximum = check_job.query().bounds.*row.bound;
+        bounds[row.name] = maximum == raft::verify::kNoBound ? Json() : Json(maximum);
     }
     Json json = {{"ok", true},
                  {"answer", ModelCheckAnswerName(check_job.answer())},

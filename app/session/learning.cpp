@@ -39,30 +39,32 @@ static void NoteAnswers(const Session& session, views::UiState& ui) {
             continue;
         }
         if (session.script().outdated) continue;
-        std::string beliefs;
+        std::string misconceptions;
         for (const Scenario& lesson : Scenarios()) {
             if (lesson.id != source || answer.right || !answer.choice) continue;
             if (lesson.InCourse() && answer.message == 0)
                 ui.knowledge.RecordMistake(lesson.lesson, answer);
             for (const std::string& row : lesson.covers) {
-                if (row.starts_with('M')) beliefs += (beliefs.empty() ? "" : " ") + row;
+                if (row.starts_with('M'))
+                    misconceptions += (misconceptions.empty() ? "" : " ") + row;
             }
         }
-        const bool known = !ui.answers.empty() && ui.answers.back() == "-" + beliefs;
-        if (!beliefs.empty() && !known) raft::course::RecordAnswer(ui.answers, beliefs, false);
+        const bool known = !ui.answers.empty() && ui.answers.back() == "-" + misconceptions;
+        if (!misconceptions.empty() && !known)
+            raft::course::RecordAnswer(ui.answers, misconceptions, false);
     }
 }
 
 // Chooses an exercise and a level for the student. The seed comes from the clock, so repeats are
 // rare.
-static std::string FittingExercise(const std::string& wished, const views::UiState& ui) {
+static std::string FittingExercise(const std::string& requested_id, const views::UiState& ui) {
     using raft::course::Exercise;
-    const std::string kind = KindIn(wished);
-    if (wished.size() > kPracticePrefix.size() + kind.size())
-        return wished;  // It already names a seed.
+    const std::string kind = KindIn(requested_id);
+    if (requested_id.size() > kPracticePrefix.size() + kind.size())
+        return requested_id;  // It already names a seed.
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const std::string seed = std::to_string(now / std::chrono::milliseconds(1) % 99991);
-    if (raft::course::CardOfPuzzle(wished) != nullptr) return wished + ":" + seed;
+    if (raft::course::CardOfPuzzle(requested_id) != nullptr) return requested_id + ":" + seed;
     if (const auto due = ui.knowledge.Due(ui.today); kind.empty() && !due.empty()) {
         return std::string(raft::course::kRulePuzzlePrefix).append(due.front()->id) + ":" + seed;
     }
@@ -97,15 +99,15 @@ void NoteLearning(const Session& session, views::UiState& ui) {
     }
 }
 
-views::OpenScenario ForStudent(const views::OpenScenario& wish, const views::UiState& ui) {
+views::OpenScenario ForStudent(const views::OpenScenario& request, const views::UiState& ui) {
     using raft::course::kRuleLessonPrefix;
-    if (wish.path.starts_with(kPracticePrefix)) return {FittingExercise(wish.path, ui)};
+    if (request.path.starts_with(kPracticePrefix)) return {FittingExercise(request.path, ui)};
     // A page saved under a lesson's former id is out of date, which following a link reports.
-    if (wish.page > 1 && raft::course::CurrentScenarioId(wish.path) != wish.path)
-        return {"#" + wish.path + "&page=" + std::to_string(wish.page)};
-    if (!wish.path.starts_with(kRuleLessonPrefix)) return wish;
-    const auto* const card = raft::course::FindCard(wish.path.substr(kRuleLessonPrefix.size()));
-    if (card == nullptr) return wish;
+    if (request.page > 1 && raft::course::CurrentScenarioId(request.path) != request.path)
+        return {"#" + request.path + "&page=" + std::to_string(request.page)};
+    if (!request.path.starts_with(kRuleLessonPrefix)) return request;
+    const auto* const card = raft::course::FindCard(request.path.substr(kRuleLessonPrefix.size()));
+    if (card == nullptr) return request;
     // Use a link, because opening the lesson by id would resume at the saved page.
     return {"#" + LessonOf(*card).id +
             "&page=" + std::to_string(SessionAt(*card).narration().page)};

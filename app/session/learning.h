@@ -13,7 +13,7 @@ namespace app::session {
 void NoteLearning(const Session& session, views::UiState& ui);
 // Resolves a "practice:" path to an exercise that suits the student, and a "rule:" path to the
 // lesson page that introduces the rule. Returns other requests unchanged.
-[[nodiscard]] views::OpenScenario ForStudent(const views::OpenScenario& wish,
+[[nodiscard]] views::OpenScenario ForStudent(const views::OpenScenario& request,
                                              const views::UiState& ui);
 // Returns the rule's lesson, advanced to the page that introduces it, or else to its end.
 [[nodiscard]] Session SessionAt(const raft::course::RuleCard& card);

@@ -42,8 +42,8 @@ void LessonPlayer::WithNarrator(const std::function<void()>& action) {
     if (auto scene = narrator_.TakeScene()) PlayScene(std::move(*scene));
 }
 
-void LessonPlayer::Advance(raft::sim::Micros real) {
-    WithNarrator([&] { narrator_.Advance(run(), real); });
+void LessonPlayer::Advance(raft::sim::Micros elapsed) {
+    WithNarrator([&] { narrator_.Advance(run(), elapsed); });
 }
 
 void LessonPlayer::NextPage() {
@@ -51,41 +51,42 @@ void LessonPlayer::NextPage() {
 }
 
 void LessonPlayer::Follow(const views::NarratorRequest& request) {
-    using Wish = views::NarratorRequest::Wish;
+    using Navigation = views::NarratorRequest::Kind;
     if (scene_) {
         LessonPlayer& scene = scene_->lesson();
-        if (request.wish == Wish::kAgain && !scene.scene_) {
+        if (request.kind == Navigation::kRetry && !scene.scene_) {
             KeepScene();
             return scene_->Begin(scene_->script());
         }
         const bool over =
-            scene.narrator_.ended() || !scene.narrator_.on() || request.wish == Wish::kLeave;
+            scene.narrator_.ended() || !scene.narrator_.on() || request.kind == Navigation::kLeave;
         if (!over || scene.scene_) scene.Follow(request);
         // Close the scene after its last page.
-        if (over || (request.wish == Wish::kOn && scene.narrator_.ended())) CloseScene();
+        if (over || (request.kind == Navigation::kNext && scene.narrator_.ended())) CloseScene();
         return;
     }
     WithNarrator([&] {
-        switch (request.wish) {
-            case Wish::kOn:
+        switch (request.kind) {
+            case Navigation::kNext:
                 return narrator_.GoOn(run());
-            case Wish::kBack:
+            case Navigation::kBack:
                 return narrator_.GoBack(run());
-            case Wish::kHint:
+            case Navigation::kHint:
                 return narrator_.ShowHint();
-            case Wish::kShow:
+            case Navigation::kShowSolution:
                 return narrator_.ShowSolution(run());
-            case Wish::kAgain:
+            case Navigation::kRetry:
                 return narrator_.TryAgain(run());
-            case Wish::kFreely:
+            case Navigation::kExperiment:
                 return narrator_.SetSandbox(run(), true);
-            case Wish::kReturn:
+            case Navigation::kReturn:
                 return narrator_.SetSandbox(run(), false);
-            case Wish::kLeave:
+            case Navigation::kLeave:
                 return;
         }
     });
-    if (request.wish == Wish::kFreely || request.wish == Wish::kAgain) document_.Pause();
+    if (request.kind == Navigation::kExperiment || request.kind == Navigation::kRetry)
+        document_.Pause();
 }
 
 void LessonPlayer::Answer(std::size_t choice) {
@@ -98,7 +99,7 @@ void LessonPlayer::StepOneEvent() {
 
 void LessonPlayer::StepForward(bool coarse) {
     // Outside a task, time passes only between pages.
-    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kOn});
+    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Kind::kNext});
     document_.StepForward(coarse, [this] {
         const raft::sim::Position before = document_.history().position();
         StepOneEvent();
@@ -107,7 +108,7 @@ void LessonPlayer::StepForward(bool coarse) {
 }
 
 void LessonPlayer::StepBack(bool coarse) {
-    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Wish::kBack});
+    if (!narrator_.waits_for_act()) return Follow({views::NarratorRequest::Kind::kBack});
     WithNarrator([&] {
         narrator_.BeforeAct(run());
         document_.StepBack(coarse);
@@ -174,9 +175,9 @@ Homework LessonPlayer::homework() const {
     const bool reads = script.lesson.empty() && narrator_.on() && !document_.modified();
     if (reads && document_.undo_stack().undo_text().empty()) work.page = narrator_.Present().page;
     if (work.number == 0 || !narrates_) return work;
-    const raft::course::Narration told = narrator_.Present();
-    work.page = told.page + (narrator_.ended() ? 1 : 0);
-    work.in_sandbox = told.in_sandbox;
+    const raft::course::Narration narration = narrator_.Present();
+    work.page = narration.page + (narrator_.ended() ? 1 : 0);
+    work.in_sandbox = narration.in_sandbox;
     work.answered = narrator_.answered();
     work.here = narrator_.TaskCommandsSoFar(document_.history());
     return work;

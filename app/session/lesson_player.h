@@ -34,8 +34,8 @@ class LessonPlayer {
 
     // ---- Pages ----
 
-    // Advances the animation or the running task by `real` microseconds of wall-clock time.
-    void Advance(raft::sim::Micros real);
+    // Advances the animation or the running task by `elapsed` microseconds of wall-clock time.
+    void Advance(raft::sim::Micros elapsed);
     // See `Narrator::GoOn`. Unlike `Follow`, it ignores the scene.
     void NextPage();
     // Handles a page-navigation request, such as next, back or hint, in the innermost scene.

@@ -174,9 +174,9 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
     const std::string_view escaped = part.substr(std::min(equals + 1, part.size()));
     if (key == "do") {
         for (const std::string_view one : raft::SplitAt(escaped, ';')) {
-            auto act = Unescaped(one);
-            if (!act) return NoTextIn(one);
-            if (!act->empty()) link.actions.push_back(std::move(*act));
+            auto action = Unescaped(one);
+            if (!action) return NoTextIn(one);
+            if (!action->empty()) link.actions.push_back(std::move(*action));
         }
         return std::nullopt;
     }
@@ -268,8 +268,8 @@ std::string FormatLink(const Link& link) {
     if (link.at) say("at", raft::sim::PrintDuration(*link.at));
     if (link.after) say("after", std::to_string(*link.after));
     std::string actions;
-    for (const std::string& act : link.actions)
-        actions += (actions.empty() ? "" : ";") + Escaped(act);
+    for (const std::string& action : link.actions)
+        actions += (actions.empty() ? "" : ";") + Escaped(action);
     if (!actions.empty()) say("do", actions);
     if (!link.experiment.empty()) say("experiment", Escaped(link.experiment));
     if (link.until_page > 0) say("until", std::to_string(link.until_page));
@@ -316,27 +316,27 @@ Result<LoadedScript> ScriptFromLink(std::string_view text) {
     if (link.outdated) LogWarning(kLessonRewritten.english());
     auto script = ScriptOf(link);
     if (!script.ok() || !link.NamesMoment()) return script;
-    auto there = LinkNavigator::At(link, script.value());
-    if (!there.ok()) return Error{there.error()};
-    const raft::sim::History& history = there.value().history();
-    auto way = LoadScriptText("link", ReplayScriptText(history, history.cursor(), "link",
-                                                       there.value().document().runner()));
-    if (way.ok()) way.value().title = script.value().title;
-    return way;
+    auto reopened = LinkNavigator::At(link, script.value());
+    if (!reopened.ok()) return Error{reopened.error()};
+    const raft::sim::History& history = reopened.value().history();
+    auto replay = LoadScriptText("link", ReplayScriptText(history, history.cursor(), "link",
+                                                          reopened.value().document().runner()));
+    if (replay.ok()) replay.value().title = script.value().title;
+    return replay;
 }
 
 Result<std::string> EmbeddedScriptLink(const std::string& source, const std::string& base) {
     if (!base.empty() && (!IsAddress(base) || base.find_first_of("# ") != std::string::npos)) {
         return Error{_("--base must be the URL of the web app, such as https://example.org/raft/")};
     }
-    std::error_code problem;
-    const bool is_file = std::filesystem::exists(source, problem);
+    std::error_code error;
+    const bool is_file = std::filesystem::exists(source, error);
     if (!is_file) {
         if (const auto script = LoadScript(source); !script.ok()) return Error{script.error()};
     }
     // Read a file only once, because it may be a pipe.
-    const auto shipped = is_file ? std::nullopt : FindScenario(source);
-    auto text = shipped ? Result<std::string>(std::string(*shipped)) : ReadScriptFile(source);
+    const auto builtin = is_file ? std::nullopt : FindScenario(source);
+    auto text = builtin ? Result<std::string>(std::string(*builtin)) : ReadScriptFile(source);
     if (!text.ok()) return text;
     if (const auto script = LoadScriptText(source, text.value()); !script.ok())
         return Error{script.error()};
@@ -356,14 +356,14 @@ void ApplyLinkAppearance(const Link& link, views::UiState& ui) {
     if (link.stage) views::PutOnStage(ui, *link.stage);
     if (link.bare) ui.slide = views::Slide{.bare = true};
     if (!link.base.empty()) ui.link_base = link.base;
-    if (link.outdated) ui.told = kLessonRewritten.In(ui.language);
+    if (link.outdated) ui.toast = kLessonRewritten.In(ui.language);
     ui.start_open = false;
     ui.experiment_open = !link.experiment.empty();
     if (ui.experiment_open) ui.experiment = link.experiment;
 }
 
 void OpenLink(Session& session, views::UiState& ui, const std::string& text) {
-    const auto complain = [&](const raft::LocalizedText& why) { ui.told = why.In(ui.language); };
+    const auto complain = [&](const raft::LocalizedText& why) { ui.toast = why.In(ui.language); };
     const auto link = ParseLink(text);
     if (!link.ok()) return complain(link.error());
     auto script = ScriptOf(link.value());
@@ -381,8 +381,8 @@ Result<Session> LinkNavigator::At(const Link& link, LoadedScript script) {
     return session;
 }
 
-Result<Done> LinkNavigator::Open(Session& self, const Link& link, LoadedScript script) {
-    Session& next = self.CreateNext();
+Result<Done> LinkNavigator::Open(Session& session, const Link& link, LoadedScript script) {
+    Session& next = session.CreateNext();
     next.Begin(std::move(script));
     if (Document& document = next.document(); document.script().saved) {
         next.jobs().Append([&document] { return document.ReplaySlice(); });
@@ -392,37 +392,37 @@ Result<Done> LinkNavigator::Open(Session& self, const Link& link, LoadedScript s
     next.jobs().SetStatus({.what = _("Opening the link")});
     next.RunInitialSlices();
     if (const auto failure = next.jobs().failure()) {
-        self.next_.reset();
+        session.next_.reset();
         return Error{*failure};
     }
     // Scripts opened later are narrated as usual.
-    self.lesson().SetNarrates(true);
-    if (next.jobs().done()) self.AdoptLoadedSession();
+    session.lesson().SetNarrates(true);
+    if (next.jobs().done()) session.AdoptLoadedSession();
     return Done{};
 }
 
-void LinkNavigator::Follow(Session& self, const Link& link) {
+void LinkNavigator::Follow(Session& session, const Link& link) {
     // Give up on links that would take unreasonably long.
     constexpr raft::sim::EventId kEventsMax = 10'000'000;
-    JobQueue& jobs = self.jobs();
+    JobQueue& jobs = session.jobs();
     jobs.LimitEvents(kEventsMax);
     if (link.page > 0 || !link.NamesMoment()) {
-        self.Narrate();
+        session.Narrate();
         jobs.SeekPage(std::max<std::size_t>(link.page, 1));
     }
     if (link.in_sandbox) {
         jobs.AppendAction(
-            [&self] { self.lesson().Follow({views::NarratorRequest::Wish::kFreely}); });
+            [&session] { session.lesson().Follow({views::NarratorRequest::Kind::kExperiment}); });
     }
     if (link.after && link.page == 0)
-        jobs.Append([&self] { return self.document().FinishScriptSlice(); });
+        jobs.Append([&session] { return session.document().FinishScriptSlice(); });
     if (link.after) {
-        jobs.AppendAction([&self, after = *link.after] { SeekAfterAction(self, after); });
+        jobs.AppendAction([&session, after = *link.after] { SeekAfterAction(session, after); });
     } else if (link.at) {
         // Unless the link stops at a page, the script keeps running meanwhile.
-        jobs.Append([&self, &jobs, at = *link.at, with_script = link.page == 0] {
-            if (at < self.history().now()) {
-                self.history().GoUntil(at);
+        jobs.Append([&session, &jobs, at = *link.at, with_script = link.page == 0] {
+            if (at < session.history().now()) {
+                session.history().GoUntil(at);
                 return true;
             }
             if (with_script) return jobs.SkipSlice(at);
@@ -431,44 +431,47 @@ void LinkNavigator::Follow(Session& self, const Link& link) {
         });
     }
     const auto lines =
-        std::make_shared<const std::vector<raft::sim::Script::Line>>(self.script().script.lines);
+        std::make_shared<const std::vector<raft::sim::Script::Line>>(session.script().script.lines);
     const auto repeated = std::make_shared<std::size_t>(0);
-    for (const std::string& act : link.actions) {
-        jobs.AppendAction(
-            [&self, act, lines, repeated] { ReplayLinkAction(self, act, *lines, *repeated); });
+    for (const std::string& action : link.actions) {
+        jobs.AppendAction([&session, action, lines, repeated] {
+            ReplayLinkAction(session, action, *lines, *repeated);
+        });
     }
-    jobs.AppendAction([&self, behind = link.after.has_value()] { PauseAtTarget(self, behind); });
+    jobs.AppendAction(
+        [&session, behind = link.after.has_value()] { PauseAtTarget(session, behind); });
 }
 
-void LinkNavigator::SeekAfterAction(Session& self, std::size_t count) {
-    const auto actions = ActionsTo(self.history(), self.history().cursor());
+void LinkNavigator::SeekAfterAction(Session& session, std::size_t count) {
+    const auto actions = ActionsTo(session.history(), session.history().cursor());
     if (count > actions.size()) {
-        return self.jobs().Fail(raft::FormatText(
+        return session.jobs().Fail(raft::FormatText(
             _("the link starts after command {n} of its scenario, which has only {all}"),
             {{"n", count}, {"all", actions.size()}}));
     }
     const Position position = count == 0 ? Position{} : actions[count - 1]->after;
-    self.history().Go({self.history().branch(), position});
+    session.history().Go({session.history().branch(), position});
     // Branch, so that the scenario's later actions are not replayed.
-    if (!self.history().at_end()) self.history().Do(raft::sim::MakeBranch{"link"});
+    if (!session.history().at_end()) session.history().Do(raft::sim::MakeBranch{"link"});
 }
 
-void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
+void LinkNavigator::ReplayLinkAction(Session& session, const std::string& action,
                                      const std::vector<raft::sim::Script::Line>& lines,
                                      std::size_t& repeated) {
     // A few characters name a whole range of lines, and a link can name it many times.
     constexpr std::size_t kRepeatedBytesMax = 4 * kPackedTextMax;
-    JobQueue& jobs = self.jobs();
-    const JobQueue::OnError fail = [&jobs, act](const raft::LocalizedText& why) {
+    JobQueue& jobs = session.jobs();
+    const JobQueue::OnError fail = [&jobs, action](const raft::LocalizedText& why) {
         jobs.Fail(raft::FormatText(_("the command \"{act}\" in the link failed: {why}"),
-                                   {{"act", act}, {"why", why}}));
+                                   {{"act", action}, {"why", why}}));
     };
-    if (const auto length = ParseDuration(act))
-        return jobs.PassTime(self.history().now() + *length, fail);
+    if (const auto length = ParseDuration(action))
+        return jobs.PassTime(session.history().now() + *length, fail);
     std::vector<raft::sim::Command> commands;
-    const std::size_t dash = std::min(act.find('-'), act.size());
-    const auto first = CountIn(std::string_view(act).substr(0, dash));
-    const auto last = dash == act.size() ? first : CountIn(std::string_view(act).substr(dash + 1));
+    const std::size_t dash = std::min(action.find('-'), action.size());
+    const auto first = CountIn(std::string_view(action).substr(0, dash));
+    const auto last =
+        dash == action.size() ? first : CountIn(std::string_view(action).substr(dash + 1));
     if (first && last) {
         for (const auto& line : lines) {
             const auto number = static_cast<std::size_t>(line.line);
@@ -480,8 +483,8 @@ void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
         if (commands.empty()) return fail(_("the scenario has no such line"));
     } else {
         const raft::sim::ParseContext names{
-            static_cast<std::uint32_t>(self.cluster().servers().size())};
-        auto parsed = raft::sim::ParseLine(act, names);
+            static_cast<std::uint32_t>(session.cluster().servers().size())};
+        auto parsed = raft::sim::ParseLine(action, names);
         if (!parsed) return;
         const auto* const wrong = std::get_if<raft::sim::SyntaxError>(&*parsed);
         if (wrong != nullptr) return fail(wrong->error);
@@ -496,17 +499,17 @@ void LinkNavigator::ReplayLinkAction(Session& self, const std::string& act,
     }
 }
 
-void LinkNavigator::PauseAtTarget(Session& self, bool behind_acts) {
-    if (behind_acts && self.lesson().narrator().on()) {
-        self.lesson().narrator().AnchorToCurrentState(self.lesson().run());
+void LinkNavigator::PauseAtTarget(Session& session, bool behind_acts) {
+    if (behind_acts && session.lesson().narrator().on()) {
+        session.lesson().narrator().AnchorToCurrentState(session.lesson().run());
     } else if (behind_acts) {
-        self.document().runner().Abandon(self.history().branch());
+        session.document().runner().Abandon(session.history().branch());
     }
-    self.lesson().narrator().SetRunning(false);
-    self.document().Pause();
-    self.document().undo_stack().Clear();
-    self.document().Sync();
-    self.linked_ = self.revision();
+    session.lesson().narrator().SetRunning(false);
+    session.document().Pause();
+    session.document().undo_stack().Clear();
+    session.document().Sync();
+    session.linked_ = session.revision();
 }
 
 // ---- Building a link ----
@@ -515,14 +518,14 @@ namespace {
 
 // Shortens script lines to "do=" items: "run 5ms" becomes "5ms", and long lines that occur in the
 // scenario become line numbers.
-std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
+std::vector<std::string> ActsFrom(const std::vector<std::string>& replay,
                                   const raft::sim::Script& script) {
     constexpr std::size_t kShort = 16;
     constexpr std::string_view kRun = "run ";
     std::vector<std::string> actions;
     std::size_t first = 0;  // The scenario lines of the last item; 0: it is no range.
     std::size_t last = 0;
-    for (const std::string& line : way) {
+    for (const std::string& line : replay) {
         std::size_t number = 0;
         for (const auto& one : script.lines) {
             const auto here = static_cast<std::size_t>(one.line);
@@ -546,96 +549,96 @@ std::vector<std::string> ActsFrom(const std::vector<std::string>& way,
 
 }  // namespace
 
-Result<Link> LinkNavigator::LinkToCurrentState(Session& self) {
+Result<Link> LinkNavigator::LinkToCurrentState(Session& session) {
     using State = raft::course::Narration::State;
     // Between two pages, link to the next one.
-    if (self.lesson().narrator().Present().state == State::kMoves) self.lesson().NextPage();
+    if (session.lesson().narrator().Present().state == State::kMoves) session.lesson().NextPage();
     // Each candidate link is verified by replaying it, which costs as much as the run so far.
     constexpr raft::sim::EventId kEventsMax = 300'000;
     const raft::MsgId too_much =
         _("this run has too many events for a link; save it as a script instead");
-    if (self.cluster().last_event() > kEventsMax) return Error{too_much};
+    if (session.cluster().last_event() > kEventsMax) return Error{too_much};
     Link link;
     const std::string& source =
-        self.script().saved ? self.script().saved->scenario : self.script().source;
+        session.script().saved ? session.script().saved->scenario : session.script().source;
     LoadedScript script = FreePlay();
-    if (auto shipped = LoadBuiltin(source); shipped.ok()) {
+    if (auto builtin = LoadBuiltin(source); builtin.ok()) {
         link.scenario = source;
-        script = std::move(shipped.value());
+        script = std::move(builtin.value());
     } else if (const auto carried = ParseLink(source);
                source.starts_with("#story=") && carried.ok()) {
         link.story = carried.value().story;
-        if (auto told = ScriptOf(link); told.ok()) script = std::move(told.value());
-    } else if (!self.script().saved && IsAddress(source)) {
+        if (auto loaded = ScriptOf(link); loaded.ok()) script = std::move(loaded.value());
+    } else if (!session.script().saved && IsAddress(source)) {
         link.src = source;
-        script = self.script();
+        script = session.script();
     }
-    if (const auto found = LinkFrom(self, std::move(link), script)) return *found;
-    link = {.actions = ActsFrom(ScriptTo(self.history(), self.history().cursor()), {})};
-    if (ReachesSameState(self, At(link, FreePlay()))) return link;
+    if (const auto found = LinkFrom(session, std::move(link), script)) return *found;
+    link = {.actions = ActsFrom(ScriptTo(session.history(), session.history().cursor()), {})};
+    if (ReachesSameState(session, At(link, FreePlay()))) return link;
     return Error{too_much};
 }
 
-bool LinkNavigator::ReachesSameState(const Session& self, const Result<Session>& there) {
-    return there.ok() && StateJson(there.value().cluster()) == StateJson(self.cluster());
+bool LinkNavigator::ReachesSameState(const Session& session, const Result<Session>& reopened) {
+    return reopened.ok() && StateJson(reopened.value().cluster()) == StateJson(session.cluster());
 }
 
-std::size_t LinkNavigator::PageIn(const Session& self, const LoadedScript& script) {
-    const raft::course::Narration told = self.lesson().narrator().Present();
-    if (told.state == raft::course::Narration::State::kEnds) return kLinkLastPage;
+std::size_t LinkNavigator::PageIn(const Session& session, const LoadedScript& script) {
+    const raft::course::Narration narration = session.lesson().narrator().Present();
+    if (narration.state == raft::course::Narration::State::kEnds) return kLinkLastPage;
     const auto waits_at = [&](std::size_t page) {
-        const auto there = At({.page = page, .in_sandbox = told.in_sandbox}, script);
-        return there.ok() &&
-               there.value().lesson().narrator().line() == self.lesson().narrator().line();
+        const auto reopened = At({.page = page, .in_sandbox = narration.in_sandbox}, script);
+        return reopened.ok() &&
+               reopened.value().lesson().narrator().line() == session.lesson().narrator().line();
     };
-    if (told.page == 0 || waits_at(told.page)) return told.page;
+    if (narration.page == 0 || waits_at(narration.page)) return narration.page;
     // A user who went back and acted differently may have seen a page twice or skipped one.
-    std::size_t page = told.pages;
+    std::size_t page = narration.pages;
     while (page > 0 && !waits_at(page)) page -= 1;
     return page;
 }
 
-std::optional<Link> LinkNavigator::LinkFrom(const Session& self, Link link,
+std::optional<Link> LinkNavigator::LinkFrom(const Session& session, Link link,
                                             const LoadedScript& script) {
-    const raft::course::Narration told = self.lesson().narrator().Present();
-    link.page = PageIn(self, script);
-    link.in_sandbox = link.page > 0 && told.in_sandbox;
-    if (link.page > 0 && ReachesSameState(self, At(link, script))) return link;
+    const raft::course::Narration narration = session.lesson().narrator().Present();
+    link.page = PageIn(session, script);
+    link.in_sandbox = link.page > 0 && narration.in_sandbox;
+    if (link.page > 0 && ReachesSameState(session, At(link, script))) return link;
     Link at = link;
-    at.at = self.history().now();
-    if (ReachesSameState(self, At(at, script))) return at;
+    at.at = session.history().now();
+    if (ReachesSameState(session, At(at, script))) return at;
     if (script.script.lines.empty()) return std::nullopt;
     // Find the common prefix of the scenario's own actions and the user's.
     Session own(script);
     if (link.page > 0) own.GoToPage(link.page);
     if (link.page == 0) own.document().FinishScript();
     const auto theirs = ActionsTo(own.history(), own.history().cursor());
-    const auto mine = ActionsTo(self.history(), self.history().cursor());
+    const auto mine = ActionsTo(session.history(), session.history().cursor());
     std::size_t same = 0;
     while (same < std::min(theirs.size(), mine.size()) &&
            theirs[same]->position == mine[same]->position &&
            theirs[same]->command == mine[same]->command) {
         same += 1;
     }
-    const Position next = same < mine.size() ? mine[same]->position : self.history().position();
+    const Position next = same < mine.size() ? mine[same]->position : session.history().position();
     Position from = own.history().position();
     if (link.page == 0 || same < theirs.size() || next < from) {
         link.after = same;
         from = same == 0 ? Position{} : mine[same - 1]->after;
     }
     link.actions =
-        ActsFrom(ScriptTo(self.history(), self.history().cursor(), {}, from), script.script);
-    if (ReachesSameState(self, At(link, script))) return link;
+        ActsFrom(ScriptTo(session.history(), session.history().cursor(), {}, from), script.script);
+    if (ReachesSameState(session, At(link, script))) return link;
     return std::nullopt;
 }
 
 void CopyLink(Session& session, views::UiState& ui) {
     const auto found = ui.experiment_open ? Result<Link>(Link{.experiment = ui.experiment})
                                           : LinkNavigator::LinkToCurrentState(session);
-    const auto tell = [&](const raft::LocalizedText& sentence) {
-        ui.told = sentence.In(ui.language);
+    const auto report = [&](const raft::LocalizedText& message) {
+        ui.toast = message.In(ui.language);
     };
-    if (!found.ok()) return tell(found.error());
+    if (!found.ok()) return report(found.error());
     Link link = found.value();
     link.base = ui.link_base.empty() ? SiteUrl() : ui.link_base;
     link.language = ui.language;
@@ -643,9 +646,9 @@ void CopyLink(Session& session, views::UiState& ui) {
     if (session.script().lesson.empty() && !ui.experiment_open) link.stage = ui.stage_view;
     std::string text = FormatLink(link);
     if (text.size() > kLinkLengthMax) {
-        return tell(raft::FormatText(_("the link would have {n} characters, but the limit is "
-                                       "{most}; save the run as a script instead"),
-                                     {{"n", text.size()}, {"most", kLinkLengthMax}}));
+        return report(raft::FormatText(_("the link would have {n} characters, but the limit is "
+                                         "{most}; save the run as a script instead"),
+                                       {{"n", text.size()}, {"most", kLinkLengthMax}}));
     }
     const bool command = link.base.empty();
     if (command) text = "raftarium '" + text + "'";
@@ -653,11 +656,11 @@ void CopyLink(Session& session, views::UiState& ui) {
                                                raft::sim::Translator(ui.language, ui.class_names));
     if (!result.empty()) text = result + " " + text;
     ImGui::SetClipboardText(text.c_str());
-    if (ui.experiment_open) return tell(_("Copied a link to this experiment."));
+    if (ui.experiment_open) return report(_("Copied a link to this experiment."));
     const std::string time = raft::sim::TimeText(session.cluster().now());
-    tell(raft::FormatText(command ? _("Copied a command that opens this run, paused at {time}.")
-                                  : _("Copied a link that opens this run, paused at {time}."),
-                          {{"time", time}}));
+    report(raft::FormatText(command ? _("Copied a command that opens this run, paused at {time}.")
+                                    : _("Copied a link that opens this run, paused at {time}."),
+                            {{"time", time}}));
 }
 
 }  // namespace app::session

@@ -84,33 +84,35 @@ class LinkNavigator {
     // Returns a paused session of `script` at the link's target, or an error if that is
     // unreachable.
     static Result<Session> At(const Link& link, LoadedScript script);
-    // Like `At`, but works incrementally, and the new session then replaces `self`. Returns an
+    // Like `At`, but works incrementally, and the new session then replaces `session`. Returns an
     // error if the link fails at once; a later failure becomes the session's notice.
-    static Result<Done> Open(Session& self, const Link& link, LoadedScript script);
+    static Result<Done> Open(Session& session, const Link& link, LoadedScript script);
     // Returns a link, without display settings, that reproduces the current cluster state exactly.
     // Returns an error if there is none.
-    static Result<Link> LinkToCurrentState(Session& self);
+    static Result<Link> LinkToCurrentState(Session& session);
 
   private:
-    // Queues the tasks that carry out the link. REQUIRES: `self` is not moved until they are done.
-    static void Follow(Session& self, const Link& link);
+    // Queues the tasks that carry out the link. REQUIRES: `session` is not moved until they are
+    // done.
+    static void Follow(Session& session, const Link& link);
     // Seeks to just after action `count` and branches, unless at the end. Fails if there is none.
-    static void SeekAfterAction(Session& self, std::size_t count);
+    static void SeekAfterAction(Session& session, std::size_t count);
     // Queues one item of "do=": a duration, a command, or a range of the scenario's `lines`.
     // `repeated` sums the bytes of the lines in all ranges.
-    static void ReplayLinkAction(Session& self, const std::string& act,
+    static void ReplayLinkAction(Session& session, const std::string& action,
                                  const std::vector<raft::sim::Script::Line>& lines,
                                  std::size_t& repeated);
     // Pauses and clears the undo stack. `behind_acts` ("after=") also re-anchors the narrator or,
     // without narration, abandons the rest of the script.
-    static void PauseAtTarget(Session& self, bool behind_acts);
-    // Whether `there` loaded and its cluster has the same `StateJson` as that of `self`.
-    static bool ReachesSameState(const Session& self, const Result<Session>& there);
+    static void PauseAtTarget(Session& session, bool behind_acts);
+    // Whether `reopened` loaded and its cluster has the same `StateJson` as that of `session`.
+    static bool ReachesSameState(const Session& session, const Result<Session>& reopened);
     // The number that the current page has for a reader who takes no actions; 0: no page is shown.
-    static std::size_t PageIn(const Session& self, const LoadedScript& script);
-    // Completes `link` so that it reaches the state of `self` through `script`; nullopt if it
+    static std::size_t PageIn(const Session& session, const LoadedScript& script);
+    // Completes `link` so that it reaches the state of `session` through `script`; nullopt if it
     // cannot.
-    static std::optional<Link> LinkFrom(const Session& self, Link link, const LoadedScript& script);
+    static std::optional<Link> LinkFrom(const Session& session, Link link,
+                                        const LoadedScript& script);
 };
 
 // Loads the script that `link` names, for `LinkNavigator::At`. Returns an error for `src` links: a
@@ -125,10 +127,10 @@ class LinkNavigator {
 // Applies the link's language, theme, main view, layout, base URL and experiment to `ui`.
 void ApplyLinkAppearance(const Link& link, views::UiState& ui);
 
-// Replaces `session` with the link's target. On failure, puts the error in `UiState::told`.
+// Replaces `session` with the link's target. On failure, puts the error in `UiState::toast`.
 void OpenLink(Session& session, views::UiState& ui, const std::string& text);
 // Copies a link to the current state and display settings to the clipboard, and puts a confirmation
-// or an error in `UiState::told`.
+// or an error in `UiState::toast`.
 void CopyLink(Session& session, views::UiState& ui);
 
 }  // namespace app::session

@@ -20,7 +20,7 @@ namespace {
 // One frame sees the key and opens the field, one requests the focus, and one grants it.
 constexpr int kFramesPerPress = 3;
 // Limits key repeats per frame, so that a slow repeated action does not delay drawing.
-constexpr int kRepeatsMost = 4;
+constexpr int kRepeatsMax = 4;
 
 }  // namespace
 
@@ -40,7 +40,7 @@ void InputSequencer::BeforeRelease() {
 void InputSequencer::Repeated() {
     repeats_ += 1;
     // ImGui repeats a key at most once per frame. The visible frame handles the first repeat.
-    if (repeats_ > 1 && repeats_ <= kRepeatsMost) frame_(ImGui::GetIO().KeyRepeatRate);
+    if (repeats_ > 1 && repeats_ <= kRepeatsMax) frame_(ImGui::GetIO().KeyRepeatRate);
 }
 
 void InputSequencer::Moved() {
@@ -69,8 +69,8 @@ render::Rect ZoomedRegion(render::Vec2 size, render::Vec2 pointer, float zoom) {
     return {corner, corner + size * (1 / factor)};
 }
 
-void Zoom::Follow(float wished, float seconds, bool at_once) {
-    const float goal = std::clamp(wished, 1.0F, kZoomMax);
+void Zoom::Follow(float target, float seconds, bool at_once) {
+    const float goal = std::clamp(target, 1.0F, kZoomMax);
     const float share = at_once ? 1 : 1 - std::exp(-kPerSecond * seconds);
     now_ += (goal - now_) * share;
     moving_ = std::abs(goal - now_) > kEnough;
@@ -170,14 +170,14 @@ bool MainLoop::due() const {
 }
 
 void MainLoop::Save() {
-    const Micros real = unsaved_.Lap();
-    const bool aside = MoveDamagedSessionAside(session_, file_);
-    file_.Follow(session_, real);
-    settings_.Follow(ui_, real);
+    const Micros elapsed = unsaved_.Lap();
+    const bool moved_aside = MoveDamagedSessionAside(session_, file_);
+    file_.Follow(session_, elapsed);
+    settings_.Follow(ui_, elapsed);
     const raft::LocalizedText why_not =
         file_.why_not().empty() ? settings_.why_not() : file_.why_not();
     // Redraw to show the message.
-    if (aside || why_not != session_.unsaved()) Wake();
+    if (moved_aside || why_not != session_.unsaved()) Wake();
     session_.SetSaveError(why_not);
 }
 
@@ -187,7 +187,7 @@ void MainLoop::Flush() {
 }
 
 // Runs a frame without drawing it. `seconds` is ImGui's delta time; 0: use the real clock.
-void MainLoop::Frame(Micros real, float seconds) {
+void MainLoop::Frame(Micros elapsed, float seconds) {
     // Keys typed after the quit key are meant for another program.
     if (session_.quit()) return;
     if (!dropped_.empty()) {
@@ -206,17 +206,17 @@ void MainLoop::Frame(Micros real, float seconds) {
     }
     gui_.NewFrame();
     ui_.today = Today();
-    RunFrame(session_, ui_, gui_.fonts(), platform_, real);
+    RunFrame(session_, ui_, gui_.fonts(), platform_, elapsed);
     ImGui::Render();
 }
 
 void MainLoop::Draw() {
     // Cap the step, so that a suspended or slow computer does not skip simulated time.
     constexpr Micros kMostAtOnce = raft::sim::kSecond / 2;
-    const Micros real = std::min(stopwatch_.Lap(), kMostAtOnce);
+    const Micros elapsed = std::min(stopwatch_.Lap(), kMostAtOnce);
     settling_ = std::max(settling_ - 1, 0);
-    zoom_.Follow(ui_.zoom, static_cast<float>(real) / 1e6F, ui_.reduced_motion);
-    Frame(real, 0);
+    zoom_.Follow(ui_.zoom, static_cast<float>(elapsed) / 1e6F, ui_.reduced_motion);
+    Frame(elapsed, 0);
     order_.Drawn();
     if (zoom_.now() > 1) {
         // If the pointer has left the window, use its last position.

@@ -55,7 +55,7 @@ class InputSequencer {
 class Zoom {
   public:
     // Advances the animation by `seconds`, or finishes it if `at_once`. REQUIRES: seconds >= 0.
-    void Follow(float wished, float seconds, bool at_once);
+    void Follow(float target, float seconds, bool at_once);
     [[nodiscard]] float now() const { return now_; }
     // Whether the animation is still running.
     [[nodiscard]] bool moving() const { return moving_; }
@@ -130,7 +130,7 @@ class MainLoop {
 
   private:
     // Opens dropped files and builds one frame without drawing it. Does nothing after a quit.
-    void Frame(raft::sim::Micros real, float seconds);
+    void Frame(raft::sim::Micros elapsed, float seconds);
 
     BeginFrame begin_frame_;
     Gui& gui_;

@@ -65,8 +65,8 @@ std::string FieldLines(const char* field, const raft::LocalizedText& value) {
 // Returns a source that reopens the session's original script from any working directory.
 std::string ScenarioOf(const LoadedScript& script) {
     if (script.saved) return script.saved->scenario;
-    std::error_code problem;
-    if (!std::filesystem::exists(script.source, problem)) return script.source;
+    std::error_code error;
+    if (!std::filesystem::exists(script.source, error)) return script.source;
     // A lesson is saved in full, and a submission should not reveal the student's paths.
     if (!script.lesson.empty()) return std::filesystem::path(script.source).filename().string();
     return ResolvePath(script.source);
@@ -91,7 +91,7 @@ struct SessionParser {
         } else if (StripPrefix(line, kScenario, rest)) {
             saved.scenario = raft::course::CurrentScenarioId(rest);
         } else if (StripPrefix(line, kBranch, rest)) {
-            saved.rests.push_back({.branch = std::string(rest)});
+            saved.pending.push_back({.branch = std::string(rest)});
         } else if (StripPrefix(line, kThen, rest)) {
             TakeThen(rest, number);
         } else if (StripPrefix(line, kPage, rest)) {
@@ -108,7 +108,7 @@ struct SessionParser {
             return raft::FormatText(_("line {line}, after \"# then:\", {what}"),
                                     {{"line", number}, {"what", what}});
         };
-        if (saved.rests.empty()) {
+        if (saved.pending.empty()) {
             error = with_line(_("this line does not belong to a branch"));
             return;
         }
@@ -118,7 +118,7 @@ struct SessionParser {
             if (error.empty()) error = with_line(syntax_error->error);
             return;
         }
-        saved.rests.back().script.lines.push_back(
+        saved.pending.back().script.lines.push_back(
             {.line = 0, .text = std::string(text), .command = std::get<0>(*parsed)});
     }
 };
@@ -146,13 +146,13 @@ std::optional<SavedSession> ParsePartialSession(std::string_view text) {
     auto parser = ParseSessionComments(text);
     if (!parser) return std::nullopt;
     // Pending script lines are usable only if they are complete.
-    if (!parser->ended || !parser->error.empty()) parser->saved.rests.clear();
+    if (!parser->ended || !parser->error.empty()) parser->saved.pending.clear();
     return std::move(parser->saved);
 }
 
 std::string WriteSession(const LoadedScript& script, bool acted,
                          const std::vector<std::string>& lines,
-                         const std::vector<PendingLines>& rests, const Homework& homework,
+                         const std::vector<PendingLines>& pending, const Homework& homework,
                          const raft::LocalizedText& error) {
     std::size_t size = 1000;
     for (const std::string& line : lines) size += line.size() + 1;
@@ -167,10 +167,11 @@ std::string WriteSession(const LoadedScript& script, bool acted,
     if (acted) text.append(kActed).append("\n");
     if (!error.empty()) text.append(FieldLines("error", error));
     for (const std::string& line : lines) text.append(line).append("\n");
-    for (const PendingLines& rest : rests) {
-        if (rest.lines.empty()) continue;
-        text.append(kBranch).append(OneLine(rest.branch)).append("\n");
-        for (const std::string& line : rest.lines) text.append(kThen).append(line).append("\n");
+    for (const PendingLines& pending_branch : pending) {
+        if (pending_branch.lines.empty()) continue;
+        text.append(kBranch).append(OneLine(pending_branch.branch)).append("\n");
+        for (const std::string& line : pending_branch.lines)
+            text.append(kThen).append(line).append("\n");
     }
     if (homework.number != 0) {
         raft::course::AppendHomework(text, homework);

@@ -42,14 +42,14 @@ struct SavedSession {
     std::string scenario{};       // The scenario or file that it started from; empty: unknown.
     bool acted = false;           // The user did something that was not in the scenario.
     raft::LocalizedText error{};  // Why the script stopped early; empty if it did not.
-    std::vector<PendingScript> rests{};
+    std::vector<PendingScript> pending{};
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
 };
 
 // Parses the metadata of a saved session. Returns nullopt if `text` is not a saved session, and an
 // error if it is a damaged one.
 [[nodiscard]] Result<std::optional<SavedSession>> ParseSavedSession(std::string_view text);
-// Parses the metadata of a saved session, even a truncated one (`rests` is then empty). Returns
+// Parses the metadata of a saved session, even a truncated one (`pending` is then empty). Returns
 // nullopt if `text` is not a saved session.
 [[nodiscard]] std::optional<SavedSession> ParsePartialSession(std::string_view text);
 
@@ -61,7 +61,7 @@ struct PendingLines {
 // Returns the text of a saved session. `lines` are the commands that rebuild all its branches.
 [[nodiscard]] std::string WriteSession(const LoadedScript& script, bool acted,
                                        const std::vector<std::string>& lines,
-                                       const std::vector<PendingLines>& rests,
+                                       const std::vector<PendingLines>& pending,
                                        const Homework& homework = {},
                                        const raft::LocalizedText& error = {});
 

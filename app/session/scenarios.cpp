@@ -123,13 +123,13 @@ void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
     // `cluster` resets the seed, so the `seed` line must follow each one.
     const raft::sim::Script::Line line{
         .line = 0, .text = raft::sim::Print(command), .command = command};
-    bool made = false;
+    bool inserted = false;
     for (std::size_t i = 0; i < script.lines.size(); ++i) {
         if (!script.lines[i].command.Is<raft::sim::MakeCluster>()) continue;
         script.lines.insert(script.lines.begin() + static_cast<std::ptrdiff_t>(i + 1), line);
-        made = true;
+        inserted = true;
     }
-    if (!made) script.lines.insert(script.lines.begin(), line);
+    if (!inserted) script.lines.insert(script.lines.begin(), line);
 }
 
 // ---- Opening ----
@@ -198,21 +198,23 @@ OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
     auto whole = LoadScriptText(source, text);
     if (whole.ok()) return std::move(whole.value());
     const auto parsed = raft::sim::ParseScript(text);
-    const auto* wrong = std::get_if<raft::sim::SyntaxError>(&parsed);
-    std::string_view good = wrong != nullptr ? FirstLines(text, wrong->line - 1) : text;
+    const auto* syntax_error = std::get_if<raft::sim::SyntaxError>(&parsed);
+    std::string_view good =
+        syntax_error != nullptr ? FirstLines(text, syntax_error->line - 1) : text;
     good = WholeLines(good);
     auto again = raft::sim::ParseScript(good);
     auto* script = std::get_if<raft::sim::Script>(&again);
     if (script == nullptr || script->lines.empty()) return Error{whole.error()};
     const Scenario head = ReadScenario(std::filesystem::path(source).stem().string(), good);
     const std::size_t lines = script->lines.size();
-    return DamagedScript{.sentence = whole.error(),
-                         .good = {.source = source,
-                                  .title = head.title,
-                                  .class_names = head.class_names,
-                                  .script = std::move(*script),
-                                  .saved = ParsePartialSession(text)},
-                         .how_much = HowMuch(lines, wrong == nullptr || IsCutOff(text, *wrong))};
+    return DamagedScript{
+        .sentence = whole.error(),
+        .good = {.source = source,
+                 .title = head.title,
+                 .class_names = head.class_names,
+                 .script = std::move(*script),
+                 .saved = ParsePartialSession(text)},
+        .how_much = HowMuch(lines, syntax_error == nullptr || IsCutOff(text, *syntax_error))};
 }
 
 namespace {
@@ -268,8 +270,8 @@ std::span<const raft::course::SystemsGuideSection> FieldGuide() {
     static const auto guide = [] {
         std::vector<raft::course::SystemsGuideSection> read;
         for (const std::string_view code : raft::Languages()) {
-            const std::string ending = code == "en" ? "" : "." + std::string(code);
-            const auto text = FindAsset("docs/real-systems" + ending + ".md");
+            const std::string extension = code == "en" ? "" : "." + std::string(code);
+            const auto text = FindAsset("docs/real-systems" + extension + ".md");
             raft::course::ReadSystemsGuide(text.value_or(""), *raft::LanguageOf(code), read);
         }
         return read;
@@ -301,8 +303,8 @@ Result<LoadedScript> LoadBuiltin(const std::string& id) {
 }
 
 OpenedScript OpenScript(const std::string& source) {
-    std::error_code problem;
-    if (std::filesystem::exists(source, problem)) {
+    std::error_code error;
+    if (std::filesystem::exists(source, error)) {
         const auto text = ReadScriptFile(source);
         if (!text.ok()) return Error{text.error()};
         return OpenScriptText(source, text.value());
@@ -312,9 +314,9 @@ OpenedScript OpenScript(const std::string& source) {
         if (!linked.ok()) return Error{linked.error()};
         return std::move(linked.value());
     }
-    auto shipped = LoadBuiltin(source);
-    if (shipped.ok()) return std::move(shipped.value());
-    if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{shipped.error()};
+    auto builtin = LoadBuiltin(source);
+    if (builtin.ok()) return std::move(builtin.value());
+    if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{builtin.error()};
     return Error{raft::FormatText(_("there is no file or scenario \"{source}\"{hint}; run "
                                     "\"raftarium list\" to see all scenarios"),
                                   {{"source", source}, {"hint", NearestTo(source)}})};
@@ -333,7 +335,7 @@ DamagedScript TruncateBeforeLine(LoadedScript script, int line,
     const auto first =
         std::find_if(lines.begin(), lines.end(), [&](const auto& one) { return one.line >= line; });
     lines.erase(first, lines.end());
-    if (script.saved) script.saved->rests.clear();
+    if (script.saved) script.saved->pending.clear();
     const raft::LocalizedText how_much = HowMuch(lines.size(), false);
     return {.sentence = sentence, .good = std::move(script), .how_much = how_much};
 }

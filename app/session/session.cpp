@@ -65,14 +65,14 @@ void Session::Save() const {
 
 // ---- Time ----
 
-void Session::Advance(Micros real) {
-    if (Session* const scene = lesson_->scene()) return scene->Advance(real);
+void Session::Advance(Micros elapsed) {
+    if (Session* const scene = lesson_->scene()) return scene->Advance(elapsed);
     if (at_work() != nullptr) return StepJobs(FrameDeadline());
     if (fuzz_job_) fuzz_job_->Step({.should_yield = FrameDeadline()});
     lesson_->referee().Follow(history(), FrameDeadline());
     if (playing()) lesson_->DiscardUndoneFuture();
-    if (lesson_->narrator().on()) return lesson_->Advance(real);
-    document_->Advance(real);
+    if (lesson_->narrator().on()) return lesson_->Advance(elapsed);
+    document_->Advance(elapsed);
     if (document_->plays_through()) FinishWork();
 }
 
@@ -83,8 +83,8 @@ bool Session::playing() const {
 
 raft::sim::Speed Session::speed() const {
     if (!lesson_->narrator().on()) return document_->speed();
-    const raft::sim::Speed own = document_->default_speed();
-    return own == raft::sim::kSpeedDefault ? raft::course::Narrator::kSpeed : own;
+    const raft::sim::Speed speed = document_->default_speed();
+    return speed == raft::sim::kSpeedDefault ? raft::course::Narrator::kSpeed : speed;
 }
 
 void Session::SkipToIncrementally(Micros at) {

@@ -81,9 +81,9 @@ class Session {
 
     // ---- Intents and time ----
 
-    // Advances playback and pending jobs by `real`, the wall-clock time since the last call.
+    // Advances playback and pending jobs by `elapsed`, the wall-clock time since the last call.
     // REQUIRES: real >= 0.
-    void Advance(raft::sim::Micros real);
+    void Advance(raft::sim::Micros elapsed);
     // Carries out a user intent, or defers it until the job queue is empty.
     void Apply(const views::SessionIntent& intent);
     // Executes one command immediately. If it is rejected, returns the reason and shows it as the

@@ -44,38 +44,38 @@ bool SomebodyActed(const std::string& path) {
 // Returns the N of the previous-N.raft to give up: a free one, else the oldest without user
 // actions, else the oldest.
 int SlotToReuse(const std::string& path) {
-    int position = 0;
+    int slot = 0;
     for (int number = 1; number <= kPreviousMax; ++number) {
         const std::string previous = NumberedSession(path, "previous-", number);
-        std::error_code problem;
-        if (!files::exists(previous, problem)) return number;
-        if (!SomebodyActed(previous)) position = number;
+        std::error_code error;
+        if (!files::exists(previous, error)) return number;
+        if (!SomebodyActed(previous)) slot = number;
     }
-    return position > 0 ? position : kPreviousMax;
+    return slot > 0 ? slot : kPreviousMax;
 }
 
 // Makes `path` previous-1.raft and shifts the older files. Uses a hard link, so that `path` exists
 // at all times.
 std::error_code RotateSessions(const std::string& path) {
-    std::error_code problem;
-    if (!files::exists(path, problem)) return problem;
+    std::error_code error;
+    if (!files::exists(path, error)) return error;
     // All windows share these files, so lock the directory.
     const UniqueFd lock = LockFolder(files::path(path).parent_path().string());
     const std::string newest = NumberedSession(path, "previous-", 1);
     // Already rotated by an earlier save that then failed.
-    if (files::equivalent(path, newest, problem)) return {};
-    const int position = SlotToReuse(path);
-    problem.clear();
-    files::remove(NumberedSession(path, "previous-", position), problem);
-    for (int number = position; number > 1 && !problem; --number) {
+    if (files::equivalent(path, newest, error)) return {};
+    const int slot = SlotToReuse(path);
+    error.clear();
+    files::remove(NumberedSession(path, "previous-", slot), error);
+    for (int number = slot; number > 1 && !error; --number) {
         files::rename(NumberedSession(path, "previous-", number - 1),
-                      NumberedSession(path, "previous-", number), problem);
+                      NumberedSession(path, "previous-", number), error);
     }
-    if (problem) return problem;
-    files::create_hard_link(path, newest, problem);
+    if (error) return error;
+    files::create_hard_link(path, newest, error);
     // Some file systems have no hard links.
-    if (problem) files::rename(path, newest, problem);
-    return problem;
+    if (error) files::rename(path, newest, error);
+    return error;
 }
 
 }  // namespace
@@ -99,8 +99,8 @@ bool SessionFile::has_unsaved_changes(const Session& session) const {
     return session.document().worth_saving() && session.revision() != saved_;
 }
 
-void SessionFile::Follow(const Session& session, raft::sim::Micros real) {
-    if (saving_.Due(real) && has_unsaved_changes(session)) Begin(session);
+void SessionFile::Follow(const Session& session, raft::sim::Micros elapsed) {
+    if (saving_.Due(elapsed) && has_unsaved_changes(session)) Begin(session);
 }
 
 void SessionFile::Save(const Session& session) {
@@ -131,8 +131,8 @@ void SessionFile::Begin(const Session& session) {
 }
 
 Result<Done> SessionFile::Write(std::size_t session_id, const std::string& text) {
-    std::error_code problem;
-    files::create_directories(files::path(path_).parent_path(), problem);
+    std::error_code error;
+    files::create_directories(files::path(path_).parent_path(), error);
     if (holds_ != session_id) {
         if (const std::error_code why = RotateSessions(path_)) {
             return Error{raft::FormatText(_("cannot rename {path}: {why}"),
@@ -147,12 +147,12 @@ Result<Done> SessionFile::Write(std::size_t session_id, const std::string& text)
 std::string SessionFile::MoveAside() {
     saving_.Finish();
     holds_ = 0;
-    std::error_code problem;
+    std::error_code error;
     int number = 1;
-    while (files::exists(NumberedSession(path_, "damaged-", number), problem)) number += 1;
-    const std::string aside = NumberedSession(path_, "damaged-", number);
-    files::rename(path_, aside, problem);
-    return problem ? std::string() : aside;
+    while (files::exists(NumberedSession(path_, "damaged-", number), error)) number += 1;
+    const std::string new_path = NumberedSession(path_, "damaged-", number);
+    files::rename(path_, new_path, error);
+    return error ? std::string() : new_path;
 }
 
 // ---- Opening ----
@@ -161,9 +161,9 @@ namespace {
 
 // Whether `path` is in the autosave directory.
 bool IsAutosaveFile(const std::string& path) {
-    std::error_code problem;
-    const files::path folder = files::absolute(path, problem).parent_path();
-    return files::equivalent(folder, files::path(SessionFilePath()).parent_path(), problem);
+    std::error_code error;
+    const files::path folder = files::absolute(path, error).parent_path();
+    return files::equivalent(folder, files::path(SessionFilePath()).parent_path(), error);
 }
 
 // A saved session from elsewhere is untrusted: it could name any file as its scenario.
@@ -185,14 +185,14 @@ void LeadBackToLesson(LoadedScript& script) {
         return;
     }
     if (work.lesson.empty() || work.in_sandbox) return;
-    const auto shipped = LoadBuiltin(scenario);
+    const auto builtin = LoadBuiltin(scenario);
     auto lesson = LoadScriptText(
-        shipped.ok() ? scenario : files::path(scenario).filename().string(), work.lesson);
+        builtin.ok() ? scenario : files::path(scenario).filename().string(), work.lesson);
     if (!lesson.ok()) return;
-    if (shipped.ok() && shipped.value().homework.lesson != work.lesson) {
+    if (builtin.ok() && builtin.value().homework.lesson != work.lesson) {
         // The answers only fit the saved text. The lesson may also have been renumbered since.
         lesson.value().outdated = true;
-        lesson.value().lesson = shipped.value().lesson;
+        lesson.value().lesson = builtin.value().lesson;
     }
     lesson.value().homework = std::move(work);
     script = std::move(lesson.value());
@@ -202,13 +202,13 @@ void LeadBackToLesson(LoadedScript& script) {
 
 void RememberHomework(LoadedScript& script) {
     if (script.homework.lesson.empty() || script.homework.number != 0) return;
-    std::error_code problem;
+    std::error_code error;
     files::file_time_type newest = files::file_time_type::min();
     const std::string folder = files::path(SessionFilePath()).parent_path().string();
     for (const std::string& path : ScriptsIn(folder)) {
-        const files::file_time_type written = files::last_write_time(path, problem);
+        const files::file_time_type written = files::last_write_time(path, error);
         const bool may_be =
-            !problem && written > newest && files::file_size(path, problem) <= kQuickBytesMax;
+            !error && written > newest && files::file_size(path, error) <= kQuickBytesMax;
         auto saved = may_be ? SavedSessionIn(path) : std::nullopt;
         if (!saved || saved->homework.lesson != script.homework.lesson) continue;
         newest = written;
@@ -228,19 +228,19 @@ void RestoreProgress(LoadedScript& script) {
 // ---- Exporting ----
 
 std::string ExportFolder() {
-    std::error_code problem;
-    std::string here = files::current_path(problem).string();
-    if (!problem && IsWritable(here)) return here;
+    std::error_code error;
+    std::string here = files::current_path(error).string();
+    if (!error && IsWritable(here)) return here;
     const std::string home = HomeFolder();
     return home.empty() ? here : home;
 }
 
-std::string FullPath(const std::string& typed, const std::string& ending) {
+std::string FullPath(const std::string& typed, const std::string& extension) {
     files::path path = typed;
     if (typed.starts_with("~/")) path = files::path(HomeFolder()) / typed.substr(2);
     if (!path.has_root_path()) path = files::path(ExportFolder()) / path;
     std::string full = (ResolvePath(path.parent_path().string()) / path.filename()).string();
-    return full.ends_with(ending) ? full : full + ending;
+    return full.ends_with(extension) ? full : full + extension;
 }
 
 namespace {
@@ -269,14 +269,15 @@ std::string SessionText(const Session& session, const std::string& name,
     Homework work = session.lesson().homework();
     work.name = name;
     work.handed_in = handed_in;
-    std::vector<PendingLines> rests;
+    std::vector<PendingLines> pending;
     for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
         const auto& branch = history.branches()[id];
         if (!branch.pruned)
-            rests.push_back({branch.name, session.document().runner().RemainingLines(history, id)});
+            pending.push_back(
+                {branch.name, session.document().runner().RemainingLines(history, id)});
     }
     return WriteSession(session.script(), session.document().modified(),
-                        raft::sim::ScriptForTree(history), rests, work,
+                        raft::sim::ScriptForTree(history), pending, work,
                         session.document().script_error());
 }
 
@@ -314,14 +315,14 @@ bool HoldsHomework(const std::string& path, std::uint64_t number) {
 Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std::string>& read,
                                   const std::string& example, std::string_view bytes) {
     constexpr std::size_t kNarration = 8;  // Leading bytes compared to tell file types apart.
-    std::error_code problem;
+    std::error_code error;
     const std::string old = IsStandardOutput(path) ? "" : ReadFileHead(path);
     if (old.empty()) return Done{};
     const auto refuse = [&](const raft::MsgId& why) {
         return Error{raft::FormatText(why, {{"path", path}, {"example", example}})};
     };
     for (const std::string& one : read) {
-        if (!files::equivalent(one, path, problem)) continue;
+        if (!files::equivalent(one, path, error)) continue;
         return refuse(
             _("{path} is an input file and was not overwritten; choose another name, such as "
               "{example}"));
@@ -334,7 +335,7 @@ Result<Done> CheckSafeToOverwrite(const std::string& path, const std::vector<std
             _("{path} contains a saved session or homework and was not overwritten; choose another "
               "name, such as {example}"));
     }
-    const bool named = raft::EqualsIgnoreCase(files::canonical(path, problem).extension().string(),
+    const bool named = raft::EqualsIgnoreCase(files::canonical(path, error).extension().string(),
                                               files::path(example).extension().string());
     if (named || old.substr(0, kNarration) == bytes.substr(0, kNarration)) return Done{};
     return refuse(
@@ -347,9 +348,9 @@ Result<std::string> HandIn(const Session& session, const std::string& name) {
     if (number == 0) return Error{_("only a lesson can be handed in")};
     const std::string stem = NameOfLesson(session.script()) + "-" + AllowedInFileName(name);
     std::string path = FullPath(stem, ".raft");
-    std::error_code problem;
+    std::error_code error;
     // Overwrite an earlier submission of the same homework, but never another file.
-    for (int again = 2; files::exists(path, problem) && !HoldsHomework(path, number); ++again) {
+    for (int again = 2; files::exists(path, error) && !HoldsHomework(path, number); ++again) {
         path = FullPath(stem + "-" + std::to_string(again), ".raft");
     }
     const auto written =
@@ -363,9 +364,9 @@ std::string ReplayScriptText(const raft::sim::History& history,
     using raft::sim::Position;
     // Pause at time 0, after the setup commands.
     Position beginning{};
-    for (const auto& act : history.branches()[history.PathTo(cursor.branch).front()].actions) {
-        if (act.after.at > 0 || act.after.steps > 0 || act.after > cursor.position) break;
-        beginning = act.after;
+    for (const auto& action : history.branches()[history.PathTo(cursor.branch).front()].actions) {
+        if (action.after.at > 0 || action.after.steps > 0 || action.after > cursor.position) break;
+        beginning = action.after;
     }
     std::vector<Position> pauses = runner.Pauses(history, cursor);
     std::erase(pauses, beginning);
@@ -377,14 +378,14 @@ std::string ReplayScriptText(const raft::sim::History& history,
 }
 
 std::string UnusedPath(const std::string& title, const std::string& folder,
-                       const std::string& ending) {
+                       const std::string& extension) {
     const files::path stem = files::path(folder) / ("raftarium-" + FileNameOf(title) + "-");
-    std::error_code problem;
+    std::error_code error;
     for (int number = 1;; ++number) {
         const std::string path = stem.string() + std::to_string(number);
         const bool taken =
-            files::exists(path + ending, problem) || files::exists(path + ".raft", problem);
-        if (!taken) return path + ending;
+            files::exists(path + extension, error) || files::exists(path + ".raft", error);
+        if (!taken) return path + extension;
     }
 }
 
@@ -422,17 +423,17 @@ Result<Session> StartNamed(const StartOptions& options) {
 
 // Moves the damaged autosave aside, so that the next save does not overwrite it.
 void SetAside(Session& session, SessionFile& file) {
-    const std::string aside = file.MoveAside();
-    if (aside.empty()) return;
+    const std::string new_path = file.MoveAside();
+    if (new_path.empty()) return;
     session.AppendToError(raft::FormatText(_("; the file was moved to {aside}"),
-                                           {{"aside", raft::LocalizedText(aside)}}));
+                                           {{"aside", raft::LocalizedText(new_path)}}));
 }
 
 // Opens the autosaved session, if there is one.
 void ResumeLastSession(Session& session, SessionFile& file) {
-    std::error_code problem;
+    std::error_code error;
     const std::string& path = file.path();
-    if (path.empty() || !std::filesystem::exists(path, problem)) return;
+    if (path.empty() || !std::filesystem::exists(path, error)) return;
     const std::size_t before = session.document().id();
     session.Open(OpenScript(path));
     if (session.document().id() != before) return file.Continue(session.document().id());
@@ -446,8 +447,8 @@ void ResumeLastSession(Session& session, SessionFile& file) {
 void AddAutosavedRuns(Session& session, const std::string& last, bool resumed) {
     for (int number = resumed ? 1 : 0; number <= kPreviousMax && !last.empty(); ++number) {
         const std::string path = number == 0 ? last : NumberedSession(last, "previous-", number);
-        std::error_code problem;
-        if (files::file_size(path, problem) > kQuickBytesMax || problem) continue;
+        std::error_code error;
+        if (files::file_size(path, error) > kQuickBytesMax || error) continue;
         auto script = LoadScript(path);
         if (!script.ok() || !script.value().saved || !script.value().saved->acted) continue;
         const Homework& work = script.value().saved->homework;
@@ -465,25 +466,25 @@ bool MoveDamagedSessionAside(Session& session, SessionFile& file) {
 }
 
 Result<Session> StartSession(const StartOptions& options, SessionFile& file) {
-    std::error_code problem;
+    std::error_code error;
     const bool named = !options.file.empty();
     const bool last =
-        named ? std::filesystem::equivalent(options.file, file.path(), problem) : !options.fresh;
+        named ? std::filesystem::equivalent(options.file, file.path(), error) : !options.fresh;
     const bool goes_on = last && !options.seed;
     auto session = named && !goes_on ? StartNamed(options) : StartDefault(options.seed);
     if (!session.ok()) return session;
-    Session& begun = session.value();
-    begun.SetSaveCallback([&file](const Session& left) { file.Save(left); });
-    if (goes_on) ResumeLastSession(begun, file);
-    AddAutosavedRuns(begun, file.path(), goes_on);
+    Session& started = session.value();
+    started.SetSaveCallback([&file](const Session& left) { file.Save(left); });
+    if (goes_on) ResumeLastSession(started, file);
+    AddAutosavedRuns(started, file.path(), goes_on);
     // A long script may still be loading.
-    const Session& next = begun.at_work() != nullptr ? *begun.at_work() : begun;
+    const Session& next = started.at_work() != nullptr ? *started.at_work() : started;
     if (named && HoldsHomework(file.path(), next.lesson().homework().number)) {
         file.Continue(next.document().id());
     }
-    if (options.speed) begun.document().SetSpeed(raft::sim::SpeedFrom(*options.speed));
-    begun.SkipToIncrementally(options.at);
-    if (!options.link && !begun.script().saved && !begun.damaged()) begun.document().Play();
+    if (options.speed) started.document().SetSpeed(raft::sim::SpeedFrom(*options.speed));
+    started.SkipToIncrementally(options.at);
+    if (!options.link && !started.script().saved && !started.damaged()) started.document().Play();
     return session;
 }
 

@@ -42,8 +42,8 @@ class SessionFile {
     // Whether the file belongs to this session. Waits for a save in progress.
     [[nodiscard]] bool Holds(std::size_t session_id);
 
-    // Call once per frame; saves changes twice a second. `real` is the time since the last call.
-    void Follow(const Session& session, raft::sim::Micros real);
+    // Call once per frame; saves changes twice a second. `elapsed` is the time since the last call.
+    void Follow(const Session& session, raft::sim::Micros elapsed);
     // Starts saving changes now.
     void Save(const Session& session);
     // Waits for the save in progress.
@@ -108,13 +108,14 @@ void RestoreProgress(LoadedScript& script);
 // The default directory for exports: the current one if it is writable, else the home directory.
 [[nodiscard]] std::string ExportFolder();
 
-// Expands "~/", resolves a relative path against `ExportFolder()`, and appends `ending` if missing.
-[[nodiscard]] std::string FullPath(const std::string& typed, const std::string& ending);
+// Expands "~/", resolves a relative path against `ExportFolder()`, and appends `extension` if
+// missing.
+[[nodiscard]] std::string FullPath(const std::string& typed, const std::string& extension);
 
-// Returns `folder`/raftarium-TITLE-N with the extension `ending`. N is the first number for which
-// neither that file nor its .raft companion exists.
+// Returns `folder`/raftarium-TITLE-N with the extension `extension`. N is the first number for
+// which neither that file nor its .raft companion exists.
 [[nodiscard]] std::string UnusedPath(const std::string& title, const std::string& folder,
-                                     const std::string& ending = ".raft");
+                                     const std::string& extension = ".raft");
 
 // ---- The initial session ----
 

@@ -72,10 +72,10 @@ std::optional<bool> Flag(const Json& value) {
     return value.is_boolean() ? std::optional(value.get<bool>()) : std::nullopt;
 }
 
-auto NumberWithin(float least, float most) {
-    return [least, most](const Json& value) -> std::optional<float> {
+auto NumberWithin(float minimum, float maximum) {
+    return [minimum, maximum](const Json& value) -> std::optional<float> {
         const double number = value.is_number() ? value.get<double>() : std::nan("");
-        if (!(number >= least && number <= most)) return std::nullopt;
+        if (!(number >= minimum && number <= maximum)) return std::nullopt;
         return static_cast<float>(number);
     };
 }
@@ -197,8 +197,8 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
 SettingsFile::SettingsFile(std::string path) : path_(std::move(path)) {}
 
 bool SettingsFile::Load(UiState& ui) {
-    std::error_code problem;
-    if (path_.empty() || !std::filesystem::exists(path_, problem)) {
+    std::error_code error;
+    if (path_.empty() || !std::filesystem::exists(path_, error)) {
         saved_ = SettingsText(ui);
         return false;
     }
@@ -212,9 +212,9 @@ bool SettingsFile::Load(UiState& ui) {
     saved_ = SettingsText(ui);
     const std::string aside =
         (std::filesystem::path(path_).parent_path() / "settings-damaged.json").string();
-    std::filesystem::rename(path_, aside, problem);
+    std::filesystem::rename(path_, aside, error);
     LogWarning(path_ + " is not valid JSON; using the default settings" +
-               (problem ? "" : "; the file was renamed to " + aside));
+               (error ? "" : "; the file was renamed to " + aside));
     return false;
 }
 
@@ -222,8 +222,8 @@ bool SettingsFile::has_unsaved_changes(const UiState& ui) const {
     return !path_.empty() && (!saving_.done() || SettingsText(ui) != saved_);
 }
 
-void SettingsFile::Follow(const UiState& ui, raft::sim::Micros real) {
-    if (saving_.Due(real) && has_unsaved_changes(ui)) Begin(ui);
+void SettingsFile::Follow(const UiState& ui, raft::sim::Micros elapsed) {
+    if (saving_.Due(elapsed) && has_unsaved_changes(ui)) Begin(ui);
 }
 
 void SettingsFile::Flush(const UiState& ui) {
@@ -235,8 +235,8 @@ void SettingsFile::Flush(const UiState& ui) {
 void SettingsFile::Begin(const UiState& ui) {
     saved_ = SettingsText(ui);
     saving_.Begin([path = path_, text = saved_] {
-        std::error_code problem;
-        std::filesystem::create_directories(std::filesystem::path(path).parent_path(), problem);
+        std::error_code error;
+        std::filesystem::create_directories(std::filesystem::path(path).parent_path(), error);
         return WriteFileAtomically(path, text);
     });
 }

@@ -33,8 +33,8 @@ class SettingsFile {
     // Loads the settings into `ui`. Returns false if there were none, so system defaults should
     // apply.
     bool Load(views::UiState& ui);
-    // Call once per frame; saves changes twice a second. `real` is the time since the last call.
-    void Follow(const views::UiState& ui, raft::sim::Micros real);
+    // Call once per frame; saves changes twice a second. `elapsed` is the time since the last call.
+    void Follow(const views::UiState& ui, raft::sim::Micros elapsed);
     // Saves changes now and waits for the write.
     void Flush(const views::UiState& ui);
     // Whether some change is not yet known to be on disk.

@@ -46,25 +46,25 @@ Landmarks LandmarksOf(const raft::sim::History& history) {
     return marks;
 }
 
-Result<raft::sim::EventId> EventOf(const raft::sim::History& history, const TimeSpec& moment,
+Result<raft::sim::EventId> EventOf(const raft::sim::History& history, const TimeSpec& spec,
                                    Edge edge) {
     const Landmarks marks = LandmarksOf(history);
-    const auto none = [&](const MsgId& words, std::uint64_t most) {
-        return Error{raft::FormatText(words, {{"n", moment.number}, {"most", most}})};
+    const auto none = [&](const MsgId& text, std::uint64_t maximum) {
+        return Error{raft::FormatText(text, {{"n", spec.number}, {"most", maximum}})};
     };
-    if (moment.kind == TimeSpec::Kind::kCrash) {
-        if (moment.number <= marks.crashes.size()) return marks.crashes[moment.number - 1];
+    if (spec.kind == TimeSpec::Kind::kCrash) {
+        if (spec.number <= marks.crashes.size()) return marks.crashes[spec.number - 1];
         return none(_("there is no crash {n}: this run has {most}"), marks.crashes.size());
     }
-    if (moment.kind == TimeSpec::Kind::kTerm) {
-        if (marks.reached.contains(moment.number)) return marks.reached.at(moment.number);
+    if (spec.kind == TimeSpec::Kind::kTerm) {
+        if (marks.reached.contains(spec.number)) return marks.reached.at(spec.number);
         return none(_("no server reaches term {n}; the highest term in this run is {most}"),
                     history.cluster().highest_term());
     }
-    if (moment.number > marks.stood.size()) {
+    if (spec.number > marks.stood.size()) {
         return none(_("there is no election {n}: this run has {most}"), marks.stood.size());
     }
-    auto election = std::next(marks.stood.begin(), static_cast<std::ptrdiff_t>(moment.number - 1));
+    auto election = std::next(marks.stood.begin(), static_cast<std::ptrdiff_t>(spec.number - 1));
     if (edge == Edge::kBeginning) return election->second;
     if (marks.elected.contains(election->first)) return marks.elected.at(election->first);
     return ++election != marks.stood.end() ? election->second : history.cluster().last_event();
@@ -96,16 +96,17 @@ std::optional<TimeSpec> ParseTimeSpec(const std::string& text) {
     const std::size_t colon = text.find(':');
     if (colon == std::string::npos) return std::nullopt;
     const std::string word = text.substr(0, colon);
-    std::string which = text.substr(colon + 1);
+    std::string argument = text.substr(colon + 1);
     raft::sim::Micros offset = 0;
-    if (const std::size_t sign = which.find_last_of("+-"); sign != std::string::npos) {
-        if (const auto length = ParseDuration(which.substr(sign + 1))) {
-            offset = which[sign] == '-' ? -*length : *length;
-            which.resize(sign);
+    if (const std::size_t sign = argument.find_last_of("+-"); sign != std::string::npos) {
+        if (const auto length = ParseDuration(argument.substr(sign + 1))) {
+            offset = argument[sign] == '-' ? -*length : *length;
+            argument.resize(sign);
         }
     }
-    if (word == "bookmark" && !which.empty()) return TimeSpec{offset, Kind::kBookmark, 0, which};
-    const std::uint64_t number = ParseExactNumber<std::uint64_t>(which).value_or(0);
+    if (word == "bookmark" && !argument.empty())
+        return TimeSpec{offset, Kind::kBookmark, 0, argument};
+    const std::uint64_t number = ParseExactNumber<std::uint64_t>(argument).value_or(0);
     for (const auto& [name, kind] :
          {std::pair("election", Kind::kElection), std::pair("term", Kind::kTerm),
           std::pair("crash", Kind::kCrash)}) {
@@ -146,8 +147,8 @@ AnnotationLines AnnotationsHere(Session& session) {
         found = AnnotationsBefore(script, "");
     for (const auto& bookmark : history.branches()[history.OwnerOf(history.cursor())].bookmarks) {
         if (bookmark.position != history.position()) continue;
-        const AnnotationLines own = AnnotationsBefore(script, bookmark.text);
-        found.insert(found.end(), own.begin(), own.end());
+        const AnnotationLines annotations = AnnotationsBefore(script, bookmark.text);
+        found.insert(found.end(), annotations.begin(), annotations.end());
     }
     return found;
 }
@@ -157,12 +158,12 @@ const std::string* BookmarkIn(const raft::sim::Script::Line& line) {
     return mark == nullptr ? nullptr : &mark->text;
 }
 
-Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
+Result<Done> GoToTime(Session& session, const TimeSpec& spec, Edge edge) {
     using raft::sim::GoTo;
-    raft::sim::Micros at = moment.offset;
-    if (!moment.is_absolute()) {
-        if (moment.kind == TimeSpec::Kind::kBookmark) {
-            EndWithClusterOf(session, moment.name);
+    raft::sim::Micros at = spec.offset;
+    if (!spec.is_absolute()) {
+        if (spec.kind == TimeSpec::Kind::kBookmark) {
+            EndWithClusterOf(session, spec.name);
         } else if (std::ranges::count_if(session.script().script.lines, BeginsCluster) > 1) {
             return Error{
                 _("this script has several clusters, each with its own elections, terms and "
@@ -170,9 +171,9 @@ Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
         }
         if (!session.script().saved) session.document().FinishScript();
         if (session.document().problem()) return Error{session.document().problem()->sentence};
-        GoTo go{.kind = GoTo::Kind::kBookmark, .bookmark = moment.name};
-        if (moment.kind != TimeSpec::Kind::kBookmark) {
-            const auto event = EventOf(session.history(), moment, edge);
+        GoTo go{.kind = GoTo::Kind::kBookmark, .bookmark = spec.name};
+        if (spec.kind != TimeSpec::Kind::kBookmark) {
+            const auto event = EventOf(session.history(), spec, edge);
             if (!event.ok()) return Error{event.error()};
             go = {.kind = GoTo::Kind::kEvent, .event = event.value()};
         }
@@ -184,11 +185,11 @@ Result<Done> GoToTime(Session& session, const TimeSpec& moment, Edge edge) {
     return Done{};
 }
 
-Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& moment, Edge edge) {
-    if (moment.is_absolute()) return moment.offset;
+Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& spec, Edge edge) {
+    if (spec.is_absolute()) return spec.offset;
     Session session(script);
-    const auto there = GoToTime(session, moment, edge);
-    if (!there.ok()) return Error{there.error()};
+    const auto reached = GoToTime(session, spec, edge);
+    if (!reached.ok()) return Error{reached.error()};
     return session.history().now();
 }
 

@@ -52,13 +52,12 @@ using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 // next election starts.
 enum class Edge : std::uint8_t { kBeginning, kEnd };
 
-// Moves a newly opened session to `moment`. If the run has no such event, the error says what it
+// Moves a newly opened session to `spec`. If the run has no such event, the error says what it
 // does have.
-[[nodiscard]] Result<Done> GoToTime(Session& session, const TimeSpec& moment,
-                                    Edge edge = Edge::kEnd);
+[[nodiscard]] Result<Done> GoToTime(Session& session, const TimeSpec& spec, Edge edge = Edge::kEnd);
 
-// Returns the simulated time of `moment`. Runs `script` unless `moment` is an absolute time.
-[[nodiscard]] Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& moment,
+// Returns the simulated time of `spec`. Runs `script` unless `spec` is an absolute time.
+[[nodiscard]] Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& spec,
                                                Edge edge);
 
 // A range of simulated time. An end that was not specified is nullopt.

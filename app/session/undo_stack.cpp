@@ -126,10 +126,10 @@ std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
         step.kind = UndoStep::Kind::kBookmark;
         step.new_name = set->text;
         step.old_mark = FindBookmarkCursor(history, set->text);
-    } else if (const auto* gone = command.As<raft::sim::RemoveBookmark>()) {
+    } else if (const auto* remove = command.As<raft::sim::RemoveBookmark>()) {
         step.kind = UndoStep::Kind::kBookmark;
-        step.new_name = gone->text;
-        step.old_mark = FindBookmarkCursor(history, gone->text);
+        step.new_name = remove->text;
+        step.old_mark = FindBookmarkCursor(history, remove->text);
     } else if (const auto* prune = command.As<raft::sim::PruneBranch>()) {
         step.kind = UndoStep::Kind::kPrune;
         step.branch = history.Find(prune->name).value_or(step.branch);

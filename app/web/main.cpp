@@ -35,21 +35,22 @@ namespace {
 
 // The startup parameters from the page's URL and the browser.
 struct LaunchRequest {
-    std::string base{};     // The URL without its fragment.
-    std::string link{};     // Empty: the last session, or the start page.
-    std::string fetched{};  // Path of the script downloaded for a `src` link.
-    std::string looks{};    // The user's browser preferences: "dark", "still" (reduced motion).
+    std::string base{};         // The URL without its fragment.
+    std::string link{};         // Empty: the last session, or the start page.
+    std::string fetched{};      // Path of the script downloaded for a `src` link.
+    std::string preferences{};  // The user's browser preferences: "dark", "still" (reduced motion).
 };
 
-app::Result<app::session::Session> Linked(const app::session::Link& link, const LaunchRequest& wish,
+app::Result<app::session::Session> Linked(const app::session::Link& link,
+                                          const LaunchRequest& request,
                                           app::session::SessionFile& file) {
     app::session::StartOptions options;
     if (link.src.empty()) {
         options.link = link;
-        options.file = wish.link;
+        options.file = request.link;
         return app::session::StartSession(options, file);
     }
-    const auto text = app::ReadWholeFile(wish.fetched);
+    const auto text = app::ReadWholeFile(request.fetched);
     if (!text.ok()) {
         return app::Error{
             raft::FormatText(raft::_("cannot load {source}; check the URL, and that its server "
@@ -70,19 +71,19 @@ bool ResumesSavedLesson(const std::string& address, const app::session::SessionF
     const auto link = app::session::ParseLink(address);
     const auto text = app::ReadWholeFile(file.path());
     if (!link.ok() || !text.ok()) return false;
-    const app::session::Link& there = link.value();
-    const bool begins = there.page == 0 && !there.at && !there.after && there.actions.empty();
+    const app::session::Link& target = link.value();
+    const bool begins = target.page == 0 && !target.at && !target.after && target.actions.empty();
     const auto saved = app::session::ParsePartialSession(text.value());
-    return begins && saved && saved->homework.number != 0 && saved->scenario == there.scenario;
+    return begins && saved && saved->homework.number != 0 && saved->scenario == target.scenario;
 }
 
 // Opens the requested link. If that fails, shows the error and opens the last or default session.
-app::session::Session Opened(const LaunchRequest& wish, app::session::SessionFile& file,
+app::session::Session Opened(const LaunchRequest& request, app::session::SessionFile& file,
                              render::views::UiState& ui) {
     raft::LocalizedText why_not;
-    if (!wish.link.empty() && !ResumesSavedLesson(wish.link, file)) {
-        const auto link = app::session::ParseLink(wish.link);
-        auto session = link.ok() ? Linked(link.value(), wish, file)
+    if (!request.link.empty() && !ResumesSavedLesson(request.link, file)) {
+        const auto link = app::session::ParseLink(request.link);
+        auto session = link.ok() ? Linked(link.value(), request, file)
                                  : app::Result<app::session::Session>(app::Error{link.error()});
         if (session.ok()) {
             app::session::ApplyLinkAppearance(link.value(), ui);
@@ -91,21 +92,21 @@ app::session::Session Opened(const LaunchRequest& wish, app::session::SessionFil
         why_not = session.error();
     }
     auto session = app::session::StartSession({}, file);
-    ui.told = why_not.In(ui.language);
+    ui.toast = why_not.In(ui.language);
     session.value().Narrate();
     return std::move(session.value());
 }
 
 // The whole application state. It lives as long as the page.
 struct WebApp {
-    explicit WebApp(const LaunchRequest& wish)
-        : launch(wish), ui(Remembered(wish.looks)), session(Opened(wish, file, ui)) {
-        ui.link_base = wish.base;
-        ui.start_open = ui.show_start_page && wish.link.empty();
+    explicit WebApp(const LaunchRequest& request)
+        : launch(request), ui(Remembered(request.preferences)), session(Opened(request, file, ui)) {
+        ui.link_base = request.base;
+        ui.start_open = ui.show_start_page && request.link.empty();
     }
     void Begin();
     // Returns the saved settings or, on the first visit, defaults that match the browser.
-    [[nodiscard]] render::views::UiState Remembered(const std::string& looks);
+    [[nodiscard]] render::views::UiState Remembered(const std::string& preferences);
 
     // Replaces the UI state and the session with those of a <raftarium-view>. `suspended` is the
     // result of `SuspendView` for the same link, or empty.
@@ -200,7 +201,7 @@ ImGuiKeyChord ModifiersOf(int held) {
 // ---- Calls into JavaScript ----
 
 EM_JS(void, TellCursor, (const char* name), { Module.page.cursor(UTF8ToString(name)); });
-EM_JS(void, FillScreen, (int wished), { Module.page.fillScreen(wished); });
+EM_JS(void, FillScreen, (int fullscreen), { Module.page.fillScreen(fullscreen); });
 EM_JS(void, TellEnd, (), { Module.page.end(); });
 EM_JS(void, TellCopied, (const char* text), { Module.page.copied(UTF8ToString(text)); });
 EM_JS(bool, HasGpu, (), { return Module.page.hasGpu; });
@@ -224,10 +225,10 @@ void DrawInSoftware(int width, int height) {
 
 // Uses the WebGL 2 context that app/web/load.js has already requested.
 void UseWebGl() {
-    EmscriptenWebGLContextAttributes wishes;
-    emscripten_webgl_init_context_attributes(&wishes);
-    wishes.majorVersion = 2;
-    emscripten_webgl_make_context_current(emscripten_webgl_create_context("#canvas", &wishes));
+    EmscriptenWebGLContextAttributes attributes;
+    emscripten_webgl_init_context_attributes(&attributes);
+    attributes.majorVersion = 2;
+    emscripten_webgl_make_context_current(emscripten_webgl_create_context("#canvas", &attributes));
 }
 
 void ShowCursor() {
@@ -252,12 +253,12 @@ void UseBrowsersClipboard() {
     platform.Platform_GetClipboardTextFn = [](ImGuiContext*) { return page->clipboard.c_str(); };
 }
 
-render::views::UiState WebApp::Remembered(const std::string& looks) {
+render::views::UiState WebApp::Remembered(const std::string& preferences) {
     render::views::UiState remembered;
     if (settings.Load(remembered)) return remembered;
     remembered.language = app::LanguageOfLocale();
-    if (looks.find("dark") != std::string::npos) remembered.theme = render::ThemeKind::kDark;
-    remembered.reduced_motion = looks.find("still") != std::string::npos;
+    if (preferences.find("dark") != std::string::npos) remembered.theme = render::ThemeKind::kDark;
+    remembered.reduced_motion = preferences.find("still") != std::string::npos;
     return remembered;
 }
 
@@ -275,27 +276,28 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended) 
     const bool resumes = state.is_object();
     const auto link = app::session::ParseLink(address);
     view_link = link.ok() ? link.value() : app::session::Link();
-    LaunchRequest wish = launch;
-    wish.link = address;
+    LaunchRequest request = launch;
+    request.link = address;
     // An instance that draws the still images opens one view after another.
-    std::error_code problem;
-    std::filesystem::create_directories(std::filesystem::path(file.path()).parent_path(), problem);
-    std::filesystem::remove(file.path(), problem);
+    std::error_code error;
+    std::filesystem::create_directories(std::filesystem::path(file.path()).parent_path(), error);
+    std::filesystem::remove(file.path(), error);
     if (resumes && state.contains("session")) {
         // Without a link, the autosaved session is opened.
-        if (app::WriteFileAtomically(file.path(), state.value("session", "")).ok()) wish.link = "";
+        if (app::WriteFileAtomically(file.path(), state.value("session", "")).ok())
+            request.link = "";
     } else if (resumes && link.ok() && state["page"] != state["start-page"]) {
         app::session::Link later = view_link;
         later.page = state.value("page", std::size_t{1});
         later.at.reset();
-        wish.link = app::session::FormatLink(later);
+        request.link = app::session::FormatLink(later);
     }
-    ui = Remembered(wish.looks);
-    ui.link_base = wish.base;
-    session = Opened(wish, file, ui);
+    ui = Remembered(request.preferences);
+    ui.link_base = request.base;
+    session = Opened(request, file, ui);
     session.FinishWork();
     ui.start_open = address.empty() && !resumes;
-    view_document = wish.link.empty() ? 0 : session.document().id();
+    view_document = request.link.empty() ? 0 : session.document().id();
     view_start = app::session::CurrentStop(session);
     if (!resumes) return;
     view_start = {state.value("start-page", std::size_t{0}),
@@ -390,8 +392,8 @@ EMSCRIPTEN_KEEPALIVE void scroll_by(float y) {
 }
 
 // The browser has entered or left full-screen mode.
-EMSCRIPTEN_KEEPALIVE void set_fullscreen(int does) {
-    page->ui.fullscreen = does != 0;
+EMSCRIPTEN_KEEPALIVE void set_fullscreen(int fullscreen) {
+    page->ui.fullscreen = fullscreen != 0;
     page->loop->Wake();
 }
 
@@ -449,7 +451,7 @@ EMSCRIPTEN_KEEPALIVE void go_back() {
 
 // The browser denied clipboard access, so remove the "copied" message.
 EMSCRIPTEN_KEEPALIVE void copy_failed() {
-    page->ui.told.clear();
+    page->ui.toast.clear();
     page->loop->Wake();
 }
 
@@ -543,7 +545,7 @@ EMSCRIPTEN_KEEPALIVE const char* suspend_view() {
 // Takes a clicker's step. Returns false if the view has no further step in that direction.
 EMSCRIPTEN_KEEPALIVE bool step_view(int forward) {
     if (page->ui.start_open || page->ui.experiment_open || page->ui.what_if_open) return false;
-    page->ui.told.clear();
+    page->ui.toast.clear();
     page->ui.selected = {};
     // Discard the time since the last frame, which would cut the animation short.
     page->loop->Draw();

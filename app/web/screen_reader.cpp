@@ -51,11 +51,11 @@ bool HasLine(const std::string& text, const std::string& line) {
 std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
                                                 const views::UiState& ui) {
     const raft::sim::Translator translator(ui.language, ui.class_names);
-    std::string news;
+    std::string announcement;
     const auto add = [&](std::string& before, std::string now) {
         // If the text has only grown, as by a hint, announce only the new part.
         const std::size_t known = now.starts_with(before + "\n") ? before.size() + 1 : 0;
-        if (now != before && !now.empty()) news += now.substr(known) + "\n";
+        if (now != before && !now.empty()) announcement += now.substr(known) + "\n";
         before = std::move(now);
     };
     const raft::course::Narration narration = session.narration();
@@ -66,40 +66,40 @@ std::string ScreenReaderFeed::TakeAnnouncements(session::Session& session,
     // Announce events only up to the current time, and not again after a seek.
     raft::sim::Story& story = session.document().story();
     const bool on =
-        session.document().id() == session_id_ && story.last() > told_ && !ui.start_open;
+        session.document().id() == session_id_ && story.last() > announced_until_ && !ui.start_open;
     // In a lesson, announce events only while the student controls the cluster.
     const bool actions =
         narration.state == raft::course::Narration::State::kTask || narration.in_sandbox;
     const std::string text = TextOf(narration, translator);
     if (on && (narration.lesson.empty() || actions)) {
         for (const raft::sim::StoryLine& line : story.Lines(false, translator)) {
-            if (line.event.id <= told_) continue;
+            if (line.event.id <= announced_until_) continue;
             // Page texts also appear in the event list; skip those.
             if (!HasLine(text, line.sentence) && line.sentence != notice_)
-                news += line.sentence + "\n";
+                announcement += line.sentence + "\n";
         }
     }
     session_id_ = session.document().id();
-    told_ = story.last();
+    announced_until_ = story.last();
     if (ui.review_open) {
         std::string rules = translator.Say(views::ReviewSummary(ui));
         for (const raft::course::RuleCard& card : raft::course::RuleCards()) {
             if (!ui.knowledge.ScheduleOf(card)) continue;
-            for (const raft::MsgId& words : {card.name, card.rule, card.why})
-                rules.append("\n").append(translator.Say(words));
+            for (const raft::MsgId& wording : {card.name, card.rule, card.why})
+                rules.append("\n").append(translator.Say(wording));
         }
         add(text_, rules);
-        return news;
+        return announcement;
     }
     if (ui.start_open) {
         add(text_, translator.Say(_("Raftarium. Press Enter to open the next lesson, or use the "
                                     "arrow keys to browse the course.")));
-        return news;
+        return announcement;
     }
     if (narration.state != raft::course::Narration::State::kMoves) add(text_, text);
     // The reminder comes and goes during a task, which must not repeat the rest of the page.
     add(reminder_, translator.Say(narration.missing));
-    return news;
+    return announcement;
 }
 
 }  // namespace app::web

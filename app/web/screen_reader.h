@@ -22,7 +22,7 @@ class ScreenReaderFeed {
     std::string notice_{};
     std::string reminder_{};
     std::size_t session_id_ = 0;
-    raft::sim::EventId told_ = 0;  // Events up to this id are not announced.
+    raft::sim::EventId announced_until_ = 0;  // Events up to this id are not announced.
 };
 
 }  // namespace app::web

@@ -52,24 +52,24 @@ void LendFonts() {
 }
 
 void DownloadFigure(session::Session& session, views::UiState& window,
-                    const views::SaveFigure& wish) {
+                    const views::SaveFigure& request) {
     constexpr double kPixelsInMillimetre = 300 / 25.4;
-    const auto drawn = exports::DrawFigure(session, window, wish.figure);
+    const auto drawn = exports::DrawFigure(session, window, request.figure);
     if (!drawn.ok()) return session.Notify({drawn.error(), raft::sim::Tone::kBad});
     const exports::Figure& figure = drawn.value();
     const std::string svg = exports::SvgOf(figure);
     std::string files;
-    for (const std::string& ending : wish.endings) {
-        const std::string path = session::FullPath(wish.path, ending);
-        if (ending == ".png") {
+    for (const std::string& extension : request.endings) {
+        const std::string path = session::FullPath(request.path, extension);
+        if (extension == ".png") {
             LendFonts();
             SavePng(path.c_str(), svg.c_str(), figure.width * kPixelsInMillimetre);
         } else if (const auto written =
-                       WriteFileAtomically(path, ending == ".csv" ? figure.csv : svg);
+                       WriteFileAtomically(path, extension == ".csv" ? figure.csv : svg);
                    !written.ok()) {
             return session.Notify({written.error(), raft::sim::Tone::kBad});
         }
-        files += files.empty() ? path : ", " + ending;
+        files += files.empty() ? path : ", " + extension;
     }
     session.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(files)}}),
                     raft::sim::Tone::kGood});

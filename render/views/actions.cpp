@@ -465,11 +465,11 @@ std::vector<ActionSpec> ProgramActions() {
 
 std::vector<ActionSpec> AllActions() {
     std::vector<ActionSpec> all;
-    const auto add = [&](ActionGroup chapter, ActionScope reach,
+    const auto add = [&](ActionGroup group, ActionScope reach,
                          const std::vector<ActionSpec>& rows) {
         for (const ActionSpec& row : rows) {
             ActionSpec& added = all.emplace_back(row);
-            added.chapter = chapter;
+            added.group = group;
             added.reach = row.reach.value_or(reach);
         }
     };
@@ -496,8 +496,8 @@ const ActionSpec& SpecOf(Action action) {
                          [&](const ActionSpec& row) { return row.name == action; });
 }
 
-MsgId NameOf(ActionGroup chapter) {
-    switch (chapter) {
+MsgId NameOf(ActionGroup group) {
+    switch (group) {
         case ActionGroup::kPlayback:
             return _("Playback");
         case ActionGroup::kCluster:
@@ -524,7 +524,7 @@ MsgId DisabledReason(const View& view, const ActionSpec& row) {
     if (view.InLesson() && row.reach == ActionScope::kTasks && !task) {
         return _("The lesson controls the cluster until it gives you a task.");
     }
-    if (row.chapter == ActionGroup::kCluster && view.cluster.recorded()) {
+    if (row.group == ActionGroup::kCluster && view.cluster.recorded()) {
         return _("An imported trace cannot be changed.");
     }
     return row.why_not ? row.why_not(view) : MsgId();
@@ -540,10 +540,10 @@ bool IsOn(const UiState& ui, Action action) {
 
 void Perform(const View& view, const ActionSpec& row) {
     const MsgId reason = DisabledReason(view, row);
-    view.ui.told = reason.empty() ? "" : view.Say(reason);
+    view.ui.toast = reason.empty() ? "" : view.Say(reason);
     if (!reason.empty()) return;
     // These groups act on the cluster or its panels, which the start page would hide.
-    if (row.chapter < ActionGroup::kAppearance) view.ui.start_open = false;
+    if (row.group < ActionGroup::kAppearance) view.ui.start_open = false;
     row.does(view);
 }
 
@@ -556,7 +556,7 @@ void Perform(const View& view, Action action) {
 std::string ShortcutLabel(const ActionSpec& row, Language language) {
     if (row.chords.empty()) return {};
     const KeyChord& chord = row.chords.front();
-    if (chord.sign != 0) return {chord.sign};
+    if (chord.character != 0) return {chord.character};
     const auto key = static_cast<ImGuiKey>(chord.keys & ~ImGuiMod_Mask_);
     const auto name = [&]() -> std::string {
         switch (key) {
@@ -588,7 +588,8 @@ namespace {
 
 bool IsPressed(const KeyChord& chord) {
     const ImGuiIO& io = ImGui::GetIO();
-    if (chord.sign != 0) return io.InputQueueCharacters.contains(static_cast<ImWchar>(chord.sign));
+    if (chord.character != 0)
+        return io.InputQueueCharacters.contains(static_cast<ImWchar>(chord.character));
     constexpr int kModifiers = kCtrl | kShift | kAlt;
     return (io.KeyMods & kModifiers) == (chord.keys & kModifiers) &&
            ImGui::IsKeyPressed(static_cast<ImGuiKey>(chord.keys & ~kModifiers), chord.repeats);
@@ -641,15 +642,15 @@ void HandleEscape(const View& view) {
         ui.presenting = false;
     } else if (IsBare(ui)) {
         ui.slide.reset();
-    } else if (!ui.told.empty()) {
-        ui.told.clear();
+    } else if (!ui.toast.empty()) {
+        ui.toast.clear();
     } else if (ui.selected.kind != TargetKind::kNone) {
         view.PostIntent(Select{});
     } else if (ui.asked_event) {
         ui.asked_event.reset();
     } else if (ui.fullscreen) {
         // An extra Escape must not reveal the teacher's desktop to the class.
-        ui.told = view.Say(_("Press F11 to leave full screen."));
+        ui.toast = view.Say(_("Press F11 to leave full screen."));
     }
 }
 
@@ -697,7 +698,7 @@ static bool HandleNarrationKeys(const View& view) {
     const bool erases = !narration.built.empty() && any({ImGuiKey_Backspace});
     if (erases || any({ImGuiKey_PageUp}) ||
         (!actions && any({ImGuiKey_LeftArrow, ImGuiKey_UpArrow}))) {
-        view.PostIntent(NarratorRequest{NarratorRequest::Wish::kBack});
+        view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
         return true;
     }
     // A question that is answered by clicking a server also accepts the server's digit.
@@ -741,7 +742,7 @@ void HandleKeys(const View& view) {
     // Digits select servers.
     for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
         if (!IsPressed(ImGuiKey_1 + static_cast<int>(slot))) continue;
-        view.ui.told.clear();
+        view.ui.toast.clear();
         view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
     }
 }
@@ -750,12 +751,12 @@ void HandleWhatIfKeys(const View& view) {
     if (view.ui.menu_shown) return;
     for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
         if (!IsPressed(ImGuiKey_1 + static_cast<int>(slot))) continue;
-        view.ui.told.clear();
+        view.ui.toast.clear();
         view.ui.selected = {TargetKind::kServer, slot, 0};
     }
     for (const ActionSpec& row : Actions()) {
         const bool fits =
-            row.chapter == ActionGroup::kCluster || row.chapter == ActionGroup::kAppearance;
+            row.group == ActionGroup::kCluster || row.group == ActionGroup::kAppearance;
         if (!fits || row.chords.empty()) continue;
         const KeyChord& chord = row.chords.front();
         if (!chord.anywhere && IsPressed(chord)) return Perform(view, row);

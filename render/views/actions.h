@@ -15,16 +15,16 @@
 
 namespace render::views {
 
-// A keyboard shortcut: either a key with exactly these modifiers, or the character `sign`, however
-// the keyboard layout produces it.
+// A keyboard shortcut: either a key with exactly these modifiers, or the character `character`,
+// however the keyboard layout produces it.
 struct KeyChord {
     ImGuiKeyChord keys = ImGuiKey_None;
-    char sign = 0;
+    char character = 0;
     bool repeats = false;   // Repeats while the key is held.
     bool anywhere = false;  // Also works in dialogs and while typing.
 
     KeyChord(ImGuiKeyChord all) : keys(all) {}  // NOLINT(google-explicit-constructor)
-    KeyChord(char one) : sign(one) {}           // NOLINT(google-explicit-constructor)
+    KeyChord(char one) : character(one) {}      // NOLINT(google-explicit-constructor)
 };
 
 // The sections of the action table, in the order shown in the palette and the help dialog.
@@ -95,7 +95,7 @@ struct ActionSpec {
     std::function<MsgId(const View&)> why_not{};
     std::function<bool(const UiState&)> on{};  // For toggles: the current state.
     Action name = Action::kOther;
-    ActionGroup chapter = ActionGroup::kPlayback;
+    ActionGroup group = ActionGroup::kPlayback;
     bool dialog = false;                    // Toggles a dialog.
     std::optional<ActionScope> reach = {};  // Defaults to the scope of its group.
 };
@@ -104,14 +104,14 @@ struct ActionSpec {
 [[nodiscard]] std::span<const ActionSpec> Actions();
 // REQUIRES: `action` is not `kOther`.
 [[nodiscard]] const ActionSpec& SpecOf(Action action);
-[[nodiscard]] MsgId NameOf(ActionGroup chapter);
+[[nodiscard]] MsgId NameOf(ActionGroup group);
 
 // Returns why the action is disabled, including by a lesson; empty if it is enabled.
 [[nodiscard]] MsgId DisabledReason(const View& view, const ActionSpec& row);
 // Return the state of a toggle; false for an action that is not a toggle.
 [[nodiscard]] bool IsOn(const UiState& ui, const ActionSpec& row);
 [[nodiscard]] bool IsOn(const UiState& ui, Action action);
-// Runs the action, or sets `UiState::told` to the reason why it is disabled.
+// Runs the action, or sets `UiState::toast` to the reason why it is disabled.
 void Perform(const View& view, const ActionSpec& row);
 void Perform(const View& view, Action action);
 
@@ -130,7 +130,7 @@ struct NamesInScope {
 // A parsed line of input: the intent to post, a syntax error, or both.
 struct TypedInput {
     // Set for a command even if it has a syntax error; the app then reports the error.
-    std::optional<Intent> wish{};
+    std::optional<Intent> intent{};
     std::optional<raft::sim::SyntaxError> error{};
     std::string shown{};  // The line in canonical form.
     MsgId about{};

@@ -85,11 +85,11 @@ bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from, raft:
 
 // Returns "[4:x=1, 4:y=2]", or "[4, 4]" without commands. The middle of a long list is elided.
 static std::string EntryListText(const raft::Entries& entries, bool commands) {
-    const std::size_t most = commands ? 3 : 8;
+    const std::size_t maximum = commands ? 3 : 8;
     std::string text;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         if (i > 0) text += ", ";
-        if (entries.size() > most && i + 1 == most - 1) {
+        if (entries.size() > maximum && i + 1 == maximum - 1) {
             text += "…, ";
             i = entries.size() - 1;
         }
@@ -149,28 +149,28 @@ constexpr float kBraceDepth = 7;
 constexpr float kNoteWidthMax = 140;
 constexpr float kSideTextWidthMax = 80;
 
-// Returns the anchors of `things`, or none if one is missing. If several messages match, uses the
+// Returns the anchors of `targets`, or none if one is missing. If several messages match, uses the
 // last.
-std::vector<const Anchor*> AnchorsOf(const ScreenTargets& things, const FigurePanel& panel) {
+std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const FigurePanel& panel) {
     std::vector<const Anchor*> found;
     const auto find = [&](const auto& is_it) {
         const auto anchor = std::find_if(panel.anchors.rbegin(), panel.anchors.rend(),
-                                         [&](const Anchor& one) { return is_it(one.thing); });
+                                         [&](const Anchor& one) { return is_it(one.target); });
         found.push_back(anchor == panel.anchors.rend() ? nullptr : &*anchor);
     };
-    for (const raft::NodeId id : things.servers)
+    for (const raft::NodeId id : targets.servers)
         find([&](const auto& one) { return !one.servers.empty() && one.servers[0] == id; });
-    for (const auto& entry : things.entries)
+    for (const auto& entry : targets.entries)
         find([&](const auto& one) { return !one.entries.empty() && one.entries[0] == entry; });
-    if (const auto& wanted = things.messages)
+    if (const auto& wanted = targets.messages)
         find([&](const auto& one) { return one.messages && FilterCovers(*wanted, *one.messages); });
     if (std::ranges::count(found, nullptr) > 0) found.clear();
     return found;
 }
 
-// Returns a rectangle for each server, message or range of consecutive entries in `things`, or
+// Returns a rectangle for each server, message or range of consecutive entries in `targets`, or
 // none if the panel does not show them all. `during` narrows servers to a time range.
-std::vector<Rect> RectsOf(const ScreenTargets& things, const FigurePanel& panel,
+std::vector<Rect> RectsOf(const ScreenTargets& targets, const FigurePanel& panel,
                           const std::optional<raft::sim::Range>& during = {}) {
     if (during && (!panel.time_axis || during->low < panel.from || during->high > panel.to))
         return {};
@@ -181,9 +181,9 @@ std::vector<Rect> RectsOf(const ScreenTargets& things, const FigurePanel& panel,
     };
     std::vector<Rect> rects;
     ScreenTargets::EntryOf next;
-    for (const Anchor* anchor : AnchorsOf(things, panel)) {
+    for (const Anchor* anchor : AnchorsOf(targets, panel)) {
         const Rect& box = anchor->box;
-        const auto& entries = anchor->thing.entries;
+        const auto& entries = anchor->target.entries;
         if (during) {
             rects.push_back({{x_of(during->low), box.min.y}, {x_of(during->high), box.max.y}});
         } else if (!entries.empty() && entries[0] == next) {
@@ -202,7 +202,7 @@ std::vector<Rect> GroupsOf(const Annotation& annotation, const FigurePanel& pane
     const std::vector<const Anchor*> targets = AnchorsOf(annotation.at, panel);
     std::vector<Rect> others;
     for (const Anchor& one : panel.anchors) {
-        if (one.thing.servers.empty() != annotation.at.servers.empty() || one.thing.messages ||
+        if (one.target.servers.empty() != annotation.at.servers.empty() || one.target.messages ||
             std::ranges::count(targets, &one) > 0)
             continue;
         others.push_back(one.box.Inset(1));
@@ -275,10 +275,10 @@ std::vector<BraceBelow> LayOutBracesBelow(const UiContext& ui_context, Canvas& c
             const float pad = note.lines.empty() ? 0 : 3;
             const auto touches = [&](const BraceBelow& other) {
                 const Rect brace{{span.min.x, top}, {span.max.x, top + kBraceDepth}};
-                const Rect words{{left - pad, brace.max.y},
-                                 Vec2{left + pad, brace.max.y} + note.size};
+                const Rect label_box{{left - pad, brace.max.y},
+                                     Vec2{left + pad, brace.max.y} + note.size};
                 return brace.Overlaps(other.brace) || brace.Overlaps(other.text_box) ||
-                       words.Overlaps(other.brace) || words.Overlaps(other.text_box);
+                       label_box.Overlaps(other.brace) || label_box.Overlaps(other.text_box);
             };
             while (std::ranges::any_of(braces, touches)) top += 2;
             const Vec2 corner{left, top + kBraceDepth};
@@ -315,25 +315,25 @@ Vec2 EdgeTowards(const Rect& box, Vec2 point) {
     return inside ? inside->second : box.center();
 }
 
-// Returns the free rectangle of `size` whose leader lines to `things` are shortest and cross the
+// Returns the free rectangle of `size` whose leader lines to `targets` are shortest and cross the
 // least. `boxes` are occupied. Its top left corner is in `corners`, and is their first if no
 // rectangle is free. The search tries places that are `step` apart.
 Rect PlaceForNote(const Rect& corners, std::span<const Rect> boxes, float step, Vec2 size,
-                  std::span<const Rect> things) {
+                  std::span<const Rect> targets) {
     constexpr float kCrossing = 30;  // The cost of a crossing, in pixels of length.
     constexpr float kApart = 12;     // Minimum length of a leader line.
     Rect best{corners.min, corners.min + size};
-    float least = std::numeric_limits<float>::max();
+    float minimum = std::numeric_limits<float>::max();
     // Align the search grid so that one row is level with the first target.
-    const float level = things.front().center().y - size.y / 2;
+    const float level = targets.front().center().y - size.y / 2;
     const float top = level - std::floor(std::max(level - corners.min.y, 0.0F) / step) * step;
     for (float y = top; y < corners.max.y; y += step) {
         for (float x = corners.min.x; x <= std::max(corners.max.x, corners.min.x); x += step) {
             const Rect position{{x, y}, Vec2{x, y} + size};
             float cost = 0;
-            for (const Rect& thing : things) {
-                const Vec2 end = NearestIn(thing, position.center());
-                const Vec2 off = position.center() - thing.center();
+            for (const Rect& target : targets) {
+                const Vec2 end = NearestIn(target, position.center());
+                const Vec2 off = position.center() - target.center();
                 cost += Distance(NearestIn(position, end), end) +
                         std::min(std::abs(off.x), std::abs(off.y)) / 2 + std::abs(off.y) / 4;
             }
@@ -342,18 +342,18 @@ Rect PlaceForNote(const Rect& corners, std::span<const Rect> boxes, float step, 
                     return around.Overlaps(box);
                 };
             };
-            if (cost >= least || std::ranges::any_of(things, within(kApart)) ||
+            if (cost >= minimum || std::ranges::any_of(targets, within(kApart)) ||
                 std::ranges::any_of(boxes, within(2)))
                 continue;
-            for (const Rect& thing : things) {
-                const Vec2 end = NearestIn(thing, position.center());
+            for (const Rect& target : targets) {
+                const Vec2 end = NearestIn(target, position.center());
                 for (const Rect& box : boxes) {
-                    if (!box.Overlaps(thing) && ClipSegment(NearestIn(position, end), end, box))
+                    if (!box.Overlaps(target) && ClipSegment(NearestIn(position, end), end, box))
                         cost += kCrossing;
                 }
             }
-            if (cost >= least) continue;
-            least = cost;
+            if (cost >= minimum) continue;
+            minimum = cost;
             best = position;
         }
     }
@@ -439,15 +439,16 @@ class Annotator {
             constexpr float kBelow = 36;
             const Rect drawn = sketch_.Bounds();
             const Rect corners =
-                panel_.room ? Rect{panel_.room->min, panel_.room->max - text.size}
-                            : Rect{{0, drawn.min.y}, {width_ - text.size.x, drawn.max.y + kBelow}};
+                panel_.bounds
+                    ? Rect{panel_.bounds->min, panel_.bounds->max - text.size}
+                    : Rect{{0, drawn.min.y}, {width_ - text.size.x, drawn.max.y + kBelow}};
             // The window searches in every frame, so it tries fewer places.
-            const float step = panel_.room ? std::max(panel_.room->width() / 100, 4.0F) : 4;
-            const Rect place = PlaceForNote(corners, boxes, step, text.size, note.things);
-            if (panel_.room) sketch_.FillRect(place.Inset(-2), theme_.radius_small, theme_.panel);
+            const float step = panel_.bounds ? std::max(panel_.bounds->width() / 100, 4.0F) : 4;
+            const Rect place = PlaceForNote(corners, boxes, step, text.size, note.targets);
+            if (panel_.bounds) sketch_.FillRect(place.Inset(-2), theme_.radius_small, theme_.panel);
             Write(text, place, Align::kLeft);
-            for (const Rect& thing : note.things) {
-                const Vec2 end = NearestIn(thing, place.center());
+            for (const Rect& target : note.targets) {
+                const Vec2 end = NearestIn(target, place.center());
                 sketch_.Line(NearestIn(place.Inset(-2), end), end, {theme_.alarm, theme_.thin});
                 sketch_.Disc(end, theme_.line, theme_.alarm);
             }
@@ -457,7 +458,7 @@ class Annotator {
   private:
     struct Note {
         std::string text{};
-        std::vector<Rect> things{};  // Where its leader lines end.
+        std::vector<Rect> targets{};  // Where its leader lines end.
         float width_max = 0;
     };
 
@@ -471,8 +472,8 @@ class Annotator {
     }
 
     // The outline is dotted, because dashes mean "not committed".
-    void OutlineVacantSlots(const ScreenTargets& things) {
-        for (const Anchor* anchor : AnchorsOf(things, panel_)) {
+    void OutlineVacantSlots(const ScreenTargets& targets) {
+        for (const Anchor* anchor : AnchorsOf(targets, panel_)) {
             if (!anchor->vacant) continue;
             sketch_.StrokeRect(anchor->box.Inset(1.5F), theme_.radius_small,
                                {theme_.ink_soft, theme_.thin, 1, 1.5F});
@@ -485,7 +486,7 @@ class Annotator {
         for (Rect& rect : rects) {
             float margin = 1.8F;
             for (const Anchor& one : panel_.anchors) {
-                const bool disc = !one.thing.servers.empty() &&
+                const bool disc = !one.target.servers.empty() &&
                                   std::abs(one.box.width() - one.box.height()) < 0.1F;
                 if (disc && rect.Overlaps(one.box))
                     margin = std::max(margin, one.box.width() * (kTimerReach - 1) * 0.7F);
@@ -558,7 +559,7 @@ class Annotator {
         Vec2 end{to.max.x, to.center().y};
         float right = both.max.x;
         for (const Anchor& one : panel_.anchors) {
-            if (one.vacant || one.thing.entries.empty()) continue;
+            if (one.vacant || one.target.entries.empty()) continue;
             if (rows && one.box.Overlaps({both.min, {1e6F, both.max.y}}))
                 right = std::max(right, one.box.max.x);
             // Use a corner rather than cross the next entry.
@@ -567,15 +568,15 @@ class Annotator {
         }
         const float height = std::abs(end.y - begin.y);
         const float x = right + (right - std::min(begin.x, end.x)) / 3 + 10 + height * 0.15F;
-        const float pull = rows ? 0 : (end.y - begin.y) / 3;
-        return {begin, Vec2{x, begin.y + pull}, Vec2{x, end.y - pull}, end};
+        const float curvature = rows ? 0 : (end.y - begin.y) / 3;
+        return {begin, Vec2{x, begin.y + curvature}, Vec2{x, end.y - curvature}, end};
     }
 
     // Returns the control points of a cubic curve that bends toward the emptier side.
     [[nodiscard]] std::array<Vec2, 4> CurveAcross(const Rect& from, const Rect& to) const {
-        const Vec2 way = to.center() - from.center();
+        const Vec2 direction = to.center() - from.center();
         const Vec2 middle = Lerp(from.center(), to.center(), 0.5F);
-        const Vec2 aside = Vec2{way.y, -way.x} * 0.25F;
+        const Vec2 aside = Vec2{direction.y, -direction.x} * 0.25F;
         const auto hidden = [&](float side) {
             float area = 0;
             for (const Anchor& one : panel_.anchors) {
@@ -595,8 +596,9 @@ class Annotator {
     Rect DrawArrow(const Rect& from, const Rect& to, bool servers) {
         constexpr int kSteps = 16;
         constexpr float kHead = 7;
-        const bool apart = from.min.x >= to.max.x || to.min.x >= from.max.x;
-        const auto [a, b, c, d] = apart ? CurveAcross(from, to) : CurveInColumn(from, to, servers);
+        const bool side_by_side = from.min.x >= to.max.x || to.min.x >= from.max.x;
+        const auto [a, b, c, d] =
+            side_by_side ? CurveAcross(from, to) : CurveInColumn(from, to, servers);
         std::vector<Vec2> points;
         for (int i = 0; i <= kSteps; ++i) {
             const float t = static_cast<float>(i) / kSteps;
@@ -639,10 +641,10 @@ float WidthOfSideBraces(const View& view, Canvas& canvas) {
     for (const Annotation* annotation : view.panel->annotations) {
         if (!IsSideBrace(*annotation)) continue;
         const std::string text = annotation->text.In(view.ui.language);
-        const float own = kBraceDepth + view.theme.space.medium +
-                          WrapNote(view, canvas, text, kSideTextWidthMax).size.x;
+        const float brace_size = kBraceDepth + view.theme.space.medium +
+                                 WrapNote(view, canvas, text, kSideTextWidthMax).size.x;
         for (const raft::NodeId id : annotation->at.servers)
-            widest = std::max(widest, widths[id] += own);
+            widest = std::max(widest, widths[id] += brace_size);
     }
     return widest;
 }
@@ -670,7 +672,7 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     recorded.sketch = &sketch;
     recorded.notes = &panel;
     draw(recorded);
-    if (!panel.room) return;
+    if (!panel.bounds) return;
     sketch.ForgetShapes();
     // Whatever is much larger than a server or an entry is a background.
     float largest = 0;
@@ -689,8 +691,8 @@ void DrawAnnotated(const View& view, const std::function<void(const View&)>& dra
     Theme theme = view.theme;
     theme.type.tiny = theme.type.large;
     // A target that is scrolled out of view or in a closed panel is no error here.
-    static_cast<void>(Annotate({theme, view.fonts}, sketch, panel.room->max.x, panel, view.cluster,
-                               view.ui.language));
+    static_cast<void>(Annotate({theme, view.fonts}, sketch, panel.bounds->max.x, panel,
+                               view.cluster, view.ui.language));
     ImGui::SetCursorScreenPos({0, 0});
     ImGui::BeginChild("###notes", ImGui::GetIO().DisplaySize, 0,
                       ImGuiWindowFlags_NoInputs | ImGuiWindowFlags_NoBackground);

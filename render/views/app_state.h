@@ -64,8 +64,8 @@ struct FuzzProgress {
     std::uint32_t done = 0;
     std::uint64_t events = 0;
     bool cancelled = false;
-    std::string failure{};        // The failure's name; empty if none was found.
-    raft::sim::Micros lived = 0;  // Total virtual time of all runs.
+    std::string failure{};            // The failure's name; empty if none was found.
+    raft::sim::Micros simulated = 0;  // Total virtual time of all runs.
     // Whether the rules come from the student's answers, and which of them the failure depends on.
     bool yours = false;
     std::vector<raft::Bug> blamed{};

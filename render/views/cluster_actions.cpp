@@ -393,12 +393,12 @@ std::optional<NodeId> DisruptiveServer(const sim::Cluster& cluster) {
         // A candidate that meets a higher term is a follower until its next timeout.
         const bool campaigns = server.up() && !server.paused() && node.election_timer_runs() &&
                                node.current_term() > node.log().last().term;
-        const auto hears_it = [&](const sim::Server& other) {
+        const auto is_reachable = [&](const sim::Server& other) {
             return &other != &server && other.up() && node.configuration().IsVoter(other.id()) &&
                    !cluster.network().IsCut(server.id(), other.id()) && !WasRemoved(cluster, other);
         };
         if (campaigns && WasRemoved(cluster, server) &&
-            std::ranges::any_of(cluster.servers(), hears_it))
+            std::ranges::any_of(cluster.servers(), is_reachable))
             return server.id();
     }
     return std::nullopt;
@@ -429,8 +429,8 @@ void DoClusterCommand(const View& view, const sim::Command& command) {
                                        sim::TransferLeadershipCommand, sim::Load>();
     // Lessons and the what-if page resume by themselves.
     if (!needs_time || view.app_state.playing || view.InLesson() || view.ui.what_if_open) return;
-    view.ui.told = view.Say(view.cluster.leader() ? _("Sent. Press Play or Step to continue.")
-                                                  : _("Press Play or Step to continue."));
+    view.ui.toast = view.Say(view.cluster.leader() ? _("Sent. Press Play or Step to continue.")
+                                                   : _("Press Play or Step to continue."));
 }
 
 sim::ClientCommand NextPut(const sim::Cluster& cluster, std::optional<NodeId> to) {

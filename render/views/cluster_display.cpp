@@ -128,8 +128,8 @@ static MsgId TitleOf(DisplayRole role) {
 std::string ServerTitle(const View& view, const raft::sim::Server& server) {
     const raft::sim::Cluster& cluster = view.cluster;
     const DisplayRole role = DisplayRoleOf(server);
-    const auto lists = [&](raft::NodeId holder) {
-        return cluster.server(holder).node().configuration().IsMember(server.id());
+    const auto lists = [&](raft::NodeId node) {
+        return cluster.server(node).node().configuration().IsMember(server.id());
     };
     // An imported trace need not record the configuration.
     if (role != DisplayRole::kFollower || cluster.recorded() || lists(server.id()) ||
@@ -189,10 +189,10 @@ bool DrawNotRecorded(const View& view, const Rect& area) {
     const MsgId why = _("The imported logs do not contain the data for this view.");
     if (view.panel != nullptr) view.panel->fit_error = why;
     const Theme& theme = view.theme;
-    const Rect room = area.Inset(theme.space.large);
+    const Rect bounds = area.Inset(theme.space.large);
     BeginPanel("###not-recorded", area, theme.panel);
-    DrawWrappedText(view, room.min, view.Say(why), FontKind::kRegular, theme.type.body,
-                    theme.ink_soft, room.width());
+    DrawWrappedText(view, bounds.min, view.Say(why), FontKind::kRegular, theme.type.body,
+                    theme.ink_soft, bounds.width());
     EndPanel();
     return true;
 }
@@ -221,16 +221,16 @@ MsgId StatusTitle(raft::sim::RequestStatus status) {
     RAFT_CHECK(false);
 }
 
-raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id) {
-    if (const auto* leader = holder.leading()) {
-        const raft::Index newest = holder.log().last_index();
+raft::Answer AnswerOf(const raft::Node& server, raft::NodeId id) {
+    if (const auto* leader = server.leading()) {
+        const raft::Index newest = server.log().last_index();
         const raft::Progress* const known = leader->Of(id);
-        const bool has = id == holder.id() ? holder.saved_index() >= newest
+        const bool has = id == server.id() ? server.saved_index() >= newest
                                            : known != nullptr && known->match_index >= newest;
         return has ? raft::Answer::kYes : raft::Answer::kNone;
     }
-    if (holder.candidate() != nullptr) return holder.candidate()->Of(id);
-    return holder.precandidate() != nullptr ? holder.precandidate()->Of(id) : raft::Answer::kNone;
+    if (server.candidate() != nullptr) return server.candidate()->Of(id);
+    return server.precandidate() != nullptr ? server.precandidate()->Of(id) : raft::Answer::kNone;
 }
 
 bool IsRoutine(const raft::Message& message) {

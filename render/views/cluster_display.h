@@ -50,9 +50,9 @@ struct EntryCell {
 [[nodiscard]] MsgId StatusTitle(raft::sim::RequestStatus status);
 // Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.
 [[nodiscard]] EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index);
-// Returns how server `id` counts toward `holder`'s majority: its vote if `holder` is a candidate or
-// pre-candidate, or `kYes` if `holder` is leader and knows that `id` stores its last entry.
-[[nodiscard]] raft::Answer AnswerOf(const raft::Node& holder, raft::NodeId id);
+// Returns how server `id` counts toward `server`'s majority: its vote if `server` is a candidate or
+// pre-candidate, or `kYes` if `server` is leader and knows that `id` stores its last entry.
+[[nodiscard]] raft::Answer AnswerOf(const raft::Node& server, raft::NodeId id);
 // Returns whether `message` is a heartbeat, or a successful reply that acknowledges no new entry.
 [[nodiscard]] bool IsRoutine(const raft::Message& message);
 // Returns the server that `target` refers to, or null.

@@ -39,14 +39,14 @@ struct LogColumns {
     bool skipped = false;
     bool abridged = false;  // A command is shortened or omitted for lack of space.
     // Space for annotations: right of the logs, and below each server's log (S1 first).
-    float room_right = 0;
-    std::vector<float> room_below{};
+    float margin_right = 0;
+    std::vector<float> margin_below{};
 };
 
 // Where a server, log entry or message was drawn, so that annotations can point at it.
 struct Anchor {
     // Exactly one item; a message is given by type, sender and receiver.
-    raft::sim::ScreenTargets thing{};
+    raft::sim::ScreenTargets target{};
     Rect box{};
     bool vacant = false;  // A slot beyond the end of a log.
 };
@@ -68,7 +68,7 @@ struct FigurePanel {
 
     // ---- Output ----
     std::vector<Anchor> anchors{};
-    std::optional<Rect> room{};       // In the window: the bounds of the panels that have anchors.
+    std::optional<Rect> bounds{};     // In the window: the bounds of the panels that have anchors.
     std::optional<Rect> time_axis{};  // From the x of `from` to the x of `to`, if drawn to scale.
     std::vector<Rect> backgrounds{};  // Filled rectangles that annotations may cover.
     raft::LocalizedText fit_error{};  // Why the content cannot be shown in full; empty if it can.

@@ -159,8 +159,17 @@ struct StartFuzzing {
 
 // Navigates a lesson: next, back, hint, show the solution, retry, try freely, return, or leave.
 struct NarratorRequest {
-    enum class Wish : std::uint8_t { kOn, kBack, kHint, kShow, kAgain, kFreely, kReturn, kLeave };
-    Wish wish = Wish::kOn;
+    enum class Kind : std::uint8_t {
+        kNext,
+        kBack,
+        kHint,
+        kShowSolution,
+        kRetry,
+        kExperiment,
+        kReturn,
+        kLeave
+    };
+    Kind kind = Kind::kNext;
 
     bool operator==(const NarratorRequest&) const = default;
 };
@@ -322,7 +331,8 @@ struct FigureRequest {
     // Instead of `view`: the figure of the rule with this id, or the whole review page.
     std::string rule{};
     bool knowledge = false;
-    std::shared_ptr<const raft::verify::ExperimentRunner> study{};  // Or an experiment's charts.
+    std::shared_ptr<const raft::verify::ExperimentRunner>
+        experiment{};     // Or an experiment's charts.
     bool slides = false;  // Or a deck with one slide per step. Needs `AppState::writes_pdf`.
 
     bool operator==(const FigureRequest&) const = default;

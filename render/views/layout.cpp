@@ -15,8 +15,8 @@ constexpr float kSideShare = 0.406F;
 
 constexpr float kAboveLogRows = 70;  // The title and the index row.
 constexpr float kLogRowRoomy = 44;
-constexpr float kLogRowLeast = 26;
-constexpr float kDockLeast = 236;
+constexpr float kLogRowMin = 26;
+constexpr float kDockMin = 236;
 
 // Remove a strip of this height from the top or bottom of `rest`, and return it.
 Rect CutTop(Rect& rest, float height) {
@@ -35,14 +35,14 @@ Rect CutRight(Rect& rest, float width) {
     return {{rest.max.x, rest.min.y}, {right, rest.max.y}};
 }
 
-// Returns the height of the detailed timeline, given the height `room` between the bars.
-float TimelineHeight(float room, const LayoutOptions& options) {
+// Returns the height of the detailed timeline, given the height `available` between the bars.
+float TimelineHeight(float available, const LayoutOptions& options) {
     constexpr float kFrame = 76;  // Its toolbar, axis and labels.
     constexpr float kLane = 18;
     const float lanes = kLane * static_cast<float>(std::min<std::size_t>(options.servers, 9));
     const float chosen = options.timeline_height;
     const float height = chosen > 0 ? std::max(chosen, 100.0F) : kFrame + lanes;
-    return std::min(height * options.scale, room * (chosen > 0 ? 0.55F : 0.4F));
+    return std::min(height * options.scale, available * (chosen > 0 ? 0.55F : 0.4F));
 }
 
 // Divides the right column between the logs and the dock.
@@ -50,14 +50,14 @@ void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
     // Beyond nine servers the logs scroll.
     const auto rows = static_cast<float>(std::min<std::size_t>(options.servers, 9));
     // A small cluster gets the height of four rows, so that the logs are never a mere strip.
-    const float least = (kAboveLogRows + std::max(rows, 4.0F) * kLogRowLeast) * options.scale;
-    const float most = column.height() - kDockLeast * options.scale;
-    out.compact = most < least;
+    const float minimum = (kAboveLogRows + std::max(rows, 4.0F) * kLogRowMin) * options.scale;
+    const float maximum = column.height() - kDockMin * options.scale;
+    out.compact = maximum < minimum;
     if (!out.compact) {
         const float wanted =
             options.logs_height > 0 ? options.logs_height : kAboveLogRows + rows * kLogRowRoomy;
-        out.logs =
-            CutTop(column, options.tall_dock ? least : Clamp(wanted * options.scale, least, most));
+        out.logs = CutTop(
+            column, options.tall_dock ? minimum : Clamp(wanted * options.scale, minimum, maximum));
     }
     out.dock = column;
 }
@@ -109,16 +109,16 @@ bool IsPhoneWidth(float width, float scale) {
 }
 
 float SuggestedScale(Vec2 window) {
-    const float room = std::min(window.x / 1280, window.y / 720);
-    const float wish = 1 + (room - 1) * 0.5F;
-    return Clamp(std::round(wish * 20) / 20, 1.0F, 4.0F);
+    const float available = std::min(window.x / 1280, window.y / 720);
+    const float scale = 1 + (available - 1) * 0.5F;
+    return Clamp(std::round(scale * 20) / 20, 1.0F, 4.0F);
 }
 
 Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale) {
     constexpr float kLowest = 240;  // Two bars and a ring of about their height.
     const Theme theme = MakeTheme(kind, scale);
-    const float most = window.y / kLowest;
-    return theme.scale <= most ? theme : MakeTheme(kind, scale * most / theme.scale);
+    const float maximum = window.y / kLowest;
+    return theme.scale <= maximum ? theme : MakeTheme(kind, scale * maximum / theme.scale);
 }
 
 ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {

@@ -22,23 +22,23 @@ constexpr float kDigitHeight = 0.6F;  // Divided by the font size.
 // Draws the term above the command or, in a low and wide cell, before it. A command that does not
 // fit is replaced by its kind, cut or omitted. Returns whether it was drawn in full.
 bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
-                  const LogRowLayout& position) {
-    const float text = position.text;
+                  const LogRowLayout& layout) {
+    const float text = layout.text;
     const float height = box.height();
     const bool stacked = text > 0 && height >= 2.3F * text && box.width() >= 2 * text;
     const bool beside = !stacked && text > 0 && height >= text && box.width() >= height + 2 * text;
     const std::string digits = std::to_string(cell.term);
-    const float size = Clamp(position.digits, height * (stacked ? 0.7F : 0.85F), height * 0.92F);
+    const float size = Clamp(layout.digits, height * (stacked ? 0.7F : 0.85F), height * 0.92F);
     TextStyle large{theme.ink_on_term, size, FontKind::kSemiBold, Align::kCenter};
     if (stacked) large.size = std::min(large.size, (height * 0.83F - text) / kDigitHeight);
-    const float most = (beside ? height : box.width()) * 0.84F;
-    large.size *= std::min(most / canvas.MeasureText(digits, large).x, 1.0F);
+    const float maximum = (beside ? height : box.width()) * 0.84F;
+    large.size *= std::min(maximum / canvas.MeasureText(digits, large).x, 1.0F);
     large.size = std::max(std::round(large.size), 1.0F);
     const float digits_width = canvas.MeasureText(digits, large).x;
 
     Vec2 term_at = box.center();
     Vec2 label_at = box.center();
-    float room = box.width() - 2 * theme.thin;
+    float available = box.width() - 2 * theme.thin;
     if (stacked) {
         const float letters = text * 0.75F;
         const float spare = (height - large.size * kDigitHeight - letters) / 3;
@@ -48,12 +48,12 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
         const float taken = digits_width + height * 0.25F;
         term_at.x = box.min.x + taken - digits_width / 2;
         label_at.x += taken / 2;
-        room -= taken;
+        available -= taken;
     }
     canvas.Text(term_at, digits, large);
     const auto strike = [&](Vec2 at, float width) {
         if (!cell.skipped) return;
-        const Vec2 half{std::min(width + theme.space.tight, room) / 2, 0};
+        const Vec2 half{std::min(width + theme.space.tight, available) / 2, 0};
         canvas.Line(at - half, at + half, {theme.ink_on_term, theme.line});
     };
     if (!stacked && !beside) {
@@ -61,12 +61,12 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
         return false;
     }
     TextStyle style{theme.ink_on_term, text, FontKind::kRegular, Align::kCenter};
-    if (position.least_text > 0 && canvas.MeasureText(cell.label, style).x > room)
-        style.size = position.least_text;
-    const bool fits = canvas.MeasureText(cell.label, style).x <= room;
+    if (layout.text_size_min > 0 && canvas.MeasureText(cell.label, style).x > available)
+        style.size = layout.text_size_min;
+    const bool fits = canvas.MeasureText(cell.label, style).x <= available;
     const std::string label =
         fits ? cell.label
-             : Ellipsize(canvas, cell.kind.empty() ? cell.label : cell.kind, style, room);
+             : Ellipsize(canvas, cell.kind.empty() ? cell.label : cell.kind, style, available);
     canvas.Text(label_at, label, style);
     strike(label_at, canvas.MeasureText(label, style).x);
     return fits;
@@ -105,16 +105,16 @@ void DrawCellShape(const View& view, Canvas& canvas, const EntryCell& cell, bool
 
 // Draws the entries that a snapshot replaced as one block. Its last column shows lastIncludedTerm.
 void DrawSnapshotBlock(const View& view, Canvas& canvas, raft::EntryId last,
-                       const LogRowLayout& position) {
+                       const LogRowLayout& layout) {
     const Theme& theme = view.theme;
-    const Index shown = std::min(last.index, position.first + position.columns - 1);
-    const Rect end = CellRect(theme, position, shown);
-    Rect rest = Union(CellRect(theme, position, position.first), end);
+    const Index shown = std::min(last.index, layout.first + layout.columns - 1);
+    const Rect end = CellRect(theme, layout, shown);
+    Rect rest = Union(CellRect(theme, layout, layout.first), end);
     FramedRect(canvas, rest, 0, theme.down_fill, {theme.ink_soft, theme.thin});
     const std::string name = view.Say(_("snapshot"));
     const std::string brief = "≤" + std::to_string(last.index);
     const TextStyle style{theme.ink,
-                          std::min(std::max(position.text, theme.type.tiny), position.height),
+                          std::min(std::max(layout.text, theme.type.tiny), layout.height),
                           FontKind::kRegular, Align::kCenter};
     if (shown == last.index) rest.max.x = end.min.x;
     const std::string text = shown == last.index ? name : name + " " + brief;
@@ -122,22 +122,21 @@ void DrawSnapshotBlock(const View& view, Canvas& canvas, raft::EntryId last,
     if (named) canvas.Text(rest.center(), text, style);
     if (shown != last.index) return;
     DrawCellText(canvas, theme, {.term = last.term, .label = named ? brief : name, .kind = brief},
-                 end, position);
+                 end, layout);
 }
 
 void DrawCommitIndex(Canvas& canvas, const Theme& theme, const raft::Node& node,
-                     const LogRowLayout& position) {
+                     const LogRowLayout& layout) {
     const Index commit = node.commit_index();
-    if (commit == 0 || commit + 1 < position.first || commit >= position.first + position.columns)
-        return;
-    float x = ColumnLeftX(position, commit + 1);
-    if (position.sweep < 1) {
-        const float from = ColumnLeftX(position, position.swept_from + 1);
-        x = std::max(from + (x - from) * position.sweep, position.corner.x);
+    if (commit == 0 || commit + 1 < layout.first || commit >= layout.first + layout.columns) return;
+    float x = ColumnLeftX(layout, commit + 1);
+    if (layout.sweep < 1) {
+        const float from = ColumnLeftX(layout, layout.swept_from + 1);
+        x = std::max(from + (x - from) * layout.sweep, layout.corner.x);
     }
-    const float half = Clamp(position.pitch * 0.04F, theme.thick * 0.4F, theme.thick * 0.7F);
-    canvas.FillRect({{x - half, position.corner.y - theme.line},
-                     {x + half, position.corner.y + position.height + theme.line}},
+    const float half = Clamp(layout.pitch * 0.04F, theme.thick * 0.4F, theme.thick * 0.7F);
+    canvas.FillRect({{x - half, layout.corner.y - theme.line},
+                     {x + half, layout.corner.y + layout.height + theme.line}},
                     half, theme.ink);
 }
 
@@ -154,61 +153,61 @@ bool IsDashed(const View& view, const raft::Log& log, raft::Index index) {
            !view.cluster.IsCommitted(log, index);
 }
 
-void FitColumns(LogRowLayout& position, float room, const Theme& theme) {
-    position.pitch = std::min(room / static_cast<float>(position.columns), position.height * 1.5F);
-    position.least_text = theme.type.tiny;
-    position.text = std::max(std::round(std::min(position.height * 0.25F, position.pitch * 0.26F)),
-                             theme.type.tiny);
+void FitColumns(LogRowLayout& layout, float available, const Theme& theme) {
+    layout.pitch = std::min(available / static_cast<float>(layout.columns), layout.height * 1.5F);
+    layout.text_size_min = theme.type.tiny;
+    layout.text = std::max(std::round(std::min(layout.height * 0.25F, layout.pitch * 0.26F)),
+                           theme.type.tiny);
 }
 
-float ColumnLeftX(const LogRowLayout& position, Index index) {
-    const auto column = static_cast<double>(index) - static_cast<double>(position.first);
-    return position.corner.x + static_cast<float>(column) * position.pitch;
+float ColumnLeftX(const LogRowLayout& layout, Index index) {
+    const auto column = static_cast<double>(index) - static_cast<double>(layout.first);
+    return layout.corner.x + static_cast<float>(column) * layout.pitch;
 }
 
-Rect CellRect(const Theme& theme, const LogRowLayout& position, Index index) {
-    const float gap = Clamp(position.pitch * 0.055F, 1.2F * theme.scale, 4 * theme.scale);
-    const float left = ColumnLeftX(position, index);
-    return {{left + gap, position.corner.y},
-            {left + position.pitch - gap, position.corner.y + position.height}};
+Rect CellRect(const Theme& theme, const LogRowLayout& layout, Index index) {
+    const float gap = Clamp(layout.pitch * 0.055F, 1.2F * theme.scale, 4 * theme.scale);
+    const float left = ColumnLeftX(layout, index);
+    return {{left + gap, layout.corner.y},
+            {left + layout.pitch - gap, layout.corner.y + layout.height}};
 }
 
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
-                    const LogRowLayout& position) {
+                    const LogRowLayout& layout) {
     const Theme& theme = view.theme;
     const raft::Log& log = node.log();
-    const Index end = position.first + position.columns;
-    if (position.columns == 0) return 0;
-    if (log.base().index >= position.first) DrawSnapshotBlock(view, canvas, log.base(), position);
+    const Index end = layout.first + layout.columns;
+    if (layout.columns == 0) return 0;
+    if (log.base().index >= layout.first) DrawSnapshotBlock(view, canvas, log.base(), layout);
     // Otherwise a log that has scrolled out of view would look empty.
-    if (log.last_index() > 0 && log.last_index() < position.first) {
-        const Vec2 at = position.corner + Vec2{theme.space.small, position.height / 2};
+    if (log.last_index() > 0 && log.last_index() < layout.first) {
+        const Vec2 at = layout.corner + Vec2{theme.space.small, layout.height / 2};
         DrawEllipsized(
             canvas, at,
             view.translator.Say(_("ends at index {index}"),
                                 {{"index", std::to_string(log.last_index())}}),
-            {theme.ink_soft, std::min(std::max(position.text, theme.type.small), position.height)},
-            ColumnLeftX(position, end) - at.x);
+            {theme.ink_soft, std::min(std::max(layout.text, theme.type.small), layout.height)},
+            ColumnLeftX(layout, end) - at.x);
     }
     std::size_t abridged = 0;
     const Index last = std::min(end - 1, log.last_index());
-    for (Index index = std::max(position.first, log.first_index()); index <= last; ++index) {
-        const Rect box = CellRect(theme, position, index);
+    for (Index index = std::max(layout.first, log.first_index()); index <= last; ++index) {
+        const Rect box = CellRect(theme, layout, index);
         const EntryCell cell = CellOf(view, node, index);
         view.AnchorAt(box, node.id(), index);
-        if (position.arrival < 1 && index >= position.arrived_from) {
+        if (layout.arrival < 1 && index >= layout.arrived_from) {
             // The small cell that traveled in the message grows into its slot.
             const Vec2 start{std::min(box.width(), box.height()) / 5, box.height() / 5};
-            const Vec2 half = Lerp(start, (box.max - box.min) * 0.5F, position.arrival);
+            const Vec2 half = Lerp(start, (box.max - box.min) * 0.5F, layout.arrival);
             DrawTermCell(canvas, theme, cell.term,
                          HidesCommitment(view) ? std::nullopt : std::optional(cell.committed),
                          {box.center() - half, box.center() + half});
             continue;
         }
         DrawCellShape(view, canvas, cell, log.At(index).configuration() != nullptr, box);
-        if (!DrawCellText(canvas, theme, cell, box, position)) ++abridged;
+        if (!DrawCellText(canvas, theme, cell, box, layout)) ++abridged;
     }
-    if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(canvas, theme, node, position);
+    if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(canvas, theme, node, layout);
     return abridged;
 }
 

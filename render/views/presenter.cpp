@@ -9,18 +9,18 @@
 namespace render::views {
 
 void DrawToast(const View& view, const Rect& stage) {
-    std::string& told = view.ui.told;
-    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) told.clear();
+    std::string& toast = view.ui.toast;
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) toast.clear();
     // The caption shows the results of requests, unless it is hidden or narration takes its place.
     const Notice& notice = view.app_state.notice;
     const bool captioned =
         !view.InLesson() && view.ui.layout.caption.height() > 0 && NarrationHeight(view) == 0;
     const bool answers = notice.answers && !notice.outdated && !captioned;
-    if (told.empty() && !answers) return;
+    if (toast.empty() && !answers) return;
     const Theme& theme = view.theme;
     ImguiCanvas canvas(*ImGui::GetForegroundDrawList(), view.fonts);
     const TextStyle style{theme.tooltip_ink, theme.type.small, FontKind::kSemiBold, Align::kCenter};
-    const std::string text = told.empty() ? view.translator.Say(notice.text) : told;
+    const std::string text = toast.empty() ? view.translator.Say(notice.text) : toast;
     const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
                                  stage.width() - 4 * theme.space.large);
     Vec2 half{0, style.size * static_cast<float>(lines.size() + 1) / 2};

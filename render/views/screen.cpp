@@ -97,18 +97,18 @@ void DrawMoreTabs(const View& view, Canvas& canvas, std::span<const ViewKind> ta
     ImGui::EndPopup();
 }
 
-// Returns the tabs that fit into `room` pixels. The current view always has one.
-std::vector<ViewKind> TabsWithin(const View& view, Canvas& canvas, float room) {
+// Returns the tabs that fit into `available` pixels. The current view always has one.
+std::vector<ViewKind> TabsWithin(const View& view, Canvas& canvas, float available) {
     const UiState& ui = view.ui;
     const ViewKind current = DockView(ui);
     std::vector<ViewKind> tabs(std::begin(kMainTabs), std::end(kMainTabs));
     if (ui.layout.compact) tabs.insert(tabs.begin(), UpperSideView(ui));
     std::erase(tabs, ui.stage_view);
     if (std::ranges::count(tabs, current) == 0) tabs.push_back(current);
-    for (const ViewKind tab : tabs) room -= TabWidth(view, canvas, RowOf(tab).name);
-    for (std::size_t i = tabs.size(); i-- > 0 && room < 0;) {
+    for (const ViewKind tab : tabs) available -= TabWidth(view, canvas, RowOf(tab).name);
+    for (std::size_t i = tabs.size(); i-- > 0 && available < 0;) {
         if (tabs[i] == current) continue;
-        room += TabWidth(view, canvas, RowOf(tabs[i]).name);
+        available += TabWidth(view, canvas, RowOf(tabs[i]).name);
         tabs.erase(tabs.begin() + static_cast<std::ptrdiff_t>(i));
     }
     return tabs;
@@ -273,9 +273,9 @@ void DrawSlide(const View& view, Vec2 size) {
     if (!title.empty()) {
         TextStyle style{theme.ink, layout.top.height() * 0.58F, FontKind::kSemiBold,
                         Align::kCenter};
-        const float room = size.x - 2 * theme.space.large;
-        style.size *= Clamp(room * 0.97F / canvas.MeasureText(title, style).x, 0.5F, 1.0F);
-        DrawEllipsized(canvas, layout.top.center(), title, style, room);
+        const float available = size.x - 2 * theme.space.large;
+        style.size *= Clamp(available * 0.97F / canvas.MeasureText(title, style).x, 0.5F, 1.0F);
+        DrawEllipsized(canvas, layout.top.center(), title, style, available);
     }
     if (Open(layout.caption)) DrawCaption(view, layout.caption);
     if (side) RowOf(ui.dock_view).draw(view, layout.logs);
@@ -311,8 +311,9 @@ void DrawPages(const View& view, const ScreenLayout& layout, Vec2 screen) {
     DrawJobDialog(view, screen);
     DrawPalette(view, screen);
     // Lessons and the full-screen pages place the toast themselves.
-    const bool own = ui.what_if_open || ui.experiment_open || (view.InLesson() && !ui.start_open);
-    if (!own) DrawToast(view, layout.stage);
+    const bool covers_screen =
+        ui.what_if_open || ui.experiment_open || (view.InLesson() && !ui.start_open);
+    if (!covers_screen) DrawToast(view, layout.stage);
 }
 
 // Returns the names that replace S1, S2 and so on. Long names from imported logs do not.

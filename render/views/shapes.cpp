@@ -70,7 +70,7 @@ std::string TermText(const View& view, raft::Term term) {
 
 // Draws the remaining election timeout as an arc that shrinks toward twelve o'clock.
 void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
-                       const ServerPlacement& position) {
+                       const ServerPlacement& placement) {
     const raft::Node& node = server.node();
     if (!server.up() || !node.election_timer_runs() || !view.Shows(raft::sim::ScreenPart::kTimers))
         return;
@@ -79,19 +79,19 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
         view.InLesson() ? node.options().election_timeout_max : node.election_timeout();
     const Micros left = node.election_timeout() - server.ElectionElapsed(view.cluster.now());
     if (whole <= 0 || left <= 0) return;
-    const float width = std::max(position.radius * 0.09F, 1.2F);
+    const float width = std::max(placement.radius * 0.09F, 1.2F);
     const float share = std::min(static_cast<float>(left) / static_cast<float>(whole), 1.0F);
-    canvas.Arc(position.center, position.radius * kTimerReach - width / 2, {0, share},
+    canvas.Arc(placement.center, placement.radius * kTimerReach - width / 2, {0, share},
                {Mix(view.theme.ink_soft, view.theme.stage, 0.35F), width});
 }
 
 // Draws the name, the role and the term on three lines, each as large as the disc allows.
 void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
-                  const ServerPlacement& position) {
+                  const ServerPlacement& placement) {
     const ServerColors colors = ColorsOf(view.theme, server);
-    const float r = position.radius;
+    const float r = placement.radius;
     const auto write = [&](const std::string& text, float y, float width, const TextStyle& style) {
-        canvas.Text(position.center + Vec2{0, y * r}, text,
+        canvas.Text(placement.center + Vec2{0, y * r}, text,
                     ShrunkToFit(canvas, text, style, width * r));
     };
     const auto style = [&](float size, FontKind font) {
@@ -99,14 +99,14 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     };
     const std::string name = view.translator.Server(server.id());
     const raft::Term term = server.node().current_term();
-    if (position.detail == DetailLevel::kCompact) {
+    if (placement.detail == DetailLevel::kCompact) {
         write(name, -0.27F, 1.6F, style(0.68F, FontKind::kSemiBold));
         return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular));
     }
     // In an imported trace the server may have shut down gracefully.
     const std::string title = view.cluster.recorded() && !server.up() ? view.Say(_("Not running"))
                                                                       : ServerTitle(view, server);
-    const float small = Clamp(position.font / r, kTermFontRatio, 0.44F);
+    const float small = Clamp(placement.font / r, kTermFontRatio, 0.44F);
     write(name, -0.48F, 1.3F, style(0.58F, FontKind::kSemiBold));
     write(title, 0.02F, 1.74F, style(small, FontKind::kSemiBold));
     write(TermText(view, term), 0.45F, 1.4F, style(small, FontKind::kRegular));
@@ -114,25 +114,25 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
 
 // Draws icons on the edge of the disc, for a fault, a violation and a pending disk write.
 void DrawBadges(const View& view, Canvas& canvas, const Server& server,
-                const ServerPlacement& position) {
+                const ServerPlacement& placement) {
     const Theme& theme = view.theme;
-    const float r = position.radius;
+    const float r = placement.radius;
     const float size = std::max(r * 0.36F, 9 * theme.scale);
     const auto badge = [&](Vec2 corner) {
-        const Vec2 at = position.center + corner * (r * 0.8F);
+        const Vec2 at = placement.center + corner * (r * 0.8F);
         canvas.Disc(at, size * 0.7F, theme.stage);
         return at;
     };
     const DisplayRole role = DisplayRoleOf(server);
     const bool fault = role == DisplayRole::kDown || role == DisplayRole::kPaused;
-    if (position.detail == DetailLevel::kSmall) {
-        DrawRoleIcon(canvas, theme, role, position.center, r * 1.1F, ColorsOf(theme, server).ink);
-    } else if (fault || (position.detail == DetailLevel::kCompact && HasRoleIcon(role))) {
+    if (placement.detail == DetailLevel::kSmall) {
+        DrawRoleIcon(canvas, theme, role, placement.center, r * 1.1F, ColorsOf(theme, server).ink);
+    } else if (fault || (placement.detail == DetailLevel::kCompact && HasRoleIcon(role))) {
         DrawRoleIcon(canvas, theme, role, badge({1, -1}), size * 1.2F, theme.ink);
     }
     if (IsViolating(view.cluster, server.id()))
         DrawIcon(canvas, Icon::kWarning, badge({-1, -1}), size * 1.4F, theme.alarm);
-    if (server.disk().outstanding() && !view.InLesson() && position.detail == DetailLevel::kFull)
+    if (server.disk().outstanding() && !view.InLesson() && placement.detail == DetailLevel::kFull)
         DrawIcon(canvas, Icon::kDisk, badge({1, 1}), size * 0.85F, theme.ink_soft);
 }
 
@@ -151,9 +151,9 @@ void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spre
     canvas.Polygon(std::array{tip, back + side, back - side}, color);
 }
 
-void Hatch(Canvas& canvas, const Rect& rect, float apart, const Stroke& stroke) {
+void Hatch(Canvas& canvas, const Rect& rect, float spacing, const Stroke& stroke) {
     canvas.PushClip(rect);
-    for (float x = rect.min.x - rect.height(); x < rect.max.x; x += apart) {
+    for (float x = rect.min.x - rect.height(); x < rect.max.x; x += spacing) {
         canvas.Line({x, rect.max.y}, {x + rect.height(), rect.min.y}, stroke);
     }
     canvas.PopClip();
@@ -190,8 +190,9 @@ Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
     const Theme& theme = view.theme;
     const std::string name = view.translator.Server(server.id());
     const float text = canvas.MeasureText(name, TokenStyle(theme, server)).x;
-    const float sign = HasRoleIcon(DisplayRoleOf(server)) ? (kTokenIcon + 3) * theme.scale : 0;
-    return {std::max(text + sign + 1.6F * theme.space.small, 30 * theme.scale),
+    const float icon_width =
+        HasRoleIcon(DisplayRoleOf(server)) ? (kTokenIcon + 3) * theme.scale : 0;
+    return {std::max(text + icon_width + 1.6F * theme.space.small, 30 * theme.scale),
             kTokenHeight * theme.scale};
 }
 
@@ -249,39 +250,40 @@ std::string OuterNameText(const View& view, const Server& server) {
 }  // namespace
 
 Rect OuterNameRect(const View& view, Canvas& canvas, const Server& server,
-                   const ServerPlacement& position) {
+                   const ServerPlacement& placement) {
     const TextStyle style{view.theme.ink, view.theme.type.tiny, FontKind::kSemiBold};
     const Vec2 half{canvas.MeasureText(OuterNameText(view, server), style).x / 2,
                     style.size * 0.42F};
     // Offset from the disc's edge by the text's extent in that direction.
     const float reach =
-        std::abs(position.outward.x) * half.x + std::abs(position.outward.y) * half.y;
-    const Vec2 at = position.center +
-                    position.outward * (position.radius * 1.45F + reach + view.theme.space.hair);
+        std::abs(placement.outward.x) * half.x + std::abs(placement.outward.y) * half.y;
+    const Vec2 at = placement.center +
+                    placement.outward * (placement.radius * 1.45F + reach + view.theme.space.hair);
     return {at - half, at + half};
 }
 
 void DrawServer(const View& view, Canvas& canvas, const Server& server,
-                const ServerPlacement& position) {
+                const ServerPlacement& placement) {
     const Theme& theme = view.theme;
-    const float r = position.radius;
+    const float r = placement.radius;
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
     ServerColors colors = ColorsOf(theme, server);
     if (!server.up()) {
         const auto crash =
             AnimationProgress(view, server, kCrashMotion, [](const raft::sim::Event& event) {
-                const auto* life = std::get_if<raft::sim::LifecycleEvent>(&event.body);
-                return life != nullptr && life->change == raft::sim::LifecycleChange::kCrashed;
+                const auto* lifecycle = std::get_if<raft::sim::LifecycleEvent>(&event.body);
+                return lifecycle != nullptr &&
+                       lifecycle->change == raft::sim::LifecycleChange::kCrashed;
             });
         colors.fill = Mix(theme.Term(HueOf(server.node().current_term())).fill, colors.fill,
                           crash.value_or(1));
     }
     // The outline is a larger disc underneath, which is cheaper to draw than an arc.
-    canvas.Disc(position.center, r, colors.rim);
+    canvas.Disc(placement.center, r, colors.rim);
     const float rim = IsCampaigning(RoleOf(server)) ? r * 0.1F : std::min(theme.line, r * 0.08F);
-    canvas.Disc(position.center, r - rim, colors.fill);
-    DrawElectionTimer(view, canvas, server, position);
-    const Rect disc = Rect{position.center, position.center}.Inset(-r);
+    canvas.Disc(placement.center, r - rim, colors.fill);
+    DrawElectionTimer(view, canvas, server, placement);
+    const Rect disc = Rect{placement.center, placement.center}.Inset(-r);
     const Rect around = disc.Inset(-r * (kTimerReach - 1) - theme.line);
     if (view.Selects(target)) {
         DrawSelection(canvas, theme, around);
@@ -289,10 +291,12 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
         DrawHighlight(canvas, theme, around, r * 0.7F);
     }
     view.AnchorAt(disc, server.id());
-    DrawBadges(view, canvas, server, position);
-    if (position.detail != DetailLevel::kSmall) return DrawDiscText(view, canvas, server, position);
-    if (!position.named) return;
-    canvas.Text(OuterNameRect(view, canvas, server, position).center(), OuterNameText(view, server),
+    DrawBadges(view, canvas, server, placement);
+    if (placement.detail != DetailLevel::kSmall)
+        return DrawDiscText(view, canvas, server, placement);
+    if (!placement.named) return;
+    canvas.Text(OuterNameRect(view, canvas, server, placement).center(),
+                OuterNameText(view, server),
                 {theme.ink, theme.type.tiny, FontKind::kSemiBold, Align::kCenter});
 }
 
@@ -324,17 +328,18 @@ std::optional<float> AnimationProgress(const View& view, const Server& server,
                                        const AnimationSpec& kind,
                                        const std::function<bool(const raft::sim::Event&)>& is_it) {
     // Bounds the search in a busy cluster at high speed.
-    constexpr std::size_t kEventsMost = 400;
+    constexpr std::size_t kEventsMax = 400;
     if (view.ui.reduced_motion) return std::nullopt;
-    const auto& told = view.app_state.story.told();
+    const auto& events = view.app_state.story.told();
     const Micros whole = kind.length * view.app_state.speed;
     std::size_t seen = 0;
-    for (auto event = told.rbegin(); event != told.rend() && seen < kEventsMost; ++event, ++seen) {
+    for (auto event = events.rbegin(); event != events.rend() && seen < kEventsMax;
+         ++event, ++seen) {
         const Micros age = view.cluster.now() - event->at;
         if (view.app_state.playing ? age >= whole : age != 0) break;
         if (event->server != server.id() || !is_it(*event)) continue;
         return view.app_state.playing ? static_cast<float>(age) / static_cast<float>(whole)
-                                      : kind.still;
+                                      : kind.paused_progress;
     }
     return std::nullopt;
 }

@@ -19,8 +19,8 @@ namespace render::views {
 // Draws a filled rectangle with a border.
 void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fill,
                 const Stroke& border);
-// Fills `rect` with diagonal lines, `apart` pixels from each other horizontally.
-void Hatch(Canvas& canvas, const Rect& rect, float apart, const Stroke& stroke);
+// Fills `rect` with diagonal lines, `spacing` pixels from each other horizontally.
+void Hatch(Canvas& canvas, const Rect& rect, float spacing, const Stroke& stroke);
 // Draws the head of an arrow from `from` to `tip`. `spread` is half its width divided by `length`.
 void DrawArrowHead(Canvas& canvas, Vec2 from, Vec2 tip, float length, float spread, Color color);
 // Adds an invisible item that shows `lines` as a tooltip while hovered.
@@ -75,11 +75,11 @@ struct ServerPlacement {
 
 // Draws `server`'s disc with its text and election timer.
 void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& server,
-                const ServerPlacement& position);
+                const ServerPlacement& placement);
 
 // Returns the bounds of the name drawn outside the disc at `DetailLevel::kSmall`.
 [[nodiscard]] Rect OuterNameRect(const View& view, Canvas& canvas, const raft::sim::Server& server,
-                                 const ServerPlacement& position);
+                                 const ServerPlacement& placement);
 
 // Returns whether a safety violation is attributed to server `id`.
 [[nodiscard]] bool IsViolating(const raft::sim::Cluster& cluster, raft::NodeId id);
@@ -100,11 +100,11 @@ template <class Told>
 
 // ---- Short animations of recent events ----
 
-// `length` is the duration in real milliseconds. `still` is the progress shown when playback is
+// `length` is the duration in real milliseconds. `paused_progress` is shown when playback is
 // paused at the exact time of the event.
 struct AnimationSpec {
     Micros length = 0;
-    float still = 0;
+    float paused_progress = 0;
 };
 
 // Returns the progress, in [0, 1], of the animation for `server`'s latest event that satisfies

@@ -19,7 +19,7 @@ namespace {
 constexpr float kMarkPitch = 1.2F;
 constexpr float kMajorityGap = 0.35F;
 constexpr float kTallyRowPitch = 1.4F;
-constexpr std::size_t kMarksMost = 9;
+constexpr std::size_t kMarksMax = 9;
 
 void DrawMarkShape(Canvas& canvas, MarkShape shape, Vec2 center, float size, Color fill,
                    Stroke outline) {
@@ -141,7 +141,7 @@ float RowPitch(const Theme& theme, const QuorumTally& tally, float mark) {
 }
 
 float RowWidth(const QuorumTally::Row& row, float mark) {
-    const auto marks = static_cast<float>(std::min(row.voters, kMarksMost));
+    const auto marks = static_cast<float>(std::min(row.voters, kMarksMax));
     return (marks * kMarkPitch + kMajorityGap) * mark;
 }
 
@@ -150,7 +150,7 @@ void DrawTallyRow(Canvas& canvas, const Theme& theme, const QuorumTally& tally,
                   const QuorumTally::Row& row, Vec2 start, float mark) {
     const std::size_t majority = tally.majority_decides ? raft::MajorityOf(row.voters) : row.voters;
     float line = start.x + (static_cast<float>(majority) * kMarkPitch + kMajorityGap / 2) * mark;
-    if (row.voters > kMarksMost) {
+    if (row.voters > kMarksMax) {
         const float each = RowWidth(row, mark) / static_cast<float>(row.voters);
         const auto fill = [&](std::size_t from, std::size_t to, Color color) {
             canvas.FillRect({start + Vec2{each * static_cast<float>(from), -mark * 0.35F},
@@ -162,7 +162,7 @@ void DrawTallyRow(Canvas& canvas, const Theme& theme, const QuorumTally& tally,
         fill(row.voters - row.votes.no, row.voters, theme.alarm);
         line = start.x + each * static_cast<float>(majority);
     }
-    for (std::size_t i = 0; row.voters <= kMarksMost && i < row.voters; ++i) {
+    for (std::size_t i = 0; row.voters <= kMarksMax && i < row.voters; ++i) {
         const raft::Answer answer = i < row.votes.yes                ? raft::Answer::kYes
                                     : i >= row.voters - row.votes.no ? raft::Answer::kNo
                                                                      : raft::Answer::kNone;
@@ -239,18 +239,18 @@ MessageSymbol SymbolOf(const View& view, const raft::Message& message, std::size
 }
 
 Rect DrawMessage(Canvas& canvas, const Theme& full, const MessageSymbol& symbol,
-                 const MessagePlacement& position) {
-    const Theme theme = FadedTheme(full, position.faded);
+                 const MessagePlacement& placement) {
+    const Theme theme = FadedTheme(full, placement.faded);
     const bool reply = raft::IsReply(symbol.type);
-    const float size = position.size * (!symbol.routine ? 1 : reply ? 0.58F : 0.45F);
-    const Vec2 at = position.at;
-    if (const float length = Distance({}, position.trail); length > size / 2) {
+    const float size = placement.size * (!symbol.routine ? 1 : reply ? 0.58F : 0.45F);
+    const Vec2 at = placement.at;
+    if (const float length = Distance({}, placement.trail); length > size / 2) {
         const Color color = !reply       ? theme.Term(HueOf(symbol.term)).rim
                             : symbol.yes ? theme.ink
                                          : theme.alarm;
         const Vec2 side =
-            Vec2{-position.trail.y, position.trail.x} * (position.size * 0.15F / length);
-        canvas.Polygon(std::array{at + position.trail, at + side, at - side},
+            Vec2{-placement.trail.y, placement.trail.x} * (placement.size * 0.15F / length);
+        canvas.Polygon(std::array{at + placement.trail, at + side, at - side},
                        color.WithAlpha(0.4F));
     }
     Rect box = Rect{at, at}.Inset(-size / 2);
@@ -262,16 +262,16 @@ Rect DrawMessage(Canvas& canvas, const Theme& full, const MessageSymbol& symbol,
     } else {
         box = DrawCarriedCells(canvas, theme, symbol, at, size);
     }
-    if (position.lost) {
+    if (placement.lost) {
         const Rect around = box.Inset(-size * 0.18F);
         canvas.Line({around.min.x, around.max.y}, {around.max.x, around.min.y},
-                    {full.alarm.WithAlpha(Clamp(2.5F * (1 - position.faded), 0.0F, 1.0F)),
+                    {full.alarm.WithAlpha(Clamp(2.5F * (1 - placement.faded), 0.0F, 1.0F)),
                      std::max(size * 0.13F, full.line)});
     }
-    if (position.held) {
+    if (placement.held) {
         const Vec2 corner{box.max.x, box.min.y};
-        canvas.Disc(corner, position.size * 0.3F, theme.panel);
-        DrawIcon(canvas, Icon::kPause, corner, position.size * 0.36F, full.ink_soft);
+        canvas.Disc(corner, placement.size * 0.3F, theme.panel);
+        DrawIcon(canvas, Icon::kPause, corner, placement.size * 0.36F, full.ink_soft);
     }
     return box;
 }

@@ -64,7 +64,7 @@ struct MessagePlacement {
 
 // Draws `symbol`, and returns its bounds without the trail.
 Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
-                 const MessagePlacement& position);
+                 const MessagePlacement& placement);
 
 // The replies that a candidate or a leader has counted toward a majority.
 struct QuorumTally {

@@ -111,7 +111,7 @@ struct UiState {
 
     // ---- Not persisted ----
 
-    ViewStateStore own{};                 // Backs `View::ViewState`.
+    ViewStateStore view_state{};          // Backs `View::ViewState`.
     ViewStateStore session_view_state{};  // Backs `View::SessionViewState`; reset for each session.
 
     // The session whose scenario's UI preferences have been applied, so that they apply only once.
@@ -133,10 +133,10 @@ struct UiState {
     std::array<char, 64> student{};  // The name on the exported review page; NUL-terminated.
     bool palette_open = false;       // The command palette.
     std::string palette_text{};      // Its initial text.
-    std::string told{};              // A toast, such as why a key did nothing; empty if none.
-    bool actions_open = false;       // The main menu.
-    bool tools_open = false;         // The Tools menu.
-    bool speed_open = false;         // The speed menu.
+    std::string toast{};        // A brief message, such as why a key did nothing; empty if none.
+    bool actions_open = false;  // The main menu.
+    bool tools_open = false;    // The Tools menu.
+    bool speed_open = false;    // The speed menu.
     bool settings_open = false;
     bool game_open = false;                        // The dialog of the current game.
     bool wants_frame = false;                      // Set by `DrawScreen` to request another frame.
@@ -158,7 +158,7 @@ struct UiState {
     bool menu_shown = false;                     // False until that menu has been opened.
     std::optional<std::uint64_t> asked_event{};  // The event that the "why?" card explains.
     std::optional<raft::sim::Goal> why_not{};    // Its card replaces the tabbed panel.
-    bool still = false;  // Taking a screenshot: finish incremental work within the frame.
+    bool screenshot = false;  // Skip animations, and finish incremental work within the frame.
     std::optional<CutDrag> cut{};
 
     bool experiment_open = false;         // The experiments page covers the screen and the session.

@@ -31,13 +31,13 @@ bool View::PointsAt(const Target& target) const {
     return flight != nullptr && wanted && Matches(*wanted, flight->message);
 }
 
-static void AddAnchor(const View& view, raft::sim::ScreenTargets thing, const Rect& box) {
+static void AddAnchor(const View& view, raft::sim::ScreenTargets target, const Rect& box) {
     FigurePanel& panel = view.panel != nullptr ? *view.panel : *view.notes;
-    panel.anchors.push_back({std::move(thing), box});
+    panel.anchors.push_back({std::move(target), box});
     if (view.panel != nullptr) return;
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
     const Rect window{corner, corner + FromImgui(ImGui::GetWindowSize())};
-    panel.room = Union(panel.room.value_or(window), window);
+    panel.bounds = Union(panel.bounds.value_or(window), window);
 }
 
 void View::AnchorAt(const Rect& box, raft::NodeId server) const {

@@ -72,13 +72,13 @@ struct View : UiContext {
     void PostIntent(Intent intent) const;
     // Posts a command as an intent, as in `Do(sim::Crash{id})`.
     void Do(const raft::sim::Command& command) const;
-    // Translates `words` without classroom names. Use `translator` to apply them.
-    [[nodiscard]] const char* Say(const MsgId& words) const { return words.In(ui.language); }
+    // Translates `text` without classroom names. Use `translator` to apply them.
+    [[nodiscard]] const char* Say(const MsgId& text) const { return text.In(ui.language); }
     // Return a view's private state, which persists between frames and is value-initialized at
     // first. `SessionViewState` is reset when another session is shown.
     template <class State>
     [[nodiscard]] State& ViewState() const {
-        return ui.own.Of<State>();
+        return ui.view_state.Of<State>();
     }
     template <class State>
     [[nodiscard]] State& SessionViewState() const {

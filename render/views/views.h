@@ -104,9 +104,9 @@ inline constexpr ViewKind kMainTabs[] = {ViewById("rules"), ViewById("inspector"
     return kViewSpecs[static_cast<std::size_t>(view)];
 }
 
-// Draws the banner that names the injected bugs, on one line at the right end of `room`. Draws
+// Draws the banner that names the injected bugs, on one line at the right end of `bounds`. Draws
 // nothing if there are none. The ring draws its own banner.
-void DrawBugBanner(const View& view, Canvas& canvas, const Rect& room);
+void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds);
 
 // ---- The timeline and its range controls ----
 
@@ -212,7 +212,7 @@ struct TextColumn {
     }
 };
 
-// Draws `UiState::told` at the bottom of `stage` until the next click or action.
+// Draws `UiState::toast` at the bottom of `stage` until the next click or action.
 void DrawToast(const View& view, const Rect& stage);
 // Draws the caption, as large as fits `area` without being cut off.
 void DrawCaption(const View& view, const Rect& panel);

@@ -38,13 +38,13 @@ std::optional<std::pair<Vec2, Vec2>> ClipSegment(Vec2 a, Vec2 b, const Rect& rec
     float enters = 0;
     float leaves = 1;
     for (float Vec2::*const axis : {&Vec2::x, &Vec2::y}) {
-        const float way = b.*axis - a.*axis;
+        const float delta = b.*axis - a.*axis;
         const float low = rect.min.*axis - a.*axis;
         const float high = rect.max.*axis - a.*axis;
-        if (high < low || (way == 0 && (low > 0 || high < 0))) return std::nullopt;
-        if (way == 0) continue;
-        enters = std::max(enters, std::min(low / way, high / way));
-        leaves = std::min(leaves, std::max(low / way, high / way));
+        if (high < low || (delta == 0 && (low > 0 || high < 0))) return std::nullopt;
+        if (delta == 0) continue;
+        enters = std::max(enters, std::min(low / delta, high / delta));
+        leaves = std::min(leaves, std::max(low / delta, high / delta));
     }
     if (enters >= leaves) return std::nullopt;
     return std::pair(Lerp(a, b, enters), Lerp(a, b, leaves));

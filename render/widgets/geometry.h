@@ -11,11 +11,11 @@ namespace render {
 
 inline constexpr float kPi = std::numbers::pi_v<float>;
 
-// Like the standard clamp, but defined when `most` < `least`, as happens in small windows: `most`
-// wins.
+// Like the standard clamp, but defined when `maximum` < `minimum`, as happens in small windows:
+// `maximum` wins.
 template <class Number>
-[[nodiscard]] constexpr Number Clamp(Number value, Number least, Number most) {
-    return std::min(std::max(value, least), most);
+[[nodiscard]] constexpr Number Clamp(Number value, Number minimum, Number maximum) {
+    return std::min(std::max(value, minimum), maximum);
 }
 
 // A point or offset in logical pixels; y grows downwards.

@@ -61,8 +61,8 @@ std::string RectOf(const Rect& rect, float corner_radius) {
     std::string text = "<rect x=\"" + Number(rect.min.x) + "\" y=\"" + Number(rect.min.y) +
                        "\" width=\"" + Number(std::max(rect.width(), 0.0F)) + "\" height=\"" +
                        Number(std::max(rect.height(), 0.0F)) + "\"";
-    const float most = std::min(rect.width(), rect.height()) / 2;
-    const float radius = std::min(corner_radius, most);
+    const float maximum = std::min(rect.width(), rect.height()) / 2;
+    const float radius = std::min(corner_radius, maximum);
     if (radius > 0) text += " rx=\"" + Number(radius) + "\"";
     return text;
 }

@@ -93,21 +93,21 @@ std::vector<std::string_view> WrapLines(ImFont* font, float size, std::string_vi
 
 namespace {
 
-void DrawFace(Canvas& canvas, const Theme& theme, const Rect& rect, ButtonStyle look) {
-    const bool hovered = ImGui::IsItemHovered() && look.enabled;
-    if (look.bare && !hovered && !look.on) return;
+void DrawFace(Canvas& canvas, const Theme& theme, const Rect& rect, ButtonStyle style) {
+    const bool hovered = ImGui::IsItemHovered() && style.enabled;
+    if (style.bare && !hovered && !style.on) return;
     Color fill = hovered ? theme.hovered : theme.raised;
-    if (look.on) fill = theme.accent_soft;
-    if (look.primary) fill = theme.accent;
+    if (style.on) fill = theme.accent_soft;
+    if (style.primary) fill = theme.accent;
     canvas.FillRect(rect, theme.radius, fill);
-    const Color border = look.primary || look.on ? theme.accent : theme.border;
-    if (!look.bare) canvas.StrokeRect(rect, theme.radius, {border, theme.thin});
+    const Color border = style.primary || style.on ? theme.accent : theme.border;
+    if (!style.bare) canvas.StrokeRect(rect, theme.radius, {border, theme.thin});
 }
 
-Color KitInkOf(const Theme& theme, ButtonStyle look) {
-    if (!look.enabled) return theme.ink_soft.WithAlpha(0.45F);
-    if (look.primary) return theme.ink_on_accent;
-    return look.on ? theme.accent : theme.ink;
+Color KitInkOf(const Theme& theme, ButtonStyle style) {
+    if (!style.enabled) return theme.ink_soft.WithAlpha(0.45F);
+    if (style.primary) return theme.ink_on_accent;
+    return style.on ? theme.accent : theme.ink;
 }
 
 }  // namespace
@@ -175,8 +175,8 @@ void DrawWrappedText(const UiContext& ui_context, Vec2 corner, std::string_view 
 std::string Ellipsize(Canvas& canvas, std::string_view text, const TextStyle& style, float width) {
     if (canvas.MeasureText(text, style).x <= width) return std::string(text);
     constexpr std::string_view kDots = "...";
-    const float room = width - canvas.MeasureText(kDots, style).x;
-    while (!text.empty() && canvas.MeasureText(text, style).x > room)
+    const float available = width - canvas.MeasureText(kDots, style).x;
+    while (!text.empty() && canvas.MeasureText(text, style).x > available)
         text = raft::TruncateUtf8(text, text.size() - 1);
     return std::string(text).append(kDots);
 }
@@ -203,9 +203,9 @@ std::optional<float> Slider(const UiContext& ui_context, const char* id, const R
     const float knob = 7 * theme.scale;
     const float start = rect.min.x + knob;
     const float length = rect.width() - 2 * knob;
-    std::optional<float> wish;
+    std::optional<float> dragged_to;
     if (ImGui::IsItemActive()) {
-        wish = Clamp((ImGui::GetMousePos().x - start) / length, 0.0F, 1.0F);
+        dragged_to = Clamp((ImGui::GetMousePos().x - start) / length, 0.0F, 1.0F);
     }
     ImguiCanvas canvas = WindowCanvas(ui_context);
     const float half = 2 * theme.scale;
@@ -213,7 +213,7 @@ std::optional<float> Slider(const UiContext& ui_context, const char* id, const R
     canvas.FillRect({{rect.min.x, at.y - half}, {rect.max.x, at.y + half}}, half, theme.border);
     canvas.FillRect({{rect.min.x, at.y - half}, {at.x, at.y + half}}, half, theme.accent);
     canvas.Disc(at, ImGui::IsItemHovered() ? knob * 1.15F : knob, theme.accent);
-    return wish;
+    return dragged_to;
 }
 
 bool InvisibleButtonAt(const char* id, const Rect& rect) {
@@ -223,25 +223,25 @@ bool InvisibleButtonAt(const char* id, const Rect& rect) {
 }
 
 bool IconButton(const UiContext& ui_context, const char* id, Icon icon, const Rect& rect,
-                ButtonStyle look) {
+                ButtonStyle style) {
     if (!ui_context.controls) return false;
     const bool clicked = InvisibleButtonAt(id, rect);
     ImguiCanvas canvas = WindowCanvas(ui_context);
-    DrawFace(canvas, ui_context.theme, rect, look);
-    DrawIcon(canvas, icon, rect.center(), rect.height() * 0.44F, KitInkOf(ui_context.theme, look));
-    return clicked && look.enabled;
+    DrawFace(canvas, ui_context.theme, rect, style);
+    DrawIcon(canvas, icon, rect.center(), rect.height() * 0.44F, KitInkOf(ui_context.theme, style));
+    return clicked && style.enabled;
 }
 
 bool TextButton(const UiContext& ui_context, const char* id, std::string_view text,
-                const Rect& rect, ButtonStyle look) {
+                const Rect& rect, ButtonStyle style) {
     if (!ui_context.controls) return false;
     const bool clicked = InvisibleButtonAt(id, rect);
     ImguiCanvas canvas = WindowCanvas(ui_context);
-    DrawFace(canvas, ui_context.theme, rect, look);
+    DrawFace(canvas, ui_context.theme, rect, style);
     canvas.Text(rect.center(), text,
-                {KitInkOf(ui_context.theme, look), ui_context.theme.type.small, FontKind::kSemiBold,
-                 Align::kCenter});
-    return clicked && look.enabled;
+                {KitInkOf(ui_context.theme, style), ui_context.theme.type.small,
+                 FontKind::kSemiBold, Align::kCenter});
+    return clicked && style.enabled;
 }
 
 LinkResult TextLink(const UiContext& ui_context, const char* id, std::string_view text, Vec2 at,

@@ -90,9 +90,9 @@ struct ButtonStyle {
 
 // Draw a button in `rect` and return true when it is clicked. ImGui and tests identify it by `id`.
 [[nodiscard]] bool IconButton(const UiContext& ui_context, const char* id, Icon icon,
-                              const Rect& rect, ButtonStyle look = {});
+                              const Rect& rect, ButtonStyle style = {});
 [[nodiscard]] bool TextButton(const UiContext& ui_context, const char* id, std::string_view text,
-                              const Rect& rect, ButtonStyle look = {});
+                              const Rect& rect, ButtonStyle style = {});
 // The result of `TextLink`, which draws clickable text with its left end and vertical center at
 // `at`.
 struct LinkResult {

@@ -155,7 +155,7 @@ TEST_CASE("challenge: typical attacks show which rule stopped them, and how") {
             REQUIRE(presses < 20);
             const std::string text = session.front().narration().text.english();
             if (!text.empty()) last = text;
-            session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kOn});
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
         }
         CHECK(last == stopped->violation_detail.english() + ".");
         CHECK(StateOf(session.cluster()) == before);

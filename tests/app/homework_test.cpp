@@ -129,7 +129,7 @@ TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the
     session::Session session = Told();
     ReadOn(session, State::kAsks);
     session.Apply(views::GiveAnswer{1});
-    session.Apply(NarratorRequest{NarratorRequest::Wish::kFreely});
+    session.Apply(NarratorRequest{NarratorRequest::Kind::kExperiment});
     session.Apply(views::RunCommandText{"crash S3"});
     folder.Write("last.raft", session::SessionText(session));
     session::SessionFile file(folder.last());
@@ -335,7 +335,7 @@ TEST_CASE("homework: former lesson ids work in settings and links, but their pos
     session.FinishWork();
     CHECK(session.script().source == "lesson-10-figure-8");
     CHECK(session.narration().page == 1);
-    CHECK(ui.told.starts_with("This lesson has been rewritten"));
+    CHECK(ui.toast.starts_with("This lesson has been rewritten"));
 }
 
 }  // namespace app::homework_test

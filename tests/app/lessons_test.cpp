@@ -28,7 +28,7 @@ using raft::sim::kSecond;
 using raft::sim::Micros;
 using views::NarratorRequest;
 using State = Narration::State;
-using Wish = NarratorRequest::Wish;
+using Navigation = NarratorRequest::Kind;
 
 std::vector<raft::course::Scenario> Lessons() {
     std::vector<raft::course::Scenario> lessons;
@@ -59,7 +59,7 @@ void Settle(session::Session& session) {
     CHECK_MESSAGE(sentence.empty(), sentence);
 }
 
-void Want(session::Session& session, Wish wish) {
+void Want(session::Session& session, Navigation wish) {
     session.Apply(NarratorRequest{wish});
     Settle(session);
 }
@@ -68,7 +68,7 @@ void Want(session::Session& session, Wish wish) {
 void GoOnToEnd(session::Session& session) {
     for (int presses = 0; session.narration().state != State::kEnds; ++presses) {
         REQUIRE(presses < 300);
-        Want(session, Wish::kOn);
+        Want(session, Navigation::kNext);
         CHECK(session.narration().judged.verdict !=
               raft::course::Narration::Verdict::kRight);  // Nobody has answered.
     }
@@ -93,7 +93,7 @@ void Give(session::Session& session, const Answer& answer) {
         session.lesson().AnswerByClick(
             {raft::course::TargetKind::kEntry, raft::Number(entry.server) - 1, entry.index});
     }
-    if (session.narration().several) session.Apply(NarratorRequest{Wish::kOn});
+    if (session.narration().several) session.Apply(NarratorRequest{Navigation::kNext});
     Settle(session);
 }
 
@@ -137,7 +137,7 @@ TEST_CASE("lessons: each can be played to the end with one key, and back again")
         CHECK_FALSE(lesson.learned.In(Language{1}) == lesson.learned.english());
         for (int presses = 0; session.narration().can_go_back; ++presses) {
             REQUIRE(presses < 300);
-            Want(session, Wish::kBack);
+            Want(session, Navigation::kBack);
         }
         CHECK(StateOf(session.cluster()) == beginning);
         GoOnToEnd(session);
@@ -152,7 +152,7 @@ TEST_CASE("lessons: a skipped question reveals its own answer, on its own cluste
         while (session.narration().state != State::kEnds) {
             const Narration asked = session.narration();
             if (asked.state == State::kAsks) cluster = session.history().beginnings();
-            Want(session, Wish::kOn);
+            Want(session, Navigation::kNext);
             const Narration::Judged judged = session.narration().judged;
             CAPTURE(asked.prompt.english());
             if (!judged.answer.empty()) CHECK(session.history().beginnings() == cluster);
@@ -171,7 +171,7 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and the questio
             const Narration narration = session.narration();
             const bool own = narration.state == State::kAsks && !narration.you;
             if (!own || asked == questions.size()) {
-                Want(session, Wish::kOn);
+                Want(session, Navigation::kNext);
                 continue;
             }
             const std::string question = narration.prompt.english();
@@ -186,17 +186,17 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and the questio
                 std::string left;
                 while (&session.front() != &session) {
                     left = StateOf(session.front().cluster());
-                    Want(session, Wish::kOn);
+                    Want(session, Navigation::kNext);
                 }
                 runs.insert(left);
-                if (session.narration().state == State::kWaits) Want(session, Wish::kOn);
+                if (session.narration().state == State::kWaits) Want(session, Navigation::kNext);
                 CHECK(session.narration().prompt.english() == question);
             }
             CHECK(runs.size() == scenes.size());
             asked += 1;
             while (session.narration().prompt.english() == question &&
                    session.narration().state != State::kEnds) {
-                Want(session, Wish::kOn);
+                Want(session, Navigation::kNext);
             }
         }
     }
@@ -206,11 +206,11 @@ TEST_CASE("lessons: an answer of several entries is graded after all are clicked
     session::Session session = Told("lesson-06-consistency-check");
     while (!session.narration().prompt.english().starts_with("Which entries will S2 delete?")) {
         REQUIRE(session.narration().state != State::kEnds);
-        Want(session, Wish::kOn);
+        Want(session, Navigation::kNext);
     }
     session.lesson().AnswerByClick({raft::course::TargetKind::kEntry, 1, 2});
     session.lesson().AnswerByClick({raft::course::TargetKind::kEntry, 1, 3});
-    Want(session, Wish::kOn);
+    Want(session, Navigation::kNext);
     CHECK(session.narration().text.english().starts_with("Two entries conflict"));
 }
 
@@ -234,7 +234,7 @@ TEST_CASE("lessons: each task accepts its alternative solution, and does not end
                 CHECK(session.narration().state == State::kDone);
                 tasks += 1;
             }
-            Want(session, Wish::kOn);
+            Want(session, Navigation::kNext);
         }
         CHECK(tasks == ways.size());
     }
@@ -311,7 +311,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
                 std::string way;
                 const std::size_t task = session.narration().page;
                 for (int i = 0; i < kTriesMost && session.narration().state == State::kTask; ++i) {
-                    if (i > 0) Want(session, Wish::kAgain);
+                    if (i > 0) Want(session, Navigation::kRetry);
                     way.clear();
                     for (const std::string& text : RandomSolution(session, random)) {
                         way += text + "; ";
@@ -325,7 +325,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
                 }
                 CAPTURE(way);
                 CAPTURE(task);
-                Want(session, Wish::kOn);
+                Want(session, Navigation::kNext);
                 own = own && cluster == session.history().beginnings();
                 const std::string said = session.narration().text.english();
                 if (!own || session.narration().state == State::kTask) continue;
@@ -344,7 +344,7 @@ TEST_CASE("lessons: the text after a task holds for any solution") {
 TEST_CASE("lessons: first answers and shown solutions are recorded") {
     session::Session session = Told("lesson-01-leader-election");
     const auto go_on_to = [&](State state) {
-        while (session.narration().state != state) Want(session, Wish::kOn);
+        while (session.narration().state != state) Want(session, Navigation::kNext);
     };
     go_on_to(State::kAsks);
     session.lesson().AnswerByClick({raft::course::TargetKind::kServer, 2, 0});
@@ -353,7 +353,7 @@ TEST_CASE("lessons: first answers and shown solutions are recorded") {
     const std::string question = session.narration().prompt.english();
     session.Apply(views::GiveAnswer{0});
     Settle(session);
-    while (session.lesson().narrator().answered().size() < 3) Want(session, Wish::kOn);
+    while (session.lesson().narrator().answered().size() < 3) Want(session, Navigation::kNext);
     const auto& answered = session.lesson().narrator().answered();
     CHECK(answered[0].right);
     CHECK(answered[1].prompt.english() == question);
@@ -370,7 +370,7 @@ TEST_CASE("lessons: first answers and shown solutions are recorded") {
 
 TEST_CASE("lessons: a task restarts if its opportunity has passed") {
     session::Session session = Told("lesson-18-leases");
-    while (session.narration().state != State::kTask) Want(session, Wish::kOn);
+    while (session.narration().state != State::kTask) Want(session, Navigation::kNext);
     const std::string task = session.narration().prompt.english();
     const std::string before = StateOf(session.cluster());
     session.Apply(views::Play{});
@@ -378,7 +378,7 @@ TEST_CASE("lessons: a task restarts if its opportunity has passed") {
     CHECK(session.narration().failed);
     CHECK(session.narration().reply.english().ends_with("a stale or incorrect result."));
     CHECK(StateOf(session.cluster()) != before);  // The failed attempt stays on screen.
-    Want(session, Wish::kOn);
+    Want(session, Navigation::kNext);
     CHECK(session.narration().state == State::kTask);
     CHECK(session.narration().prompt.english() == task);
     CHECK(StateOf(session.cluster()) == before);
@@ -401,12 +401,12 @@ TEST_CASE("lessons: exactly one of a task's offered settings solves it") {
                     session.Advance(kFrame);
                 }
                 ended += session.narration().state == State::kDone ? 1 : 0;
-                Want(session, Wish::kAgain);
+                Want(session, Navigation::kRetry);
                 REQUIRE(session.narration().state == State::kTask);
             }
             CHECK(ended == (can_choose ? 1 : 0));
             offers += can_choose ? task.choices.size() : 0;
-            Want(session, Wish::kOn);
+            Want(session, Navigation::kNext);
         }
     }
     CHECK(offers >= 6);
@@ -417,12 +417,12 @@ TEST_CASE("lessons: experimenting creates a branch, and returning restores the s
     session.GoToPage(3);
     const std::string before = StateOf(session.cluster());
     const std::string text = session.narration().text.english();
-    Want(session, Wish::kFreely);
+    Want(session, Navigation::kExperiment);
     CHECK(session.narration().state == State::kNothing);
     session.Apply(views::RunCommandText{"crash S1"});
     PlayFor(session, kSecond);
     CHECK(StateOf(session.cluster()) != before);
-    Want(session, Wish::kReturn);
+    Want(session, Navigation::kReturn);
     CHECK(StateOf(session.cluster()) == before);
     CHECK(session.narration().text.english() == text);
     GoOnToEnd(session);
@@ -449,10 +449,10 @@ TEST_CASE("lessons: \"next\" first closes class voting, then reveals the answer"
     session::Session session = Told("lesson-01-leader-election");
     session.GoToPage(4);
     REQUIRE(session.narration().state == State::kAsks);
-    session.Apply(NarratorRequest{Wish::kOn});
+    session.Apply(NarratorRequest{Navigation::kNext});
     CHECK(session.narration().closed);
     CHECK(session.narration().page == 4);
-    Want(session, Wish::kOn);
+    Want(session, Navigation::kNext);
     CHECK(session.narration().page == 5);
 }
 
@@ -463,7 +463,7 @@ TEST_CASE("lessons: playing a server, the student is asked once about each timer
     while (session.narration().state != State::kEnds) {
         const Narration narration = session.narration();
         if (narration.you) asked[narration.prompt.english()].insert(narration.page);
-        Want(session, Wish::kOn);
+        Want(session, Navigation::kNext);
     }
     CHECK(asked["How do you reply, and why?"].size() == 6);
     CHECK(asked["What happens to your election timer?"].size() == 2);

@@ -69,13 +69,13 @@ void GoSomewhere(session::Session& session, TestRng& rng) {
     const bool tells = told.in_sandbox || told.state != State::kNothing;
     switch (rng.In(tells ? 0 : 2, 9)) {
         case 0:
-            return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Wish::kReturn
-                                                                 : NarratorRequest::Wish::kOn});
+            return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Kind::kReturn
+                                                                 : NarratorRequest::Kind::kNext});
         case 1:
-            return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Wish::kReturn
+            return session.Apply(NarratorRequest{told.in_sandbox ? NarratorRequest::Kind::kReturn
                                                  : rng.In(0, 1) == 0
-                                                     ? NarratorRequest::Wish::kBack
-                                                     : NarratorRequest::Wish::kFreely});
+                                                     ? NarratorRequest::Kind::kBack
+                                                     : NarratorRequest::Kind::kExperiment});
         case 2:
             return session.Apply(views::StepEvents{rng.In(1, 9)});
         case 3:
@@ -215,7 +215,7 @@ TEST_CASE("links: fifty acts in any scenario are less than 2,000 letters") {
         session.Narrate();
         // The texts of a lesson hold its cluster; whoever tries something has it.
         if (!scenario.lesson.empty())
-            session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
         for (int actions = 0; actions < 50;) {
             PlayFor(session, rng.In(1, 400) * kMillisecond);
             if (rng.In(0, 4) == 0) session.Apply(views::NarratorRequest{});

@@ -130,11 +130,11 @@ TEST_CASE("other runs: links do not displace the saved run, and undo reaches it 
 
 TEST_CASE("other runs: undo returns to the actions in a scene, however the scene ends") {
     using session::Session;
-    using Wish = views::NarratorRequest::Wish;
+    using Navigation = views::NarratorRequest::Kind;
     const std::vector<std::function<void(Session&)>> ways{
-        [](Session& one) { one.Apply(views::NarratorRequest{Wish::kLeave}); },
+        [](Session& one) { one.Apply(views::NarratorRequest{Navigation::kLeave}); },
         [](Session& one) {
-            for (const Wish wish : {Wish::kAgain, Wish::kLeave})
+            for (const Navigation wish : {Navigation::kRetry, Navigation::kLeave})
                 one.Apply(views::NarratorRequest{wish});
         },
         [](Session& one) { Open(one, "figure-8"); },
@@ -149,7 +149,7 @@ TEST_CASE("other runs: undo returns to the actions in a scene, however the scene
         session.GoToPage(1);
         session.Apply(views::GiveAnswer{0});
         REQUIRE(&session.front() != &session);
-        session.Apply(views::NarratorRequest{Wish::kFreely});
+        session.Apply(views::NarratorRequest{Navigation::kExperiment});
         Type(session, "crash S2");
         REQUIRE_FALSE(session.front().cluster().servers()[1].up());
         const std::string acted = StateOf(session.front().cluster());

@@ -189,11 +189,11 @@ TEST_CASE("reference: shortcuts, actions and views") {
     std::optional<views::ActionGroup> group;
     for (const views::ActionSpec& row : views::Actions()) {
         if (row.chords.empty()) continue;
-        if (group != row.chapter) {
-            text += std::string("\n## ") + NameOf(row.chapter).english() + "\n" +
+        if (group != row.group) {
+            text += std::string("\n## ") + NameOf(row.group).english() + "\n" +
                     TableHead({"Keys", "Action", "Effect"});
         }
-        group = row.chapter;
+        group = row.group;
         std::string keys;
         for (const views::KeyChord& chord : row.chords)
             keys += (keys.empty() ? "" : ", ") +

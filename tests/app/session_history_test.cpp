@@ -390,12 +390,12 @@ TEST_CASE("session: who plays freely from a text and acts before it finds the te
     session::Session session(ScriptOf("run 100ms\nsay \"one\"\ncluster 3\nsay \"two\"\n"));
     session.Narrate();
     session.GoToPage(1);
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
     Type(session, "goto 50ms");
     Type(session, "crash S4");
     PlayFor(session, 300 * kMillisecond);
     CHECK(session.cluster().servers().size() == 5);
-    session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kReturn});
+    session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
     CHECK(session.narration().text.english() == "one");
     CHECK(session.cluster().now() == 100 * kMillisecond);
 }
@@ -406,10 +406,10 @@ TEST_CASE("session: undo during free play does not end the lesson") {
         session::Session session(ScriptOf("run 100ms\nsay \"one\"\nrun 100ms\nsay \"two\"\n"));
         session.Narrate();
         Type(session, "crash S4");
-        session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kFreely});
+        session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kExperiment});
         Type(session, back);
         PlayFor(session, 300 * kMillisecond);
-        session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kReturn});
+        session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
         CHECK(session.narration().text.english() == "one");
         while (session.narration().page == 1) session.Apply(views::NarratorRequest{});
         CHECK(session.narration().text.english() == "two");

@@ -181,7 +181,7 @@ TEST_CASE("session: a link to far away is followed while one looks on") {
     views::UiState ui;
     const std::string far = "#&do=seed+2;cluster+5;load+1000/s;5s";
     CheckWork(session, [&] { session::OpenLink(session, ui, far); });
-    CHECK(ui.told.empty());
+    CHECK(ui.toast.empty());
     CHECK(session.cluster().now() == 5 * raft::sim::kSecond);
     const auto link = session::ParseLink(far);
     const auto there = session::LinkNavigator::At(

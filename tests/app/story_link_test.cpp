@@ -101,7 +101,7 @@ TEST_CASE("story link: without a window, a link to a moment is the way there") {
 TEST_CASE("symptoms: while a text waits, a suggested fix can be run") {
     const NullBackend screen(1280, 720);
     views::UiState ui;
-    ui.still = true;
+    ui.screenshot = true;
     const auto click = [&](session::Session& session, float x, float y) {
         for (int i = 0; i < 10; ++i) {
             ImGui::GetIO().AddMousePosEvent(x, y);

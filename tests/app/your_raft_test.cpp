@@ -90,7 +90,7 @@ TEST_CASE("your raft: every other answer fails the fuzzer, and can be corrected"
             REQUIRE(&session.front() != &session);
             session.front().document().FinishScript();
             CHECK_FALSE(session.front().document().problem().has_value());
-            session.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kReturn});
+            session.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
             REQUIRE(&session.front() == &session);
 
             session.Apply(views::ChangeAnswer{});

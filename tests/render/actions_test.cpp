@@ -72,7 +72,7 @@ struct ActionFixture : HeadlessScreen {
                               ui.show_state_machines, ui.show_disks,          ui.help_open,
                               ui.scenarios_open,      ui.branches_open,       ui.bookmark_open,
                               ui.save_open,           ui.figure_open,         ui.actions_open,
-                              ui.tools_open,          !ui.told.empty(),       ui.what_if_open,
+                              ui.tools_open,          !ui.toast.empty(),      ui.what_if_open,
                               ui.search_open,         ui.experiment_open,     ui.menu_shown,
                               ui.logs_show_progress}) {
             looks.push_back(on ? 1 : 0);
@@ -184,9 +184,9 @@ TEST_CASE("actions: a disabled action shows its reason until the next action") {
     fixture.ui.language = kChinese;
     fixture.app_state.undo.clear();
     CHECK(fixture.Press(ImGuiKey_Z, false, true).empty());
-    CHECK(fixture.ui.told == "没有可撤销的操作。");
+    CHECK(fixture.ui.toast == "没有可撤销的操作。");
     CHECK(fixture.Press(ImGuiKey_Escape).empty());
-    CHECK(fixture.ui.told.empty());
+    CHECK(fixture.ui.toast.empty());
 }
 
 TEST_CASE("actions: the selected server is crashed or restarted") {

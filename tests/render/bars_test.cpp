@@ -134,7 +134,7 @@ TEST_CASE("bars: the playback buttons do what their keys do, also on a phone") {
         CHECK(ClickBelow(screen, {"###step"}) == screen.Press(ImGuiKey_RightArrow));
         CHECK(ClickBelow(screen, {"###play"}) == Intents{Play{}});
         CHECK(ClickBelow(screen, {"###undo"}).empty());
-        CHECK(screen.ui.told == "Nothing to undo.");
+        CHECK(screen.ui.toast == "Nothing to undo.");
         screen.app_state.undo = "crash S1";
         CHECK(ClickBelow(screen, {"###undo"}) == Intents{raft::sim::Command{raft::sim::Undo{}}});
         ClickBelow(screen, {"###details"});

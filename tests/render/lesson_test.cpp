@@ -22,7 +22,7 @@ namespace {
 using Intents = std::vector<Intent>;
 using Part = raft::sim::ScreenPart;
 using State = raft::course::Narration::State;
-using Wish = NarratorRequest::Wish;
+using Navigation = NarratorRequest::Kind;
 
 constexpr Rect kScreen{{0, 0}, {1280, 720}};
 
@@ -44,8 +44,8 @@ struct Lesson : HeadlessScreen {
     }
 };
 
-const Intents kOn{NarratorRequest{Wish::kOn}};
-const Intents kBack{NarratorRequest{Wish::kBack}};
+const Intents kOn{NarratorRequest{Navigation::kNext}};
+const Intents kBack{NarratorRequest{Navigation::kBack}};
 
 }  // namespace
 
@@ -144,7 +144,7 @@ TEST_CASE("lesson: choosing a task's option restarts the task with that option")
         {.text = raft::LocalizedText("Empty entries"), .sets = noop}};
     lesson.Show();
     CHECK(lesson.Press(ImGuiKey_1) ==
-          Intents{NarratorRequest{Wish::kAgain}, raft::sim::Command(noop)});
+          Intents{NarratorRequest{Navigation::kRetry}, raft::sim::Command(noop)});
 }
 
 TEST_CASE("lesson: a closed vote can still be answered") {

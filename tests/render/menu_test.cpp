@@ -26,7 +26,7 @@ constexpr Target Server(std::uint64_t slot) {
 }
 
 void Open(HeadlessScreen& screen, const Target& target, MenuPage page = MenuPage::kMain) {
-    screen.ui.own.Of<ClusterMenuRequest>().page = page;
+    screen.ui.view_state.Of<ClusterMenuRequest>().page = page;
     screen.ui.menu_target = target;
     screen.ui.menu_at = {300, 60};
     screen.ui.menu_shown = false;
@@ -113,7 +113,7 @@ TEST_CASE("action bar: the main actions need no selection, on a desktop and on a
         Sandbox box(size);
         CHECK(box.ShowsText("to S1"));
         CHECK(box.Button("###heal").empty());
-        CHECK(box.ui.told == "No link is cut.");
+        CHECK(box.ui.toast == "No link is cut.");
         CHECK(box.Button("###snapshot") == "snapshot S1");
         CHECK(box.Button("###add-server") == "add S6");
         CHECK(box.Button("###restart-server").empty());
@@ -131,7 +131,7 @@ TEST_CASE("action bar: Crash remains available while the selected server is down
     CHECK(box.Button("###restart-server") == "restart S4");
     box.Play("crash S2\ncrash S3\ncrash S4\ncrash S5\n");
     CHECK(box.Button("###crash").empty());
-    CHECK(box.ui.told == "All servers have crashed.");
+    CHECK(box.ui.toast == "All servers have crashed.");
 }
 
 TEST_CASE("action bar: Propose works before the first election, and waits for the leader") {
@@ -267,7 +267,7 @@ TEST_CASE("menu: groups are chosen by keyboard, for a partition and for joint co
     Open(box, kCluster, MenuPage::kVoters);
     for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_7}) box.Press(key);
     CHECK(box.Key(ImGuiKey_Enter).empty());
-    CHECK(box.ui.told == "Add new servers in numerical order.");
+    CHECK(box.ui.toast == "Add new servers in numerical order.");
     box.Press(ImGuiKey_6);
     CHECK(box.Key(ImGuiKey_Enter) == "change {S1 S3 S4 S5 S6 S7}");
     for (const ImGuiKey key : {ImGuiKey_X, ImGuiKey_4, ImGuiKey_2}) box.Press(key);
@@ -311,7 +311,7 @@ TEST_CASE("menu: in every state, each enabled row's command succeeds") {
                 add(kCluster, static_cast<MenuPage>(page));
         });
         for (const MenuRow& row : rows) {
-            const auto* const command = std::get_if<raft::sim::Command>(&row.does);
+            const auto* const command = row.does.As<raft::sim::Command>();
             if (command == nullptr || row.opens || !row.why_not.empty()) continue;
             raft::sim::Cluster copy = cluster;
             CHECK_MESSAGE(copy.Do(*command).ok(), row.label);
@@ -326,7 +326,7 @@ TEST_CASE("menu: a disabled row shows its reason and stays open") {
     box.Play("crash S1\n");
     Open(box, Server(1), MenuPage::kAll);
     CHECK(box.Row("Remove from the cluster").empty());
-    CHECK(box.ui.told == "There is no leader.");
+    CHECK(box.ui.toast == "There is no leader.");
     CHECK(box.ui.menu_shown);
 }
 
@@ -350,7 +350,7 @@ TEST_CASE("sandbox: cluster actions are disabled in an imported trace") {
     screen.Play("cluster 3\nrecorded\n");
     screen.Frame();
     CHECK(screen.Press(ImGuiKey_C).empty());
-    CHECK(screen.ui.told == "An imported trace cannot be changed.");
+    CHECK(screen.ui.toast == "An imported trace cannot be changed.");
 }
 
 TEST_CASE("sandbox: an imported trace without terms shows none, and does not claim safety") {
@@ -425,12 +425,12 @@ TEST_CASE("action bar: a disabled button says what it is waiting for") {
     Sandbox box;
     box.Play("cluster 5 simple\ntimeout S1\n");
     box.Button("###add-server");
-    CHECK(box.ui.told.starts_with("An election is under way."));
+    CHECK(box.ui.toast.starts_with("An election is under way."));
     box.Play("run until leader S1\n");
     box.Button("###add-server");
-    CHECK(box.ui.told.starts_with("Wait until the new leader has committed"));
+    CHECK(box.ui.toast.starts_with("Wait until the new leader has committed"));
     box.Button("###snapshot");
-    CHECK(box.ui.told.starts_with("Wait until an entry is committed"));
+    CHECK(box.ui.toast.starts_with("Wait until an entry is committed"));
 }
 
 TEST_CASE("action bar: a tooltip covers no button") {

@@ -163,7 +163,7 @@ TEST_CASE("timeline data: every message is a line from its sending to its end") 
         CHECK(line->lost == (missed != nullptr));
         CHECK((line->fraction < 1) == line->lost);
         lost += line->lost ? 1 : 0;
-        CHECK(!line->under_way);
+        CHECK(!line->in_flight);
     }
     CHECK(lost > 0);
     CHECK(data.messages == ended + one.history.cluster().network().size());
@@ -176,7 +176,7 @@ TEST_CASE("timeline data: a message in flight ends at the current time, also aft
     const auto way = [&] {
         std::size_t count = 0;
         for (const TimelineLine& line : one.Look(0, static_cast<double>(end) + 1'000).lines) {
-            if (!line.under_way) continue;
+            if (!line.in_flight) continue;
             count += line.count;
             CHECK(line.ends_at == end);
             CHECK(line.fraction > 0);
@@ -308,7 +308,7 @@ TEST_CASE("timeline data: dense traffic becomes a density plot, except for highl
         one.pointed += 1;
     CHECK(one.Look().event == one.pointed);
     REQUIRE(!one.Look().lines.empty());
-    for (const TimelineLine& line : one.Look().lines) CHECK(line.lit);
+    for (const TimelineLine& line : one.Look().lines) CHECK(line.highlighted);
     CHECK(!one.Look().density.empty());
 }
 
@@ -329,16 +329,17 @@ TEST_CASE("timeline data: an event's cone is exactly its causes and its effects"
         const bool follows = event.id > found->id && event.cause >= found->id;
         if (follows && in_cone[event.cause]) in_cone[event.id] = true;
     }
-    std::size_t lit = 0;
+    std::size_t highlighted = 0;
     for (const TimelineLine& line : one.Look().lines) {
-        if (line.under_way) continue;
-        CHECK(line.lit == (in_cone[line.event] || in_cone[events[line.event - 1].cause]));
-        lit += line.lit ? 1 : 0;
+        if (line.in_flight) continue;
+        CHECK(line.highlighted == (in_cone[line.event] || in_cone[events[line.event - 1].cause]));
+        highlighted += line.highlighted ? 1 : 0;
     }
-    CHECK(lit >= 2);
-    CHECK(lit < one.Look().lines.size());
+    CHECK(highlighted >= 2);
+    CHECK(highlighted < one.Look().lines.size());
     CHECK(one.Look().effects > 0);
-    for (const TimelineMark& mark : MarksOf(one.Look(), SummaryKind::kOther)) CHECK(mark.lit);
+    for (const TimelineMark& mark : MarksOf(one.Look(), SummaryKind::kOther))
+        CHECK(mark.highlighted);
     one.pointed = 0;
     CHECK(one.Look().event == 0);
 }

@@ -14,10 +14,10 @@ namespace {
 
 // Lets both runs play to their end.
 void Finish(HeadlessScreen& screen) {
-    screen.ui.still = true;
+    screen.ui.screenshot = true;
     screen.Frame();
     screen.Frame();
-    screen.ui.still = false;
+    screen.ui.screenshot = false;
 }
 
 }  // namespace
@@ -54,7 +54,7 @@ TEST_CASE("what if: two branches play from their fork, each with its own later a
     CHECK(runs.first().cluster().servers()[4].up());
     CHECK_FALSE(runs.second().servers()[4].up());
     screen.Press(ImGuiKey_C);
-    CHECK(screen.ui.told == "Close the comparison to change a branch.");
+    CHECK(screen.ui.toast == "Close the comparison to change a branch.");
     screen.Press(ImGuiKey_LeftArrow);
     CHECK(runs.playing());
     screen.Press(ImGuiKey_Escape);

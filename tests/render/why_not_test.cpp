@@ -62,7 +62,7 @@ TEST_CASE("why not: opens from the cluster, a client, an entry, an empty slot or
     CHECK(screen.ui.why_not == Goal{kApplied, raft::NodeId{2}, 2});
     screen.Draw([](const View& view) {
         ApplyToUiState(view.ui,
-                       std::get<UiIntent>(ParseTypedInput(view, "why not stable").wish.value()));
+                       std::get<UiIntent>(ParseTypedInput(view, "why not stable").intent.value()));
     });
     CHECK(screen.ui.why_not == Goal{kStable});
 }

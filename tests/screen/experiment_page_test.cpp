@@ -92,7 +92,7 @@ TEST_CASE("experiment page: a slider does not change a pinned series, and a link
     fixture.Click({1230, ExperimentFixture::PlaceOf("Crashedfollowers").y + 18});
     CHECK(fixture.ui.experiment.starts_with("failover down 0,1,2,3,4 loss 5% vs"));
     fixture.Click({1010, ExperimentFixture::PlaceOf("Servers").y + 18});
-    CHECK(fixture.ui.told.starts_with("at least one server must be up"));
+    CHECK(fixture.ui.toast.starts_with("at least one server must be up"));
     views::UiState other;
     session::ApplyLinkAppearance(
         session::ParseLink(session::FormatLink({.experiment = fixture.ui.experiment})).value(),

@@ -119,7 +119,7 @@ void AddMenus(std::vector<GalleryPage>& pages) {
                             std::pair{"menu-voters", views::MenuPage::kVoters},
                             std::pair{"menu-options", views::MenuPage::kOptions}}) {
         pages.push_back({one.first, "leader-crash", 0, [=](session::Session&, UiState& ui) {
-                             ui.own.Of<views::ClusterMenuRequest>().page = one.second;
+                             ui.view_state.Of<views::ClusterMenuRequest>().page = one.second;
                              ui.menu_target = {TargetKind::kRing, 0, 0};
                              ui.menu_at = {300, 100};
                          }});

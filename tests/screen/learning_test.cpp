@@ -19,7 +19,7 @@ namespace {
 
 using State = raft::course::Narration::State;
 using Verdict = raft::course::Narration::Verdict;
-using Wish = views::NarratorRequest::Wish;
+using Navigation = views::NarratorRequest::Kind;
 
 struct Student {
     session::Session session;
@@ -137,7 +137,7 @@ TEST_CASE(
     student.ui.start_open = true;
     student.Wait(0);
     student.Click("S1");
-    const auto& demo = student.ui.own.Of<std::shared_ptr<session::DemoCluster>>();
+    const auto& demo = student.ui.view_state.Of<std::shared_ptr<session::DemoCluster>>();
     CHECK_FALSE(demo->session().cluster().server(raft::NodeId{1}).up());
     CHECK(student.session.cluster().server(raft::NodeId{1}).up());
 }
@@ -207,7 +207,7 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
              student.session.Apply(views::NarratorRequest{})) {
             if (student.now().state != State::kTask) continue;
             const raft::sim::EventId before = student.session.cluster().last_event();
-            student.session.Apply(views::NarratorRequest{Wish::kShow});
+            student.session.Apply(views::NarratorRequest{Navigation::kShowSolution});
             REQUIRE(student.now().shown.has_value());
             while (const auto shown = student.now().shown) {
                 student.driver.DrawFrame(raft::kSecond * 3 / 2);
@@ -226,7 +226,7 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
     Student student("lesson-01-leader-election");
     student.ReadUpTo("Now crash the leader");
-    const auto places = student.ui.own.Of<views::LessonLayout>();
+    const auto places = student.ui.view_state.Of<views::LessonLayout>();
     student.driver.Click(places.servers.at(3) + render::Vec2{0, 30});
     student.Wait(1);
     CHECK(Student::Sees("Crash Force an election timeout"));

@@ -195,16 +195,17 @@ std::string AnyReading(Draw& draw) {
 }
 
 Input AnyOfReader(Draw& draw) {
-    using Wish = views::NarratorRequest::Wish;
+    using Navigation = views::NarratorRequest::Kind;
     Input input{.kind = Kind::kTell};
     const int what = draw.In(0, 99);
     for (float& share : input.position) share = static_cast<float>(draw.In(0, 1000)) / 1000;
     if (what < 35) {
-        input.number = static_cast<int>(Wish::kOn);
+        input.number = static_cast<int>(Navigation::kNext);
     } else if (what < 43) {
-        input.number = static_cast<int>(Wish::kBack);
+        input.number = static_cast<int>(Navigation::kBack);
     } else if (what < 49) {
-        input.number = draw.In(static_cast<int>(Wish::kHint), static_cast<int>(Wish::kLeave));
+        input.number =
+            draw.In(static_cast<int>(Navigation::kHint), static_cast<int>(Navigation::kLeave));
     } else if (what < 60) {
         input.kind = Kind::kPress;
         input.number = ImGuiKey_1 + draw.In(0, 4);
@@ -342,7 +343,7 @@ void Trial::Do(const Input& input) {
             break;
         case Kind::kTell:
             session_.Apply(
-                views::NarratorRequest{static_cast<views::NarratorRequest::Wish>(input.number)});
+                views::NarratorRequest{static_cast<views::NarratorRequest::Kind>(input.number)});
             break;
         case Kind::kDo:
             session_.Apply(views::RunCommandText{input.text});
@@ -420,7 +421,7 @@ void Trial::ReadToEnd() {
         DrawFrames(6);
     }
     if (session_.narration().in_sandbox)
-        session_.Apply(views::NarratorRequest{views::NarratorRequest::Wish::kReturn});
+        session_.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kReturn});
     constexpr int kTextsMost = 400;
     for (int i = 0; session_.narration().pages > 0; ++i) {
         const State state = session_.narration().state;

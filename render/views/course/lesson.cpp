@@ -29,7 +29,7 @@ namespace {
 
 using Part = raft::sim::ScreenPart;
 using State = Narration::State;
-using Wish = NarratorRequest::Wish;
+using Navigation = NarratorRequest::Kind;
 
 // ---- The narration strip ----
 
@@ -260,8 +260,8 @@ class NarrationStrip {
         const std::string id = "###link-" + std::string(words);
         if (InvisibleButtonAt(id.c_str(), {middle - half, middle + half})) {
             const TypedInput typed = ParseTypedInput(view_, line);
-            if (typed.error) view_.ui.told = view_.translator.Say(typed.error->error);
-            if (typed.wish && !typed.error) view_.PostIntent(*typed.wish);
+            if (typed.error) view_.ui.toast = view_.translator.Say(typed.error->error);
+            if (typed.intent && !typed.error) view_.PostIntent(*typed.intent);
         }
         if (!ImGui::IsItemHovered()) return;
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -522,8 +522,8 @@ class NarrationStrip {
             if (TextLink(view_, narration_.in_sandbox ? "###tell-return" : "###tell-back", back,
                          {foot.min.x, y}, soft)
                     .clicked) {
-                view_.PostIntent(
-                    NarratorRequest{narration_.in_sandbox ? Wish::kReturn : Wish::kBack});
+                view_.PostIntent(NarratorRequest{narration_.in_sandbox ? Navigation::kReturn
+                                                                       : Navigation::kBack});
             }
             free.min.x += canvas_->MeasureText(back, soft).x + theme_.space.medium;
         }
@@ -570,34 +570,35 @@ class NarrationStrip {
             if (clicked("###tell-sandbox", _("Open in sandbox"))) view_.ui.sandbox = true;
             if (narrow) return left;
             if (!narration_.experiment)
-                link("###tell-again", _("Reset"), NarratorRequest{Wish::kAgain});
+                link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
             if (narration_.experiment)
                 link("###tell-clock", view_.app_state.playing ? _("Pause") : _("Play"),
                      view_.app_state.playing ? Intent{Pause{}} : Intent{Play{}});
         } else if (narration_.build && narration_.state == State::kAsks && !Solved()) {
             if (!narration_.built.empty())
-                link("###tell-again", _("Reset"), NarratorRequest{Wish::kAgain});
+                link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
             if (*MainButtonLabel() == '\0')
-                link("###tell-way", _("Show solution"), NarratorRequest{Wish::kShow});
+                link("###tell-way", _("Show solution"), NarratorRequest{Navigation::kShowSolution});
             // The initial commitIndex of 0 may be the correct answer.
             if (*MainButtonLabel() == '\0' && narration_.built.empty() &&
                 narration_.build->As<raft::sim::BuildAnswer>()->kind ==
                     raft::sim::BuildAnswer::Kind::kCommit)
                 link("###tell-zero", _("Keep it at 0"), GiveAnswer{0});
         } else if (narration_.state == State::kTask) {
-            if (narration_.was_shown) link("###tell-skip", _("Skip"), NarratorRequest{Wish::kOn});
+            if (narration_.was_shown)
+                link("###tell-skip", _("Skip"), NarratorRequest{Navigation::kNext});
             if (!narration_.was_shown || !narrow)
-                link("###tell-way", _("Show solution"), NarratorRequest{Wish::kShow});
-            link("###tell-again", _("Reset"), NarratorRequest{Wish::kAgain});
+                link("###tell-way", _("Show solution"), NarratorRequest{Navigation::kShowSolution});
+            link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
             if (narration_.more_hints)
-                link("###tell-hint", _("Hint"), NarratorRequest{Wish::kHint});
+                link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
             if (IsNarrow(area_, theme_)) return left;  // The "Back" link needs that space.
             if (clicked("###tell-command", _("Type a command"))) view_.ui.palette_open = true;
             const bool playing = view_.app_state.playing;
             link("###tell-clock", playing ? _("Pause (Space)") : _("Play (Space)"),
                  playing ? Intent{Pause{}} : Intent{Play{}});
         } else if (narration_.state == State::kEnds && narration_.scene) {
-            link("###tell-again", _("Replay"), NarratorRequest{Wish::kAgain});
+            link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
         } else if (narration_.state == State::kEnds && Practices()) {
             const std::string& source = view_.app_state.source;
             link("###tell-more", _("More like this"),
@@ -616,7 +617,7 @@ class NarrationStrip {
             if (clicked("###tell-hand-in", _("Hand in"))) view_.ui.hand_in_open = true;
         } else if (narration_.state == State::kWaits && large_ && !narration_.scene &&
                    !narration_.failed) {
-            link("###tell-try", _("Experiment"), NarratorRequest{Wish::kFreely});
+            link("###tell-try", _("Experiment"), NarratorRequest{Navigation::kExperiment});
         }
         return left;
     }
@@ -932,12 +933,12 @@ void Choose(const View& view, std::size_t which) {
     const Narration::Choice& choice = view.app_state.narration.choices[which];
     if (!choice.sets) return view.PostIntent(GiveAnswer{which});
     // Restart the task, so that each setting is tried from the same state.
-    view.PostIntent(NarratorRequest{Wish::kAgain});
+    view.PostIntent(NarratorRequest{Navigation::kRetry});
     view.Do(*choice.sets);
 }
 
 void AdvanceNarration(const View& view) {
-    view.ui.told.clear();
+    view.ui.toast.clear();
     if (view.InLesson()) view.ui.selected = {};  // The selection belonged to the task.
     const Narration& narration = view.app_state.narration;
     if (narration.in_sandbox && view.InLesson()) {
@@ -945,7 +946,7 @@ void AdvanceNarration(const View& view) {
         view.PostIntent(view.app_state.playing && !narration.experiment ? Intent{Pause{}}
                                                                         : Intent{Play{}});
     } else if (narration.state != State::kEnds || narration.scene) {
-        view.PostIntent(NarratorRequest{Wish::kOn});
+        view.PostIntent(NarratorRequest{Navigation::kNext});
     } else if (IsBare(view.ui)) {
         // A bare view shows one lesson only.
     } else if (narration.yours) {
@@ -981,7 +982,7 @@ void DrawNarration(const View& view, const Rect& area) {
         20 * theme.scale};
     if (TextButton(view, "###tell-return", text, {area.center() - half, area.center() + half},
                    {.primary = true}))
-        view.PostIntent(NarratorRequest{Wish::kReturn});
+        view.PostIntent(NarratorRequest{Navigation::kReturn});
     EndPanel();
 }
 

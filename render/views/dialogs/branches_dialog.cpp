@@ -51,14 +51,14 @@ class HistoryBar {
         : view_(view),
           theme_(view.theme),
           canvas_(WindowCanvas(view)),
-          room_{rect.min + Vec2{view.theme.space.medium, 2 * view.theme.scale},
-                rect.max - Vec2{view.theme.space.medium, 2 * view.theme.scale}} {}
+          bounds_{rect.min + Vec2{view.theme.space.medium, 2 * view.theme.scale},
+                  rect.max - Vec2{view.theme.space.medium, 2 * view.theme.scale}} {}
 
     void Draw() {
-        const float sign = Width("", true);
-        const Rect close = Right(sign);
-        const Rect zoom_in = Right(sign);
-        const Rect zoom_out = Right(sign);
+        const float icon_width = Width("", true);
+        const Rect close = Right(icon_width);
+        const Rect zoom_in = Right(icon_width);
+        const Rect zoom_out = Right(icon_width);
         const Rect follow = Right(Width(view_.Say(_("Follow")), false));
         const Rect fit = Right(Width(view_.Say(_("Fit")), false));
         ChooseWords();
@@ -84,11 +84,11 @@ class HistoryBar {
     }
 
   private:
-    [[nodiscard]] float Width(std::string_view word, bool sign) {
+    [[nodiscard]] float Width(std::string_view word, bool has_icon) {
         float width = 2 * theme_.space.tight;
-        if (sign) width += kBranchSign * theme_.scale;
+        if (has_icon) width += kBranchSign * theme_.scale;
         if (!word.empty()) width += canvas_.MeasureText(word, BranchWordStyle(theme_)).x;
-        if (sign && !word.empty()) width += theme_.space.tight * 1.5F;
+        if (has_icon && !word.empty()) width += theme_.space.tight * 1.5F;
         return width;
     }
     [[nodiscard]] float WidthOfBranch() {
@@ -101,13 +101,13 @@ class HistoryBar {
         return labels_ ? view_.Say(word) : "";
     }
     Rect Left(float width) {
-        const Rect item{room_.min, {room_.min.x + width, room_.max.y}};
-        room_.min.x += width + theme_.space.tight;
+        const Rect item{bounds_.min, {bounds_.min.x + width, bounds_.max.y}};
+        bounds_.min.x += width + theme_.space.tight;
         return item;
     }
     Rect Right(float width) {
-        const Rect item{{room_.max.x - width, room_.min.y}, room_.max};
-        room_.max.x -= width + theme_.space.tight;
+        const Rect item{{bounds_.max.x - width, bounds_.min.y}, bounds_.max};
+        bounds_.max.x -= width + theme_.space.tight;
         return item;
     }
 
@@ -123,7 +123,7 @@ class HistoryBar {
                 if (InThePast(view_)) {
                     all += Width(past_, false) + theme_.space.small + theme_.space.tight;
                 }
-                if (all <= room_.width()) return;
+                if (all <= bounds_.width()) return;
             }
         }
     }
@@ -185,8 +185,8 @@ class HistoryBar {
     // Undo is in the playback bar.
     void DrawRedo() {
         const std::string& command = view_.app_state.redo;
-        const ButtonStyle look{.bare = true, .enabled = !command.empty()};
-        if (IconButton(view_, "###redo", Icon::kRedo, Left(Width("", true)), look))
+        const ButtonStyle style{.bare = true, .enabled = !command.empty()};
+        if (IconButton(view_, "###redo", Icon::kRedo, Left(Width("", true)), style))
             view_.Do(raft::sim::Redo{});
         const std::string text = view_.translator.Say(
             _("Redo: {command} ({keys})"),
@@ -218,7 +218,7 @@ class HistoryBar {
     const View& view_;
     const Theme& theme_;
     ImguiCanvas canvas_;
-    Rect room_{};  // The free space between the left and right items.
+    Rect bounds_{};  // The free space between the left and right items.
     bool labels_ = true;
     const char* past_ = "";
 };
@@ -262,10 +262,10 @@ struct BranchRow {
         canvas.Text({left, box.center().y}, shown, style);
         left += canvas.MeasureText(shown, style).x + view.theme.space.small;
     }
-    // Makes the row clickable, except for `signs` icon buttons. Returns true when clicked.
-    [[nodiscard]] bool Face(const char* id, int signs) const {
+    // Makes the row clickable, except for `icons` icon buttons. Returns true when clicked.
+    [[nodiscard]] bool Face(const char* id, int icons) const {
         const float taken =
-            static_cast<float>(signs) * (kSign * view.theme.scale + view.theme.space.hair);
+            static_cast<float>(icons) * (kSign * view.theme.scale + view.theme.space.hair);
         const bool clicked = InvisibleButtonAt(id, {box.min, {right - taken, box.max.y}});
         if (ImGui::IsItemHovered()) {
             WindowCanvas(view).FillRect(box, view.theme.radius_small, view.theme.hovered);
@@ -284,17 +284,17 @@ struct BranchPlace {
 };
 
 // Appends a branch and its descendants depth first, ordered by fork time.
-void AddBranch(const History& history, BranchPlace position, std::vector<BranchPlace>& all) {
+void AddBranch(const History& history, BranchPlace place, std::vector<BranchPlace>& all) {
     const std::vector<Branch>& branches = history.branches();
-    if (!branches[position.id].pruned) all.push_back(position);
+    if (!branches[place.id].pruned) all.push_back(place);
     std::vector<BranchId> children;
     for (BranchId one = 0; one < branches.size(); ++one) {
-        if (branches[one].parent == position.id) children.push_back(one);
+        if (branches[one].parent == place.id) children.push_back(one);
     }
     std::stable_sort(children.begin(), children.end(), [&](BranchId a, BranchId b) {
         return branches[a].fork.at < branches[b].fork.at;
     });
-    for (const BranchId child : children) AddBranch(history, {child, position.depth + 1}, all);
+    for (const BranchId child : children) AddBranch(history, {child, place.depth + 1}, all);
 }
 
 struct BookmarkPlace {
@@ -321,17 +321,15 @@ std::vector<BookmarkPlace> BookmarksOf(const History& history) {
 }
 
 // Returns why the branch cannot be deleted, or null if it can.
-const char* WhyNotPruned(const View& view, const BranchPlace& position) {
+const char* WhyNotPruned(const View& view, const BranchPlace& place) {
     const History& history = view.app_state.history;
-    const auto leaves_it = [&](const Branch& one) {
-        return !one.pruned && one.parent == position.id;
-    };
-    if (position.id == history.branch()) {
+    const auto is_child = [&](const Branch& one) { return !one.pruned && one.parent == place.id; };
+    if (place.id == history.branch()) {
         return view.Say(_("Switch to another branch before deleting this one."));
     }
-    if (position.depth == 0) return view.Say(_("The first branch cannot be deleted."));
+    if (place.depth == 0) return view.Say(_("The first branch cannot be deleted."));
     const auto& branches = history.branches();
-    if (std::none_of(branches.begin(), branches.end(), leaves_it)) return nullptr;
+    if (std::none_of(branches.begin(), branches.end(), is_child)) return nullptr;
     return view.Say(_("Delete its child branches first."));
 }
 
@@ -349,44 +347,44 @@ std::string SummaryOf(const View& view, const Branch& branch) {
 // Draws the text field that renames the current branch.
 void DrawRenaming(const View& view, const Branch& branch, const BranchRow& row) {
     const float inset = 2 * view.theme.scale;
-    BranchState& own = view.ViewState<BranchState>();
+    BranchState& state = view.ViewState<BranchState>();
     const bool entered =
         FocusedTextField(view,
                          {{row.left - view.theme.space.tight, row.box.min.y + inset},
                           {row.right, row.box.max.y - inset}},
-                         own.name);
-    const std::string name = own.name.data();
+                         state.name);
+    const std::string name = state.name.data();
     if (entered && name != branch.name && !IsBlank(name)) {
         view.Do(raft::sim::RenameBranch{name});
     }
-    if (entered || ImGui::IsItemDeactivated()) own.renaming = false;
+    if (entered || ImGui::IsItemDeactivated()) state.renaming = false;
 }
 
-void DrawBranch(const View& view, const BranchPlace& position, float width) {
+void DrawBranch(const View& view, const BranchPlace& place, float width) {
     constexpr float kIndent = 16;
     constexpr std::size_t kMostIndent = 8;
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
-    BranchState& own = view.ViewState<BranchState>();
-    const Branch& branch = view.app_state.history.branches()[position.id];
-    const bool current = position.id == view.app_state.history.branch();
+    BranchState& state = view.ViewState<BranchState>();
+    const Branch& branch = view.app_state.history.branches()[place.id];
+    const bool current = place.id == view.app_state.history.branch();
     ImGui::PushID(branch.name.c_str());
     BranchRow row(view, width);
-    row.left += static_cast<float>(std::min(position.depth, kMostIndent)) * kIndent * theme.scale;
-    const bool renaming = own.renaming && current;
+    row.left += static_cast<float>(std::min(place.depth, kMostIndent)) * kIndent * theme.scale;
+    const bool renaming = state.renaming && current;
     if (!renaming && row.Face("###switch", 2)) {
         if (!current) view.Do(raft::sim::SwitchBranch{branch.name});
         ui.branches_open = false;
     }
-    const char* const stays = WhyNotPruned(view, position);
+    const char* const stays = WhyNotPruned(view, place);
     if (row.Sign("###prune", Icon::kBin,
                  stays != nullptr ? stays : view.Say(_("Delete this branch")), stays == nullptr)) {
         view.Do(raft::sim::PruneBranch{branch.name});
     }
     if (current) {
         if (row.Sign("###rename", Icon::kPencil, view.Say(_("Rename this branch")))) {
-            SetFieldText(own.name, branch.name);
-            own.renaming = true;
+            SetFieldText(state.name, branch.name);
+            state.renaming = true;
         }
     } else if (row.Sign("###compare", Icon::kCompare,
                         view.Say(_("Compare with the current branch")))) {
@@ -405,9 +403,9 @@ void DrawBranch(const View& view, const BranchPlace& position, float width) {
     ImGui::PopID();
 }
 
-void DrawBookmark(const View& view, const BookmarkPlace& position, float width) {
+void DrawBookmark(const View& view, const BookmarkPlace& place, float width) {
     const Theme& theme = view.theme;
-    const std::string& text = position.bookmark->text;
+    const std::string& text = place.bookmark->text;
     ImGui::PushID(text.c_str());
     BranchRow row(view, width);
     if (row.Face("###goto", 1)) {
@@ -419,9 +417,9 @@ void DrawBookmark(const View& view, const BookmarkPlace& position, float width) 
     }
     row.Mark(Icon::kStar, theme.accent);
     row.Word(text, {theme.ink, theme.type.small, FontKind::kSemiBold});
-    row.Word(TimeText(position.bookmark->position.at),
+    row.Word(TimeText(place.bookmark->position.at),
              {theme.ink_soft, theme.type.tiny, FontKind::kMono});
-    if (!position.on_path) row.Word(position.branch->name, {theme.ink_soft, theme.type.tiny});
+    if (!place.on_path) row.Word(place.branch->name, {theme.ink_soft, theme.type.tiny});
     row.End();
     ImGui::PopID();
 }
@@ -434,10 +432,10 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
     const std::vector<BookmarkPlace> bookmarks = BookmarksOf(view.app_state.history);
     const std::size_t rows = branches.size() + std::max<std::size_t>(bookmarks.size(), 1) + 1;
     const float title = theme.type.title + theme.space.medium;
-    const float tall =
+    const float height =
         static_cast<float>(rows) * kBranchRow * theme.scale + title + 2 * theme.space.large;
     const Vec2 size{std::min(500 * theme.scale, screen.x - 2 * theme.space.small),
-                    std::min(tall, screen.y * 0.7F)};
+                    std::min(height, screen.y * 0.7F)};
     const Vec2 anchor = ui.timeline_open ? view.ViewState<BranchState>().menu_at : Vec2{};
     const Vec2 at = AboveAnchor(view, anchor, size, screen);
     if (!BeginDialog(view, "###branch-sheet", at, {0, 1}, size)) ui.branches_open = false;
@@ -449,7 +447,7 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
     const float width = ImGui::GetContentRegionAvail().x;
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
     ImGui::PushID("branches");
-    for (const BranchPlace& position : branches) DrawBranch(view, position, width);
+    for (const BranchPlace& place : branches) DrawBranch(view, place, width);
     ImGui::PopID();
     const Vec2 heading = FromImgui(ImGui::GetCursorScreenPos()) +
                          Vec2{theme.space.small, kBranchRow * theme.scale * 0.6F};
@@ -457,7 +455,7 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
                             {theme.ink_soft, theme.type.tiny, FontKind::kSemiBold});
     ImGui::Dummy({width, kBranchRow * theme.scale});
     ImGui::PushID("bookmarks");
-    for (const BookmarkPlace& position : bookmarks) DrawBookmark(view, position, width);
+    for (const BookmarkPlace& place : bookmarks) DrawBookmark(view, place, width);
     ImGui::PopID();
     if (bookmarks.empty()) {
         BranchRow row(view, width);
@@ -472,12 +470,12 @@ void DrawBranchMenu(const View& view, Vec2 screen) {
 // ---- One-line text prompts ----
 
 // Draws a dialog with a text field and a Save button. Returns the text once it is confirmed.
-std::optional<std::string> AskForLine(const View& view, Vec2 screen, const MsgId& title, float wide,
-                                      std::span<char> line, bool& open) {
+std::optional<std::string> AskForLine(const View& view, Vec2 screen, const MsgId& title,
+                                      float width, std::span<char> line, bool& open) {
     const Theme& theme = view.theme;
-    const float tall = 30 * theme.scale;
-    const Vec2 size{std::min(wide * theme.scale, screen.x - 2 * theme.space.large),
-                    theme.type.title + theme.space.medium + tall + 2 * theme.space.large};
+    const float height = 30 * theme.scale;
+    const Vec2 size{std::min(width * theme.scale, screen.x - 2 * theme.space.large),
+                    theme.type.title + theme.space.medium + height + 2 * theme.space.large};
     if (view.InLesson()) {
         open = BeginDialog(view, "###line-sheet", screen * 0.5F, {0.5F, 0.5F}, size);
     } else {
@@ -491,10 +489,10 @@ std::optional<std::string> AskForLine(const View& view, Vec2 screen, const MsgId
     const float button = 62 * theme.scale;
     const float right = at.x + ImGui::GetContentRegionAvail().x;
     const bool entered =
-        FocusedTextField(view, {at, {right - button - theme.space.small, at.y + tall}}, line);
+        FocusedTextField(view, {at, {right - button - theme.space.small, at.y + height}}, line);
     const bool saved =
         TextButton(view, "###save", view.Say(_("Save")),
-                   {{right - button, at.y}, {right, at.y + tall}}, {.primary = true});
+                   {{right - button, at.y}, {right, at.y + height}}, {.primary = true});
     EndDialog();
     std::string text = line.data();
     if ((!entered && !saved) || IsBlank(text)) return std::nullopt;
@@ -504,20 +502,20 @@ std::optional<std::string> AskForLine(const View& view, Vec2 screen, const MsgId
 
 void DrawPromptDialogs(const View& view, Vec2 screen) {
     UiState& ui = view.ui;
-    BranchState& own = view.ViewState<BranchState>();
+    BranchState& state = view.ViewState<BranchState>();
     if (ui.bookmark_open) {
         const auto text =
-            AskForLine(view, screen, _("Add a bookmark"), 340, own.name, ui.bookmark_open);
+            AskForLine(view, screen, _("Add a bookmark"), 340, state.name, ui.bookmark_open);
         if (text) view.Do(raft::sim::SetBookmark{*text});
     }
     if (ui.save_open) {
         const auto path =
-            AskForLine(view, screen, _("Save as a script"), 620, own.path, ui.save_open);
+            AskForLine(view, screen, _("Save as a script"), 620, state.path, ui.save_open);
         if (path) view.PostIntent(SaveScript{*path});
     }
     if (ui.hand_in_open) {
-        const auto name = AskForLine(view, screen, _("Enter your name to hand in"), 340, own.reader,
-                                     ui.hand_in_open);
+        const auto name = AskForLine(view, screen, _("Enter your name to hand in"), 340,
+                                     state.reader, ui.hand_in_open);
         if (name) view.PostIntent(HandIn{*name});
     }
 }
@@ -542,8 +540,8 @@ void DrawDamagedFileDialog(const View& view, Vec2 screen) {
     const std::string sentence = view.translator.Say(*view.app_state.damage);
     const std::string good = view.translator.Say(*view.app_state.good_part);
     const float line = 34 * theme.scale;
-    const float wide = std::min(520 * theme.scale, screen.x - 2 * theme.space.large);
-    const float width = wide - 2 * theme.space.large;
+    const float dialog_width = std::min(520 * theme.scale, screen.x - 2 * theme.space.large);
+    const float width = dialog_width - 2 * theme.space.large;
     const auto tall = [&](const std::string& text) {
         if (text.empty()) return 0.0F;
         return WrappedHeight(view, text, FontKind::kRegular, theme.type.body, width) +
@@ -552,7 +550,7 @@ void DrawDamagedFileDialog(const View& view, Vec2 screen) {
     const float height = theme.type.title + theme.space.medium + tall(sentence) + line +
                          theme.space.small + 2 * theme.space.large + tall(good);
     DrawDamagedVeil(view, screen);
-    BeginDialog(view, "###damaged-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, height});
+    BeginDialog(view, "###damaged-sheet", screen * 0.5F, {0.5F, 0.5F}, {dialog_width, height});
     Vec2 at = DrawDialogTitle(view, view.Say(_("This file is damaged")));
     const auto paragraph = [&](const std::string& text, Color color) {
         if (text.empty()) return;

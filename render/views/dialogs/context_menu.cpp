@@ -126,10 +126,10 @@ std::optional<Rect> RoomBesideCluster(const View& view) {
     const Rect& stage = view.ui.layout.stage;
     const Vec2 screen = FromImgui(ImGui::GetIO().DisplaySize);
     for (const Vec2 corner : {Vec2{stage.max.x, view.ui.layout.top.max.y}, Vec2{0, stage.max.y}}) {
-        const Rect room = Rect{corner, screen}.Inset(view.theme.space.tight);
-        if (room.width() >= kLeast.x * view.theme.scale &&
-            room.height() >= kLeast.y * view.theme.scale)
-            return room;
+        const Rect bounds = Rect{corner, screen}.Inset(view.theme.space.tight);
+        if (bounds.width() >= kLeast.x * view.theme.scale &&
+            bounds.height() >= kLeast.y * view.theme.scale)
+            return bounds;
     }
     return std::nullopt;
 }
@@ -143,16 +143,17 @@ struct MenuFrame {
 MenuFrame PlaceMenu(const View& view, const Menu& menu, MenuPage page) {
     constexpr float kWidest = 520;
     // The user chooses a partition by looking at the cluster.
-    const auto room = page == MenuPage::kPartition ? RoomBesideCluster(view) : std::nullopt;
-    if (!room) {
+    const auto available = page == MenuPage::kPartition ? RoomBesideCluster(view) : std::nullopt;
+    if (!available) {
         const Vec2 size = MenuSize(view, menu);
         return {MenuBox(view, size, view.ui.menu_at), size.x};
     }
     const Vec2 padding = FromImgui(ImGui::GetStyle().WindowPadding) * 2 + Vec2{1, 2};
-    const float outer = std::min(room->width(), kWidest * view.theme.scale);
+    const float outer = std::min(available->width(), kWidest * view.theme.scale);
     const Vec2 size = MenuSize(view, menu, outer - padding.x);
-    const bool scrolls = size.y + padding.y > room->height();
-    return {{room->min, room->min + Vec2{outer, scrolls ? room->height() : size.y + padding.y}},
+    const bool scrolls = size.y + padding.y > available->height();
+    return {{available->min,
+             available->min + Vec2{outer, scrolls ? available->height() : size.y + padding.y}},
             size.x - (scrolls ? ImGui::GetStyle().ScrollbarSize : 0)};
 }
 
@@ -209,10 +210,12 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool chosen, float width)
     }
     const TextStyle label = MenuLabelStyle(theme, row);
     DrawEllipsized(canvas, at, row.label, label, right - at.x);
-    const float room = right - at.x - canvas.MeasureText(row.label, label).x - theme.space.small;
-    if (!row.why_not.empty() && room > theme.space.huge) {
+    const float available =
+        right - at.x - canvas.MeasureText(row.label, label).x - theme.space.small;
+    if (!row.why_not.empty() && available > theme.space.huge) {
         DrawEllipsized(canvas, {right, at.y}, view.Say(row.why_not),
-                       {theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight}, room);
+                       {theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight},
+                       available);
     }
     DrawWrappedText(view, at + Vec2{0, theme.type.body * 0.6F}, view.translator.Say(row.note),
                     FontKind::kRegular, theme.type.small, theme.ink_soft, right - at.x);
@@ -287,15 +290,15 @@ std::optional<std::size_t> DrawSteps(const View& view, const MsgId& name, const 
     const float named = width * 0.34F;
     DrawEllipsized(canvas, {box.min.x + theme.space.small, y}, view.Say(name),
                    {theme.ink, theme.type.small, FontKind::kSemiBold}, named - theme.space.medium);
-    const float most = static_cast<float>(steps.size() - 1);
+    const float maximum = static_cast<float>(steps.size() - 1);
     const std::size_t shown = state.dragged_to.value_or(now);
     const std::string text = print(state.dragged_to ? steps[shown] : value);
     const TextStyle mono{theme.ink_soft, theme.type.tiny, FontKind::kMono};
     canvas.Text({box.max.x - theme.space.small - canvas.MeasureText(text, mono).x, y}, text, mono);
     const Rect line{{box.min.x + named, box.min.y}, {box.max.x - width * 0.28F, box.max.y}};
     const auto share = Slider(view, ("###" + std::string(name.english())).c_str(), line,
-                              static_cast<float>(shown) / most);
-    if (share) state.dragged_to = static_cast<std::size_t>(std::lround(*share * most));
+                              static_cast<float>(shown) / maximum);
+    if (share) state.dragged_to = static_cast<std::size_t>(std::lround(*share * maximum));
     ImGui::SetCursorScreenPos(ToImgui(corner));
     ImGui::Dummy({width, box.height()});
     if (share || !state.dragged_to) return std::nullopt;
@@ -338,11 +341,11 @@ void GoToMenuPage(const View& view, MenuState& state, MenuPage page, sim::BugTop
 
 void ActivateMenuRow(const View& view, MenuState& state, const MenuRow& row) {
     // A narrow menu cuts the reason off, so repeat it in full.
-    view.ui.told = view.Say(row.why_not);
+    view.ui.toast = view.Say(row.why_not);
     if (!row.why_not.empty()) return;
     if (row.opens) return GoToMenuPage(view, state, *row.opens, row.topic);
     if (row.first) view.Do(*row.first);
-    const auto* const command = std::get_if<sim::Command>(&row.does);
+    const auto* const command = row.does.As<sim::Command>();
     command != nullptr ? DoClusterCommand(view, *command) : view.PostIntent(row.does);
     if (command != nullptr && command->Is<sim::MakeCluster>()) view.PostIntent(Play{});
     if (!row.checked) ImGui::CloseCurrentPopup();
@@ -400,7 +403,7 @@ bool IsLike(const sim::Command& one, const sim::Command& other) {
 
 // Returns whether a lesson offers `row`: a few basic faults, and the commands that its task needs.
 bool IsForLesson(const MenuRow& row, const Narration& narration) {
-    const auto* const command = std::get_if<sim::Command>(&row.does);
+    const auto* const command = row.does.As<sim::Command>();
     if (!row.why_not.empty() || row.opens || command == nullptr) return false;
     if (const auto* const crash = command->As<sim::Crash>()) return !crash->at;
     if (const auto* const cut = command->As<sim::Cut>()) return !cut->one_way;
@@ -442,7 +445,7 @@ ShownMenu MenuWith(const View& view, const sim::Command& command) {
             Menu menu = LessonMenuOf(
                 view, a == b ? Target{TargetKind::kServer, a, 0} : Target{TargetKind::kLink, a, b});
             for (std::size_t row = 0; row < menu.rows.size(); ++row) {
-                const auto& does = std::get<sim::Command>(menu.rows[row].does);
+                const auto& does = *menu.rows[row].does.As<sim::Command>();
                 // The lesson's script may write a different value than the menu would.
                 const bool asks =
                     IsLike(does, command) && AskedBy(does) && AskedBy(does) == AskedBy(command);

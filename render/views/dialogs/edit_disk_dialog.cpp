@@ -33,7 +33,7 @@ struct EditState {
     std::array<char, 21> term{};
     std::size_t vote = 0;  // A server number, or 0 for no vote.
     std::array<char, 4096> log{};
-    bool begun = false;  // The first field should take focus.
+    bool needs_focus = false;  // The first field should take focus.
 };
 
 // ---- Conversions: disk to fields, and fields to a command ----
@@ -126,19 +126,19 @@ void DrawEditLabel(const View& view, const MsgId& text, Vec2 at) {
 }
 
 // Draws a button for each possible vote, wrapping as needed. Returns the bottom y.
-float DrawEditVotes(const View& view, std::size_t& vote, const Rect& room) {
+float DrawEditVotes(const View& view, std::size_t& vote, const Rect& bounds) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const float height = (kEditRow - 4) * theme.scale;
-    Vec2 at = room.min;
+    Vec2 at = bounds.min;
     for (std::size_t number = 0; number <= view.cluster.servers().size(); ++number) {
         const std::string name = number == 0 ? view.translator.Say(_("nobody"))
                                              : view.translator.Server(NodeAt(number - 1));
         const TextStyle style{theme.ink, theme.type.small, FontKind::kSemiBold};
         const float width =
             std::max(canvas.MeasureText(name, style).x + theme.space.large, 38 * theme.scale);
-        if (at.x + width > room.max.x && at.x > room.min.x) {
-            at = {room.min.x, at.y + height + theme.space.tight};
+        if (at.x + width > bounds.max.x && at.x > bounds.min.x) {
+            at = {bounds.min.x, at.y + height + theme.space.tight};
         }
         const std::string id = "###vote-" + std::to_string(number);
         const bool on = vote == number;
@@ -150,23 +150,23 @@ float DrawEditVotes(const View& view, std::size_t& vote, const Rect& room) {
     return at.y + height;
 }
 
-void DrawEditCells(const View& view, const std::vector<raft::Entry>& entries, const Rect& room) {
+void DrawEditCells(const View& view, const std::vector<raft::Entry>& entries, const Rect& bounds) {
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const float pitch = kEditCell * theme.scale;
-    const auto fit = static_cast<std::size_t>(std::max(room.width() / pitch, 1.0F));
+    const auto fit = static_cast<std::size_t>(std::max(bounds.width() / pitch, 1.0F));
     // Show the last entries, where the user is typing.
     const std::size_t first = entries.size() > fit ? entries.size() - fit + 1 : 0;
-    Vec2 at = room.min;
+    Vec2 at = bounds.min;
     if (first > 0) {
-        canvas.Text({at.x + pitch - theme.space.small, room.center().y},
+        canvas.Text({at.x + pitch - theme.space.small, bounds.center().y},
                     "+" + std::to_string(first),
                     {theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight});
         at.x += pitch;
     }
     for (std::size_t i = first; i < entries.size(); ++i) {
         const TermHue& hue = theme.Term(HueOf(entries[i].term));
-        const Rect box{at, {at.x + pitch - theme.space.tight, room.max.y}};
+        const Rect box{at, {at.x + pitch - theme.space.tight, bounds.max.y}};
         canvas.FillRect(box, theme.radius_small, hue.fill);
         canvas.StrokeRect(box, theme.radius_small, {hue.rim, theme.thin});
         const auto line = [&](float share, const std::string& text, float size, FontKind font) {
@@ -188,8 +188,8 @@ bool DrawEditButtons(const View& view, const sim::Server& server,
     const TextStyle style{theme.ink, theme.type.small, FontKind::kSemiBold};
     const char* apply = view.Say(_("Apply"));
     const char* cancel = view.Say(_("Cancel"));
-    const float wide = canvas.MeasureText(apply, style).x + 2 * theme.space.large;
-    const Rect right{{row.max.x - wide, row.min.y}, row.max};
+    const float width = canvas.MeasureText(apply, style).x + 2 * theme.space.large;
+    const Rect right{{row.max.x - width, row.min.y}, row.max};
     const float other = canvas.MeasureText(cancel, style).x + 2 * theme.space.large;
     const Rect left{{right.min.x - theme.space.small - other, row.min.y},
                     {right.min.x - theme.space.small, row.max.y}};
@@ -211,11 +211,11 @@ float DrawEditFields(const View& view, EditState& state, Vec2 at, float width, b
     const float row = kEditRow * s;
     const float left = at.x + kEditLabel * s;
     const float right = at.x + width;
-    const auto field = [&](float wide) -> Rect {
-        return {{left, at.y}, {std::min(left + wide, right), at.y + row - 4 * s}};
+    const auto field = [&](float field_width) -> Rect {
+        return {{left, at.y}, {std::min(left + field_width, right), at.y + row - 4 * s}};
     };
     DrawEditLabel(view, _("Term"), {at.x, field(0).center().y});
-    if (std::exchange(state.begun, false)) ImGui::SetKeyboardFocusHere();
+    if (std::exchange(state.needs_focus, false)) ImGui::SetKeyboardFocusHere();
     entered = TextField(view, "###edit-term", field(120 * s), state.term, FontKind::kMono);
     at.y += row + theme.space.tight;
     DrawEditLabel(view, _("Vote"), {at.x, field(0).center().y});
@@ -227,7 +227,7 @@ float DrawEditFields(const View& view, EditState& state, Vec2 at, float width, b
 
 void BeginEditing(const raft::DiskState& disk, Slot server, EditState& state) {
     if (state.server == server) return;
-    state = {.server = server, .vote = VoteOn(disk), .begun = true};
+    state = {.server = server, .vote = VoteOn(disk), .needs_focus = true};
     SetFieldText(state.term, std::to_string(disk.hard.term));
     SetFieldText(state.log, LogOn(disk));
 }
@@ -270,12 +270,13 @@ void DrawEditDiskDialog(const View& view, Vec2 screen) {
     const float inner = width - 2 * theme.space.large;
     const std::string text = AboutEditing(*server, view.translator);
     const float about = WrappedHeight(view, text, FontKind::kRegular, theme.type.small, inner);
-    const float said = std::max(
+    const float message_height = std::max(
         WrappedHeight(view, verdict.text, verdict.font, theme.type.small, inner), theme.type.small);
     const float votes = std::ceil(static_cast<float>(view.cluster.servers().size() + 1) * 56 * s /
                                   std::max(inner - kEditLabel * s, 1.0F));
     const float height = 2 * theme.space.large + theme.type.title + theme.space.medium + about +
-                         (4 + votes) * kEditRow * s + 52 * s + said + 4 * theme.space.medium;
+                         (4 + votes) * kEditRow * s + 52 * s + message_height +
+                         4 * theme.space.medium;
     const Vec2 size{width, std::min(height, screen.y - 2 * margin)};
     if (!BeginDialog(view, "###edit-sheet", screen * 0.5F, {0.5F, 0.5F}, size)) close();
     const std::string name = view.translator.Server(server->id());

@@ -38,9 +38,10 @@ struct EvidenceState {
 const Event* EventOf(const Story& story, const raft::Violation& violation) {
     const auto found =
         std::find_if(story.told().begin(), story.told().end(), [&](const Event& event) {
-            const auto* told = std::get_if<raft::sim::ViolationEvent>(&event.body);
-            return told != nullptr && told->name == raft::NameOf(violation.property) &&
-                   told->detail == violation.detail;
+            const auto* violation_event = std::get_if<raft::sim::ViolationEvent>(&event.body);
+            return violation_event != nullptr &&
+                   violation_event->name == raft::NameOf(violation.property) &&
+                   violation_event->detail == violation.detail;
         });
     return found == story.told().end() ? nullptr : &*found;
 }
@@ -52,10 +53,10 @@ void DrawEventLinks(TextColumn& column, const std::string& id, raft::sim::EventI
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
     const Vec2 at = column.at + Vec2{0, theme.type.small * 0.7F};
     ImGui::PushID(id.c_str());
-    const LinkResult there = TextLink(view, "###go-there", view.Say(_("Go to event")), at, style);
-    if (there.clicked) view.PostIntent(GoToEvent{event});
+    const LinkResult go_to = TextLink(view, "###go-there", view.Say(_("Go to event")), at, style);
+    if (go_to.clicked) view.PostIntent(GoToEvent{event});
     TooltipForLastItem(view, view.Say(_("Go to the time of this event")));
-    const Vec2 next = at + Vec2{there.width + theme.space.large, 0};
+    const Vec2 next = at + Vec2{go_to.width + theme.space.large, 0};
     if (TextLink(view, "###why", view.Say(_("Why?")), next, style).clicked) {
         view.PostIntent(AskWhy{event});
         view.ui.evidence_of.clear();
@@ -381,21 +382,22 @@ void DrawEvidence(const View& view, Vec2 screen) {
     if (number == raft::kProperties) return;
     const auto property = static_cast<Property>(number);
     float& height = view.ViewState<EvidenceState>().height;
-    const float wide = std::min(kEvidenceWide * theme.scale, screen.x - 2 * theme.space.small);
+    const float width = std::min(kEvidenceWide * theme.scale, screen.x - 2 * theme.space.small);
     // The top is fixed, so that the list does not move when another property is chosen.
     const Vec2 anchor{screen.x / 2, std::min(56 * theme.scale, screen.y * 0.08F)};
     // Size the dialog by the content's height in the previous frame.
-    const float most = screen.y - anchor.y - theme.space.medium;
-    const float tall = std::min(height > 0 ? height * theme.scale : most, most);
-    if (!BeginDialog(view, "###evidence-sheet", anchor, {0.5F, 0}, {wide, tall})) {
+    const float maximum = screen.y - anchor.y - theme.space.medium;
+    const float dialog_height = std::min(height > 0 ? height * theme.scale : maximum, maximum);
+    if (!BeginDialog(view, "###evidence-sheet", anchor, {0.5F, 0}, {width, dialog_height})) {
         open.clear();
     }
     const Vec2 top = DrawDialogTitle(view, view.Say(_("Safety properties")));
     const Vec2 corner = FromImgui(ImGui::GetWindowPos());
-    const Rect body{top, corner + Vec2{wide - theme.space.small, tall - theme.space.small}};
+    const Rect body{top,
+                    corner + Vec2{width - theme.space.small, dialog_height - theme.space.small}};
     BeginPanel("###evidence-body", body, theme.raised, true);
     TextColumn column{view, FromImgui(ImGui::GetCursorScreenPos()),
-                      wide - 2 * theme.space.large - theme.space.medium, theme.space.tight};
+                      width - 2 * theme.space.large - theme.space.medium, theme.space.tight};
     const float start = column.at.y;
     DrawEvidenceContent(column, property);
     const float used = column.at.y - start;

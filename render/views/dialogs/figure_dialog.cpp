@@ -53,7 +53,7 @@ class FigureChoices {
           at_(area.min) {}
 
     void Head(const MsgId& text) {
-        if (at_ != area_.min) at_ = {area_.min.x, at_.y + tall_ + theme_.space.medium};
+        if (at_ != area_.min) at_ = {area_.min.x, at_.y + height_ + theme_.space.medium};
         canvas_.Text(at_ + Vec2{0, theme_.type.small / 2}, view_.Say(text),
                      {theme_.ink_soft, theme_.type.small, FontKind::kSemiBold});
         at_.y += theme_.type.small + theme_.space.tight;
@@ -61,21 +61,22 @@ class FigureChoices {
     // Draws a button after the previous one, wrapping if needed. Returns true when clicked.
     bool Offer(const char* id, const std::string& text, bool on) {
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
-        const float wide = canvas_.MeasureText(text, style).x + 2 * theme_.space.small;
-        if (at_.x > area_.min.x && at_.x + wide > area_.max.x) {
-            at_ = {area_.min.x, at_.y + tall_ + theme_.space.tight};
+        const float width = canvas_.MeasureText(text, style).x + 2 * theme_.space.small;
+        if (at_.x > area_.min.x && at_.x + width > area_.max.x) {
+            at_ = {area_.min.x, at_.y + height_ + theme_.space.tight};
         }
         ImGui::PushID(id);
         const bool clicked =
-            TextButton(view_, "###offer", text, {at_, at_ + Vec2{wide, tall_}}, {.on = on});
+            TextButton(view_, "###offer", text, {at_, at_ + Vec2{width, height_}}, {.on = on});
         ImGui::PopID();
-        at_.x += wide + theme_.space.tight;
+        at_.x += width + theme_.space.tight;
         return clicked;
     }
     // Draws a paragraph below the last button.
     void Explain(const MsgId& text) {
-        DrawWrappedText(view_, {area_.min.x, at_.y + tall_ + theme_.space.medium}, view_.Say(text),
-                        FontKind::kRegular, theme_.type.small, theme_.ink_soft, area_.width());
+        DrawWrappedText(view_, {area_.min.x, at_.y + height_ + theme_.space.medium},
+                        view_.Say(text), FontKind::kRegular, theme_.type.small, theme_.ink_soft,
+                        area_.width());
     }
 
   private:
@@ -83,7 +84,7 @@ class FigureChoices {
     const Theme& theme_;
     ImguiCanvas canvas_;
     const Rect area_;
-    const float tall_ = 26 * theme_.scale;
+    const float height_ = 26 * theme_.scale;
     Vec2 at_;
 };
 
@@ -149,17 +150,17 @@ void DrawFigurePreview(const View& view, FigureDialog& dialog, const Rect& area)
     canvas.FillRect(area, theme.radius, theme.track);
     const auto& [sketch, why_not] = *dialog.preview;
     if (sketch == nullptr) {
-        const Rect room = area.Inset(theme.space.large);
-        return DrawWrappedText(view, room.min, view.translator.Say(why_not), FontKind::kSemiBold,
-                               theme.type.body, theme.alarm, room.width());
+        const Rect bounds = area.Inset(theme.space.large);
+        return DrawWrappedText(view, bounds.min, view.translator.Say(why_not), FontKind::kSemiBold,
+                               theme.type.body, theme.alarm, bounds.width());
     }
     const Rect& picture = sketch->area();
     const float margin = theme.space.small;
-    const Rect room = area.Inset(2 * margin);
+    const Rect bounds = area.Inset(2 * margin);
     const float scale = std::min(
-        {room.width() / picture.width(), room.height() / picture.height(), 1.5F * theme.scale});
+        {bounds.width() / picture.width(), bounds.height() / picture.height(), 1.5F * theme.scale});
     const Vec2 half = Vec2{picture.width(), picture.height()} * (scale / 2);
-    const Rect paper{room.center() - half, room.center() + half};
+    const Rect paper{bounds.center() - half, bounds.center() + half};
     canvas.FillRect(paper.Inset(-margin), 0, MakeTheme(ThemeKind::kLight).panel);
     canvas.PushClip(paper);
     sketch->DrawOn(canvas, paper.min - picture.min * scale, scale);
@@ -169,14 +170,14 @@ void DrawFigurePreview(const View& view, FigureDialog& dialog, const Rect& area)
 // Draws the path field and the Save button, and below them the result of the last save.
 void DrawFigureFoot(const View& view, FigureDialog& dialog, const Rect& area) {
     const Theme& theme = view.theme;
-    const float tall = 30 * theme.scale;
+    const float height = 30 * theme.scale;
     const float button = 70 * theme.scale;
     const float right = area.max.x;
     const bool entered = FocusedTextField(
-        view, {area.min, {right - button - theme.space.small, area.min.y + tall}}, dialog.path);
+        view, {area.min, {right - button - theme.space.small, area.min.y + height}}, dialog.path);
     const bool any = std::ranges::count(dialog.selected(), true) > 0;
     const bool saved = TextButton(view, "###save", view.Say(_("Save")),
-                                  {{right - button, area.min.y}, {right, area.min.y + tall}},
+                                  {{right - button, area.min.y}, {right, area.min.y + height}},
                                   {.primary = true, .enabled = any});
     const std::string path = dialog.path.data();
     if ((entered || saved) && any && path.find_first_not_of(' ') != std::string::npos) {
@@ -191,9 +192,9 @@ void DrawFigureFoot(const View& view, FigureDialog& dialog, const Rect& area) {
     ImguiCanvas canvas = WindowCanvas(view);
     const float y = area.max.y - theme.type.small / 2;
     float end = right;
-    const auto link = [&](const char* id, const MsgId& words) {
+    const auto link = [&](const char* id, const MsgId& wording) {
         const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
-        const char* const text = view.Say(words);
+        const char* const text = view.Say(wording);
         end -= canvas.MeasureText(text, style).x + theme.space.medium;
         return TextLink(view, id, text, {end + theme.space.medium, y}, style).clicked;
     };

@@ -217,9 +217,9 @@ std::vector<HelpLine> HelpLines(const View& view) {
     const ActionSpec* last = nullptr;
     for (const ActionSpec& row : Actions()) {
         if (row.chords.empty()) continue;
-        if (last == nullptr || last->chapter != row.chapter) {
-            add(NameOf(row.chapter), {});
-            if (row.chapter == ActionGroup::kCluster) add(_("1 … 9"), _("Select a server"));
+        if (last == nullptr || last->group != row.group) {
+            add(NameOf(row.group), {});
+            if (row.group == ActionGroup::kCluster) add(_("1 … 9"), _("Select a server"));
         }
         last = &row;
         lines.push_back({ShortcutLabel(row, view.ui.language), view.Say(row.title)});
@@ -252,13 +252,13 @@ bool DrawListDialog(const View& view, Vec2 screen, const MsgId& title, std::size
                     const std::function<void(Canvas&, std::size_t, Vec2, float)>& draw_row) {
     constexpr std::size_t kColumnsMax = 2;
     const Theme& theme = view.theme;
-    const float most = screen.x - 2 * theme.space.small;
-    const float inner = most - 2 * theme.space.large;
+    const float maximum = screen.x - 2 * theme.space.small;
+    const float inner = maximum - 2 * theme.space.large;
     const float column = std::min(400 * theme.scale, inner);
     const std::size_t columns =
         Clamp<std::size_t>(static_cast<std::size_t>(inner / column), 1, kColumnsMax);
-    const std::size_t tall = (rows + columns - 1) / columns;
-    const float list = pitch * static_cast<float>(tall);
+    const std::size_t rows_per_column = (rows + columns - 1) / columns;
+    const float list = pitch * static_cast<float>(rows_per_column);
     const float height = list + theme.type.title + theme.space.medium + 2 * theme.space.large;
     const Vec2 size{static_cast<float>(columns) * column + 2 * theme.space.large,
                     std::min(height, screen.y - 2 * theme.space.small)};
@@ -270,9 +270,9 @@ bool DrawListDialog(const View& view, Vec2 screen, const MsgId& title, std::size
     ImguiCanvas canvas = WindowCanvas(view);
     const Vec2 first = FromImgui(ImGui::GetCursorScreenPos());
     for (std::size_t i = 0; i < rows; ++i) {
-        const std::size_t column_index = i / tall;
+        const std::size_t column_index = i / rows_per_column;
         const Vec2 at = first + Vec2{static_cast<float>(column_index) * column,
-                                     (static_cast<float>(i % tall) + 0.5F) * pitch};
+                                     (static_cast<float>(i % rows_per_column) + 0.5F) * pitch};
         draw_row(canvas, i, at, column - theme.space.small);
     }
     ImGui::Dummy({1, list});
@@ -330,17 +330,17 @@ void DrawLegendRow(const View& view, Canvas& canvas, const LegendRow& row, Vec2 
     const Theme& theme = view.theme;
     const float size = 22 * theme.scale;
     const float indent = row.symbols.empty() && !row.tally ? 0 : 4.4F * size;
-    MessagePlacement position = row.state;
-    position.size = size;
-    position.at = at + Vec2{(row.highlight ? 2.2F : 0.7F) * size, 0};
+    MessagePlacement placement = row.state;
+    placement.size = size;
+    placement.at = at + Vec2{(row.highlight ? 2.2F : 0.7F) * size, 0};
     if (row.highlight) {
-        canvas.Line(at, position.at, {theme.ink, theme.line});
-        DrawHighlight(canvas, theme, Rect{position.at, position.at}.Inset(-0.75F * size), size);
+        canvas.Line(at, placement.at, {theme.ink, theme.line});
+        DrawHighlight(canvas, theme, Rect{placement.at, placement.at}.Inset(-0.75F * size), size);
     }
     for (const MessageSymbol& symbol : row.symbols) {
-        if (!symbol.cells.empty()) position.at.x += size / 2;
-        DrawMessage(canvas, theme, symbol, position);
-        position.at.x += 1.4F * size;
+        if (!symbol.cells.empty()) placement.at.x += size / 2;
+        DrawMessage(canvas, theme, symbol, placement);
+        placement.at.x += 1.4F * size;
     }
     if (row.tally) {
         const QuorumTally tally{*row.tally, {{{2, row.tally == MarkShape::kSquare ? 1U : 0U}, 5}}};

@@ -30,8 +30,8 @@ void DrawProgress(const View& view, const Rect& bar, std::optional<float> fracti
 }
 
 // Formats a duration coarsely: "45 s", "14 min", "3 h".
-std::string CoarseDurationText(const View& view, raft::sim::Micros lived) {
-    const auto seconds = static_cast<std::uint64_t>(lived / raft::sim::kSecond);
+std::string CoarseDurationText(const View& view, raft::sim::Micros simulated) {
+    const auto seconds = static_cast<std::uint64_t>(simulated / raft::sim::kSecond);
     const MsgId text = seconds < 120 ? _("{n} s") : seconds < 7200 ? _("{n} min") : _("{n} h");
     const std::uint64_t unit = seconds < 120 ? 1 : seconds < 7200 ? 60 : 3600;
     return view.translator.Say(text, {{"n", std::to_string(seconds / unit)}});
@@ -60,7 +60,7 @@ std::string OwnRulesFuzzDetail(const View& view, const FuzzProgress& check) {
     const auto& translator = view.translator;
     const Placeholders values = {{"done", GroupDigits(check.done)},
                                  {"all", GroupDigits(check.all)},
-                                 {"lived", CoarseDurationText(view, check.lived)}};
+                                 {"lived", CoarseDurationText(view, check.simulated)}};
     if (!check.failure.empty()) {
         std::string text =
             translator.Say(_("After {lived} of simulated time, it violated this property:"),
@@ -136,25 +136,25 @@ void DrawJobDialog(const View& view, Vec2 screen) {
     const std::string detail = DetailOfWork(view);
     const bool yours = check != nullptr && check->yours;
     const float font_size = yours ? theme.type.large : theme.type.body;
-    const float wide =
+    const float width =
         std::min((yours ? 620.0F : 460.0F) * theme.scale, screen.x - 2 * theme.space.huge);
-    const float room = wide - 2 * theme.space.large;
-    const float words = WrappedHeight(view, detail, FontKind::kRegular, font_size, room);
+    const float available = width - 2 * theme.space.large;
+    const float text_height = WrappedHeight(view, detail, FontKind::kRegular, font_size, available);
     const float bar = 10 * theme.scale;
     const float line = 34 * theme.scale;
-    const float tall = theme.type.title + theme.space.medium + bar + theme.space.medium + words +
-                       theme.space.large + line + 2 * theme.space.large;
+    const float height = theme.type.title + theme.space.medium + bar + theme.space.medium +
+                         text_height + theme.space.large + line + 2 * theme.space.large;
     // Ignore the result: a click outside does not cancel the job.
-    BeginDialog(view, "###work-sheet", screen * 0.5F, {0.5F, 0.5F}, {wide, tall});
+    BeginDialog(view, "###work-sheet", screen * 0.5F, {0.5F, 0.5F}, {width, height});
     Vec2 at = DrawDialogTitle(view, TitleOfWork(view));
-    DrawProgress(view, {at, at + Vec2{room, bar}}, view.app_state.job_progress,
+    DrawProgress(view, {at, at + Vec2{available, bar}}, view.app_state.job_progress,
                  found  ? theme.alarm
                  : over ? theme.good
                         : theme.accent);
     at.y += bar + theme.space.medium;
     DrawWrappedText(view, at, detail, FontKind::kRegular, font_size,
-                    found && !yours ? theme.alarm : theme.ink, room);
-    at.y += words + theme.space.large;
+                    found && !yours ? theme.alarm : theme.ink, available);
+    at.y += text_height + theme.space.large;
     const bool own_rules_failed = yours && found;
     const float button = (own_rules_failed ? 190 : 130) * theme.scale;
     const MsgId end = own_rules_failed ? _("Change that answer") : over ? _("Close") : _("Cancel");
@@ -164,10 +164,10 @@ void DrawJobDialog(const View& view, Vec2 screen) {
     }
     if (found) {
         at.x += button + theme.space.medium;
-        const float most = room - button - theme.space.medium;
+        const float maximum = available - button - theme.space.medium;
         if (TextButton(view, "###open-found",
                        view.Say(own_rules_failed ? _("Replay the failure") : _("Open as a script")),
-                       {at, at + Vec2{std::min(200 * theme.scale, most), line}},
+                       {at, at + Vec2{std::min(200 * theme.scale, maximum), line}},
                        {.primary = true})) {
             view.PostIntent(OpenFailingRun{});
         }

@@ -199,17 +199,17 @@ void AddServerRows(const View& view, const sim::Server& server, MenuBuilder& men
 void AddMessageRows(const sim::Cluster& cluster, const sim::InFlightMessage& flight,
                     MenuBuilder& menu) {
     const raft::Message& message = flight.message;
-    const sim::MessageSelector which{.id = flight.id};
+    const sim::MessageSelector selector{.id = flight.id};
     const bool cut = cluster.network().IsCut(message.from, message.to);
     const bool down = !cluster.Has(message.to) || !cluster.server(message.to).up();
-    menu.Add(_("Drop"), sim::Drop{which}).main = true;
-    menu.Add(_("Deliver now"), sim::Deliver{which},
+    menu.Add(_("Drop"), sim::Drop{selector}).main = true;
+    menu.Add(_("Deliver now"), sim::Deliver{selector},
              cut ? _("The link is cut.") : Unless(!down, _("The receiver has crashed.")))
         .main = true;
-    menu.Add(_("Delay by 20 ms"), sim::Delay{which, 20 * sim::kMillisecond},
+    menu.Add(_("Delay by 20 ms"), sim::Delay{selector, 20 * sim::kMillisecond},
              Unless(flight.due().has_value(), _("It has no scheduled arrival.")))
         .main = true;
-    menu.Add(_("Duplicate"), sim::Duplicate{which});
+    menu.Add(_("Duplicate"), sim::Duplicate{selector});
     if (flight.held) {
         menu.Add(kReleaseHeld, sim::Release{}).main = true;
     } else {
@@ -231,14 +231,14 @@ void AddLinkRows(const sim::Network& network, NodeId a, NodeId b, MenuBuilder& m
              sim::SetLinkLatency{a, b, {40 * sim::kMillisecond, 80 * sim::kMillisecond}})
         .main = true;
     for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
-        const Placeholders way{{"from", menu.Names({from})}, {"to", menu.Names({to})}};
-        menu.Separate().Add(menu.Say(_("Cut only {from} → {to}"), way),
+        const Placeholders direction{{"from", menu.Names({from})}, {"to", menu.Names({to})}};
+        menu.Separate().Add(menu.Say(_("Cut only {from} → {to}"), direction),
                             sim::Command(sim::Cut{from, to, true}),
                             Unless(!network.IsCut(from, to), kAlreadyCut));
-        const sim::MessageFilter which{.from = from, .to = to};
-        const bool held = std::ranges::count(network.holds(), which) > 0;
-        menu.Add(menu.Say(_("Hold messages {from} → {to}"), way), sim::Command(sim::Hold{which}),
-                 Unless(!held, _("They are already held.")));
+        const sim::MessageFilter selector{.from = from, .to = to};
+        const bool held = std::ranges::count(network.holds(), selector) > 0;
+        menu.Add(menu.Say(_("Hold messages {from} → {to}"), direction),
+                 sim::Command(sim::Hold{selector}), Unless(!held, _("They are already held.")));
     }
     if (!network.holds().empty()) menu.Separate().Add(kReleaseHeld, sim::Release{}).main = true;
 }

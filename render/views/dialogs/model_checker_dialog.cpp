@@ -23,7 +23,7 @@ using raft::verify::ModelCheckJob;
 
 struct SearchState {
     std::array<char, 200> typed{};
-    std::string asked{};
+    std::string question{};
     raft::verify::Bounds bounds{};
     std::shared_ptr<const raft::verify::ModelCheckQuery> query{};  // Null until one is asked.
     raft::sim::EventId asked_after = 0;
@@ -38,10 +38,10 @@ class ModelCheckerDialog {
     void Draw() {
         const Vec2 first = at_;
         if (!view_.ui.search_text.empty()) Ask(std::exchange(view_.ui.search_text, {}));
-        const std::vector<std::string_view> words = raft::SplitWords(state_.asked);
-        OfRule() ? DrawRule(*raft::sim::BugNamed(words[1])) : DrawQuestion();
+        const std::vector<std::string_view> tokens = raft::SplitWords(state_.question);
+        OfRule() ? DrawRule(*raft::sim::BugNamed(tokens[1])) : DrawQuestion();
         const bool outdated = state_.asked_after != view_.cluster.last_event();
-        if (state_.query != nullptr && !OfRule() && outdated) Ask(state_.asked, true);
+        if (state_.query != nullptr && !OfRule() && outdated) Ask(state_.question, true);
         if (const auto* const job = view_.app_state.analyses.model_check) DrawAnswer(*job);
         EndRow();
         const float height = at_.y - first.y;
@@ -60,7 +60,7 @@ class ModelCheckerDialog {
         raft::verify::ModelCheckQuery query = raft::verify::QueryOfText(text, view_.cluster);
         if (same_bounds) query.bounds = state_.bounds;
         state_.bounds = query.bounds;
-        state_.asked = text;
+        state_.question = text;
         state_.asked_after = view_.cluster.last_event();
         SetFieldText(state_.typed, text);
         state_.query = std::make_shared<raft::verify::ModelCheckQuery>(std::move(query));
@@ -73,18 +73,18 @@ class ModelCheckerDialog {
 
     Rect Position(float width) {
         if (at_.x > left_ && at_.x + width > left_ + width_) EndRow();
-        const Rect box{at_, at_ + Vec2{std::min(width, width_), tall_}};
+        const Rect box{at_, at_ + Vec2{std::min(width, width_), height_}};
         at_.x += width + theme_.space.small;
         return box;
     }
     void EndRow() {
-        if (at_.x > left_) at_ = {left_, at_.y + tall_ + theme_.space.small};
+        if (at_.x > left_) at_ = {left_, at_.y + height_ + theme_.space.small};
     }
-    bool Button(const std::string& id, const std::string& text, ButtonStyle look = {}) {
+    bool Button(const std::string& id, const std::string& text, ButtonStyle style = {}) {
         const float width =
             canvas_.MeasureText(text, {theme_.ink, theme_.type.small, FontKind::kSemiBold}).x;
         return TextButton(view_, ("###" + id).c_str(), text,
-                          Position(width + 2 * theme_.space.medium), look);
+                          Position(width + 2 * theme_.space.medium), style);
     }
     void Paragraph(const std::string& text, float size, Color ink,
                    FontKind font = FontKind::kRegular) {
@@ -94,7 +94,7 @@ class ModelCheckerDialog {
     }
 
     void Offer(const std::string& text, const raft::LocalizedText& label) {
-        if (Button(text, view_.translator.Say(label), {.on = text == state_.asked})) Ask(text);
+        if (Button(text, view_.translator.Say(label), {.on = text == state_.question})) Ask(text);
     }
 
     void DrawRule(raft::Bug bug) {
@@ -171,7 +171,7 @@ class ModelCheckerDialog {
             !Button("branch", view_.Say(_("Apply in a new branch"))))
             return;
         if (view_.app_state.narration.state != Narration::State::kNothing)
-            view_.PostIntent(NarratorRequest{NarratorRequest::Wish::kFreely});
+            view_.PostIntent(NarratorRequest{NarratorRequest::Kind::kExperiment});
         DoInBranch(view_, "found", commands(false));
         view_.ui.search_open = false;
     }
@@ -182,19 +182,19 @@ class ModelCheckerDialog {
             std::uint32_t& most = state_.bounds.*row.bound;
             if (most == raft::verify::kNoBound) continue;
             const Rect cell = Position(width_ / columns - theme_.space.small);
-            const auto button = [&](const char* sign, float position, bool enabled) {
-                const Vec2 corner = cell.min + Vec2{position * tall_, 0};
-                return TextButton(view_, (std::string("###") + sign + row.name).c_str(), sign,
-                                  {corner, corner + Vec2{tall_, tall_}}, {.enabled = enabled});
+            const auto button = [&](const char* label, float position, bool enabled) {
+                const Vec2 corner = cell.min + Vec2{position * height_, 0};
+                return TextButton(view_, (std::string("###") + label + row.name).c_str(), label,
+                                  {corner, corner + Vec2{height_, height_}}, {.enabled = enabled});
             };
             const std::uint32_t before = most;
             if (button("-", 0, most > 0)) most -= 1;
             if (button("+", 2, most < row.most)) most += 1;
-            canvas_.Text(cell.min + Vec2{1.5F, 0.5F} * tall_, std::to_string(most),
+            canvas_.Text(cell.min + Vec2{1.5F, 0.5F} * height_, std::to_string(most),
                          {theme_.ink, theme_.type.small, FontKind::kSemiBold, Align::kCenter});
-            DrawEllipsized(canvas_, cell.min + Vec2{3.3F, 0.5F} * tall_, view_.Say(row.counts),
-                           {theme_.ink, theme_.type.small}, cell.width() - 3.3F * tall_);
-            if (most != before) Ask(state_.asked, true);
+            DrawEllipsized(canvas_, cell.min + Vec2{3.3F, 0.5F} * height_, view_.Say(row.counts),
+                           {theme_.ink, theme_.type.small}, cell.width() - 3.3F * height_);
+            if (most != before) Ask(state_.question, true);
         }
         EndRow();
     }
@@ -206,7 +206,7 @@ class ModelCheckerDialog {
     Vec2 at_ = FromImgui(ImGui::GetCursorScreenPos());
     const float left_ = at_.x;
     const float width_ = ImGui::GetWindowWidth() - theme_.space.large;
-    const float tall_ = 30 * theme_.scale;
+    const float height_ = 30 * theme_.scale;
 };
 
 }  // namespace
@@ -220,10 +220,10 @@ void DrawModelCheckerDialog(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const float margin = theme.space.large;
     const float top = Clamp((screen.y - 600 * theme.scale) / 2, margin, screen.y / 5);
-    const float tall = std::max(state.height, 100 * theme.scale) + theme.type.title +
-                       theme.space.medium + 2 * margin;
+    const float height = std::max(state.height, 100 * theme.scale) + theme.type.title +
+                         theme.space.medium + 2 * margin;
     const Vec2 size{std::min(660 * theme.scale, screen.x - 2 * margin),
-                    std::min(tall, screen.y - top - margin)};
+                    std::min(height, screen.y - top - margin)};
     bool open = BeginDialog(view, "###search", {screen.x / 2, top}, {0.5F, 0}, size);
     const Vec2 corner = DrawDialogTitle(view, view.Say(_("Model checker")));
     if (DialogCloseButton(view)) open = false;

@@ -85,7 +85,7 @@ std::string FirstWord(std::string_view text) {
 class PaletteSearch {
   public:
     PaletteSearch(const View& view, std::string_view text)
-        : view_(view), text_(text), there_(view) {}
+        : view_(view), text_(text), scope_(view) {}
 
     std::vector<PaletteRow> Rows() {
         constexpr std::size_t kRowsMax = 60;
@@ -137,7 +137,7 @@ class PaletteSearch {
             Add(2, {.kind = PaletteKind::kRun,
                     .title = text,
                     .fill = text,
-                    .intent = ParseTypedInput(view_, text).wish});
+                    .intent = ParseTypedInput(view_, text).intent});
         }
     }
 
@@ -155,16 +155,16 @@ class PaletteSearch {
         const std::string text(text_);
         const Language language = view_.ui.language;
         TypedInput typed = ParseTypedInput(view_, text);
-        const bool whole = typed.wish && !typed.error;
-        if (whole && typed.wish->Is<Explain>()) {
+        const bool whole = typed.intent && !typed.error;
+        if (whole && typed.intent->Is<Explain>()) {
             AddExplained(text);
         } else if (whole) {
             Add(1000, {.kind = PaletteKind::kRun,
                        .title = std::move(typed.shown),
                        .about = typed.about.In(language),
-                       .intent = std::move(typed.wish)});
+                       .intent = std::move(typed.intent)});
         }
-        for (const auto& completion : raft::sim::Suggest(text, there_.names())) {
+        for (const auto& completion : raft::sim::Suggest(text, scope_.names())) {
             // Rank a completion of the typed prefix above an action with the same prefix.
             const bool goes_on =
                 !IsBlank(text) && raft::ToLower(completion.line).starts_with(raft::ToLower(text));
@@ -178,10 +178,10 @@ class PaletteSearch {
 
     // For `help X` the footer shows the help, and Enter starts typing X.
     void AddExplained(const std::string& text) {
-        const auto words = raft::SplitWords(text);
+        const auto tokens = raft::SplitWords(text);
         // All topics are already listed as completions.
-        if (words.size() == 1 && text.ends_with(' ')) return;
-        Add(1000, {.title = text, .fill = std::string(words.back()).append(" ")});
+        if (tokens.size() == 1 && text.ends_with(' ')) return;
+        Add(1000, {.title = text, .fill = std::string(tokens.back()).append(" ")});
     }
 
     void AddPlaces() {
@@ -193,13 +193,13 @@ class PaletteSearch {
                  .title = name,
                  .intent = Select{{TargetKind::kServer, SlotOf(view_.cluster, server.id()), 0}}});
         }
-        for (const std::string& text : there_.bookmarks) {
+        for (const std::string& text : scope_.bookmarks) {
             const GoTo command{.kind = GoTo::Kind::kBookmark, .bookmark = text};
             Add(FitOf(text), {.kind = PaletteKind::kBookmark,
                               .title = text,
                               .intent = raft::sim::Command(command)});
         }
-        for (const std::string& name : there_.branches) {
+        for (const std::string& name : scope_.branches) {
             const raft::sim::SwitchBranch command{name};
             Add(FitOf(name), {.kind = PaletteKind::kBranch,
                               .title = name,
@@ -235,7 +235,7 @@ class PaletteSearch {
 
     const View& view_;
     std::string_view text_;
-    NamesInScope there_;
+    NamesInScope scope_;
     std::vector<Found> found_{};
 };
 
@@ -369,11 +369,11 @@ bool DrawPaletteRow(const View& view, const PaletteRow& row, std::size_t positio
     float right = box.max.x - theme.space.small;
     const std::string key =
         row.action != nullptr ? ShortcutLabel(*row.action, view.ui.language) : "";
-    const std::string aside = !key.empty() ? key : view.Say(TitleOf(row.kind));
-    const TextStyle beside{key.empty() ? theme.ink_soft : theme.ink, theme.type.tiny,
-                           key.empty() ? FontKind::kRegular : FontKind::kMono, Align::kRight};
-    canvas.Text({right, y}, aside, beside);
-    right -= canvas.MeasureText(aside, beside).x + theme.space.medium;
+    const std::string hint = !key.empty() ? key : view.Say(TitleOf(row.kind));
+    const TextStyle hint_style{key.empty() ? theme.ink_soft : theme.ink, theme.type.tiny,
+                               key.empty() ? FontKind::kRegular : FontKind::kMono, Align::kRight};
+    canvas.Text({right, y}, hint, hint_style);
+    right -= canvas.MeasureText(hint, hint_style).x + theme.space.medium;
     const TextStyle title{why_not.empty() ? theme.ink : theme.ink_soft, theme.type.small,
                           row.is_command() ? FontKind::kMono : FontKind::kSemiBold};
     const float left = box.min.x + theme.space.small;
@@ -416,7 +416,7 @@ bool DrawPaletteRows(const View& view, Palette& palette, const std::vector<Palet
 
 // Draws the footer with help for the selected row. Returns its top y.
 float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect) {
-    constexpr float kRowsLeast = 3;
+    constexpr float kRowsMin = 3;
     const Theme& theme = view.theme;
     ImguiCanvas canvas = WindowCanvas(view);
     const float size = theme.type.tiny;
@@ -431,11 +431,11 @@ float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect)
     if (text.empty()) return top;
     const float width = rect.width() - theme.space.medium;
     const float whole = WrappedHeight(view, text, FontKind::kRegular, size, width);
-    const float tall = std::min(whole, rect.height() - kRowsLeast * kPaletteRow * theme.scale);
-    top -= tall + theme.space.small;
+    const float height = std::min(whole, rect.height() - kRowsMin * kPaletteRow * theme.scale);
+    top -= height + theme.space.small;
     canvas.Line({rect.min.x, top}, {rect.max.x, top}, {theme.border, theme.thin});
     const Vec2 corner{rect.min.x, top + theme.space.tight};
-    BeginPanel("###palette-help", {corner, {rect.max.x, corner.y + tall}}, theme.raised, true);
+    BeginPanel("###palette-help", {corner, {rect.max.x, corner.y + height}}, theme.raised, true);
     DrawWrappedText(view, FromImgui(ImGui::GetCursorScreenPos()), text, FontKind::kRegular, size,
                     theme.ink_soft, width);
     ImGui::Dummy({1, whole});

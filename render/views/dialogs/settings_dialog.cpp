@@ -75,7 +75,7 @@ float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec
     const Theme& theme = view.theme;
     auto& position = view.ViewState<SettingsPlace>();
     ImguiCanvas canvas = WindowCanvas(view);
-    const float tall = 28 * theme.scale;
+    const float height = 28 * theme.scale;
     const Vec2 first = at;
     for (std::size_t i = 0; i < setting.choices.size(); ++i) {
         const Choice& choice = setting.choices[i];
@@ -84,9 +84,9 @@ float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec
             canvas.MeasureText(name, {theme.ink, theme.type.small, FontKind::kSemiBold}).x +
             2 * theme.space.medium;
         if (at.x > first.x && at.x + width > right) {
-            at = {first.x, at.y + tall + theme.space.tight};
+            at = {first.x, at.y + height + theme.space.tight};
         }
-        const Rect box{at, at + Vec2{width, tall}};
+        const Rect box{at, at + Vec2{width, height}};
         ImGui::PushID(("setting " + std::to_string(row * 16 + i)).c_str());
         if (TextButton(view, "###choice", name, box, {.on = choice.on})) {
             position = {row, i};
@@ -99,7 +99,7 @@ float DrawChoices(const View& view, const Setting& setting, std::size_t row, Vec
         }
         at.x += width + theme.space.small;
     }
-    return at.y + tall - first.y;
+    return at.y + height - first.y;
 }
 
 }  // namespace
@@ -108,10 +108,10 @@ void DrawSettingsDialog(const View& view, Vec2 screen) {
     if (!view.ui.settings_open) return;
     const Theme& theme = view.theme;
     const std::vector<Setting> settings = SettingsOf(view.ui);
-    const float tall = static_cast<float>(settings.size()) * kSettingsRow * theme.scale +
-                       theme.type.title + theme.space.medium + 2 * theme.space.large;
+    const float height = static_cast<float>(settings.size()) * kSettingsRow * theme.scale +
+                         theme.type.title + theme.space.medium + 2 * theme.space.large;
     const Vec2 size{std::min(560 * theme.scale, screen.x - 2 * theme.space.large),
-                    std::min(tall, screen.y - 2 * theme.space.large)};
+                    std::min(height, screen.y - 2 * theme.space.large)};
     bool open = BeginDialog(view, "###settings", screen * 0.5F, {0.5F, 0.5F}, size);
     const bool appearing = ImGui::IsWindowAppearing();
     const Vec2 corner = DrawDialogTitle(view, view.Say(_("Settings")));

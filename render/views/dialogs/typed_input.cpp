@@ -61,8 +61,8 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
 }  // namespace
 
 TypedInput ParseTypedInput(const View& view, std::string_view text) {
-    const NamesInScope there(view);
-    sim::TokenReader reader(text, there.names());
+    const NamesInScope scope(view);
+    sim::TokenReader reader(text, scope.names());
     const std::size_t at = reader.Offset();
     const sim::CommandSpec* const row = sim::FindCommand(reader.TakeAnyWord());
     const MsgId why_not = row == nullptr ? MsgId() : sim::WhyNotInteractive(*row);
@@ -71,13 +71,13 @@ TypedInput ParseTypedInput(const View& view, std::string_view text) {
         return {.error = sim::ToSyntaxError(reader)};
     }
     if (row != nullptr && row->parse == nullptr) {
-        Intent wish = ReadQuestion(view, reader, row->word);
+        Intent intent = ReadQuestion(view, reader, row->word);
         if (reader.failed()) return {.error = sim::ToSyntaxError(reader)};
-        return {.wish = std::move(wish), .shown = std::string(text), .about = row->sentence};
+        return {.intent = std::move(intent), .shown = std::string(text), .about = row->sentence};
     }
-    const auto parsed = sim::ParseLine(text, there.names());
+    const auto parsed = sim::ParseLine(text, scope.names());
     if (!parsed) return {};
-    TypedInput typed{.wish = RunCommandText{std::string(text)}};
+    TypedInput typed{.intent = RunCommandText{std::string(text)}};
     if (const auto* error = std::get_if<sim::SyntaxError>(&*parsed)) {
         typed.error = *error;
     } else {

@@ -44,31 +44,31 @@ double RoundNumber(int step) {
 
 // Returns an axis with round limits that contains `values`.
 ChartAxis AxisAround(const std::vector<double>& values, bool log) {
-    double least = verify::kTimedOutValue;
-    double most = 0;
+    double minimum = verify::kTimedOutValue;
+    double maximum = 0;
     for (const double value : values) {
         if (value <= 0 || value == verify::kTimedOutValue) continue;
-        least = std::min(least, value);
-        most = std::max(most, value);
+        minimum = std::min(minimum, value);
+        maximum = std::max(maximum, value);
     }
-    if (most == 0) return {false, {0, 1}};
+    if (maximum == 0) return {false, {0, 1}};
     ChartAxis axis{log};
     if (!log) {
         int step = 0;
-        while (RoundNumber(step) * 6 < most) step += 1;
+        while (RoundNumber(step) * 6 < maximum) step += 1;
         axis.ticks = {0};
-        while (axis.ticks.back() < most)
+        while (axis.ticks.back() < maximum)
             axis.ticks.push_back(axis.ticks.back() + RoundNumber(step));
         return axis;
     }
     const bool zero = std::ranges::count(values, 0.0) > 0;
-    const int stride = zero || most > 500 * least ? 3 : 1;
+    const int stride = zero || maximum > 500 * minimum ? 3 : 1;
     int step = -9;
-    while (RoundNumber(step + stride) <= least) step += stride;
+    while (RoundNumber(step + stride) <= minimum) step += stride;
     if (zero) axis.ticks = {0};
-    for (; axis.ticks.size() < 2 || axis.ticks.back() < most; step += stride)
+    for (; axis.ticks.size() < 2 || axis.ticks.back() < maximum; step += stride)
         axis.ticks.push_back(RoundNumber(step));
-    axis.cut_short = !zero && stride > 1 && 5 * axis.ticks[0] <= least;
+    axis.cut_short = !zero && stride > 1 && 5 * axis.ticks[0] <= minimum;
     if (axis.cut_short) axis.ticks[0] *= 5;
     return axis;
 }
@@ -82,32 +82,32 @@ struct ChartContent {
     std::optional<std::size_t> group{};  // Nullopt for all groups.
 };
 
-std::vector<ChartContent> ChartsOf(const verify::ExperimentRunner& study) {
-    const verify::ExperimentPlan& plan = study.plan();
+std::vector<ChartContent> ChartsOf(const verify::ExperimentRunner& experiment) {
+    const verify::ExperimentPlan& plan = experiment.plan();
     if (plan.measure == verify::Metric::kAdvice)
         return {{ChartKind::kElections}, {ChartKind::kDowntime}};
     if (plan.medians) return {{ChartKind::kMedians}};
-    if (study.series().size() == plan.settings.size()) return {{ChartKind::kDistribution}};
+    if (experiment.series().size() == plan.settings.size()) return {{ChartKind::kDistribution}};
     std::vector<ChartContent> charts;
     for (std::size_t group = 0; group < plan.settings.size(); ++group)
         charts.push_back({ChartKind::kDistribution, group});
     return charts;
 }
 
-class StudyChart {
+class ExperimentChart {
   public:
-    StudyChart(const Theme& theme, Canvas& canvas, const verify::ExperimentRunner& study,
-               Language language, ChartContent content, std::vector<PlottedRun>& plotted)
+    ExperimentChart(const Theme& theme, Canvas& canvas, const verify::ExperimentRunner& experiment,
+                    Language language, ChartContent content, std::vector<PlottedRun>& plotted)
         : theme_(theme),
           canvas_(canvas),
-          study_(study),
-          measure_(study.plan().measure),
+          experiment_(experiment),
+          metric_(experiment.plan().measure),
           language_(language),
           content_(content),
           plotted_(plotted),
           soft_{theme.ink_soft, theme.type.small},
           line_(soft_.size * 1.4F) {
-        for (const verify::Series& series : study.series()) {
+        for (const verify::Series& series : experiment.series()) {
             if (content.group.value_or(series.group) == series.group) series_.push_back(&series);
         }
     }
@@ -117,7 +117,7 @@ class StudyChart {
         pen_ = area.min + Vec2{0, line_ / 2};
         const MsgId title = content_.kind == ChartKind::kElections
                                 ? _("Unnecessary elections per day")
-                                : RowOf(measure_).axis;
+                                : RowOf(metric_).axis;
         if (content_.kind == ChartKind::kDistribution) {
             DrawDistributions(title.In(language_));
         } else {
@@ -137,14 +137,14 @@ class StudyChart {
     void AddToLegend(const std::string& text, const Stroke& stroke = {.width = 0}) {
         if (text.empty()) return;
         const float sample = stroke.width > 0 ? line_ : 0;
-        const float wide = sample + canvas_.MeasureText(text, soft_).x;
-        if (pen_.x > area_.min.x && pen_.x + wide > area_.max.x)
+        const float width = sample + canvas_.MeasureText(text, soft_).x;
+        if (pen_.x > area_.min.x && pen_.x + width > area_.max.x)
             pen_ = {area_.min.x, pen_.y + line_};
         if (sample > 0) canvas_.Line(pen_, pen_ + Vec2{sample * 0.8F, 0}, stroke);
         DrawEllipsized(canvas_, pen_ + Vec2{sample, 0}, text,
                        {sample > 0 ? theme_.ink : theme_.ink_soft, soft_.size},
                        area_.width() - sample);
-        pen_.x += wide + theme_.space.medium;
+        pen_.x += width + theme_.space.medium;
     }
 
     // Lays out the plot below the legend and labels the x axis. Returns false if no space is left.
@@ -183,18 +183,18 @@ class StudyChart {
     [[nodiscard]] ChartAxis DistributionAxis() const {
         std::vector<double> values;
         // Compared settings share one axis; the two halves of the paper's figure do not.
-        for (const verify::Series& series : study_.series()) {
-            if (study_.plan().paper && std::ranges::count(series_, &series) == 0) continue;
+        for (const verify::Series& series : experiment_.series()) {
+            if (experiment_.plan().paper && std::ranges::count(series_, &series) == 0) continue;
             const auto end = std::ranges::lower_bound(series.runs, verify::kTimedOutValue, {},
                                                       &verify::TrialResult::value);
             if (end != series.runs.begin())
                 values.insert(values.end(), {series.runs.front().value, (end - 1)->value});
-            if (end != series.runs.end() && RowOf(measure_).is_time)
+            if (end != series.runs.end() && RowOf(metric_).is_time)
                 values.push_back(static_cast<double>(end->waited));
             if (!series.paper.empty())
                 values.push_back(series.paper[series.paper.size() * 9 / 10].time);
         }
-        return AxisAround(values, RowOf(measure_).is_time && !study_.plan().linear);
+        return AxisAround(values, RowOf(metric_).is_time && !experiment_.plan().linear);
     }
 
     void DrawDistributions(const std::string& title) {
@@ -202,15 +202,17 @@ class StudyChart {
         AddToLegend(series_.front()->varied);
         for (std::size_t n = 0; n < series_.size(); ++n) {
             const verify::Series& series = *series_[n];
-            std::string label = content_.group ? verify::ShortValue(series.value)
-                                               : GroupLabel(study_, series.group).In(language_);
+            std::string label = content_.group
+                                    ? verify::ShortValue(series.value)
+                                    : GroupLabel(experiment_, series.group).In(language_);
             if (series.runs.front().value == verify::kTimedOutValue)
                 label += std::string(" (") + _("timed out").In(language_) + ")";
             AddToLegend(label, StrokeOf(n));
         }
-        if (study_.plan().paper) AddToLegend(_("Raft paper, Figure 16").In(language_), of_paper);
+        if (experiment_.plan().paper)
+            AddToLegend(_("Raft paper, Figure 16").In(language_), of_paper);
         const std::string group =
-            content_.group ? GroupLabel(study_, *content_.group).In(language_) : "";
+            content_.group ? GroupLabel(experiment_, *content_.group).In(language_) : "";
         const std::string& varied = series_.front()->varied;
         if (varied.empty() || !group.starts_with(varied + " ")) AddToLegend(group);
         AddToLegend(_("↑ cumulative percentage of runs").In(language_));
@@ -224,7 +226,7 @@ class StudyChart {
             const float right = axis.ShareOf(tick);
             canvas_.Line(At(right, 0), At(right, 1), {theme_.border, theme_.thin});
             if (tick == axis.ticks[0] && axis.cut_short) continue;
-            DrawLabelBelow(right, MeasuredText(measure_, tick), 0, taken);
+            DrawLabelBelow(right, MeasuredText(metric_, tick), 0, taken);
         }
         for (const verify::Series* series : series_) {
             std::vector<Vec2> points;
@@ -247,7 +249,7 @@ class StudyChart {
             const bool last = given_up || i + 1 == series.runs.size();
             // For a run that was cut off, only the time waited is known.
             const double value =
-                RowOf(measure_).is_time ? static_cast<double>(run.waited) : run.value;
+                RowOf(metric_).is_time ? static_cast<double>(run.waited) : run.value;
             Vec2 at = At(axis.ShareOf(value), static_cast<double>(given_up ? i : i + 1) / all);
             at.x = std::max(at.x, points.back().x);
             const Vec2 step = at - points.back();
@@ -276,14 +278,14 @@ class StudyChart {
         const verify::AvailabilityForecast forecast = ForecastOf(series);
         return {{content_.kind == ChartKind::kElections ? forecast.elections_per_day
                                                         : forecast.leaderless_seconds_per_month,
-                 &WorstRun(measure_, series)}};
+                 &WorstRun(metric_, series)}};
     }
 
     void DrawColumns() {
-        const std::size_t groups = study_.plan().settings.size();
-        const bool advice = measure_ == verify::Metric::kAdvice;
+        const std::size_t groups = experiment_.plan().settings.size();
+        const bool advice = metric_ == verify::Metric::kAdvice;
         for (std::size_t n = 0; n < groups; ++n)
-            AddToLegend(GroupLabel(study_, n).In(language_), StrokeOf(n));
+            AddToLegend(GroupLabel(experiment_, n).In(language_), StrokeOf(n));
         if (!advice) AddToLegend(_("medians; bars span the 5th to 95th percentile").In(language_));
         std::vector<std::string> columns;
         std::vector<double> values;
@@ -301,12 +303,12 @@ class StudyChart {
         });
         if (!PlacePlot(varied, staggered ? 2 : 1)) return;
         const ChartAxis axis =
-            AxisAround(values, (advice || RowOf(measure_).is_time) && !study_.plan().linear);
+            AxisAround(values, (advice || RowOf(metric_).is_time) && !experiment_.plan().linear);
         const auto stride = static_cast<std::size_t>(static_cast<float>(axis.ticks.size()) *
                                                      soft_.size / plot_.height()) +
                             1;
         for (std::size_t i = 0; i < axis.ticks.size(); i += stride)
-            DrawLevel(axis.ShareOf(axis.ticks[i]), MeasuredText(measure_, axis.ticks[i]));
+            DrawLevel(axis.ShareOf(axis.ticks[i]), MeasuredText(metric_, axis.ticks[i]));
         float taken[] = {area_.min.x, area_.min.x};
         for (std::size_t i = 0; i < columns.size(); ++i) {
             const std::size_t row = staggered ? i % 2 : 0;
@@ -316,7 +318,7 @@ class StudyChart {
         for (std::size_t group = 0; group < groups; ++group) {
             const float aside =
                 0.5F + 0.06F * (2 * static_cast<float>(group) + 1 - static_cast<float>(groups));
-            const verify::Series* const advised = advice ? study_.Recommended(group) : nullptr;
+            const verify::Series* const advised = advice ? experiment_.Recommended(group) : nullptr;
             std::optional<Vec2> before;
             for (const verify::Series* series : series_) {
                 if (series->group != group) continue;
@@ -357,8 +359,8 @@ class StudyChart {
 
     const Theme& theme_;
     Canvas& canvas_;
-    const verify::ExperimentRunner& study_;
-    const verify::Metric measure_;
+    const verify::ExperimentRunner& experiment_;
+    const verify::Metric metric_;
     const Language language_;
     const ChartContent content_;
     std::vector<PlottedRun>& plotted_;
@@ -373,9 +375,9 @@ class StudyChart {
 // ---- All charts, with advice and caveats ----
 
 // Draws `texts` from the top of `area` and returns their height. Only measures if `canvas` is null.
-float DrawStudyTexts(const UiContext& ui_context, Canvas* canvas,
-                     const std::vector<raft::LocalizedText>& texts, Language language,
-                     const Rect& area, const TextStyle& style) {
+float DrawExperimentNotes(const UiContext& ui_context, Canvas* canvas,
+                          const std::vector<raft::LocalizedText>& texts, Language language,
+                          const Rect& area, const TextStyle& style) {
     float height = 0;
     for (const raft::LocalizedText& phrase : texts) {
         const std::string text = phrase.In(language);
@@ -389,56 +391,57 @@ float DrawStudyTexts(const UiContext& ui_context, Canvas* canvas,
     return height;
 }
 
-TextStyle StudyAdviceStyle(const Theme& theme) {
+TextStyle ExperimentAdviceStyle(const Theme& theme) {
     return {theme.ink, theme.type.large, FontKind::kSemiBold};
 }
 
-TextStyle StudyCaveatStyle(const Theme& theme) {
+TextStyle ExperimentCaveatStyle(const Theme& theme) {
     return {theme.ink_soft, theme.type.tiny};
 }
 
-bool ChartsFitAbreast(const Theme& theme, float charts, float width) {
+bool ChartsFitSideBySide(const Theme& theme, float charts, float width) {
     return width >= charts * 350 * theme.scale;
 }
 
 }  // namespace
 
-float StudyHeight(const UiContext& ui_context, const verify::ExperimentRunner& study,
-                  Language language, float width) {
+float ExperimentChartsHeight(const UiContext& ui_context,
+                             const verify::ExperimentRunner& experiment, Language language,
+                             float width) {
     const Theme& theme = ui_context.theme;
     const Rect area{{}, {width, 0}};
-    const auto charts = static_cast<float>(ChartsOf(study).size());
-    return (ChartsFitAbreast(theme, charts, width) ? 1 : charts) * 300 * theme.scale +
-           DrawStudyTexts(ui_context, nullptr, AdviceOf(study), language, area,
-                          StudyAdviceStyle(theme)) +
-           DrawStudyTexts(ui_context, nullptr, CaveatsOf(study), language, area,
-                          StudyCaveatStyle(theme));
+    const auto charts = static_cast<float>(ChartsOf(experiment).size());
+    return (ChartsFitSideBySide(theme, charts, width) ? 1 : charts) * 300 * theme.scale +
+           DrawExperimentNotes(ui_context, nullptr, AdviceOf(experiment), language, area,
+                               ExperimentAdviceStyle(theme)) +
+           DrawExperimentNotes(ui_context, nullptr, CaveatsOf(experiment), language, area,
+                               ExperimentCaveatStyle(theme));
 }
 
-std::vector<PlottedRun> DrawStudy(const UiContext& ui_context, Canvas& canvas,
-                                  const verify::ExperimentRunner& study, Language language,
-                                  Rect area) {
+std::vector<PlottedRun> DrawExperimentCharts(const UiContext& ui_context, Canvas& canvas,
+                                             const verify::ExperimentRunner& experiment,
+                                             Language language, Rect area) {
     const Theme& theme = ui_context.theme;
     const float gap = theme.space.medium;
-    const float advice = DrawStudyTexts(ui_context, &canvas, AdviceOf(study), language, area,
-                                        StudyAdviceStyle(theme));
+    const float advice = DrawExperimentNotes(ui_context, &canvas, AdviceOf(experiment), language,
+                                             area, ExperimentAdviceStyle(theme));
     if (advice > 0) area.min.y += advice + gap;
-    const std::vector<raft::LocalizedText> caveats = CaveatsOf(study);
-    area.max.y -=
-        DrawStudyTexts(ui_context, nullptr, caveats, language, area, StudyCaveatStyle(theme));
-    DrawStudyTexts(ui_context, &canvas, caveats, language, {{area.min.x, area.max.y}, area.max},
-                   StudyCaveatStyle(theme));
+    const std::vector<raft::LocalizedText> caveats = CaveatsOf(experiment);
+    area.max.y -= DrawExperimentNotes(ui_context, nullptr, caveats, language, area,
+                                      ExperimentCaveatStyle(theme));
+    DrawExperimentNotes(ui_context, &canvas, caveats, language,
+                        {{area.min.x, area.max.y}, area.max}, ExperimentCaveatStyle(theme));
 
-    const std::vector<ChartContent> charts = ChartsOf(study);
+    const std::vector<ChartContent> charts = ChartsOf(experiment);
     const auto count = static_cast<float>(charts.size());
-    const bool abreast = ChartsFitAbreast(theme, count, area.width());
+    const bool side_by_side = ChartsFitSideBySide(theme, count, area.width());
     const Vec2 pitch =
-        abreast ? Vec2{(area.width() + gap) / count, 0} : Vec2{0, area.height() / count};
+        side_by_side ? Vec2{(area.width() + gap) / count, 0} : Vec2{0, area.height() / count};
     const Vec2 size =
-        abreast ? Vec2{pitch.x - gap, area.height() - gap} : Vec2{area.width(), pitch.y - gap};
+        side_by_side ? Vec2{pitch.x - gap, area.height() - gap} : Vec2{area.width(), pitch.y - gap};
     std::vector<PlottedRun> plotted;
     for (const ChartContent& content : charts) {
-        StudyChart(theme, canvas, study, language, content, plotted)
+        ExperimentChart(theme, canvas, experiment, language, content, plotted)
             .Draw({area.min, area.min + size});
         area.min = area.min + pitch;
     }

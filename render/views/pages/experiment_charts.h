@@ -15,14 +15,14 @@ struct PlottedRun {
     const raft::verify::TrialResult* run = nullptr;
 };
 
-// Returns the preferred height of `DrawStudy` at this width.
-[[nodiscard]] float StudyHeight(const UiContext& ui_context,
-                                const raft::verify::ExperimentRunner& study,
-                                raft::Language language, float width);
+// Returns the preferred height of `DrawExperimentCharts` at this width.
+[[nodiscard]] float ExperimentChartsHeight(const UiContext& ui_context,
+                                           const raft::verify::ExperimentRunner& experiment,
+                                           raft::Language language, float width);
 
 // Draws the charts, with advice above and caveats below. Returns the plotted runs for hit testing.
-std::vector<PlottedRun> DrawStudy(const UiContext& ui_context, Canvas& canvas,
-                                  const raft::verify::ExperimentRunner& study,
-                                  raft::Language language, Rect area);
+std::vector<PlottedRun> DrawExperimentCharts(const UiContext& ui_context, Canvas& canvas,
+                                             const raft::verify::ExperimentRunner& experiment,
+                                             raft::Language language, Rect area);
 
 }  // namespace render::views

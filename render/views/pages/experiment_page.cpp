@@ -39,12 +39,12 @@ constexpr const char* kFirstExperiments[] = {
 
 // ---- Sliders ----
 
-constexpr unsigned MeasureBit(Metric measure) {
-    return 1U << static_cast<unsigned>(measure);
+constexpr unsigned MeasureBit(Metric metric) {
+    return 1U << static_cast<unsigned>(metric);
 }
 constexpr unsigned kOfElections = MeasureBit(Metric::kFailover) | MeasureBit(Metric::kSplitVotes);
 
-struct KnobSlider {
+struct ParameterSlider {
     // A range has two sliders: its lower end, and the percentage by which the upper end exceeds it.
     enum class Part { kRatioOne, kLow, kSpread };
 
@@ -52,10 +52,10 @@ struct KnobSlider {
     MsgId name;
     const char* steps;
     Part part = Part::kRatioOne;
-    unsigned measures = ~0U;  // Bit mask of the measures that show this slider.
+    unsigned metrics = ~0U;  // Bit mask of the metrics that show this slider.
 };
 
-constexpr KnobSlider kKnobSliders[] = {
+constexpr ParameterSlider kParameterSliders[] = {
     {"like", _("System preset"), ""},
     {"read",
      _("Read mode"),
@@ -63,14 +63,15 @@ constexpr KnobSlider kKnobSliders[] = {
      {},
      MeasureBit(Metric::kReadLatency)},
     {"election-timeout", _("Election timeout"),
-     "12ms 25ms 50ms 75ms 100ms 150ms 200ms 300ms 500ms 1s 2s 5s 10s", KnobSlider::Part::kLow},
+     "12ms 25ms 50ms 75ms 100ms 150ms 200ms 300ms 500ms 1s 2s 5s 10s", ParameterSlider::Part::kLow},
     {"election-timeout", _("Random spread"), "0% 1% 2% 3% 5% 10% 20% 33% 50% 75% 100% 150% 200%",
-     KnobSlider::Part::kSpread},
+     ParameterSlider::Part::kSpread},
     {"heartbeat", _("Heartbeat interval"), "5ms 10ms 25ms 50ms 75ms 100ms 250ms 500ms 1s"},
     {"latency", _("One-way latency"),
-     "100us 200us 500us 1ms 2ms 3ms 5ms 10ms 15ms 20ms 30ms 50ms 100ms", KnobSlider::Part::kLow},
+     "100us 200us 500us 1ms 2ms 3ms 5ms 10ms 15ms 20ms 30ms 50ms 100ms",
+     ParameterSlider::Part::kLow},
     {"latency", _("Random spread"), "0% 10% 25% 50% 100% 200% 400% 900% 1900%",
-     KnobSlider::Part::kSpread},
+     ParameterSlider::Part::kSpread},
     {"loss", _("Message loss"), "0% 0.1% 1% 2% 5% 10% 20% 30% 40%"},
     {"servers", _("Servers"), "1 2 3 4 5 6 7 8 9"},
     {"down", _("Crashed followers"), "0 1 2 3 4"},
@@ -90,9 +91,9 @@ constexpr KnobSlider kKnobSliders[] = {
     {"crashes", _("Crashes per month"), "0 1 2 10 30", {}, MeasureBit(Metric::kAdvice)},
 };
 
-std::vector<std::string> SliderSteps(const KnobSlider& slider) {
-    const std::vector<std::string_view> words = raft::SplitWords(slider.steps);
-    if (!words.empty()) return {words.begin(), words.end()};
+std::vector<std::string> SliderSteps(const ParameterSlider& slider) {
+    const std::vector<std::string_view> tokens = raft::SplitWords(slider.steps);
+    if (!tokens.empty()) return {tokens.begin(), tokens.end()};
     // Without listed steps, use the command's completions.
     const std::string head = std::string(slider.knob) + " ";
     std::vector<std::string> steps{"default"};
@@ -108,21 +109,21 @@ double MagnitudeOf(const std::string& value) {
     return number * (*unit == 's' ? 1e6 : *unit == 'm' ? 1e3 : 1);
 }
 
-sim::Range RangeOfKnob(const KnobSlider& slider, const verify::TrialSetup& setup) {
+sim::Range ParameterRange(const ParameterSlider& slider, const verify::TrialSetup& setup) {
     return sim::ValueOf(setup.options, sim::FindOption(slider.knob)->which).range;
 }
 
 // Returns the slider's current value in the notation of its steps.
-std::string SliderValue(const KnobSlider& slider, const verify::ExperimentConfig& setting,
+std::string SliderValue(const ParameterSlider& slider, const verify::ExperimentConfig& config,
                         const verify::TrialSetup& setup) {
-    if (slider.part == KnobSlider::Part::kSpread) {
-        const auto [low, high] = RangeOfKnob(slider, setup);
+    if (slider.part == ParameterSlider::Part::kSpread) {
+        const auto [low, high] = ParameterRange(slider, setup);
         return std::to_string(low > 0 ? (100 * (high - low) + low / 2) / low : 0) + "%";
     }
     const std::string_view name = slider.knob;
     if (const auto* const option = sim::FindOption(name))
         return PrintOptionValue(sim::ValueOf(setup.options, option->which));
-    if (const verify::ExperimentParam* const knob = setting.Find(name)) return knob->values.front();
+    if (const verify::ExperimentParam* const knob = config.Find(name)) return knob->values.front();
     if (name == "servers") return std::to_string(setup.servers);
     if (name == "crashes") return std::to_string(setup.crashes);
     if (name == "every") return sim::PrintDuration(setup.every);
@@ -137,12 +138,12 @@ std::size_t NearestStep(const std::vector<std::string>& steps, const std::string
 }
 
 // Returns the parameter value that results from moving the slider to `step`.
-std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
+std::string KnobValueAt(const ParameterSlider& slider, const std::string& step,
                         const verify::TrialSetup& setup) {
-    if (slider.part == KnobSlider::Part::kRatioOne) return step;
-    const auto [low, high] = RangeOfKnob(slider, setup);
+    if (slider.part == ParameterSlider::Part::kRatioOne) return step;
+    const auto [low, high] = ParameterRange(slider, setup);
     const raft::Micros number = std::llround(MagnitudeOf(step));
-    if (slider.part == KnobSlider::Part::kSpread)
+    if (slider.part == ParameterSlider::Part::kSpread)
         return sim::PrintRange({low, low + low * number / 100});
     return sim::PrintRange({number, low > 0 ? number * high / low : number + high});
 }
@@ -150,11 +151,11 @@ std::string KnobValueAt(const KnobSlider& slider, const std::string& step,
 // ---- The page ----
 
 struct ExperimentState {
-    std::shared_ptr<const verify::ExperimentRunner> study{};  // The other fields refer to it.
-    verify::TrialSetup setup{};  // For the setting that the sliders change.
-    std::size_t told = 0;        // The series whose statistics are shown.
-    std::string saving{};        // Extension of a file to save once all runs are done.
-    bool saved = false;          // The current notice is about that file.
+    std::shared_ptr<const verify::ExperimentRunner> experiment{};  // The other fields refer to it.
+    verify::TrialSetup setup{};       // For the setting that the sliders change.
+    std::size_t selected_series = 0;  // The series whose statistics are shown.
+    std::string saving{};             // Extension of a file to save once all runs are done.
+    bool saved = false;               // The current notice is about that file.
 };
 
 class ExperimentPage {
@@ -167,7 +168,7 @@ class ExperimentPage {
 
     void Draw(Vec2 screen) {
         Follow();
-        plan_ = study().plan();
+        plan_ = experiment().plan();
         const float gap = theme_.space.large;
         const float side = 290 * theme_.scale;
         const bool narrow = screen.x < 2.5F * side;
@@ -179,7 +180,7 @@ class ExperimentPage {
         DrawTabs();
         const float foot = 2 * row_ + 2 * gap;
         DrawCharts(
-            NextRow(std::max(StudyHeight(view_, study(), view_.ui.language, width_),
+            NextRow(std::max(ExperimentChartsHeight(view_, experiment(), view_.ui.language, width_),
                              narrow ? 0 : screen.y - (pen_.y + ImGui::GetScrollY()) - foot)));
         DrawButtons();
         if (!narrow) {
@@ -188,30 +189,32 @@ class ExperimentPage {
             BeginColumn();
         }
         DrawNumbers();
-        for (const KnobSlider& slider : kKnobSliders) {
-            if ((slider.measures & MeasureBit(study().plan().measure)) != 0) DrawSlider(slider);
+        for (const ParameterSlider& slider : kParameterSliders) {
+            if ((slider.metrics & MeasureBit(experiment().plan().measure)) != 0) DrawSlider(slider);
         }
         EndColumn();
-        const bool changed = plan_ != study().plan();
+        const bool changed = plan_ != experiment().plan();
         if (changed) view_.ui.experiment = plan_.Text();
-        if (changed || !study().done()) view_.ui.wants_frame = true;
+        if (changed || !experiment().done()) view_.ui.wants_frame = true;
     }
 
   private:
-    [[nodiscard]] const verify::ExperimentRunner& study() const { return *state_.study; }
+    [[nodiscard]] const verify::ExperimentRunner& experiment() const { return *state_.experiment; }
 
     // Resets the page for a new experiment, and saves a requested file once all runs are done.
     void Follow() {
-        if (const auto& current = view_.app_state.analyses.experiment; current != state_.study) {
+        if (const auto& current = view_.app_state.analyses.experiment;
+            current != state_.experiment) {
             const auto& settings = current->plan().settings;
             state_ = {current, TrialSetupOf(settings.front()),
                       current->series().size() / settings.size() / 2};
         }
-        if (state_.saving.empty() || !study().done()) return;
+        if (state_.saving.empty() || !experiment().done()) return;
         const std::string name =
-            study().plan().paper ? "figure-16" : NameOf(study().plan().measure);
-        view_.PostIntent(SaveFigure{
-            {.width = 180, .study = state_.study}, name, {std::exchange(state_.saving, {})}});
+            experiment().plan().paper ? "figure-16" : NameOf(experiment().plan().measure);
+        view_.PostIntent(SaveFigure{{.width = 180, .experiment = state_.experiment},
+                                    name,
+                                    {std::exchange(state_.saving, {})}});
         state_.saved = view_.ui.wants_frame = true;
     }
 
@@ -237,17 +240,17 @@ class ExperimentPage {
     }
 
     // Draws a button after the previous one, wrapping if needed. Returns true when clicked.
-    bool NextButton(const MsgId& words, ButtonStyle look = {}) {
-        const char* const text = view_.Say(words);
-        const float wide =
+    bool NextButton(const MsgId& label, ButtonStyle style = {}) {
+        const char* const text = view_.Say(label);
+        const float width =
             WindowCanvas(view_)
                 .MeasureText(text, {theme_.ink, theme_.type.small, FontKind::kSemiBold})
                 .x +
             theme_.space.large;
-        if (pen_.x + wide > left_ + width_) NextRow(0);
-        const Rect box{pen_, pen_ + Vec2{wide, row_}};
-        pen_.x += wide + theme_.space.tight;
-        return TextButton(view_, (std::string("###") + words.english()).c_str(), text, box, look);
+        if (pen_.x + width > left_ + width_) NextRow(0);
+        const Rect box{pen_, pen_ + Vec2{width, row_}};
+        pen_.x += width + theme_.space.tight;
+        return TextButton(view_, (std::string("###") + label.english()).c_str(), text, box, style);
     }
 
     // ---- Sections of the page ----
@@ -270,12 +273,12 @@ class ExperimentPage {
     }
 
     void DrawTabs() {
-        const verify::ExperimentPlan& shown = study().plan();
+        const verify::ExperimentPlan& shown = experiment().plan();
         if (NextButton(_("Figure 16"), {.on = shown.paper}))
             plan_ = verify::ParseValidPlan("figure-16");
         for (std::size_t i = 0; i < std::size(kFirstExperiments); ++i) {
-            const auto measure = static_cast<Metric>(i);
-            if (NextButton(RowOf(measure).name, {.on = !shown.paper && shown.measure == measure}))
+            const auto metric = static_cast<Metric>(i);
+            if (NextButton(RowOf(metric).name, {.on = !shown.paper && shown.measure == metric}))
                 plan_ = verify::ParseValidPlan(kFirstExperiments[i]);
         }
         NextRow(theme_.space.small);
@@ -284,22 +287,23 @@ class ExperimentPage {
     void DrawCharts(const Rect& area) {
         ImguiCanvas canvas = WindowCanvas(view_);
         const Language language = view_.ui.language;
-        const std::vector<PlottedRun> plotted = DrawStudy(view_, canvas, study(), language, area);
+        const std::vector<PlottedRun> plotted =
+            DrawExperimentCharts(view_, canvas, experiment(), language, area);
         const bool clicked = InvisibleButtonAt("###charts", area);
         if (plotted.empty() || !(clicked || ImGui::IsItemHovered())) return;
         const Vec2 pointer = FromImgui(ImGui::GetMousePos());
         const auto& [at, series, run] = *std::ranges::min_element(
             plotted, {}, [&](const PlottedRun& one) { return Distance(one.at, pointer); });
         if (Distance(at, pointer) > row_) return;
-        state_.told = static_cast<std::size_t>(series - study().series().data());
+        state_.selected_series = static_cast<std::size_t>(series - experiment().series().data());
         canvas.Arc(at, theme_.space.small, {}, {theme_.ink, theme_.line});
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-        const std::string lines[] = {SummaryOfRun(study().plan().measure, *run).In(language),
+        const std::string lines[] = {SummaryOfRun(experiment().plan().measure, *run).In(language),
                                      view_.Say(_("Click to replay this run"))};
         DrawTooltip({theme_, view_.fonts}, lines);
         if (!clicked) return;
-        view_.PostIntent(
-            OpenScenario{.path = "experiment.raft", .text = ScriptOfRun(study(), *series, *run)});
+        view_.PostIntent(OpenScenario{.path = "experiment.raft",
+                                      .text = ScriptOfRun(experiment(), *series, *run)});
         view_.ui.experiment_open = false;
     }
 
@@ -331,10 +335,10 @@ class ExperimentPage {
             return DrawEllipsized(canvas, at, view_.app_state.notice.text.In(view_.ui.language),
                                   {theme_.ink, theme_.type.small}, width_);
         const TextStyle style{theme_.accent, theme_.type.small, FontKind::kMono};
-        if (TextLink(view_, "###experiment-line", Ellipsize(canvas, study().line(), style, width_),
-                     at, style)
+        if (TextLink(view_, "###experiment-line",
+                     Ellipsize(canvas, experiment().line(), style, width_), at, style)
                 .clicked)
-            view_.PostIntent(Explain{study().line()});
+            view_.PostIntent(Explain{experiment().line()});
     }
 
     // Draws a row with a name on the left and a value on the right.
@@ -348,27 +352,27 @@ class ExperimentPage {
     }
 
     void DrawNumbers() {
-        const verify::Series& series = study().series()[state_.told];
+        const verify::Series& series = experiment().series()[state_.selected_series];
         ImguiCanvas canvas = WindowCanvas(view_);
         std::string title = series.varied.empty()
-                                ? GroupLabel(study(), series.group).In(view_.ui.language)
+                                ? GroupLabel(experiment(), series.group).In(view_.ui.language)
                                 : series.varied + " " + verify::ShortValue(series.value);
-        if (title.empty()) title = view_.Say(RowOf(study().plan().measure).name);
+        if (title.empty()) title = view_.Say(RowOf(experiment().plan().measure).name);
         DrawEllipsized(canvas, {left_, NextRow(row_).center().y}, title,
                        {theme_.ink, theme_.type.body, FontKind::kSemiBold}, width_);
         // Use a fixed height, or the sliders below would move under the pointer.
-        const float end = pen_.y + row_ * 0.7F * (study().plan().paper ? 7 : 6);
-        for (const auto& [name, text] : StatisticsOf(study(), series)) DrawPair(name, text);
+        const float end = pen_.y + row_ * 0.7F * (experiment().plan().paper ? 7 : 6);
+        for (const auto& [name, text] : StatisticsOf(experiment(), series)) DrawPair(name, text);
         pen_.y = end;
         const float y = NextRow(theme_.space.medium).center().y;
         canvas.Line({left_, y}, {left_ + width_, y}, {theme_.border, theme_.thin});
-        if (study().done()) return;
-        canvas.Line({left_, y}, {left_ + width_ * study().progress().value_or(0), y},
+        if (experiment().done()) return;
+        canvas.Line({left_, y}, {left_ + width_ * experiment().progress().value_or(0), y},
                     {theme_.accent, theme_.thick});
     }
 
-    void DrawSlider(const KnobSlider& slider) {
-        const verify::ExperimentConfig& shown = study().plan().settings.front();
+    void DrawSlider(const ParameterSlider& slider) {
+        const verify::ExperimentConfig& shown = experiment().plan().settings.front();
         const std::vector<std::string> steps = SliderSteps(slider);
         const std::string value = SliderValue(slider, shown, state_.setup);
         const bool varied = shown.varied() != nullptr && shown.varied()->name == slider.knob;
@@ -378,7 +382,7 @@ class ExperimentPage {
         const Rect row = NextRow(row_ * 0.6F);
         const float end = row.max.x - 2 * row_;
         const std::string id = std::string("###") + slider.knob +
-                               (slider.part == KnobSlider::Part::kSpread ? "-spread" : "");
+                               (slider.part == ParameterSlider::Part::kSpread ? "-spread" : "");
         const std::size_t step = NearestStep(steps, value);
         const auto last = static_cast<float>(steps.size() - 1);
         if (const auto share = Slider(view_, id.c_str(), {row.min, {end, row.max.y}},
@@ -400,7 +404,7 @@ class ExperimentPage {
     }
 
     // Sets the slider's parameter to `steps`. No steps restores its default.
-    void Turn(const KnobSlider& slider, const std::vector<std::string>& steps) {
+    void Turn(const ParameterSlider& slider, const std::vector<std::string>& steps) {
         verify::ExperimentParam knob{slider.knob};
         for (const std::string& step : steps) {
             const bool too_many = knob.name == "down" && MagnitudeOf(step) >= state_.setup.servers;

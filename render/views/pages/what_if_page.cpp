@@ -55,17 +55,17 @@ const std::string& CurrentBranchName(const raft::sim::History& history) {
 
 // ---- One run ----
 
-// Draws `text` centered in `room`, in a lesson's font size or smaller if it does not fit.
-void SayLarge(const View& view, const std::string& text, const Rect& room, Color color) {
+// Draws `text` centered in `bounds`, in a lesson's font size or smaller if it does not fit.
+void SayLarge(const View& view, const std::string& text, const Rect& bounds, Color color) {
     constexpr float kLineHeight = 1.15F;
     TextStyle style{color, view.theme.type.title * 1.2F, FontKind::kSemiBold, Align::kCenter};
     const auto lines = [&] {
         return WrapLines(FontOf(view.fonts, style.font), style.size, text,
-                         room.width() - 2 * view.theme.space.small);
+                         bounds.width() - 2 * view.theme.space.small);
     };
     const auto tall = [&] { return static_cast<float>(lines().size()) * style.size * kLineHeight; };
-    while (tall() > room.height() && style.size > view.theme.type.tiny) style.size *= 0.9F;
-    Vec2 at = room.center() - Vec2{0, (tall() - style.size * kLineHeight) / 2};
+    while (tall() > bounds.height() && style.size > view.theme.type.tiny) style.size *= 0.9F;
+    Vec2 at = bounds.center() - Vec2{0, (tall() - style.size * kLineHeight) / 2};
     for (const std::string_view line : lines()) {
         WindowCanvas(view).Text(at, line, style);
         at.y += style.size * kLineHeight;
@@ -296,17 +296,17 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
 }
 
 // Draws the clock, and a slider for choosing times between the arrow keys' stops.
-void DrawForkChooser(const View& view, WhatIfRun& runs, const Rect& room) {
+void DrawForkChooser(const View& view, WhatIfRun& runs, const Rect& bounds) {
     const Theme& theme = view.theme;
     const Micros now = runs.second().now();
     const float clock = 90 * theme.scale;
     ImguiCanvas canvas = WindowCanvas(view);
-    DrawEllipsized(canvas, {room.min.x, room.center().y}, TimeText(now),
-                   {theme.ink, theme.type.large, FontKind::kSemiBold}, room.width());
+    DrawEllipsized(canvas, {bounds.min.x, bounds.center().y}, TimeText(now),
+                   {theme.ink, theme.type.large, FontKind::kSemiBold}, bounds.width());
     const Micros start = runs.first().StartOf(runs.origin().branch).at;
     const auto whole = static_cast<float>(runs.origin().position.at - start);
-    if (runs.diverged() || whole <= 0 || room.width() < 1.5F * clock) return;
-    const auto fraction = Slider(view, "###what-if-when", {room.min + Vec2{clock, 0}, room.max},
+    if (runs.diverged() || whole <= 0 || bounds.width() < 1.5F * clock) return;
+    const auto fraction = Slider(view, "###what-if-when", {bounds.min + Vec2{clock, 0}, bounds.max},
                                  static_cast<float>(now - start) / whole);
     if (!fraction) return;
     view.PostIntent(SteerWhatIf{.kind = SteerWhatIf::Kind::kSeek,
@@ -352,7 +352,7 @@ void RedirectToWhatIf(const View& view, const Intent& intent) {
     if (intent.Is<ToggleTheme>()) return view.PostIntent(intent);
     const auto* const command = intent.As<raft::sim::Command>();
     if (command == nullptr || KindOf(*command) > raft::sim::CommandKind::kSilentAction) {
-        view.ui.told = view.Say(_("This is not available on the what-if page."));
+        view.ui.toast = view.Say(_("This is not available on the what-if page."));
         return;
     }
     view.PostIntent(SteerWhatIf{.command = *command});

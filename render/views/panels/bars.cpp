@@ -227,22 +227,22 @@ class TopBar {
 
     // Lists all languages and highlights the current one.
     void DrawLanguages() {
-        std::vector<const char*> words;
+        std::vector<const char*> labels;
         float width = 2 * padding_;
         for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-            if (i > 0) words.push_back(" | ");
-            words.push_back(raft::sim::kLanguageShort.In(static_cast<Language>(i)));
+            if (i > 0) labels.push_back(" | ");
+            labels.push_back(raft::sim::kLanguageShort.In(static_cast<Language>(i)));
         }
-        for (const char* word : words) width += Measure(word);
+        for (const char* word : labels) width += Measure(word);
         const Rect box = Right(width);
         if (InvisibleButtonAt("###language", box)) Perform(view_, Action::kLanguage);
         ActionTooltip(view_, Action::kLanguage);
         Vec2 at{box.min.x + padding_, box.center().y};
-        for (std::size_t i = 0; i < words.size(); ++i) {
+        for (std::size_t i = 0; i < labels.size(); ++i) {
             TextStyle style = style_;
             if (i == 2 * static_cast<std::size_t>(view_.ui.language)) style.color = theme_.ink;
-            canvas_.Text(at, words[i], style);
-            at.x += Measure(words[i]);
+            canvas_.Text(at, labels[i], style);
+            at.x += Measure(labels[i]);
         }
     }
 
@@ -272,16 +272,17 @@ class TopBar {
             const float text = canvas_.MeasureText(pill.text, style).x;
             return 34 * theme_.scale + (pill.text.empty() ? 0 : text + theme_.space.small);
         };
-        const auto fits = [&](float room) {
-            for (const StatusPill& pill : pills) room -= width(pill);
-            return room >= 0;
+        const auto fits = [&](float available) {
+            for (const StatusPill& pill : pills) available -= width(pill);
+            return available >= 0;
         };
-        const float room = right_ - left_;
-        for (std::size_t i = pills.size(); i-- > 0 && !fits(room - for_title);) {
+        const float available = right_ - left_;
+        for (std::size_t i = pills.size(); i-- > 0 && !fits(available - for_title);) {
             pills[i].text = pills[i].brief;
         }
         // Only the badge's icon is unambiguous without a label, so it loses its label first.
-        for (std::size_t i = 0; i < pills.size() && !fits(room - (i == 0 ? for_title : 0)); ++i) {
+        for (std::size_t i = 0; i < pills.size() && !fits(available - (i == 0 ? for_title : 0));
+             ++i) {
             pills[i].text.clear();
         }
         for (const StatusPill& pill : pills) DrawPill(pill, Right(width(pill)), style);
@@ -295,7 +296,7 @@ class TopBar {
             if (pill.overdue) {
                 OpenWhyNot(view_, *pill.overdue);
             } else if (pill.property.empty()) {
-                ui.told = pill.tip;  // A touch screen has no tooltips.
+                ui.toast = pill.tip;  // A touch screen has no tooltips.
             } else if (open) {
                 ui.evidence_of = pill.property;
             }
@@ -315,17 +316,17 @@ class TopBar {
     void DrawTitle(const std::string& title) {
         const float divider = Left(view_.ui.presenting ? 0 : theme_.space.medium).center().x;
         const Rect box = Left(right_ - left_);
-        const float room = box.width() - 2 * theme_.space.small;
-        if (title.empty() || room < theme_.space.huge) return;
+        const float available = box.width() - 2 * theme_.space.small;
+        if (title.empty() || available < theme_.space.huge) return;
         const TextStyle style{theme_.ink, theme_.type.body,
                               view_.ui.presenting ? FontKind::kSemiBold : FontKind::kRegular};
         if (!view_.ui.presenting) {
             canvas_.Line({divider, box.min.y + theme_.space.medium},
                          {divider, box.max.y - theme_.space.medium}, {theme_.border, theme_.thin});
         }
-        const std::string shown = Ellipsize(canvas_, title, style, room);
+        const std::string shown = Ellipsize(canvas_, title, style, available);
         canvas_.Text({box.min.x + theme_.space.small, box.center().y}, shown, style);
-        if (InvisibleButtonAt("###title", box) && shown != title) view_.ui.told = title;
+        if (InvisibleButtonAt("###title", box) && shown != title) view_.ui.toast = title;
         if (shown != title) TooltipForLastItem(view_, title.c_str());
     }
 
@@ -426,9 +427,9 @@ class PlaybackRow {
         Button("###play", Action::kPlay, playing ? Icon::kPause : Icon::kPlay,
                playing ? _("Pause") : _("Play"));
         Button("###step", Action::kStep, Icon::kStep, _("Step"));
-        const bool words = !IsPhoneWidth(rest_.max.x, theme_.scale);
-        Link("###details", Action::kDetails, Icon::kTimeline, words ? _("Details") : MsgId());
-        Link("###undo", Action::kUndo, Icon::kUndo, words ? _("Undo") : MsgId());
+        const bool labeled = !IsPhoneWidth(rest_.max.x, theme_.scale);
+        Link("###details", Action::kDetails, Icon::kTimeline, labeled ? _("Details") : MsgId());
+        Link("###undo", Action::kUndo, Icon::kUndo, labeled ? _("Undo") : MsgId());
         DrawClock();
         return rest_;
     }
@@ -492,8 +493,8 @@ class PlaybackRow {
         const float middle = box.center().y;
         TextStyle style{theme_.ink, theme_.type.clock, FontKind::kMono};
         const std::string time = TimeText(view_.cluster.now());
-        const float room = box.width() - theme_.space.small;
-        style.size *= std::min(room / canvas_.MeasureText(time, style).x, 1.0F);
+        const float available = box.width() - theme_.space.small;
+        style.size *= std::min(available / canvas_.MeasureText(time, style).x, 1.0F);
         canvas_.Text({box.min.x + theme_.space.tight, (box.min.y + middle) / 2}, time, style);
         DrawSpeedControl(view_, {{box.min.x + theme_.space.tight, middle}, box.max});
     }

@@ -205,7 +205,7 @@ const Notice* NoticeInCaption(const View& view) {
 // The wrapped caption, kept until its text or area changes.
 struct CaptionLayout {
     std::string text{};
-    Vec2 room{};
+    Vec2 available{};
     float largest = 0;
     float size = 0;
     std::vector<std::string> lines{};
@@ -217,15 +217,15 @@ void FitCaption(const View& view, CaptionLayout& layout) {
     ImFont* const font = FontOf(view.fonts, FontKind::kSemiBold);
     const auto wrap = [&](float width) { return WrapLines(font, layout.size, layout.text, width); };
     layout.size = layout.largest;
-    std::vector<std::string_view> lines = wrap(layout.room.x);
-    while (static_cast<float>(lines.size()) * layout.size > layout.room.y &&
+    std::vector<std::string_view> lines = wrap(layout.available.x);
+    while (static_cast<float>(lines.size()) * layout.size > layout.available.y &&
            layout.size > kSmallest) {
         layout.size *= 0.94F;
-        lines = wrap(layout.room.x);
+        lines = wrap(layout.available.x);
     }
     // Balance the lines, so that the last one is not a single word.
     for (int percent = 95; lines.size() > 1 && percent >= 50; percent -= 5) {
-        auto narrower = wrap(layout.room.x * static_cast<float>(percent) / 100);
+        auto narrower = wrap(layout.available.x * static_cast<float>(percent) / 100);
         if (narrower.size() > lines.size()) break;
         lines = std::move(narrower);
     }
@@ -260,8 +260,8 @@ std::string CaptionText(const View& view) {
         const Narration& narration = app_state.narration;
         // Once time passes, the text of the page that was left may no longer be true.
         const bool on_page = narration.state != Narration::State::kMoves;
-        for (const auto* said : {&narration.reply, &narration.prompt, &narration.text}) {
-            if (on_page && !said->empty()) return view.translator.Say(*said);
+        for (const auto* text : {&narration.reply, &narration.prompt, &narration.text}) {
+            if (on_page && !text->empty()) return view.translator.Say(*text);
         }
     }
     if (const Notice* notice = NoticeInCaption(view)) return view.translator.Say(notice->text);
@@ -286,13 +286,14 @@ void DrawCaption(const View& view, const Rect& panel) {
     BeginPanel("###caption", panel, bad || disruptive ? theme.alarm_soft : theme.panel);
     const Rect area = disruptive ? DrawShutDownButton(view, *disruptive, panel) : panel;
     std::string text = CaptionText(view);
-    const Vec2 room{area.width() - 2 * theme.space.medium, area.height() - theme.space.tight};
+    const Vec2 available{area.width() - 2 * theme.space.medium, area.height() - theme.space.tight};
     // Two lines fit at the largest size, so that the size rarely changes from caption to caption.
-    const float largest =
-        std::max(std::min(room.y * 0.45F, room.x / 20), std::min(theme.type.body, room.y));
+    const float largest = std::max(std::min(available.y * 0.45F, available.x / 20),
+                                   std::min(theme.type.body, available.y));
     CaptionLayout& layout = view.ViewState<CaptionLayout>();
-    if (text != layout.text || Distance(room, layout.room) > 0 || largest != layout.largest) {
-        layout = {.text = std::move(text), .room = room, .largest = largest};
+    if (text != layout.text || Distance(available, layout.available) > 0 ||
+        largest != layout.largest) {
+        layout = {.text = std::move(text), .available = available, .largest = largest};
         FitCaption(view, layout);
     }
     ImguiCanvas canvas = WindowCanvas(view);
@@ -375,7 +376,7 @@ void DrawSpeedControl(const View& view, const Rect& rect) {
     const bool hovered = ImGui::IsItemHovered() && !narrated;
     const char* const why_not = view.Say(_("A narrated scenario plays at its own speed."));
     if (narrated) TooltipForLastItem(view, why_not);
-    if (narrated && clicked) view.ui.told = why_not;
+    if (narrated && clicked) view.ui.toast = why_not;
 
     ImguiCanvas canvas = WindowCanvas(view);
     const TextStyle style{hovered ? theme.accent : theme.ink_soft, theme.type.small};

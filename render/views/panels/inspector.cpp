@@ -126,16 +126,16 @@ class Fields {
         const TextStyle soft{theme.ink_soft, theme.type.small};
         const std::string badge = view_.translator.Say(where);
         const float badge_width = BadgeWidth(badge);
-        const float wide = canvas_.MeasureText(value, style).x;
+        const float width = canvas_.MeasureText(value, style).x;
         const float old = was.empty() ? 0 : theme.space.small + canvas_.MeasureText(was, soft).x;
-        const bool fits = wide + old <= half_ - named - badge_width;
+        const bool fits = width + old <= half_ - named - badge_width;
         if (second_ && !fits) NextLine();
         DrawEllipsized(canvas_, at_, name, soft, named - theme.space.tight);
         GlossaryTooltip(view_, {at_ - Vec2{0, pitch_ / 2}, at_ + Vec2{named, pitch_ / 2}}, name);
         const Vec2 at = at_ + Vec2{named, 0};
         if (fits) {
             canvas_.Text(at, value, style);
-            if (old > 0) canvas_.Text(at + Vec2{wide + theme.space.small, 0}, was, soft);
+            if (old > 0) canvas_.Text(at + Vec2{width + theme.space.small, 0}, was, soft);
             DrawBadge(badge, at_ + Vec2{half_, 0});
             if (second_ || !pairs_) return NextLine();
             second_ = true;
@@ -143,15 +143,15 @@ class Fields {
             return;
         }
         DrawBadge(badge, at_ + Vec2{width_, 0});
-        const float room = width_ - named - badge_width;
-        DrawLong(value, FontKind::kSemiBold, ink, named, room);
-        if (old > 0) DrawLong(was, FontKind::kRegular, theme.ink_soft, named, room);
+        const float available = width_ - named - badge_width;
+        DrawLong(value, FontKind::kSemiBold, ink, named, available);
+        if (old > 0) DrawLong(was, FontKind::kRegular, theme.ink_soft, named, available);
     }
     // Draws wrapped text and advances past it.
-    void DrawLong(const std::string& text, FontKind font, Color ink, float left, float room) {
+    void DrawLong(const std::string& text, FontKind font, Color ink, float left, float available) {
         const float size = view_.theme.type.small;
-        DrawWrappedText(view_, at_ + Vec2{left, -size / 2}, text, font, size, ink, room);
-        at_.y += pitch_ + WrappedHeight(view_, text, font, size, room) - size;
+        DrawWrappedText(view_, at_ + Vec2{left, -size / 2}, text, font, size, ink, available);
+        at_.y += pitch_ + WrappedHeight(view_, text, font, size, available) - size;
     }
     void NextLine() {
         at_ = {left_, at_.y + pitch_};
@@ -193,14 +193,14 @@ std::string NameOrNone(std::optional<NodeId> id, const Translator& translator) {
 
 std::string LogText(const raft::Log& log, const Translator& translator) {
     if (log.empty()) return translator.Say(_("empty"));
-    const Placeholders gaps{{"n", Digits(log.last_index() - log.base().index)},
-                            {"base", Digits(log.base().index)},
-                            {"index", Digits(log.last().index)},
-                            {"term", Digits(log.last().term)}};
+    const Placeholders placeholders{{"n", Digits(log.last_index() - log.base().index)},
+                                    {"base", Digits(log.base().index)},
+                                    {"index", Digits(log.last().index)},
+                                    {"term", Digits(log.last().term)}};
     const bool one = log.last_index() - log.base().index == 1;
-    std::string text = translator.Say(one ? _("{n} entry") : _("{n} entries"), gaps);
-    if (log.base().index != 0) text += translator.Say(_(" after index {base}"), gaps);
-    return text + translator.Say(_(", last index {index} in term {term}"), gaps);
+    std::string text = translator.Say(one ? _("{n} entry") : _("{n} entries"), placeholders);
+    if (log.base().index != 0) text += translator.Say(_(" after index {base}"), placeholders);
+    return text + translator.Say(_(", last index {index} in term {term}"), placeholders);
 }
 
 // Returns the countdown message for a leader's next timer.
@@ -290,8 +290,8 @@ std::string VotesText(const std::vector<NodeId>& votes, const Translator& transl
 }
 
 // `kPaused` does not occur, since the role comes from `RoleOf`.
-MsgId WordsOf(DisplayRole mark) {
-    switch (mark) {
+MsgId WordsOf(DisplayRole role) {
+    switch (role) {
         case DisplayRole::kFollower:
             return _("follower");
         case DisplayRole::kPreCandidate:
@@ -420,10 +420,10 @@ void AddServerFields(const View& view, const Server& server, Fields& fields) {
 // Returns the selected item's JSON fields after `last_in_title`; the earlier ones are in the title.
 std::vector<JsonField> FieldsAfter(const View& view, std::string_view last_in_title) {
     std::vector<JsonField> fields = view.app_state.fields(view.ui.selected);
-    const auto said = std::find_if(fields.begin(), fields.end(), [&](const JsonField& field) {
+    const auto match = std::find_if(fields.begin(), fields.end(), [&](const JsonField& field) {
         return field.name == last_in_title;
     });
-    if (said != fields.end()) fields.erase(fields.begin(), said + 1);
+    if (match != fields.end()) fields.erase(fields.begin(), match + 1);
     return fields;
 }
 
@@ -588,8 +588,8 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};
     float x = rect.max.x - theme.space.large;
     // Places links from right to left. Returns true when clicked.
-    const auto link = [&](const char* id, const MsgId& words) {
-        const char* text = view.Say(words);
+    const auto link = [&](const char* id, const MsgId& wording) {
+        const char* text = view.Say(wording);
         x -= canvas.MeasureText(text, style).x;
         const bool clicked = TextLink(view, id, text, {x, y}, style).clicked;
         x -= theme.space.large;
@@ -600,8 +600,8 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
     }
     // Offer to edit the disk of a crashed or paused server.
     const Server* server = ServerAt(view.cluster, ui.selected);
-    const bool still = server != nullptr && (!server->up() || server->paused());
-    if (still && !view.cluster.recorded() && link("###edit-disk", _("Edit…")))
+    const bool stopped = server != nullptr && (!server->up() || server->paused());
+    if (stopped && !view.cluster.recorded() && link("###edit-disk", _("Edit…")))
         view.PostIntent(EditDisk{static_cast<Slot>(ui.selected.first)});
     if (shows_json && link("###copy", _("Copy"))) ImGui::SetClipboardText(json.c_str());
     DrawEllipsized(canvas, {rect.min.x + theme.space.large, y}, title,
@@ -610,14 +610,14 @@ void DrawInspectorHead(const View& view, Canvas& canvas, const Rect& rect, const
 }
 
 // Places the "why?" card at the bottom. In a low panel it takes priority over the fields.
-Rect WhyPlace(const Theme& theme, const Rect& rect, float wish, bool alone) {
+Rect WhyPlace(const Theme& theme, const Rect& rect, float wanted_height, bool alone) {
     const float margin = theme.space.medium;
     const float head =
         (alone ? 2 * kInspectorRow : kInspectorHead) * theme.scale + margin + theme.space.tight;
-    const float most = std::max(rect.height() - head, 1.0F);
-    float height = std::min(wish, alone ? most : rect.height() * 0.55F);
-    if (most - height < kInspectorLeastRows * kInspectorRow * theme.scale) {
-        height = std::min(wish, most);
+    const float maximum = std::max(rect.height() - head, 1.0F);
+    float height = std::min(wanted_height, alone ? maximum : rect.height() * 0.55F);
+    if (maximum - height < kInspectorLeastRows * kInspectorRow * theme.scale) {
+        height = std::min(wanted_height, maximum);
     }
     return {{rect.min.x + margin, rect.max.y - margin - height},
             {rect.max.x - margin, rect.max.y - margin}};
@@ -708,14 +708,14 @@ std::vector<std::string> TooltipFor(const View& view, const Server& server) {
 
 std::vector<std::string> LinkTooltip(const View& view, NodeId a, NodeId b) {
     const Translator& translator = view.translator;
-    const Placeholders there{{"a", translator.Server(a)}, {"b", translator.Server(b)}};
+    const Placeholders endpoints{{"a", translator.Server(a)}, {"b", translator.Server(b)}};
     const Placeholders back{{"a", translator.Server(b)}, {"b", translator.Server(a)}};
     const bool ab = view.cluster.network().IsCut(a, b);
     const bool ba = view.cluster.network().IsCut(b, a);
-    return {translator.Say(_("Link {a} – {b}"), there),
+    return {translator.Say(_("Link {a} – {b}"), endpoints),
             ab && ba ? translator.Say(_("cut in both directions"))
             : ab || ba
-                ? translator.Say(_("cut from {a} to {b}"), ab ? there : back)
+                ? translator.Say(_("cut from {a} to {b}"), ab ? endpoints : back)
                 : translator.Say(_("connected; click for actions, or drag across it to cut it"))};
 }
 

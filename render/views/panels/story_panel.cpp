@@ -169,14 +169,14 @@ void DrawStoryLine(const View& view, const StoryLine& line, const std::string& t
              12 * theme.scale, StoryInk(theme, line.event, line.tone));
     canvas.Text({left + 18 * theme.scale, time_y}, line.time,
                 {theme.ink_soft, theme.type.tiny, FontKind::kMono});
-    const float room = StoryTextWidth(view, box.width());
+    const float available = StoryTextWidth(view, box.width());
     const float text_x = box.min.x + kStoryTimeWidth * theme.scale;
-    if ((asked || hovered) && box.max.x - text_x - room > theme.space.huge) {
+    if ((asked || hovered) && box.max.x - text_x - available > theme.space.huge) {
         canvas.Text({box.max.x - theme.space.small, time_y}, view.Say(_("Why?")),
                     {theme.accent, theme.type.tiny, FontKind::kSemiBold, Align::kRight});
     }
     DrawWrappedText(view, {text_x, box.min.y + theme.space.tight}, text, StoryFont(line),
-                    theme.type.small, line.tone == Tone::kBad ? theme.alarm : theme.ink, room);
+                    theme.type.small, line.tone == Tone::kBad ? theme.alarm : theme.ink, available);
 }
 
 // Caches wrapped line heights. Recomputing them would take a quarter of each frame.
@@ -209,13 +209,13 @@ void DrawStoryLines(const View& view, const std::deque<StoryLine>& lines, const 
     UiState& ui = view.ui;
     const bool at_newest = ImGui::GetScrollY() >= ImGui::GetScrollMaxY() - 1;
     const float width = ImGui::GetContentRegionAvail().x;
-    const float room = StoryTextWidth(view, width);
+    const float available = StoryTextWidth(view, width);
     bool moved = false;
     StoryHeights& heights = view.ViewState<StoryHeights>();
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
     const auto draw = [&](const StoryLine& line, const std::string& text) {
         const float height = 2 * theme.space.tight + theme.space.hair +
-                             heights.Of(view, text, StoryFont(line), room);
+                             heights.Of(view, text, StoryFont(line), available);
         const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
         const Rect box{corner, corner + Vec2{width, height}};
         if (ui.story_to_asked && ui.asked_event == line.event.id) {
@@ -347,10 +347,10 @@ void AddWhyChain(const View& view, WhyAnswer& answer) {
     // Keep this many links, plus the root.
     constexpr std::size_t kHead = 10;
     sim::History& history = view.app_state.history;
-    const auto told =
+    const auto condensed =
         sim::CondenseChain(sim::CauseChainOf(history, history.branch(), answer.event), kHead, 1);
-    answer.left_out = told.left_out;
-    for (const sim::WhyStep& step : told.steps) {
+    answer.left_out = condensed.left_out;
+    for (const sim::WhyStep& step : condensed.steps) {
         // The event itself is already the card's subject.
         if (step.event.id == answer.event) continue;
         const Event* event = view.app_state.find(step.event.id);
@@ -403,8 +403,8 @@ void DrawWhyLink(const View& view, const WhyLink& link, const Rect& line) {
     ImGui::PushID(static_cast<int>(link.event));
     const float y = line.center().y;
     const float side = kWhySign * theme.scale;
-    const Rect sign{{line.max.x - side, y - side / 2}, {line.max.x, y + side / 2}};
-    if (IconButton(view, "###go", Icon::kGoThere, sign, {.bare = true})) {
+    const Rect icon_box{{line.max.x - side, y - side / 2}, {line.max.x, y + side / 2}};
+    if (IconButton(view, "###go", Icon::kGoThere, icon_box, {.bare = true})) {
         view.PostIntent(GoToEvent{link.event});
     }
     TooltipForLastItem(view, view.Say(_("Go to this moment")));
@@ -462,10 +462,10 @@ void DrawWhyTitle(const View& view, const WhyAnswer& answer, Vec2 at, float widt
     if (IconButton(view, "###why-cross", Icon::kCross, cross, {.bare = true})) {
         view.ui.asked_event.reset();
     }
-    const char* there = view.Say(_("Go to event"));
-    const float go = cross.min.x - theme.space.small - canvas.MeasureText(there, link).x;
+    const char* go_to = view.Say(_("Go to event"));
+    const float go = cross.min.x - theme.space.small - canvas.MeasureText(go_to, link).x;
     DrawEllipsized(canvas, at, answer.title, link, go - theme.space.medium - at.x);
-    if (TextLink(view, "###go-there", there, {go, at.y}, link).clicked) {
+    if (TextLink(view, "###go-there", go_to, {go, at.y}, link).clicked) {
         view.PostIntent(GoToEvent{answer.event});
     }
     TooltipForLastItem(view, view.Say(_("Go to this moment")));

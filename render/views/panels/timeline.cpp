@@ -22,10 +22,10 @@ using raft::sim::EventId;
 using raft::sim::SummaryKind;
 
 struct TimelineState {
-    TimelineRange chosen{0, 0};  // Zero length until the user chooses a range.
-    bool follows = true;         // The range follows the playhead.
-    bool rests = false;          // Following is suspended until playback resumes.
-    EventId pointed = 0;         // The event hovered in the last frame, or 0.
+    TimelineRange chosen{0, 0};     // Zero length until the user chooses a range.
+    bool follows = true;            // The range follows the playhead.
+    bool follow_suspended = false;  // Following is suspended until playback resumes.
+    EventId hovered_event = 0;      // The event hovered in the last frame, or 0.
 
     // What the current mouse press is doing.
     enum class Hold {
@@ -35,7 +35,7 @@ struct TimelineState {
         kClick   // Released; waiting to see whether it becomes a double click.
     };
     Hold hold = Hold::kNone;
-    double moment = 0;    // The time under the pointer at the press, or last sought.
+    double time = 0;      // The time under the pointer at the press, or last sought.
     double beside = 0;    // The playhead's time minus the time where its handle was grabbed.
     EventId event = 0;    // The pressed event, if any.
     TimelineMark mark{};  // The pressed mark, such as a bookmark or branch.
@@ -83,17 +83,17 @@ namespace {
 void ShowRange(const View& view, const TimelineRange& range) {
     auto& state = view.ViewState<TimelineState>();
     state.chosen = range;
-    state.follows = state.rests = false;
+    state.follows = state.follow_suspended = false;
 }
 
 // A band's height as a fraction of the lane, and its maximum in pixels.
 struct BandHeight {
     float fraction = 0;
-    float most = 0;
+    float max_pixels = 0;
 };
 // The closer a role is to leader, the taller its band.
-BandHeight BandHeightOf(DisplayRole mark) {
-    switch (mark) {
+BandHeight BandHeightOf(DisplayRole role) {
+    switch (role) {
         case DisplayRole::kFollower:
             return {0.24F, 6};
         case DisplayRole::kPreCandidate:
@@ -183,8 +183,9 @@ class TimelinePanel {
           canvas_(WindowCanvas(view)),
           batch_(*ImGui::GetWindowDrawList()) {
         LayOut(area);
-        data_ = &view.SessionViewState<TimelineBuilder>().Look(
-            view.app_state.history, range_, lanes_.width(), state_.pointed, view.app_state.playing);
+        data_ = &view.SessionViewState<TimelineBuilder>().Look(view.app_state.history, range_,
+                                                               lanes_.width(), state_.hovered_event,
+                                                               view.app_state.playing);
         parts_.reserve(data_->lines.size());
         for (const TimelineLine& line : data_->lines) parts_.push_back(PartOf(line));
     }
@@ -204,11 +205,11 @@ class TimelinePanel {
         }
         DrawDensity();
         DrawLanes();
-        DrawSigns(false);
+        DrawMarks(false);
         DrawLabels(MarksOf(Strip::kAbove), {});
         DrawStripBelow();
         DrawVeils();
-        DrawWhatIsLit();
+        DrawHighlighted();
         if (view_.app_state.narration.ran_ahead) canvas_.PopClip();
         DrawPlayhead();
         canvas_.PopClip();
@@ -272,8 +273,8 @@ class TimelinePanel {
                   {right, std::min(lanes_.max.y + kBelow * scale, area.max.y)}};
     }
 
-    [[nodiscard]] float XAt(double moment) const {
-        const double fraction = (moment - range_.from) / range_.length();
+    [[nodiscard]] float XAt(double time) const {
+        const double fraction = (time - range_.from) / range_.length();
         return lanes_.min.x + static_cast<float>(fraction * static_cast<double>(lanes_.width()));
     }
     [[nodiscard]] double MomentAt(float x) const {
@@ -293,11 +294,11 @@ class TimelinePanel {
 
         const TextStyle style{theme_.ink_soft, theme_.type.tiny, FontKind::kRegular,
                               Align::kCenter};
-        const float apart = 68 * theme_.scale;
-        double step = TickStep(range_.length(), lanes_.width(), apart);
+        const float spacing = 68 * theme_.scale;
+        double step = TickStep(range_.length(), lanes_.width(), spacing);
         const float label = canvas_.MeasureText(TickLabel(range_.to, step), style).x;
-        step =
-            TickStep(range_.length(), lanes_.width(), std::max(apart, label + theme_.space.large));
+        step = TickStep(range_.length(), lanes_.width(),
+                        std::max(spacing, label + theme_.space.large));
         double tick = std::ceil(range_.from / step) * step;
         for (; tick <= range_.to; tick += step) {
             const float x = std::round(XAt(tick));
@@ -364,7 +365,8 @@ class TimelinePanel {
     [[nodiscard]] Rect BoxOf(const LaneSpan& band, float y) const {
         const BandHeight& height = BandHeightOf(band.role);
         const float half =
-            std::max(std::min(pitch_ * height.fraction, height.most * theme_.scale), 1.0F) / 2;
+            std::max(std::min(pitch_ * height.fraction, height.max_pixels * theme_.scale), 1.0F) /
+            2;
         const float left = XAt(band.from);
         // At least one pixel wide, so that even a brief leadership is visible.
         return {{left, y - half}, {std::max(XAt(band.to), left + 1), y + half}};
@@ -476,31 +478,34 @@ class TimelinePanel {
 
     // Draws the highlighted or the other lines, with heartbeats and replies at the back.
     // Non-highlighted lines get fainter as `cover` grows.
-    void DrawLines(bool lit, float cover = 0) {
+    void DrawLines(bool highlighted, float cover = 0) {
         constexpr float kStrongCover = 0.16F;   // Lines are opaque up to this coverage.
         constexpr float kStrongLosses = 0.07F;  // Likewise for losses per pixel of width.
         constexpr std::size_t kRoundDots = 1500;
         const auto& lines = data_->lines;
         const float strength =
-            lit ? 1 : std::sqrt(std::min(kStrongCover / std::max(cover, 0.001F), 1.0F));
+            highlighted ? 1 : std::sqrt(std::min(kStrongCover / std::max(cover, 0.001F), 1.0F));
         // Fade the loss markers when there are many.
         const auto losses = static_cast<float>(std::count_if(
             lines.begin(), lines.end(), [](const TimelineLine& line) { return line.lost; }));
         const float strong = kStrongLosses * lanes_.width();
-        const float loss = lit ? 1 : Clamp(strong / std::max(losses, 1.0F), 0.35F, 1.0F);
+        const float loss = highlighted ? 1 : Clamp(strong / std::max(losses, 1.0F), 0.35F, 1.0F);
         // Omit arrival dots on lanes too narrow to tell them apart.
-        const bool dots = lit || pitch_ >= 6 * theme_.scale;
+        const bool dots = highlighted || pitch_ >= 6 * theme_.scale;
         for (const bool quiet : {true, false}) {
             for (std::size_t i = 0; i < lines.size(); ++i) {
                 const TimelineLine& line = lines[i];
                 const bool heartbeat = KindOf(line) == LineKind::kHeartbeat;
-                if (line.lit != lit || (heartbeat || raft::IsReply(line.type)) != quiet) continue;
+                if (line.highlighted != highlighted ||
+                    (heartbeat || raft::IsReply(line.type)) != quiet)
+                    continue;
                 if (!parts_[i].shown) continue;
-                LineInk ink = InkOf(theme_, line, lit);
+                LineInk ink = InkOf(theme_, line, highlighted);
                 ink.color = ink.color.WithAlpha(strength);
                 batch_.Line(parts_[i].from, parts_[i].to, ink.width, ink.color);
-                if (!parts_[i].ends || line.under_way || !(dots || line.lost)) continue;
-                DrawLineEnd(line, parts_[i].to, ink, loss, lit || lines.size() <= kRoundDots);
+                if (!parts_[i].ends || line.in_flight || !(dots || line.lost)) continue;
+                DrawLineEnd(line, parts_[i].to, ink, loss,
+                            highlighted || lines.size() <= kRoundDots);
             }
         }
     }
@@ -547,25 +552,25 @@ class TimelinePanel {
     }
 
     // Draws the highlighted or the other marks.
-    void DrawSigns(bool lit) {
+    void DrawMarks(bool highlighted) {
         const auto& marks = data_->marks;
         // Fade dense commit ticks, which would hide the bands.
         const auto ticks = static_cast<float>(std::count_if(
             marks.begin(), marks.end(),
             [](const TimelineMark& mark) { return mark.kind == SummaryKind::kCommit; }));
         const auto lanes = static_cast<float>(data_->lanes.size());
-        const float apart = lanes_.width() * lanes / std::max(ticks, 1.0F);
-        const float strength = lit ? 1 : Clamp(apart / (16 * theme_.scale), 0.3F, 1.0F);
+        const float spacing = lanes_.width() * lanes / std::max(ticks, 1.0F);
+        const float strength = highlighted ? 1 : Clamp(spacing / (16 * theme_.scale), 0.3F, 1.0F);
         for (const TimelineMark& mark : marks) {
-            if (mark.lit == lit) DrawSign(mark, strength);
+            if (mark.highlighted == highlighted) DrawMark(mark, strength);
         }
     }
 
-    void DrawSign(const TimelineMark& mark, float tick_strength = 1) {
+    void DrawMark(const TimelineMark& mark, float tick_strength = 1) {
         const Vec2 at = PlaceOf(mark);
         const float size = SizeOf(mark);
-        const auto icon = [&](Icon sign, Color color, float larger = 1) {
-            DrawIcon(canvas_, sign, at, size * larger, color);
+        const auto icon = [&](Icon symbol, Color color, float larger = 1) {
+            DrawIcon(canvas_, symbol, at, size * larger, color);
         };
         if (mark.of == Of::kBookmark) return icon(Icon::kStar, theme_.accent, 1.2F);
         if (mark.of == Of::kBranch) return icon(Icon::kBranch, theme_.ink_soft, 1.2F);
@@ -695,21 +700,21 @@ class TimelinePanel {
         veil({{now, below_.min.y + 1}, below_.max}, 0.5F);
     }
 
-    void DrawWhatIsLit() {
+    void DrawHighlighted() {
         canvas_.PushClip(lanes_);
         DrawLines(true);
         if (picked_line_ != nullptr) {
             const LinePart part = PartOf(*picked_line_);
             const LineInk ink = InkOf(theme_, *picked_line_, true);
             batch_.Line(part.from, part.to, ink.width, ink.color);
-            if (part.ends && !picked_line_->under_way) {
+            if (part.ends && !picked_line_->in_flight) {
                 DrawLineEnd(*picked_line_, part.to, ink, 1, true);
             }
         }
         canvas_.PopClip();
-        DrawSigns(true);
+        DrawMarks(true);
         if (picked_mark_ == nullptr) return;
-        DrawSign(*picked_mark_);
+        DrawMark(*picked_mark_);
         const float radius = SizeOf(*picked_mark_) * 0.55F + 2.5F * theme_.scale;
         const Vec2 at = PlaceOf(*picked_mark_);
         DrawSelection(canvas_, theme_, Rect{at, at}.Inset(-radius));
@@ -757,8 +762,8 @@ class TimelinePanel {
         }
         if (picked_mark_ == nullptr || picked_line_ == nullptr) return;
         // Lines begin and end on the lanes, where the marks are, so favor the mark slightly.
-        const float to_sign = Distance(p, PlaceOf(*picked_mark_));
-        if (to_sign <= to_line + 2 * theme_.scale) {
+        const float to_icon = Distance(p, PlaceOf(*picked_mark_));
+        if (to_icon <= to_line + 2 * theme_.scale) {
             picked_line_ = nullptr;
         } else {
             picked_mark_ = nullptr;
@@ -802,17 +807,18 @@ class TimelinePanel {
         if (ImGui::IsItemActive()) Drag(p);
         if (ImGui::IsItemDeactivated()) Release();
         FinishClick();
-        if (state_.rests && state_.hold == Hold::kNone && view_.app_state.playing) {
-            state_.rests = false;
+        if (state_.follow_suspended && state_.hold == Hold::kNone && view_.app_state.playing) {
+            state_.follow_suspended = false;
             state_.follows = true;
         }
     }
 
     void TurnWheel() {
         const ImGuiIO& io = ImGui::GetIO();
-        const auto aside = static_cast<double>(io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0));
-        if (std::abs(aside) > 0) {
-            ShowRange(view_, Panned(range_, end_, -aside * 0.1 * range_.length()));
+        const auto horizontal =
+            static_cast<double>(io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0));
+        if (std::abs(horizontal) > 0) {
+            ShowRange(view_, Panned(range_, end_, -horizontal * 0.1 * range_.length()));
         } else if (std::abs(io.MouseWheel) > 0) {
             const double factor = std::pow(1.25, -static_cast<double>(io.MouseWheel));
             ShowRange(view_, Zoomed(range_, end_, MomentAt(io.MousePos.x), factor));
@@ -820,7 +826,7 @@ class TimelinePanel {
     }
 
     void Press(Vec2 p) {
-        state_.moment = MomentAt(p.x);
+        state_.time = MomentAt(p.x);
         state_.beside = 0;
         if (!OnPlayhead(p) && !axis_.Contains(p)) {
             state_.hold = Hold::kRange;
@@ -831,23 +837,23 @@ class TimelinePanel {
         state_.hold = Hold::kPlayhead;
         // If the range kept following, it would shift under the pointer and keep moving the
         // playhead.
-        LetRangeRest();
-        if (!OnPlayhead(p)) return GoTo(state_.moment);
-        state_.beside = now_ - state_.moment;
-        state_.moment = now_;
+        SuspendFollowing();
+        if (!OnPlayhead(p)) return GoTo(state_.time);
+        state_.beside = now_ - state_.time;
+        state_.time = now_;
     }
 
     void Drag(Vec2 p) {
         if (state_.hold == Hold::kPlayhead) {
-            const double moment = Clamp(MomentAt(p.x) + state_.beside, range_.from, range_.to);
-            if (std::abs(std::round(moment) - std::round(state_.moment)) < 1) return;
-            state_.moment = moment;
-            GoTo(moment);
+            const double time = Clamp(MomentAt(p.x) + state_.beside, range_.from, range_.to);
+            if (std::abs(std::round(time) - std::round(state_.time)) < 1) return;
+            state_.time = time;
+            GoTo(time);
         }
         if (state_.hold != Hold::kRange) return;
         if (!ImGui::IsMouseDragging(ImGuiMouseButton_Left, kDragStart)) return;
         // Keep the time that was pressed under the pointer.
-        ShowRange(view_, Panned(range_, end_, state_.moment - MomentAt(p.x)));
+        ShowRange(view_, Panned(range_, end_, state_.time - MomentAt(p.x)));
         ImGui::SetMouseCursor(ImGuiMouseCursor_ResizeEW);
     }
 
@@ -860,7 +866,7 @@ class TimelinePanel {
     void Release() {
         const Hold hold = std::exchange(state_.hold, Hold::kNone);
         if (hold != Hold::kRange || WasDragged()) return;
-        LetRangeRest();
+        SuspendFollowing();
         if (state_.event != 0) {
             view_.PostIntent(GoToEvent{state_.event});
         } else if (state_.mark.of == Of::kBookmark) {
@@ -880,19 +886,19 @@ class TimelinePanel {
         const double since = ImGui::GetTime() - io.MouseClickedTime[ImGuiMouseButton_Left];
         if (since <= static_cast<double>(io.MouseDoubleClickTime)) return;
         state_.hold = Hold::kNone;
-        GoTo(state_.moment);
+        GoTo(state_.time);
     }
 
     // After a seek, freezes a following range until playback resumes.
-    void LetRangeRest() {
+    void SuspendFollowing() {
         if (!state_.follows) return;
         ShowRange(view_, range_);
-        state_.rests = true;
+        state_.follow_suspended = true;
     }
 
-    // Seeks to `moment`, rounded to a microsecond and clamped to the run.
-    void GoTo(double moment) {
-        const double at = Clamp(std::round(moment), 0.0, end_);
+    // Seeks to `time`, rounded to a microsecond and clamped to the run.
+    void GoTo(double time) {
+        const double at = Clamp(std::round(time), 0.0, end_);
         view_.PostIntent(GoToTime{static_cast<std::int64_t>(at)});
     }
 
@@ -922,9 +928,9 @@ class TimelinePanel {
 }  // namespace
 
 void DrawTimeline(const View& view, const Rect& area) {
-    EventId& pointed = view.ViewState<TimelineState>().pointed;
+    EventId& hovered_event = view.ViewState<TimelineState>().hovered_event;
     if (area.width() <= 0 || area.height() <= 0) {
-        pointed = 0;
+        hovered_event = 0;
         return;
     }
     BeginPanel("###timeline", area, view.theme.panel);
@@ -932,7 +938,7 @@ void DrawTimeline(const View& view, const Rect& area) {
     panel.Draw();
     EndPanel();
     DrawTooltip(view, panel.Hint());
-    pointed = panel.PickedEvent();
+    hovered_event = panel.PickedEvent();
 }
 
 void ShowWholeRun(const View& view) {

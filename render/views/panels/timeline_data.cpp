@@ -81,7 +81,7 @@ struct TimelineCache {
         std::uint32_t round_ = 0;
     };
     // The inputs that determine the timeline data.
-    struct Question {
+    struct Inputs {
         raft::sim::BranchId branch = 0;
         std::uint64_t changes = 0;
         raft::sim::Position end{};
@@ -89,17 +89,17 @@ struct TimelineCache {
         float pixels = 0;
         raft::sim::EventId event = 0;
 
-        bool operator==(const Question&) const = default;
+        bool operator==(const Inputs&) const = default;
     };
 
-    std::optional<Question> answered{};  // Set if `picture` is complete for these inputs.
-    TimelineData picture{};
-    std::uint32_t looks = 0;  // Call count, used to throttle slow work.
+    std::optional<Inputs> complete_for{};  // Set if `data` is complete for these inputs.
+    TimelineData data{};
+    std::uint32_t calls = 0;  // Call count, used to throttle slow work.
     std::unordered_map<raft::sim::BranchId, std::vector<PageSummary>> summaries{};
 
     // Messages in flight at the end of a branch.
-    std::optional<raft::sim::HistoryCursor> under_way_at{};
-    std::vector<TimelineLine> under_way{};
+    std::optional<raft::sim::HistoryCursor> in_flight_at{};
+    std::vector<TimelineLine> in_flight{};
 
     // Scratch buffers.
     PixelTable table{};
@@ -135,7 +135,7 @@ constexpr std::size_t kTimelineLinesMax = 6'000;
 constexpr EventId kEventsBeyond = 20'000;
 // Pages summarized per frame, and frames between re-simulations of evicted pages.
 constexpr std::size_t kSummariesPerFrame = 32;
-constexpr std::uint32_t kLooksBetweenLoads = 8;
+constexpr std::uint32_t kCallsBetweenLoads = 8;
 // Merge widths in pixels, tried in order until few enough lines remain.
 constexpr std::array<double, 4> kMergeWidths = {1, 2, 4, 8};
 constexpr double kDensityWidth = 4;
@@ -143,11 +143,11 @@ constexpr double kDensityWidth = 4;
 constexpr double kMarkWidth = 6;
 constexpr double kTickWidth = 5;
 
-// Returns the number of decimals needed to write `step`, at most `most`.
-int DigitsOf(double step, int most) {
+// Returns the number of decimals needed to write `step`, at most `maximum`.
+int DigitsOf(double step, int maximum) {
     int digits = 0;
     constexpr double kNearly = 1e-6;
-    while (digits < most && std::abs(step - std::round(step)) > kNearly * step) {
+    while (digits < maximum && std::abs(step - std::round(step)) > kNearly * step) {
         step *= 10;
         ++digits;
     }
@@ -167,10 +167,10 @@ std::string WithPoint(std::int64_t count, int digits) {
     return text.substr(0, text.size() - places) + "." + text.substr(text.size() - places);
 }
 
-std::string ClockLabel(double moment, double step) {
+std::string ClockLabel(double time, double step) {
     const int digits = DigitsOf(step / kTimelineSecond, 6);
     const auto unit = static_cast<std::int64_t>(std::pow(10, digits));
-    const std::int64_t count = std::llround(moment / kTimelineSecond * static_cast<double>(unit));
+    const std::int64_t count = std::llround(time / kTimelineSecond * static_cast<double>(unit));
     const std::int64_t minutes = count / (60 * unit);
     const std::int64_t rest = count % (60 * unit);
     const std::string seconds = (rest < 10 * unit ? "0" : "") + WithPoint(rest, digits);
@@ -196,8 +196,8 @@ void TakeType(std::uint8_t detail, TimelineLine& line) {
 }
 
 // If two bands share a pixel, the one with the higher rank is shown.
-int RankOf(DisplayRole mark) {
-    switch (mark) {
+int RankOf(DisplayRole role) {
+    switch (role) {
         case DisplayRole::kFollower:
             return 0;
         case DisplayRole::kPreCandidate:
@@ -234,13 +234,13 @@ TimelineCache::PageSummary SummarizePage(const EventIndex::Page& page) {
 }
 
 // Returns null if the page has no up-to-date summary.
-const TimelineCache::PageSummary* CachedSummary(const TimelineCache& kept,
-                                                const IndexedPath::PathSegment& stretch,
+const TimelineCache::PageSummary* CachedSummary(const TimelineCache& cache,
+                                                const IndexedPath::PathSegment& segment,
                                                 std::size_t number) {
-    const auto found = kept.summaries.find(stretch.branch);
-    if (found == kept.summaries.end() || number >= found->second.size()) return nullptr;
+    const auto found = cache.summaries.find(segment.branch);
+    if (found == cache.summaries.end() || number >= found->second.size()) return nullptr;
     const TimelineCache::PageSummary& summary = found->second[number];
-    const EventIndex::Page& page = stretch.own->pages()[number];
+    const EventIndex::Page& page = segment.own->pages()[number];
     const bool fits = summary.count != 0 && summary.count == page.count &&
                       summary.from == page.from && summary.to == page.to &&
                       summary.ended == page.delivered + page.lost;
@@ -248,22 +248,22 @@ const TimelineCache::PageSummary* CachedSummary(const TimelineCache& kept,
 }
 
 // Summarizes a few full pages per frame, while their notes are still in memory.
-void SummarizePages(const IndexedPath& path, TimelineCache& kept) {
-    std::size_t made = 0;
-    path.EachPage(1, path.last(), [&](const auto& stretch, std::size_t number, const auto& page) {
+void SummarizePages(const IndexedPath& path, TimelineCache& cache) {
+    std::size_t summarized = 0;
+    path.EachPage(1, path.last(), [&](const auto& segment, std::size_t number, const auto& page) {
         const bool full =
-            number + 1 < stretch.own->pages().size() || page.count == EventIndex::kPageSize;
+            number + 1 < segment.own->pages().size() || page.count == EventIndex::kPageSize;
         const bool has_notes = !page.notes.empty() && page.notes.size() >= page.count;
-        if (made == kSummariesPerFrame || !has_notes || !full) return;
-        if (CachedSummary(kept, stretch, number) != nullptr) return;
-        auto& summaries = kept.summaries[stretch.branch];
+        if (summarized == kSummariesPerFrame || !has_notes || !full) return;
+        if (CachedSummary(cache, segment, number) != nullptr) return;
+        auto& summaries = cache.summaries[segment.branch];
         if (summaries.size() <= number) summaries.resize(number + 1);
         summaries[number] = SummarizePage(page);
-        made += 1;
+        summarized += 1;
     });
 }
 
-TimelineLine LineUnderWay(const raft::sim::InFlightMessage& flight, Micros end) {
+TimelineLine InFlightLine(const raft::sim::InFlightMessage& flight, Micros end) {
     // A message that waits for manual delivery is drawn near its sender.
     constexpr float kWaitsAt = 0.3F;
     raft::sim::Event sent{.id = flight.cause, .at = flight.sent_at};
@@ -273,34 +273,34 @@ TimelineLine LineUnderWay(const raft::sim::InFlightMessage& flight, Micros end) 
     TakeType(note.detail, line);
     line.from = note.server;
     line.to = note.peer;
-    line.under_way = true;
+    line.in_flight = true;
     line.fraction = kWaitsAt;
     const bool moves = !flight.held && !flight.waits && flight.due_at > flight.sent_at;
     if (!moves) return line;
-    const auto gone = static_cast<float>(end - flight.sent_at);
-    line.fraction = Clamp(gone / static_cast<float>(flight.due_at - flight.sent_at), 0.0F, 1.0F);
+    const auto elapsed = static_cast<float>(end - flight.sent_at);
+    line.fraction = Clamp(elapsed / static_cast<float>(flight.due_at - flight.sent_at), 0.0F, 1.0F);
     return line;
 }
 
 // Caches the messages in flight at the end of the branch. Returns false if that was postponed.
-bool LookForUnderWay(History& history, const raft::sim::HistoryCursor& end, bool playing,
-                     TimelineCache& kept) {
-    const auto& known = kept.under_way_at;
+bool CacheInFlight(History& history, const raft::sim::HistoryCursor& end, bool playing,
+                   TimelineCache& cache) {
+    const auto& known = cache.in_flight_at;
     if (known && known->branch == end.branch && known->position == end.position) return true;
-    kept.under_way.clear();
-    kept.under_way_at.reset();
+    cache.in_flight.clear();
+    cache.in_flight_at.reset();
     const auto take = [&](const raft::sim::Cluster& cluster) {
         for (const raft::sim::InFlightMessage* flight : cluster.network().InFlight()) {
-            kept.under_way.push_back(LineUnderWay(*flight, end.position.at));
+            cache.in_flight.push_back(InFlightLine(*flight, end.position.at));
         }
-        kept.under_way_at = end;
+        cache.in_flight_at = end;
     };
     if (history.at_end()) {
         take(history.cluster());
     } else if (!playing) {
         take(history.At(end));
     }
-    return kept.under_way_at.has_value();
+    return cache.in_flight_at.has_value();
 }
 
 // Divides time into columns of `width` pixels, numbered from one screen before the range. Columns
@@ -330,15 +330,15 @@ class TimelineColumns {
 class TimelineDataMaker {
   public:
     TimelineDataMaker(History& history, const IndexedPath& path,
-                      const TimelineCache::Question& asked, TimelineCache& kept)
+                      const TimelineCache::Inputs& inputs, TimelineCache& cache)
         : history_(history),
           path_(path),
-          range_(asked.range),
-          pixels_(std::max(1.0, static_cast<double>(asked.pixels))),
+          range_(inputs.range),
+          pixels_(std::max(1.0, static_cast<double>(inputs.pixels))),
           pixel_columns_(range_, pixels_, 1),
           tick_columns_(range_, pixels_, kTickWidth),
           mark_columns_(range_, pixels_, kMarkWidth),
-          cache_(kept) {
+          cache_(cache) {
         first_ = path.LastUntil(static_cast<Micros>(std::ceil(range_.from)) - 1) + 1;
         last_ = path.LastUntil(static_cast<Micros>(range_.to));
         beyond_ = std::min(path.last(), last_ + kEventsBeyond);
@@ -347,7 +347,7 @@ class TimelineDataMaker {
 
     TimelineData Make(EventId event, bool playing) {
         data_.complete = LoadOnePage(playing);
-        LightUp(event);
+        Highlight(event);
         AddLanes();
         AddMessages();
         AddMarks();
@@ -360,20 +360,20 @@ class TimelineDataMaker {
         std::optional<std::pair<BranchId, std::size_t>> missing;
         std::size_t count = 0;
         path_.EachPage(first_, dense_ ? last_ : beyond_,
-                       [&](const auto& stretch, std::size_t number, const auto& page) {
+                       [&](const auto& segment, std::size_t number, const auto& page) {
                            if (!page.notes.empty()) return;
-                           if (dense_ && CachedSummary(cache_, stretch, number) != nullptr) return;
-                           if (!missing) missing = {stretch.branch, number};
+                           if (dense_ && CachedSummary(cache_, segment, number) != nullptr) return;
+                           if (!missing) missing = {segment.branch, number};
                            count += 1;
                        });
         if (!missing) return true;
         // A long range can miss many pages, so load them gradually and only while paused.
-        const bool now = !dense_ || (!playing && cache_.looks % kLooksBetweenLoads == 0);
+        const bool now = !dense_ || (!playing && cache_.calls % kCallsBetweenLoads == 0);
         if (now) history_.LoadSummaries(missing->first, missing->second);
         return now && count == 1;
     }
 
-    void LightUp(EventId event) {
+    void Highlight(EventId event) {
         if (path_.Find(event).note == nullptr) return;
         data_.event = event;
         // Follow the causes to the first one before the range, where a message may have been sent.
@@ -398,17 +398,17 @@ class TimelineDataMaker {
         });
     }
 
-    bool IsLit(EventId id) const {
+    bool IsHighlighted(EventId id) const {
         if (data_.event == 0) return false;
         if (id < data_.event) return std::binary_search(causes_.rbegin(), causes_.rend(), id);
         return id - data_.event < effects_.size() && effects_[id - data_.event];
     }
 
     template <class Look>
-    void EachLit(Look&& look) const {
-        for (const EventId id : causes_) look(id);
+    void EachHighlighted(Look&& visit) const {
+        for (const EventId id : causes_) visit(id);
         for (std::size_t i = 0; i < effects_.size(); ++i) {
-            if (effects_[i]) look(data_.event + i);
+            if (effects_[i]) visit(data_.event + i);
         }
     }
 
@@ -445,7 +445,7 @@ class TimelineDataMaker {
             // they are too many as well.
             cache_.lines.clear();
             data_.lines.clear();
-            EachLit([&](EventId id) {
+            EachHighlighted([&](EventId id) {
                 const auto found = path_.Find(id);
                 if (found.note != nullptr && IsMessageEnd(*found.note)) {
                     GatherLine(id, found.at, *found.note);
@@ -465,10 +465,10 @@ class TimelineDataMaker {
         path_.Each(first_, beyond_, [&](EventId id, Micros at, const EventSummary& note) {
             if (IsMessageEnd(note)) GatherLine(id, at, note);
         });
-        for (TimelineLine line : cache_.under_way) {
+        for (TimelineLine line : cache_.in_flight) {
             const bool shows = static_cast<double>(line.sent_at) <= range_.to &&
                                static_cast<double>(line.ends_at) >= range_.from;
-            line.lit = IsLit(line.event);
+            line.highlighted = IsHighlighted(line.event);
             if (shows) cache_.lines.push_back(line);
         }
     }
@@ -486,7 +486,8 @@ class TimelineDataMaker {
         line.from = line.lost ? note.server : note.peer;
         line.to = line.lost ? note.peer : note.server;
         line.fraction = line.lost ? kLostAt : 1;
-        line.lit = IsLit(id) || (note.origin != 0 && IsLit(id - note.origin));
+        line.highlighted =
+            IsHighlighted(id) || (note.origin != 0 && IsHighlighted(id - note.origin));
         cache_.lines.push_back(line);
     }
 
@@ -506,8 +507,8 @@ class TimelineDataMaker {
             key = key << 8U | line.from;
             key = key << 8U | line.to;
             key = key << 1U | (line.lost ? 1U : 0U);
-            key = key << 1U | (line.under_way ? 1U : 0U);
-            key = key << 1U | (line.lit ? 1U : 0U);
+            key = key << 1U | (line.in_flight ? 1U : 0U);
+            key = key << 1U | (line.highlighted ? 1U : 0U);
             const auto fresh = static_cast<std::uint32_t>(data_.lines.size());
             const std::uint32_t number = cache_.table.Put(key, fresh);
             if (number == fresh) {
@@ -528,33 +529,33 @@ class TimelineDataMaker {
         data_.density_step = range_.length() / pixels_ * kDensityWidth;
         std::vector<double> counts(static_cast<std::size_t>(pixels_ / kDensityWidth) + 1);
         path_.EachPage(first_, last_,
-                       [&](const auto& stretch, std::size_t number, const auto& /*page*/) {
-                           CountPage(stretch, number, counts);
+                       [&](const auto& segment, std::size_t number, const auto& /*page*/) {
+                           CountPage(segment, number, counts);
                        });
-        double most = 0;
+        double maximum = 0;
         double sum = 0;
         for (const double count : counts) {
-            most = std::max(most, count);
+            maximum = std::max(maximum, count);
             sum += count;
         }
         data_.messages = static_cast<std::size_t>(std::llround(sum));
-        if (most <= 0) return;
+        if (maximum <= 0) return;
         for (const double count : counts) {
-            data_.density.push_back(static_cast<float>(count / most));
+            data_.density.push_back(static_cast<float>(count / maximum));
         }
     }
 
-    void CountPage(const IndexedPath::PathSegment& stretch, std::size_t number,
+    void CountPage(const IndexedPath::PathSegment& segment, std::size_t number,
                    std::vector<double>& counts) const {
         using PageSummary = TimelineCache::PageSummary;
-        const EventIndex::Page& page = stretch.own->pages()[number];
-        const PageSummary* const summary = CachedSummary(cache_, stretch, number);
-        const bool cut = page.first + page.count - 1 > stretch.last;
+        const EventIndex::Page& page = segment.own->pages()[number];
+        const PageSummary* const summary = CachedSummary(cache_, segment, number);
+        const bool cut = page.first + page.count - 1 > segment.last;
         if (cut || (summary == nullptr && !page.notes.empty())) {
             path_.Each(page.first, page.first + page.count - 1,
                        [&](EventId /*id*/, Micros at, const EventSummary& note) {
-                           const auto moment = static_cast<double>(at);
-                           if (IsMessageEnd(note)) Count(moment, moment, 1, counts);
+                           const auto time = static_cast<double>(at);
+                           if (IsMessageEnd(note)) Count(time, time, 1, counts);
                        });
             return;
         }
@@ -588,7 +589,7 @@ class TimelineDataMaker {
         AddSmall();
         AddRare();
         AddBranches();
-        AddActs();
+        AddActions();
         AddBookmarks();
     }
 
@@ -601,24 +602,24 @@ class TimelineDataMaker {
         key = key << 8U | static_cast<std::uint64_t>(mark.of);
         key = key << 8U | static_cast<std::uint64_t>(mark.kind);
         key = key << 8U | mark.server;
-        mark.lit = mark.event != 0 && IsLit(mark.event);
+        mark.highlighted = mark.event != 0 && IsHighlighted(mark.event);
         const auto fresh = static_cast<std::uint32_t>(data_.marks.size());
         const std::uint32_t number = cache_.table.Put(key, fresh);
         if (number == fresh) return &data_.marks.emplace_back(std::move(mark));
-        TimelineMark& there = data_.marks[number];
-        there.count += 1;
+        TimelineMark& merged = data_.marks[number];
+        merged.count += 1;
         // A click on a merged mark goes to its highlighted event.
-        if (mark.lit && !there.lit) there.event = mark.event;
-        there.lit = there.lit || mark.lit;
+        if (mark.highlighted && !merged.highlighted) merged.event = mark.event;
+        merged.highlighted = merged.highlighted || mark.highlighted;
         return nullptr;
     }
 
     void GatherRare() {
         cache_.rare.clear();
         path_.EachPage(first_, last_,
-                       [&](const auto& stretch, std::size_t number, const auto& page) {
-                           const EventId last = std::min(last_, stretch.last);
-                           if (const auto* summary = CachedSummary(cache_, stretch, number)) {
+                       [&](const auto& segment, std::size_t number, const auto& page) {
+                           const EventId last = std::min(last_, segment.last);
+                           if (const auto* summary = CachedSummary(cache_, segment, number)) {
                                for (const TimelineCache::Rare& rare : summary->rare) {
                                    if (rare.id >= first_ && rare.id <= last)
                                        cache_.rare.push_back(rare);
@@ -640,14 +641,14 @@ class TimelineDataMaker {
         const auto add = [&](EventId id, Micros at, const EventSummary& note) {
             const bool commit = note.kind == SummaryKind::kCommit;
             const bool message = note.kind == SummaryKind::kSent || IsMessageEnd(note);
-            if (message || IsRare(note) || (!(commit && all) && !IsLit(id))) return;
+            if (message || IsRare(note) || (!(commit && all) && !IsHighlighted(id))) return;
             Mark({.kind = commit ? SummaryKind::kCommit : SummaryKind::kOther,
                   .server = note.server,
                   .at = static_cast<double>(at),
                   .event = id});
         };
         if (all) return path_.Each(first_, last_, add);
-        EachLit([&](EventId id) {
+        EachHighlighted([&](EventId id) {
             const auto found = path_.Find(id);
             if (found.note != nullptr) add(id, found.at, *found.note);
         });
@@ -687,19 +688,19 @@ class TimelineDataMaker {
     }
 
     // Returns the path's commands within the range that also produce an event, in order.
-    std::vector<const raft::sim::HistoryAction*> Acts() const {
+    std::vector<const raft::sim::HistoryAction*> Actions() const {
         std::vector<const raft::sim::HistoryAction*> actions;
-        for (const IndexedPath::PathSegment& stretch : path_.stretches()) {
-            const auto& all = history_.branches()[stretch.branch].actions;
-            const raft::sim::Position end = history_.EndOn(stretch.branch, history_.branch());
-            auto act = std::partition_point(
+        for (const IndexedPath::PathSegment& segment : path_.stretches()) {
+            const auto& all = history_.branches()[segment.branch].actions;
+            const raft::sim::Position end = history_.EndOn(segment.branch, history_.branch());
+            auto action = std::partition_point(
                 all.begin(), all.end(), [&](const raft::sim::HistoryAction& one) {
                     return static_cast<double>(one.position.at) < range_.from;
                 });
-            for (; act != all.end() && act->position < end; ++act) {
-                if (!range_.Holds(static_cast<double>(act->position.at))) break;
-                if (KindOf(act->command) == raft::sim::CommandKind::kAction)
-                    actions.push_back(&*act);
+            for (; action != all.end() && action->position < end; ++action) {
+                if (!range_.Holds(static_cast<double>(action->position.at))) break;
+                if (KindOf(action->command) == raft::sim::CommandKind::kAction)
+                    actions.push_back(&*action);
             }
         }
         return actions;
@@ -707,16 +708,16 @@ class TimelineDataMaker {
 
     // Scheduled commands produce events too. At equal times they precede the direct commands, so
     // match from the end.
-    void AddActs() {
+    void AddActions() {
         std::vector<std::pair<const TimelineCache::Rare*, const raft::sim::HistoryAction*>> pairs;
-        const std::vector<const raft::sim::HistoryAction*> actions = Acts();
-        auto act = actions.rbegin();
+        const std::vector<const raft::sim::HistoryAction*> actions = Actions();
+        auto action = actions.rbegin();
         for (auto rare = cache_.rare.rbegin(); rare != cache_.rare.rend(); ++rare) {
             if (rare->note.kind != SummaryKind::kCommand) continue;
-            while (act != actions.rend() && (*act)->position.at > rare->at) ++act;
-            const bool fits = act != actions.rend() && (*act)->position.at == rare->at;
-            pairs.emplace_back(&*rare, fits ? *act : nullptr);
-            if (fits) ++act;
+            while (action != actions.rend() && (*action)->position.at > rare->at) ++action;
+            const bool fits = action != actions.rend() && (*action)->position.at == rare->at;
+            pairs.emplace_back(&*rare, fits ? *action : nullptr);
+            if (fits) ++action;
         }
         for (auto pair = pairs.rbegin(); pair != pairs.rend(); ++pair) {
             TimelineMark* const mark = Mark({.kind = SummaryKind::kCommand,
@@ -729,9 +730,9 @@ class TimelineDataMaker {
     }
 
     void AddBookmarks() {
-        for (const IndexedPath::PathSegment& stretch : path_.stretches()) {
-            const raft::sim::Position end = history_.EndOn(stretch.branch, history_.branch());
-            for (const auto& bookmark : history_.branches()[stretch.branch].bookmarks) {
+        for (const IndexedPath::PathSegment& segment : path_.stretches()) {
+            const raft::sim::Position end = history_.EndOn(segment.branch, history_.branch());
+            for (const auto& bookmark : history_.branches()[segment.branch].bookmarks) {
                 if (bookmark.position > end) break;
                 Mark({.of = TimelineMark::Of::kBookmark,
                       .at = static_cast<double>(bookmark.position.at),
@@ -763,18 +764,18 @@ class TimelineDataMaker {
 const TimelineData& TimelineBuilder::Look(History& history, const TimelineRange& range,
                                           float pixels, EventId event, bool playing) {
     if (!cache_) cache_ = std::make_shared<TimelineCache>();
-    TimelineCache& kept = *cache_;
-    kept.looks += 1;
+    TimelineCache& cache = *cache_;
+    cache.calls += 1;
     const BranchId branch = history.branch();
     const raft::sim::Position end = history.branches()[branch].end;
     const IndexedPath path(history, branch);
-    SummarizePages(path, kept);
-    const TimelineCache::Question asked{branch, history.changes(), end, range, pixels, event};
-    if (kept.answered == asked) return kept.picture;
-    const bool known = LookForUnderWay(history, {branch, end}, playing, kept);
-    kept.picture = TimelineDataMaker(history, path, asked, kept).Make(event, playing);
-    kept.answered = known && kept.picture.complete ? std::optional(asked) : std::nullopt;
-    return kept.picture;
+    SummarizePages(path, cache);
+    const TimelineCache::Inputs inputs{branch, history.changes(), end, range, pixels, event};
+    if (cache.complete_for == inputs) return cache.data;
+    const bool known = CacheInFlight(history, {branch, end}, playing, cache);
+    cache.data = TimelineDataMaker(history, path, inputs, cache).Make(event, playing);
+    cache.complete_for = known && cache.data.complete ? std::optional(inputs) : std::nullopt;
+    return cache.data;
 }
 
 TimelineRange WholeRun(double end) {
@@ -783,13 +784,13 @@ TimelineRange WholeRun(double end) {
     return {0, std::max(end * kMargin, kShortRun)};
 }
 
-TimelineRange Zoomed(const TimelineRange& range, double end, double moment, double factor) {
+TimelineRange Zoomed(const TimelineRange& range, double end, double time, double factor) {
     const TimelineRange whole = WholeRun(end);
     const double before = std::max(range.length(), 1.0);
     const double length = std::max(before * factor, kShortestRange);
     if (length >= whole.to) return whole;
-    const double fraction = (moment - range.from) / before;
-    const double from = std::max(moment - fraction * length, 0.0);
+    const double fraction = (time - range.from) / before;
+    const double from = std::max(time - fraction * length, 0.0);
     return {from, from + length};
 }
 
@@ -800,39 +801,39 @@ TimelineRange Panned(const TimelineRange& range, double end, double by) {
     return {from, from + length};
 }
 
-double TickStep(double range, float pixels, float least_apart) {
-    const double least =
-        range * static_cast<double>(least_apart) / std::max(static_cast<double>(pixels), 1.0);
+double TickStep(double range, float pixels, float min_spacing) {
+    const double minimum =
+        range * static_cast<double>(min_spacing) / std::max(static_cast<double>(pixels), 1.0);
     // From ten seconds on, use steps that divide minutes and hours.
     constexpr std::array<double, 12> kClockSteps{
         10 * kTimelineSecond, 20 * kTimelineSecond, 30 * kTimelineSecond, kTimelineMinute,
         2 * kTimelineMinute,  5 * kTimelineMinute,  10 * kTimelineMinute, 20 * kTimelineMinute,
         30 * kTimelineMinute, kTimelineHour,        2 * kTimelineHour,    5 * kTimelineHour};
-    if (least > 5 * kTimelineSecond) {
+    if (minimum > 5 * kTimelineSecond) {
         for (const double step : kClockSteps) {
-            if (step >= least) return step;
+            if (step >= minimum) return step;
         }
-        return std::ceil(least / (10 * kTimelineHour)) * 10 * kTimelineHour;
+        return std::ceil(minimum / (10 * kTimelineHour)) * 10 * kTimelineHour;
     }
     double unit = 1;
-    while (unit * 10 <= least) unit *= 10;
+    while (unit * 10 <= minimum) unit *= 10;
     for (const double step : {unit, 2 * unit, 5 * unit}) {
-        if (step >= least) return step;
+        if (step >= minimum) return step;
     }
     return 10 * unit;
 }
 
-std::string TickLabel(double moment, double step) {
-    if (std::abs(moment) < 0.5) return "0";
-    if (moment < 0) return "-" + TickLabel(-moment, step);
+std::string TickLabel(double time, double step) {
+    if (std::abs(time) < 0.5) return "0";
+    if (time < 0) return "-" + TickLabel(-time, step);
     // The 0.5 catches values that would round up to the next unit.
-    if (moment >= kTimelineMinute - 0.5) return ClockLabel(moment, step);
-    const bool seconds = moment >= kTimelineSecond - 0.5;
+    if (time >= kTimelineMinute - 0.5) return ClockLabel(time, step);
+    const bool seconds = time >= kTimelineSecond - 0.5;
     const double unit = seconds ? kTimelineSecond : kTimelineMillisecond;
     int digits = DigitsOf(step / unit, seconds ? 6 : 3);
     // If one decimal is not enough, use three or six.
     if (digits > 1) digits = digits > 3 ? 6 : 3;
-    const std::int64_t count = std::llround(moment / unit * std::pow(10, digits));
+    const std::int64_t count = std::llround(time / unit * std::pow(10, digits));
     return WithPoint(count, digits) + (seconds ? " s" : " ms");
 }
 

@@ -1,6 +1,7 @@
 // Computes what the timeline shows in a time range: role bands, message lines and event marks.
 // Items closer than a pixel are merged, and the causes and effects of one event are highlighted
-// (`lit`). Times are virtual microseconds, as doubles so that the pointer can fall between two.
+// (`highlighted`). Times are virtual microseconds, as doubles so that the pointer can fall between
+// two.
 #pragma once
 
 #include <cstddef>
@@ -24,15 +25,15 @@ struct TimelineRange {
     double to = 1;
 
     [[nodiscard]] double length() const { return to - from; }
-    [[nodiscard]] bool Holds(double moment) const { return moment >= from && moment <= to; }
+    [[nodiscard]] bool Holds(double time) const { return time >= from && time <= to; }
     bool operator==(const TimelineRange&) const = default;
 };
 
 // Returns the range from 0 to `end` plus a small margin; at least 10 ms.
 [[nodiscard]] TimelineRange WholeRun(double end);
-// Returns `range` with its length multiplied by `factor`, keeping `moment` at the same screen
+// Returns `range` with its length multiplied by `factor`, keeping `time` at the same screen
 // position. The result is at least 10 microseconds long and no longer than `WholeRun(end)`.
-[[nodiscard]] TimelineRange Zoomed(const TimelineRange& range, double end, double moment,
+[[nodiscard]] TimelineRange Zoomed(const TimelineRange& range, double end, double time,
                                    double factor);
 // Returns `range` shifted by `by`, limited so that it still shows part of the run up to `end`.
 [[nodiscard]] TimelineRange Panned(const TimelineRange& range, double end, double by);
@@ -44,12 +45,12 @@ struct TimelineRange {
 
 // ---- Axis ticks ----
 
-// Returns a round tick interval such that ticks are at least `least_apart` pixels apart when a
+// Returns a round tick interval such that ticks are at least `min_spacing` pixels apart when a
 // duration of `range` spans `pixels`.
-[[nodiscard]] double TickStep(double range, float pixels, float least_apart);
+[[nodiscard]] double TickStep(double range, float pixels, float min_spacing);
 // Formats a tick as "0", "40 ms", "412.650 ms", "1.2 s", "3:20" or "1:02:30", with enough digits to
 // distinguish ticks `step` apart. The label does not depend on the range, so panning keeps it.
-[[nodiscard]] std::string TickLabel(double moment, double step);
+[[nodiscard]] std::string TickLabel(double time, double step);
 
 // A message from its sender's lane to its receiver's, or several merged messages.
 struct TimelineLine {
@@ -64,8 +65,8 @@ struct TimelineLine {
     std::uint8_t to = 0;
     bool empty = false;  // A heartbeat, or a reply that rejects.
     bool lost = false;
-    bool under_way = false;
-    bool lit = false;
+    bool in_flight = false;
+    bool highlighted = false;
 };
 
 [[nodiscard]] inline LineKind KindOf(const TimelineLine& line) {
@@ -86,7 +87,7 @@ struct TimelineMark {
     raft::Term term = 0;           // Set for an election.
     std::string name{};            // The bookmark name, branch name or command text.
     std::uint32_t count = 1;       // The number of merged marks.
-    bool lit = false;
+    bool highlighted = false;
 };
 
 // Everything that the timeline draws for one range.

@@ -62,7 +62,7 @@ const std::vector<LeaderSpan>& CachedLeaderSpans(const View& view) {
     const raft::sim::History& history = view.app_state.history;
     const raft::sim::Branch& branch = history.branches()[history.branch()];
     std::uint64_t bands = 0;
-    for (const auto& own : branch.event_index.bands()) bands += own.size();
+    for (const auto& server_bands : branch.event_index.bands()) bands += server_bands.size();
     const std::array<std::uint64_t, 5> version{history.beginnings(), history.changes(),
                                                history.branch(), branch.cuts, bands};
     auto& cache = view.SessionViewState<Cache>();
@@ -228,9 +228,10 @@ class TimelineStrip {
                 if (action.position < start) return;
                 if (KindOf(action.command) != raft::sim::CommandKind::kAction) continue;
                 const float x = XAt(action.position.at);
-                const auto begun = std::ranges::find(forks_, action.position, &StripFork::position);
-                free =
-                    DrawAction(action.command, begun == forks_.end() ? "" : begun->name, x, free);
+                const auto fork_here =
+                    std::ranges::find(forks_, action.position, &StripFork::position);
+                free = DrawAction(action.command, fork_here == forks_.end() ? "" : fork_here->name,
+                                  x, free);
                 until = TimeAt(x - 4 * theme_.scale);
             }
         }

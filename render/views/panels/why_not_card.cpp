@@ -40,10 +40,10 @@ struct CachedWhyNot {
 struct WhyNotState {
     CachedWhyNot card{};
     CachedWhyNot badge{};
-    bool fixes_outdated = true;             // The card has changed since fixes were last requested.
-    std::optional<raft::sim::Goal> told{};  // The goal set by the current narration step.
-    bool begun = false;
-    float helps = 0;  // Height of the suggested fixes in the previous frame.
+    bool fixes_outdated = true;  // The card has changed since fixes were last requested.
+    std::optional<raft::sim::Goal> narrated_goal{};  // The goal set by the current narration step.
+    bool initialized = false;
+    float fixes_height = 0;  // Height of the suggested fixes in the previous frame.
 };
 
 void DrawNeed(TextColumn& column, const raft::sim::Precondition& need) {
@@ -81,23 +81,24 @@ void DrawFix(TextColumn& column, const raft::verify::SuggestedFix& fix) {
     const std::string text = fix.Text();
     const std::string after =
         view.translator.Say(raft::verify::kFixDelayText, {{"time", DurationText(fix.after)}});
-    const TextStyle aside{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kRight};
+    const TextStyle source_style{theme.ink_soft, theme.type.tiny, FontKind::kRegular,
+                                 Align::kRight};
     const Vec2 pad{theme.space.small, theme.space.tight};
-    const float room =
-        std::max(column.width - canvas.MeasureText(after, aside).x - 3 * pad.x, 40.0F);
-    const float tall = WrappedHeight(view, text, FontKind::kMono, theme.type.small, room);
-    const Rect box{column.at, column.at + Vec2{column.width, tall + 2 * pad.y}};
+    const float available =
+        std::max(column.width - canvas.MeasureText(after, source_style).x - 3 * pad.x, 40.0F);
+    const float height = WrappedHeight(view, text, FontKind::kMono, theme.type.small, available);
+    const Rect box{column.at, column.at + Vec2{column.width, height + 2 * pad.y}};
     if (InvisibleButtonAt(("###" + text).c_str(), box)) {
-        std::vector<raft::sim::Command> way = fix.actions;
-        way.emplace_back(raft::sim::RunFor{fix.after});
-        DoInBranch(view, "helped", way);
+        std::vector<raft::sim::Command> commands = fix.actions;
+        commands.emplace_back(raft::sim::RunFor{fix.after});
+        DoInBranch(view, "helped", commands);
     }
     canvas.FillRect(box, theme.radius_small,
                     ImGui::IsItemHovered() ? theme.hovered : theme.accent_soft);
     TooltipForLastItem(view, view.Say(_("Apply in a new branch; the current branch is unchanged")));
     DrawWrappedText(view, box.min + pad, text, FontKind::kMono, theme.type.small, theme.accent,
-                    room);
-    canvas.Text({box.max.x - pad.x, box.center().y}, after, aside);
+                    available);
+    canvas.Text({box.max.x - pad.x, box.center().y}, after, source_style);
     column.at.y = box.max.y + theme.space.tight;
 }
 
@@ -145,12 +146,13 @@ void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {
 
 void FollowWhyNot(const View& view) {
     auto& state = view.SessionViewState<WhyNotState>();
-    const auto& told = view.app_state.narration.why_not;
+    const auto& narrated_goal = view.app_state.narration.why_not;
     // Discard a question that belongs to another session.
-    if ((!state.begun && !view.ui.still) || state.told != told) view.ui.why_not = told;
+    if ((!state.initialized && !view.ui.screenshot) || state.narrated_goal != narrated_goal)
+        view.ui.why_not = narrated_goal;
     if (view.InLesson()) view.ui.why_not.reset();
-    state.begun = true;
-    state.told = told;
+    state.initialized = true;
+    state.narrated_goal = narrated_goal;
 }
 
 void DrawWhyNotCard(const View& view, const Rect& area) {
@@ -170,9 +172,10 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
                    {.bare = true}))
         view.ui.why_not.reset();
     // The suggested fixes stay visible however long the analysis is.
-    const float foot = analysis.needs.empty() || view.cluster.recorded()
-                           ? 0
-                           : std::min(state.helps + theme.space.small, area.height() * 0.45F);
+    const float foot =
+        analysis.needs.empty() || view.cluster.recorded()
+            ? 0
+            : std::min(state.fixes_height + theme.space.small, area.height() * 0.45F);
     const float edge = std::max(area.max.y - foot, head.at.y + 1);
     DrawCardPart(view, "###needs", {{area.min.x, head.at.y}, {area.max.x, edge}}, 16 * theme.scale,
                  [&](TextColumn& column) {
@@ -185,8 +188,8 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
     if (foot > 0) {
         WindowCanvas(view).Line({area.min.x, edge + 1}, {area.max.x, edge + 1},
                                 {theme.border, theme.thin});
-        state.helps = DrawCardPart(view, "###helps", {{area.min.x, edge + 2}, area.max}, 0,
-                                   [&](TextColumn& column) { DrawFixes(column, state); });
+        state.fixes_height = DrawCardPart(view, "###helps", {{area.min.x, edge + 2}, area.max}, 0,
+                                          [&](TextColumn& column) { DrawFixes(column, state); });
     }
     EndPanel();
 }
@@ -194,17 +197,17 @@ void DrawWhyNotCard(const View& view, const Rect& area) {
 std::optional<StallSummary> StallSummaryOf(const View& view) {
     const auto goal = OverdueGoal(view.cluster);
     if (!goal) return std::nullopt;
-    CachedWhyNot& kept = view.SessionViewState<WhyNotState>().badge;
-    kept.Refresh(view, *goal);
-    return StallSummary{*goal, view.translator.Say(SummarizeWhyNot(kept.analysis))};
+    CachedWhyNot& cached = view.SessionViewState<WhyNotState>().badge;
+    cached.Refresh(view, *goal);
+    return StallSummary{*goal, view.translator.Say(SummarizeWhyNot(cached.analysis))};
 }
 
 void DoInBranch(const View& view, const std::string& name,
-                std::span<const raft::sim::Command> way) {
+                std::span<const raft::sim::Command> commands) {
     std::string free = name;
     for (int n = 2; view.app_state.history.Find(free); ++n) free = name + "-" + std::to_string(n);
     view.Do(raft::sim::MakeBranch{free});
-    for (const raft::sim::Command& command : way) view.Do(command);
+    for (const raft::sim::Command& command : commands) view.Do(command);
 }
 
 }  // namespace render::views

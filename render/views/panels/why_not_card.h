@@ -24,8 +24,9 @@ struct StallSummary {
 };
 [[nodiscard]] std::optional<StallSummary> StallSummaryOf(const View& view);
 
-// Creates a branch at the current position and runs the commands `way` on it. A number is appended
-// to `name` if it is taken.
-void DoInBranch(const View& view, const std::string& name, std::span<const raft::sim::Command> way);
+// Creates a branch at the current position and runs the commands `commands` on it. A number is
+// appended to `name` if it is taken.
+void DoInBranch(const View& view, const std::string& name,
+                std::span<const raft::sim::Command> commands);
 
 }  // namespace render::views

@@ -30,8 +30,8 @@ constexpr float kClientsBar = 20;
 constexpr float kClientsAxis = 22;
 constexpr float kClientsFoot = 26;
 constexpr float kLease = 20;
-constexpr double kSpanLeast = 2'000;
-constexpr double kSpanMost = 600'000'000;
+constexpr double kSpanMin = 2'000;
+constexpr double kSpanMax = 600'000'000;
 
 struct ClientsState {
     double span = sim::kSecond / 2.0;  // The visible duration in microseconds.
@@ -172,8 +172,8 @@ std::string SessionOf(const View& view, raft::ClientId id) {
 }
 
 std::vector<std::string> OperationHint(const View& view, const Operation& operation) {
-    const auto say = [&](const MsgId& text, const Placeholders& gaps) {
-        return view.translator.Say(text, gaps);
+    const auto say = [&](const MsgId& text, const Placeholders& placeholders) {
+        return view.translator.Say(text, placeholders);
     };
     std::vector<std::string> lines{raft::PrintClient(operation.client) + "  " + operation.command};
     if (operation.read) {
@@ -219,12 +219,12 @@ struct ClientsFrame {
     [[nodiscard]] float X(Micros at) const { return X(static_cast<double>(at)); }
 };
 
-// Returns the smallest step of the 1-2-5 series that is at least `least`.
-double AxisStep(double least) {
+// Returns the smallest step of the 1-2-5 series that is at least `minimum`.
+double AxisStep(double minimum) {
     double step = 1;
-    while (step * 10 <= least) step *= 10;
+    while (step * 10 <= minimum) step *= 10;
     for (const double factor : {1.0, 2.0, 5.0}) {
-        if (step * factor >= least) return step * factor;
+        if (step * factor >= minimum) return step * factor;
     }
     return step * 10;
 }
@@ -242,9 +242,9 @@ void DrawClientsAxis(const ClientsFrame& frame, Canvas& canvas, float y, float b
     const Theme& theme = frame.view.theme;
     const TextStyle style{theme.ink_soft, theme.type.tiny, FontKind::kRegular, Align::kCenter};
     // Space the ticks so that their labels do not touch.
-    const float wide = canvas.MeasureText("100.000 ms", style).x * 1.2F;
+    const float width = canvas.MeasureText("100.000 ms", style).x * 1.2F;
     const double step =
-        AxisStep((frame.to - frame.from) * wide / std::max(frame.lanes.width(), 1.0F));
+        AxisStep((frame.to - frame.from) * width / std::max(frame.lanes.width(), 1.0F));
     for (double at = std::ceil(std::max(frame.from, 0.0) / step) * step; at <= frame.to;
          at += step) {
         const float x = frame.X(at);
@@ -373,10 +373,10 @@ void HandleClientsPointer(const ClientsFrame& frame, const Operation* under) {
     const double span = frame.to - frame.from;
     const float width = std::max(frame.lanes.width(), 1.0F);
     if (ImGui::IsItemHovered() && !io.KeyCtrl && std::abs(io.MouseWheel) > 0 && under == nullptr) {
-        const double wish = Clamp(span * std::pow(0.8, io.MouseWheel), kSpanLeast, kSpanMost);
+        const double zoomed = Clamp(span * std::pow(0.8, io.MouseWheel), kSpanMin, kSpanMax);
         const double fraction = Clamp((io.MousePos.x - frame.lanes.min.x) / width, 0.0F, 1.0F);
-        if (state.to) state.to = frame.from + span * fraction + wish * (1 - fraction);
-        state.span = wish;
+        if (state.to) state.to = frame.from + span * fraction + zoomed * (1 - fraction);
+        state.span = zoomed;
     }
     if (ImGui::IsItemActive() && ImGui::IsMouseDragging(ImGuiMouseButton_Left, 4)) {
         const double to = frame.to - io.MouseDelta.x / width * span;
@@ -402,11 +402,11 @@ void DrawClientLanes(const ClientsFrame& frame, const std::vector<ClientLane>& l
     // Transparent, so that the axis shows through.
     BeginPanel("###client-lanes", body, Color{0, 0, 0, 0}, true);
     const Vec2 start = FromImgui(ImGui::GetCursorScreenPos());
-    float tall = theme.space.small;
+    float height = theme.space.small;
     for (const ClientLane& lane : lanes) {
-        tall += static_cast<float>(lane.rows) * row + theme.space.small;
+        height += static_cast<float>(lane.rows) * row + theme.space.small;
     }
-    ImGui::InvisibleButton("###client-time", {body.width(), std::max(tall, body.height())});
+    ImGui::InvisibleButton("###client-time", {body.width(), std::max(height, body.height())});
     ImguiCanvas canvas = WindowCanvas(frame.view);
     const Vec2 pointer = FromImgui(ImGui::GetMousePos());
     const Operation* under = nullptr;
@@ -439,13 +439,13 @@ void DrawClientLanes(const ClientsFrame& frame, const std::vector<ClientLane>& l
 void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.ink_soft, theme.type.tiny};
-    const auto sample = [&](const MsgId& words, bool read, RequestStatus status, bool again) {
-        const char* word = view.Say(words);
-        const float wide = 26 * theme.scale;
-        const float need = wide + theme.space.tight + canvas.MeasureText(word, style).x;
+    const auto sample = [&](const MsgId& text, bool read, RequestStatus status, bool again) {
+        const char* word = view.Say(text);
+        const float width = 26 * theme.scale;
+        const float need = width + theme.space.tight + canvas.MeasureText(word, style).x;
         if (at.x + need > right) return;
         const float half = 6 * theme.scale;
-        const Rect box{at - Vec2{0, half}, at + Vec2{wide, half}};
+        const Rect box{at - Vec2{0, half}, at + Vec2{width, half}};
         const Color ink = OperationInk(theme, status);
         canvas.StrokeRect(box, read ? half : theme.radius_small / 2, {ink, theme.line});
         if (again) {
@@ -453,7 +453,7 @@ void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
                         {box.center().x, box.max.y + 2 * theme.scale}, {ink, theme.line * 1.4F});
         }
         DrawOperationSign(view, canvas, box, status, false);
-        canvas.Text({at.x + wide + theme.space.tight, at.y}, word, style);
+        canvas.Text({at.x + width + theme.space.tight, at.y}, word, style);
         at.x += need + theme.space.large;
     };
     sample(_("command"), false, RequestStatus::kDone, false);

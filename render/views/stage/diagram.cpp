@@ -28,10 +28,10 @@ using raft::MessageType;
 using sim::EventId;
 using sim::Micros;
 
-constexpr float kLaneNames = 46;           // Minimum width of the name column.
-constexpr std::size_t kArrowsMost = 400;   // More would be unreadable.
-constexpr float kFigurePitch = 62;         // The minimum distance between lanes in a figure.
-constexpr std::size_t kKeyLinesMost = 30;  // For distinct messages, and for footnotes.
+constexpr float kLaneNames = 46;          // Minimum width of the name column.
+constexpr std::size_t kArrowsMax = 400;   // More would be unreadable.
+constexpr float kFigurePitch = 62;        // The minimum distance between lanes in a figure.
+constexpr std::size_t kKeyLinesMax = 30;  // For distinct messages, and for footnotes.
 
 // How the messages are labeled.
 enum class ArrowLabels : std::uint8_t {
@@ -49,7 +49,7 @@ struct Arrow {
     MessageType type{};
     bool empty = false;  // A heartbeat, or a reply that rejects.
     bool lost = false;
-    bool flies = false;                 // Still in flight.
+    bool in_flight = false;             // Still in flight.
     std::vector<std::string> fields{};  // "term=2" and so on; only in figures.
 };
 
@@ -70,7 +70,7 @@ std::string KeyTextOf(const Arrow& arrow) {
     return text;
 }
 
-// Returns the messages in `range` in the order sent, at most the last `kArrowsMost`.
+// Returns the messages in `range` in the order sent, at most the last `kArrowsMax`.
 std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
     // Over the minutes of an imported trace, arrows would be meaningless vertical lines.
     if (view.cluster.recorded() && range.length() > 2 * sim::kSecond) return {};
@@ -107,13 +107,13 @@ std::vector<Arrow> ArrowsWithin(const View& view, const TimelineRange& range) {
     }
     std::sort(arrows.begin(), arrows.end(),
               [](const Arrow& a, const Arrow& b) { return a.sent < b.sent; });
-    if (arrows.size() <= kArrowsMost) return arrows;
+    if (arrows.size() <= kArrowsMax) return arrows;
     if (view.panel != nullptr) {
         view.panel->fit_error = raft::FormatText(_("the diagram would have {n} messages, but the "
                                                    "limit is {most}; choose a shorter time range"),
-                                                 {{"n", arrows.size()}, {"most", kArrowsMost}});
+                                                 {{"n", arrows.size()}, {"most", kArrowsMax}});
     }
-    arrows.erase(arrows.begin(), arrows.end() - kArrowsMost);
+    arrows.erase(arrows.begin(), arrows.end() - kArrowsMax);
     return arrows;
 }
 
@@ -285,19 +285,19 @@ class Diagram {
             return;
         }
         const bool leads = band.role == DisplayRole::kLeader;
-        const bool stands =
+        const bool campaigns =
             band.role == DisplayRole::kCandidate || band.role == DisplayRole::kPreCandidate;
-        if (!leads && !stands) return canvas_.Line({from, y}, {to, y}, line);
+        if (!leads && !campaigns) return canvas_.Line({from, y}, {to, y}, line);
         const Rect box{{from, y - HalfBand()}, {std::max(to, from + 2), y + HalfBand()}};
         const TermHue& hue = theme_.Term(HueOf(band.term));
         canvas_.FillRect(box, 0, leads ? hue.rim : theme_.panel);
         // As in the terms view, hatching means an election.
-        if (stands) Hatch(canvas_, box, 6 * theme_.scale, {hue.rim, theme_.thin});
+        if (campaigns) Hatch(canvas_, box, 6 * theme_.scale, {hue.rim, theme_.thin});
         canvas_.StrokeRect(box, 0, {hue.rim, theme_.line});
         taken_.push_back(box);
         boxes_.push_back(box);
         if (leads) WriteTerm(band.term, box);
-        if (stands && begins && !recorded)
+        if (campaigns && begins && !recorded)
             happenings_.emplace_back(Vec2{from, y}, view_.Say(_("timeout")));
     }
 
@@ -305,8 +305,8 @@ class Diagram {
     void WriteTerm(raft::Term term, const Rect& box) {
         const std::string number = TermNumber(view_, term);
         const TextStyle style{theme_.ink_on_accent, theme_.type.tiny, FontKind::kSemiBold};
-        for (const MsgId& words : {_("term {term}, leader"), _("term {term}")}) {
-            const std::string text = view_.translator.Say(words, {{"term", number}});
+        for (const MsgId& wording : {_("term {term}, leader"), _("term {term}")}) {
+            const std::string text = view_.translator.Say(wording, {{"term", number}});
             if (canvas_.MeasureText(text, style).x > box.width() - theme_.space.small) continue;
             return canvas_.Text({box.min.x + theme_.space.tight, box.center().y}, text, style);
         }
@@ -339,7 +339,7 @@ class Diagram {
         canvas_.PushClip({{lanes_.min.x, lanes_.min.y}, {lanes_.max.x, lanes_.max.y + 99}});
         canvas_.Line(from, to, line);
         if (arrow.lost) DrawIcon(canvas_, Icon::kCross, to, 8 * theme_.scale, theme_.alarm);
-        if (!arrow.lost && !arrow.flies) {
+        if (!arrow.lost && !arrow.in_flight) {
             DrawArrowHead(canvas_, from, to, 9 * theme_.scale, 0.4F, ink);
             // As in the ring, a reply's arrowhead is hollow.
             const Vec2 inner =
@@ -362,9 +362,9 @@ class Diagram {
     }
 
     // Reserves a rectangle of `size` around the first of `middles` that hides the fewest arrows,
-    // and at most `hidden_most`. Returns nullopt if there is none.
+    // and at most `hidden_max`. Returns nullopt if there is none.
     std::optional<Rect> Reserve(std::span<const Vec2> middles, Vec2 size,
-                                std::ptrdiff_t hidden_most = kArrowsMost) {
+                                std::ptrdiff_t hidden_max = kArrowsMax) {
         const Vec2 half = size * 0.5F;
         std::optional<Rect> best;
         for (Vec2 middle : middles) {
@@ -375,9 +375,9 @@ class Diagram {
             const auto hidden = std::ranges::count_if(lines_, [&](const auto& line) {
                 return ClipSegment(line.first, line.second, box).has_value();
             });
-            if (hidden > hidden_most) continue;
+            if (hidden > hidden_max) continue;
             best = box;
-            hidden_most = hidden - 1;
+            hidden_max = hidden - 1;
         }
         if (best) taken_.push_back(*best);
         return best;
@@ -432,7 +432,7 @@ class Diagram {
             if (footnote.at < view_.panel->from || footnote.at > view_.panel->to ||
                 !view_.cluster.Has(footnote.server) || IsHidden(view_, footnote.server))
                 continue;
-            if (key_.size() >= kKeyLinesMost || !MarkFootnote(footnote))
+            if (key_.size() >= kKeyLinesMax || !MarkFootnote(footnote))
                 view_.panel->unlabelled += 1;
         }
     }
@@ -511,8 +511,9 @@ class Diagram {
         const float length = Distance(seen->first, seen->second);
         const float clear = 1.4F * theme_.type.tiny;  // Distance from the arrow's ends.
         std::vector<Vec2> middles;
-        for (float way = clear; way <= length - clear / 2; way += theme_.space.tight) {
-            middles.push_back(Lerp(seen->first, seen->second, way / length));
+        for (float distance = clear; distance <= length - clear / 2;
+             distance += theme_.space.tight) {
+            middles.push_back(Lerp(seen->first, seen->second, distance / length));
         }
         // An arrow that is barely visible at the edge needs no label.
         if (middles.empty()) return true;
@@ -589,8 +590,8 @@ class Diagram {
 // Draws the fields of each message on its arrow, with the lanes as far apart as that requires.
 // Failing that, the arrows get numbers, and if there are too many for a key, brief labels.
 void DrawDiagramInFigure(const View& view, Canvas& canvas, const Rect& area) {
-    constexpr float kPitchMost = 170;
-    constexpr float kLanesHeightMost = 340;
+    constexpr float kPitchMax = 170;
+    constexpr float kLanesHeightMax = 340;
     FigurePanel& panel = *view.panel;
     const TimelineRange range{static_cast<double>(panel.from), static_cast<double>(panel.to)};
     std::vector<Arrow> arrows = ArrowsWithin(view, range);
@@ -599,17 +600,17 @@ void DrawDiagramInFigure(const View& view, Canvas& canvas, const Rect& area) {
     const bool detailed = !panel.settings->fields.empty() && !view.cluster.recorded();
     std::set<std::string> distinct;
     for (Arrow& arrow : arrows) {
-        if (!detailed || distinct.size() > kKeyLinesMost) break;
+        if (!detailed || distinct.size() > kKeyLinesMax) break;
         if (const raft::Message* const message = MessageOf(view, arrow))
             arrow.fields = RpcFieldTexts(*message, *panel.settings);
         distinct.insert(KeyTextOf(arrow));
     }
-    const auto gaps = static_cast<float>(
+    const auto placeholders = static_cast<float>(
         std::ranges::count_if(view.cluster.servers(),
                               [&](const auto& server) { return !IsHidden(view, server.id()); }) -
         1);
-    const float pitch_most =
-        Clamp(kLanesHeightMost / std::max(gaps, 1.0F), kFigurePitch, kPitchMost);
+    const float pitch_max =
+        Clamp(kLanesHeightMax / std::max(placeholders, 1.0F), kFigurePitch, kPitchMax);
     const auto draw = [&](Canvas& on, ArrowLabels labels, float pitch) {
         panel.anchors.clear();
         panel.unlabelled = 0;
@@ -617,21 +618,21 @@ void DrawDiagramInFigure(const View& view, Canvas& canvas, const Rect& area) {
         panel.unlabelled += missing;
         return missing;
     };
-    if (!detailed || distinct.size() > kKeyLinesMost) {
+    if (!detailed || distinct.size() > kKeyLinesMax) {
         draw(canvas, ArrowLabels::kBrief, kFigurePitch);
         if (detailed) panel.unlabelled = std::max(panel.unlabelled, arrows.size());
         return;
     }
     for (const ArrowLabels labels : {ArrowLabels::kFields, ArrowLabels::kNumbers}) {
-        if (labels == ArrowLabels::kFields && arrows.size() > kKeyLinesMost) continue;
-        for (float pitch = kFigurePitch; pitch <= pitch_most; pitch += 18) {
+        if (labels == ArrowLabels::kFields && arrows.size() > kKeyLinesMax) continue;
+        for (float pitch = kFigurePitch; pitch <= pitch_max; pitch += 18) {
             DisplayList trial(canvas);
             if (draw(trial, labels, pitch) > 0) continue;
             draw(canvas, labels, pitch);
             return;
         }
     }
-    draw(canvas, ArrowLabels::kNumbers, pitch_most);
+    draw(canvas, ArrowLabels::kNumbers, pitch_max);
 }
 
 }  // namespace

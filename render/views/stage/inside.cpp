@@ -208,28 +208,29 @@ InsidePlaces InsideAsDrawing(const Rect& area, float s) {
 }
 
 // Lays out as many cards as fit, in rows. Returns the bottom y.
-float PlaceInRows(std::span<Rect* const> boxes, const Rect& room, float s) {
+float PlaceInRows(std::span<Rect* const> boxes, const Rect& bounds, float s) {
     const float gap = kInsideGap * s;
-    const auto fit = Clamp(static_cast<int>((room.width() + gap) / (99 * s + gap)), 1, 5);
+    const auto fit = Clamp(static_cast<int>((bounds.width() + gap) / (99 * s + gap)), 1, 5);
     const auto count = static_cast<int>(boxes.size());
     const int columns = std::min(fit, count);
     const int rows = std::min((count + columns - 1) / columns,
-                              static_cast<int>((room.height() + gap) / (kInsideBox * s + gap)));
-    if (rows < 1) return room.min.y;
+                              static_cast<int>((bounds.height() + gap) / (kInsideBox * s + gap)));
+    if (rows < 1) return bounds.min.y;
     // Five lines per card are enough.
-    const float height = std::min((room.height() + gap) / static_cast<float>(rows) - gap, 112 * s);
+    const float height =
+        std::min((bounds.height() + gap) / static_cast<float>(rows) - gap, 112 * s);
     for (int number = 0; number < std::min(count, rows * columns); ++number) {
         const int row = number / columns;
         // The cards of an incomplete last row share its full width.
         const int here = std::min(columns, count - row * columns);
         const float width =
-            (room.width() - gap * static_cast<float>(here - 1)) / static_cast<float>(here);
+            (bounds.width() - gap * static_cast<float>(here - 1)) / static_cast<float>(here);
         const auto column = static_cast<float>(number % columns);
         const Vec2 corner =
-            room.min + Vec2{column * (width + gap), static_cast<float>(row) * (height + gap)};
+            bounds.min + Vec2{column * (width + gap), static_cast<float>(row) * (height + gap)};
         *boxes[static_cast<std::size_t>(number)] = {corner, corner + Vec2{width, height}};
     }
-    return room.min.y + static_cast<float>(rows) * (height + gap) - gap;
+    return bounds.min.y + static_cast<float>(rows) * (height + gap) - gap;
 }
 
 InsidePlaces InsideAsColumn(const Rect& area, float s) {
@@ -270,11 +271,11 @@ InsidePlaces InsideAsColumn(const Rect& area, float s) {
     if (!more) return out;
     constexpr float kWhy = 80;
     const bool why = left >= (kInsideBox + kInsideGap + kWhy) * s && in.width() >= 300 * s;
-    Rect room{{in.min.x, y}, {in.max.x, out.buttons.min.y - gap}};
-    if (why) room.max.y -= kWhy * s + gap;
+    Rect bounds{{in.min.x, y}, {in.max.x, out.buttons.min.y - gap}};
+    if (why) bounds.max.y -= kWhy * s + gap;
     std::vector<Rect*> boxes{&out.disk, &out.network, &out.apply, &out.machine, &out.client};
     if (!pair) boxes.insert(boxes.begin() + 1, &out.node);
-    const float end = PlaceInRows(boxes, room, s);
+    const float end = PlaceInRows(boxes, bounds, s);
     if (why) out.why = {{in.min.x, end + gap}, {in.max.x, out.buttons.min.y - gap}};
     out.why.max.y = std::min(out.why.max.y, out.why.min.y + 130 * s);
     return out;
@@ -301,13 +302,13 @@ struct InsideCard {
     bool foot_lit = false;
 };
 
-// Selects at most `room` lines, preferring highlighted ones and dropping placeholders first.
-std::vector<const InsideLine*> ChosenOf(const InsideCard& card, std::size_t room) {
+// Selects at most `available` lines, preferring highlighted ones and dropping placeholders first.
+std::vector<const InsideLine*> ChosenOf(const InsideCard& card, std::size_t available) {
     const auto rank = [](const InsideLine& line) { return line.lit ? 0 : line.quiet ? 2 : 1; };
     std::vector<const InsideLine*> chosen;
     for (int wanted = 0; wanted < 3; ++wanted) {
         for (const InsideLine& line : card.lines) {
-            if (rank(line) == wanted && chosen.size() < room) chosen.push_back(&line);
+            if (rank(line) == wanted && chosen.size() < available) chosen.push_back(&line);
         }
     }
     // The pointers are into one vector, so sorting restores the original order.
@@ -356,8 +357,8 @@ class InsideServer {
     }
 
   private:
-    [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps = {}) const {
-        return view_.translator.Say(words, gaps);
+    [[nodiscard]] std::string Say(const MsgId& text, const Placeholders& placeholders = {}) const {
+        return view_.translator.Say(text, placeholders);
     }
     [[nodiscard]] std::string NameOf(std::optional<raft::NodeId> id) const {
         return id ? view_.translator.Server(*id) : Say(_("none"));
@@ -374,14 +375,14 @@ class InsideServer {
         return nullptr;
     }
     [[nodiscard]] std::string Role() const {
-        DisplayRole mark = DisplayRole::kFollower;
-        if (node_.role() == raft::Role::kLeader) mark = DisplayRole::kLeader;
-        if (node_.role() == raft::Role::kCandidate) mark = DisplayRole::kCandidate;
-        if (node_.role() == raft::Role::kPreCandidate) mark = DisplayRole::kPreCandidate;
-        if (mark == DisplayRole::kFollower && node_.configuration().IsLearner(node_.id())) {
-            mark = DisplayRole::kLearner;
+        DisplayRole role = DisplayRole::kFollower;
+        if (node_.role() == raft::Role::kLeader) role = DisplayRole::kLeader;
+        if (node_.role() == raft::Role::kCandidate) role = DisplayRole::kCandidate;
+        if (node_.role() == raft::Role::kPreCandidate) role = DisplayRole::kPreCandidate;
+        if (role == DisplayRole::kFollower && node_.configuration().IsLearner(node_.id())) {
+            role = DisplayRole::kLearner;
         }
-        return RoleTitle(mark, view_.translator);
+        return RoleTitle(role, view_.translator);
     }
 
     [[nodiscard]] std::string Status() const {
@@ -434,9 +435,9 @@ class InsideServer {
             }
             canvas_.FillRect(pill, pill.height() / 2, fill);
             const std::string name = raft::sim::NameOf(stage);
-            const float room = pill.width() - theme_.space.tight;
-            if (canvas_.MeasureText(name, style).x > room) style.size = theme_.type.tiny;
-            canvas_.Text(pill.center(), Ellipsize(canvas_, name, style, room), style);
+            const float available = pill.width() - theme_.space.tight;
+            if (canvas_.MeasureText(name, style).x > available) style.size = theme_.type.tiny;
+            canvas_.Text(pill.center(), Ellipsize(canvas_, name, style, available), style);
             TooltipOver(view_, "###stage-" + name, pill,
                         {name, Say(WordsOf(stage).does), Say(WordsOf(stage).source)});
         }
@@ -462,12 +463,12 @@ class InsideServer {
         BeginPanel("###why-order", body, theme_.accent_soft, true);
         const Vec2 at = FromImgui(ImGui::GetCursorScreenPos());
         const float width = body.width() - 12 * theme_.scale;
-        const float tall = WrappedHeight(view_, text, FontKind::kRegular, line, width);
+        const float height = WrappedHeight(view_, text, FontKind::kRegular, line, width);
         const float tiny = theme_.type.tiny;
         DrawWrappedText(view_, at, text, FontKind::kRegular, line, theme_.ink, width);
-        DrawWrappedText(view_, at + Vec2{0, tall + theme_.space.tight}, source, FontKind::kSemiBold,
-                        tiny, theme_.ink_soft, width);
-        ImGui::Dummy({1, tall + WrappedHeight(view_, source, FontKind::kSemiBold, tiny, width) +
+        DrawWrappedText(view_, at + Vec2{0, height + theme_.space.tight}, source,
+                        FontKind::kSemiBold, tiny, theme_.ink_soft, width);
+        ImGui::Dummy({1, height + WrappedHeight(view_, source, FontKind::kSemiBold, tiny, width) +
                              theme_.space.tight});
         EndPanel();
     }
@@ -520,8 +521,8 @@ class InsideServer {
         for (; drawn < std::min(all, kInsideChipsMax); ++drawn) {
             const bool lit = drawn < taken;
             const Input& input = lit ? *server_.current() : server_.queued(drawn - taken);
-            const float room = rect.max.x - (drawn + 1 == all ? 0 : tail) - x;
-            const float width = DrawChip(input, lit, {x, middle}, room, drawn);
+            const float available = rect.max.x - (drawn + 1 == all ? 0 : tail) - x;
+            const float width = DrawChip(input, lit, {x, middle}, available, drawn);
             if (width == 0) break;
             x += width + theme_.space.tight;
         }
@@ -530,7 +531,7 @@ class InsideServer {
     }
 
     // Draws one queued input and returns its width, or 0 if it does not fit.
-    float DrawChip(const Input& input, bool lit, Vec2 at, float room, std::size_t number) {
+    float DrawChip(const Input& input, bool lit, Vec2 at, float available, std::size_t number) {
         const InsideInput& kind = KindOf(input);
         const Color ink = theme_.*kind.ink;
         const std::string label = Say(kind.chip);
@@ -538,7 +539,7 @@ class InsideServer {
         const float half = (places_.drawn ? 15 : 12) * theme_.scale;
         const float width = std::max((places_.drawn ? 50 : 40) * theme_.scale,
                                      canvas_.MeasureText(label, style).x + theme_.space.medium);
-        if (width > room) return 0;
+        if (width > available) return 0;
         const Rect box{{at.x, at.y - half}, {at.x + width, at.y + half}};
         FramedRect(canvas_, box, theme_.radius, theme_.*kind.fill,
                    {ink, lit ? theme_.thick : theme_.thin});
@@ -554,12 +555,12 @@ class InsideServer {
         const TextStyle name{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         const float pitch = 23 * theme_.scale;
         const float dot = 6 * theme_.scale;
-        float wide = 0;
+        float width = 0;
         for (const InsideInput* kind : kinds) {
-            wide = std::max(wide, canvas_.MeasureText(Say(kind->name), name).x);
+            width = std::max(width, canvas_.MeasureText(Say(kind->name), name).x);
         }
         const float x = rect.min.x + 3 * dot;
-        const float text = x + wide + theme_.space.medium;
+        const float text = x + width + theme_.space.medium;
         float y = rect.min.y + pitch / 2;
         for (const InsideInput* kind : kinds) {
             if (y + pitch / 2 > rect.max.y) return;
@@ -755,8 +756,8 @@ class InsideServer {
             card.note = Say(_("fsync {length}"),
                             {{"length", (low < high ? "≤ " : "") + DurationText(high)}});
         }
-        const auto add = [&](const MsgId& words, const Placeholders& gaps) {
-            card.lines.push_back({.text = Say(words, gaps)});
+        const auto add = [&](const MsgId& text, const Placeholders& placeholders) {
+            card.lines.push_back({.text = Say(text, placeholders)});
         };
         add(_("term {n}"), {{"n", Text(held.hard.term)}});
         add(_("votedFor {vote}"), {{"vote", NameOf(held.hard.vote)}});
@@ -892,14 +893,14 @@ class InsideServer {
     }
 
     // Returns the width of the label column; 0 if there are no labels.
-    float LabelWidth(const InsideCard& card, float room) {
+    float LabelWidth(const InsideCard& card, float available) {
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         float width = 0;
         for (const InsideLine& line : card.lines) {
             if (line.label.empty()) continue;
             width = std::max(width, canvas_.MeasureText(line.label, style).x);
         }
-        return width == 0 ? 0 : std::min(width + theme_.space.medium, room * 0.62F);
+        return width == 0 ? 0 : std::min(width + theme_.space.medium, available * 0.62F);
     }
 
     // Returns true if the text was truncated.
@@ -916,10 +917,10 @@ class InsideServer {
             DrawEllipsized(canvas_, {row.min.x, y}, line.label, bold, label - theme_.space.tight);
         }
         const TextStyle style = line.lit ? bold : TextStyle{ink, theme_.type.small};
-        const float room = row.max.x - row.min.x - label;
-        const bool cut = canvas_.MeasureText(line.text, style).x > room;
+        const float available = row.max.x - row.min.x - label;
+        const bool cut = canvas_.MeasureText(line.text, style).x > available;
         DrawEllipsized(canvas_, {row.min.x + label, y},
-                       cut && !line.brief.empty() ? line.brief : line.text, style, room);
+                       cut && !line.brief.empty() ? line.brief : line.text, style, available);
         return cut;
     }
 
@@ -985,19 +986,21 @@ class InsideServer {
     // Crashes the server at its current stage or, if it is idle, arms a crash at its next write.
     [[nodiscard]] Button CrashHere() const {
         const raft::NodeId id = server_.id();
-        const Placeholders gaps{{"server", NameOf(id)}};
+        const Placeholders placeholders{{"server", NameOf(id)}};
         if (!server_.up()) {
-            return {.label = Say(_("Restart {server}"), gaps), .command = raft::sim::Restart{id}};
+            return {.label = Say(_("Restart {server}"), placeholders),
+                    .command = raft::sim::Restart{id}};
         }
         if (server_.paused()) {
-            return {.label = Say(_("Resume {server}"), gaps), .command = raft::sim::Resume{id}};
+            return {.label = Say(_("Resume {server}"), placeholders),
+                    .command = raft::sim::Resume{id}};
         }
         if (works_at_) {
-            return {.label = Say(WordsOf(*works_at_).crash, gaps),
+            return {.label = Say(WordsOf(*works_at_).crash, placeholders),
                     .command = raft::sim::Crash{id},
                     .destructive = true};
         }
-        return {.label = Say(_("Crash {server} at its next write"), gaps),
+        return {.label = Say(_("Crash {server} at its next write"), placeholders),
                 .command = raft::sim::Crash{id, Stage::kPersist},
                 .destructive = true};
     }
@@ -1048,9 +1051,9 @@ class InsideServer {
         }
         FramedRect(canvas_, rect, theme_.radius, fill, {rim, theme_.thin});
         TextStyle style{ink, theme_.type.small, FontKind::kSemiBold, Align::kCenter};
-        const float room = rect.width() - theme_.space.medium;
-        if (canvas_.MeasureText(button.label, style).x > room) style.size = theme_.type.tiny;
-        canvas_.Text(rect.center(), Ellipsize(canvas_, button.label, style, room), style);
+        const float available = rect.width() - theme_.space.medium;
+        if (canvas_.MeasureText(button.label, style).x > available) style.size = theme_.type.tiny;
+        canvas_.Text(rect.center(), Ellipsize(canvas_, button.label, style, available), style);
         if (hovered) {
             std::vector<std::string> lines{button.label};
             if (!button.tip.empty()) lines.push_back(button.tip);

@@ -29,9 +29,9 @@ bool AsksQuestion(const View& view) {
 
 // Returns the protocol events that the same input caused as `focus`, in order.
 std::vector<const Event*> EventsOfInput(const Story& story, const Event& focus) {
-    constexpr EventId kEventsMost = 24;  // More than one request causes.
+    constexpr EventId kEventsMax = 24;  // More than one request causes.
     std::vector<const Event*> events;
-    for (EventId id = focus.id - std::min(focus.id, kEventsMost); id <= focus.id + kEventsMost;
+    for (EventId id = focus.id - std::min(focus.id, kEventsMax); id <= focus.id + kEventsMax;
          ++id) {
         const Event* const event = story.Find(id);
         if (event != nullptr && event->at == focus.at && event->server == focus.server &&
@@ -162,18 +162,18 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
                                           const raft::VoteJudged& vote, const raft::BugSet& bugs) {
     using enum raft::VoteVerdict;
     const raft::EntryId theirs = vote.candidacy.last_log;
-    const raft::EntryId own = vote.ballot.last_log;
+    const raft::EntryId voter_last_log = vote.ballot.last_log;
     // Every other verdict is reached before the logs are compared.
     if (vote.verdict != kGranted && vote.verdict != kLogBehind && vote.verdict != kLogShorter)
         return std::nullopt;
-    if (bugs.Has(raft::Bug::kVoteWithoutLogCheck) || voter.node().log().last() != own ||
-        (theirs.index == 0 && own.index == 0))
+    if (bugs.Has(raft::Bug::kVoteWithoutLogCheck) || voter.node().log().last() != voter_last_log ||
+        (theirs.index == 0 && voter_last_log.index == 0))
         return std::nullopt;
-    const bool same_term = theirs.term == own.term;
+    const bool same_term = theirs.term == voter_last_log.term;
     const bool by_index =
         same_term || vote.verdict == kLogShorter || bugs.Has(raft::Bug::kLongerLogWins);
     const std::uint64_t left = by_index ? theirs.index : theirs.term;
-    const std::uint64_t right = by_index ? own.index : own.term;
+    const std::uint64_t right = by_index ? voter_last_log.index : voter_last_log.term;
     const char* const relation = left < right ? " < " : left > right ? " > " : " = ";
     return LogComparison{
         .shape = vote.pre ? MarkShape::kDashedSquare : MarkShape::kSquare,
@@ -181,7 +181,7 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
         .sender = vote.candidacy.candidate_id,
         .sender_index = IndexInSender(view, vote.candidacy.candidate_id, theirs),
         .receiver = voter.id(),
-        .receiver_index = own.index,
+        .receiver_index = voter_last_log.index,
         .rule = view.translator.Say(_("Up-to-date check")),
         .compared = same_term ? view.translator.Say(_("same last term")) : "",
         .outcome = (by_index ? "lastLogIndex " : "lastLogTerm ") + std::to_string(left) + relation +

@@ -29,15 +29,15 @@ using Part = raft::sim::ScreenPart;
 
 // Heights and widths as multiples of the smallest font size in the logs.
 constexpr float kIndexRowHeight = 1.5F;
-constexpr float kFarDigits = 3.4F;          // At this font size, a digit is over twice as high.
-constexpr float kFarCellHeight = 3.72F;     // Enough for such a digit above a command.
-constexpr float kNearCellHeight = 2.5F;     // Enough for a term above a command.
-constexpr float kLowCellHeight = 1.2F;      // The least at which a term is readable.
-constexpr float kCommandPitchLeast = 3.2F;  // Enough for "no-op".
-constexpr float kLeadIn = 0.8F;             // Between a server's name and its first entry.
+constexpr float kFarDigits = 3.4F;        // At this font size, a digit is over twice as high.
+constexpr float kFarCellHeight = 3.72F;   // Enough for such a digit above a command.
+constexpr float kNearCellHeight = 2.5F;   // Enough for a term above a command.
+constexpr float kLowCellHeight = 1.2F;    // The least at which a term is readable.
+constexpr float kCommandPitchMin = 3.2F;  // Enough for "no-op".
+constexpr float kLeadIn = 0.8F;           // Between a server's name and its first entry.
 // As multiples of the height of a cell.
-constexpr float kRowGapLeast = 0.14F;
-constexpr float kRowGapMost = 0.32F;
+constexpr float kRowGapMin = 0.14F;
+constexpr float kRowGapMax = 0.32F;
 constexpr float kSidesGap = 0.14F;  // The extra space that the lines of a partition share.
 
 // Where the parts of the logs are drawn. Lengths are in pixels.
@@ -69,20 +69,21 @@ std::size_t ShownLogCount(const View& view) {
         view.cluster.servers(), [&](const Server& one) { return !IsHidden(view, one.id()); }));
 }
 
-// Divides `height` among `rows` rows, with cells from `least` to `most` high. The progress strip
-// takes only what cells of height `wanted` leave.
-void FitRows(LogsLayout& layout, float height, float rows, float least, float wanted, float most) {
-    const float cells = rows * (1 + kRowGapLeast) + kSidesGap;
+// Divides `height` among `rows` rows, with cells from `minimum` to `maximum` high. The progress
+// strip takes only what cells of height `wanted` leave.
+void FitRows(LogsLayout& layout, float height, float rows, float minimum, float wanted,
+             float maximum) {
+    const float cells = rows * (1 + kRowGapMin) + kSidesGap;
     if (layout.progress) {
-        const float marks = std::max(layout.text * 0.6F - wanted * kRowGapLeast, 0.0F);
+        const float marks = std::max(layout.text * 0.6F - wanted * kRowGapMin, 0.0F);
         layout.strip = Clamp((height - wanted * cells) / rows, marks, layout.text * 1.1F);
     }
     LogRowLayout& row = layout.row;
-    row.height = Clamp((height - layout.strip * rows) / cells, least, most);
+    row.height = Clamp((height - layout.strip * rows) / cells, minimum, maximum);
     layout.sides_gap = row.height * kSidesGap;
     row.row =
-        Clamp((height - layout.sides_gap) / rows, row.height * (1 + kRowGapLeast) + layout.strip,
-              row.height * (1 + kRowGapMost) + layout.strip);
+        Clamp((height - layout.sides_gap) / rows, row.height * (1 + kRowGapMin) + layout.strip,
+              row.height * (1 + kRowGapMax) + layout.strip);
 }
 
 // Returns the pitch at which the highest term has the font size `row.digits`.
@@ -346,9 +347,10 @@ void DrawNoteOfRow(const View& view, Canvas& canvas, const LogsLayout& layout,
 std::size_t DrawLogRows(const View& view, Canvas& canvas, const LogsLayout& layout, Index last,
                         const std::optional<LogComparison>& comparison) {
     for (const float y : layout.cuts) {
-        const float room = layout.gap() + layout.sides_gap / static_cast<float>(layout.cuts.size());
+        const float available =
+            layout.gap() + layout.sides_gap / static_cast<float>(layout.cuts.size());
         DrawPartitionLine(canvas, view.theme, {layout.left, y}, {layout.right, y},
-                          std::min(room, layout.text * 1.1F));
+                          std::min(available, layout.text * 1.1F));
     }
     std::size_t abridged = 0;
     for (std::size_t i = 0; i < layout.logs.size(); ++i) {
@@ -383,13 +385,13 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     const auto write = [&](bool wanted, const std::string& text,
                            float apart) -> std::optional<Vec2> {
         if (!wanted) return std::nullopt;
-        const float wide = canvas.MeasureText(text, style).x;
-        if (at.x + apart + wide > right) {
+        const float width = canvas.MeasureText(text, style).x;
+        if (at.x + apart + width > right) {
             if (view.paper == nullptr) return std::nullopt;
             if (at != start) at = {start.x, at.y + style.size * 1.3F};
         }
         canvas.Text(at + Vec2{apart, 0}, text, style);
-        return std::exchange(at, at + Vec2{apart + wide + theme.space.large, 0});
+        return std::exchange(at, at + Vec2{apart + width + theme.space.large, 0});
     };
     write(used.skipped, view.translator.Say(_("struck out: skipped, not executed")), 0);
     write(used.entries, view.translator.Say(_("number in entry: term")), 0);
@@ -452,40 +454,41 @@ void WidenColumns(const View& view, Canvas& canvas, LogColumns& all) {
     // Annotations may refer to empty slots beyond all logs.
     for (const raft::sim::Annotation* annotation : view.panel->annotations) {
         if (annotation->kind == raft::sim::Annotation::Kind::kArrow && annotation->to.empty())
-            all.room_right = std::max(all.room_right, kMessageArrowWidth);
-        for (const auto* things : {&annotation->at, &annotation->to}) {
-            for (const auto& entry : things->entries) {
+            all.margin_right = std::max(all.margin_right, kMessageArrowWidth);
+        for (const auto* targets : {&annotation->at, &annotation->to}) {
+            for (const auto& entry : targets->entries) {
                 all.last = std::max(all.last, entry.index);
                 if (entry.index > 0) all.first = std::min(all.first, entry.index);
             }
         }
     }
-    all.room_right = std::max(all.room_right, WidthOfSideBraces(view, canvas));
+    all.margin_right = std::max(all.margin_right, WidthOfSideBraces(view, canvas));
 }
 
-// Returns the distance between `count` columns of a figure in width `room`. Commands come first,
-// then the notes after the logs; annotations get their space unless that would crowd the terms.
-float FigurePitch(const View& view, const LogsLayout& layout, float room, float count) {
-    constexpr float kCommandMost = 130;  // Longer commands are shortened.
+// Returns the distance between `count` columns of a figure in width `available`. Commands come
+// first, then the notes after the logs; annotations get their space unless that would crowd the
+// terms.
+float FigurePitch(const View& view, const LogsLayout& layout, float available, float count) {
+    constexpr float kCommandMax = 130;  // Longer commands are shortened.
     constexpr float kTermRoomy = 17;
-    constexpr float kTermMost = 20;
+    constexpr float kTermMax = 20;
     FigurePanel& panel = *view.panel;
     const LogColumns& all = panel.logs;
     const float height = layout.row.height;
-    const float spare = room - kTermRoomy * count;
-    panel.crowded = spare < all.room_right;
-    const float beside = Clamp(spare, 0.0F, all.room_right);
-    if (layout.bare) return std::min((room - beside) / count, kTermMost);
-    const float whole = Clamp(all.label_width + 10, height * 1.1F, kCommandMost);
+    const float spare = available - kTermRoomy * count;
+    panel.crowded = spare < all.margin_right;
+    const float beside = Clamp(spare, 0.0F, all.margin_right);
+    if (layout.bare) return std::min((available - beside) / count, kTermMax);
+    const float whole = Clamp(all.label_width + 10, height * 1.1F, kCommandMax);
     const float both = std::max(beside, Clamp(spare, 0.0F, all.note_width));
     if (all.slide.x == 0) {
-        panel.crowded |= whole * count > room - both;
-        return whole * count <= room - beside ? whole : (room - both) / count;
+        panel.crowded |= whole * count > available - both;
+        return whole * count <= available - beside ? whole : (available - both) / count;
     }
-    // A slide leaves the rest of `room` to the cluster, unless the terms would have to shrink.
-    const float share = std::min(room, all.slide.x - (layout.row.corner.x - layout.left));
-    const float least = std::min(all.term_pitch, (room - both) / count);
-    return Clamp((share - both) / count, least, std::max({whole, height * 1.3F, least}));
+    // A slide leaves the rest of `available` to the cluster, unless the terms would have to shrink.
+    const float share = std::min(available, all.slide.x - (layout.row.corner.x - layout.left));
+    const float minimum = std::min(all.term_pitch, (available - both) / count);
+    return Clamp((share - both) / count, minimum, std::max({whole, height * 1.3F, minimum}));
 }
 
 // Lays out the columns and the sizes of the rows. Returns nullopt if not even the terms fit.
@@ -520,24 +523,25 @@ std::optional<LogsLayout> FigureLogsLayout(const View& view, Canvas& canvas, con
     all.head_width = std::max(all.head_width, RowHeadWidth(view, canvas, layout));
     row.corner = {layout.left + all.head_width + (layout.bare ? 0 : text * kLeadIn),
                   area.min.y + text * (layout.bare ? 1.3F : kIndexRowHeight)};
-    const float room = area.max.x - row.corner.x - theme.space.hair;
-    row.pitch = FigurePitch(view, layout, room, static_cast<float>(row.columns));
+    const float available = area.max.x - row.corner.x - theme.space.hair;
+    row.pitch = FigurePitch(view, layout, available, static_cast<float>(row.columns));
     layout.right =
         std::min(ColumnLeftX(row, all.last + 1) + all.note_width + theme.space.hair, area.max.x);
     const TextStyle style{{}, theme.type.small, FontKind::kSemiBold};
-    const float least =
+    const float minimum =
         canvas.MeasureText(std::to_string(view.cluster.highest_term()), style).x + 4;
-    if (row.pitch >= least) return layout;
+    if (row.pitch >= minimum) return layout;
     panel.fit_error = raft::FormatText(
         _("the logs need {needed} columns, but only {room} fit at this width; choose a wider "
           "figure or an earlier time"),
-        {{"needed", row.columns}, {"room", static_cast<Index>(std::max(room / least, 0.0F))}});
+        {{"needed", row.columns},
+         {"room", static_cast<Index>(std::max(available / minimum, 0.0F))}});
     return std::nullopt;
 }
 
 // Moves rows down to make room for the braces below the rows above them.
 void MakeRoomForBraces(const View& view, Canvas& canvas, LogsLayout& layout, float width) {
-    std::vector<float>& below = view.panel->logs.room_below;
+    std::vector<float>& below = view.panel->logs.margin_below;
     below.resize(std::max(below.size(), view.cluster.servers().size()));
     // A brace is placed at the anchors of its row, which only drawing that row records.
     DisplayList unused(canvas);
@@ -636,7 +640,7 @@ class LogsWindow {
         if (comparison_) last_ = std::max(last_, comparison_->LastIndex());
         oldest_ = std::min(oldest_, std::max<Index>(last_, 1));
         const std::uint64_t beginning = view.app_state.history.beginnings();
-        animates_ = !view.ui.reduced_motion && !view.ui.still && state_.area == area &&
+        animates_ = !view.ui.reduced_motion && !view.ui.screenshot && state_.area == area &&
                     state_.drawn_in == ImGui::GetFrameCount() - 1 && state_.beginning == beginning;
         state_.drawn_in = ImGui::GetFrameCount();
         state_.area = area;
@@ -704,20 +708,20 @@ class LogsWindow {
         // Give up the foot if that saves the rows from scrolling.
         const float foot = std::max(text * 1.5F, view_.controls ? 26 * theme_.scale : 0);
         const float spare =
-            area_.height() - head - (rows * (1 + kRowGapLeast) + kSidesGap) * text * kLowCellHeight;
+            area_.height() - head - (rows * (1 + kRowGapMin) + kSidesGap) * text * kLowCellHeight;
         foot_ = spare >= 0 && spare < foot && !view_.ui.logs_show_progress ? 0 : foot;
         const float height = area_.height() - head - foot_;
         // A video cannot scroll.
-        const float least = text * kLowCellHeight * (view_.controls ? 1 : 0.7F);
-        const float most = Clamp(area_.width() / 6.5F, text * kFarCellHeight, text * 7);
-        FitRows(layout_, height, rows, least, text * (distant ? kFarCellHeight : kNearCellHeight),
-                most);
+        const float minimum = text * kLowCellHeight * (view_.controls ? 1 : 0.7F);
+        const float maximum = Clamp(area_.width() / 6.5F, text * kFarCellHeight, text * 7);
+        FitRows(layout_, height, rows, minimum, text * (distant ? kFarCellHeight : kNearCellHeight),
+                maximum);
         LogRowLayout& row = layout_.row;
         row.digits = distant ? text * kFarDigits : 0;
         row.height = Glide(state_.height, row.height, 0.3F);
         row.row = Glide(state_.row, row.row, 0.1F);
-        tall_ = row.row * rows + layout_.sides_gap;
-        const float unused = distant || view_.InLesson() ? std::max(height - tall_, 0.0F) / 2 : 0;
+        height_ = row.row * rows + layout_.sides_gap;
+        const float unused = distant || view_.InLesson() ? std::max(height - height_, 0.0F) / 2 : 0;
         body_ = {{area_.min.x, area_.min.y + unused + text * (kIndexRowHeight - 0.25F)},
                  {area_.max.x - theme_.space.tight, area_.max.y - unused - foot_}};
         layout_.left = area_.min.x + theme_.space.medium;
@@ -733,21 +737,22 @@ class LogsWindow {
                        Glide(state_.head_width, RowHeadWidth(view_, canvas, layout_), 0.3F);
         const auto count = static_cast<float>(std::max(LastColumn(), oldest_) - oldest_ + 1);
         const bool shows_all = view_.InLesson() || !view_.controls;
-        const float legible =
-            std::max(text * kCommandPitchLeast, PitchForTerms(view_, canvas, row));
-        const float least = shows_all ? 22 * theme_.scale : legible;
-        float room = std::max(layout_.right - row.corner.x, 1.0F);
-        const float needed = shows_all && count * least <= room ? count * least : 3 * least;
+        const float legible = std::max(text * kCommandPitchMin, PitchForTerms(view_, canvas, row));
+        const float minimum = shows_all ? 22 * theme_.scale : legible;
+        float available = std::max(layout_.right - row.corner.x, 1.0F);
+        const float needed =
+            shows_all && count * minimum <= available ? count * minimum : 3 * minimum;
         if (view_.Shows(Part::kCommit) || view_.Shows(Part::kVotes))
-            room -= Clamp(room - needed, 0.0F, LogNoteWidth(view_, canvas, text) + text / 3);
-        const float columns = Clamp(std::floor(room / least + 0.01F), 1.0F, count);
-        const float most = std::max({row.height * 1.5F, text * 6, legible});
-        row.pitch = Glide(state_.pitch, std::min(room / columns, most), 0.1F);
+            available -=
+                Clamp(available - needed, 0.0F, LogNoteWidth(view_, canvas, text) + text / 3);
+        const float columns = Clamp(std::floor(available / minimum + 0.01F), 1.0F, count);
+        const float maximum = std::max({row.height * 1.5F, text * 6, legible});
+        row.pitch = Glide(state_.pitch, std::min(available / columns, maximum), 0.1F);
         row.columns = static_cast<Index>(columns);
         row.height = std::min(row.height, std::max(row.pitch * 1.6F, text * kFarCellHeight));
         const float roomy = std::round(std::min(row.height * 0.24F, row.pitch * 0.24F));
         row.text = HidesCommands(view_) ? 0 : std::max(text, roomy);
-        row.least_text = text;
+        row.text_size_min = text;
     }
 
     // Shows the newest entries, unless the user has scrolled or a comparison lies before them.
@@ -796,10 +801,10 @@ class LogsWindow {
         BeginPanel("###log-rows", body_, layout_.background, true);
         const float top = layout_.row.corner.y = ImGui::GetCursorScreenPos().y + layout_.text / 2;
         // Without the last gap, so that rounding does not add a scrollbar.
-        const float tall = layout_.text / 2 + tall_ - 2;
-        ImGui::InvisibleButton("###log-cells", {body_.width(), std::max(tall, 1.0F)});
+        const float height = layout_.text / 2 + height_ - 2;
+        ImGui::InvisibleButton("###log-cells", {body_.width(), std::max(height, 1.0F)});
         PlaceLogs(view_, layout_);
-        if (ImGui::IsItemHovered()) HandlePointer(tall <= body_.height());
+        if (ImGui::IsItemHovered()) HandlePointer(height <= body_.height());
         state_.rows.resize(view_.cluster.servers().size());
         for (PlacedLog& log : layout_.logs) {
             LogsState::Row& state = state_.rows[SlotOf(view_.cluster, log.server->id())];
@@ -888,10 +893,10 @@ class LogsWindow {
             right.x -= side + theme_.space.tight;
             return IconButton(view_, id, icon, box, {.enabled = enabled});
         };
-        const auto link = [&](const char* id, const MsgId& words) {
+        const auto link = [&](const char* id, const MsgId& text) {
             const TextStyle style{theme_.accent, layout_.text, FontKind::kSemiBold};
-            right.x -= canvas.MeasureText(view_.Say(words), style).x + theme_.space.small;
-            return TextLink(view_, id, view_.Say(words), right + Vec2{theme_.space.tight, 0}, style)
+            right.x -= canvas.MeasureText(view_.Say(text), style).x + theme_.space.small;
+            return TextLink(view_, id, view_.Say(text), right + Vec2{theme_.space.tight, 0}, style)
                 .clicked;
         };
         if (MoreLeft() || MoreRight() || state_.first) {
@@ -916,10 +921,10 @@ class LogsWindow {
     const std::optional<LogComparison> comparison_;
     bool animates_ = false;  // Whether this frame continues the previous one.
     LogsLayout layout_{};
-    Rect body_{};     // The part of `area_` in which the rows scroll.
-    float tall_ = 0;  // The height of all rows.
-    float foot_ = 0;  // The height of the foot; 0 if there is none.
-    Index last_ = 0;  // The highest index in any log or in the comparison.
+    Rect body_{};       // The part of `area_` in which the rows scroll.
+    float height_ = 0;  // The height of all rows.
+    float foot_ = 0;    // The height of the foot; 0 if there is none.
+    Index last_ = 0;    // The highest index in any log or in the comparison.
     // The first column. The entries that every server has compacted share it.
     Index oldest_ = std::numeric_limits<Index>::max();
 };

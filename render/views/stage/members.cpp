@@ -65,10 +65,10 @@ std::string Text(std::uint64_t number) {
 // Returns whether a majority of the leader's voters have a higher term, so it can commit nothing.
 bool IsPassed(const raft::sim::Cluster& cluster, const Node& leader) {
     const std::vector<NodeId>& voters = leader.configuration().voters;
-    const auto gone = std::count_if(voters.begin(), voters.end(), [&](NodeId id) {
+    const auto removed = std::count_if(voters.begin(), voters.end(), [&](NodeId id) {
         return cluster.Has(id) && cluster.server(id).node().current_term() > leader.current_term();
     });
-    return static_cast<std::size_t>(gone) >= raft::MajorityOf(voters.size());
+    return static_cast<std::size_t>(removed) >= raft::MajorityOf(voters.size());
 }
 
 // Returns the server whose configuration is shown: the leader unless superseded, else the candidate
@@ -79,8 +79,10 @@ const Node& HolderOf(const raft::sim::Cluster& cluster) {
         return cluster.server(*leader).node();
     }
     const auto rank = [](const Node& node) {
-        const int stands = node.candidate() != nullptr ? 2 : node.precandidate() != nullptr ? 1 : 0;
-        return std::pair(stands, node.current_term());
+        const int candidacy = node.candidate() != nullptr      ? 2
+                              : node.precandidate() != nullptr ? 1
+                                                               : 0;
+        return std::pair(candidacy, node.current_term());
     };
     const Node* best = nullptr;
     for (const Server& server : cluster.servers()) {
@@ -90,31 +92,32 @@ const Node& HolderOf(const raft::sim::Cluster& cluster) {
     return best != nullptr ? *best : cluster.servers().front().node();
 }
 
-std::string WhatIsCounted(const View& view, const Node& holder) {
-    const Placeholders gaps{{"i", Text(holder.log().last_index())},
-                            {"server", view.translator.Server(holder.id())},
-                            {"t", Text(holder.current_term())}};
-    const bool leads = holder.leading() != nullptr;
-    const bool done = holder.log().last_index() <= holder.commit_index();
+std::string WhatIsCounted(const View& view, const Node& node) {
+    const Placeholders placeholders{{"i", Text(node.log().last_index())},
+                                    {"server", view.translator.Server(node.id())},
+                                    {"t", Text(node.current_term())}};
+    const bool leads = node.leading() != nullptr;
+    const bool done = node.log().last_index() <= node.commit_index();
     return view.translator.Say(
-        leads && done                      ? _("Counting replicas of entry {i}, which is committed")
-        : leads                            ? _("Counting replicas of entry {i}")
-        : holder.candidate() != nullptr    ? _("Counting votes for {server} in term {t}")
-        : holder.precandidate() != nullptr ? _("Counting pre-votes for {server}")
-                                           : _("There is no active leader or candidate."),
-        gaps);
+        leads && done                    ? _("Counting replicas of entry {i}, which is committed")
+        : leads                          ? _("Counting replicas of entry {i}")
+        : node.candidate() != nullptr    ? _("Counting votes for {server} in term {t}")
+        : node.precandidate() != nullptr ? _("Counting pre-votes for {server}")
+                                         : _("There is no active leader or candidate."),
+        placeholders);
 }
 
-std::string Title(const View& view, const Node& holder) {
-    const Index index = holder.configuration_index();
-    const Placeholders gaps{{"server", view.translator.Server(holder.id())}, {"i", Text(index)}};
+std::string Title(const View& view, const Node& node) {
+    const Index index = node.configuration_index();
+    const Placeholders placeholders{{"server", view.translator.Server(node.id())},
+                                    {"i", Text(index)}};
     if (index == 0) {
-        return view.translator.Say(_("{server}'s configuration: initial"), gaps);
+        return view.translator.Say(_("{server}'s configuration: initial"), placeholders);
     }
-    return view.translator.Say(view.cluster.IsCommitted(holder.log(), index)
+    return view.translator.Say(view.cluster.IsCommitted(node.log(), index)
                                    ? _("{server}'s configuration: entry {i}, committed")
                                    : _("{server}'s configuration: entry {i}, not committed"),
-                               gaps);
+                               placeholders);
 }
 
 // Returns whether the sorted sets `a` and `b` have disjoint majorities.
@@ -139,12 +142,12 @@ int RowsOf(const View& view, Canvas& canvas, const std::vector<NodeId>& ids, flo
     int rows = 1;
     float x = 0;
     for (const NodeId id : ids) {
-        const float wide = WidthOf(view, canvas, id);
-        if (x > 0 && x + wide > width) {
+        const float token_width = WidthOf(view, canvas, id);
+        if (x > 0 && x + token_width > width) {
             rows += 1;
             x = 0;
         }
-        x += wide;
+        x += token_width;
     }
     return rows;
 }
@@ -158,28 +161,28 @@ void DrawAnswer(Canvas& canvas, const Theme& theme, Answer answer, Vec2 at) {
     }
 }
 
-// Draws the servers in rows. With a `holder`, centers them and shows each one's answer to it.
-void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& ids, const Rect& room,
-                 const Node* holder) {
+// Draws the servers in rows. With a `node`, centers them and shows each one's answer to it.
+void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& ids,
+                 const Rect& bounds, const Node* node) {
     const Theme& theme = view.theme;
     float all = 0;
     for (const NodeId id : ids) all += WidthOf(view, canvas, id);
-    const float indent = holder != nullptr ? std::max(room.width() - all, 0.0F) / 2 : 0;
-    Vec2 at = room.min + Vec2{indent, 0};
+    const float indent = node != nullptr ? std::max(bounds.width() - all, 0.0F) / 2 : 0;
+    Vec2 at = bounds.min + Vec2{indent, 0};
     for (const NodeId id : ids) {
         const Server& server = view.cluster.server(id);
         Vec2 size = TokenSize(view, canvas, server);
-        const float wide = WidthOf(view, canvas, id);
-        if (at.x > room.min.x + indent && at.x + wide > room.max.x) {
-            at = {room.min.x, at.y + kRow * theme.scale};
+        const float width = WidthOf(view, canvas, id);
+        if (at.x > bounds.min.x + indent && at.x + width > bounds.max.x) {
+            at = {bounds.min.x, at.y + kRow * theme.scale};
         }
-        size.x = std::min(size.x, room.max.x - at.x);
+        size.x = std::min(size.x, bounds.max.x - at.x);
         TokenItem(view, canvas, server, {at, at + size}, TokenClick::kOpensMenu);
-        if (holder != nullptr) {
-            DrawAnswer(canvas, theme, AnswerOf(*holder, id),
+        if (node != nullptr) {
+            DrawAnswer(canvas, theme, AnswerOf(*node, id),
                        {at.x + size.x + kMark / 2 * theme.scale, at.y + size.y / 2});
         }
-        at.x += holder != nullptr ? wide : size.x + theme.space.small;
+        at.x += node != nullptr ? width : size.x + theme.space.small;
     }
 }
 
@@ -192,13 +195,12 @@ void ExplainOver(const View& view, const std::string& id, const Rect& rect,
 }
 
 // Draws the box of one voter set, with its name and count at the top or bottom edge.
-void DrawHull(const View& view, Canvas& canvas, const Node& holder,
-              const std::vector<NodeId>& voters, const MsgId& phrase, const Rect& hull, Color color,
-              bool name_below) {
+void DrawHull(const View& view, Canvas& canvas, const Node& node, const std::vector<NodeId>& voters,
+              const MsgId& phrase, const Rect& hull, Color color, bool name_below) {
     const Theme& theme = view.theme;
     const auto have =
         static_cast<std::size_t>(std::count_if(voters.begin(), voters.end(), [&](NodeId id) {
-            return AnswerOf(holder, id) == Answer::kYes;
+            return AnswerOf(node, id) == Answer::kYes;
         }));
     const std::size_t needed = raft::MajorityOf(voters.size());
     const bool full = have >= needed;
@@ -214,37 +216,37 @@ void DrawHull(const View& view, Canvas& canvas, const Node& holder,
     const Rect line{{hull.min.x, name_below ? hull.max.y - head : hull.min.y},
                     {hull.max.x, name_below ? hull.max.y : hull.min.y + head}};
     ExplainOver(view, name_below ? "###quorum-new" : "###quorum", line, name + ": " + text,
-                holder.configuration().joint() ? kJoint : kMajority);
+                node.configuration().joint() ? kJoint : kMajority);
 
     const TextStyle named{color, theme.type.small, FontKind::kSemiBold};
     const TextStyle counted{full ? theme.good : theme.ink, theme.type.small, FontKind::kSemiBold};
     const float pad = theme.space.medium;
-    const float sign = full ? 16 * theme.scale : 0;
+    const float icon_width = full ? 16 * theme.scale : 0;
     const float count = canvas.MeasureText(text, counted).x;
     const float y = line.center().y;
     // If only one of name and count fits, show the count.
-    const bool both = canvas.MeasureText(name, named).x + theme.space.medium + sign + count <=
+    const bool both = canvas.MeasureText(name, named).x + theme.space.medium + icon_width + count <=
                       line.width() - 2 * pad;
     if (both) canvas.Text({line.min.x + pad, y}, name, named);
-    const float x = both ? line.max.x - pad - count : line.min.x + pad + sign;
-    if (full) DrawIcon(canvas, Icon::kCheck, {x - sign / 2, y}, 12 * theme.scale, theme.good);
+    const float x = both ? line.max.x - pad - count : line.min.x + pad + icon_width;
+    if (full) DrawIcon(canvas, Icon::kCheck, {x - icon_width / 2, y}, 12 * theme.scale, theme.good);
     DrawEllipsized(canvas, {x, y}, text, counted, line.max.x - pad / 2 - x);
 }
 
 // Draws the voter set, or the two overlapping sets of joint consensus. Returns the bottom y.
-float DrawHulls(const View& view, Canvas& canvas, const Node& holder, const Rect& room) {
+float DrawHulls(const View& view, Canvas& canvas, const Node& node, const Rect& bounds) {
     const Theme& theme = view.theme;
-    const Configuration& shown = holder.configuration();
+    const Configuration& shown = node.configuration();
     const float head = kHead * theme.scale;
     const float row = kRow * theme.scale;
     const float pad = theme.space.small;
     if (!shown.joint()) {
-        const int rows = RowsOf(view, canvas, shown.voters, room.width() - 2 * pad);
-        const Rect hull{room.min,
-                        {room.max.x, room.min.y + head + static_cast<float>(rows) * row + pad}};
-        DrawHull(view, canvas, holder, shown.voters, _("Voters"), hull, theme.quorum_new, false);
+        const int rows = RowsOf(view, canvas, shown.voters, bounds.width() - 2 * pad);
+        const Rect hull{bounds.min,
+                        {bounds.max.x, bounds.min.y + head + static_cast<float>(rows) * row + pad}};
+        DrawHull(view, canvas, node, shown.voters, _("Voters"), hull, theme.quorum_new, false);
         DrawServers(view, canvas, shown.voters,
-                    {hull.min + Vec2{pad, head}, hull.max - Vec2{pad, 0}}, &holder);
+                    {hull.min + Vec2{pad, head}, hull.max - Vec2{pad, 0}}, &node);
         return hull.max.y;
     }
     std::vector<NodeId> sets[3];  // Only old, both, only new.
@@ -262,48 +264,47 @@ float DrawHulls(const View& view, Canvas& canvas, const Node& holder, const Rect
         weights[i] = std::max(static_cast<float>(sets[i].size()), i == 1 ? 0.3F : 1.3F);
     }
     const float sum = weights[0] + weights[1] + weights[2];
-    float left[4] = {room.min.x};
-    for (int i = 0; i < 3; ++i) left[i + 1] = left[i] + room.width() * weights[i] / sum;
+    float left[4] = {bounds.min.x};
+    for (int i = 0; i < 3; ++i) left[i + 1] = left[i] + bounds.width() * weights[i] / sum;
     int rows = 1;
     for (int i = 0; i < 3; ++i) {
         rows = std::max(rows, RowsOf(view, canvas, sets[i], left[i + 1] - left[i] - 2 * pad));
     }
-    const float end = room.min.y + 2 * head + static_cast<float>(rows) * row + pad;
-    DrawHull(view, canvas, holder, shown.outgoing, _("C_old"), {room.min, {left[2], end - head}},
+    const float end = bounds.min.y + 2 * head + static_cast<float>(rows) * row + pad;
+    DrawHull(view, canvas, node, shown.outgoing, _("C_old"), {bounds.min, {left[2], end - head}},
              theme.quorum_old, false);
-    DrawHull(view, canvas, holder, shown.voters, _("C_new"),
-             {{left[1], room.min.y + head}, {room.max.x, end}}, theme.quorum_new, true);
-    const float top = room.min.y + head + pad * 0.7F;
+    DrawHull(view, canvas, node, shown.voters, _("C_new"),
+             {{left[1], bounds.min.y + head}, {bounds.max.x, end}}, theme.quorum_new, true);
+    const float top = bounds.min.y + head + pad * 0.7F;
     for (int i = 0; i < 3; ++i) {
-        DrawServers(view, canvas, sets[i], {{left[i] + pad, top}, {left[i + 1] - pad, end}},
-                    &holder);
+        DrawServers(view, canvas, sets[i], {{left[i] + pad, top}, {left[i + 1] - pad, end}}, &node);
     }
     return end;
 }
 
 // Draws a labeled group of non-voting servers. Returns the bottom y.
 float DrawGroup(const View& view, Canvas& canvas, const MsgId& phrase, const Fact& rule,
-                const std::vector<NodeId>& ids, const Rect& room) {
-    if (ids.empty()) return room.min.y;
+                const std::vector<NodeId>& ids, const Rect& bounds) {
+    if (ids.empty()) return bounds.min.y;
     const Theme& theme = view.theme;
     const std::string name = view.translator.Say(phrase);
     const TextStyle style{theme.ink_soft, theme.type.tiny, FontKind::kSemiBold};
-    const float wide = canvas.MeasureText(name, style).x;
+    const float width = canvas.MeasureText(name, style).x;
     const float row = kRow * theme.scale;
-    ExplainOver(view, phrase.english(), {room.min, room.min + Vec2{wide, row}}, name, rule);
-    canvas.Text({room.min.x, room.min.y + row / 2}, name, style);
-    const Rect tokens{room.min + Vec2{wide + theme.space.medium, (kRow - 22) / 2 * theme.scale},
-                      room.max};
+    ExplainOver(view, phrase.english(), {bounds.min, bounds.min + Vec2{width, row}}, name, rule);
+    canvas.Text({bounds.min.x, bounds.min.y + row / 2}, name, style);
+    const Rect tokens{bounds.min + Vec2{width + theme.space.medium, (kRow - 22) / 2 * theme.scale},
+                      bounds.max};
     DrawServers(view, canvas, ids, tokens, nullptr);
-    return room.min.y + row * static_cast<float>(RowsOf(view, canvas, ids, tokens.width()));
+    return bounds.min.y + row * static_cast<float>(RowsOf(view, canvas, ids, tokens.width()));
 }
 
 // ---- Notes: changes and transfers under way, and servers that use another configuration ----
 
 class Notes {
   public:
-    Notes(const View& view, const Node& holder, const Rect& room)
-        : view_(view), holder_(holder), width_(room.width() - 14 * view.theme.scale) {}
+    Notes(const View& view, const Node& node, const Rect& bounds)
+        : view_(view), node_(node), width_(bounds.width() - 14 * view.theme.scale) {}
 
     void Draw() {
         at_ = FromImgui(ImGui::GetCursorScreenPos());
@@ -320,26 +321,26 @@ class Notes {
 
   private:
     // `fraction` fills a progress bar; if negative, there is no bar.
-    void Note(Tone tone, const MsgId& phrase, const Placeholders& gaps, const Fact& rule,
+    void Note(Tone tone, const MsgId& phrase, const Placeholders& placeholders, const Fact& rule,
               float fraction = -1, const MsgId* more = nullptr) {
         const Theme& theme = view_.theme;
         ImguiCanvas canvas = WindowCanvas(view_);
-        const std::string text = view_.translator.Say(phrase, gaps);
+        const std::string text = view_.translator.Say(phrase, placeholders);
         const float size = theme.type.small;
         const float dot = 14 * theme.scale;
         const Color color = tone == Tone::kBad       ? theme.alarm
                             : tone == Tone::kNotable ? theme.accent
                                                      : theme.ink_soft;
-        const float tall = WrappedHeight(view_, text, FontKind::kRegular, size, width_ - dot);
-        const float whole = tall + (fraction >= 0 ? 9 * theme.scale : 0) + theme.space.tight;
+        const float height = WrappedHeight(view_, text, FontKind::kRegular, size, width_ - dot);
+        const float whole = height + (fraction >= 0 ? 9 * theme.scale : 0) + theme.space.tight;
         ExplainOver(view_, "###note-" + Text(number_++), {at_, at_ + Vec2{width_, whole}}, text,
                     rule, more);
         canvas.Disc(at_ + Vec2{4 * theme.scale, size * 0.55F}, 3 * theme.scale, color);
         DrawWrappedText(view_, at_ + Vec2{dot, 0}, text, FontKind::kRegular, size,
                         tone == Tone::kBad ? theme.alarm : theme.ink, width_ - dot);
         if (fraction >= 0) {
-            const Rect track{at_ + Vec2{dot, tall + 2 * theme.scale},
-                             at_ + Vec2{width_, tall + 6 * theme.scale}};
+            const Rect track{at_ + Vec2{dot, height + 2 * theme.scale},
+                             at_ + Vec2{width_, height + 6 * theme.scale}};
             canvas.FillRect(track, 2 * theme.scale, theme.track);
             const float end = track.min.x + track.width() * std::min(fraction, 1.0F);
             canvas.FillRect({track.min, {end, track.max.y}}, 2 * theme.scale, theme.accent);
@@ -358,7 +359,7 @@ class Notes {
         return all.learners.empty() ? text : text + " + " + Set(all.learners);
     }
     [[nodiscard]] Index MatchOf(NodeId id) const {
-        for (const raft::Progress& progress : holder_.leading()->progress) {
+        for (const raft::Progress& progress : node_.leading()->progress) {
             if (progress.id == id) return progress.match_index;
         }
         return 0;
@@ -384,10 +385,10 @@ class Notes {
     }
 
     void AboutJoint() {
-        const Index index = holder_.configuration_index();
-        if (!holder_.configuration().joint()) return;
+        const Index index = node_.configuration_index();
+        if (!node_.configuration().joint()) return;
         Note(Tone::kNotable,
-             index > holder_.commit_index()
+             index > node_.commit_index()
                  ? _("Both majorities are needed. Once entry {i} is committed, the leader "
                      "appends C_new.")
                  : _("Both majorities are needed, for elections and for commits."),
@@ -395,26 +396,26 @@ class Notes {
     }
 
     void AboutUnapplied() {
-        const Index index = holder_.latest_configuration_index();
-        if (index == holder_.configuration_index()) return;
+        const Index index = node_.latest_configuration_index();
+        if (index == node_.configuration_index()) return;
         Note(Tone::kNotable, _("Entry {i} changes the members to {members} once it is applied"),
-             {{"i", Text(index)}, {"members", Set(*holder_.log().At(index).configuration())}},
+             {{"i", Text(index)}, {"members", Set(*node_.log().At(index).configuration())}},
              kWhenApplied);
     }
 
     void AboutLeader() {
-        const raft::Leader* const leader = holder_.leading();
+        const raft::Leader* const leader = node_.leading();
         if (leader == nullptr) return;
-        if (!holder_.configuration().IsVoter(holder_.id())) {
+        if (!node_.configuration().IsVoter(node_.id())) {
             Note(Tone::kNotable,
                  _("{server} is no longer a voter, and steps down once entry {i} is committed"),
-                 {{"server", view_.translator.Server(holder_.id())},
-                  {"i", Text(holder_.configuration_index())}},
+                 {{"server", view_.translator.Server(node_.id())},
+                  {"i", Text(node_.configuration_index())}},
                  kLeaderGoes);
         }
         if (!leader->transfer) return;
         const Index match = MatchOf(leader->transfer->target);
-        const Index last = holder_.log().last_index();
+        const Index last = node_.log().last_index();
         Note(Tone::kNotable,
              leader->transfer->told
                  ? _("Transferring leadership to {server}: TimeoutNow sent")
@@ -426,17 +427,17 @@ class Notes {
     }
 
     void AboutLearners() {
-        const raft::Leader* const leader = holder_.leading();
+        const raft::Leader* const leader = node_.leading();
         if (leader == nullptr) return;
-        for (const NodeId id : holder_.configuration().learners) {
+        for (const NodeId id : node_.configuration().learners) {
             const raft::CatchUp* round = nullptr;
             if (leader->change) {
                 for (const raft::CatchUp& one : leader->change->newcomers) {
                     if (one.server == id) round = &one;
                 }
             }
-            const Index all = round != nullptr ? round->target : holder_.log().last_index();
-            const bool silent = round != nullptr && round->caught_up && holder_.SilenceOf(id);
+            const Index all = round != nullptr ? round->target : node_.log().last_index();
+            const bool silent = round != nullptr && round->caught_up && node_.SilenceOf(id);
             const MsgId phrase =
                 round == nullptr || silent ? _("Learner {server}: {n} of {all} entries replicated")
                 : !round->caught_up ? _("{server} is catching up: round {r}, {n} of {all} entries")
@@ -454,11 +455,11 @@ class Notes {
     void AboutOwnView(const Server& server) {
         const Node& node = server.node();
         const Configuration& own = node.configuration();
-        const Configuration& shown = holder_.configuration();
+        const Configuration& shown = node_.configuration();
         if (!server.up() || own == shown) return;
-        const Placeholders gaps{{"server", view_.translator.Server(server.id())},
-                                {"members", Set(own)},
-                                {"i", Text(node.configuration_index())}};
+        const Placeholders placeholders{{"server", view_.translator.Server(server.id())},
+                                        {"members", Set(own)},
+                                        {"i", Text(node.configuration_index())}};
         if (!shown.IsMember(server.id()) && own.IsVoter(server.id())) {
             const auto& options = view_.cluster.options().node;
             const bool asks = options.prevote != raft::PreVote::kOff;
@@ -471,19 +472,19 @@ class Notes {
             return Note(
                 kept_off ? Tone::kNotable : Tone::kBad,
                 _("{server} does not know that it was removed, and its election timer is running"),
-                gaps, kDisturbs, -1, &more);
+                placeholders, kDisturbs, -1, &more);
         }
         if (!shown.IsMember(server.id()) && !own.IsMember(server.id())) return;
         if (own.voters.empty()) return;  // A new server that has no configuration yet.
         Note(Tone::kPlain,
-             node.configuration_index() < holder_.configuration_index()
+             node.configuration_index() < node_.configuration_index()
                  ? _("{server} still uses {members} (entry {i})")
                  : _("{server} uses {members} instead (entry {i})"),
-             gaps, node.options().config_when_applied ? kWhenApplied : kAtOnce);
+             placeholders, node.options().config_when_applied ? kWhenApplied : kAtOnce);
     }
 
     const View& view_;
-    const Node& holder_;
+    const Node& node_;
     float width_ = 0;  // Excludes the scrollbar.
     Vec2 at_{};
     std::size_t number_ = 0;
@@ -496,33 +497,33 @@ void DrawMembers(const View& view, const Rect& area) {
     const Theme& theme = view.theme;
     BeginPanel("###members", area, theme.panel);
     ImguiCanvas canvas = WindowCanvas(view);
-    const Node& holder = HolderOf(view.cluster);
-    Rect room = area.Inset(theme.space.medium);
-    room.min.y = area.min.y + theme.space.small;
+    const Node& node = HolderOf(view.cluster);
+    Rect bounds = area.Inset(theme.space.medium);
+    bounds.min.y = area.min.y + theme.space.small;
     const float line = theme.type.small * 1.3F;
-    DrawEllipsized(canvas, room.min + Vec2{0, line / 2}, Title(view, holder),
-                   {theme.ink, theme.type.small, FontKind::kSemiBold}, room.width());
-    DrawEllipsized(canvas, room.min + Vec2{0, line * 1.45F}, WhatIsCounted(view, holder),
-                   {theme.ink_soft, theme.type.tiny}, room.width());
-    room.min.y += line * 2 + theme.space.tight;
-    Rect notes = room;
+    DrawEllipsized(canvas, bounds.min + Vec2{0, line / 2}, Title(view, node),
+                   {theme.ink, theme.type.small, FontKind::kSemiBold}, bounds.width());
+    DrawEllipsized(canvas, bounds.min + Vec2{0, line * 1.45F}, WhatIsCounted(view, node),
+                   {theme.ink_soft, theme.type.tiny}, bounds.width());
+    bounds.min.y += line * 2 + theme.space.tight;
+    Rect notes = bounds;
     const bool wide = area.width() >= kWideFrom * theme.scale;
     if (wide) {
-        notes.min.x = room.min.x + room.width() * 0.6F + theme.space.medium;
-        room.max.x = room.min.x + room.width() * 0.6F - theme.space.medium;
+        notes.min.x = bounds.min.x + bounds.width() * 0.6F + theme.space.medium;
+        bounds.max.x = bounds.min.x + bounds.width() * 0.6F - theme.space.medium;
     }
-    room.min.y = DrawHulls(view, canvas, holder, room) + theme.space.tight;
+    bounds.min.y = DrawHulls(view, canvas, node, bounds) + theme.space.tight;
     std::vector<NodeId> outside;
     for (const Server& server : view.cluster.servers()) {
-        if (!holder.configuration().IsMember(server.id())) outside.push_back(server.id());
+        if (!node.configuration().IsMember(server.id())) outside.push_back(server.id());
     }
-    room.min.y =
-        DrawGroup(view, canvas, _("Learners"), kCatchUp, holder.configuration().learners, room);
-    room.min.y = DrawGroup(view, canvas, _("Non-members"), kMembersOutside, outside, room);
-    if (!wide) notes.min.y = room.min.y + theme.space.tight;
+    bounds.min.y =
+        DrawGroup(view, canvas, _("Learners"), kCatchUp, node.configuration().learners, bounds);
+    bounds.min.y = DrawGroup(view, canvas, _("Non-members"), kMembersOutside, outside, bounds);
+    if (!wide) notes.min.y = bounds.min.y + theme.space.tight;
     if (notes.height() >= theme.type.small) {
         BeginPanel("###member-notes", notes, theme.panel, true);
-        Notes(view, holder, notes).Draw();
+        Notes(view, node, notes).Draw();
         EndPanel();
     }
     EndPanel();

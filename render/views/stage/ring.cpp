@@ -92,12 +92,12 @@ std::vector<ShownMessage> ShownMessagesOf(const View& view, const raft::sim::Eve
     // How long a lost message stays visible, in real milliseconds of playback.
     constexpr Micros kFadeMs = 900;
     // More would be unreadable and too slow to draw, so only a sample is shown.
-    constexpr std::size_t kShownMost = 400;
+    constexpr std::size_t kShownMax = 400;
 
     const Micros now = view.cluster.now();
     std::vector<ShownMessage> all;
     std::map<std::pair<NodeId, NodeId>, int> waiting;  // Held messages placed on each link.
-    const std::size_t every = view.cluster.network().size() / kShownMost + 1;
+    const std::size_t every = view.cluster.network().size() / kShownMax + 1;
     for (const raft::sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
         if (flight->id % every != 0) continue;
         ShownMessage one{.message = &flight->message, .id = flight->id};
@@ -384,10 +384,10 @@ class Ring {
             if (other == moved) continue;
             const auto [a, b] = std::minmax(moved, other);
             const raft::sim::Cut link{NodeAt(a), NodeAt(b)};
-            const bool there = IsCut(a, b);
+            const bool cut_forward = IsCut(a, b);
             const bool back = IsCut(b, a);
-            if (parts_[other] == part && (there || back)) view_.Do(raft::sim::Heal{link});
-            if (parts_[other] != part && !(there && back)) view_.Do(link);
+            if (parts_[other] == part && (cut_forward || back)) view_.Do(raft::sim::Heal{link});
+            if (parts_[other] != part && !(cut_forward && back)) view_.Do(link);
         }
     }
 
@@ -409,10 +409,10 @@ class Ring {
     // ---- Text ----
 
     // Draws a link in the lower right corner, `row` rows up. Returns whether it was clicked.
-    bool CornerLink(const char* id, const MsgId& words, int row) {
+    bool CornerLink(const char* id, const MsgId& wording, int row) {
         const TextStyle style{theme_.accent, ui_.presenting ? areas_.font : theme_.type.small,
                               FontKind::kSemiBold};
-        const char* const text = view_.Say(words);
+        const char* const text = view_.Say(wording);
         const Vec2 size = canvas_.MeasureText(text, style);
         const Vec2 at =
             areas_.links.max - Vec2{size.x, style.size * (0.5F + 1.4F * static_cast<float>(row))};
@@ -511,16 +511,17 @@ class Ring {
         if (view_.panel != nullptr) view_.panel->backgrounds.push_back(group.box);
         TextStyle style{heading.majority ? theme.ink : theme.ink_soft, motion_.spec.font,
                         FontKind::kSemiBold, Align::kCenter};
-        const float room = group.heading.width() - theme.space.small;
+        const float available = group.heading.width() - theme.space.small;
         const auto width = [&](const std::string& text) {
             return canvas_.MeasureText(text, style).x;
         };
         const std::string& text =
             *std::find_if(heading.texts.begin(), heading.texts.end() - 1,
-                          [&](const std::string& one) { return width(one) <= room; });
-        style.size = std::floor(style.size * Clamp(room / std::max(width(text), 1.0F), 0.6F, 1.0F));
+                          [&](const std::string& one) { return width(one) <= available; });
+        style.size =
+            std::floor(style.size * Clamp(available / std::max(width(text), 1.0F), 0.6F, 1.0F));
         DrawEllipsized(canvas_, group.heading.center() + Vec2{0, theme.space.hair}, text, style,
-                       room + 1);
+                       available + 1);
     }
 
     // The border between two sides stands for all links across it.
@@ -613,19 +614,19 @@ class Ring {
     // Draws a break at the middle of a cut link, or a pause icon if it holds messages.
     void DrawLinkSign(const ShownLink& link) {
         const Lane lane = LinkOf(ring_, link.a, link.b);
-        const float sign = Clamp(ring_.node_radius * 0.36F, 5.0F, 20.0F);
+        const float icon_size = Clamp(ring_.node_radius * 0.36F, 5.0F, 20.0F);
         const Vec2 middle = PointOn(lane, 0.5F);
-        const bool there = IsCut(link.a, link.b);
+        const bool cut_forward = IsCut(link.a, link.b);
         const bool back = IsCut(link.b, link.a);
-        if (there || back) {
+        if (cut_forward || back) {
             if (ring_.detail == DetailLevel::kSmall) return;
-            if (there != back) DrawOneWay(lane, there, sign);
+            if (cut_forward != back) DrawOneWay(lane, cut_forward, icon_size);
             const Vec2 along = DirectionOn(lane, 0.5F);
-            const Vec2 across = Vec2{-along.y, along.x} * (sign * 1.1F);
-            DrawPartitionLine(canvas_, theme_, middle - across, middle + across, sign * 0.54F);
+            const Vec2 across = Vec2{-along.y, along.x} * (icon_size * 1.1F);
+            DrawPartitionLine(canvas_, theme_, middle - across, middle + across, icon_size * 0.54F);
         } else if (link.held) {
-            canvas_.Disc(middle, sign * 0.7F, theme_.stage);
-            DrawIcon(canvas_, Icon::kPause, middle, sign * 0.8F, theme_.ink_soft);
+            canvas_.Disc(middle, icon_size * 0.7F, theme_.stage);
+            DrawIcon(canvas_, Icon::kPause, middle, icon_size * 0.8F, theme_.ink_soft);
         }
     }
 
@@ -650,8 +651,8 @@ class Ring {
     }
 
     // Draws an arrow that ends at the break, in the direction that is cut.
-    void DrawOneWay(const Lane& lane, bool there, float size) {
-        const Vec2 along = DirectionOn(lane, 0.5F) * (there ? 1.0F : -1.0F);
+    void DrawOneWay(const Lane& lane, bool cut_forward, float size) {
+        const Vec2 along = DirectionOn(lane, 0.5F) * (cut_forward ? 1.0F : -1.0F);
         const Vec2 tip = PointOn(lane, 0.5F) - along * (size * 0.3F);
         DrawArrowHead(canvas_, tip - along, tip, size, 0.5F, theme_.alarm);
     }
@@ -706,8 +707,8 @@ class Ring {
 
     // Returns the side of a message's symbol.
     [[nodiscard]] float MessageSize() const {
-        const float least = ring_.detail == DetailLevel::kSmall ? 8 : 16;
-        return std::round(std::max(ring_.node_radius * 0.54F, least * motion_.spec.scale));
+        const float minimum = ring_.detail == DetailLevel::kSmall ? 8 : 16;
+        return std::round(std::max(ring_.node_radius * 0.54F, minimum * motion_.spec.scale));
     }
 
     [[nodiscard]] Lane LaneOf(const ShownMessage& one) const {
@@ -791,13 +792,14 @@ class Ring {
         ImguiCanvas canvas = WindowCanvas(view_);
         const auto draw = [&](const ShownMessage& one) {
             if (drag_.message == one.id) return;
-            MessagePlacement position = PlaceOf(one);
+            MessagePlacement placement = PlaceOf(one);
             const bool marked = &one == focused || IsPointedAt(one);
-            if (focused != nullptr && !marked) position.faded = std::max(position.faded, kReceded);
-            if (&one == focused) position.faded = std::min(position.faded, kReceded);
-            const Rect box = DrawMessage(canvas, theme_, SymbolOf(view_, *one.message), position);
+            if (focused != nullptr && !marked)
+                placement.faded = std::max(placement.faded, kReceded);
+            if (&one == focused) placement.faded = std::min(placement.faded, kReceded);
+            const Rect box = DrawMessage(canvas, theme_, SymbolOf(view_, *one.message), placement);
             view_.AnchorAt(box, raft::TypeOf(*one.message), one.message->from, one.message->to);
-            const Rect around = box.Inset(-position.size * 0.3F);
+            const Rect around = box.Inset(-placement.size * 0.3F);
             if (!one.gone && view_.Selects({TargetKind::kMessage, one.id, 0})) {
                 DrawSelection(canvas, theme_, around);
             } else if (marked) {
@@ -825,8 +827,8 @@ class Ring {
     }
 
     // Draws a label beside the pointer that says what releasing would do.
-    void DrawDropHint(const MsgId& words) {
-        const char* const text = view_.Say(words);
+    void DrawDropHint(const MsgId& wording) {
+        const char* const text = view_.Say(wording);
         const TextStyle style{theme_.tooltip_ink, theme_.type.small, FontKind::kSemiBold,
                               Align::kCenter};
         const Vec2 half{canvas_.MeasureText(text, style).x / 2 + theme_.space.medium,

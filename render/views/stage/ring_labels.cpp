@@ -75,20 +75,20 @@ LabelMetrics MeasureLabel(const View& view, Canvas& canvas, const RingLabel& lab
     return metrics;
 }
 
-// Draws `line` at the top of `room`, and returns its height.
+// Draws `line` at the top of `bounds`, and returns its height.
 float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const LabelMetrics& metrics,
-                    float font, const Rect& room) {
+                    float font, const Rect& bounds) {
     if (line.tally) {
         const float mark = MarkSizeOf(*line.tally, font);
         const Vec2 size = TallySize(view, canvas, *line.tally, mark);
-        DrawTally(view, canvas, *line.tally, {room.center().x - size.x / 2, room.min.y}, mark);
+        DrawTally(view, canvas, *line.tally, {bounds.center().x - size.x / 2, bounds.min.y}, mark);
         return size.y;
     }
-    const float y = room.min.y + kLabelLine * font / 2;
+    const float y = bounds.min.y + kLabelLine * font / 2;
     const bool row = !line.cells.empty();
-    canvas.Text({row ? room.min.x : room.center().x, y}, line.text,
+    canvas.Text({row ? bounds.min.x : bounds.center().x, y}, line.text,
                 LabelStyle(line.strong, font, line.color, row ? Align::kLeft : Align::kCenter));
-    float right = room.max.x;
+    float right = bounds.max.x;
     for (const float column : metrics.columns) right -= column;
     for (std::size_t i = 0; i < line.cells.size(); ++i) {
         const Line::Cell& cell = line.cells[i];
@@ -97,8 +97,8 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const La
                     LabelStyle(cell.strong, font, cell.color, Align::kRight));
     }
     if (!line.gauge) return kLabelLine * font;
-    const float top = room.min.y + kLabelLine * font;
-    Rect bar{{room.min.x, top}, {room.max.x, top + kLabelGauge * font * 0.7F}};
+    const float top = bounds.min.y + kLabelLine * font;
+    Rect bar{{bounds.min.x, top}, {bounds.max.x, top + kLabelGauge * font * 0.7F}};
     canvas.FillRect(bar, 0, view.theme.link);
     bar.max.x = bar.min.x + bar.width() * *line.gauge;
     if (*line.gauge > 0) canvas.FillRect(bar, 0, view.theme.good);
@@ -107,9 +107,9 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line, const La
 
 // Keeps a long key or value from widening a label.
 std::string Abbreviated(std::string text) {
-    constexpr std::size_t kBytesMost = 18;
-    if (text.size() <= kBytesMost) return text;
-    std::size_t end = kBytesMost - 1;
+    constexpr std::size_t kBytesMax = 18;
+    if (text.size() <= kBytesMax) return text;
+    std::size_t end = kBytesMax - 1;
     while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
     return text.substr(0, end) + "…";
 }
@@ -243,11 +243,11 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool outsider) {
 
 // Formats the first values of the state machine, such as "x=1 y=2 …".
 std::string StateMachineText(const Server& server) {
-    constexpr std::size_t kLengthMost = 14;
+    constexpr std::size_t kLengthMax = 14;
     std::string text;
     for (const auto& [key, value] : server.machine().values()) {
         const std::string item = Abbreviated(key + "=" + value);
-        if (!text.empty() && text.size() + item.size() >= kLengthMost) return text + " …";
+        if (!text.empty() && text.size() + item.size() >= kLengthMax) return text + " …";
         text += (text.empty() ? "" : " ") + item;
     }
     return text;
@@ -420,18 +420,18 @@ void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> 
 // Adds the most recently active clients, and says on the last one how many others there are.
 void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
     // Under load there can be a thousand requests; older results would not be shown anyway.
-    constexpr std::size_t kScannedMost = 64;
-    constexpr std::size_t kClientsMost = 4;
+    constexpr std::size_t kScannedMax = 64;
+    constexpr std::size_t kClientsMax = 4;
     const std::vector<raft::sim::Request>& all = view.cluster.requests();
     std::map<raft::ClientId, std::vector<const raft::sim::Request*>> shown;
     std::map<raft::ClientId, bool> others;
     for (std::size_t age = 0; age < all.size(); ++age) {
         const raft::sim::Request& request = all[all.size() - 1 - age];
         if (request.inner) continue;
-        if (!shown.contains(request.client) && shown.size() == kClientsMost) {
+        if (!shown.contains(request.client) && shown.size() == kClientsMax) {
             others[request.client] = true;
-        } else if (auto& own = shown[request.client]; own.empty() || request.waiting() ||
-                                                      view.panel != nullptr || age < kScannedMost) {
+        } else if (auto& own = shown[request.client];
+                   own.empty() || request.waiting() || view.panel != nullptr || age < kScannedMax) {
             own.push_back(&request);
         }
     }
@@ -491,9 +491,9 @@ std::vector<std::string> FlowFields(Canvas& canvas, const std::vector<std::strin
 
 std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
                                     const std::vector<Slot>& outsiders) {
-    constexpr std::size_t kAllLabeledMost = 9;
+    constexpr std::size_t kAllLabeledMax = 9;
     const std::vector<Server>& servers = view.cluster.servers();
-    const bool few = servers.size() <= kAllLabeledMost;
+    const bool few = servers.size() <= kAllLabeledMax;
     const bool keeps_places = few && view.Shows(ScreenPart::kVotes);
     std::vector<RingLabel> labels;
     std::vector<RingLabel> states;
@@ -514,10 +514,10 @@ std::vector<RingLabel> RingLabelsOf(const View& view, Canvas& canvas,
     for (RingLabel& label : labels) {
         // Rounding up keeps most changes of text from changing the layout.
         const Vec2 size = MeasureLabel(view, canvas, label, font).size * (2 / font);
-        const Vec2 least = label.border.width > 0 ? Vec2{} : kCaptionPlace;
+        const Vec2 minimum = label.border.width > 0 ? Vec2{} : kCaptionPlace;
         label.spec.spare = label.lines.empty() || (label.spec.spare && label.lines.size() == 1);
-        label.spec.size = {std::max(std::ceil(size.x) / 2, least.x),
-                           std::max(std::ceil(size.y) / 2, least.y)};
+        label.spec.size = {std::max(std::ceil(size.x) / 2, minimum.x),
+                           std::max(std::ceil(size.y) / 2, minimum.y)};
     }
     return labels;
 }
@@ -528,13 +528,13 @@ Rect DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
     const Vec2 half = metrics.size * 0.5F;
     const Vec2 center = NearestIn({place.min + half, place.max - half}, server);
     const Rect box{center - half, center + half};
-    Rect room = box;
+    Rect bounds = box;
     if (label.border.width > 0) {
         FramedRect(canvas, box, view.theme.radius, view.theme.panel, label.border);
-        room = {box.min + kCardPadding * font, box.max - kCardPadding * font};
+        bounds = {box.min + kCardPadding * font, box.max - kCardPadding * font};
     }
     for (const Line& line : label.lines)
-        room.min.y += DrawLabelLine(view, canvas, line, metrics, font, room);
+        bounds.min.y += DrawLabelLine(view, canvas, line, metrics, font, bounds);
     return box;
 }
 
@@ -580,7 +580,7 @@ SideHeading HeadingOf(const View& view, const ServerGroup& side) {
     const raft::Configuration& members = latest->node().configuration();
     SideHeading heading;
     QuorumTally best;
-    std::size_t most = 0;
+    std::size_t maximum = 0;
     for (const Slot slot : side.slots) {
         const auto reached = [&](raft::NodeId id) {
             const bool runs = Reaches(cluster, NodeAt(slot), NodeAt(slot));
@@ -592,8 +592,8 @@ SideHeading HeadingOf(const View& view, const ServerGroup& side) {
         for (const QuorumTally::Row& row : tally.rows) yes += row.votes.yes;
         heading.majority =
             !tally.rows.empty() && raft::Count(members, reached) == raft::Tally::kWon;
-        if (heading.majority || yes >= most) best = std::move(tally);
-        most = std::max(most, yes);
+        if (heading.majority || yes >= maximum) best = std::move(tally);
+        maximum = std::max(maximum, yes);
         if (heading.majority) break;
     }
     const std::string verdict =
@@ -646,21 +646,21 @@ void DrawMessageCard(const View& view, Canvas& canvas, const raft::Message& mess
     const Vec2 padding = kCardPadding * font;
     const float width = box.width() - 2 * padding.x;
     const float icon = 1.9F * font;
-    const float least = IsProjected(view) ? 1 : 0.75F;  // How far text may shrink to fit.
+    const float minimum = IsProjected(view) ? 1 : 0.75F;  // How far text may shrink to fit.
     const std::string title = CardTitle(view, message, fate);
     TextStyle bold = LabelStyle(true, font, theme.ink);
     bold.size =
-        std::floor(font * Clamp((width - icon) / canvas.MeasureText(title, bold).x, least, 1.0F));
+        std::floor(font * Clamp((width - icon) / canvas.MeasureText(title, bold).x, minimum, 1.0F));
     TextStyle plain = LabelStyle(false, font, theme.ink);
     const float head = 1.25F * font;
-    const float room = box.height() - 2 * padding.y - head;
+    const float available = box.height() - 2 * padding.y - head;
     std::vector<std::string> lines = FlowFields(canvas, fields, plain, width);
     const auto height = [&] { return static_cast<float>(lines.size()) * plain.size; };
-    while (height() > room && plain.size > least * font) {
+    while (height() > available && plain.size > minimum * font) {
         plain.size -= 1;
         lines = FlowFields(canvas, fields, plain, width);
     }
-    for (; height() > room && lines.size() > 1; lines.pop_back())
+    for (; height() > available && lines.size() > 1; lines.pop_back())
         lines[lines.size() - 2] += "   " + lines.back();
 
     float used = icon + canvas.MeasureText(title, bold).x;

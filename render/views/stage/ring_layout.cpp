@@ -11,17 +11,17 @@ namespace render::views {
 namespace {
 
 // Disc radii in unscaled pixels: the least that holds three lines of text, and two.
-constexpr float kFullLeast = 26;
-constexpr float kCompactLeast = 16;
+constexpr float kFullMin = 26;
+constexpr float kCompactMin = 16;
 constexpr float kNameAround = 30;       // The space for a name outside a smaller disc.
 constexpr float kRadiusForFont = 2.3F;  // The radius that text needs, divided by its font size.
 // With more servers, curved links would be unreadable.
-constexpr std::size_t kBentMost = 16;
+constexpr std::size_t kBentMax = 16;
 
 DetailLevel DetailFor(float radius) {
-    return radius >= kFullLeast      ? DetailLevel::kFull
-           : radius >= kCompactLeast ? DetailLevel::kCompact
-                                     : DetailLevel::kSmall;
+    return radius >= kFullMin      ? DetailLevel::kFull
+           : radius >= kCompactMin ? DetailLevel::kCompact
+                                   : DetailLevel::kSmall;
 }
 
 // ---- Groups ----
@@ -114,16 +114,16 @@ std::vector<Vec2> EllipsePoints(std::size_t servers, float aspect) {
         before = here;
     }
     std::vector<Vec2> points;
-    Vec2 most{};
+    Vec2 maximum{};
     std::size_t step = 0;
     for (std::size_t i = 0; i < servers; ++i) {
         const float wanted = length.back() * static_cast<float>(i) / static_cast<float>(servers);
         while (step + 1 < kSteps && length.at(step + 1) < wanted) ++step;
         const float piece = length.at(step + 1) - length.at(step);
         points.push_back(at(static_cast<float>(step) + (wanted - length.at(step)) / piece));
-        most = {std::max(most.x, points.back().x), std::max(most.y, points.back().y)};
+        maximum = {std::max(maximum.x, points.back().x), std::max(maximum.y, points.back().y)};
     }
-    for (Vec2& p : points) p = {p.x / most.x, 2 * (p.y + 1) / (most.y + 1) - 1};
+    for (Vec2& p : points) p = {p.x / maximum.x, 2 * (p.y + 1) / (maximum.y + 1) - 1};
     return points;
 }
 
@@ -142,9 +142,10 @@ std::vector<Vec2> RingPoints(std::size_t servers, Vec2 half, float radius, float
     return points;
 }
 
-// Like `RingPoints`, but from left to right, in as few rows as keep the servers `apart`.
-std::vector<Vec2> LinePoints(std::size_t servers, Vec2 half, float radius, float apart) {
-    const std::size_t columns = std::min(static_cast<std::size_t>(2 * half.x / apart) + 1, servers);
+// Like `RingPoints`, but from left to right, in as few rows as keep the servers `spacing`.
+std::vector<Vec2> LinePoints(std::size_t servers, Vec2 half, float radius, float spacing) {
+    const std::size_t columns =
+        std::min(static_cast<std::size_t>(2 * half.x / spacing) + 1, servers);
     const std::size_t rows = (servers + columns - 1) / columns;
     const Vec2 steps{static_cast<float>(columns - 1), static_cast<float>(rows - 1)};
     const Vec2 step{std::min(2 * half.x / std::max(steps.x, 1.0F), 5 * radius),
@@ -160,10 +161,10 @@ std::vector<Vec2> LinePoints(std::size_t servers, Vec2 half, float radius, float
     return points;
 }
 
-bool AreApart(const std::vector<Vec2>& points, float apart) {
+bool AreApart(const std::vector<Vec2>& points, float spacing) {
     for (std::size_t a = 0; a < points.size(); ++a) {
         for (std::size_t b = a + 1; b < points.size(); ++b) {
-            if (Distance(points[a], points[b]) < apart * 0.999F) return false;
+            if (Distance(points[a], points[b]) < spacing * 0.999F) return false;
         }
     }
     return true;
@@ -179,32 +180,33 @@ float ReadableRadius(const RingSpec& spec) {
 // close, or do not fit.
 bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& spec,
                   Vec2 squeeze = {}, Vec2 shift = {}) {
-    constexpr float kStretchMost = 4;
+    constexpr float kStretchMax = 4;
     const float r = ring.node_radius;
     // Messages need room between the discs, but not at the cost of the text in them.
-    const float apart = r * (r > ReadableRadius(spec) * 1.01F ? 4
-                             : r > std::max(1.15F * kFullLeast * spec.scale,
-                                            spec.projected ? 1.06F * kRadiusForFont * spec.font : 0)
-                                 ? 3.5F
-                                 : 2.9F);
-    const Rect room = RoomOf(group);
+    const float spacing =
+        r * (r > ReadableRadius(spec) * 1.01F ? 4
+             : r > std::max(1.15F * kFullMin * spec.scale,
+                            spec.projected ? 1.06F * kRadiusForFont * spec.font : 0)
+                 ? 3.5F
+                 : 2.9F);
+    const Rect bounds = RoomOf(group);
     const float margin =
         r * kTimerReach + (ring.detail == DetailLevel::kSmall ? kNameAround : 6) * spec.scale;
-    const Vec2 most{room.width() / 2 - margin, room.height() / 2 - margin};
-    const Vec2 half{std::max(most.x * (1 - squeeze.x), 0.1F),
-                    std::max(most.y * (1 - squeeze.y), 0.1F)};
+    const Vec2 maximum{bounds.width() / 2 - margin, bounds.height() / 2 - margin};
+    const Vec2 half{std::max(maximum.x * (1 - squeeze.x), 0.1F),
+                    std::max(maximum.y * (1 - squeeze.y), 0.1F)};
     const std::size_t servers = group.slots.size();
     const bool line = spec.arrangement == Arrangement::kLine && spec.parts.empty();
     // A few servers stay close to a circle, unless the room is too low or too narrow for that.
-    const float round = std::min(1.1F + 0.12F * static_cast<float>(servers), kStretchMost);
+    const float round = std::min(1.1F + 0.12F * static_cast<float>(servers), kStretchMax);
     std::vector<Vec2> points =
-        line ? LinePoints(servers, half, r, r > kFullLeast * 1.05F * spec.scale ? 0.01F : apart)
+        line ? LinePoints(servers, half, r, r > kFullMin * 1.05F * spec.scale ? 0.01F : spacing)
              : RingPoints(servers, half, r, round);
-    if (!line && !AreApart(points, apart)) points = RingPoints(servers, half, r, kStretchMost);
+    if (!line && !AreApart(points, spacing)) points = RingPoints(servers, half, r, kStretchMax);
     Vec2 extent{0.1F, 0.1F};
     for (const Vec2 p : points) extent = {std::max(extent.x, p.x), std::max(extent.y, p.y)};
-    const Vec2 center = room.center() + Vec2{shift.x * std::max(most.x - extent.x, 0.0F),
-                                             shift.y * std::max(most.y - extent.y, 0.0F)};
+    const Vec2 center = bounds.center() + Vec2{shift.x * std::max(maximum.x - extent.x, 0.0F),
+                                               shift.y * std::max(maximum.y - extent.y, 0.0F)};
     for (std::size_t i = 0; i < servers; ++i) {
         const Vec2 p = points[i];
         const Vec2 out = line           ? Vec2{0, 1}
@@ -213,7 +215,7 @@ bool PlaceServers(RingLayout& ring, const ServerGroup& group, const RingSpec& sp
         ring.nodes[group.slots[i]] = center + p;
         ring.outward[group.slots[i]] = out * (1 / std::max(Distance({}, out), 1e-3F));
     }
-    return most.x >= 0 && most.y >= 0 && AreApart(points, apart);
+    return maximum.x >= 0 && maximum.y >= 0 && AreApart(points, spacing);
 }
 
 void SetRadius(RingLayout& ring, float radius, const RingSpec& spec) {
@@ -256,7 +258,7 @@ void PlaceByHand(RingLayout& ring, const RingSpec& spec) {
 class LabelPlacer {
   public:
     LabelPlacer(RingLayout& ring, const ServerGroup& group, bool off_links)
-        : ring_(ring), group_(group), room_(RoomOf(group).Inset(3)), off_links_(off_links) {}
+        : ring_(ring), group_(group), bounds_(RoomOf(group).Inset(3)), off_links_(off_links) {}
 
     // Returns whether all that are not spare found a place, and with `spares` those as well. Unless
     // `partial`, stops at the first that does not.
@@ -287,7 +289,7 @@ class LabelPlacer {
         const Vec2 node = ring_.nodes[label.server];
         const Vec2 out = ring_.outward[label.server];
         const Vec2 half = label.size * (ring_.font / 2);
-        if (2 * half.x > room_.width() || 2 * half.y > room_.height()) return std::nullopt;
+        if (2 * half.x > bounds_.width() || 2 * half.y > bounds_.height()) return std::nullopt;
         for (int step = 0; step < (caption ? 1 : 4); ++step) {
             const float gap = ring_.node_radius * (kTimerReach + 0.08F) +
                               (caption ? 0 : 0.8F + 1.7F * static_cast<float>(step)) * ring_.font;
@@ -298,7 +300,7 @@ class LabelPlacer {
                 const Vec2 d{out.x * std::cos(angle) - out.y * std::sin(angle),
                              out.x * std::sin(angle) + out.y * std::cos(angle)};
                 // The box touches the circle with a corner, or near an axis with a side.
-                const Vec2 center = NearestIn({room_.min + half, room_.max - half},
+                const Vec2 center = NearestIn({bounds_.min + half, bounds_.max - half},
                                               node + d * gap +
                                                   Vec2{Clamp(3 * d.x, -1.0F, 1.0F) * half.x,
                                                        Clamp(3 * d.y, -1.0F, 1.0F) * half.y});
@@ -311,13 +313,13 @@ class LabelPlacer {
         return std::nullopt;
     }
 
-    // Returns whether a label in `box` clearly belongs to server `own`, and no line runs through
+    // Returns whether a label in `box` clearly belongs to server `slot`, and no line runs through
     // it.
-    [[nodiscard]] bool IsUnambiguous(Slot own, const Rect& box, bool caption) const {
-        const Vec2 node = ring_.nodes[own];
+    [[nodiscard]] bool IsUnambiguous(Slot slot, const Rect& box, bool caption) const {
+        const Vec2 node = ring_.nodes[slot];
         const Vec2 end = NearestIn(box, node);
         const Vec2 away = box.center() - node;
-        const Vec2 out = ring_.outward[own];
+        const Vec2 out = ring_.outward[slot];
         const bool inside = away.x * out.x + away.y * out.y < -0.6F * Distance({}, away);
         if (off_links_ && inside && group_.slots.size() > 2) return false;
         for (const Slot a : group_.slots) {
@@ -325,7 +327,7 @@ class LabelPlacer {
             const bool confusing =
                 caption ? Distance(other, NearestIn(box, other)) < 1.25F * Distance(node, end)
                         : DistanceToSegment(other, node, end) < ring_.node_radius * kTimerReach;
-            if (a != own && confusing) return false;
+            if (a != slot && confusing) return false;
             for (const Slot b : group_.slots) {
                 if (off_links_ && a < b && ClipSegment(other, ring_.nodes[b], box)) return false;
             }
@@ -342,7 +344,7 @@ class LabelPlacer {
 
     RingLayout& ring_;
     const ServerGroup& group_;
-    const Rect room_;
+    const Rect bounds_;
     const bool off_links_;
     std::vector<std::pair<Vec2, Vec2>> lines_{};  // From servers to their cards.
 };
@@ -412,7 +414,7 @@ RingLayout LayOutGroups(const RingSpec& spec, bool narrow) {
     ring.outward.resize(spec.servers);
     ring.labels.resize(spec.labels.size());
     const bool arranged = spec.parts.empty() && spec.arrangement != Arrangement::kRing;
-    ring.bent = (arranged || ring.groups.size() > 1) && spec.servers <= kBentMost;
+    ring.bent = (arranged || ring.groups.size() > 1) && spec.servers <= kBentMax;
     RingLayout largest;
     for (std::size_t rows = 1; rows <= std::min<std::size_t>(ring.groups.size(), 8); ++rows) {
         DivideArea(ring, rows, spec, narrow);
@@ -445,7 +447,7 @@ RingLayout LayOutGroups(const RingSpec& spec, bool narrow) {
         if (largest.detail == DetailLevel::kSmall) break;
         // Only the last attempt takes text out of the discs.
         const bool full = largest.detail == DetailLevel::kFull && &attempt != &kAttempts.back();
-        if (succeeds(attempt, (full ? kFullLeast : kCompactLeast) * spec.scale)) return ring;
+        if (succeeds(attempt, (full ? kFullMin : kCompactMin) * spec.scale)) return ring;
     }
     largest.font = ring.font;
     return WithLabels(std::move(largest), spec, true);
@@ -467,10 +469,10 @@ RingLayout LayOutAlike(const RingSpec& spec, std::vector<RingSpec> others) {
     for (const RingSpec& other : others) candidates.push_back(LayOutRing(other));
     for (const bool on_links : {false, true}) {
         for (const RingLayout& candidate : candidates) {
-            const auto suits = [&](const RingSpec& other) {
+            const auto acceptable = [&](const RingSpec& other) {
                 return HasAllLabels(WithLabels(candidate, other, on_links), other);
             };
-            if (suits(spec) && std::ranges::all_of(others, suits))
+            if (acceptable(spec) && std::ranges::all_of(others, acceptable))
                 return WithLabels(candidate, spec, on_links);
         }
     }
@@ -485,7 +487,7 @@ bool DifferOnlyInLabels(RingSpec a, const RingSpec& b) {
 RingLayout WithLabels(RingLayout ring, const RingSpec& spec, bool on_links) {
     ring.labels.assign(spec.labels.size(), std::nullopt);
     for (const ServerGroup& group : ring.groups) {
-        const bool few = group.slots.size() <= kBentMost;
+        const bool few = group.slots.size() <= kBentMax;
         const auto fit = [&](bool spares) {
             return LabelPlacer(ring, group, few).PlaceAll(spec.labels, spares);
         };
@@ -523,7 +525,7 @@ std::size_t GroupOf(const RingLayout& ring, Slot slot) {
 
 void MoveServer(RingLayout& ring, Slot slot, Vec2 to) {
     ring.nodes[slot] = Clamped(ring, to, ring.node_radius * kTimerReach);
-    ring.bent = ring.nodes.size() <= kBentMost;
+    ring.bent = ring.nodes.size() <= kBentMax;
 }
 
 std::vector<Vec2> ManualPositions(const RingLayout& ring) {

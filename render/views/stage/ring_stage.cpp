@@ -70,9 +70,9 @@ struct RingMotions {
 // Returns the layout for `spec`, leaving the servers where they are if only labels have changed.
 RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec& spec) {
     if (view.panel != nullptr && view.panel->slide) {
-        constexpr std::size_t kComparedMost = 24;
+        constexpr std::size_t kComparedMax = 24;
         auto& slides = view.ViewState<std::vector<RingSpec>>();
-        if (slides.size() < kComparedMost && std::ranges::count(slides, spec) == 0)
+        if (slides.size() < kComparedMax && std::ranges::count(slides, spec) == 0)
             slides.push_back(spec);
         return LayOutAlike(spec, slides);
     }
@@ -168,11 +168,11 @@ StageAreas StageAreasOf(const View& view, const Rect& area) {
 
 void DrawStageHeader(const View& view, Canvas& canvas, const StageAreas& areas) {
     const Theme& theme = view.theme;
-    const Rect room = areas.header.Inset(theme.space.tight);
-    if (ShowsBugBanner(view)) return DrawBugBanner(view, canvas, room);
-    if (room.height() <= 0) return;
-    DrawEllipsized(canvas, {room.min.x + theme.space.tight, room.center().y}, ModesText(view),
-                   {theme.ink_soft, areas.font}, room.width());
+    const Rect bounds = areas.header.Inset(theme.space.tight);
+    if (ShowsBugBanner(view)) return DrawBugBanner(view, canvas, bounds);
+    if (bounds.height() <= 0) return;
+    DrawEllipsized(canvas, {bounds.min.x + theme.space.tight, bounds.center().y}, ModesText(view),
+                   {theme.ink_soft, areas.font}, bounds.width());
 }
 
 RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector<Slot> outsiders,
@@ -200,7 +200,7 @@ RingMotion& AdvanceLayout(const View& view, const StageAreas& areas, std::vector
     // The picture follows a resized panel at once. In a lesson, it is the text that resizes it.
     const bool resized =
         std::exchange(motion.stage, areas.whole) != areas.whole && !view.InLesson();
-    const bool animated = continues && !resized && !view.ui.reduced_motion && !view.ui.still;
+    const bool animated = continues && !resized && !view.ui.reduced_motion && !view.ui.screenshot;
     const bool moves =
         motion.from.nodes != motion.target.nodes || motion.from.labels != motion.target.labels;
     // The first frame after a pause reports the whole pause as its duration.
@@ -218,24 +218,24 @@ const RingLayout& LastRingLayout(UiState& ui) {
     return motions.by_panel[motions.last].shown;
 }
 
-void DrawBugBanner(const View& view, Canvas& canvas, const Rect& room) {
+void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds) {
     constexpr float kTilt = 0.14F;  // In radians, counterclockwise.
     const Theme& theme = view.theme;
     const std::string bugs = InjectedBugs(view);
-    if (bugs.empty() || room.width() <= 0) return;
+    if (bugs.empty() || bounds.width() <= 0) return;
     const std::string text = view.translator.Say(_("Bug injected: {bugs}"), {{"bugs", bugs}});
     const float margin = theme.space.small;
     TextStyle style{theme.stamp, theme.type.title, FontKind::kSemiBold, Align::kCenter};
     const auto width = [&] { return canvas.MeasureText(text, style).x + 2 * margin; };
     while (style.size > theme.type.tiny &&
-           (width() > room.width() || style.size * 1.3F > room.height()))
+           (width() > bounds.width() || style.size * 1.3F > bounds.height()))
         style.size = std::max(style.size - theme.scale, theme.type.tiny);
-    const std::string shown = Ellipsize(canvas, text, style, room.width() - 2 * margin);
+    const std::string shown = Ellipsize(canvas, text, style, bounds.width() - 2 * margin);
     const Vec2 half{canvas.MeasureText(shown, style).x / 2 + margin,
-                    std::min(style.size * 0.65F, room.height() / 2)};
-    const Vec2 at{room.max.x - half.x, room.center().y};
+                    std::min(style.size * 0.65F, bounds.height() / 2)};
+    const Vec2 at{bounds.max.x - half.x, bounds.center().y};
     // Tilt it like a stamp, as far as the height allows.
-    const float rise = std::max(room.height() / 2 - half.y, 0.0F);
+    const float rise = std::max(bounds.height() / 2 - half.y, 0.0F);
     canvas.BeginRotation(at, -std::min(std::atan2(rise, half.x), kTilt) / (2 * kPi));
     FramedRect(canvas, {at - half, at + half}, theme.radius_small, theme.stage.WithAlpha(0.9F),
                {theme.stamp, theme.line});

@@ -49,8 +49,8 @@ struct RoleTransitionText {
     MsgId rule;
     MsgId source;
 };
-RoleTransitionText WordsOf(RoleTransition way) {
-    switch (way) {
+RoleTransitionText TextsOf(RoleTransition transition) {
+    switch (transition) {
         case RoleTransition::kTimeout:
             return {_("times out, starts election"), _("timeout"),
                     _("If its election timer expires, a follower becomes a candidate: it "
@@ -130,7 +130,7 @@ struct RoleCounts {
     EventId given = 0;  // Events up to this one are initial setup and are not counted.
     // Each server's previous band, ignoring pauses.
     std::vector<std::optional<StateBand>> before{};
-    std::array<RoleTransitionCount, kRoleTransitions> ways{};
+    std::array<RoleTransitionCount, kRoleTransitions> transitions{};
 };
 
 // Returns the transition between two bands, or two if a state was passed through instantly.
@@ -166,8 +166,8 @@ void CountBand(RoleCounts& counts, std::size_t server, const StateBand& band) {
     if (!before || band.event <= counts.given) return;
     const bool again = band.state == StateBand::State::kCandidate && band.term > before->term;
     if (band.state == before->state && !again) return;
-    for (const RoleTransition way : TransitionsBetween(*before, band)) {
-        RoleTransitionCount& count = counts.ways[static_cast<std::size_t>(way)];
+    for (const RoleTransition transition : TransitionsBetween(*before, band)) {
+        RoleTransitionCount& count = counts.transitions[static_cast<std::size_t>(transition)];
         count.times += 1;
         if (band.term == before->term) count.same_term += 1;
         // Bands are read server by server, not in time order, so keep the latest explicitly.
@@ -222,11 +222,11 @@ class RoleMachine {
                     !SlotsOn(DisplayRole::kLearner).empty();
         EventId newest = 0;
         for (std::size_t i = 0; i < kRoleTransitions; ++i) {
-            const auto way = static_cast<RoleTransition>(i);
-            const EventId event = Has(way) ? EventOf(way) : 0;
+            const auto transition = static_cast<RoleTransition>(i);
+            const EventId event = Has(transition) ? EventOf(transition) : 0;
             if (event <= newest) continue;
             newest = event;
-            last_ = way;
+            last_ = transition;
         }
     }
 
@@ -243,42 +243,46 @@ class RoleMachine {
         Rect rect{};
         Rect tokens{};
     };
-    // A transition's path and label. The label has `lines` lines of width at most `room`, and its
-    // last line is centered at `label`.
+    // A transition's path and label. The label has `lines` lines of width at most `available`, and
+    // its last line is centered at `label`.
     struct Line {
         std::vector<Vec2> points{};  // The arrowhead is at the last point.
         Vec2 label{};
-        float room = 0;
+        float available = 0;
         int lines = 1;
         bool under_label = false;  // The label covers part of the path.
     };
 
     [[nodiscard]] float Px(float logical) const { return logical * theme_.scale; }
     [[nodiscard]] float LineHeight() const { return theme_.type.tiny * 1.2F; }
-    [[nodiscard]] RoleTransitionCount& CountOf(RoleTransition way) const {
-        return counts_.ways[static_cast<std::size_t>(way)];
+    [[nodiscard]] RoleTransitionCount& CountOf(RoleTransition transition) const {
+        return counts_.transitions[static_cast<std::size_t>(transition)];
     }
     // Returns the event of the transition's latest occurrence, or 0.
-    [[nodiscard]] EventId EventOf(RoleTransition way) const {
-        RoleTransitionCount& count = CountOf(way);
+    [[nodiscard]] EventId EventOf(RoleTransition transition) const {
+        RoleTransitionCount& count = CountOf(transition);
         if (count.times == 0 || count.event != 0) return count.event;
-        const bool membership = way == RoleTransition::kPromote || way == RoleTransition::kDemote;
-        const SummaryKind kind = way == RoleTransition::kCrash     ? SummaryKind::kCrash
-                                 : way == RoleTransition::kRestart ? SummaryKind::kRestart
-                                 : membership                      ? SummaryKind::kLog
-                                                                   : SummaryKind::kRole;
+        const bool membership =
+            transition == RoleTransition::kPromote || transition == RoleTransition::kDemote;
+        const SummaryKind kind = transition == RoleTransition::kCrash     ? SummaryKind::kCrash
+                                 : transition == RoleTransition::kRestart ? SummaryKind::kRestart
+                                 : membership                             ? SummaryKind::kLog
+                                                                          : SummaryKind::kRole;
         count.event =
             EventStartingBand(view_.app_state.history, count.last, count.since, count.server, kind);
         if (count.event == 0) count.event = count.last.event;
         return count.event;
     }
-    [[nodiscard]] std::string Say(const MsgId& words) const { return view_.translator.Say(words); }
+    [[nodiscard]] std::string Say(const MsgId& text) const { return view_.translator.Say(text); }
 
     // Returns whether the transition is shown. Those for pre-vote and learners are optional.
-    [[nodiscard]] bool Has(RoleTransition way) const {
-        if (way == RoleTransition::kTimeout) return !asking_ || CountOf(way).times > 0;
-        if (way == RoleTransition::kPromote || way == RoleTransition::kDemote) return learning_;
-        const bool asks = way >= RoleTransition::kAsk && way <= RoleTransition::kPreLost;
+    [[nodiscard]] bool Has(RoleTransition transition) const {
+        if (transition == RoleTransition::kTimeout)
+            return !asking_ || CountOf(transition).times > 0;
+        if (transition == RoleTransition::kPromote || transition == RoleTransition::kDemote)
+            return learning_;
+        const bool asks =
+            transition >= RoleTransition::kAsk && transition <= RoleTransition::kPreLost;
         return asking_ || !asks;
     }
     [[nodiscard]] std::vector<Slot> SlotsOn(DisplayRole role) const {
@@ -309,10 +313,10 @@ class RoleMachine {
 
     // Draws the down and learner states as strips: stacked, or side by side in a low panel.
     void DrawStrips() {
-        const float tall = Px(kRolesStrip);
+        const float height = Px(kRolesStrip);
         const float gap = theme_.space.tight;
         const bool beside = learning_ && area_.height() < Px(kRolesBelowFrom);
-        Rect rect{{area_.min.x, area_.max.y - tall}, area_.max};
+        Rect rect{{area_.min.x, area_.max.y - height}, area_.max};
         if (beside) rect.min.x = area_.center().x + gap / 2;
         DrawStrip(DisplayRole::kDown, Say(_("Down")),
                   {RoleTransition::kCrash, RoleTransition::kRestart}, rect);
@@ -320,7 +324,7 @@ class RoleMachine {
             if (beside) {
                 rect.max.x = rect.min.x - gap;
             } else {
-                rect = {rect.min - Vec2{0, tall + gap}, rect.max - Vec2{0, tall + gap}};
+                rect = {rect.min - Vec2{0, height + gap}, rect.max - Vec2{0, height + gap}};
             }
             rect.min.x = area_.min.x;
             DrawStrip(DisplayRole::kLearner, Say(_("Learner")),
@@ -330,8 +334,8 @@ class RoleMachine {
     }
 
     // Draws one strip: its name, its two transitions with their counts, and space for tokens.
-    void DrawStrip(DisplayRole role, const std::string& name, std::array<RoleTransition, 2> ways,
-                   const Rect& rect) {
+    void DrawStrip(DisplayRole role, const std::string& name,
+                   std::array<RoleTransition, 2> transitions, const Rect& rect) {
         DrawBorder(role, rect);
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
         const float gap = theme_.space.medium;
@@ -340,19 +344,20 @@ class RoleMachine {
         at.x += canvas_.MeasureText(name, style).x + gap;
         // Reserve space for the tokens before the labels.
         const float left = SlotsOn(role).empty() ? 0 : Px(34);
-        for (const RoleTransition way : ways) {
-            const bool lit = last_ == way;
-            const std::string words = BriefOf(way);
-            const TextStyle small{InkOf(way, false), theme_.type.tiny,
+        for (const RoleTransition transition : transitions) {
+            const bool lit = last_ == transition;
+            const std::string texts = BriefOf(transition);
+            const TextStyle small{InkOf(transition, false), theme_.type.tiny,
                                   lit ? FontKind::kSemiBold : FontKind::kRegular};
-            const float needs = canvas_.MeasureText(words, small).x + 2 * gap;
+            const float needs = canvas_.MeasureText(texts, small).x + 2 * gap;
             if (at.x + needs + left > rect.max.x) continue;
             if (view_.controls) {
-                Answer(way, TextLink(view_, IdOf(way).c_str(), words, at, small).clicked);
+                Answer(transition,
+                       TextLink(view_, IdOf(transition).c_str(), texts, at, small).clicked);
             } else {
-                canvas_.Text(at, words, small);
+                canvas_.Text(at, texts, small);
             }
-            at.x += canvas_.MeasureText(words, small).x + gap;
+            at.x += canvas_.MeasureText(texts, small).x + gap;
         }
         boxes_.push_back({role,
                           rect,
@@ -371,9 +376,9 @@ class RoleMachine {
         lane_ = std::max(Px(20), area_.height() * 0.09F);
         const float lanes = asking_ ? 3 : 2;
         // Give spare height to the transitions.
-        const float room = area_.height() - top - lane_ * lanes;
-        const float tall = Clamp(room, Px(44), Px(170));
-        const float spare = std::max(room - tall, 0.0F);
+        const float available = area_.height() - top - lane_ * lanes;
+        const float height = Clamp(available, Px(44), Px(170));
+        const float spare = std::max(available - height, 0.0F);
         lane_ += spare * 0.5F / lanes;
         const float y = area_.min.y + top + spare * 0.5F;
 
@@ -383,8 +388,8 @@ class RoleMachine {
         const float unit = (area_.width() - gap * (count - 1)) / (count + 0.5F);
         float x = area_.min.x;
         for (const DisplayRole role : row) {
-            const float wide = role == DisplayRole::kFollower ? unit * 1.5F : unit;
-            const Rect rect{{x, y}, {x + wide, y + tall}};
+            const float width = role == DisplayRole::kFollower ? unit * 1.5F : unit;
+            const Rect rect{{x, y}, {x + width, y + height}};
             Rect tokens = rect.Inset(theme_.space.tight);
             tokens.min.y = rect.min.y + Px(kRolesHead);
             boxes_.push_back({role, rect, tokens});
@@ -395,43 +400,43 @@ class RoleMachine {
             if (canvas_.MeasureText(text, name).x > wide_enough) name.size = theme_.type.tiny;
             DrawEllipsized(canvas_, {rect.center().x, rect.min.y + Px(13)}, text, name,
                            wide_enough);
-            x += wide + gap;
+            x += width + gap;
         }
     }
 
-    static std::string IdOf(RoleTransition way) {
-        return "###way-" + std::to_string(static_cast<int>(way));
+    static std::string IdOf(RoleTransition transition) {
+        return "###way-" + std::to_string(static_cast<int>(transition));
     }
-    [[nodiscard]] std::string TimesOf(RoleTransition way) const {
-        const std::size_t times = CountOf(way).times;
+    [[nodiscard]] std::string TimesOf(RoleTransition transition) const {
+        const std::size_t times = CountOf(transition).times;
         return times == 0 ? "" : "×" + std::to_string(times);
     }
-    [[nodiscard]] std::string BriefOf(RoleTransition way) const {
-        const std::string times = TimesOf(way);
-        return Say(WordsOf(way).brief) + (times.empty() ? "" : " " + times);
+    [[nodiscard]] std::string BriefOf(RoleTransition transition) const {
+        const std::string times = TimesOf(transition);
+        return Say(TextsOf(transition).brief) + (times.empty() ? "" : " " + times);
     }
-    [[nodiscard]] Color InkOf(RoleTransition way, bool hovered) const {
-        if (last_ == way || hovered) return theme_.accent;
-        return CountOf(way).times == 0 ? theme_.ink_soft : theme_.ink;
+    [[nodiscard]] Color InkOf(RoleTransition transition, bool hovered) const {
+        if (last_ == transition || hovered) return theme_.accent;
+        return CountOf(transition).times == 0 ? theme_.ink_soft : theme_.ink;
     }
 
     // Handles the last ImGui item: a click asks "why?", and hovering explains the transition.
-    void Answer(RoleTransition way, bool clicked) {
-        const RoleTransitionCount& count = CountOf(way);
-        if (clicked && count.times > 0) view_.PostIntent(AskWhy{EventOf(way)});
+    void Answer(RoleTransition transition, bool clicked) {
+        const RoleTransitionCount& count = CountOf(transition);
+        if (clicked && count.times > 0) view_.PostIntent(AskWhy{EventOf(transition)});
         if (!ImGui::IsItemHovered()) return;
-        const RoleTransitionText& words = WordsOf(way);
-        std::vector<std::string> lines{Say(words.text), Say(words.rule), Say(words.source)};
-        const Placeholders gaps{{"n", std::to_string(count.times)},
-                                {"server", view_.translator.Server(NodeAt(count.server))},
-                                {"time", TimeText(count.last.at)}};
+        const RoleTransitionText& texts = TextsOf(transition);
+        std::vector<std::string> lines{Say(texts.text), Say(texts.rule), Say(texts.source)};
+        const Placeholders placeholders{{"n", std::to_string(count.times)},
+                                        {"server", view_.translator.Server(NodeAt(count.server))},
+                                        {"time", TimeText(count.last.at)}};
         lines.push_back(view_.translator.Say(
             count.times == 0 ? _("This transition has not occurred yet.")
             : count.times == 1
                 ? _("Occurred once: {server} at {time}. Click to see why.")
                 : _("Occurred {n} times, most recently on {server} at {time}. Click to see why."),
-            gaps));
-        if (way == RoleTransition::kDepose && count.same_term > 0) {
+            placeholders));
+        if (transition == RoleTransition::kDepose && count.same_term > 0) {
             lines.push_back(view_.translator.Say(_("In {n} of these, the term did not change."),
                                                  {{"n", std::to_string(count.same_term)}}));
         }
@@ -439,15 +444,16 @@ class RoleMachine {
     }
 
     // Returns the longest label that fits: description, count and time of the latest occurrence.
-    std::vector<std::string> LabelOf(RoleTransition way, const Line& line, const TextStyle& style) {
+    std::vector<std::string> LabelOf(RoleTransition transition, const Line& line,
+                                     const TextStyle& style) {
         const auto fits = [&](const std::string& text) {
-            return canvas_.MeasureText(text, style).x <= line.room;
+            return canvas_.MeasureText(text, style).x <= line.available;
         };
-        const std::string text = Say(WordsOf(way).text);
-        const std::string brief = Say(WordsOf(way).brief);
-        const std::string times = TimesOf(way);
+        const std::string text = Say(TextsOf(transition).text);
+        const std::string brief = Say(TextsOf(transition).brief);
+        const std::string times = TimesOf(transition);
         const std::string tail =
-            times.empty() ? "" : times + " · " + TimeText(CountOf(way).last.at);
+            times.empty() ? "" : times + " · " + TimeText(CountOf(transition).last.at);
         if (line.lines == 2) {
             std::vector<std::string> lines;
             if (fits(text) || fits(brief)) lines = {fits(text) ? text : brief};
@@ -463,32 +469,32 @@ class RoleMachine {
     }
 
     // Draws a transition. Only its label is interactive, but hovering highlights the path too.
-    void DrawWay(RoleTransition way, const Line& line) {
+    void DrawTransition(RoleTransition transition, const Line& line) {
         TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
-        const std::vector<std::string> lines = LabelOf(way, line, style);
+        const std::vector<std::string> lines = LabelOf(transition, line, style);
         const bool wordless = lines.empty() || lines.front().starts_with("×");
         if (wordless && view_.panel != nullptr) view_.panel->unlabelled += 1;
-        float wide = theme_.space.large;
+        float width = theme_.space.large;
         for (const std::string& text : lines) {
-            wide = std::max(wide, canvas_.MeasureText(text, style).x + 2 * theme_.space.tight);
+            width = std::max(width, canvas_.MeasureText(text, style).x + 2 * theme_.space.tight);
         }
         const float pitch = LineHeight();
-        const float tall = pitch * static_cast<float>(std::max<std::size_t>(lines.size(), 1));
+        const float height = pitch * static_cast<float>(std::max<std::size_t>(lines.size(), 1));
         // Left-align the loop's label, which would otherwise seem to belong to the leader's path.
         const float middle =
             line.label.x -
-            (way == RoleTransition::kAgain ? std::max(line.room - wide, 0.0F) / 2 : 0);
-        const Rect label{{middle - wide / 2, line.label.y + pitch / 2 - tall},
-                         {middle + wide / 2, line.label.y + pitch / 2}};
-        const bool clicked = InvisibleButtonAt(IdOf(way).c_str(), label);
+            (transition == RoleTransition::kAgain ? std::max(line.available - width, 0.0F) / 2 : 0);
+        const Rect label{{middle - width / 2, line.label.y + pitch / 2 - height},
+                         {middle + width / 2, line.label.y + pitch / 2}};
+        const bool clicked = InvisibleButtonAt(IdOf(transition).c_str(), label);
         const bool hovered = ImGui::IsItemHovered();
 
-        const bool never = CountOf(way).times == 0;
-        style.color = InkOf(way, hovered);
+        const bool never = CountOf(transition).times == 0;
+        style.color = InkOf(transition, hovered);
         const Color color = never && !hovered ? theme_.ink_soft.WithAlpha(0.7F) : style.color;
-        canvas_.Polyline(line.points, {color, last_ == way ? theme_.thick * 0.8F
-                                              : never      ? theme_.thin
-                                                           : theme_.line});
+        canvas_.Polyline(line.points, {color, last_ == transition ? theme_.thick * 0.8F
+                                              : never             ? theme_.thin
+                                                                  : theme_.line});
         DrawArrowHead(canvas_, line.points[line.points.size() - 2], line.points.back(), Px(7), 0.5F,
                       color);
         if (line.under_label && !lines.empty()) canvas_.FillRect(label, 0, theme_.panel);
@@ -497,7 +503,7 @@ class RoleMachine {
             canvas_.Text({middle, y}, text, style);
             y += pitch;
         }
-        Answer(way, clicked);
+        Answer(transition, clicked);
     }
 
     void DrawWays() {
@@ -531,9 +537,9 @@ class RoleMachine {
         // Each transition back to follower gets its own lane.
         const float foot = follower.max.y;
         float lane = 1;
-        const auto back = [&](RoleTransition way, DisplayRole from, float from_share,
+        const auto back = [&](RoleTransition transition, DisplayRole from, float from_share,
                               float to_share) {
-            Bend(way, on(At(from), from_share, foot), on(follower, to_share, foot),
+            Bend(transition, on(At(from), from_share, foot), on(follower, to_share, foot),
                  foot + lane_ * (lane - 0.3F), theme_.space.small);
             lane += 1;
         };
@@ -545,33 +551,35 @@ class RoleMachine {
         const Vec2 right = on(candidate, 0.85F, foot);
         const float from = right.x + theme_.space.tight;
         const float to = on(leader, 0.75F, foot).x - theme_.space.tight;
-        DrawWay(RoleTransition::kAgain,
-                {.points = RolesArch(right, on(candidate, 0.5F, foot), {0, lane_ * 0.7F * 1.33F}),
-                 .label = {(from + to) / 2, foot + lane_ * 0.45F},
-                 .room = to - from});
+        DrawTransition(
+            RoleTransition::kAgain,
+            {.points = RolesArch(right, on(candidate, 0.5F, foot), {0, lane_ * 0.7F * 1.33F}),
+             .label = {(from + to) / 2, foot + lane_ * 0.45F},
+             .available = to - from});
     }
 
     // Draws an arc above two adjacent states.
-    void Hop(RoleTransition way, DisplayRole from, DisplayRole to) {
+    void Hop(RoleTransition transition, DisplayRole from, DisplayRole to) {
         const Rect& a = At(from);
         const Rect& b = At(to);
         const float rise = Px(kRolesArc) - Px(3);
         // Adjacent labels share the space above the state between them.
         const float reach = std::min(a.width(), b.width()) / 2 + (b.min.x - a.max.x) / 2;
-        DrawWay(way,
-                {.points = RolesArch({a.max.x - a.width() * 0.2F, a.min.y},
-                                     {b.min.x + b.width() * 0.2F, b.min.y}, {0, -rise * 1.33F}),
-                 .label = {(a.max.x + b.min.x) / 2, a.min.y - rise - LineHeight() * 0.6F},
-                 .room = 2 * reach - theme_.space.small,
-                 .lines = lines_});
+        DrawTransition(
+            transition,
+            {.points = RolesArch({a.max.x - a.width() * 0.2F, a.min.y},
+                                 {b.min.x + b.width() * 0.2F, b.min.y}, {0, -rise * 1.33F}),
+             .label = {(a.max.x + b.min.x) / 2, a.min.y - rise - LineHeight() * 0.6F},
+             .available = 2 * reach - theme_.space.small,
+             .lines = lines_});
     }
 
     // Draws a right-angled path: vertically to `y`, horizontally, and back.
-    void Bend(RoleTransition way, Vec2 from, Vec2 to, float y, float gap) {
-        DrawWay(way, {.points = {from, {from.x, y}, {to.x, y}, to},
-                      .label = {(from.x + to.x) / 2, y},
-                      .room = std::abs(to.x - from.x) - 2 * gap,
-                      .under_label = true});
+    void Bend(RoleTransition transition, Vec2 from, Vec2 to, float y, float gap) {
+        DrawTransition(transition, {.points = {from, {from.x, y}, {to.x, y}, to},
+                                    .label = {(from.x + to.x) / 2, y},
+                                    .available = std::abs(to.x - from.x) - 2 * gap,
+                                    .under_label = true});
     }
 
     void DrawTokens() {
@@ -593,7 +601,7 @@ class RoleMachine {
 
     // Lays out a state's tokens in rows, overlapping them if there are many.
     void PlaceTokens(const Box& box, std::vector<Rect>& places) {
-        const Rect& room = box.tokens;
+        const Rect& bounds = box.tokens;
         const float gap = theme_.space.tight;
         const std::vector<Slot> slots = SlotsOn(box.role);
         if (slots.empty()) return;
@@ -601,22 +609,22 @@ class RoleMachine {
         float all = 0;
         for (const Slot slot : slots) {
             sizes.push_back(TokenSize(view_, canvas_, view_.cluster.servers()[slot]));
-            sizes.back().x = std::min(sizes.back().x, room.width());
+            sizes.back().x = std::min(sizes.back().x, bounds.width());
             all += sizes.back().x + gap;
         }
         const float pitch = sizes.front().y + gap;
-        const float rows = std::max(1.0F, std::floor((room.height() + gap) / pitch));
-        const float fewest = std::max(1.0F, std::ceil(all / (room.width() + gap)));
+        const float rows = std::max(1.0F, std::floor((bounds.height() + gap) / pitch));
+        const float fewest = std::max(1.0F, std::ceil(all / (bounds.width() + gap)));
         // If more rows are needed than fit, put more tokens into each row.
         const bool crowded = fewest > rows;
         const auto each =
             static_cast<std::size_t>(std::ceil(static_cast<float>(slots.size()) / rows));
-        const float cover = crowded ? CoverInRows(sizes, each, room.width()) : 0;
-        Vec2 at = room.min;
+        const float cover = crowded ? CoverInRows(sizes, each, bounds.width()) : 0;
+        Vec2 at = bounds.min;
         for (std::size_t i = 0; i < slots.size(); ++i) {
             const Vec2 size = sizes[i];
-            const bool full = crowded ? i % each == 0 : at.x + size.x > room.max.x + 1;
-            if (full && i > 0) at = {room.min.x, at.y + pitch};
+            const bool full = crowded ? i % each == 0 : at.x + size.x > bounds.max.x + 1;
+            if (full && i > 0) at = {bounds.min.x, at.y + pitch};
             places[slots[i]] = {at, at + size};
             at.x += crowded ? Clamp(size.x - cover, 0.0F, size.x + gap) : size.x + gap;
         }
@@ -624,7 +632,7 @@ class RoleMachine {
 
     // Returns how much adjacent tokens must overlap for every row to fit; negative if space
     // remains.
-    static float CoverInRows(const std::vector<Vec2>& sizes, std::size_t each, float room) {
+    static float CoverInRows(const std::vector<Vec2>& sizes, std::size_t each, float available) {
         if (each < 2) return 0;
         float widest = 0;
         for (std::size_t first = 0; first < sizes.size(); first += each) {
@@ -633,23 +641,24 @@ class RoleMachine {
             for (std::size_t i = first; i < end; ++i) row += sizes[i].x;
             widest = std::max(widest, row);
         }
-        return (widest - room) / static_cast<float>(each - 1);
+        return (widest - available) / static_cast<float>(each - 1);
     }
 
     // Advances a token's animation toward `goal` and returns its position.
     Vec2 Glide(std::vector<Vec2>& tokens, Slot slot, Vec2 goal) const {
-        const float wide = panel_.width();
-        const float tall = panel_.height();
-        const Vec2 fraction{(goal.x - panel_.min.x) / wide, (goal.y - panel_.min.y) / tall};
+        const float width = panel_.width();
+        const float height = panel_.height();
+        const Vec2 fraction{(goal.x - panel_.min.x) / width, (goal.y - panel_.min.y) / height};
         if (slot >= tokens.size()) tokens.resize(slot + 1, fraction);
         Vec2& at = tokens[slot];
         const float left =
             view_.ui.reduced_motion ? 0 : std::exp(-kRolesGlide * ImGui::GetIO().DeltaTime);
         at = fraction + (at - fraction) * left;
-        if (Distance({at.x * wide, at.y * tall}, {fraction.x * wide, fraction.y * tall}) < 0.5F) {
+        if (Distance({at.x * width, at.y * height}, {fraction.x * width, fraction.y * height}) <
+            0.5F) {
             at = fraction;
         }
-        return panel_.min + Vec2{at.x * wide, at.y * tall};
+        return panel_.min + Vec2{at.x * width, at.y * height};
     }
 
     const View& view_;

@@ -29,29 +29,29 @@ struct TermLeader {
     StateBand elected{};
 };
 
-struct TermPast {
+struct TermRecord {
     StateBand began{};  // The first band of any server in this term.
     std::size_t candidates = 0;
     // In order of election. A second one violates Election Safety.
     std::vector<TermLeader> leaders{};
 };
 
-struct TermsPast {
+struct TermHistory {
     BandReader reader{};
-    std::vector<TermPast> terms{};         // Ascending; the first is the initial term.
-    std::vector<raft::Term> stood_last{};  // The term of each server's last candidacy.
+    std::vector<TermRecord> terms{};           // Ascending; the first is the initial term.
+    std::vector<raft::Term> last_candidacy{};  // The term of each server's last candidacy.
 };
 
-void NoteTerm(TermsPast& past, std::size_t server, const StateBand& band) {
+void NoteTerm(TermHistory& term_history, std::size_t server, const StateBand& band) {
     auto term = std::lower_bound(
-        past.terms.begin(), past.terms.end(), band.term,
-        [](const TermPast& one, raft::Term wanted) { return one.began.term < wanted; });
-    if (term == past.terms.end() || term->began.term != band.term) {
-        term = past.terms.insert(term, {.began = band});
+        term_history.terms.begin(), term_history.terms.end(), band.term,
+        [](const TermRecord& one, raft::Term wanted) { return one.began.term < wanted; });
+    if (term == term_history.terms.end() || term->began.term != band.term) {
+        term = term_history.terms.insert(term, {.began = band});
     }
     if (band.at < term->began.at) term->began = band;
-    if (band.state == DisplayRole::kCandidate && past.stood_last[server] != band.term) {
-        past.stood_last[server] = band.term;
+    if (band.state == DisplayRole::kCandidate && term_history.last_candidacy[server] != band.term) {
+        term_history.last_candidacy[server] = band.term;
         term->candidates += 1;
     }
     std::vector<TermLeader>& leaders = term->leaders;
@@ -62,20 +62,21 @@ void NoteTerm(TermsPast& past, std::size_t server, const StateBand& band) {
     std::ranges::sort(leaders, {}, [](const TermLeader& one) { return one.elected.event; });
 }
 
-const std::vector<TermPast>& TermsOf(const View& view) {
+const std::vector<TermRecord>& TermsOf(const View& view) {
     const raft::sim::History& history = view.app_state.history;
-    TermsPast& past = view.SessionViewState<TermsPast>();
-    if (!past.reader.CanContinue(history)) past = {};
-    past.stood_last.resize(history.cluster().servers().size());
-    past.reader.Read(
-        history, [&](std::size_t server, const StateBand& band) { NoteTerm(past, server, band); });
-    return past.terms;
+    TermHistory& term_history = view.SessionViewState<TermHistory>();
+    if (!term_history.reader.CanContinue(history)) term_history = {};
+    term_history.last_candidacy.resize(history.cluster().servers().size());
+    term_history.reader.Read(history, [&](std::size_t server, const StateBand& band) {
+        NoteTerm(term_history, server, band);
+    });
+    return term_history.terms;
 }
 
 // Returns the terms that were the highest in the cluster when they began, in order.
-std::vector<const TermPast*> HighestOf(const std::vector<TermPast>& terms) {
-    std::vector<const TermPast*> highest;
-    const auto when = [](const TermPast& term) {
+std::vector<const TermRecord*> HighestOf(const std::vector<TermRecord>& terms) {
+    std::vector<const TermRecord*> highest;
+    const auto when = [](const TermRecord& term) {
         return std::pair(term.began.at, term.began.event);
     };
     for (auto term = terms.rbegin(); term != terms.rend(); ++term) {
@@ -85,7 +86,7 @@ std::vector<const TermPast*> HighestOf(const std::vector<TermPast>& terms) {
     return highest;
 }
 
-struct TermsLooks {
+struct TermsViewState {
     bool whole = false;                 // Show all terms to scale.
     std::optional<raft::Term> until{};  // Else the last term shown; nullopt for the newest.
     std::optional<raft::Term> hovered{};
@@ -104,21 +105,21 @@ class TermStrip {
         : view_(view),
           theme_(view.theme),
           canvas_(WindowCanvas(view)),
-          looks_(view.ViewState<TermsLooks>()),
-          room_(area.Inset(view.theme.space.small)),
+          state_(view.ViewState<TermsViewState>()),
+          bounds_(area.Inset(view.theme.space.small)),
           terms_(HighestOf(TermsOf(view))) {
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
         names_ = Px(24);
         for (const auto& server : view.cluster.servers()) {
-            const float wide = canvas_.MeasureText(view.translator.Server(server.id()), style).x;
-            names_ = std::max(names_, wide + theme_.space.small);
+            const float width = canvas_.MeasureText(view.translator.Server(server.id()), style).x;
+            names_ = std::max(names_, width + theme_.space.small);
         }
         names_ = std::min(names_, Px(84));
-        const float top = room_.min.y + Px(30) + theme_.space.tight;
-        const float tall = Clamp(room_.height() * 0.26F, Px(44), Px(90));
-        strip_ = {{room_.min.x + names_, top}, {room_.max.x, top + tall}};
+        const float top = bounds_.min.y + Px(30) + theme_.space.tight;
+        const float height = Clamp(bounds_.height() * 0.26F, Px(44), Px(90));
+        strip_ = {{bounds_.min.x + names_, top}, {bounds_.max.x, top + height}};
         if (terms_.empty()) return;
-        looks_.whole ? LayOutAll() : LayOutNewest();
+        state_.whole ? LayOutAll() : LayOutNewest();
         if (shown_ == 0 || view.controls) return;
         // Figures and videos cannot scroll to earlier terms, so show all of them.
         blocks_.clear();
@@ -133,10 +134,10 @@ class TermStrip {
         for (const Block& block : blocks_) {
             if (block.first >= shown_) DrawBlock(block);
         }
-        if (shown_ > 0 && !looks_.whole) DrawEarlier();
+        if (shown_ > 0 && !state_.whole) DrawEarlier();
         DrawRows();
         if (blocks_.back().last + 1 < terms_.size() || view_.paper != nullptr) return;
-        canvas_.Line({strip_.max.x, strip_.min.y}, {strip_.max.x, room_.max.y},
+        canvas_.Line({strip_.max.x, strip_.min.y}, {strip_.max.x, bounds_.max.y},
                      {theme_.accent, theme_.line});
     }
 
@@ -154,7 +155,7 @@ class TermStrip {
     // A phase of a term: its end time, its minimum width, and its weight for spare width.
     struct Part {
         double to = 0;
-        float least = 0;
+        float min_width = 0;
         float weight = 0;
     };
     struct Knot {
@@ -163,12 +164,12 @@ class TermStrip {
     };
 
     [[nodiscard]] float Px(float logical) const { return logical * theme_.scale; }
-    [[nodiscard]] std::string Say(const MsgId& words, const Placeholders& gaps = {}) const {
-        return view_.translator.Say(words, gaps);
+    [[nodiscard]] std::string Say(const MsgId& text, const Placeholders& placeholders = {}) const {
+        return view_.translator.Say(text, placeholders);
     }
 
     [[nodiscard]] Block BlockOf(std::size_t i) const {
-        const TermPast& term = *terms_[i];
+        const TermRecord& term = *terms_[i];
         const Micros to =
             i + 1 < terms_.size() ? terms_[i + 1]->began.at : view_.app_state.history.now();
         return {.first = i,
@@ -188,7 +189,7 @@ class TermStrip {
     [[nodiscard]] bool HasSeveralLeaders(const Block& block) const {
         return std::ranges::any_of(
             std::span(terms_).subspan(block.first, block.last + 1 - block.first),
-            [](const TermPast* term) { return term->leaders.size() > 1; });
+            [](const TermRecord* term) { return term->leaders.size() > 1; });
     }
     [[nodiscard]] std::string NameOf(const Block& block) const {
         const std::string number = TermNumber(view_, terms_[block.last]->began.term);
@@ -202,7 +203,7 @@ class TermStrip {
     // Returns the names of the leaders, or why there is none.
     [[nodiscard]] std::string OutcomeOf(const Block& block) const {
         if (block.merged() || IsBefore(block)) return {};
-        const TermPast& term = *terms_[block.last];
+        const TermRecord& term = *terms_[block.last];
         std::string names;
         for (const TermLeader& leader : term.leaders)
             names += (names.empty() ? "" : " + ") + view_.translator.Server(NodeAt(leader.server));
@@ -210,13 +211,13 @@ class TermStrip {
         return Say(block.last + 1 < terms_.size() ? _("no leader") : _("election", "under way"));
     }
 
-    [[nodiscard]] float XOf(double moment) const {
-        if (moment <= knots_.front().at) return knots_.front().x;
+    [[nodiscard]] float XOf(double time) const {
+        if (time <= knots_.front().at) return knots_.front().x;
         for (std::size_t i = 1; i < knots_.size(); ++i) {
             const Knot& a = knots_[i - 1];
             const Knot& b = knots_[i];
-            if (moment > b.at) continue;
-            const double fraction = b.at > a.at ? (moment - a.at) / (b.at - a.at) : 1;
+            if (time > b.at) continue;
+            const double fraction = b.at > a.at ? (time - a.at) / (b.at - a.at) : 1;
             return a.x + (b.x - a.x) * static_cast<float>(fraction);
         }
         return knots_.back().x;
@@ -246,7 +247,7 @@ class TermStrip {
     // Lays out the latest terms that fit, each at a readable width and longer ones wider.
     void LayOutNewest() {
         std::size_t last = terms_.size() - 1;
-        while (looks_.until && last > 0 && terms_[last]->began.term > *looks_.until) --last;
+        while (state_.until && last > 0 && terms_[last]->began.term > *state_.until) --last;
         for (std::size_t i = last + 1 - std::min(last + 1, kTermsMax); i <= last; ++i) {
             blocks_.push_back(BlockOf(i));
         }
@@ -255,12 +256,12 @@ class TermStrip {
         std::vector<Part> parts;
         float used = 0;
         for (auto block = blocks_.rbegin(); block != blocks_.rend(); ++block) {
-            const std::vector<Part> own = PartsOf(*block);
-            float least = 0;
-            for (const Part& part : own) least += part.least;
-            if (!parts.empty() && used + least > width) break;
-            used += least;
-            parts.insert(parts.begin(), own.begin(), own.end());
+            const std::vector<Part> block_parts = PartsOf(*block);
+            float min_width = 0;
+            for (const Part& part : block_parts) min_width += part.min_width;
+            if (!parts.empty() && used + min_width > width) break;
+            used += min_width;
+            parts.insert(parts.begin(), block_parts.begin(), block_parts.end());
             shown_ = block->first;
         }
         float weights = 0;
@@ -270,7 +271,7 @@ class TermStrip {
         float x = strip_.min.x;
         knots_.push_back({static_cast<double>(terms_[shown_]->began.at), x});
         for (const Part& part : parts) {
-            x += part.least * squeeze + (weights > 0 ? spare * part.weight / weights : 0);
+            x += part.min_width * squeeze + (weights > 0 ? spare * part.weight / weights : 0);
             knots_.push_back({part.to, x});
         }
     }
@@ -305,8 +306,8 @@ class TermStrip {
         // Omit term 0 if it has no duration.
         if (IsBefore(block) && block.to == block.from && terms_.size() > 1) return {};
         if (!HasLeader(block)) {
-            const float least = IsBefore(block) ? before_ : no_leader_;
-            return {{block.to, least, weight(block.from, block.to)}};
+            const float min_width = IsBefore(block) ? before_ : no_leader_;
+            return {{block.to, min_width, weight(block.from, block.to)}};
         }
         const Part normal{block.to, normal_, weight(block.elected, block.to)};
         if (block.elected <= block.from) return {normal};
@@ -316,25 +317,25 @@ class TermStrip {
 
     // Draws the legend on the left, and the switch between newest and all terms on the right.
     void DrawHead() {
-        const Rect head{room_.min, {room_.max.x, room_.min.y + Px(30)}};
+        const Rect head{bounds_.min, {bounds_.max.x, bounds_.min.y + Px(30)}};
         const float y = head.center().y;
         const float side = Px(22);
         float right = head.max.x;
-        const char* const other = view_.Say(looks_.whole ? _("Latest terms") : _("Whole run"));
+        const char* const other = view_.Say(state_.whole ? _("Latest terms") : _("Whole run"));
         const TextStyle style{theme_.ink, theme_.type.small, FontKind::kSemiBold};
-        const float wide = canvas_.MeasureText(other, style).x + 2 * theme_.space.small;
+        const float width = canvas_.MeasureText(other, style).x + 2 * theme_.space.small;
         if (TextButton(view_, "###terms-whole", other,
-                       {{right - wide, y - side / 2}, {right, y + side / 2}})) {
-            looks_.whole = !looks_.whole;
-            looks_.until.reset();
+                       {{right - width, y - side / 2}, {right, y + side / 2}})) {
+            state_.whole = !state_.whole;
+            state_.until.reset();
         }
         TooltipForLastItem(
             view_,
-            view_.Say(looks_.whole
+            view_.Say(state_.whole
                           ? _("Show only the latest terms, wide enough to read")
                           : _("Show all terms, with widths proportional to their duration")));
-        if (view_.controls) right -= wide + theme_.space.tight;
-        if (!looks_.whole && blocks_.back().last + 1 < terms_.size()) {
+        if (view_.controls) right -= width + theme_.space.tight;
+        if (!state_.whole && blocks_.back().last + 1 < terms_.size()) {
             if (IconButton(view_, "###terms-later", Icon::kCaretRight,
                            {{right - side, y - side / 2}, {right, y + side / 2}}, {.bare = true})) {
                 LookBack(-1);
@@ -370,30 +371,30 @@ class TermStrip {
 
     // Scrolls back by `by` terms, or forward if negative. Reaching the newest resumes following it.
     void LookBack(int by) {
-        if (looks_.whole || by == 0) return;
+        if (state_.whole || by == 0) return;
         const int newest = static_cast<int>(terms_.size()) - 1;
         const int wanted = Clamp(static_cast<int>(blocks_.back().last) - by, 0, newest);
-        looks_.until.reset();
-        if (wanted < newest) looks_.until = terms_[static_cast<std::size_t>(wanted)]->began.term;
+        state_.until.reset();
+        if (wanted < newest) state_.until = terms_[static_cast<std::size_t>(wanted)]->began.term;
     }
 
     void HandlePointer() {
         const bool clicked = InvisibleButtonAt("###term-strip", strip_);
         const ImGuiIO& io = ImGui::GetIO();
         const Block* under = nullptr;
-        const Block* told = nullptr;
+        const Block* hinted = nullptr;
         for (const Block& block : blocks_) {
             const bool in = io.MousePos.x >= XOf(block.from) && io.MousePos.x < XOf(block.to);
             if (in && block.first >= shown_ && under == nullptr) under = &block;
-            if (looks_.hovered == terms_[block.last]->began.term) told = &block;
+            if (state_.hovered == terms_[block.last]->began.term) hinted = &block;
         }
         const bool hovered = ImGui::IsItemHovered();
-        looks_.hovered.reset();
-        if (hovered && under != nullptr) looks_.hovered = terms_[under->last]->began.term;
+        state_.hovered.reset();
+        if (hovered && under != nullptr) state_.hovered = terms_[under->last]->began.term;
         if (hovered) LookBack(static_cast<int>(std::round(io.MouseWheel + io.MouseWheelH)));
         if (ImGui::IsItemActive() && ImGui::IsMouseDragging(ImGuiMouseButton_Left)) {
-            const float way = ImGui::GetMouseDragDelta(ImGuiMouseButton_Left).x;
-            const int steps = static_cast<int>(way / Px(kTermDragStep));
+            const float distance = ImGui::GetMouseDragDelta(ImGuiMouseButton_Left).x;
+            const int steps = static_cast<int>(distance / Px(kTermDragStep));
             LookBack(steps);
             if (steps != 0) ImGui::ResetMouseDragDelta(ImGuiMouseButton_Left);
         }
@@ -401,8 +402,8 @@ class TermStrip {
         if (clicked && !moved && under != nullptr) {
             view_.PostIntent(GoToTime{static_cast<std::int64_t>(under->from)});
         }
-        const bool tells = hovered && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
-        if (tells && told != nullptr) DrawTooltip(view_, HintOf(*told));
+        const bool shows_hint = hovered && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
+        if (shows_hint && hinted != nullptr) DrawTooltip(view_, HintOf(*hinted));
     }
 
     [[nodiscard]] std::vector<std::string> HintOf(const Block& block) const {
@@ -411,7 +412,7 @@ class TermStrip {
             const auto led =
                 std::count_if(terms_.begin() + static_cast<std::ptrdiff_t>(block.first),
                               terms_.begin() + static_cast<std::ptrdiff_t>(block.last) + 1,
-                              [](const TermPast* term) { return !term->leaders.empty(); });
+                              [](const TermRecord* term) { return !term->leaders.empty(); });
             lines.push_back(Say(_("{n} terms, {led} of them with a leader."),
                                 {{"n", std::to_string(block.last + 1 - block.first)},
                                  {"led", std::to_string(led)}}));
@@ -420,7 +421,7 @@ class TermStrip {
                 Say(_("Every server starts as a follower in term 0. There is no leader "
                       "before the first election.")));
         } else {
-            TellElection(block, lines);
+            DescribeElection(block, lines);
             const bool over = block.last + 1 < terms_.size();
             lines.push_back(
                 Say(over ? _("It was the highest term for {length}.")
@@ -435,8 +436,8 @@ class TermStrip {
         return lines;
     }
 
-    void TellElection(const Block& block, std::vector<std::string>& lines) const {
-        const TermPast& term = *terms_[block.last];
+    void DescribeElection(const Block& block, std::vector<std::string>& lines) const {
+        const TermRecord& term = *terms_[block.last];
         lines.push_back(
             Say(term.candidates == 0   ? _("Began at {time}.")
                 : term.candidates == 1 ? _("Began at {time}, with {n} candidate.")
@@ -502,7 +503,7 @@ class TermStrip {
         }
         Stroke rim{before ? theme_.border : hue.rim, theme_.thin};
         if (HasSeveralLeaders(block)) rim = {theme_.alarm, theme_.thick};
-        if (looks_.hovered == term) {
+        if (state_.hovered == term) {
             rim.color = theme_.accent;
             rim.width = theme_.line * 1.4F;
         }
@@ -519,28 +520,28 @@ class TermStrip {
         DrawOutcome(block, {{led ? elected : body.min.x, body.min.y}, body.max}, hue);
     }
 
-    void DrawOutcome(const Block& block, const Rect& room, const TermHue& hue) {
+    void DrawOutcome(const Block& block, const Rect& bounds, const TermHue& hue) {
         const std::string text = OutcomeOf(block);
         const float pad = theme_.space.tight;
         TextStyle style{theme_.ink_on_term, theme_.type.tiny, FontKind::kSemiBold, Align::kCenter};
-        const float wide = canvas_.MeasureText(text, style).x;
-        if (text.empty() || wide + 2 * pad > room.width()) return;
-        Vec2 at = room.center();
+        const float width = canvas_.MeasureText(text, style).x;
+        if (text.empty() || width + 2 * pad > bounds.width()) return;
+        Vec2 at = bounds.center();
         if (!HasLeader(block)) {
-            const Vec2 half{wide / 2 + pad, theme_.type.tiny * 0.65F};
+            const Vec2 half{width / 2 + pad, theme_.type.tiny * 0.65F};
             canvas_.FillRect({at - half, at + half}, theme_.radius_small, theme_.card);
             style.color = theme_.ink;
-        } else if (wide + Px(17) + 2 * pad <= room.width()) {
+        } else if (width + Px(17) + 2 * pad <= bounds.width()) {
             const bool several = HasSeveralLeaders(block);
             DrawIcon(canvas_, several ? Icon::kWarning : Icon::kCrown,
-                     at - Vec2{wide / 2 + Px(2), 0}, Px(13), several ? theme_.alarm : hue.rim);
+                     at - Vec2{width / 2 + Px(2), 0}, Px(13), several ? theme_.alarm : hue.rim);
             at.x += Px(17) / 2;
         }
         canvas_.Text(at, text, style);
     }
 
     void DrawRows() {
-        const Rect rows{{room_.min.x, strip_.max.y + theme_.space.small}, room_.max};
+        const Rect rows{{bounds_.min.x, strip_.max.y + theme_.space.small}, bounds_.max};
         const auto& servers = view_.cluster.servers();
         const auto count = static_cast<float>(std::ranges::count_if(
             servers, [&](const auto& server) { return !IsHidden(view_, server.id()); }));
@@ -624,10 +625,10 @@ class TermStrip {
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
         if (span.role == DisplayRole::kUnknown) return false;
         const std::string term = TermNumber(view_, span.term);
-        const float wide = canvas.MeasureText(term, style).x;
-        if (span.role == DisplayRole::kDown || wide + Px(10) > XOf(span.to) - from) return false;
+        const float width = canvas.MeasureText(term, style).x;
+        if (span.role == DisplayRole::kDown || width + Px(10) > XOf(span.to) - from) return false;
         const Vec2 corner{from + Px(3), y - theme_.type.tiny * 0.55F};
-        canvas.FillRect({corner, corner + Vec2{wide + Px(4), theme_.type.tiny * 1.1F}}, 0,
+        canvas.FillRect({corner, corner + Vec2{width + Px(4), theme_.type.tiny * 1.1F}}, 0,
                         theme_.panel);
         canvas.Text({from + Px(5), y}, term, style);
         return true;
@@ -636,9 +637,9 @@ class TermStrip {
     const View& view_;
     const Theme& theme_;
     ImguiCanvas canvas_;
-    TermsLooks& looks_;
-    Rect room_;
-    std::vector<const TermPast*> terms_;
+    TermsViewState& state_;
+    Rect bounds_;
+    std::vector<const TermRecord*> terms_;
     Rect strip_{};     // The row of terms; the servers' rows are below it.
     float names_ = 0;  // Width of the name column on its left.
     std::vector<Block> blocks_{};
