@@ -345,11 +345,11 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Session& sess
 int RunWindow(const cli::WindowOptions& options) {
     CloseOwnConsole();
     const TerminationSignals signals(glfwPostEmptyEvent);
-    const LockedFile own(session::SessionFilePath());
-    session::SessionFile file(own.path());
+    const LockedFile locked(session::SessionFilePath());
+    session::SessionFile file(locked.path());
     // A second window starts a new session.
     session::StartOptions start = options.start;
-    start.fresh = start.fresh || !own.first();
+    start.fresh = start.fresh || !locked.first();
     auto session = session::StartSession(start, file);
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     const auto fail = [&](const raft::LocalizedText& message) {

@@ -609,10 +609,10 @@ std::optional<Link> LinkNavigator::LinkFrom(const Session& session, Link link,
     if (ReachesSameState(session, At(at, script))) return at;
     if (script.script.lines.empty()) return std::nullopt;
     // Find the common prefix of the scenario's own actions and the user's.
-    Session own(script);
-    if (link.page > 0) own.GoToPage(link.page);
-    if (link.page == 0) own.document().FinishScript();
-    const auto theirs = ActionsTo(own.history(), own.history().cursor());
+    Session unmodified(script);
+    if (link.page > 0) unmodified.GoToPage(link.page);
+    if (link.page == 0) unmodified.document().FinishScript();
+    const auto theirs = ActionsTo(unmodified.history(), unmodified.history().cursor());
     const auto mine = ActionsTo(session.history(), session.history().cursor());
     std::size_t same = 0;
     while (same < std::min(theirs.size(), mine.size()) &&
@@ -621,7 +621,7 @@ std::optional<Link> LinkNavigator::LinkFrom(const Session& session, Link link,
         same += 1;
     }
     const Position next = same < mine.size() ? mine[same]->position : session.history().position();
-    Position from = own.history().position();
+    Position from = unmodified.history().position();
     if (link.page == 0 || same < theirs.size() || next < from) {
         link.after = same;
         from = same == 0 ? Position{} : mine[same - 1]->after;

@@ -111,7 +111,7 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("timeline-details", ui.timeline_open);
     visit("pointer-trail", ui.trail_open);
     visit("start-page", ui.show_start_page);
-    visit("film", ui.auto_advance);
+    visit("auto-advance", ui.auto_advance);
 }
 
 // Visits the lengths, in logical pixels; 0 means automatic.

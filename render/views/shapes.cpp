@@ -196,11 +196,13 @@ Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
             kTokenHeight * theme.scale};
 }
 
-void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rect& rect, bool lit) {
+void DrawToken(const View& view, Canvas& canvas, const Server& server, const Rect& rect,
+               bool highlighted) {
     const Theme& theme = view.theme;
     const ServerColors colors = ColorsOf(theme, server);
     FramedRect(canvas, rect, rect.height() / 2, colors.fill, {colors.rim, theme.thin});
-    if (lit && view.panel == nullptr) DrawSelection(canvas, theme, rect.Inset(-2 * theme.scale));
+    if (highlighted && view.panel == nullptr)
+        DrawSelection(canvas, theme, rect.Inset(-2 * theme.scale));
     Vec2 at = rect.center();
     if (const DisplayRole role = DisplayRoleOf(server); HasRoleIcon(role)) {
         const float size = kTokenIcon * theme.scale;

@@ -54,7 +54,8 @@ TEST_CASE("settings: every value round-trips through text") {
 TEST_CASE("settings: an invalid value is reported and ignored, and the others are applied") {
     UiState ui;
     const auto complaints = session::ApplySettings(
-        R"({"theme": "neon", "size": 900, "film": "yes", "places": [[2, 0]], "language": "zh",
+        R"({"theme": "neon", "size": 900, "auto-advance": "yes", "places": [[2, 0]],
+            "language": "zh",
             "opened": [1], "from-a-later-version": true})",
         ui);
     CHECK(complaints.size() == 5);

@@ -81,8 +81,8 @@ struct ActionFixture : HeadlessScreen {
     }
 
     Intents PressChord(const KeyChord& chord) {
-        if (chord.sign != 0) {
-            const char text[] = {chord.sign, '\0'};
+        if (chord.character != 0) {
+            const char text[] = {chord.character, '\0'};
             Intents all = Type(text);
             for (int i = 0; i < 4; ++i) {
                 for (const Intent& intent : Frame()) all.push_back(intent);
@@ -139,7 +139,7 @@ TEST_CASE("actions: no two share a key or a title") {
     for (const ActionSpec& row : Actions()) {
         CAPTURE(std::string(row.title.english()));
         for (const KeyChord& chord : row.chords) {
-            CHECK(chords.insert({chord.keys, chord.sign}).second);
+            CHECK(chords.insert({chord.keys, chord.character}).second);
         }
         CHECK(titles.insert(row.title.english()).second);
         CHECK(titles.insert(row.title.In(kChinese)).second);

@@ -96,7 +96,7 @@ TEST_CASE("lanes: they cover the path without gaps, up to now or to the end of t
     TimelineDataFixture one(
         "cluster 3\ntimeout S1\nrun 100ms\ncrash S1\nrun 100ms\ngoto 50ms\npause S1\nrun 30ms\n"
         "crash S1\nrun 20ms\ngoto 60ms\n");
-    using enum DisplayRole;
+    using enum raft::sim::StateBand::State;
     const auto roles = [&](Lanes::Until until, double from, double end) {
         std::vector<DisplayRole> found;
         for (const LaneSpan& span : Lanes(one.history, until).Spans(0, from, kSecond)) {

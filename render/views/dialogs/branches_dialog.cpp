@@ -84,11 +84,11 @@ class HistoryBar {
     }
 
   private:
-    [[nodiscard]] float Width(std::string_view word, bool has_icon) {
+    [[nodiscard]] float Width(std::string_view label, bool has_icon) {
         float width = 2 * theme_.space.tight;
         if (has_icon) width += kBranchSign * theme_.scale;
-        if (!word.empty()) width += canvas_.MeasureText(word, BranchWordStyle(theme_)).x;
-        if (has_icon && !word.empty()) width += theme_.space.tight * 1.5F;
+        if (!label.empty()) width += canvas_.MeasureText(label, BranchWordStyle(theme_)).x;
+        if (has_icon && !label.empty()) width += theme_.space.tight * 1.5F;
         return width;
     }
     [[nodiscard]] float WidthOfBranch() {
@@ -97,8 +97,8 @@ class HistoryBar {
             canvas_.MeasureText(view_.Say(_("Branch: ")), BranchWordStyle(theme_)).x;
         return std::min(named, 190 * theme_.scale);
     }
-    [[nodiscard]] const char* Label(const MsgId& word) const {
-        return labels_ ? view_.Say(word) : "";
+    [[nodiscard]] const char* Label(const MsgId& label) const {
+        return labels_ ? view_.Say(label) : "";
     }
     Rect Left(float width) {
         const Rect item{bounds_.min, {bounds_.min.x + width, bounds_.max.y}};
@@ -129,7 +129,7 @@ class HistoryBar {
     }
 
     // Draws a flat button with an icon, a label or both. Returns true when clicked.
-    bool Item(const char* id, std::optional<Icon> icon, std::string_view word, const Rect& rect,
+    bool Item(const char* id, std::optional<Icon> icon, std::string_view label, const Rect& rect,
               const MsgId& tip, bool on = false) {
         const bool clicked = InvisibleButtonAt(id, rect);
         if (on || ImGui::IsItemHovered()) {
@@ -143,7 +143,7 @@ class HistoryBar {
         }
         TextStyle style = BranchWordStyle(theme_);
         style.color = icon || on ? theme_.accent : theme_.ink;
-        if (!word.empty()) canvas_.Text({x, rect.center().y}, word, style);
+        if (!label.empty()) canvas_.Text({x, rect.center().y}, label, style);
         TooltipForLastItem(view_, view_.Say(tip));
         return clicked;
     }
@@ -542,20 +542,20 @@ void DrawDamagedFileDialog(const View& view, Vec2 screen) {
     const float line = 34 * theme.scale;
     const float dialog_width = std::min(520 * theme.scale, screen.x - 2 * theme.space.large);
     const float width = dialog_width - 2 * theme.space.large;
-    const auto tall = [&](const std::string& text) {
+    const auto height_of = [&](const std::string& text) {
         if (text.empty()) return 0.0F;
         return WrappedHeight(view, text, FontKind::kRegular, theme.type.body, width) +
                theme.space.medium;
     };
-    const float height = theme.type.title + theme.space.medium + tall(sentence) + line +
-                         theme.space.small + 2 * theme.space.large + tall(good);
+    const float height = theme.type.title + theme.space.medium + height_of(sentence) + line +
+                         theme.space.small + 2 * theme.space.large + height_of(good);
     DrawDamagedVeil(view, screen);
     BeginDialog(view, "###damaged-sheet", screen * 0.5F, {0.5F, 0.5F}, {dialog_width, height});
     Vec2 at = DrawDialogTitle(view, view.Say(_("This file is damaged")));
     const auto paragraph = [&](const std::string& text, Color color) {
         if (text.empty()) return;
         DrawWrappedText(view, at, text, FontKind::kRegular, theme.type.body, color, width);
-        at.y += tall(text);
+        at.y += height_of(text);
     };
     paragraph(sentence, theme.ink);
     paragraph(good, theme.ink_soft);

@@ -63,9 +63,11 @@ void SayLarge(const View& view, const std::string& text, const Rect& bounds, Col
         return WrapLines(FontOf(view.fonts, style.font), style.size, text,
                          bounds.width() - 2 * view.theme.space.small);
     };
-    const auto tall = [&] { return static_cast<float>(lines().size()) * style.size * kLineHeight; };
-    while (tall() > bounds.height() && style.size > view.theme.type.tiny) style.size *= 0.9F;
-    Vec2 at = bounds.center() - Vec2{0, (tall() - style.size * kLineHeight) / 2};
+    const auto height_of = [&] {
+        return static_cast<float>(lines().size()) * style.size * kLineHeight;
+    };
+    while (height_of() > bounds.height() && style.size > view.theme.type.tiny) style.size *= 0.9F;
+    Vec2 at = bounds.center() - Vec2{0, (height_of() - style.size * kLineHeight) / 2};
     for (const std::string_view line : lines()) {
         WindowCanvas(view).Text(at, line, style);
         at.y += style.size * kLineHeight;

@@ -233,7 +233,7 @@ class TopBar {
             if (i > 0) labels.push_back(" | ");
             labels.push_back(raft::sim::kLanguageShort.In(static_cast<Language>(i)));
         }
-        for (const char* word : labels) width += Measure(word);
+        for (const char* label : labels) width += Measure(label);
         const Rect box = Right(width);
         if (InvisibleButtonAt("###language", box)) Perform(view_, Action::kLanguage);
         ActionTooltip(view_, Action::kLanguage);

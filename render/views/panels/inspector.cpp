@@ -503,14 +503,15 @@ std::string DirectionText(const View& view, NodeId from, NodeId to) {
     const Translator& translator = view.translator;
     const sim::Network& network = view.cluster.network();
     std::string text = translator.Say(network.IsCut(from, to) ? _("cut") : _("connected"));
-    for (const auto& own : network.settings()) {
-        if (own.from != from || own.to != to) continue;
-        if (own.loss) {
-            text += translator.Say(_(", loss {share}"), {{"share", sim::PrintPercent(*own.loss)}});
+    for (const auto& link_setting : network.settings()) {
+        if (link_setting.from != from || link_setting.to != to) continue;
+        if (link_setting.loss) {
+            text += translator.Say(_(", loss {share}"),
+                                   {{"share", sim::PrintPercent(*link_setting.loss)}});
         }
-        if (own.latency) {
-            text +=
-                translator.Say(_(", latency {range}"), {{"range", sim::PrintRange(*own.latency)}});
+        if (link_setting.latency) {
+            text += translator.Say(_(", latency {range}"),
+                                   {{"range", sim::PrintRange(*link_setting.latency)}});
         }
     }
     const auto flights = network.InFlight();

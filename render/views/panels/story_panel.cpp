@@ -419,12 +419,13 @@ void DrawWhyLink(const View& view, const WhyLink& link, const Rect& line) {
     float right = line.max.x - side - theme.space.tight;
     if (link.root) {
         const char* root = view.Say(_("root cause"));
-        const TextStyle word{theme.accent, theme.type.tiny, FontKind::kSemiBold, Align::kCenter};
-        const float width = canvas.MeasureText(root, word).x + theme.space.medium;
+        const TextStyle word_style{theme.accent, theme.type.tiny, FontKind::kSemiBold,
+                                   Align::kCenter};
+        const float width = canvas.MeasureText(root, word_style).x + theme.space.medium;
         const float half = theme.type.tiny * 0.68F;
         const Rect pill{{right - width, y - half}, {right, y + half}};
         canvas.StrokeRect(pill, half, {theme.accent_border, theme.thin});
-        canvas.Text(pill.center(), root, word);
+        canvas.Text(pill.center(), root, word_style);
         right -= width + theme.space.tight;
     }
     const TextStyle style{theme.accent, theme.type.small, FontKind::kSemiBold};

@@ -288,9 +288,9 @@ class TimelinePanel {
     }
 
     void DrawGround() {
-        const Rect ground{above_.min, lanes_.max};
-        const float end = Clamp(XAt(end_), ground.min.x, ground.max.x);
-        canvas_.FillRect({{end, ground.min.y}, ground.max}, 0, theme_.stage);
+        const Rect background{above_.min, lanes_.max};
+        const float end = Clamp(XAt(end_), background.min.x, background.max.x);
+        canvas_.FillRect({{end, background.min.y}, background.max}, 0, theme_.stage);
 
         const TextStyle style{theme_.ink_soft, theme_.type.tiny, FontKind::kRegular,
                               Align::kCenter};
@@ -308,7 +308,8 @@ class TimelinePanel {
             if (x + half > axis_.max.x + theme_.space.medium) break;
             canvas_.Text({x, axis_.center().y}, text, style);
         }
-        canvas_.Line(ground.min, {ground.max.x, ground.min.y}, {theme_.border, theme_.thin});
+        canvas_.Line(background.min, {background.max.x, background.min.y},
+                     {theme_.border, theme_.thin});
     }
 
     // Draws the server names, skipping some if the lanes are too narrow.

@@ -1,7 +1,6 @@
 // Computes what the timeline shows in a time range: role bands, message lines and event marks.
-// Items closer than a pixel are merged, and the causes and effects of one event are highlighted
-// (`highlighted`). Times are virtual microseconds, as doubles so that the pointer can fall between
-// two.
+// Items closer than a pixel are merged, and the causes and effects of one event are highlighted.
+// Times are virtual microseconds, as doubles so that the pointer can fall between two.
 #pragma once
 
 #include <cstddef>

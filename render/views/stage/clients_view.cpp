@@ -440,9 +440,9 @@ void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.ink_soft, theme.type.tiny};
     const auto sample = [&](const MsgId& text, bool read, RequestStatus status, bool again) {
-        const char* word = view.Say(text);
+        const char* label = view.Say(text);
         const float width = 26 * theme.scale;
-        const float need = width + theme.space.tight + canvas.MeasureText(word, style).x;
+        const float need = width + theme.space.tight + canvas.MeasureText(label, style).x;
         if (at.x + need > right) return;
         const float half = 6 * theme.scale;
         const Rect box{at - Vec2{0, half}, at + Vec2{width, half}};
@@ -453,7 +453,7 @@ void DrawClientsFoot(const View& view, Canvas& canvas, Vec2 at, float right) {
                         {box.center().x, box.max.y + 2 * theme.scale}, {ink, theme.line * 1.4F});
         }
         DrawOperationSign(view, canvas, box, status, false);
-        canvas.Text({at.x + width + theme.space.tight, at.y}, word, style);
+        canvas.Text({at.x + width + theme.space.tight, at.y}, label, style);
         at.x += need + theme.space.large;
     };
     sample(_("command"), false, RequestStatus::kDone, false);

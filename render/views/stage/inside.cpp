@@ -286,7 +286,7 @@ InsidePlaces InsideAsColumn(const Rect& area, float s) {
 struct InsideLine {
     std::string label{};  // "1 HardState"; may be empty.
     std::string text{};
-    bool lit = false;
+    bool highlighted = false;
     bool quiet = false;   // A placeholder such as "none"; dropped first if space is short.
     std::string brief{};  // Replaces `text` if that does not fit; may be empty.
 };
@@ -295,7 +295,7 @@ struct InsideCard {
     MsgId title{};
     MsgId meaning{};
     MsgId source{};
-    bool lit = false;  // The current stage involves this card.
+    bool highlighted = false;  // The current stage involves this card.
     std::string note{};
     std::vector<InsideLine> lines{};
     std::string foot{};
@@ -304,7 +304,9 @@ struct InsideCard {
 
 // Selects at most `available` lines, preferring highlighted ones and dropping placeholders first.
 std::vector<const InsideLine*> ChosenOf(const InsideCard& card, std::size_t available) {
-    const auto rank = [](const InsideLine& line) { return line.lit ? 0 : line.quiet ? 2 : 1; };
+    const auto rank = [](const InsideLine& line) {
+        return line.highlighted ? 0 : line.quiet ? 2 : 1;
+    };
     std::vector<const InsideLine*> chosen;
     for (int wanted = 0; wanted < 3; ++wanted) {
         for (const InsideLine& line : card.lines) {
@@ -343,7 +345,8 @@ class InsideServer {
         const InsideCard apply = ApplyCard();
         if (places_.drawn) {
             DrawKinds();
-            DrawArrows(next_ == Stage::kTake || node.lit, disk.lit, network.lit, apply.lit);
+            DrawArrows(next_ == Stage::kTake || node.highlighted, disk.highlighted,
+                       network.highlighted, apply.highlighted);
         }
         DrawCard("###box-node", node, places_.node);
         DrawCard("###box-ready", ready, places_.ready);
@@ -497,11 +500,12 @@ class InsideServer {
         const float middle = rect.center().y;
         float x = rect.min.x;
         if (places_.drawn) {
-            const bool lit = next_ == Stage::kTake;
+            const bool highlighted = next_ == Stage::kTake;
             DrawEllipsized(canvas_, {x, rect.min.y - 12 * theme_.scale}, title, label,
                            rect.width());
             FramedRect(canvas_, rect, theme_.radius, theme_.card,
-                       {lit ? theme_.accent : theme_.border, lit ? theme_.line : theme_.thin});
+                       {highlighted ? theme_.accent : theme_.border,
+                        highlighted ? theme_.line : theme_.thin});
             x += theme_.space.small;
         }
         const std::size_t taken = server_.current() != nullptr ? 1 : 0;
@@ -519,10 +523,10 @@ class InsideServer {
         const float tail = canvas_.MeasureText("+999", label).x + theme_.space.small;
         std::size_t drawn = 0;
         for (; drawn < std::min(all, kInsideChipsMax); ++drawn) {
-            const bool lit = drawn < taken;
-            const Input& input = lit ? *server_.current() : server_.queued(drawn - taken);
+            const bool highlighted = drawn < taken;
+            const Input& input = highlighted ? *server_.current() : server_.queued(drawn - taken);
             const float available = rect.max.x - (drawn + 1 == all ? 0 : tail) - x;
-            const float width = DrawChip(input, lit, {x, middle}, available, drawn);
+            const float width = DrawChip(input, highlighted, {x, middle}, available, drawn);
             if (width == 0) break;
             x += width + theme_.space.tight;
         }
@@ -531,7 +535,8 @@ class InsideServer {
     }
 
     // Draws one queued input and returns its width, or 0 if it does not fit.
-    float DrawChip(const Input& input, bool lit, Vec2 at, float available, std::size_t number) {
+    float DrawChip(const Input& input, bool highlighted, Vec2 at, float available,
+                   std::size_t number) {
         const InsideInput& kind = KindOf(input);
         const Color ink = theme_.*kind.ink;
         const std::string label = Say(kind.chip);
@@ -542,7 +547,7 @@ class InsideServer {
         if (width > available) return 0;
         const Rect box{{at.x, at.y - half}, {at.x + width, at.y + half}};
         FramedRect(canvas_, box, theme_.radius, theme_.*kind.fill,
-                   {ink, lit ? theme_.thick : theme_.thin});
+                   {ink, highlighted ? theme_.thick : theme_.thin});
         canvas_.Text(box.center(), label, style);
         TooltipOver(view_, "###chip-" + Text(number), box, HintOf(input));
         return width;
@@ -573,9 +578,9 @@ class InsideServer {
     }
 
     void DrawArrows(bool node, bool disk, bool network, bool apply) {
-        const auto arrow = [&](Vec2 from, Vec2 to, bool lit, bool head = true) {
-            const Color color = lit ? theme_.accent : theme_.link;
-            canvas_.Line(from, to, {color, lit ? theme_.line * 1.4F : theme_.line});
+        const auto arrow = [&](Vec2 from, Vec2 to, bool highlighted, bool head = true) {
+            const Color color = highlighted ? theme_.accent : theme_.link;
+            canvas_.Line(from, to, {color, highlighted ? theme_.line * 1.4F : theme_.line});
             if (!head) return;
             const float size = 6 * theme_.scale;
             const bool down = to.y > from.y;
@@ -584,8 +589,8 @@ class InsideServer {
             const Vec2 points[3] = {to, to + back + side, to + back - side};
             canvas_.Polygon(points, color);
         };
-        const auto down = [&](const Rect& from, const Rect& to, bool lit) {
-            arrow({to.center().x, from.max.y}, {to.center().x, to.min.y}, lit);
+        const auto down = [&](const Rect& from, const Rect& to, bool highlighted) {
+            arrow({to.center().x, from.max.y}, {to.center().x, to.min.y}, highlighted);
         };
         const InsidePlaces& at = places_;
         const float y = at.queue.center().y;
@@ -620,10 +625,10 @@ class InsideServer {
             .meaning = _("The protocol logic: a function of its state and one input. It does no "
                          "I/O, and lists what to persist, send and apply in a Ready."),
             .source = _("paper Fig. 2 · etcd: RawNode"),
-            .lit = Before(Stage::kStep),
+            .highlighted = Before(Stage::kStep),
             .note = Say(_("Step(msg) · Tick() · Propose()"))};
-        const auto add = [&](std::string text, bool lit) {
-            card.lines.push_back({.text = std::move(text), .lit = lit});
+        const auto add = [&](std::string text, bool highlighted) {
+            card.lines.push_back({.text = std::move(text), .highlighted = highlighted});
         };
         const auto* vote = Done<raft::VoteJudged>();
         const bool voted =
@@ -712,7 +717,7 @@ class InsideServer {
             card.lines.push_back(
                 {.label = label,
                  .text = text.empty() ? Say(none.empty() ? _("none") : none) : text,
-                 .lit = !text.empty() && Before(stage),
+                 .highlighted = !text.empty() && Before(stage),
                  .quiet = text.empty()});
         };
         const auto& hard = ready_.hard_state;
@@ -741,11 +746,12 @@ class InsideServer {
     [[nodiscard]] InsideCard DiskCard() const {
         const raft::sim::Disk& disk = server_.disk();
         const raft::DiskState& held = disk.durable();
-        InsideCard card{.title = _("Disk"),
-                        .meaning = _("The state that survives a crash: currentTerm, votedFor, the "
-                                     "log and the snapshot. One fsync runs at a time."),
-                        .source = _("paper Fig. 2 · dissertation §3.8"),
-                        .lit = disk.under_way() || (Before(Stage::kPersist) && ready_.must_save())};
+        InsideCard card{
+            .title = _("Disk"),
+            .meaning = _("The state that survives a crash: currentTerm, votedFor, the "
+                         "log and the snapshot. One fsync runs at a time."),
+            .source = _("paper Fig. 2 · dissertation §3.8"),
+            .highlighted = disk.under_way() || (Before(Stage::kPersist) && ready_.must_save())};
         if (disk.under_way()) {
             const auto left = std::max<raft::Micros>(0, disk.done_at() - view_.cluster.now());
             card.note = Say(_("writing: {left} left"), {{"left", DurationText(left)}});
@@ -775,8 +781,8 @@ class InsideServer {
             .meaning = _("Messages are sent immediately unless they depend on the disk. Votes and "
                          "acknowledgements are held until the write is durable."),
             .source = _("dissertation §3.8, §10.2.1"),
-            .lit = Before(Stage::kSend) &&
-                   !(ready_.messages.empty() && ready_.messages_after_persist.empty()),
+            .highlighted = Before(Stage::kSend) &&
+                           !(ready_.messages.empty() && ready_.messages_after_persist.empty()),
             .note = Say(held.empty() ? _("none held", "messages") : _("waiting for the disk"))};
         for (const raft::sim::DeferredMessage& promise : held) {
             if (card.lines.size() == kInsideLinesMax) break;
@@ -798,17 +804,18 @@ class InsideServer {
                                      "machine yet, in log order."),
                         .source = _("paper §5.3, Fig. 2 · dissertation §3.5")};
         const raft::Log& log = node_.log();
-        const auto add = [&](Index first, Index last, bool lit) {
+        const auto add = [&](Index first, Index last, bool highlighted) {
             for (Index index = first; index <= std::min(last, log.last_index()); ++index) {
                 if (index < log.first_index() || card.lines.size() == kInsideLinesMax) return;
-                card.lines.push_back({.text = EntryText(index, log.At(index)), .lit = lit});
+                card.lines.push_back(
+                    {.text = EntryText(index, log.At(index)), .highlighted = highlighted});
             }
         };
         add(server_.machine().last_applied() + 1, server_.apply_until(), false);
         if (ready_.apply_last > server_.apply_until()) {
             add(ready_.apply_first, ready_.apply_last, true);
         }
-        card.lit = Before(Stage::kApply) && !card.lines.empty();
+        card.highlighted = Before(Stage::kApply) && !card.lines.empty();
         if (card.lines.empty()) card.note = Say(_("empty"));
         return card;
     }
@@ -848,9 +855,10 @@ class InsideServer {
     // Draws nothing if `rect` is empty. Truncated or omitted lines appear in the tooltip.
     void DrawCard(const char* id, const InsideCard& card, const Rect& rect) {
         if (rect.width() <= 0 || rect.height() <= 0) return;
-        FramedRect(canvas_, rect, theme_.radius, card.lit ? theme_.accent_soft : theme_.card,
-                   {card.lit ? theme_.accent : theme_.border,
-                    card.lit ? theme_.line * 1.4F : theme_.thin});
+        FramedRect(canvas_, rect, theme_.radius,
+                   card.highlighted ? theme_.accent_soft : theme_.card,
+                   {card.highlighted ? theme_.accent : theme_.border,
+                    card.highlighted ? theme_.line * 1.4F : theme_.thin});
         const Vec2 margin{theme_.space.small + theme_.space.hair, theme_.space.tight};
         const Rect in{rect.min + margin, rect.max - margin};
         const float pitch = theme_.type.small * 1.28F;
@@ -859,8 +867,8 @@ class InsideServer {
             DrawEllipsized(canvas_, {in.min.x, y + pitch / 2}, text, style, in.width());
             y += pitch;
         };
-        write(Say(card.title),
-              {card.lit ? theme_.accent : theme_.ink, theme_.type.small, FontKind::kSemiBold});
+        write(Say(card.title), {card.highlighted ? theme_.accent : theme_.ink, theme_.type.small,
+                                FontKind::kSemiBold});
         // Drop the note first if not all lines fit.
         const auto rows = static_cast<float>(card.lines.size() + (card.foot.empty() ? 0 : 1));
         const bool note = !card.note.empty() &&
@@ -906,8 +914,8 @@ class InsideServer {
     // Returns true if the text was truncated.
     bool DrawLine(const InsideLine& line, const Rect& row, float label) {
         const float y = row.center().y;
-        const Color ink = line.lit ? theme_.accent : theme_.ink;
-        if (line.lit) {
+        const Color ink = line.highlighted ? theme_.accent : theme_.ink;
+        if (line.highlighted) {
             const Vec2 beyond{theme_.space.tight, 0};
             canvas_.FillRect({row.min - beyond, row.max + beyond}, theme_.radius_small,
                              theme_.accent_soft);
@@ -916,7 +924,7 @@ class InsideServer {
         if (label > 0) {
             DrawEllipsized(canvas_, {row.min.x, y}, line.label, bold, label - theme_.space.tight);
         }
-        const TextStyle style = line.lit ? bold : TextStyle{ink, theme_.type.small};
+        const TextStyle style = line.highlighted ? bold : TextStyle{ink, theme_.type.small};
         const float available = row.max.x - row.min.x - label;
         const bool cut = canvas_.MeasureText(line.text, style).x > available;
         DrawEllipsized(canvas_, {row.min.x + label, y},
@@ -1035,14 +1043,14 @@ class InsideServer {
     void DrawButton(const Button& button, const Rect& rect, std::size_t number) {
         const bool clicked = InvisibleButtonAt(("###inside-action-" + Text(number)).c_str(), rect);
         const bool hovered = ImGui::IsItemHovered();
-        const bool lit = hovered && button.enabled;
-        Color fill = lit ? theme_.hovered : theme_.raised;
+        const bool highlighted = hovered && button.enabled;
+        Color fill = highlighted ? theme_.hovered : theme_.raised;
         Color ink = theme_.ink;
         Color rim = theme_.border;
         if (button.destructive) {
             fill = theme_.alarm_soft;
             ink = theme_.alarm;
-            rim = lit ? theme_.alarm : theme_.alarm.WithAlpha(0.35F);
+            rim = highlighted ? theme_.alarm : theme_.alarm.WithAlpha(0.35F);
         } else if (button.primary && button.enabled) {
             fill = rim = theme_.accent;
             ink = theme_.ink_on_accent;

@@ -126,9 +126,9 @@ bool CanDecideApart(const std::vector<NodeId>& a, const std::vector<NodeId>& b) 
     for (const NodeId id : a) common += std::binary_search(b.begin(), b.end(), id) ? 1 : 0;
     // How many common members a set needs for a majority, after using all of its own.
     const auto needs = [&](const std::vector<NodeId>& set) {
-        const std::size_t own = set.size() - common;
+        const std::size_t exclusive = set.size() - common;
         const std::size_t majority = raft::MajorityOf(set.size());
-        return majority > own ? majority - own : 0;
+        return majority > exclusive ? majority - exclusive : 0;
     };
     return needs(a) + needs(b) <= common;
 }
@@ -454,13 +454,13 @@ class Notes {
     // Adds a note if `server` uses a different configuration than the one shown.
     void AboutOwnView(const Server& server) {
         const Node& node = server.node();
-        const Configuration& own = node.configuration();
+        const Configuration& configuration = node.configuration();
         const Configuration& shown = node_.configuration();
-        if (!server.up() || own == shown) return;
+        if (!server.up() || configuration == shown) return;
         const Placeholders placeholders{{"server", view_.translator.Server(server.id())},
-                                        {"members", Set(own)},
+                                        {"members", Set(configuration)},
                                         {"i", Text(node.configuration_index())}};
-        if (!shown.IsMember(server.id()) && own.IsVoter(server.id())) {
+        if (!shown.IsMember(server.id()) && configuration.IsVoter(server.id())) {
             const auto& options = view_.cluster.options().node;
             const bool asks = options.prevote != raft::PreVote::kOff;
             const bool kept_off = asks || options.check_quorum;
@@ -474,8 +474,8 @@ class Notes {
                 _("{server} does not know that it was removed, and its election timer is running"),
                 placeholders, kDisturbs, -1, &more);
         }
-        if (!shown.IsMember(server.id()) && !own.IsMember(server.id())) return;
-        if (own.voters.empty()) return;  // A new server that has no configuration yet.
+        if (!shown.IsMember(server.id()) && !configuration.IsMember(server.id())) return;
+        if (configuration.voters.empty()) return;  // A new server that has no configuration yet.
         Note(Tone::kPlain,
              node.configuration_index() < node_.configuration_index()
                  ? _("{server} still uses {members} (entry {i})")

@@ -66,9 +66,10 @@ const raft::sim::Event* FocusedMessageEvent(const View& view) {
     // A comparison draws other clusters than the one that the focus belongs to.
     if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
     // A lesson has no caption that would explain a lost message, or one delivered a while ago.
-    const auto* const own =
+    const auto* const message_event =
         focus != nullptr ? std::get_if<raft::sim::MessageEvent>(&focus->body) : nullptr;
-    if (own != nullptr && view.InLesson() && own->fate == raft::sim::MessageFate::kLost)
+    if (message_event != nullptr && view.InLesson() &&
+        message_event->fate == raft::sim::MessageFate::kLost)
         return nullptr;
     if (focus != nullptr && view.InLesson() &&
         view.cluster.now() - focus->at > view.cluster.options().latency.high)
@@ -153,16 +154,16 @@ bool IsHeld(const Network& network, NodeId from, NodeId to) {
 // Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
 // direction only, since both are usually the same.
 std::string LinkNote(const View& view, NodeId a, NodeId b) {
-    for (const auto& own : view.cluster.network().settings()) {
-        if (std::minmax(own.from, own.to) != std::minmax(a, b)) continue;
+    for (const auto& link_setting : view.cluster.network().settings()) {
+        if (std::minmax(link_setting.from, link_setting.to) != std::minmax(a, b)) continue;
         std::string note;
-        if (own.loss) {
+        if (link_setting.loss) {
             note = view.translator.Say(_("{share} loss"),
-                                       {{"share", raft::sim::PrintPercent(*own.loss)}});
+                                       {{"share", raft::sim::PrintPercent(*link_setting.loss)}});
         }
-        if (own.latency) {
+        if (link_setting.latency) {
             if (!note.empty()) note += view.translator.Say(_(", "));
-            note += raft::sim::PrintRange(*own.latency);
+            note += raft::sim::PrintRange(*link_setting.latency);
         }
         if (!note.empty()) return note;
     }
@@ -638,11 +639,11 @@ class Ring {
         const Vec2 half =
             canvas_.MeasureText(link.note, style) * 0.5F + Vec2{theme_.space.tight, 0};
         const Lane lane = LinkOf(ring_, link.a, link.b);
-        const bool sign = link.held || IsCut(link.a, link.b) || IsCut(link.b, link.a);
+        const bool has_icon = link.held || IsCut(link.a, link.b) || IsCut(link.b, link.a);
         for (const float fraction : {0.5F, 0.38F, 0.62F, 0.3F, 0.7F}) {
             const Vec2 at = PointOn(lane, fraction);
             const Rect box{at - half, at + half};
-            if ((fraction == 0.5F && sign) || !IsFree(ring_, box)) continue;
+            if ((fraction == 0.5F && has_icon) || !IsFree(ring_, box)) continue;
             ring_.labels.emplace_back(box);
             canvas_.FillRect(box, theme_.radius, theme_.panel);
             return canvas_.Text(at, link.note, style);

@@ -430,9 +430,10 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
         if (request.inner) continue;
         if (!shown.contains(request.client) && shown.size() == kClientsMax) {
             others[request.client] = true;
-        } else if (auto& own = shown[request.client];
-                   own.empty() || request.waiting() || view.panel != nullptr || age < kScannedMax) {
-            own.push_back(&request);
+        } else if (auto& client_requests = shown[request.client];
+                   client_requests.empty() || request.waiting() || view.panel != nullptr ||
+                   age < kScannedMax) {
+            client_requests.push_back(&request);
         }
     }
     const std::size_t before = labels.size();

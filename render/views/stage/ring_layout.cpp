@@ -588,10 +588,10 @@ float BendOf(const RingLayout& ring, Slot from, Slot to) {
     // Bend away from them. If they are exactly in line, bend up, or else left.
     const bool in_line = std::abs(side) < ring.node_radius * 0.1F;
     const bool upwards = right.y < -0.1F || (std::abs(right.y) <= 0.1F && right.x < 0);
-    const float sign = (in_line ? upwards : side < 0) ? 1.0F : -1.0F;
-    const float peak = Lerp(link.from, link.to, 0.5F).y + right.y * sign * height;
+    const float direction = (in_line ? upwards : side < 0) ? 1.0F : -1.0F;
+    const float peak = Lerp(link.from, link.to, 0.5F).y + right.y * direction * height;
     const float over = ring.area.min.y + ring.node_radius * 0.3F - peak;
-    return sign * (over > 0 ? std::max(height - over, ring.node_radius * 1.5F) : height);
+    return direction * (over > 0 ? std::max(height - over, ring.node_radius * 1.5F) : height);
 }
 
 }  // namespace

@@ -345,10 +345,10 @@ class RoleMachine {
         // Reserve space for the tokens before the labels.
         const float left = SlotsOn(role).empty() ? 0 : Px(34);
         for (const RoleTransition transition : transitions) {
-            const bool lit = last_ == transition;
+            const bool highlighted = last_ == transition;
             const std::string texts = BriefOf(transition);
             const TextStyle small{InkOf(transition, false), theme_.type.tiny,
-                                  lit ? FontKind::kSemiBold : FontKind::kRegular};
+                                  highlighted ? FontKind::kSemiBold : FontKind::kRegular};
             const float needs = canvas_.MeasureText(texts, small).x + 2 * gap;
             if (at.x + needs + left > rect.max.x) continue;
             if (view_.controls) {

@@ -280,21 +280,21 @@ class TermStrip {
     void MeasureParts() {
         const TextStyle style{theme_.ink, theme_.type.tiny, FontKind::kSemiBold};
         const float pad = 2 * theme_.space.tight + theme_.thin + 1;
-        const auto wide = [&](const std::string& text) {
+        const auto width_of = [&](const std::string& text) {
             return canvas_.MeasureText(text, style).x + pad;
         };
         election_ = Px(16);
         normal_ = no_leader_ = Px(40);
         before_ = Px(30);
         for (const Block& block : blocks_) {
-            const float name = wide(NameOf(block));
+            const float name = width_of(NameOf(block));
             if (IsBefore(block)) {
                 before_ = std::max(before_, name);
             } else if (!HasLeader(block)) {
-                no_leader_ = std::max({no_leader_, name, wide(OutcomeOf(block))});
+                no_leader_ = std::max({no_leader_, name, width_of(OutcomeOf(block))});
             } else {
                 const float election = block.elected > block.from ? election_ : 0;
-                normal_ = std::max({normal_, name - election, wide(OutcomeOf(block))});
+                normal_ = std::max({normal_, name - election, width_of(OutcomeOf(block))});
             }
         }
     }
