@@ -422,7 +422,7 @@ EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int hel
     const ImGuiKey which = KeyOf(key, code);
     for (const render::views::ActionSpec& row : render::views::Actions()) {
         for (const render::views::KeyChord& chord : row.chords) {
-            if (chord.sign == 0 && chord.keys == (which | ModifiersOf(held))) return true;
+            if (chord.character == 0 && chord.keys == (which | ModifiersOf(held))) return true;
         }
     }
     return false;

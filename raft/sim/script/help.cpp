@@ -113,7 +113,7 @@ std::string ProfilesList() {
     constexpr std::size_t kWidth = 18;
     std::string text;
     for (const Profile& profile : Profiles().subspan(1))
-        text += Padded("  " + std::string(profile.name), kWidth) + profile.Release() + "\n";
+        text += Padded("  " + profile.name, kWidth) + profile.Release() + "\n";
     return text;
 }
 
@@ -131,10 +131,11 @@ std::string HelpOn(const CommandSpec& row, Language language) {
 
 std::string HelpOn(const OptionSpec& row, Language language) {
     std::string text = std::string("set ") + row.name + " VALUE\n";
-    text += std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.form;
-    if (row.kind == OptionKind::kRange) text += kOrOneLength.In(language);
-    if (row.kind == OptionKind::kFraction) text += kAPercentage.In(language);
-    if (row.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
+    text +=
+        std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.ValueHint();
+    if (row.syntax.kind == OptionKind::kRange) text += kOrOneLength.In(language);
+    if (row.syntax.kind == OptionKind::kFraction) text += kAPercentage.In(language);
+    if (row.syntax.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
     if (*row.source != '\0')
         text +=
             "\n" +
@@ -145,9 +146,9 @@ std::string HelpOn(const OptionSpec& row, Language language) {
 std::string HelpOn(const Profile& profile, Language language) {
     std::string text =
         std::string("like ") + profile.name + "\n" + ProfileHeading(profile).In(language) + "\n";
-    if (!profile.changed.empty()) text += std::string(profile.changed.In(language)) + "\n";
-    for (const LocalizedText& ground : DescribeProfileSources(profile))
-        text += ground.In(language) + "\n";
+    if (!profile.release_changes.empty()) text += profile.release_changes.In(language) + "\n";
+    for (const LocalizedText& paragraph : DescribeProfileSources(profile))
+        text += paragraph.In(language) + "\n";
     return text;
 }
 
@@ -313,7 +314,7 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
     if (const OptionSpec* const row = FindOption(word);
         row && second && EqualsIgnoreCase(first, "set")) {
         one.about = row->sentence;
-        one.shown += std::string(" ") + row->form;
+        one.shown += " " + row->ValueHint();
     }
     if (second && EqualsIgnoreCase(first, "help")) {
         const CommandSpec* const explained = FindCommand(word);
