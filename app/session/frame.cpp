@@ -209,6 +209,15 @@ views::AppState AppStateOf(Session& session, const views::UiState& ui, const Pla
                                ? std::string()
                                : json.dump(2, ' ', false, Json::error_handler_t::replace);
                 },
+            .fields =
+                [&session](const raft::course::Target& target) {
+                    return FieldsOf(JsonOf(session, target));
+                },
+            .save_as = [&](const std::string& suffix) { return document.SuggestedPath(suffix); },
+            .figure = [&](const views::FigureRequest& request) -> views::FigurePreview {
+                if (!platform.preview_figure) return {};
+                return platform.preview_figure(session, ui, request);
+            },
             .writes_pdf = platform.writes_pdf,
             .shows_folders = platform.show_folder_of != nullptr,
             .title = session.script().title,
