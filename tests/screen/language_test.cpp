@@ -73,13 +73,13 @@ bool IsName(const std::string& word) {
         };
         for (const auto& row : raft::sim::CommandSpecs()) add(UsageOf(row).c_str());
         for (const auto& profile : raft::sim::Profiles()) {
-            add(profile.name);
-            add(profile.title);
+            add(profile.name.c_str());
+            add(profile.title.c_str());
         }
         add("cluster_size leadership");  // Terms of real systems.
         for (const auto& row : raft::sim::kOptions) {
             add(row.name);
-            add(row.form);
+            add(row.ValueHint().c_str());
         }
         return names;
     }();

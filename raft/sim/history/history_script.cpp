@@ -25,7 +25,7 @@ namespace {
 // they are reduced to their effect on the cluster; empty if they have none.
 std::string LineOf(const Command& command) {
     if (KindOf(command) != CommandKind::kLesson) return Print(command);
-    if (const auto* ask = command.As<Question>()) return Print(Say{ask->text});
+    if (const auto* question = command.As<Question>()) return Print(Say{question->text});
     if (const auto* task = command.As<Task>()) return Print(Say{task->text});
     return "";
 }
@@ -69,15 +69,15 @@ class Writer {
 };
 
 Writer::Writer(const Cluster& first) {
-    const Cluster fresh;
+    const Cluster defaults;
     const bool simple = first.options() == SimpleOptions();
-    const bool default_options = simple || first.options() == fresh.options();
-    const bool same = first.shape() == fresh.shape() && first.seed() == fresh.seed() &&
-                      first.last_event() == fresh.last_event();
+    const bool default_options = simple || first.options() == defaults.options();
+    const bool same = first.shape() == defaults.shape() && first.seed() == defaults.seed() &&
+                      first.last_event() == defaults.last_event();
     if (default_options && same && !simple) return;
     const std::string cluster = Print(MakeCluster{first.shape(), simple});
     const std::string seed = Print(SetSeed{first.seed()});
-    if (default_options && first.seed() != fresh.seed()) Say(seed);
+    if (default_options && first.seed() != defaults.seed()) Say(seed);
     Say(cluster);
     if (default_options) return;
     SayOptions(first.options());
@@ -179,7 +179,7 @@ class TreeWriter {
     const History& history_;
     const std::vector<Branch>& branches_;
     Writer writer_;
-    BranchId current_branch_ = 0;
+    BranchId on_ = 0;
     std::vector<std::vector<Point>> points_;  // Per branch, on its own part.
     std::set<std::string> texts_{};           // Bookmark names in use.
     std::vector<Where> fork_{};               // Per branch.
@@ -201,11 +201,11 @@ void TreeWriter::CollectBookmarks() {
 
 TreeWriter::Where TreeWriter::WordFor(const HistoryCursor& cursor, const std::string& text) {
     if (cursor.position == branches_[cursor.branch].end) return "end";
-    std::string unique_name = text;
-    while (!texts_.insert(unique_name).second) unique_name += "*";
+    std::string unique = text;
+    while (!texts_.insert(unique).second) unique += "*";
     points_[history_.OwnerOf(cursor)].push_back(
-        {cursor.position, false, Print(SetBookmark{unique_name}), cursor.position});
-    return PrintText(unique_name);
+        {cursor.position, false, Print(SetBookmark{unique}), cursor.position});
+    return PrintText(unique);
 }
 
 void TreeWriter::Plan() {
@@ -226,10 +226,10 @@ void TreeWriter::Plan() {
     for (BranchId id = 0; id < branches_.size(); ++id) {
         const Branch& branch = branches_[id];
         const bool here = id == history_.branch();
-        const Position last_position =
+        const Position last_visited =
             here ? history_.position() : std::min(branch.visited, branch.end);
-        if (branch.pruned || last_position == left_at_[id]) continue;
-        last_visited_[id] = WordFor({id, last_position}, here ? "here" : "left " + number[id]);
+        if (branch.pruned || last_visited == left_at_[id]) continue;
+        last_visited_[id] = WordFor({id, last_visited}, here ? "here" : "left " + number[id]);
     }
     for (BranchId id = 0; id < branches_.size(); ++id) {
         for (const struct HistoryAction& action : branches_[id].actions) {
@@ -240,9 +240,9 @@ void TreeWriter::Plan() {
 }
 
 void TreeWriter::SwitchTo(BranchId branch) {
-    if (branch == current_branch_) return;
+    if (branch == on_) return;
     writer_.Say(Print(SwitchBranch{branches_[branch].name}));
-    current_branch_ = branch;
+    on_ = branch;
 }
 
 void TreeWriter::GoTo(const Where& where) {
@@ -251,11 +251,11 @@ void TreeWriter::GoTo(const Where& where) {
 }
 
 void TreeWriter::Begin(BranchId branch) {
-    const Branch& new_branch = branches_[branch];
-    SwitchTo(*new_branch.parent);
+    const Branch& child = branches_[branch];
+    SwitchTo(*child.parent);
     GoTo(fork_[branch]);
-    writer_.Say(Print(MakeBranch{new_branch.name}));
-    current_branch_ = branch;
+    writer_.Say(Print(MakeBranch{child.name}));
+    on_ = branch;
 }
 
 void TreeWriter::Live(BranchId branch) {
@@ -293,9 +293,9 @@ std::vector<const HistoryAction*> ActionsTo(const History& history, const Histor
     for (const BranchId on : history.PathTo(cursor.branch)) {
         const Position end = std::min(history.EndOn(on, cursor.branch), cursor.position);
         for (const struct HistoryAction& action : history.branches()[on].actions) {
-            const bool before_cursor =
+            const bool on_path =
                 action.position.actions < cursor.position.actions && action.position < end;
-            if (!before_cursor) break;
+            if (!on_path) break;
             actions.push_back(&action);
         }
     }

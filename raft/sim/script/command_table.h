@@ -78,8 +78,6 @@ struct CommandSpec {
 
 // Returns the option called `name`, ignoring case, or null.
 [[nodiscard]] const OptionSpec* FindOption(std::string_view name);
-// Returns an enumerated option's keywords in value order; empty for a numeric option.
-[[nodiscard]] std::span<const char* const> ValueWords(OptionKind kind);
 
 struct SetOption;
 struct UseProfile;
