@@ -312,7 +312,8 @@ std::optional<Error> CompleteVideoOptions(const CommandLine& args, const RenderF
 // Whether a --panel flag opens a part that only the layout of the full window has.
 bool OpensWindowPanel(const RenderOptions& options) {
     return std::ranges::any_of(options.panels, [](const PanelSwitch& panel) {
-        return panel.open && (panel.panel == nullptr || panel.panel == &views::UiState::timeline_open);
+        return panel.open &&
+               (panel.panel == nullptr || panel.panel == &views::UiState::timeline_open);
     });
 }
 

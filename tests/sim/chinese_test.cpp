@@ -259,7 +259,8 @@ TEST_CASE("chinese: the exact text of syntax errors") {
     CHECK(chinese_of("crash") == "第 6 列：应为一台服务器（S1 到 S5），却是行尾");
     CHECK(chinese_of("crash S3 at lunch") ==
           "第 13 列：应为阶段（take、step、persist、send、apply 或 advance），却是“lunch”");
-    CHECK(chinese_of("put x 1 2") == "第 9 列：应为 to S2、as C1、no-session 或行尾，却是“2”");
+    CHECK(chinese_of("put x 1 2") ==
+          "第 9 列：应为 to SERVER、as CLIENT、no-session 或行尾，却是“2”");
     CHECK(chinese_of("set loss 101%") == "第 10 列：101% 超过了 100%");
     CHECK(chinese_of("clock S1 0") == "第 10 列：0 超出了范围；速率必须在 0.001 到 1000 之间");
 

@@ -225,7 +225,7 @@ constexpr Row kSentences[] = {
     {"task \"Win.\" leader", 13, "expected until CONDITION, found \"leader\""},
     {"build lgo S1", 7,
      "expected order, steps, log or commit, found \"lgo\"; did you mean \"log\"?"},
-    {"edit S1", 6, "specify at least one of term, vote and log"},
+    {"edit S1", 8, "specify at least one of term, vote and log"},
     {"at 1s why not leader", 7, "\"why\" is a query and cannot be used in a script"},
     {"put x", 6, "expected a value, found the end of the line"},
     {"put x 1 2", 9,

@@ -89,7 +89,7 @@ void ReadArguments(TokenReader& reader, ArgumentSpan arguments) {
         const Argument& argument = *next++;
         if (argument.kind == Argument::Kind::kCheck) {
             if (const LocalizedText why = argument.check(argument); !why.empty())
-                reader.Fail(start, why);
+                reader.Fail(argument.reports_at_end ? reader.Offset() : start, why);
         } else if (argument.kind != Argument::Kind::kOptional || !reader.AtEnd()) {
             ReadArgument(reader, argument);
         }
@@ -132,6 +132,12 @@ Argument Argument::Expecting(const MsgId& what) const {
 Argument Argument::AlwaysPrinted() const {
     Argument changed = *this;
     changed.always_printed = true;
+    return changed;
+}
+
+Argument Argument::ReportedAtEnd() const {
+    Argument changed = *this;
+    changed.reports_at_end = true;
     return changed;
 }
 

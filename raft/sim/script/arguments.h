@@ -39,6 +39,7 @@ struct Argument {
     const char* usage = "";    // Stands for the value in the help; empty if there is no value.
     MsgId expected{};
     bool always_printed = false;
+    bool reports_at_end = false;
 
     // The bound field and its `ArgumentType`. Only the functions below know their C++ types.
     void* field = nullptr;
@@ -56,6 +57,8 @@ struct Argument {
     [[nodiscard]] Argument Expecting(const MsgId& what) const;
     // Prints an optional argument even if it has its default value.
     [[nodiscard]] Argument AlwaysPrinted() const;
+    // Makes the error of `Validated` point behind the preceding arguments, if something is missing.
+    [[nodiscard]] Argument ReportedAtEnd() const;
 };
 using Arguments = std::vector<Argument>;
 
@@ -143,8 +146,7 @@ Argument Validated(T& value) {
             }};
 }
 
-// The list of a command without arguments, and of one whose only argument is its field `server`,
-// are `NoArguments<Undo>` and `ServerArgument<Restart>` (argument_types.h).
+// The list of a command without arguments, as in `Form<NoArguments<Undo>>()`.
 template <class Struct>
 Arguments NoArguments(Struct& /*command*/) {
     return {};

@@ -56,9 +56,19 @@ constexpr ArgumentType<VoteVerdict> kRejectionArg{
     },
     [](const VoteVerdict& verdict) { return std::string(NameOf(verdict)); }};
 
+constexpr ArgumentType<Condition> kExpectedConditionArg{
+    "CONDITION",
+    [](TokenReader& reader, Condition& condition) {
+        // After a lone "expect", the error also names the other forms.
+        if (reader.AtEnd())
+            reader.FailExpected(
+                _("log, state, members, refused, read or a condition like S1 leader"));
+        condition = ReadCondition(reader);
+    },
+    PrintCondition};
+
 Arguments ExpectConditionArguments(ExpectCondition& expect) {
-    return {Required(expect.condition, kConditionArg)
-                .Expecting(_("log, state, members, refused, read or a condition like S1 leader"))};
+    return {Required(expect.condition, kExpectedConditionArg)};
 }
 
 Arguments ExpectStateArguments(ExpectState& expect) {
@@ -125,12 +135,12 @@ Status ExpectState::Do(Simulation& sim) const {
     const auto& values = sim.servers[server].machine().values();
     const auto found = values.find(key);
     const bool absent = found == values.end();
-    const auto held = absent ? std::nullopt : std::optional(found->second);
-    if (held == value) return Status::Ok();
+    const auto actual = absent ? std::nullopt : std::optional(found->second);
+    if (actual == value) return Status::Ok();
     return NotExpected(FormatText(_("in the state machine of {server}, {key} is {value}"),
                                   {{"server", PrintServer(server)},
                                    VerbatimArg("key", PrintName(key)),
-                                   VerbatimArg("value", PrintStoredValue(held))}));
+                                   VerbatimArg("value", PrintStoredValue(actual))}));
 }
 
 Status ExpectMembers::Do(Simulation& sim) const {
@@ -144,28 +154,30 @@ Status ExpectMembers::Do(Simulation& sim) const {
 
 Status ExpectVoteRejected::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(voter));
-    const FormatArg who = {"voter", PrintServer(voter)};
-    const FormatArg whom = {"candidate", PrintServer(candidate)};
+    const FormatArg voter_arg = {"voter", PrintServer(voter)};
+    const FormatArg candidate_arg = {"candidate", PrintServer(candidate)};
     const auto refused = sim.sightings.VoteRejection(voter, candidate);
     if (!refused.has_value()) {
-        return NotExpected(FormatText(
-            _("{voter} has never rejected a vote request from {candidate}"), {who, whom}));
+        return NotExpected(
+            FormatText(_("{voter} has never rejected a vote request from {candidate}"),
+                       {voter_arg, candidate_arg}));
     }
     const bool for_leader =
         because == VoteVerdict::kLeaderHeard &&
         (*refused == VoteVerdict::kLeads || *refused == VoteVerdict::kRestarted);
     if (*refused == because || for_leader) return Status::Ok();
-    return NotExpected(FormatText(SpecOf(*refused).extras.error, {who, whom}));
+    return NotExpected(FormatText(SpecOf(*refused).extras.error, {voter_arg, candidate_arg}));
 }
 
 Status ExpectRead::Do(Simulation& sim) const {
-    const auto unexpected = [&](const MsgId& words, const std::string& held) {
-        return Status{Status::Code::kExpect, FormatText(words, {{"client", PrintClient(client)},
-                                                                VerbatimArg("key", PrintName(key)),
-                                                                VerbatimArg("value", held)})};
+    const auto unexpected = [&](const MsgId& message, const std::string& actual) {
+        return Status{Status::Code::kExpect,
+                      FormatText(message, {{"client", PrintClient(client)},
+                                           VerbatimArg("key", PrintName(key)),
+                                           VerbatimArg("value", actual)})};
     };
     const auto reader = std::find_if(sim.clients.all().begin(), sim.clients.all().end(),
-                                     [&](const Client& c) { return c.id == client; });
+                                     [&](const Client& other) { return other.id == client; });
     if (reader == sim.clients.all().end() || !reader->reads.contains(key)) {
         return unexpected(_("{client} has not completed a read of {key}"), "");
     }

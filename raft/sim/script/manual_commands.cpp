@@ -171,7 +171,7 @@ static LocalizedText WhyEditIsEmpty(const Edit& edit) {
 static Arguments EditArguments(Edit& edit) {
     return {Required(edit.server, kServerArg), Optional("term", edit.term, kTermArg),
             Optional("vote", edit.vote, kVoteArg), Optional("log", edit, kEditedLogArg),
-            Validated<WhyEditIsEmpty>(edit)};
+            Validated<WhyEditIsEmpty>(edit).ReportedAtEnd()};
 }
 
 // Returns `disk` with the command's changes applied.

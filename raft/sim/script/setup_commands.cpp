@@ -181,8 +181,8 @@ Status ValidateOptionValue(const SetOption& command, const OptionSpec& spec) {
 }  // namespace
 
 const OptionSpec* FindOption(std::string_view name) {
-    for (const OptionSpec& row : kOptions) {
-        if (EqualsIgnoreCase(row.name, name)) return &row;
+    for (const OptionSpec& spec : kOptions) {
+        if (EqualsIgnoreCase(spec.name, name)) return &spec;
     }
     return nullptr;
 }
@@ -225,10 +225,10 @@ void StoreOptionValue(ClusterOptions& options, SetOption value) {
 
 static SetOption ReadOptionAndValue(TokenReader& reader) {
     const std::size_t at = reader.Offset();
-    for (const OptionSpec& each : kOptions) reader.AddCompletion(each.name);
+    for (const OptionSpec& known : kOptions) reader.AddCompletion(known.name);
     const std::string name(reader.PeekWord());
-    const OptionSpec* row = FindOption(name);
-    if (row == nullptr) {
+    const OptionSpec* spec = FindOption(name);
+    if (spec == nullptr) {
         std::array<const char*, std::size(kOptions)> names{};
         for (std::size_t i = 0; i < names.size(); ++i) names.at(i) = kOptions[i].name;
         const FormatArg all = {"names", JoinWithOr(names)};
@@ -243,9 +243,9 @@ static SetOption ReadOptionAndValue(TokenReader& reader) {
         return SetOption{};
     }
     reader.TakeAnyWord();
-    if (row->Choices().empty())
-        reader.AddCompletion(PrintOptionValue(ValueOf(ClusterOptions{}, row->which)));
-    return ReadOptionValue(reader, *row);
+    if (spec->Choices().empty())
+        reader.AddCompletion(PrintOptionValue(ValueOf(ClusterOptions{}, spec->which)));
+    return ReadOptionValue(reader, *spec);
 }
 
 constexpr ArgumentType<SetOption> kOptionAndValueArg{
@@ -295,8 +295,8 @@ static Status CheckUnapplied(const Simulation& sim) {
 }
 
 Status SetOption::Do(Simulation& sim) const {
-    const OptionSpec& row = RowOf(name);
-    RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, row));
+    const OptionSpec& spec = RowOf(name);
+    RAFT_RETURN_IF_ERROR(ValidateOptionValue(*this, spec));
     // The limit is not in the log, so a server that replayed its log would reach another state.
     if (name == OptionName::kSessions && count != sim.options.sessions && HasSessions(sim)) {
         return Refused(
@@ -309,7 +309,7 @@ Status SetOption::Do(Simulation& sim) const {
         if (after.apply == DriveMode::kAuto) RAFT_RETURN_IF_ERROR(CheckUnapplied(sim));
     }
     StoreOptionValue(sim.options, *this);
-    if (row.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
+    if (spec.syntax.kind == OptionKind::kDriveMode) sim.servers.OnDriveModeChanged(sim, name);
     sim.servers.SetNodeOptions(sim);
     // Before the run begins, redraw the initial election timers from the new range.
     const bool redraw = name == OptionName::kElectionTimeout && !sim.begun;
@@ -429,12 +429,12 @@ Status SetInitialState::Do(Simulation& sim) const {
             _("\"given\" must come before the first event; create a new cluster with \"cluster\" "
               "first"));
     }
-    const LocalizedText impossible = ValidateInitialState(*this);
-    if (!impossible.empty()) {
+    const LocalizedText why_invalid = ValidateInitialState(*this);
+    if (!why_invalid.empty()) {
         return Refused(FormatText(_("invalid state for {server}: {why}"),
-                                  {{"server", PrintServer(server)}, {"why", impossible}}));
+                                  {{"server", PrintServer(server)}, {"why", why_invalid}}));
     }
-    std::erase_if(sim.givens, [&](const GivenServer& g) { return g.server == server; });
+    std::erase_if(sim.givens, [&](const GivenServer& earlier) { return earlier.server == server; });
     sim.givens.push_back(*this);
     sim.servers.ApplyGivenState(sim, *this);
     return Status::Ok();

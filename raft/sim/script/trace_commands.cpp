@@ -242,19 +242,19 @@ static GivenState StateAfter(const Observation& seen, const Node& node) {
 static std::vector<raft::NodeEvent> StepsBetween(const Observation& seen, const Node& before,
                                                  const GivenState& after) {
     std::vector<raft::NodeEvent> steps;
-    const bool led =
+    const bool was_leader =
         before.role() == Role::kLeader && before.current_term() == after.disk.hard.term;
-    if (seen.first > 0 && seen.first <= before.log().last_index() && led) {
+    if (seen.first > 0 && seen.first <= before.log().last_index() && was_leader) {
         steps.emplace_back(LogChanged{LogReason::kConflict, seen.first, before.log().last_index()});
     }
     if (seen.first > 0)
         steps.emplace_back(LogChanged{LogReason::kGiven, seen.first, after.disk.log.last_index()});
-    if (after.role == Role::kLeader && !led && after.disk.hard.term > 0)
+    if (after.role == Role::kLeader && !was_leader && after.disk.hard.term > 0)
         steps.emplace_back(RoleChanged{.to = Role::kLeader});
-    const Index sure =
+    const Index still_committed =
         seen.first > 0 ? std::min(before.commit_index(), seen.first - 1) : before.commit_index();
-    if (after.commit > sure)
-        steps.emplace_back(CommitAdvanced{CommitReason::kGiven, sure, after.commit});
+    if (after.commit > still_committed)
+        steps.emplace_back(CommitAdvanced{CommitReason::kGiven, still_committed, after.commit});
     return steps;
 }
 
@@ -270,20 +270,22 @@ static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause)
             if (!cut) sim.network.Heal(from, to);
         }
     }
-    for (const Observation::Sent& one : seen.sent) {
-        Message message{seen.server, one.to, sim.servers[seen.server].node().current_term(),
-                        EmptyBody(one.type)};
-        if (one.type == MessageType::kRequestVoteReply)
+    for (const Observation::Sent& sent_message : seen.sent) {
+        Message message{seen.server, sent_message.to,
+                        sim.servers[seen.server].node().current_term(),
+                        EmptyBody(sent_message.type)};
+        if (sent_message.type == MessageType::kRequestVoteReply)
             message.body = RequestVoteReply{.vote_granted = true};
-        if (one.whole) message = one.whole->message;
+        if (sent_message.whole) message = sent_message.whole->message;
         const Network::Slot slot = sim.network.Send(std::move(message), sim.now, {});
         InFlightMessage& flight = sim.network.at(slot);
         // As in a simulation, a message is lost halfway.
-        flight.due_at = sim.now + (one.lost ? 2 : 1) * one.takes;
-        flight.lost_at = sim.now + one.takes;
-        flight.will_be_lost = one.lost;
-        if (!one.raw.empty())
-            sim.recorded->raw_fields[flight.id] = std::make_shared<const std::string>(one.raw);
+        flight.due_at = sim.now + (sent_message.lost ? 2 : 1) * sent_message.takes;
+        flight.lost_at = sim.now + sent_message.takes;
+        flight.will_be_lost = sent_message.lost;
+        if (!sent_message.raw.empty())
+            sim.recorded->raw_fields[flight.id] =
+                std::make_shared<const std::string>(sent_message.raw);
         flight.cause = sim.EmitMessageEvent(MessageFate::kSent, flight, cause);
         ScheduleMessage(sim, slot);
     }
@@ -291,23 +293,26 @@ static void ShowOnLinks(Simulation& sim, const Observation& seen, EventId cause)
 
 // Sets the server's state and checks safety. Returns the event of the observation, or else `cause`.
 static EventId ShowOnServer(Simulation& sim, const Observation& seen, EventId cause) {
-    Server& one = sim.servers[seen.server];
+    Server& target = sim.servers[seen.server];
     const auto state = seen.state;
-    const GivenState after = StateAfter(seen, one.node());
-    const std::vector<raft::NodeEvent> steps = StepsBetween(seen, one.node(), after);
-    const ObservedEvent event{
-        seen.text, state, after.disk.hard.term, seen.vote.has_value(), seen.commit || seen.applied,
-        !one.up()};
-    sim.roles_changed += state && *state <= ObservedServerState::kLeader && one.up() ? 1U : 0U;
-    sim.terms_changed += state == ObservedServerState::kLeader && one.up() ? 1U : 0U;
+    const GivenState after = StateAfter(seen, target.node());
+    const std::vector<raft::NodeEvent> steps = StepsBetween(seen, target.node(), after);
+    const ObservedEvent event{seen.text,
+                              state,
+                              after.disk.hard.term,
+                              seen.vote.has_value(),
+                              seen.commit || seen.applied,
+                              !target.up()};
+    sim.roles_changed += state && *state <= ObservedServerState::kLeader && target.up() ? 1U : 0U;
+    sim.terms_changed += state == ObservedServerState::kLeader && target.up() ? 1U : 0U;
     sim.commits_advanced += !state && seen.commit ? 1U : 0U;
-    one.SetObservedState(state, after);
+    target.SetObservedState(state, after);
     std::optional<Index>& applied = sim.recorded->servers[Number(seen.server) - 1].applied;
     if (seen.applied || state == ObservedServerState::kDown) applied = seen.applied;
     const bool shown = !seen.text.empty() && !seen.violates && !seen.fails;
     const EventId id = shown ? sim.Emit(seen.server, cause, event) : cause;
     if (!sim.recorded->checked) return id;
-    for (const raft::NodeEvent& step : steps) sim.CheckSafety(one, step, id);
+    for (const raft::NodeEvent& step : steps) sim.CheckSafety(target, step, id);
     return id;
 }
 
@@ -316,26 +321,27 @@ Status Observation::Do(Simulation& sim) const {
         return Refused(
             _("\"seen\" is only for imported traces; add \"recorded\" after \"cluster\""));
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
-    for (const Sent& one : sent) {
-        RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(one.to));
+    for (const Sent& sent_message : sent) {
+        RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(sent_message.to));
     }
     if (first > sim.servers[server].node().log().last_index() + 1) {
         return Refused(FormatText(_("the log of {server} ends before index {index}"),
                                   {{"server", PrintServer(server)}, {"index", first - 1}}));
     }
     sim.Begin();
-    std::vector<EventId>& last = sim.recorded->last_seen;
+    std::vector<EventId>& recent_events = sim.recorded->last_seen;
     const EventId cause = because_delivery ? sim.recorded->servers[Number(server) - 1].last_delivery
-                          : because > 0 && because <= last.size() ? last[last.size() - because]
-                                                                  : 0;
-    if (last.size() == kBecauseMax) last.erase(last.begin());
-    last.push_back(ShowOnServer(sim, *this, cause));
-    ShowOnLinks(sim, *this, last.back());
+                          : because > 0 && because <= recent_events.size()
+                              ? recent_events[recent_events.size() - because]
+                              : 0;
+    if (recent_events.size() == kBecauseMax) recent_events.erase(recent_events.begin());
+    recent_events.push_back(ShowOnServer(sim, *this, cause));
+    ShowOnLinks(sim, *this, recent_events.back());
     if (fails) sim.recorded->failure = text;
     if (violates) {
         const std::size_t before = sim.safety.violations().size();
         sim.safety.Report(*violates, server, text, 0);
-        sim.EmitViolations(before, last.back());
+        sim.EmitViolations(before, recent_events.back());
     }
     return Status::Ok();
 }

@@ -99,7 +99,8 @@ ScriptLines LinesOfInput(const sim::Cluster& cluster, const Workload& workload, 
                     PrintClient(workload.ReaderAt(move.number)) + " mode " +
                     NameOf(ReadModeUnder(cluster.options().node))};
         case Move::Kind::kRequest:
-            return {sim::Print(sim::DeliverRequest{workload.waiting()[move.number].request.id, id})};
+            return {
+                sim::Print(sim::DeliverRequest{workload.waiting()[move.number].request.id, id})};
         case Move::Kind::kChange:
             if (const auto change = ChangeTo(cluster.server(id).node(), move.number))
                 return {sim::Print(sim::ChangeMembers{*change, id})};
