@@ -22,8 +22,7 @@ enum class TestLevel : std::uint8_t { kElections, kLog, kPersistence, kSnapshots
 constexpr std::array<const char*, 4> kTestLevelNames = {"elections", "log", "persistence",
                                                         "snapshots"};
 
-// Returns the level called `name` in `kTestLevelNames`, or nullopt. Also accepts "disk", the
-// former name of "persistence".
+// Returns the level called `name` in `kTestLevelNames`, or nullopt.
 [[nodiscard]] std::optional<TestLevel> ParseTestLevel(std::string_view name);
 [[nodiscard]] inline const char* NameOf(TestLevel stage) {
     return kTestLevelNames[static_cast<std::size_t>(stage)];

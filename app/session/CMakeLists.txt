@@ -20,9 +20,11 @@ raftarium_library(app_session
     other_runs.cpp
     packed_text.cpp
     parse_values.cpp
+    saved_session.cpp
     scenarios.cpp
     session.cpp
     session_file.cpp
+    session_intents.cpp
     settings.cpp
     time_spec.cpp
     undo_stack.cpp)

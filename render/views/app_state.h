@@ -24,15 +24,8 @@ struct Annotation;
 
 namespace raft::verify {
 class FixSearch;
-}
-
-namespace raft::verify {
 class ModelCheckJob;
-}
-
-namespace raft::verify {
-class RiskAnalysis;
-}
+}  // namespace raft::verify
 
 namespace render::views {
 
@@ -70,8 +63,8 @@ struct FuzzProgress {
     std::uint32_t done = 0;
     std::uint64_t events = 0;
     bool cancelled = false;
-    std::string failure{};        // The failure's name; empty if none was found.
-    raft::sim::Micros lived = 0;  // Total virtual time of all runs.
+    std::string failure{};            // The failure's name; empty if none was found.
+    raft::sim::Micros simulated = 0;  // Total virtual time of all runs.
     // Whether the rules come from the student's answers, and which of them the failure depends on.
     bool yours = false;
     std::vector<raft::Bug> blamed{};
@@ -90,7 +83,6 @@ struct JobStatus {
 struct AnalysisJobs {
     const raft::verify::ModelCheckJob* model_check = nullptr;
     const raft::verify::FixSearch* fix_search = nullptr;
-    const raft::verify::RiskAnalysis* risk = nullptr;
     std::shared_ptr<const raft::verify::ExperimentRunner>
         experiment{};  // Of `UiState::experiment`.
     raft::sim::WhatIfRun* what_if =

@@ -57,13 +57,12 @@ fuzz.raft     fuzz --seeds 1..50 --jobs 1 --break vote-for-all
 test.raft     test --seed 1 false
 END
 
-# ---- --out-dir is a directory, and so is the former --out of fuzz and test ----
+# ---- --out-dir is a directory, and --output is not ----
 
-for flag in --out-dir --out; do
-    "$program" fuzz --seeds 1..50 --jobs 1 --break vote-for-all $flag "./fuzz$flag" >/dev/null
-    "$program" test --seed 1 false $flag "./test$flag" >/dev/null
-    ls "./fuzz$flag"/*.raft "./test$flag"/*.raft >/dev/null || fail "$flag is not a directory"
-done
+"$program" fuzz --seeds 1..50 --jobs 1 --break vote-for-all --out-dir fuzz-failures >/dev/null
+"$program" test --seed 1 false --out-dir test-failures >/dev/null
+ls fuzz-failures/*.raft test-failures/*.raft >/dev/null || fail "--out-dir is not a directory"
+"$program" fuzz --seed 1 -o fuzz-failures 2>&1 | grep -q 'use --out-dir' || fail "-o takes a directory"
 
 # ---- Equivalent commands ----
 

@@ -11,6 +11,7 @@
 #include <array>
 #include <numeric>
 #include <set>
+#include <utility>
 
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
@@ -91,6 +92,28 @@ std::size_t Messages(const TimelineData& data) {
 
 }  // namespace
 
+TEST_CASE("lanes: they cover the path without gaps, up to now or to the end of the branch") {
+    TimelineDataFixture one(
+        "cluster 3\ntimeout S1\nrun 100ms\ncrash S1\nrun 100ms\ngoto 50ms\npause S1\nrun 30ms\n"
+        "crash S1\nrun 20ms\ngoto 60ms\n");
+    using enum raft::sim::StateBand::State;
+    const auto roles = [&](Lanes::Until until, double from, double end) {
+        std::vector<DisplayRole> found;
+        for (const LaneSpan& span : Lanes(one.history, until).Spans(0, from, kSecond)) {
+            CHECK(span.from == std::exchange(from, span.to));
+            if (span.to > span.from) found.push_back(span.role);
+        }
+        CHECK(from == end);
+        return found;
+    };
+    CHECK(roles(Lanes::Until::kNow, 0, 60 * kMillisecond) ==
+          std::vector{kCandidate, kLeader, kPaused});
+    CHECK(roles(Lanes::Until::kEndOfBranch, 55 * kMillisecond, 100 * kMillisecond) ==
+          std::vector{kPaused, kDown});
+    one.Do("goto 40ms\n");
+    CHECK(roles(Lanes::Until::kNow, 0, 40 * kMillisecond) == std::vector{kCandidate, kLeader});
+}
+
 TEST_CASE("timeline data: bands are the roles and terms that the servers went through") {
     TimelineDataFixture one(
         "run until leader\nrun 50ms\ncrash S5\nrun 50ms\nrestart S5\nrun 10ms\n");
@@ -110,7 +133,7 @@ TEST_CASE("timeline data: bands are the roles and terms that the servers went th
     CHECK(own.back().term == one.history.cluster().server(*leader).node().current_term());
     const auto down =
         std::find_if(data.lanes[4].begin(), data.lanes[4].end(),
-                     [](const TimelineBand& band) { return band.role == DisplayRole::kDown; });
+                     [](const LaneSpan& band) { return band.role == DisplayRole::kDown; });
     REQUIRE(down != data.lanes[4].end());
     CHECK(down->to - down->from == doctest::Approx(50'000));
 }
@@ -140,7 +163,7 @@ TEST_CASE("timeline data: every message is a line from its sending to its end") 
         CHECK(line->lost == (missed != nullptr));
         CHECK((line->fraction < 1) == line->lost);
         lost += line->lost ? 1 : 0;
-        CHECK(!line->under_way);
+        CHECK(!line->in_flight);
     }
     CHECK(lost > 0);
     CHECK(data.messages == ended + one.history.cluster().network().size());
@@ -153,7 +176,7 @@ TEST_CASE("timeline data: a message in flight ends at the current time, also aft
     const auto way = [&] {
         std::size_t count = 0;
         for (const TimelineLine& line : one.Look(0, static_cast<double>(end) + 1'000).lines) {
-            if (!line.under_way) continue;
+            if (!line.in_flight) continue;
             count += line.count;
             CHECK(line.ends_at == end);
             CHECK(line.fraction > 0);
@@ -285,7 +308,7 @@ TEST_CASE("timeline data: dense traffic becomes a density plot, except for highl
         one.pointed += 1;
     CHECK(one.Look().event == one.pointed);
     REQUIRE(!one.Look().lines.empty());
-    for (const TimelineLine& line : one.Look().lines) CHECK(line.lit);
+    for (const TimelineLine& line : one.Look().lines) CHECK(line.highlighted);
     CHECK(!one.Look().density.empty());
 }
 
@@ -306,16 +329,17 @@ TEST_CASE("timeline data: an event's cone is exactly its causes and its effects"
         const bool follows = event.id > found->id && event.cause >= found->id;
         if (follows && in_cone[event.cause]) in_cone[event.id] = true;
     }
-    std::size_t lit = 0;
+    std::size_t highlighted = 0;
     for (const TimelineLine& line : one.Look().lines) {
-        if (line.under_way) continue;
-        CHECK(line.lit == (in_cone[line.event] || in_cone[events[line.event - 1].cause]));
-        lit += line.lit ? 1 : 0;
+        if (line.in_flight) continue;
+        CHECK(line.highlighted == (in_cone[line.event] || in_cone[events[line.event - 1].cause]));
+        highlighted += line.highlighted ? 1 : 0;
     }
-    CHECK(lit >= 2);
-    CHECK(lit < one.Look().lines.size());
+    CHECK(highlighted >= 2);
+    CHECK(highlighted < one.Look().lines.size());
     CHECK(one.Look().effects > 0);
-    for (const TimelineMark& mark : MarksOf(one.Look(), SummaryKind::kOther)) CHECK(mark.lit);
+    for (const TimelineMark& mark : MarksOf(one.Look(), SummaryKind::kOther))
+        CHECK(mark.highlighted);
     one.pointed = 0;
     CHECK(one.Look().event == 0);
 }

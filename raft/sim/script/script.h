@@ -79,6 +79,15 @@ struct Script {
 // scene that a choice names exists, and every `done` ends a task.
 [[nodiscard]] std::variant<Script, SyntaxError> ParseScript(std::string_view text);
 
+// ---- Format version ----
+
+// A comment in every saved session and test plan. Raise the number when a change to the language or
+// to these files would make an earlier release misread them. A file without it has version 1.
+inline constexpr std::string_view kFormatLine = "# format: 1";
+
+// Returns an error if `line` is such a comment with another number, and otherwise an empty text.
+[[nodiscard]] LocalizedText WhyFormatIsUnsupported(std::string_view line);
+
 // ---- Help ----
 
 // Returns a list of all commands by category, one per line.

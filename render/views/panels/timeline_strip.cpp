@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/views/cluster_display.h"
+#include "render/views/lanes.h"
 #include "render/views/panels/timeline_data.h"
 #include "render/views/views.h"
 
@@ -28,25 +28,17 @@ struct LeaderSpan {
 };
 
 std::vector<LeaderSpan> LeaderSpans(const raft::sim::History& history) {
-    const raft::sim::IndexedPath path(history, history.branch());
+    const Lanes lanes(history, Lanes::Until::kEndOfBranch);
     std::vector<LeaderSpan> all;
-    // The current cluster lacks the servers that are added later in the run.
-    std::size_t servers = 0;
-    for (const auto& stretch : path.stretches())
-        servers = std::max(servers, stretch.own->bands().size());
-    for (std::size_t slot = 0; slot < servers; ++slot) {
+    for (std::size_t slot = 0; slot < lanes.size(); ++slot) {
         bool leads = false;
-        for (const auto& stretch : path.stretches()) {
-            if (slot >= stretch.own->bands().size()) continue;
-            for (const raft::sim::StateBand& band : stretch.own->bands()[slot]) {
-                if (band.event > stretch.last) break;
-                const bool leader = band.state == raft::sim::StateBand::State::kLeader;
-                if (leads && leader && all.back().term == band.term) continue;
-                if (leads) all.back().to = band.at;
-                if (leader)
-                    all.push_back({.from = band.at, .term = band.term, .server = NodeAt(slot)});
-                leads = leader;
-            }
+        for (const LaneSpan& span : lanes.Spans(slot, -HUGE_VAL, HUGE_VAL)) {
+            const auto from = static_cast<Micros>(span.from);
+            const bool leader = span.role == DisplayRole::kLeader;
+            if (leads && leader && all.back().term == span.term) continue;
+            if (leads) all.back().to = from;
+            if (leader) all.push_back({.from = from, .term = span.term, .server = NodeAt(slot)});
+            leads = leader;
         }
     }
     std::stable_sort(all.begin(), all.end(),
@@ -70,7 +62,7 @@ const std::vector<LeaderSpan>& CachedLeaderSpans(const View& view) {
     const raft::sim::History& history = view.app_state.history;
     const raft::sim::Branch& branch = history.branches()[history.branch()];
     std::uint64_t bands = 0;
-    for (const auto& own : branch.event_index.bands()) bands += own.size();
+    for (const auto& server_bands : branch.event_index.bands()) bands += server_bands.size();
     const std::array<std::uint64_t, 5> version{history.beginnings(), history.changes(),
                                                history.branch(), branch.cuts, bands};
     auto& cache = view.SessionViewState<Cache>();
@@ -81,9 +73,9 @@ const std::vector<LeaderSpan>& CachedLeaderSpans(const View& view) {
 // Returns the script line of `command`, without the recipient and options of a client request.
 std::string BriefText(const raft::sim::Command& command) {
     if (const auto* write = command.As<raft::sim::ClientCommand>())
-        return raft::sim::ClientCommand{.operation = write->operation}.Text();
+        return raft::sim::Print(raft::sim::ClientCommand{.operation = write->operation});
     if (const auto* read = command.As<raft::sim::GetValue>())
-        return raft::sim::GetValue{.key = read->key}.Text();
+        return raft::sim::Print(raft::sim::GetValue{.key = read->key});
     return raft::sim::Print(command);
 }
 
@@ -236,9 +228,10 @@ class TimelineStrip {
                 if (action.position < start) return;
                 if (KindOf(action.command) != raft::sim::CommandKind::kAction) continue;
                 const float x = XAt(action.position.at);
-                const auto begun = std::ranges::find(forks_, action.position, &StripFork::position);
-                free =
-                    DrawAction(action.command, begun == forks_.end() ? "" : begun->name, x, free);
+                const auto fork_here =
+                    std::ranges::find(forks_, action.position, &StripFork::position);
+                free = DrawAction(action.command, fork_here == forks_.end() ? "" : fork_here->name,
+                                  x, free);
                 until = TimeAt(x - 4 * theme_.scale);
             }
         }
