@@ -94,8 +94,8 @@ std::string Options() {
                        TableHead({"Option", "Default", "Meaning"});
     for (const raft::sim::OptionSpec& row : raft::sim::kOptions) {
         const auto usual =
-            raft::sim::PrintOptionValue(ValueOf(raft::sim::ClusterOptions{}, row.which));
-        std::string meaning = row.sentence.english();
+            raft::sim::PrintOptionValue(ValueOf(raft::sim::ClusterOptions{}, row.id));
+        std::string meaning = row.summary.english();
         const char* separator = " Values: ";
         for (const char* word : row.Choices())
             meaning += std::exchange(separator, ", ") + Code(word);

@@ -290,9 +290,9 @@ TEST_CASE("chinese: the help explains every command and every option") {
         const auto help = Help(row.name, kChinese);
         REQUIRE(help.has_value());
         CHECK(help->find("默认值：") != std::string::npos);
-        CHECK(help->find(row.sentence.In(kChinese)) != std::string::npos);
+        CHECK(help->find(row.summary.In(kChinese)) != std::string::npos);
         CHECK_FALSE(LacksCjkSpacing(*help));
-        CheckChinese(row.sentence);
+        CheckChinese(row.summary);
     }
     CHECK_FALSE(Help("frobnicate", kChinese).has_value());
 }

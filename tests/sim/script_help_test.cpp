@@ -58,8 +58,8 @@ TEST_CASE("help: every option names its default, and setting that changes nothin
         REQUIRE(help);
         CHECK(Contains(*help, "set " + name + " VALUE"));
         CHECK(Contains(*Help("set"), name));
-        const SetOption value = ValueOf(ClusterOptions{}, row.which);
-        CHECK(value.name == row.which);
+        const SetOption value = ValueOf(ClusterOptions{}, row.id);
+        CHECK(value.name == row.id);
         CHECK(Contains(*help, "Default: " + PrintOptionValue(value)));
         const auto parsed = ParseLine("set " + name + " " + PrintOptionValue(value));
         REQUIRE(parsed);
@@ -77,10 +77,10 @@ TEST_CASE("help: the values that an option suggests are stored in it, and in no 
             const Command command = std::get<Command>(*ParseLine(line));
             ClusterOptions options;
             StoreOptionValue(options, *command.As<SetOption>());
-            CHECK(Print(ValueOf(options, spec.which)) == line);
+            CHECK(Print(ValueOf(options, spec.id)) == line);
             for (const OptionSpec& other : kOptions) {
-                if (other.which == spec.which) continue;
-                CHECK(ValueOf(options, other.which) == ValueOf(ClusterOptions{}, other.which));
+                if (other.id == spec.id) continue;
+                CHECK(ValueOf(options, other.id) == ValueOf(ClusterOptions{}, other.id));
             }
         }
     }
@@ -182,7 +182,7 @@ TEST_CASE("suggestions: each completion comes with its usage and a description")
     REQUIRE(option.size() >= 1);
     CHECK(option[0].line == "set heartbeat ");
     CHECK(option[0].shown == "set heartbeat 50ms");
-    CHECK(option[0].about == FindOption("heartbeat")->sentence);
+    CHECK(option[0].about == FindOption("heartbeat")->summary);
     CHECK(Suggest("set backoff ")[1].line == "set backoff fast");
 
     CHECK(Suggest("break read-o")[0].line == "break read-own-state ");

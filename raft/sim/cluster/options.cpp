@@ -20,8 +20,8 @@ std::string OptionSpec::ValueHint() const {
 }
 
 const OptionSpec& RowOf(OptionName name) {
-    for (const OptionSpec& row : kOptions) {
-        if (row.which == name) return row;
+    for (const OptionSpec& spec : kOptions) {
+        if (spec.id == name) return spec;
     }
     RAFT_CHECK(false);
 }

@@ -271,10 +271,10 @@ struct OptionFuzzing {
 // One option. Its parser, printer, completions, help and reference entry all follow from this.
 struct OptionSpec {
     const char* name;
-    OptionName which;
+    OptionName id;
     OptionField field;
     OptionSyntax syntax;
-    MsgId sentence;
+    MsgId summary;
     const char* source = "";  // A dissertation section or a real system.
     OptionFuzzing fuzzing{};
 

@@ -88,8 +88,8 @@ void Writer::SayOptions(const ClusterOptions& options) {
     if (options.like != 0) Say(Print(UseProfile{options.like}));
     const ClusterOptions profile_options = OptionsLike(options.like);
     for (const OptionSpec& row : kOptions) {
-        const SetOption value = ValueOf(options, row.which);
-        if (!(value == ValueOf(profile_options, row.which))) Say(Print(value));
+        const SetOption value = ValueOf(options, row.id);
+        if (!(value == ValueOf(profile_options, row.id))) Say(Print(value));
     }
     for (const Bug bug : options.node.bugs.List())
         Say(Print(SetBug{bug, true, options.OnlyServerWith(bug)}));

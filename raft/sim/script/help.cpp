@@ -67,7 +67,7 @@ std::string Padded(std::string text, std::size_t width) {
 }
 
 std::string DefaultOf(const OptionSpec& row) {
-    return PrintOptionValue(ValueOf(ClusterOptions{}, row.which));
+    return PrintOptionValue(ValueOf(ClusterOptions{}, row.id));
 }
 
 std::string OptionsList(Language language) {
@@ -75,7 +75,7 @@ std::string OptionsList(Language language) {
     std::string text = kOptionsHead.In(language);
     for (const OptionSpec& row : kOptions) {
         text += Padded("  " + std::string(row.name) + " " + DefaultOf(row), kWidth) +
-                row.sentence.In(language) + "\n";
+                row.summary.In(language) + "\n";
     }
     return text;
 }
@@ -132,7 +132,7 @@ std::string HelpOn(const CommandSpec& row, Language language) {
 std::string HelpOn(const OptionSpec& row, Language language) {
     std::string text = std::string("set ") + row.name + " VALUE\n";
     text +=
-        std::string(row.sentence.In(language)) + "\n" + kWrittenAs.In(language) + row.ValueHint();
+        std::string(row.summary.In(language)) + "\n" + kWrittenAs.In(language) + row.ValueHint();
     if (row.syntax.kind == OptionKind::kRange) text += kOrOneLength.In(language);
     if (row.syntax.kind == OptionKind::kFraction) text += kAPercentage.In(language);
     if (row.syntax.kind == OptionKind::kRatio) text += kAtLeastOne.In(language);
@@ -313,12 +313,12 @@ Completion DescribeCompletion(const PartialLine& partial, const std::string& wor
     const bool second = said.size() == 1;
     if (const OptionSpec* const row = FindOption(word);
         row && second && EqualsIgnoreCase(first, "set")) {
-        one.about = row->sentence;
+        one.about = row->summary;
         one.shown += " " + row->ValueHint();
     }
     if (second && EqualsIgnoreCase(first, "help")) {
         const CommandSpec* const explained = FindCommand(word);
-        one.about = explained != nullptr ? explained->summary : FindOption(word)->sentence;
+        one.about = explained != nullptr ? explained->summary : FindOption(word)->summary;
     }
     const bool takes_bug =
         second && (EqualsIgnoreCase(first, "break") || EqualsIgnoreCase(first, "fix"));

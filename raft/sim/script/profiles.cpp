@@ -116,9 +116,8 @@ std::optional<std::uint8_t> FindProfile(std::string_view name) {
 
 ClusterOptions OptionsLike(std::uint8_t profile, ClusterOptions options) {
     RAFT_CHECK(profile < Profiles().size());
-    for (const OptionSpec& row : kOptions) {
-        if (IsSetByProfiles(row.which))
-            StoreOptionValue(options, ValueOf(ClusterOptions{}, row.which));
+    for (const OptionSpec& spec : kOptions) {
+        if (IsSetByProfiles(spec.id)) StoreOptionValue(options, ValueOf(ClusterOptions{}, spec.id));
     }
     options.like = profile;
     if (profile == 0) return options;

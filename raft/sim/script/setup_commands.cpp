@@ -122,17 +122,17 @@ SetOption CommandThatSets(const OptionSpec& spec, Range value) {
     switch (spec.syntax.kind) {
         case OptionKind::kRange:
         case OptionKind::kDuration:
-            return {.name = spec.which, .range = value};
+            return {.name = spec.id, .range = value};
         case OptionKind::kFraction:
         case OptionKind::kRatio:
-            return {.name = spec.which, .share = value.low};
+            return {.name = spec.id, .share = value.low};
         case OptionKind::kCount:
         case OptionKind::kChoice:
         case OptionKind::kDriveMode:
             break;
     }
-    if (spec.Choices().size() == 2) return {.name = spec.which, .on = value.low == 1};
-    return {.name = spec.which, .count = static_cast<std::uint32_t>(value.low)};
+    if (spec.Choices().size() == 2) return {.name = spec.id, .on = value.low == 1};
+    return {.name = spec.id, .count = static_cast<std::uint32_t>(value.low)};
 }
 
 SetOption ReadOptionValue(TokenReader& reader, const OptionSpec& spec) {
@@ -244,7 +244,7 @@ static SetOption ReadOptionAndValue(TokenReader& reader) {
     }
     reader.TakeAnyWord();
     if (spec->Choices().empty())
-        reader.AddCompletion(PrintOptionValue(ValueOf(ClusterOptions{}, spec->which)));
+        reader.AddCompletion(PrintOptionValue(ValueOf(ClusterOptions{}, spec->id)));
     return ReadOptionValue(reader, *spec);
 }
 

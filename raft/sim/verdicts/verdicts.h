@@ -74,7 +74,7 @@ struct VerdictSpec {
     VerdictExtras extras{};
 
     [[nodiscard]] DescriptionTemplate Description() const {
-        return {text, extras.option ? RuleCitation{RowOf(*extras.option).sentence} : source, tone};
+        return {text, extras.option ? RuleCitation{RowOf(*extras.option).summary} : source, tone};
     }
 };
 template <class Verdict>

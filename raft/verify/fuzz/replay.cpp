@@ -352,7 +352,7 @@ static std::vector<sim::SetOption> EnabledOptionsWith(sim::OptionRisk risk, std:
     const sim::ClusterOptions options = sim::OptionsLike(profile);
     std::vector<sim::SetOption> enabled;
     for (const sim::OptionSpec& spec : sim::kOptions) {
-        const sim::SetOption option = sim::ValueOf(options, spec.which);
+        const sim::SetOption option = sim::ValueOf(options, spec.id);
         if (spec.fuzzing.risk == risk && option.on) enabled.push_back(option);
     }
     return enabled;

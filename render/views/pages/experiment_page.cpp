@@ -110,7 +110,7 @@ double MagnitudeOf(const std::string& value) {
 }
 
 sim::Range ParameterRange(const ParameterSlider& slider, const verify::TrialSetup& setup) {
-    return sim::ValueOf(setup.options, sim::FindOption(slider.knob)->which).range;
+    return sim::ValueOf(setup.options, sim::FindOption(slider.knob)->id).range;
 }
 
 // Returns the slider's current value in the notation of its steps.
@@ -122,7 +122,7 @@ std::string SliderValue(const ParameterSlider& slider, const verify::ExperimentC
     }
     const std::string_view name = slider.knob;
     if (const auto* const option = sim::FindOption(name))
-        return PrintOptionValue(sim::ValueOf(setup.options, option->which));
+        return PrintOptionValue(sim::ValueOf(setup.options, option->id));
     if (const verify::ExperimentParam* const knob = config.Find(name)) return knob->values.front();
     if (name == "servers") return std::to_string(setup.servers);
     if (name == "crashes") return std::to_string(setup.crashes);
